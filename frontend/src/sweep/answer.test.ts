@@ -118,20 +118,30 @@ describe('the headline about the best protocol', () => {
     )
   })
 
+  it('names the values that the chart holds fixed', () =>
+    expect(findingOf({ ...shown([[[1, 0]], [[9, 0]]], 'messages'), held: ['loss 0 %'] }).headline).toBe(
+      'P sends the fewest messages (loss 0 %)',
+    ))
+
+  it('names the leader, and the rival that it has not clearly beaten', () =>
+    expect(findingOf(shown([[[1, 0]], [[0.969, 0.018]], [[0.887, 0.133]]], 'delivery_ratio')).headline).toBe(
+      'P leads in delivery ratio, but its lead over R is not yet clear',
+    ))
+
   it.each([
     [{ state: 'pending', done: 12 }, 'No answer yet, after 12 of 48 runs'],
     [{ state: 'stopped', done: 12 }, 'No answer: stopped after 12 of 48 runs'],
     [{ failed: 3 }, 'No final answer: 3 of 48 runs failed'],
   ] as const)('gives no final answer while the progress is %j', (change, headline) => {
     const clear = shown([[[1, 0]], [[9, 0]]], 'messages')
-    expect(findingOf(clear).headline).toBe('P is best in messages')
+    expect(findingOf(clear).headline).toBe('P sends the fewest messages')
     expect(findingOf({ ...clear, progress: { ...FINAL, ...change } }).headline).toBe(headline)
   })
 
   it('says which runs it covers while the summary lags behind', () => {
     const progress: Progress = { ...FINAL, state: 'pending', done: 18, covered: 4 }
     const { details } = findingOf({ ...shown([[[1, 0]], [[9, 0]]], 'messages'), progress })
-    expect(details).toEqual(['So far, from 4 of these runs: P is best in messages.'])
+    expect(details).toEqual(['So far, from 4 of these runs: P sends the fewest messages.'])
     expect([coverage(progress, 4), coverage(progress, 18), coverage(FINAL, 48)]).toEqual([
       'The statistics and the table cover 4 runs.',
       'The statistics and the table cover 4 runs, but the dots cover 18 runs.',

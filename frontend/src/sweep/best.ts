@@ -18,6 +18,8 @@ interface Ranking {
   kind: 'winner' | 'tie' | 'open' | 'alone' | 'none'
   /** Those with the best mean, and those that are not clearly worse. */
   leaders: Cell[]
+  /** The only cell with the best mean, if there are enough runs to name it. */
+  ahead?: Cell | undefined
   /** The others, the best first. */
   beaten: Cell[]
 }
@@ -37,7 +39,8 @@ export function ranked(cells: readonly Cell[], measure: Measure, relate: Relate)
   const beaten = sorted.filter((c) => !tops.includes(c) && tops.some((t) => relate(t, c) === 'apart'))
   const leaders = fair.filter((c) => !beaten.includes(c))
   const tied = leaders.every((c) => c === top || relate(top, c) === 'same')
-  return { at, kind: leaders.length === 1 ? 'winner' : tied ? 'tie' : 'open', leaders, beaten }
+  const ahead = tops.length === 1 && !leaders.some(few) ? top : undefined
+  return { at, kind: leaders.length === 1 ? 'winner' : tied ? 'tie' : 'open', leaders, beaten, ahead }
 }
 
 /** Writes the answer that says which value of `compared` is best at each value of `along`. */
@@ -65,15 +68,24 @@ export function whichIsBest(
    * before.
    */
   function clause(group: Group<Ranking>, topic = ''): string {
-    const [{ kind, leaders }] = group
-    if (kind === 'winner') return `${who(leaders)} is ${best}${topic}${there(group)}`
+    const [{ kind, leaders, ahead }] = group
+    if (kind === 'winner' && topic) return `${who(leaders)} ${excels(measure, compared)}${there(group)}`
+    if (kind === 'winner') return `${who(leaders)} is ${best}${there(group)}`
     if (kind === 'alone') return `only ${who(leaders)} can be compared${topic}${there(group)}`
     if (kind === 'none') return `too few subscribers are reached to tell${there(group)}`
+    if (kind === 'open' && ahead && measure.better && group.every((r) => r.ahead?.si === ahead.si)) {
+      if (!topic) return `${who([ahead])} leads${there(group)}, but not yet clearly`
+      const others = group.flatMap((r) => r.leaders).filter(({ si }) => si !== ahead.si)
+      const rivals = linesOf(others, 'si').map(([cell]) => cell)
+      const over = rivals.length === 1 && compared.values.length > 2 ? ` over ${who(rivals)}` : ''
+      return `${who([ahead])} leads${topic}${there(group)}, but its lead${over} is not yet clear`
+    }
     if (kind === 'open')
       return topic
         ? `${NOT_YET} which ${compared.title.toLowerCase()} is ${best}${topic}`
         : `${there(group).trim()} ${NOT_YET}`
-    if (!everybody(leaders)) return `${who(leaders)} tie for ${best}${topic}${there(group)}`
+    if (!everybody(leaders))
+      return `${who(leaders)} tie for ${topic ? superlative(measure) : best}${there(group)}`
     const all = leaders.length > 2 ? `all ${leaders.length} ${kinds(compared)}` : who(leaders)
     return `${all} tie${topic}${there(group)}`
   }
@@ -112,6 +124,23 @@ export function whichIsBest(
     details: details.map((text) => `${capitalise(text)}.`),
     open: open.length > 0,
   }
+}
+
+/** Phrases the best value of a metric, as in "the fewest messages" or "the shortest delay". */
+function superlative({ better, counted, unit, title }: Measure): string {
+  const [least, most] = counted
+    ? ['fewest', 'most']
+    : unit === 's'
+      ? ['shortest', 'longest']
+      : ['lowest', 'highest']
+  return `the ${better === 'less' ? least : most} ${title}`
+}
+
+/** Phrases a win, as in "sends the fewest messages" or "has the highest delivery ratio". */
+function excels(measure: Measure, { key }: Dimension): string {
+  const best = superlative(measure)
+  const sends = key === 'protocol' && measure.counted && / (messages|bytes sent)$/.test(best)
+  return sends ? `sends ${best.replace(/ sent$/, '')}` : `has ${best}`
 }
 
 /** Returns a key that is equal for rankings of the same kind with the same leaders. */

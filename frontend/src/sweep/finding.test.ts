@@ -81,7 +81,7 @@ describe('a comparison', () => {
 
   it('tells where the series are furthest apart, in per cent', () =>
     expect(find(apart).split(' | ')).toEqual([
-      'Hops per delivery: at mean degree 8 it is not yet clear; PSVR is best at mean degree 30',
+      'Hops per delivery: PSVR leads at mean degree 8, but not yet clearly; PSVR is best at mean degree 30',
       'At mean degree 30, PSVR has 50 % fewer hops per delivery than Shen.',
       'Higher mean degree lowers hops per delivery with every protocol.',
     ]))
@@ -97,7 +97,7 @@ describe('a comparison', () => {
 
   it('excludes points at which too few subscribers are reached', () => {
     const few = apart.map((c) => ({ ...c, biased: c.xi === 2 }))
-    expect(find(few)).toMatch(/not yet clear; too few subscribers are reached to tell at mean degree 30/)
+    expect(find(few)).toMatch(/not yet clearly; too few subscribers are reached to tell at mean degree 30/)
     expect(find(few.map((c) => ({ ...c, biased: true })))).toBe(
       'Hops per delivery: too few subscribers are reached to tell',
     )
@@ -142,7 +142,7 @@ describe('a comparison', () => {
 
   it('names no winner if the intervals overlap or there are too few runs', () => {
     expect(find([cell(0, 0, 6, 0.5), cell(0, 1, 6.2, 0.5)])).toMatch(
-      /^It is not yet clear which protocol is best in hops per delivery/,
+      /^PSVR leads in hops per delivery at mean degree 8, but its lead is not yet clear/,
     )
     expect(find([cell(0, 0, 6, 0, 1), cell(0, 1, 9, 0, 1)])).toContain('too few runs')
   })
@@ -179,7 +179,7 @@ describe('a comparison', () => {
   it('compares the values of a categorical x axis', () => {
     const cells = [cell(0, 0, 4), cell(1, 0, 8)]
     expect(find(cells, hops, null, protocol)).toBe(
-      'PSVR is best in hops per delivery | PSVR has 50 % fewer hops per delivery than Shen.',
+      'PSVR has the fewest hops per delivery | PSVR has 50 % fewer hops per delivery than Shen.',
     )
   })
 
@@ -205,7 +205,7 @@ describe('a comparison', () => {
     const facet = { ...degree, key: 'topology.n', title: 'Nodes' }
     const shown = { cells, measure: hops, x: degree, series: protocol, facet, differences: [], progress }
     expect(findingOf({ ...shown, compared: 'protocol' }).headline).toBe(
-      'PSVR is best in hops per delivery at mean degree 8 (nodes 8)',
+      'PSVR has the fewest hops per delivery at mean degree 8 (nodes 8)',
     )
   })
 

@@ -9,8 +9,8 @@ import { valueName } from './dimensions'
 import type { Dimension } from './dimensions'
 import { effectOf, trend } from './effect'
 import { HEALING_TIME, whichHealsFastest } from './healing'
-import { few, relating } from './intervals'
-import { DELIVERY_RATIO, formatMeasure, formatMean, unitOf } from './measures'
+import { few, relating, withInterval } from './intervals'
+import { DELIVERY_RATIO, formatMeasure } from './measures'
 import type { Measure } from './measures'
 import { fixedAxes, type Cell, type View } from './results'
 
@@ -35,6 +35,8 @@ export interface Shown {
   facet?: Dimension | null
   /** The key of the axis of which the sweep asks which value is best. */
   compared: string | null
+  /** The values of the axes that the chart holds fixed, such as "loss 5 %". */
+  held?: readonly string[]
   differences: readonly SweepDifference[]
   progress: Progress
 }
@@ -64,7 +66,7 @@ export function findingOf(shown: Shown): Answer {
   const points = [shown.x, shown.series, shown.facet].reduce((n, dim) => n * (dim?.values.length ?? 1), 1)
   if (truncated && shown.cells.length < points)
     return instead('No final answer: the chart lacks some points', 'Without them')
-  return found
+  return shown.held?.length ? { ...found, headline: `${found.headline} (${shown.held.join(', ')})` } : found
 }
 
 /** Answers the sweep's question from the cells, regardless of whether all runs have finished. */
@@ -132,16 +134,14 @@ function answerAlong(
 
 /** Answers "How much do runs differ?". */
 function spreadOf(cell: Cell, measure: Measure): Answer {
-  const { n, mean, min, max, ci95_high } = cell.spread
+  const { n, min, max } = cell.spread
   const name = capitalise(measure.title)
   const [low, high] = [formatMeasure(min, measure), formatMeasure(max, measure)]
   if (few(cell)) return answer(`${name}: ${low}, but too few runs to tell how they differ`, true)
   if (low === high) return answer(`${name}: ${low} in all ${plural(n, 'run')}`)
-  const unit = unitOf(measure, [mean])
-  const [value, half] = formatMean(mean ?? NaN, (ci95_high ?? NaN) - (mean ?? NaN), measure, unit.size)
   return {
     ...answer(`${name}: from ${low} to ${high} in ${plural(n, 'run')}`),
-    details: [`The mean is ${value} ± ${half}${unit.name && ` ${unit.name}`}.`],
+    details: [`The mean is ${withInterval(cell, measure)}.`],
   }
 }
 
@@ -151,6 +151,10 @@ export function coverage({ done, covered = done }: Progress, dots: number | null
   if (dots !== null && dots !== covered) return `${means}, but the dots cover ${plural(dots, 'run')}.`
   return covered < done ? `${means}.` : ''
 }
+
+/** Returns whether any mean is marked as biased. */
+export const hasHollow = (cells: readonly Cell[]): boolean =>
+  cells.some(({ biased, spread }) => biased && spread.mean !== null)
 
 /** The text under the finding: what does not vary, and how to read the chart. */
 export function caption(
@@ -177,8 +181,8 @@ export function caption(
   return [
     first && `${capitalise(first)}.`,
     how[view.chart],
-    view.dots && view.chart !== 'heat' && view.chart !== 'table' && 'Each dot is a run you can open.',
-    cells.some(({ biased }) => biased) && `Hollow marks and *: ${why}, so the value looks better than it is.`,
+    view.dots && view.chart !== 'heat' && view.chart !== 'table' && 'Each dot is one run.',
+    hasHollow(cells) && `Hollow marks and *: ${why}, so the value looks better than it is.`,
   ]
     .filter(Boolean)
     .join(' ')

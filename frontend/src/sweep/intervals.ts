@@ -10,13 +10,39 @@ export const mean = (cell: Cell): number => cell.spread.mean ?? 0
 /** Returns whether a cell has too few runs for a confidence interval. */
 export const few = ({ spread: s }: Cell): boolean => s.n < 2 || s.ci95_low === null || s.ci95_high === null
 
-/** The mean and half its confidence interval: "4.50 ± 0.31 s". Only the mean if all runs are equal. */
-export function withInterval(cell: Cell, measure: Measure): string {
-  const { name, size } = unitOf(measure, [mean(cell)])
-  const half = few(cell) || constant(cell) ? null : (cell.spread.ci95_high ?? NaN) - mean(cell)
-  const [value, margin] = formatMean(mean(cell), half, measure, size)
-  return [value, margin && `± ${margin}`, name].filter(Boolean).join(' ')
+/** Returns a cell's confidence interval, without any part below 0 or above 100 %, where no run can be. */
+export function intervalOf(cell: Cell, { unit }: Measure): [number, number] {
+  const { min, max, ci95_low, ci95_high } = cell.spread
+  const least = (min ?? 0) >= 0 ? 0 : -Infinity
+  const most = unit === '%' && (max ?? 0) <= 1 ? 1 : Infinity
+  return [Math.max(least, ci95_low ?? mean(cell)), Math.min(most, ci95_high ?? mean(cell))]
 }
+
+/**
+ * Returns a function that formats the mean and the interval of any of these cells, in one unit and with equal decimals:
+ * ["4.50", "± 0.31"]. An interval that had to be cut is given by its ends, "(0.0–100.0)". A single run and equal runs
+ * have no interval.
+ */
+export function meanTexts(cells: readonly Cell[], measure: Measure): (cell: Cell) => [string, string] {
+  const { size } = unitOf(measure, cells.map(mean))
+  const sizes = cells.map((cell) => Math.abs(mean(cell))).filter(Boolean)
+  const common = sizes.length && Math.max(Math.min(...sizes), Math.max(...sizes) / 10)
+  return (cell) => {
+    const { mean: value, ci95_low, ci95_high } = cell.spread
+    if (value === null) return ['–', '']
+    // A much smaller mean keeps its own decimals, so that it is not rounded to zero.
+    const model = value && Math.abs(value) < common / 10 ? value : common
+    const like = (x: number): string => formatMean(model, x, measure, size)[1]
+    if (few(cell) || constant(cell)) return [like(value), '']
+    const [low, high] = intervalOf(cell, measure)
+    const isCut = low !== ci95_low || high !== ci95_high
+    return [like(value), isCut ? `(${like(low)}–${like(high)})` : `± ${like(high - value)}`]
+  }
+}
+
+/** The mean with its confidence interval and its unit: "4.50 ± 0.31 s". */
+export const withInterval = (cell: Cell, measure: Measure): string =>
+  [...meanTexts([cell], measure)(cell), unitOf(measure, [mean(cell)]).name].filter(Boolean).join(' ')
 
 /** Formats a difference with half its confidence interval: "0.42 ± 0.51 s". The larger number sets the decimals. */
 export function differenceText(difference: number, half: number | null, measure: Measure): string {

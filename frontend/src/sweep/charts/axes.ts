@@ -7,8 +7,8 @@ import { columnsOf, cut, gapOf, leftOf, scalesOf, ticksOf, type Size } from './s
 import type { ChartSpec } from './spec'
 import type { ChartTheme } from './style'
 import { svgText, type Picture } from './svg'
-import { swarms } from './swarm'
-import { END_LABEL, endLabels, legend } from './words'
+import { smallestOf, swarms } from './swarm'
+import { END_LABEL, endLabels, endWidth, legend } from './words'
 
 const NARROW = 560
 
@@ -26,18 +26,19 @@ export function drawAxes(spec: ChartSpec, size: Size, theme: ChartTheme): Pictur
   const rows = Math.max(1, Math.ceil(spec.facets.length / columns))
   const facet: Context['facet'] = { fx: ({ f }) => f % columns, fy: ({ f }) => Math.floor(f / columns) }
   const fits = spec.series.length > 0 && spec.series.length * END_LABEL < size.height - 100
-  const labelled = spec.kind === 'lines' && !narrow && !spec.facets.length && fits
+  const labelled =
+    spec.kind === 'lines' && !narrow && !spec.facets.length && fits && endWidth(spec) < size.width / 3
   const key = legend(labelled ? [] : spec.series, theme, size.width)
   const marginLeft = isHeat ? leftOf(spec.y) : Math.max(narrow ? 40 : 48, tickWidth(spec))
-  const marginRight = labelled ? 158 : narrow ? 4 : 20
+  const marginRight = labelled ? endWidth(spec) + 8 : narrow ? 4 : 20
   const marginTop = key.height + (spec.facets.length ? 54 : 34)
-  const marginBottom = 62
+  const marginBottom = 50
   const inner = size.width - marginLeft - marginRight
   const context = { spec, theme, facet, gap: gapOf(spec, inner / columns) }
-  // The dots of one x value share a swarm, except that each box has its own swarm.
-  const room =
-    spec.kind === 'box' ? stride(context) - 2 : spec.kind === 'lines' ? Math.min(110, 0.8 * context.gap) : 32
-  const inset = spec.kind === 'box' ? (stride(context) * Math.max(1, spec.series.length)) / 2 : room / 2
+  // The dots of one x value share a swarm, unless the series stand side by side.
+  const step = stride(context)
+  const room = step ? step - 2 : spec.kind === 'lines' ? Math.min(110, 0.8 * context.gap) : 32
+  const inset = 2 + (step ? step * Math.max(1, spec.series.length) : room) / 2
   const axis = { label: null, tickSize: 0, fill: color['ink-3'] }
   const ticks = Math.max(3, Math.min(7, Math.floor((size.height - 70) / rows / 58)))
   const titles = spec.facets.map((text, f) => ({ text, f }))
@@ -48,12 +49,12 @@ export function drawAxes(spec: ChartSpec, size: Size, theme: ChartTheme): Pictur
     marginTop,
     marginBottom,
     style: { fontFamily: theme.sans, fontSize: '12px', overflow: 'visible' },
-    ...scalesOf(spec, inset + 2),
+    ...scalesOf(spec, inset),
     fx: { axis: null, domain: range(columns), paddingInner: columns > 1 ? 0.06 : 0, paddingOuter: 0 },
     fy: { axis: null, domain: range(rows), paddingInner: rows > 1 ? 0.24 : 0, paddingOuter: 0 },
     marks: [
       isHeat ? null : Plot.gridY({ stroke: color.line, strokeOpacity: 1, ticks }),
-      Plot.axisX({ ...axis, ...ticksOf(spec.x, inner / columns), tickPadding: isHeat ? 6 : 14 }),
+      Plot.axisX({ ...axis, ...ticksOf(spec.x, inner / columns, inset), tickPadding: isHeat ? 6 : 14 }),
       isHeat
         ? Plot.axisY({ ...axis, tickFormat: (i: number) => cut(spec.y.names?.[i] ?? '', 22) })
         : Plot.axisY({ ...axis, ticks, ...(spec.y.log && { tickFormat: ',' }) }),
@@ -77,7 +78,7 @@ export function drawAxes(spec: ChartSpec, size: Size, theme: ChartTheme): Pictur
     svgText(capitalise(spec.x.label), {
       ...title,
       x: marginLeft + inner / 2,
-      y: size.height - 19,
+      y: size.height - 7,
       'text-anchor': 'middle',
     }),
     ...(labelled && y ? endLabels(spec, theme, marginLeft + inner + 8, y, size.height - marginBottom) : []),
@@ -90,13 +91,17 @@ export function drawAxes(spec: ChartSpec, size: Size, theme: ChartTheme): Pictur
     x: middle(x, dot.x) + shift(context, dot.s) + fx?.apply(facet.fx(dot)) - marginLeft,
     y: middle(y, dot.y) + fy?.apply(facet.fy(dot)) - marginTop,
   }))
-  const noteAt = size.height - 3
-  if (isHeat) return { svg, spots: exact, radius: 0, moved: 0, noteAt }
+  const edges = { top: key.height + 16, right: labelled ? marginLeft + inner + 4 : size.width }
+  const largest = exact.length < 300 ? 6 : 3
+  if (isHeat) return { svg, spots: exact, radius: 0, ...edges }
+  // In a distribution, both coordinates of a dot have a meaning.
+  if (spec.kind === 'ecdf' || spec.kind === 'histogram')
+    return { svg, spots: exact, radius: 0.7 * largest, ...edges }
   const groups = groupsOf(exact, (spot) => `${spot.dot.f}/${Math.round(spot.x)}`)
   const heights = groups.map((group) => group.map((spot) => spot.y))
-  const { radius, places, moved } = swarms(heights, room, exact.length < 300 ? 6 : 3, narrow ? 3.5 : 4.5)
+  const { radius, offsets } = swarms(heights, room, largest, smallestOf(exact.length))
   const spots = groups.flatMap((group, g) =>
-    places[g]!.map(({ along, across }, i) => ({ dot: group[i]!.dot, x: group[i]!.x + across, y: along })),
+    group.map((spot, i) => ({ ...spot, x: spot.x + offsets[g]![i]! })),
   )
-  return { svg, spots, radius, moved, noteAt }
+  return { svg, spots, radius, ...edges }
 }

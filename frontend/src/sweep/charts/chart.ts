@@ -15,20 +15,15 @@ export interface Chart {
   layers: [SVGSVGElement, SVGSVGElement]
   /** Where the button for more seeds belongs, if the chart shows a tie. */
   action: Point | undefined
-  /** The nearest run, which a mouse must be close to; null: none. */
-  runAt(x: number, y: number, mouse: boolean): number | null
+  /** The nearest run, which a mouse must be close to, and after it the runs whose dots overlap its dot. */
+  runsAt(x: number, y: number, mouse: boolean): number[]
   /** Marks the dots of runs, and labels each with a title and a value. */
   mark(runs: readonly { run: number; words: [string, string] }[]): void
 }
 
 export function drawChart(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: Tie | null): Chart {
   const inRows = spec.rows.length > 0
-  const { svg, spots, radius, moved, noteAt, action } = (inRows ? drawRows : drawAxes)(
-    spec,
-    frame,
-    theme,
-    tie,
-  )
+  const { svg, spots, radius, top, right, action } = (inRows ? drawRows : drawAxes)(spec, frame, theme, tie)
   const size = { width: frame.width, height: Number(svg.getAttribute('height')) }
   // Plot labels its groups without giving them a role. The table is the chart's text for screen readers.
   svg.setAttribute('aria-hidden', 'true')
@@ -42,21 +37,30 @@ export function drawChart(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: 
       svgElement('path', { d, fill: color, 'fill-opacity': spec.kind === 'box' ? 0.5 : 0.85, ...edge }),
     )
   }
-  if (moved > 2) {
-    const place = { x: size.width, y: noteAt, 'text-anchor': 'end', 'font-size': 11 }
-    svg.append(svgText('Crowded dots are moved slightly.', { ...place, fill: theme.color['ink-3'] }))
-  }
   const [xs, ys] = [spots.map(({ x }) => x), spots.map(({ y }) => y)]
   const grid = new Grid(xs, ys, spots.length)
   const overlay = svgElement('svg', { ...size, 'font-family': theme.sans, 'aria-hidden': 'true' })
   return {
     layers: [svg, overlay],
     action,
-    runAt: (x, y, mouse) => spots[grid.nearest(x, y, mouse ? (radius ? 24 : 60) : Infinity)]?.dot.run ?? null,
+    runsAt(x, y, mouse) {
+      const hit = spots[grid.nearest(x, y, mouse ? (radius ? 24 : 60) : Infinity)]
+      if (!hit) return []
+      const below = spots.filter(
+        (spot) => spot !== hit && Math.hypot(spot.x - hit.x, spot.y - hit.y) < radius,
+      )
+      return [hit, ...below].map(({ dot }) => dot.run)
+    },
     mark(runs) {
       const rings = runs.flatMap(({ run, words }) => {
         const spot = spots.find(({ dot }) => dot.run === run)
-        return spot ? ring(spot, Math.max(5, radius + 3), words, grid, theme, size) : []
+        return spot
+          ? ring(spot, Math.max(5, radius + 3), words, grid, theme, {
+              top,
+              width: right,
+              height: size.height,
+            })
+          : []
       })
       overlay.replaceChildren(...rings)
     },

@@ -34,20 +34,20 @@ function stepsOf({ spread, si, fi }: Cell, unit: number): Step[] {
 /** Groups the dots by series and facet. */
 const samplesOf = (dots: readonly Dot[]) => groupsOf(dots, ({ s, f }) => `${s}/${f}`)
 
-/** A histogram, with each dot inside its bar. */
+/** A histogram, with each dot at its value inside its bar. */
 export function histogram(dots: readonly Dot[]): { bins: Bin[]; dots: Dot[] } {
   const values = dots.map(({ y }) => y)
-  const lo = Math.min(...values)
-  const width = (Math.max(...values) - lo) / BINS || 1
+  const [least, hi] = [Math.min(...values), Math.max(...values)]
+  // If all values are equal, their bar ends at that value, so that it does not reach beyond 100 %.
+  const lo = least === hi && hi > 0 ? 0 : least
+  const width = (hi - lo) / BINS || 1
   const startOf = ({ y }: Dot): number => lo + width * Math.min(BINS - 1, Math.floor((y - lo) / width))
   const found = { bins: [] as Bin[], dots: [] as Dot[] }
-  for (const sample of samplesOf(dots))
+  for (const sample of samplesOf(sortBy(dots, ({ y }) => y)))
     for (const inside of groupsOf(sample, startOf)) {
       const [from, { s, f }] = [startOf(inside[0]), inside[0]]
       found.bins.push({ from, to: from + width, share: (100 * inside.length) / sample.length, s, f })
-      found.dots.push(
-        ...inside.map((dot, k) => ({ ...dot, x: from + width / 2, y: (100 * (k + 0.5)) / sample.length })),
-      )
+      found.dots.push(...inside.map((dot, k) => ({ ...dot, x: dot.y, y: (100 * (k + 0.5)) / sample.length })))
     }
   return found
 }

@@ -24,11 +24,13 @@ interface Series extends SeriesStyle {
 
 const seriesCount = (spec: ChartSpec): number => Math.max(1, spec.series.length)
 
-/** Returns the horizontal distance between neighbouring boxes at the same x value, in pixels. */
-export const stride = ({ spec, gap }: Context): number =>
-  spec.kind === 'box' ? Math.min(90, (0.85 * gap) / seriesCount(spec)) : 0
+/** Returns the horizontal distance between the boxes or error bars of neighbouring series at one x value, in pixels. */
+export function stride({ spec, gap }: Context): number {
+  const hasBars = spec.series.length > 1 && new Set(spec.means.map(({ x }) => x)).size === 1
+  return Math.min(spec.kind === 'box' ? 90 : hasBars ? 44 : 0, (0.85 * gap) / seriesCount(spec))
+}
 
-/** Horizontal offset of a series, so that boxes do not overlap, px. */
+/** Horizontal offset of a series, so that boxes and error bars do not overlap, px. */
 export const shift = (context: Context, s: number): number =>
   (s - (seriesCount(context.spec) - 1) / 2) * stride(context)
 
@@ -52,9 +54,9 @@ export function marksOf(context: Context): Marks {
 }
 
 /** Draws the means with confidence bands, or with an error bar if there is only one mean. Biased means are hollow. */
-function lines({ spec, theme }: Context, { own, color, dash }: Series): Marks {
-  const mean = { ...own, x: 'x', y: 'y', stroke: color, strokeWidth: 2.4 }
-  const interval = { ...own, x: 'x', y1: 'low', y2: 'high' }
+function lines({ spec, theme }: Context, { own, dx, color, dash }: Series): Marks {
+  const mean = { ...own, dx, x: 'x', y: 'y', stroke: color, strokeWidth: 2.4 }
+  const interval = { ...own, dx, x: 'x', y1: 'low', y2: 'high' }
   const biased = spec.means.filter((m) => m.biased)
   const hollow = Plot.dot(biased, { ...mean, r: 8, fill: theme.color.panel, strokeWidth: 2 })
   if (spec.means.filter(own.filter).length < 2)

@@ -7,10 +7,10 @@ import { cut, type Size } from './scales'
 import { hueOf, type ChartSpec, type Row } from './spec'
 import { diamond, styleOf, type ChartTheme } from './style'
 import { halo, svgElement, svgText, wrapped, type Picture } from './svg'
-import { swarms } from './swarm'
+import { smallestOf, swarms } from './swarm'
 import type { Tie } from './tie'
 
-/** The heights of the axis with a note below it, of a group's heading, and of the text of a tie, px. */
+/** The heights of the axis with its title, of a group's heading, and of the text of a tie, px. */
 const [AXIS, HEADING, TIE] = [44, 28, 62]
 /** Rows are at least this high, so a chart with many rows is higher than its frame. */
 const LOWEST = 44
@@ -80,7 +80,7 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
   // The interval has a strip of its own below the dots.
   const strip = pitch < 90 ? 10 : 26
   const room = pitch - strip - (pitch < 90 ? 4 : 14)
-  const { radius, places, moved } = swarms(values, room, width < 560 ? 6 : 8, 3.5)
+  const { radius, offsets } = swarms(values, room, width < 560 ? 6 : 8, smallestOf(spec.dots.length))
   const spots: Picture['spots'] = []
   const middles: number[] = []
   let y = top
@@ -91,19 +91,17 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
     }
     const hue = styleOf(theme, hueOf(spec, row)).color
     const middle = (middles[i] = y + pitch - strip - room / 2 - 2)
-    const own = places[i]!
-    dotsAt
-      .get(keyOf(row))
-      ?.forEach((dot, k) => spots.push({ dot, x: own[k]!.along, y: middle + own[k]!.across }))
+    const own = offsets[i]!
+    dotsAt.get(keyOf(row))?.forEach((dot, k) => spots.push({ dot, x: x(dot.y), y: middle + own[k]! }))
     const mean = means.get(keyOf(row))
     if (mean) {
-      const reach = own.reduce((most, { across }) => Math.max(most, Math.abs(across)), 0) + radius + 4
+      const reach = own.reduce((most, across) => Math.max(most, Math.abs(across)), 0) + radius + 4
       const [start, line] = [
         middle - Math.min(reach, room / 2),
         Math.min(middle + reach + 12, y + pitch - strip / 2 - 1),
       ]
       svg.append(...interval([x(mean.low), x(mean.y), x(mean.high)], start, line, hue, mean.biased, theme))
-      if (i === 0 && strip > 10 && mean.half && !(tie && side && first === 0)) {
+      if (i === 0 && strip > 10 && mean.margin && !(tie && side && first === 0)) {
         const after = x(mean.high) + 180 < width
         const place = {
           x: after ? x(mean.high) + 10 : x(mean.low) - 10,
@@ -133,7 +131,7 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
         svgText(line, { x: 0, y: y + 17 + 13 * k, fill: color.ink, 'font-size': 12, 'font-weight': 650 }),
       ),
     )
-  if (!tie) return { svg, spots, radius, moved, noteAt: y + AXIS - 4 }
+  if (!tie) return { svg, spots, radius, top, right: width }
 
   const [a, b] = [middles[first]!, middles[last]!]
   const edge = side > 0 ? to : from
@@ -159,7 +157,7 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
     svgText(headline, { ...text, fill: color.ink, 'font-size': side ? 15 : 13, 'font-weight': 650 }),
     svgText(tie.text, { ...text, y: text.y + 20, fill: color['ink-2'] }),
   )
-  return { svg, spots, radius, moved, noteAt: y + AXIS - 4, action: { x: text.x, y: text.y + 24 } }
+  return { svg, spots, radius, top, right: width, action: { x: text.x, y: text.y + 24 } }
 }
 
 /** Draws a mean with its interval, as a bar at the height `y` and as a band from `top` down to the bar. */

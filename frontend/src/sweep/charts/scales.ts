@@ -43,7 +43,7 @@ const bands = ({ names }: Scale): Plot.ScaleOptions => ({
 
 function scaleX({ kind, x: { names, log, extent } }: ChartSpec, inset: number): Plot.ScaleOptions {
   if (names) return { type: 'linear', domain: [-0.5, names.length - 0.5] }
-  if (kind === 'histogram') return { type: 'linear', nice: true, inset }
+  if (kind === 'histogram') return { type: 'linear', inset }
   const scale = { type: log ? 'log' : 'linear', inset } as const
   if (!extent) return scale
   const [lo, hi] = extent
@@ -55,7 +55,7 @@ function scaleX({ kind, x: { names, log, extent } }: ChartSpec, inset: number): 
  * Returns the tick options of an x axis that is `inner` pixels wide. Ticks are at the swept values if those are listed,
  * thinned out to fit, and automatic otherwise.
  */
-export function ticksOf({ names, at, log, share }: Scale, inner: number): Plot.AxisXOptions {
+export function ticksOf({ names, at, log, share }: Scale, inner: number, inset: number): Plot.AxisXOptions {
   if (names) {
     const every = Math.max(1, Math.ceil((names.length * 34) / inner))
     const shown = range(names.length).filter((i) => i % every === 0)
@@ -67,9 +67,14 @@ export function ticksOf({ names, at, log, share }: Scale, inner: number): Plot.A
     const ticks = log ? 6 : Math.max(2, Math.floor(inner / 70))
     return share ? { ticks, tickFormat } : log ? { ticks, tickFormat: ',' } : { ticks }
   }
-  const widest = Math.max(...at.map((v) => tickFormat(v).length)) * 7 + 12
-  const every = log ? 1 : Math.max(1, Math.ceil((at.length * widest) / inner))
-  const shown = at.filter((_, i) => i % every === 0)
+  const on = (v: number): number => (log ? Math.log(v) : v)
+  const perUnit = (inner - 2 * inset) / (on(Math.max(...at)) - on(Math.min(...at)))
+  const shown: number[] = []
+  for (const v of at.toSorted((a, b) => a - b)) {
+    const last = shown.at(-1)
+    const needs = (other: number): number => 3.5 * (tickFormat(v) + tickFormat(other)).length + 8
+    if (last === undefined || (on(v) - on(last)) * perUnit >= needs(last)) shown.push(v)
+  }
   return { ticks: shown, tickFormat }
 }
 

@@ -4,6 +4,8 @@ import type { SweepDots, SweepSpread } from '../../wire/messages.gen'
 import { measureOf } from '../measures'
 import type { Dimension } from '../dimensions'
 import type { Cell, ChartKind, View } from '../results'
+import { histogram } from './distributions'
+import { ticksOf } from './scales'
 import { wrapped } from './svg'
 import { nextInChart } from '../keyboard'
 import { hueOf, specOf } from './spec'
@@ -88,7 +90,7 @@ describe('the data of a chart', () => {
       series: null,
       facet: null,
     })
-    expect(means).toMatchObject([{ low: 0, high: 100, half: 70 }])
+    expect(means).toMatchObject([{ low: 0, high: 100 }])
   })
 
   it('a line chart has means with intervals, and dots only for the points that it shows', () => {
@@ -130,7 +132,7 @@ describe('the data of a chart', () => {
   it('the largest value of a histogram is in its last bar', () => {
     const last = spec('histogram')
       .bins.filter((b) => b.s === 0)
-      .at(2)
+      .at(-1)
     expect(last?.to).toBeCloseTo(3)
     expect(last?.share).toBe(25)
   })
@@ -206,6 +208,18 @@ describe('the data of a chart', () => {
   })
 })
 
+it('a histogram of equal values has its dots at that value, and no bar beyond it', () => {
+  const { bins, dots: within } = histogram([0, 1].map((run) => ({ x: 0, y: 100, run, s: 0, f: 0 })))
+  expect(within.map(({ x }) => x)).toEqual([100, 100])
+  expect(bins[0]?.to).toBeCloseTo(100)
+})
+
+it('ticks at uneven values are left out where they would touch', () => {
+  const scale = { label: '', share: true, at: [0, 0.05, 0.1, 0.25, 0.5] }
+  expect(ticksOf(scale, 700, 20).ticks).toEqual(scale.at)
+  expect(ticksOf(scale, 310, 12).ticks).toEqual([0, 0.1, 0.25, 0.5])
+})
+
 it('the title of an exported chart is wrapped between words', () => {
   expect(wrapped('a line that is long', 9)).toEqual(['a line', 'that is', 'long'])
   expect(wrapped('unbreakable', 4)).toEqual(['unbreakable'])
@@ -222,10 +236,10 @@ it('an axis of bytes uses the SI prefix of the largest mean throughout', () => {
     series: null,
     facet: null,
   }
-  const { y, means, formatMean } = specOf(given)
+  const { y, means } = specOf(given)
   expect(y.label).toBe('bytes sent (kB)')
   expect(means.map((mean) => mean.y)).toEqual([0.5, 12])
-  expect(formatMean(12, 0.3)).toBe('12.0 ± 0.3')
+  expect(means.map(({ value }) => value)).toEqual(['0.50', '12.00'])
   const { tiles } = specOf({ ...given, view: { ...view, chart: 'heat' } })
   expect(tiles.map(({ label }) => label)).toEqual(['500 B', '12.0 kB'])
 })
@@ -234,7 +248,8 @@ describe('rows of dots', () => {
   const measure = measureOf('healed_s')
   const protocols = { ...protocol, protocols: ['psvr', 'mpl'] }
   const given = { view, cells, dots, measure, x: protocols, series: degree, facet: null }
-  const alone = specOf({ ...given, cells: cells.slice(0, 2), series: null })
+  const repeated = cells.slice(0, 2).map((cell) => ({ ...cell, spread: { ...cell.spread, n: 9 } }))
+  const alone = specOf({ ...given, cells: repeated, series: null })
 
   it('have a name, a mean and an interval', () =>
     expect(alone.rows).toMatchObject([
@@ -268,12 +283,8 @@ describe('rows of dots', () => {
     [0.5, 1.5, null],
     [0, 0, null],
   ])('a paired difference from %d to %d gives the tie %j', (ci95_low, ci95_high, tie) => {
-    const rows = alone.rows.map((row) => ({
-      ...row,
-      cell: { ...row.cell, spread: { ...row.cell.spread, n: 9 } },
-    }))
     const pair = { point_a: 0, point_b: 1, metric: 'healed_s', n: 9, mean: 1, ci95_low, ci95_high }
-    expect(tieOf(rows, [pair], measure)).toEqual(tie)
+    expect(tieOf(alone.rows, [pair], measure)).toEqual(tie)
   })
 })
 

@@ -1,11 +1,12 @@
 /** Computes the data of a chart from a sweep's results, independently of pixels and colours. */
 import type { SweepDots } from '../../wire/messages.gen'
-import { formatMeasure, formatMean, takesPrefix, unitOf } from '../measures'
+import { formatMeasure, takesPrefix, unitOf } from '../measures'
 import type { Measure } from '../measures'
 import { capitalise, count } from '../../util/format'
 import { fullNames, isShare, valueName } from '../dimensions'
 import type { Dimension } from '../dimensions'
 import { isComposite } from '../fields'
+import { intervalOf, meanTexts } from '../intervals'
 import type { Cell, ChartKind, View } from '../results'
 import { ecdf, histogram, type Bin, type Dot, type Step } from './distributions'
 
@@ -14,8 +15,10 @@ export interface Mean {
   y: number
   low: number
   high: number
-  /** Half of the interval, also where the band is cut. */
-  half: number
+  /** "14.8", "± 1.7" and "loss 5 %" */
+  value: string
+  margin: string
+  place: string
   s: number
   f: number
   /** Drawn hollow. */
@@ -86,8 +89,6 @@ export interface ChartSpec {
   tiles: Tile[]
   /** The runs that can be selected. In a heat map they are the median runs of the tiles, and are not drawn. */
   dots: Dot[]
-  /** "6.08 ± 0.42" */
-  formatMean: (mean: number, half: number) => string
 }
 
 interface Given {
@@ -142,21 +143,17 @@ export function specOf(given: Given): ChartSpec {
     y: { label: outcome, log: view.logY },
     series: series ? fullNames(series) : [],
     facets: facet ? fullNames(facet).map(capitalise) : [],
-    rows: hasRows(view, x) ? rowsOf(given, name, size) : [],
+    rows: hasRows(view, x) ? rowsOf(given, name) : [],
     means: [],
     boxes: [],
     bins: [],
     steps: [],
     tiles: [],
     dots: dotsOf(given, place, unit),
-    formatMean: (mean, half) =>
-      formatMean(mean / unit, half / unit, measure, size)
-        .filter(Boolean)
-        .join(' ± '),
   }
   switch (kind) {
     case 'lines':
-      spec.means = cells.flatMap((c) => meanOf(c, place(c), unit))
+      spec.means = meansOf(given, place, unit)
       break
     case 'box':
       spec.boxes = cells.flatMap((c) => boxOf(c, place(c), unit))
@@ -218,32 +215,42 @@ function alongX(x: Dimension | null, log: boolean): Scale {
   }
 }
 
-/** Returns a cell's mean and confidence interval in axis units, or an empty list if it has no mean. */
-function meanOf({ spread, si, fi, biased }: Cell, x: number, unit: number): Mean[] {
-  if (spread.mean === null) return []
-  // The interval of few runs may reach below 0 or above 100 %, where no run is.
-  const least = (spread.min ?? 0) >= 0 ? 0 : -Infinity
-  const most = unit === 100 && (spread.max ?? 0) <= 1 ? 1 : Infinity
-  const low = Math.max(least, spread.ci95_low ?? spread.mean)
-  const high = Math.min(most, spread.ci95_high ?? spread.mean)
-  const half = ((spread.ci95_high ?? spread.mean) - spread.mean) * unit
-  return [{ x, y: spread.mean * unit, low: low * unit, high: high * unit, half, s: si, f: fi, biased }]
+/** Returns the means and confidence intervals in axis units, for the cells that have a mean. */
+function meansOf({ cells, measure, x }: Given, place: (c: Cell) => number, unit: number): Mean[] {
+  const textsOf = meanTexts(cells, measure)
+  return cells.flatMap((cell) => {
+    const { spread, xi, si: s, fi: f, biased } = cell
+    if (spread.mean === null) return []
+    const [low, high] = intervalOf(cell, measure)
+    const [value, margin] = textsOf(cell)
+    const words = { value, margin, place: x ? valueName(x, xi) : '' }
+    return {
+      x: place(cell),
+      y: spread.mean * unit,
+      low: low * unit,
+      high: high * unit,
+      s,
+      f,
+      biased,
+      ...words,
+    }
+  })
 }
 
 /** Returns a row for each cell. With series, the values of x become headings. */
-function rowsOf({ cells, measure, x, series, facet }: Given, unit: string, size: number): Row[] {
+function rowsOf({ cells, measure, x, series, facet }: Given, unit: string): Row[] {
   const [seriesNames, facetNames] = [series && fullNames(series), facet && fullNames(facet)]
   // Rows have no axis title, and a value such as "on" says nothing without the name of its parameter.
   const title = !x || x.protocols || isComposite(x.key) ? '' : x.title
+  const textsOf = meanTexts(cells, measure)
   return cells
     .toSorted((a, b) => a.fi - b.fi || a.xi - b.xi || a.si - b.si)
     .map((cell) => {
       const { xi, si, fi, biased, spread } = cell
-      const { mean, ci95_high, min, max, unhealed } = spread
+      const { mean, unhealed } = spread
       const own = x && title && series ? [valueName(x, xi)] : [title, x?.names[xi]]
       const names = [facetNames?.[fi], ...own, seriesNames?.[si]].filter(Boolean)
-      const half = mean === null || ci95_high === null || min === max ? null : ci95_high - mean
-      const [value, margin] = mean === null ? [] : formatMean(mean, half, measure, size)
+      const [value, margin] = textsOf(cell)
       return {
         x: xi,
         s: si,
@@ -251,8 +258,8 @@ function rowsOf({ cells, measure, x, series, facet }: Given, unit: string, size:
         cell,
         name: names.pop() ?? 'All runs',
         group: capitalise(names.join(', ')),
-        value: value ? `${value} ${unit}`.trim() + (biased ? '*' : '') : '–',
-        margin: margin ? `± ${margin} ${unit}`.trim() : '',
+        value: mean === null ? value : `${value} ${unit}`.trim() + (biased ? '*' : ''),
+        margin: margin.startsWith('±') ? `${margin} ${unit}`.trim() : margin,
         note: unhealed ? `${count(unhealed)} did not heal` : '',
       }
     })

@@ -13,10 +13,9 @@ export interface Picture {
   spots: (Point & { dot: Dot })[]
   /** The radius of the dots; 0: they are not drawn. */
   radius: number
-  /** The largest distance of a dot from its value, px. */
-  moved: number
-  /** The height of the line that is free for a note. */
-  noteAt: number
+  /** The label of a selected dot stays within these edges, px. */
+  top: number
+  right: number
   /** Where the button for more seeds belongs. */
   action?: Point
 }

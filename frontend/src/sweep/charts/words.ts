@@ -1,12 +1,11 @@
 /** Draws the text on a chart: the names of the series, and the label of the selected run. */
 import type * as Plot from '@observablehq/plot'
 import type { Grid } from '../../canvas/grid'
-import { groupsOf, maxBy, minBy, sortBy } from '../../util/lists'
+import { groupsOf, maxBy, minBy, range, sortBy } from '../../util/lists'
 import { cut, type Size } from './scales'
 import type { ChartSpec } from './spec'
 import { styleOf, type ChartTheme } from './style'
 import { halo, svgElement, svgText, type Point } from './svg'
-import { apart } from './swarm'
 
 /** The height of the label at the end of a line, px. */
 export const END_LABEL = 36
@@ -18,6 +17,25 @@ const DIRECTIONS = [
   [-1, 0],
   [0, 1],
 ] as const
+
+const widthOf = (name: string): number => SWATCH + 8.2 * name.length
+
+/** Returns the width of the labels at the ends of the lines, px. */
+export const endWidth = ({ series }: ChartSpec): number => Math.max(160, ...series.map(widthOf))
+
+/** Moves ascending positions as little as possible (least squares) until they are at least `gap` apart. */
+export function apart(positions: readonly number[], gap: number): number[] {
+  const blocks: { start: number; n: number }[] = []
+  for (const position of positions) {
+    let [start, n] = [position, 1]
+    for (let last; (last = blocks.at(-1)) && last.start + last.n * gap > start; blocks.pop()) {
+      start = (last.start * last.n + (start - last.n * gap) * n) / (last.n + n)
+      n += last.n
+    }
+    blocks.push({ start, n })
+  }
+  return blocks.flatMap(({ start, n }) => range(n).map((k) => start + k * gap))
+}
 
 /** Draws the name of a series after a sample of its line and symbol. */
 function named(name: string, series: number, { x, y }: Point, theme: ChartTheme): Element[] {
@@ -43,7 +61,7 @@ export function legend(
   const elements: Element[] = []
   let [x, line] = [0, 1]
   for (const [s, name] of names.entries()) {
-    const needs = SWATCH + 7.2 * name.length + 14
+    const needs = widthOf(name) + 16
     if (x && x + needs > width) [x, line] = [0, line + 1]
     const y = 20 * line - 7
     if (line > MOST_LEGEND_LINES) {
@@ -58,7 +76,7 @@ export function legend(
   return { elements, height: names.length && 20 * line + 6 }
 }
 
-/** Draws the name and last value of each line at its right end, above `bottom` and without overlaps. */
+/** Draws the name of each line at its right end, with its mean at the last x value, above `bottom` and without overlaps. */
 export function endLabels(
   spec: ChartSpec,
   theme: ChartTheme,
@@ -72,12 +90,15 @@ export function endLabels(
     ends.map((end) => scale.apply(end.y)),
     END_LABEL,
   )
-  return ends.flatMap(({ s, y: mean, half }, k) => {
-    const y = Math.min(Math.max(wanted[k]!, 24 + k * END_LABEL), bottom - (ends.length - 1 - k) * END_LABEL)
-    const value = `${spec.formatMean(mean, half)} ${spec.unit}`
+  const last = maxBy(ends, (end) => end.x)
+  const small = { fill: theme.color['ink-2'], 'font-size': 12 }
+  return ends.flatMap((end, k) => {
+    const y = Math.min(Math.max(wanted[k]!, 36 + k * END_LABEL), bottom - (ends.length - 1 - k) * END_LABEL)
+    const value = end.x === last?.x ? [end.value, end.margin, spec.unit].filter(Boolean).join(' ') : ''
     return [
-      ...named(cut(spec.series[s] ?? '', 16), s, { x, y: y - 3 }, theme),
-      svgText(value, { x: x + SWATCH, y: y + 13, fill: theme.color['ink-2'], 'font-size': 12 }),
+      ...(k ? [] : [svgText(cut(`At ${last?.place}:`, 25), { ...small, x, y: y - 22 })]),
+      ...named(spec.series[end.s] ?? '', end.s, { x, y: y - 3 }, theme),
+      svgText(value, { ...small, x: x + SWATCH, y: y + 13 }),
     ]
   })
 }
@@ -89,7 +110,7 @@ export function ring(
   [title, value]: [string, string],
   dots: Grid,
   theme: ChartTheme,
-  { width, height }: Size,
+  { top, width, height }: Size & { top: number },
 ): Element[] {
   const { ink } = theme.color
   const [halfWidth, halfHeight] = [3.6 * Math.max(title.length, value.length) + 4, 18]
@@ -100,7 +121,8 @@ export function ring(
       const cx = Math.max(halfWidth, Math.min(width - halfWidth, wanted))
       const cy = y + dy * (r + gap + halfHeight)
       const [w, h] = [halfWidth + r - 3, halfHeight + r - 3]
-      let hidden = cy < halfHeight || cy > height - 40 - halfHeight || (dx && cx !== wanted) ? Infinity : 0
+      let hidden =
+        cy < top + halfHeight || cy > height - 40 - halfHeight || (dx && cx !== wanted) ? Infinity : 0
       dots.within(cx - w, cy - h, cx + w, cy + h, (i) => {
         if (Math.abs(dots.x[i]! - cx) < w && Math.abs(dots.y[i]! - cy) < h) hidden++
       })

@@ -14,6 +14,7 @@
   import type { Result } from '../result.svelte'
   import { isNavigationKey, nextInChart } from '../keyboard'
   import { openRun } from '../openRun'
+  import ChartWithoutValues from './ChartWithoutValues.svelte'
   import ResultTable from './ResultTable.svelte'
 
   interface Props {
@@ -82,10 +83,29 @@
       : `${seed}: ${value}`
   })
 
-  /** Returns the number of the run near the pointer, or null. */
-  function at(e: MouseEvent): number | null {
+  /** Returns the numbers of the runs at the pointer, the nearest first. */
+  function at(e: MouseEvent): number[] {
     const box = host?.getBoundingClientRect()
-    return (box && result.chart?.runAt(e.clientX - box.left, e.clientY - box.top, mouse)) ?? null
+    return (box && result.chart?.runsAt(e.clientX - box.left, e.clientY - box.top, mouse)) ?? []
+  }
+
+  /** The nearest run at the last click. */
+  let clicked: number | undefined
+  /** Selects the run at the pointer. Further clicks at the same place select the runs that it hides. */
+  async function click(e: MouseEvent): Promise<void> {
+    const runs = at(e)
+    const run = runs[runs[0] === clicked ? (runs.indexOf(result.selected ?? -1) + 1) % runs.length : 0]
+    clicked = runs[0]
+    if (run === undefined) return
+    hovered = null
+    await choose(run)
+  }
+
+  /** Selects a run, and scrolls to its sentence, which is below the chart in a narrow window. */
+  async function choose(run: number): Promise<void> {
+    await result.select(run)
+    await tick()
+    document.querySelector('.run-pane > header')?.scrollIntoView({ block: 'nearest' })
   }
 
   /** Moves the selection on a navigation key, and opens the selected run on Enter. */
@@ -108,6 +128,8 @@
 
 {#if isTable}
   <ResultTable {result} />
+{:else if result.cells.every(({ spread }) => spread.mean === null)}
+  <ChartWithoutValues {result} {choose} />
 {:else}
   <div class="frame">
     <!-- A chart with many rows is higher than its frame. -->
@@ -125,12 +147,9 @@
         {@attach (chart) => claimSwipes(chart, 'pan-y')}
         onkeydown={key}
         onpointerdown={(e) => (mouse = e.pointerType === 'mouse')}
-        onpointermove={(e) => (mouse = e.pointerType === 'mouse') && (hovered = at(e))}
+        onpointermove={(e) => (mouse = e.pointerType === 'mouse') && (hovered = at(e)[0] ?? null)}
         onpointerleave={() => (hovered = null)}
-        onclick={(e) => {
-          const run = at(e)
-          if (run !== null) void result.select(run)
-        }}
+        onclick={(e) => void click(e)}
       >
         <span class="aloud" role="status">{spoken}</span>
       </div>

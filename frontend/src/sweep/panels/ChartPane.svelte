@@ -6,11 +6,12 @@
   import { theme } from '../../util/theme.svelte'
   import { averaging, leftOut } from '../averaging'
   import { specOf } from '../charts/spec'
-  import { colorsOf } from '../dimensions'
-  import { caption, coverage, findingOf } from '../finding'
+  import { colorsOf, valueName } from '../dimensions'
+  import { caption, coverage, findingOf, hasHollow } from '../finding'
   import { splitAtNames } from '../headline'
   import { withoutBreaks } from '../measures'
   import type { Result } from '../result.svelte'
+  import { fixedAxes } from '../results'
   import Chart from './Chart.svelte'
   import ChartControls from './ChartControls.svelte'
   import Exports from './Exports.svelte'
@@ -27,9 +28,11 @@
       ...shown,
       compared: result.document?.compare ?? null,
       progress,
+      held: view ? fixedAxes(view, result.dims).map(({ dim, at }) => valueName(dim, at)) : [],
       differences: result.summary?.differences ?? [],
     }),
   )
+  const seeds = $derived(progress.state === 'final' ? (result.document?.repetitions ?? null) : null)
   const base = $derived.by(() => {
     const scenario = result.document?.base
     if (!scenario) return ''
@@ -39,10 +42,10 @@
     const name = varied('protocol') || !result.protocol ? '' : `protocol ${result.protocol.title}`
     const network = varied('topology') || !scenario.name ? '' : `based on the run “${scenario.name}”`
     const warmup = scenario.warmup_s && !varied('warmup_s') ? `after a warm-up of ${scenario.warmup_s} s` : ''
-    return [network, size, name, warmup].filter(Boolean).join(', ')
+    const repeated = seeds && `${plural(seeds, 'seed')} per point`
+    return [network, size, name, warmup, repeated].filter(Boolean).join(', ')
   })
   const drawn = $derived(view?.dots ? dots : null)
-  const seeds = $derived(progress.state === 'final' ? (result.document?.repetitions ?? null) : null)
   const averaged = $derived(averaging(measure, cells, seeds))
   const under = $derived(
     spec && view ? `${caption(base, view, result.dims, cells, spec)} ${averaged}`.trim() : '',
@@ -57,7 +60,7 @@
       thinned,
       coverage(progress, drawn?.of ?? null),
       result.summary?.truncated && 'Only the first points are drawn; the export has them all.',
-      cells.some(({ biased }) => biased) && 'Hollow marks and * look better than they are; see Details.',
+      hasHollow(cells) && 'Hollow marks and * look better than they are; see Details.',
     ]
       .filter(Boolean)
       .join(' '),

@@ -17,7 +17,8 @@
     (result.job?.name ?? 'sweep')
       .replace(/[^\w-]+/g, '-')
       .toLowerCase()
-      .slice(0, 60) || 'sweep',
+      .slice(0, 60)
+      .replace(/^-+|-+$/g, '') || 'sweep',
   )
   const files = [
     ['rows.parquet', 'All runs, Parquet'],

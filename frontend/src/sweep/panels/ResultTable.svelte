@@ -2,7 +2,8 @@
 <script lang="ts">
   import { groupsOf, sortBy } from '../../util/lists'
   import { blocksOf } from '../columns'
-  import { formatMean, unitOf } from '../measures'
+  import { meanTexts } from '../intervals'
+  import { unitOf } from '../measures'
   import { fullNames } from '../dimensions'
   import type { Cell } from '../results'
   import type { Result } from '../result.svelte'
@@ -29,6 +30,8 @@
     ),
   )
 
+  const figures = $derived(meanTexts(result.cells, result.measure))
+
   /** Columns that do not fit go into further blocks below. */
   const CHARACTER_PX = 8
   let width = $state(0)
@@ -37,26 +40,15 @@
     const texts = result.cells.flatMap(figures)
     const words = columns.flatMap((xi) => x?.names[xi]?.split(' ') ?? [])
     const longest = (all: string[]): number => all.reduce((most, text) => Math.max(most, text.length), 0)
-    return Math.max(72, CHARACTER_PX * Math.max(3 + longest(texts), longest(words)))
+    return Math.max(72, CHARACTER_PX * Math.max(1 + longest(texts), longest(words)))
   })
   const blocks = $derived(width ? blocksOf(columns, width - labels_px, column_px) : [columns])
-
-  /** The mean, and half of its interval unless all runs are equal. */
-  function figures({ spread: { mean, ci95_high, min, max } }: Cell): string[] {
-    if (mean === null) return ['–']
-    return formatMean(
-      mean,
-      ci95_high === null || min === max ? null : ci95_high - mean,
-      result.measure,
-      unit.size,
-    )
-  }
 </script>
 
 {#snippet entry(cell: Cell)}
-  {const [mean, half] = $derived(figures(cell))}
+  {const [mean, margin] = $derived(figures(cell))}
   {mean}{#if cell.biased && cell.spread.mean !== null}*{/if}
-  {#if half}<span class="mute">± {half}</span>{/if}
+  {#if margin}<span class="mute">{margin}</span>{/if}
   {#if cell.spread.unhealed}
     <button
       class="unhealed"
