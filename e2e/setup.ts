@@ -111,6 +111,7 @@ export async function measureBy(page: Page, from: string, to: string | RegExp): 
   await page.getByTestId('sweep-sentence').getByRole('button', { name: from }).click()
   await page
     .getByRole('dialog', { name: 'What is measured' })
-    .getByRole('button', { name: to, exact: true })
+    .getByRole('button')
+    .getByText(to, { exact: true })
     .click()
 }

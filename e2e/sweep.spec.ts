@@ -177,6 +177,12 @@ test.describe('a sweep', () => {
     await expectUncovered(page, 'the questions')
     await page.getByRole('button', { name: 'Your own question' }).click()
     await expectUncovered(page, 'the form')
+    const sentence = page.getByTestId('sweep-sentence')
+    await expect(sentence).not.toContainText('10 to 80 nodes')
+    await sentence.getByRole('button', { name: 'PSVR' }).click()
+    await sentence.getByRole('checkbox', { name: 'Flooding' }).check()
+    await sentence.getByRole('checkbox', { name: 'MPL' }).check()
+    await expect(sentence).toContainText('Compare 3 protocols')
   })
 
   test('of an imported network gets traffic, and adjusts parameters that depend on the swept one @slow', async ({
@@ -222,7 +228,13 @@ test.describe('a sweep', () => {
       return (await (await page.request.get(`/api/sweeps/${id}/document`)).json()) as object
     }
     const before = await stored()
-    await page.getByRole('button', { name: 'Add seeds' }).click()
+    // The button counts the runs of the sentence, with its changes.
+    await page.getByRole('button', { name: '3 seeds' }).click()
+    await page.getByRole('spinbutton', { name: 'Seeds' }).fill('7')
+    await page.keyboard.press('Enter')
+    await expect(page.getByRole('button', { name: 'Add seeds (22 more runs)' })).toBeEnabled()
+    await page.getByRole('button', { name: 'Discard changes' }).click()
+    await page.getByRole('button', { name: 'Add seeds (18 more runs)' }).click()
     await expect(page.getByTestId('sweep-done')).toHaveText('24 of 24 runs', { timeout: 200_000 })
     expect(await stored()).toEqual({ ...before, repetitions: 12 })
     await page.getByRole('button', { name: '12 seeds' }).click()

@@ -1,7 +1,7 @@
 /** Tests the text form of axes, and the reading of sweep documents. */
 import { describe, expect, it } from 'vitest'
 import type { Param } from '../wire/messages.gen'
-import { shortAxis, parseAxis, parseValues, formatAxis } from './axisText'
+import { exampleOf, shortAxis, parseAxis, parseValues, formatAxis } from './axisText'
 import { labelOf, lengthOf, readSweep, runsOf, valueText, valueAt, valuesOf } from './document'
 import type { Axis, PlainAxis } from './document'
 
@@ -146,4 +146,31 @@ it('lists sets, infinity and none on an axis', () => {
   })
   expect(parseValues('p', '1, inf, none', limit)).toEqual({ axis: { path: 'p', values: [1, 'inf', null] } })
   expect(parseValues('p', '1…5 step 2', limit)).toEqual({ axis: { path: 'p', from: 1, to: 5, step: 2 } })
+})
+
+describe('a loss', () => {
+  const loss = (text: string) => parseAxis('radio.loss', text, { lo: 0, hi: 1 })
+  it.each([
+    ['10 %, 20 %', { values: [0.1, 0.2] }],
+    ['0.5, 7%', { values: [0.005, 0.07] }],
+    ['0.1, 0.2', { values: [0.1, 0.2] }],
+    ['0…20 % step 5', { from: 0, to: 0.2, step: 0.05 }],
+    ['1 %…16 % times 2', { from: 0.01, to: 0.16, step: 2, scale: 'log' as const }],
+  ])('is read from %j, and written in per cent', (text, values) => {
+    const axis = { path: 'radio.loss', ...values }
+    expect(loss(text)).toEqual({ axis })
+    expect(formatAxis(axis)).toContain('%')
+    expect(loss(formatAxis(axis))).toEqual({ axis })
+  })
+  it('above 100 % is refused', () => expect(loss('120 %')).toHaveProperty('wrong'))
+})
+
+it.each([
+  ['radio.loss', { lo: 0, hi: 1 }],
+  ['x', { lo: 0, hi: 1, open: true }],
+  ['x', { lo: 1, hi: 4, integer: true }],
+  ['x', { lo: 100, hi: Infinity }],
+])('the examples for %s in %j are allowed', (path, limits) => {
+  for (const text of exampleOf(path, limits).split(' or '))
+    expect(parseAxis(path, text, limits)).toHaveProperty('axis')
 })

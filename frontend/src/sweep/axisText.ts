@@ -3,6 +3,7 @@ import { itemsOf, readParam } from '../run/paramText'
 import { rangeOf } from '../util/numberRange'
 import type { NumberRange } from '../util/numberRange'
 import type { Param } from '../wire/messages.gen'
+import { asPercent, isShare } from './dimensions'
 import { lengthOf, formatNumber, valueText } from './document'
 import type { CountAxis, PlainAxis, StepAxis, Value } from './document'
 
@@ -20,10 +21,34 @@ const MOST_VALUES = 1_000_000
 
 /** Parses a list or a range; without a step or count a range has at most eleven values. */
 export function parseAxis(path: string, text: string, limits: NumberRange): Read {
-  const given = text.trim()
-  if (!given) return { wrong: 'values are needed, as in 8, 16, 30 or 8…30 step 2' }
+  const isPercent = isShare(path) && text.includes('%')
+  const given = (isPercent ? text.replace(/\s*%/g, '') : text).trim()
+  const example = exampleOf(path, limits)
+  if (!given) return { wrong: `values are needed, as in ${example}` }
+  const own = isPercent ? { ...limits, lo: 100 * limits.lo, hi: 100 * limits.hi } : limits
   const range = RANGE.exec(given)
-  return range ? readRange(path, range, limits) : readList(path, given, limits)
+  const read = range ? readRange(path, range, own) : readList(path, given, own, example)
+  if ('axis' in read) return isPercent ? { axis: inShares(read.axis) } : read
+  return isShare(path) && !isPercent && read.wrong.includes('not allowed')
+    ? { wrong: `${read.wrong}; for per cent, write ${example}` }
+    : read
+}
+
+/** Returns an example of a list and of a range that the limits allow. */
+export function exampleOf(path: string, { lo, hi, open }: NumberRange): string {
+  if (isShare(path)) return '5 %, 10 %, 20 % or 0…20 % step 5'
+  if (lo < 8 && hi >= 30) return '8, 16, 30 or 8…30 step 2'
+  const to = Number.isFinite(hi) ? hi : 4 * lo
+  const [a, b] = [open ? (lo + to) / 2 : lo, to].map(formatNumber)
+  return `${a}, ${b} or ${a}…${b} in 3 values`
+}
+
+/** Converts an axis from per cent to shares. */
+function inShares(axis: PlainAxis): PlainAxis {
+  const share = (x: Value): number => Number((Number(x) / 100).toPrecision(12))
+  if ('values' in axis) return { ...axis, values: axis.values.map(share) }
+  const step = 'step' in axis && axis.scale !== 'log' && { step: share(axis.step) }
+  return { ...axis, from: share(axis.from), to: share(axis.to), ...step }
 }
 
 /** Parses the values of a parameter that takes more than numbers. The server checks them. */
@@ -36,12 +61,11 @@ export function parseValues(path: string, text: string, p: Param): Read {
   return values.length ? { axis: { path, values } } : { wrong: 'values are needed' }
 }
 
-function readList(path: string, text: string, limits: NumberRange): Read {
+function readList(path: string, text: string, limits: NumberRange, example: string): Read {
   const words = text.split(text.includes(';') ? /\s*;\s*/ : /\s*,\s+|\s+|,(?!\d{3}\b)/).filter(Boolean)
   const values = words.map(numberOf)
   const odd = words.find((_, i) => !Number.isFinite(values[i]))
-  if (odd !== undefined)
-    return { wrong: `“${odd}” is not a number; write 8, 16, 30 or 8…30 step 2, or 1…1000 in 4 values, log` }
+  if (odd !== undefined) return { wrong: `“${odd}” is not a number; write ${example}` }
   const twice = values.find((v, i) => values.indexOf(v) !== i)
   if (twice !== undefined) return { wrong: `${formatNumber(twice)} is listed twice` }
   const wrong = values.map((v) => rangeError(v, limits)).find(Boolean)
@@ -109,9 +133,14 @@ function rangeError(value: number, limits: NumberRange): string | null {
 
 /** Formats an axis as a list or a range, in the syntax that `parseAxis` reads. */
 export function formatAxis(axis: PlainAxis): string {
-  if ('values' in axis) return axis.values.map((v, i) => axis.labels?.[i] ?? valueText(v)).join(', ')
-  const range = `${formatNumber(axis.from)}…${formatNumber(axis.to)}`
-  if ('step' in axis) return `${range} ${axis.scale === 'log' ? 'times' : 'step'} ${formatNumber(axis.step)}`
+  const text = (v: Value): string =>
+    isShare(axis.path) && typeof v === 'number' ? asPercent(v) : valueText(v)
+  if ('values' in axis) return axis.values.map((v, i) => axis.labels?.[i] ?? text(v)).join(', ')
+  const range = `${text(axis.from)}…${text(axis.to)}`
+  if ('step' in axis)
+    return axis.scale === 'log'
+      ? `${range} times ${formatNumber(axis.step)}`
+      : `${range} step ${text(axis.step)}`
   return `${range} in ${axis.count} values${axis.scale === 'log' ? ', log' : ''}`
 }
 

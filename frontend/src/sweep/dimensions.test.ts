@@ -16,3 +16,17 @@ test('an axis of whole event lists has the values of the result rows', () => {
   expect(dims(axis)[0]?.values).toEqual(['[]', '[{"do":"restore-all","t":1}]'])
   expect(pointName({ events: 'repair' }, dims({ ...axis, labels: ['none', 'repair'] }))).toBe('events repair')
 })
+
+const PREPARED = import.meta.glob<{ axes: Axis[] }>('../../../examples/sweeps/*.json', {
+  eager: true,
+  import: 'default',
+})
+
+test('the values of every prepared sweep have distinct names without JSON', () => {
+  const all = Object.values(PREPARED).flatMap(({ axes }) => axes.flatMap((axis) => dims(axis)))
+  expect(all.length).toBeGreaterThan(10)
+  for (const { names } of all) {
+    expect(names.join('\n')).not.toMatch(/[[{"]|with .* with /)
+    expect(new Set(names).size).toBe(names.length)
+  }
+})

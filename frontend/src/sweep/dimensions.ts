@@ -46,12 +46,15 @@ export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
     const plain = 'values' in first ? own : brief(raw, own)
     const rounded = numeric && isShare(first.path) ? plain.map((text) => asPercent(Number(text))) : plain
     const told = others.filter((other) => !inProportion(raw, valuesOf(other)))
+    // Labels stand for a whole setting, which would be too long to spell out. So do selections of nodes.
+    const isNamed = 'labels' in first && first.labels && new Set(own).size === own.length
+    const spelt = isNamed && (told.length > 1 || told.some(isStructured)) ? [] : told
     const shown = (other: PlainAxis, i: number): string => {
       const text = labelOf(other, i)
       return isShare(other.path) && text === String(valuesOf(other)[i]) ? asPercent(Number(text)) : text
     }
     const names = rounded.map((text, i) =>
-      [text, ...told.map((o) => `with ${title(o.path).title.toLowerCase()} ${shown(o, i)}`)].join(' '),
+      [text, ...spelt.map((o) => `with ${title(o.path).title.toLowerCase()} ${shown(o, i)}`)].join(' '),
     )
     const protocols = plainAxes(axis).find(({ path }) => /^protocol(\.name)?$/.test(path))
     return {
@@ -68,6 +71,10 @@ export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
     }
   })
 }
+
+/** Returns whether an axis has values that can only be written as JSON. */
+const isStructured = (axis: PlainAxis): boolean =>
+  valuesOf(axis).some((_, i) => /^[[{]/.test(labelOf(axis, i)))
 
 /** Rounds a range as the server does for a field of whole numbers: a half goes to the even number. */
 function wholeNumbers(axis: PlainAxis): PlainAxis {

@@ -90,6 +90,18 @@ export function valuesOf(axis: PlainAxis, most = 1000): Value[] {
   return Array.from({ length: Math.max(0, n) }, (_, i) => tidy(at(i)))
 }
 
+/** Returns a zipped axis with only the values whose entry in `kept` is true. */
+export function withOnly({ zip }: ZipAxis, kept: readonly boolean[]): ZipAxis {
+  const some = <T>(list: readonly T[]): T[] => list.filter((_, i) => kept[i])
+  return {
+    zip: zip.map((axis) => ({
+      path: axis.path,
+      values: some(valuesOf(axis)),
+      ...('labels' in axis && axis.labels && { labels: some(axis.labels) }),
+    })),
+  }
+}
+
 /** Number of points: the product of all axes. */
 export const pointsOf = (axes: readonly Axis[]): number => axes.reduce((n, axis) => n * lengthOf(axis), 1)
 

@@ -1,14 +1,15 @@
 /** Holds the sweep that the user is setting up, with an estimate of its cost. */
 import { api, asProblem } from '../wire/api'
 import { debounce } from '../util/debounce'
+import { checkNumber, SEED } from '../util/numberRange'
 import { run } from '../run/run.svelte'
 import type { CatalogueEntry, Job, Problem, Protocol, SweepEstimate } from '../wire/messages.gen'
 import { sweepsApi } from './api'
 import { BaseScenario } from './baseScenario.svelte'
 import { isSameValue } from './compositeAxes'
-import { pathOf, pathsOf, runsOf, valueAt, withChanges } from './document'
-import type { Axis, PlainAxis, SweepDocument } from './document'
-import { fieldsToVary, isComposite, titleOfPath } from './fields'
+import { lengthOf, pathOf, pathsOf, runsOf, valueAt, withChanges, withOnly } from './document'
+import type { Axis, PlainAxis, SweepDocument, ZipAxis } from './document'
+import { fieldsToVary, isComposite, SEEDS, titleOfPath } from './fields'
 import type { SweepField } from './fields'
 import { measureOf, defaultMeasures, importantFirst, withDeliveryRatio } from './measures'
 import { candidates, editable, inProportion, proposal } from './proposals'
@@ -29,9 +30,11 @@ export class Draft {
   /** Why the protocols and the schema could not be loaded. */
   loadProblem = $state.raw<Problem | null>(null)
   origin = $state('')
-  /** Empty: the default title. */
-  name = $state('')
+  /** The title. A copied title has the `question` that it names, and a typed title has none. */
+  private title = $state.raw<{ text: string; question?: string }>({ text: '' })
   axes = $state.raw<Axis[]>([])
+  /** By path: a zipped axis before the user left out some values, and which of them are kept. */
+  narrowed = $state.raw<Record<string, { whole: ZipAxis; kept: boolean[] }>>({})
   compare = $state<string | null>(null)
   /** Empty: those that suit the protocol. */
   metrics = $state.raw<string[]>([])
@@ -69,6 +72,7 @@ export class Draft {
           this.protocols,
           this.networks,
           this.scenario.ofThisRun ? run.world.ids : [],
+          this.scenario.ofThisRun ? run.selected : {},
         )
       : [],
   )
@@ -76,13 +80,20 @@ export class Draft {
   readonly measured = $derived(
     this.metrics.length ? this.metrics : importantFirst(defaultMeasures(this.protocol), this.serverDefaults),
   )
+  /** The first fields of the axes that have several values. */
+  private readonly varied = $derived(this.axes.filter((axis) => lengthOf(axis) > 1).map(pathOf))
   readonly defaultTitle = $derived(
     defaultTitle(
-      this.axes.map((axis) => this.titleOf(axis)),
-      this.compare === null ? null : titleOfPath(this.compare, this.fields).title,
+      this.varied.map((path) => titleOfPath(path, this.fields).title),
+      this.compare !== null && this.varied.includes(this.compare)
+        ? titleOfPath(this.compare, this.fields).title
+        : null,
       measureOf(this.measured[0] ?? 'messages', this.protocol).title,
     ),
   )
+  private readonly question = $derived(JSON.stringify([this.metrics[0], pathsOf(this.axes), this.varied]))
+  /** The copied title would name another question. */
+  private readonly isRetitled = $derived((this.title.question ?? this.question) !== this.question)
   /** The stored sweep that is being revised, and what the form made of it before any change. */
   private revised = $state.raw<{ stored: SweepDocument; copy: SweepDocument } | null>(null)
   private readonly ofForm = $derived<SweepDocument | null>(
@@ -92,7 +103,7 @@ export class Draft {
       name: this.name.trim() || this.defaultTitle,
       base: this.scenario.ofThisRun ? withTimeToArrive(this.base, pathsOf(this.axes)) : this.base,
       axes: this.axes,
-      repetitions: this.repetitions ?? 0,
+      repetitions: checkNumber(SEEDS, this.repetitions) ? 0 : Number(this.repetitions),
       first_seed: this.firstSeed ?? 0,
       ...(this.compare === null ? {} : { compare: this.compare }),
       metrics: this.metrics,
@@ -102,11 +113,10 @@ export class Draft {
     if (!this.revised || !this.ofForm) return this.ofForm
     const { stored, copy } = this.revised
     // The default title changes as the names of the fields arrive, which is no change by the user.
-    const changed = withChanges(stored, copy, { ...this.ofForm, name: copy.name })
-    // The old title would name another question.
-    const isOther =
-      changed.metrics[0] !== stored.metrics[0] || !isSameValue(pathsOf(changed.axes), pathsOf(stored.axes))
-    return isOther ? { ...changed, name: this.defaultTitle } : changed
+    return withChanges(stored, copy, {
+      ...this.ofForm,
+      name: this.isRetitled ? this.defaultTitle : copy.name,
+    })
   })
   readonly isRevised = $derived.by(
     () => this.revised !== null && (this.hasErrors || !isSameValue(this.document, this.revised.stored)),
@@ -125,12 +135,25 @@ export class Draft {
     if (!this.document) return 'The run is still loading.'
     if (this.hasErrors) return 'Some values cannot be read.'
     if ((this.scenario.duration ?? 0) <= 0) return 'Say how long a run lasts.'
-    if (this.document.repetitions < 1) return 'Choose at least one seed.'
+    if (this.document.repetitions < 1) return 'Choose a whole number of seeds, from 1 to 1,000,000.'
+    if (checkNumber(SEED, this.firstSeed)) return 'Choose a first seed, which is a whole number from 0.'
     return this.axes.length || this.document.repetitions > 1
       ? ''
       : 'Choose a parameter to vary, or several seeds.'
   })
   readonly ready = $derived(!this.obstacle && !this.scenario.lacksNetwork)
+
+  /** Why networks that were tried cannot be simulated with the events of the run, by their names. */
+  readonly unfitNetworks = $derived(this.base?.events?.length ? (this.unplayable['topology'] ?? {}) : {})
+
+  /** Empty: the default title. */
+  get name(): string {
+    return this.isRetitled ? '' : this.title.text
+  }
+
+  set name(text: string) {
+    this.title = { text }
+  }
 
   async load(): Promise<void> {
     try {
@@ -154,20 +177,15 @@ export class Draft {
     return editable(axis, this.field(pathOf(axis)))
   }
 
-  titleOf(axis: Axis): string {
-    const paths = this.editable(axis) ? [pathOf(axis)] : pathsOf([axis])
-    return paths.map((path) => titleOfPath(path, this.fields).title).join(' with ')
-  }
-
   has(path: string): boolean {
     return pathsOf(this.axes).includes(path)
   }
 
-  /** Replaces the events of the run by automatic traffic, and tries again to vary the field. */
-  async replaceEvents(field: SweepField): Promise<void> {
+  /** Replaces the events of the run by automatic traffic, which suits every network. */
+  replaceEvents(): void {
     this.scenario.eventless = true
     this.scenario.traffic ||= this.missingTraffic !== ''
-    await this.toggle(field)
+    this.unplayable = {}
   }
 
   /** Adds or removes the axis of a field. A new axis gets only values that can be simulated. */
@@ -177,12 +195,11 @@ export class Draft {
     if (this.has(path)) return this.remove(path)
     if (this.trying) return
     this.trying = path
-    const problems = await this.problemsOf(candidates(field))
+    const problems = await this.tryValues(field)
     this.trying = ''
     const axis = proposal(field, problems)
     if (typeof axis === 'string') this.refusal = { path, reason: axis }
     else this.add(axis, field)
-    this.unplayable[path] = Object.fromEntries(field.options.map(({ label }, i) => [label, problems[i]]))
   }
 
   /**
@@ -190,7 +207,8 @@ export class Draft {
    * their fields.
    */
   private axesWith(axis: Axis): Axis[] {
-    return isComposite(pathOf(axis)) ? [axis, ...this.axes] : [...this.axes, axis]
+    const others = this.axes.filter((other) => pathOf(other) !== pathOf(axis))
+    return isComposite(pathOf(axis)) ? [axis, ...others] : [...others, axis]
   }
 
   private add(axis: Axis, { kind, path }: SweepField): void {
@@ -200,13 +218,17 @@ export class Draft {
   }
 
   /**
-   * Asks the server why each value of a new axis cannot be simulated (null if it can). Returns an empty list on failure.
+   * Asks the server why each value of a field cannot be simulated (null if it can). Returns an empty list on failure.
    */
-  private async problemsOf(axis: Axis): Promise<(string | null)[]> {
+  async tryValues(field: SweepField): Promise<(string | null)[]> {
     if (!this.document) return []
     try {
-      const document = { ...this.document, axes: this.axesWith(axis), metrics: [] }
-      return (await sweepsApi.values(document, pathOf(axis))).problems
+      const document = { ...this.document, axes: this.axesWith(candidates(field)), metrics: [] }
+      const { problems } = await sweepsApi.values(document, field.path)
+      this.unplayable[field.path] = Object.fromEntries(
+        field.options.map(({ label }, i) => [label, problems[i]]),
+      )
+      return problems
     } catch {
       return [] // the estimate says what is wrong
     }
@@ -218,12 +240,22 @@ export class Draft {
     delete this.errors[path]
   }
 
-  /** Replaces the axis that has the same path, and rescales the parameters that depend on it. */
+  /** Adds an axis or replaces the axis that has the same path, and rescales the parameters that depend on it. */
   change(axis: PlainAxis): void {
     const field = this.field(axis.path)
     const changed = field ? inProportion(axis, field) : axis
-    this.axes = this.axes.map((old) => (this.editable(old)?.path === axis.path ? changed : old))
+    if (field && !this.has(axis.path)) this.add(changed, field)
+    else this.axes = this.axes.map((old) => (this.editable(old)?.path === axis.path ? changed : old))
     delete this.errors[axis.path]
+  }
+
+  /** Keeps some of the values of a zipped axis. The others can be chosen again. */
+  narrow(whole: ZipAxis, kept: boolean[]): void {
+    const path = pathOf(whole)
+    this.narrowed = { ...this.narrowed, [path]: { whole, kept } }
+    this.axes = this.axes.map((old) =>
+      pathOf(old) !== path ? old : kept.every(Boolean) ? whole : withOnly(whole, kept),
+    )
   }
 
   /** Adds a metric to the sweep or removes it. The last metric cannot be removed. */
@@ -252,21 +284,32 @@ export class Draft {
     this.unfolded = null
     const { version: _, name, base, axes, repetitions, first_seed, compare, metrics, ...rest } = document
     this.scenario.start(base)
-    this.name = name
     this.axes = axes
     this.compare = compare ?? null
     this.metrics = metrics
     this.repetitions = repetitions
     this.firstSeed = first_seed
+    this.title = { text: name, question: this.question }
     this.rest = rest
+    this.narrowed = {}
     this.errors = {}
     this.refusal = null
     this.unplayable = {}
   }
 
+  /** Opens the user's own question about the current run. A copy of another sweep is discarded. */
+  openOwn(): void {
+    this.editing = true
+    if (this.scenario.ofThisRun) return
+    ;[this.axes, this.metrics, this.name, this.errors] = [[], [], '', {}]
+    ;[this.repetitions, this.firstSeed] = [REPETITIONS, 1]
+    this.reset()
+  }
+
   /** Bases the sweep on the current run again. */
   reset(): void {
     this.scenario.start(null)
+    if (this.title.question) this.name = ''
     this.rest = {}
     this.refusal = null
     this.unplayable = {}
@@ -277,11 +320,11 @@ export class Draft {
     if (this.compare !== null && !this.has(this.compare)) this.compare = null
   }
 
-  /** Requests an estimate after a short delay; returns a function that cancels it. */
+  /** Requests an estimate after a short delay; returns a function that cancels or withdraws it. */
   requestEstimate(document: SweepDocument): () => void {
     this.estimate = null
     this.problem = null
-    return debounce(async (signal) => {
+    const cancel = debounce(async (signal) => {
       try {
         const estimate = await sweepsApi.estimate(document, signal)
         if (signal.aborted) return
@@ -292,15 +335,20 @@ export class Draft {
         if (!signal.aborted) this.problem = asProblem(error)
       }
     }, SETTLED_MS)
+    return () => {
+      cancel()
+      this.estimate = this.problem = null
+    }
   }
 
-  async start(): Promise<Job | null> {
+  /** Starts the sweep, by default with the seeds of the form. */
+  async start(seeds?: number): Promise<Job | null> {
     const { document } = this
     if (!document || !this.ready) return null
     this.starting = true
     this.problem = null
     try {
-      return await sweepsApi.start(document)
+      return await sweepsApi.start({ ...document, repetitions: seeds ?? document.repetitions })
     } catch (error) {
       this.problem = asProblem(error)
       return null

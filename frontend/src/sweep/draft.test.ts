@@ -1,4 +1,4 @@
-/** Tests the title of a stored sweep whose question is changed. */
+/** Tests the title, the seeds and the axes of a draft. */
 import { expect, it } from 'vitest'
 import { asSweep } from './document'
 import { Draft } from './draft.svelte.js'
@@ -13,4 +13,54 @@ it('a revised sweep keeps its title for more seeds, but not for another metric',
   expect(draft.document).toMatchObject({ name: 'Who delivers?', repetitions: 10 })
   draft.lead('bytes')
   expect(draft.document?.name).toBe('How much do runs differ in bytes sent?')
+})
+
+const BASE = { topology: { kind: 'line', n: 3 }, protocol: { name: 'psvr' }, duration_s: 9 }
+const LOSS = { path: 'radio.loss', values: [0, 0.1] }
+function copied(axes: object[]): Draft {
+  const draft = new Draft()
+  draft.copyDocument(asSweep({ name: 'Copied', base: BASE, axes, repetitions: 5, metrics: ['bytes'] }))
+  return draft
+}
+
+it('a copied title goes with its question, and a typed title stays', () => {
+  const draft = copied([{ path: 'topology', values: [BASE.topology] }, LOSS])
+  expect(draft.name).toBe('Copied')
+  draft.lead('messages')
+  expect(draft.document?.name).toBe('How does loss change messages?')
+  draft.name = 'Mine'
+  draft.remove(LOSS.path)
+  expect(draft.name).toBe('Mine')
+  const other = copied([])
+  other.reset()
+  expect(other.name).toBe('')
+})
+
+it('the own question keeps nothing of a copied sweep', () => {
+  const draft = copied([LOSS])
+  draft.openOwn()
+  expect([draft.name, draft.axes, draft.metrics, draft.repetitions]).toEqual(['', [], [], 60])
+  expect(draft.scenario.ofThisRun).toBe(true)
+})
+
+it.each([-3, 0, 2.5, null, 1e7])('%s seeds give no runs', (seeds) => {
+  const draft = copied([LOSS])
+  draft.repetitions = seeds
+  expect([draft.runs, draft.ready]).toEqual([0, false])
+})
+
+it('a zipped axis loses whole rows, and gets them back', () => {
+  const whole = { zip: [{ path: 'protocol', values: ['a', 'b'], labels: ['A', 'B'] }, LOSS] }
+  const draft = copied([whole])
+  draft.narrow(whole, [false, true])
+  expect(draft.axes).toEqual([
+    {
+      zip: [
+        { path: 'protocol', values: ['b'], labels: ['B'] },
+        { ...LOSS, values: [0.1] },
+      ],
+    },
+  ])
+  draft.narrow(whole, [true, true])
+  expect(draft.axes).toEqual([whole])
 })

@@ -248,3 +248,17 @@ describe('the metrics of a sweep', () => {
     expect(defaultMeasures(protocol('token', 'Token', { services: [] }))[0]).toBe('messages')
   })
 })
+
+it('varies the hello period around the timeout that automatic link selection has chosen', () => {
+  const params = [
+    param({ name: 'hello_s', kind: 'float', default: 1, lo: 0.1, hi: 60 }),
+    param({ name: 'timeout_s', kind: 'float', default: 3.2, role: 'timeout', multiple_of: 'hello_s' }),
+  ]
+  const [hello, timeout] = fieldsToVary(base, schema, [protocol('psvr', 'PSVR', { params })], [], [], {
+    timeout_s: 19.2,
+  }).filter(({ path }) => path.startsWith('protocol.params.'))
+  expect(timeout).toMatchObject({ base: 19.2, isAutomatic: true })
+  expect(suggestedAxis(hello!)).toMatchObject({
+    zip: [{ values: [0.5, 1, 2, 4] }, { values: [9.6, 19.2, 38.4, 76.8] }],
+  })
+})

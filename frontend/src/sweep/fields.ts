@@ -2,6 +2,7 @@
 import { eventTitle } from '../run/commands'
 import { mobilityOf } from '../run/mobility'
 import { isNumeric, paramValue } from '../run/paramText'
+import { isSelectable, radioOf } from '../run/scenario'
 import type { Scenario } from '../run/scenario'
 import { fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
 import type { Schema, SchemaField } from '../wire/schema'
@@ -9,7 +10,6 @@ import type { CatalogueEntry, Param, Protocol } from '../wire/messages.gen'
 import { valueText, valueAt } from './document'
 import type { Option, PlainAxis, Value } from './document'
 import { radioModels } from '../run/radios'
-import { radioOf } from '../run/scenario'
 import { isSameValue, networkOptions, radioOptions } from './compositeAxes'
 
 /** A field of the document that can vary. */
@@ -27,6 +27,8 @@ export interface SweepField {
   options: Option[]
   /** Value in the base scenario. */
   base: unknown
+  /** Automatic link selection may choose the value, unless an axis sets it. */
+  isAutomatic?: boolean
   help: string
   /** Parameters with a longer time that must stay a multiple of this one, and their present values. */
   along: { path: string; base: number }[]
@@ -54,7 +56,8 @@ const NUMBERS: Omit<SweepField, 'path' | 'title' | 'group' | 'base'> = {
 
 /**
  * Returns all fields of the scenario that a sweep can vary, the network first. `networks` are the built-in networks, and
- * `nodes` are the ids of the scenario's nodes, if they are known.
+ * `nodes` are the ids of the scenario's nodes, if they are known. `selected` has the parameters that automatic link
+ * selection has chosen, which are in effect instead of their defaults.
  */
 export function fieldsToVary(
   base: Scenario,
@@ -62,6 +65,7 @@ export function fieldsToVary(
   protocols: readonly Protocol[],
   networks: readonly CatalogueEntry[] = [],
   nodes: readonly string[] = [],
+  selected: Readonly<Record<string, unknown>> = {},
 ): SweepField[] {
   const protocol = protocols.find((p) => p.name === base.protocol.name)
   const part = (property: string, name: string): SchemaField[] =>
@@ -74,7 +78,9 @@ export function fieldsToVary(
     compositeField('topology', 'Network', networkOptions(base, schema, networks), NETWORKS_HELP),
     ...fields('topology', 'Network', part('topology', base.topology.kind), base),
     ...(protocols.length > 1 ? [protocolField(base, protocols)] : []),
-    ...(protocol?.params ?? []).flatMap((p) => (protocol && paramField(p, protocol, base, nodes)) ?? []),
+    ...(protocol?.params ?? []).flatMap(
+      (p) => (protocol && paramField(p, protocol, base, nodes, selected)) ?? [],
+    ),
     compositeField('radio', 'Radio', radioOptions(base, schema, networks), RADIOS_HELP),
     ...fields('radio', 'Radio', fieldsWith(radioModel, radio), base),
     ...fields('mobility', 'Movement', part('mobility', mobilityOf(base).kind), base),
@@ -176,10 +182,11 @@ function paramField(
   { layers, params }: Protocol,
   base: Scenario,
   nodes: readonly string[],
+  selected: Readonly<Record<string, unknown>>,
 ): SweepField | null {
   // The form offers the nodes of a class, but not the root or the brokers of a declared protocol.
   if (p.kind === 'node' && (p.role || (p.default === '*' && !p.is_set))) return null
-  const now = (of: Param): unknown => paramValue(base.protocol.params, of)
+  const now = (of: Param): unknown => selected[of.name] ?? paramValue(base.protocol.params, of)
   const choices = p.choices.map(({ value }) => ({ value, label: value.replaceAll('-', ' ') }))
   const longer = params.filter(({ multiple_of }) => multiple_of === p.name)
   const layer = layers.find(({ name }) => name === p.layer)?.title ?? ''
@@ -197,6 +204,8 @@ function paramField(
     ...(p.kind !== 'choice' && !isNumeric(p) && { listed: p }),
     ...((p.kind === 'node' || p.kind === 'text') && { examples: examplesOf(p, now(p), nodes) }),
     base: now(p),
+    isAutomatic:
+      isSelectable(p) && base.link_selection !== 'off' && base.protocol.params?.[p.name] === undefined,
     help: [layer && `${layer}.`, p.help].filter(Boolean).join(' '),
     along: longer.map((of) => ({ path: `protocol.params.${of.name}`, base: Number(now(of)) })),
   }

@@ -13,7 +13,9 @@ import type {
 } from '../wire/messages.gen'
 import { sweepsApi } from './api'
 import type { DrawnChart } from './charts/export'
-import { asSweep } from './document'
+import { plural } from '../util/format'
+import { Draft } from './draft.svelte'
+import { asSweep, pathsOf, pointsOf } from './document'
 import type { SweepDocument } from './document'
 import { fieldsToVary, titleOfPath } from './fields'
 import type { Progress } from './finding'
@@ -56,6 +58,11 @@ export class Result {
   /** The selected run, or the one before while it loads. */
   run = $state.raw<SweepRun | null>(null)
   readonly runSession = new RunSession()
+  /** The changes to this sweep's question. They leave the draft of a new sweep alone. */
+  readonly draft = new Draft()
+  /** The metric that the question asks for, if the sweep has not recorded it. */
+  wanted = $state<string | null>(null)
+  private starting = $state(false)
   private protocols = $state.raw<Protocol[]>([])
   private schema = $state.raw<Schema | null>(null)
 
@@ -112,9 +119,17 @@ export class Result {
   })
   /** Twice the seeds, or a higher multiple: a handful gives intervals that tell little. */
   readonly moreSeeds = $derived.by(() => {
-    const seeds = this.document?.repetitions ?? 1
+    const seeds = this.draft.document?.repetitions || 1
     return seeds * Math.max(2, Math.ceil(FEWEST_SEEDS / seeds))
   })
+  /** The runs that `addSeeds` would simulate, in words. */
+  readonly moreRuns = $derived.by(() => {
+    const { draft, job } = this
+    const runs = pointsOf(draft.axes) * this.moreSeeds
+    const reuses = job && !job.outdated && (!draft.isRevised || draft.onlyAddsSeeds)
+    return reuses ? plural(runs - job.done, 'more run') : plural(runs, 'run')
+  })
+  readonly canStart = $derived(!this.starting && (!this.draft.isRevised || this.draft.ready))
 
   constructor(readonly id: string) {
     void this.load()
@@ -147,6 +162,8 @@ export class Result {
       if (this.closed) return
       ;[this.protocols, this.schema, this.job] = [protocols, schema, job]
       this.document = asSweep(document)
+      this.draft.revise(this.document)
+      void this.draft.load()
       this.offline = false
       this.problem = null
       this.connect()
@@ -326,16 +343,30 @@ export class Result {
   }
 
   /**
-   * Starts the same sweep anew, by default with the same seeds, and opens it with the same chart.
-   * With more seeds, the server reuses the finished runs.
+   * Starts the question as the sentence words it, by default with its seeds, and opens it with the same chart if it has
+   * the same axes. If only seeds are added, the server reuses the finished runs.
    */
-  startAgain(seeds?: number): Promise<void> {
-    return this.attempt(async () => {
-      const { document, firstView } = this
-      if (!document || !firstView) return
-      const { id } = await sweepsApi.start({ ...document, repetitions: seeds ?? document.repetitions })
-      if (!this.closed) sweepPage.open(id, formatView(this.view ?? firstView, firstView, this.dims, null))
+  async startAgain(seeds?: number): Promise<void> {
+    const { document, draft, view, firstView, wanted } = this
+    if (!document) return
+    const isSameChart = pathsOf(draft.axes).join() === pathsOf(document.axes).join()
+    const chart = new URLSearchParams(
+      isSameChart && view && firstView ? formatView(view, firstView, this.dims, null) : '',
+    )
+    const metric = wanted ?? view?.metric
+    if (draft.isRevised && metric) chart.set('y', metric)
+    this.starting = true
+    await this.attempt(async () => {
+      const job = await (draft.isRevised
+        ? draft.start(seeds)
+        : sweepsApi.start({ ...document, repetitions: seeds ?? document.repetitions }))
+      if (job && !this.closed) sweepPage.open(job.id, chart.toString())
     })
+    this.starting = false
+  }
+
+  addSeeds(): Promise<void> {
+    return this.startAgain(this.moreSeeds)
   }
 
   close(): void {

@@ -51,7 +51,7 @@ export function phrasesOf(document: SweepDocument, names: Names): Phrase[] {
     const path = pathOf(axis)
     // The server refuses two axes of one field, but the draft has to be shown until it is corrected.
     const key = axes.find((other) => pathOf(other) === path) === axis ? path : `axes.${axes.indexOf(axis)}`
-    const text = valuesText(axis, axis === compared, names) + alongText(axis, names)
+    const text = valuesText(axis, axis === compared, names) + alongText(axis, base, names)
     return { key, lead, text, part: path === 'topology' ? 'network' : 'axes' }
   }
   const listed = (first: string, some: readonly Axis[]): Phrase[] =>
@@ -74,7 +74,7 @@ export function phrasesOf(document: SweepDocument, names: Names): Phrase[] {
     ...fixed('faults', 'after', faultsText(base, paths), 'events'),
     ...fixed('topology', 'in', varies('topology') ? '' : settingText(base, varies, names), 'network'),
     ...listed('in', only('topology')),
-    ...fixed('seeds', 'with', plural(repetitions, 'seed'), 'seeds'),
+    ...fixed('seeds', 'with', repetitions ? plural(repetitions, 'seed') : '… seeds', 'seeds'),
   ]
 }
 
@@ -114,9 +114,10 @@ function valuesText(axis: Axis, isCompared: boolean, names: Names): string {
 }
 
 /** Names the fields that change together with the first field of a zipped axis. */
-function alongText(axis: Axis, names: Names): string {
+function alongText(axis: Axis, base: Scenario, names: Names): string {
   const along = pathsOf([axis]).slice(1)
   if (along.length > 2) return ` (together with ${count(along.length)} more parameters)`
+  if (along.length && along.every((path) => isOfFault(base, path))) return ' (each with its own fault)'
   return along.length ? ` (together with ${andList(along.map((path) => nounOf(path, names)))})` : ''
 }
 

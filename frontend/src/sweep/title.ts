@@ -5,10 +5,11 @@ import { andList, capitalise } from '../util/format'
 export function defaultTitle(axes: readonly string[], compared: string | null, measure: string): string {
   const varied = axes.filter((title) => title !== compared).map(inside)
   const along = andList(varied)
+  const verb = varied.length > 1 ? 'do' : 'does'
   if (compared !== null && along)
-    return `Which ${compared.toLowerCase()} is best in ${measure}, and does ${along} matter?`
+    return `Which ${compared.toLowerCase()} is best in ${measure}, and ${verb} ${along} matter?`
   if (compared !== null) return `Which ${compared.toLowerCase()} is best in ${measure}?`
-  if (along) return capitalise(`how ${varied.length > 1 ? 'do' : 'does'} ${along} change ${measure}?`)
+  if (along) return capitalise(`how ${verb} ${along} change ${measure}?`)
   return `How much do runs differ in ${measure}?`
 }
 

@@ -1,12 +1,14 @@
 <!-- Edits one axis of a sweep, with its values as text or as a list of choices. -->
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte'
-  import { shortAxis, parseAxis, parseValues, formatAxis } from '../axisText'
+  import { exampleOf, shortAxis, parseAxis, parseValues, formatAxis } from '../axisText'
   import { lengthOf } from '../document'
   import type { PlainAxis } from '../document'
   import type { Draft } from '../draft.svelte'
   import { choicesOf, titleOfPath } from '../fields'
   import { axisOfOptions } from '../proposals'
+  import Choices from './Choices.svelte'
+  import OtherNetworks from './OtherNetworks.svelte'
 
   interface Props {
     draft: Draft
@@ -22,7 +24,9 @@
   const choices = $derived(choicesOf(axis, field?.options ?? []))
   const compared = $derived(draft.compare === axis.path)
   const wrong = $derived(draft.errors[axis.path])
-  const unplayable = $derived(draft.unplayable[axis.path] ?? {})
+  const isVaried = $derived(draft.has(axis.path))
+  const overrules = $derived([axis, ...along].some(({ path }) => draft.field(path)?.isAutomatic))
+  const limits = $derived(field ?? { lo: -Infinity, hi: Infinity })
   let open = $derived(unfolded)
   /** Text being typed; null: the text of the axis. */
   let typed = $state<string | null>(null)
@@ -32,23 +36,25 @@
     typed = text
     const read = field?.listed
       ? parseValues(axis.path, text, field.listed)
-      : parseAxis(axis.path, text, field ?? { lo: -Infinity, hi: Infinity })
+      : parseAxis(axis.path, text, limits)
     if ('axis' in read) draft.change(read.axis)
     else draft.errors[axis.path] = read.wrong
   }
 
   const example = $derived.by(() => {
     const p = field?.listed
-    if (!p) return '8, 16, 30 or 8…30 step 2 or 10…1000 in 5 values, log'
+    if (!p) return `${exampleOf(axis.path, limits)}. End a range with “log” for a logarithmic scale`
     const usual = p.is_set ? '[A, B], [C], s*' : field.examples ? 'A, B, C' : '8, 16, 30'
     return [usual, ...(p.infinities ?? []), ...(p.optional ? ['none'] : [])].join(', ')
   })
 
-  const last = $derived(choices.filter(({ on }) => on).length === 1)
-
-  function toggle(at: number): void {
-    const next = choices.filter(({ on }, i) => on !== (i === at))
-    if (next.length) draft.change(axisOfOptions(axis.path, next))
+  function choose(ticked: boolean[]): void {
+    draft.change(
+      axisOfOptions(
+        axis.path,
+        choices.filter((_, i) => ticked[i]),
+      ),
+    )
   }
 </script>
 
@@ -79,28 +85,20 @@
       />
     </label>
   {/if}
-  <button
-    type="button"
-    class="icon remove"
-    aria-label="Do not vary {title.title}"
-    title="Remove"
-    onclick={() => draft.remove(axis.path)}
-  >
-    <Icon name="close" small />
-  </button>
+  {#if isVaried}<button
+      type="button"
+      class="icon remove"
+      aria-label="Do not vary {title.title}"
+      title="Remove"
+      onclick={() => draft.remove(axis.path)}
+    >
+      <Icon name="close" small />
+    </button>{/if}
   {#if choices.length && open}
-    <div class="options">
-      {#each choices as { label, note, on }, i (i)}
-        <label class="check" title={on && last ? 'At least one value is needed' : undefined}>
-          <input type="checkbox" checked={on} disabled={on && last} onchange={() => toggle(i)} />
-          <span>{label}</span>
-          {#if unplayable[label]}<span class="help note problem ellipsis" title={unplayable[label]}>
-              {unplayable[label]}
-            </span>
-          {:else if note}<span class="help note">{note}</span>{/if}
-        </label>
-      {/each}
-    </div>
+    {#if axis.path === 'topology' && Object.values(draft.unfitNetworks).some(Boolean)}<OtherNetworks
+        {draft}
+      />{/if}
+    <Choices {choices} problems={draft.unplayable[axis.path] ?? {}} onchange={choose} />
   {/if}
   {#if wrong}<p class="help warned" role="alert">{wrong}</p>{:else if open && !choices.length}
     <p class="help">
@@ -110,7 +108,8 @@
   {#each along as other (other.path)}
     <p class="help">{titleOfPath(other.path, draft.fields).title} changes with it: {shortAxis(other, 40)}</p>
   {/each}
-  {#if open || compared}
+  {#if overrules}<p class="help">On weak links, these values overrule automatic link selection.</p>{/if}
+  {#if isVaried && (open || compared)}
     <label class="check help compare">
       <input
         type="checkbox"
@@ -170,18 +169,6 @@
     width: 26px;
     height: 34px;
     color: var(--ink-3);
-  }
-  .options {
-    display: grid;
-    gap: 4px;
-    padding: 2px 4px 4px 10px;
-  }
-  .note {
-    margin-left: auto;
-    white-space: nowrap;
-  }
-  .problem {
-    max-width: 55%;
   }
   .compare {
     padding-left: 10px;

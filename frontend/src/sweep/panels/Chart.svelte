@@ -29,7 +29,6 @@
   let [width, height] = $state([0, 0])
   let hovered = $state.raw<number | null>(null)
   let mouse = true
-  let adding = $state(false)
   let charts = $state.raw<typeof Charts>()
   import('../charts/chart').then(
     (library) => (charts = library),
@@ -67,12 +66,6 @@
     const runs = [...new Set([hovered, result.selected])].filter((run) => run !== null)
     result.chart?.mark(runs.map((run) => ({ run, words: wordsOf(run) })))
   })
-
-  async function addSeeds(): Promise<void> {
-    adding = true
-    await result.startAgain(result.moreSeeds)
-    adding = false
-  }
 
   const spoken = $derived.by(() => {
     const { run, selected } = result
@@ -159,10 +152,10 @@
           class="link"
           style:left="{x}px"
           style:top="{y}px"
-          disabled={adding}
-          onclick={() => void addSeeds()}
+          disabled={!result.canStart}
+          onclick={() => void result.addSeeds()}
         >
-          Run with {plural(result.moreSeeds, 'seed')}
+          Run with {plural(result.moreSeeds, 'seed')} ({result.moreRuns})
         </button>
       {/if}
     </div>

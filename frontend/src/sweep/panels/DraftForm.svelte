@@ -1,23 +1,50 @@
 <!-- Shows the form of a sweep, or the part of it that belongs to a phrase of the sentence. -->
 <script lang="ts">
+  import { untrack } from 'svelte'
   import NumberField from '../../ui/NumberField.svelte'
   import { plural } from '../../util/format'
   import { submit } from '../../util/forms'
   import { SEED } from '../../util/numberRange'
-  import { pathOf, plainAxes } from '../document'
+  import { dimensionsOf } from '../dimensions'
+  import { isZip, pathOf, pathsOf, plainAxes } from '../document'
   import type { Axis } from '../document'
   import type { Draft } from '../draft.svelte'
-  import { DURATION, SEEDS } from '../fields'
+  import { DURATION, isOption, SEEDS, titleOfPath } from '../fields'
+  import { axisOfOptions } from '../proposals'
   import type { FormPart } from '../sentence'
   import AxisBox from './AxisBox.svelte'
+  import Choices from './Choices.svelte'
   import MeasurePicker from './MeasurePicker.svelte'
 
-  let { draft, part, onsubmit }: { draft: Draft; part?: FormPart; onsubmit: () => void } = $props()
+  interface Props {
+    draft: Draft
+    part?: FormPart
+    /** The path of the phrase's own field, whose values are listed first. */
+    path?: string
+    onsubmit: () => void
+  }
+  let { draft, part, path = '', onsubmit }: Props = $props()
+  /** The axis of the phrase. A protocol or a network that does not vary yet is shown as an axis with one value. */
+  const own = $derived.by(() => {
+    const field = draft.field(path)
+    if (!field || draft.has(path)) return draft.axes.find((axis) => pathOf(axis) === path)
+    return axisOfOptions(
+      path,
+      field.options.filter((option) => isOption(path, option, field.base)).slice(0, 1),
+    )
+  })
+  untrack(() => {
+    const field = draft.field(path)
+    if (field?.options.length) void draft.tryValues(field)
+  })
+  const titleOf = (of: string) => titleOfPath(of, draft.fields)
   const id = $derived(part ? `sweep-${part}` : 'sweep')
   const shows = (...parts: FormPart[]): boolean => !part || parts.includes(part)
   const axes = $derived(
     draft.axes.filter(
-      (axis) => shows('axes') || pathOf(axis).startsWith(part === 'network' ? 'topology' : `${part}.`),
+      (axis) =>
+        axis !== own &&
+        (shows('axes') || pathOf(axis).startsWith(part === 'network' ? 'topology' : `${part}.`)),
     ),
   )
   const groups = $derived({
@@ -31,22 +58,30 @@
   {#if edited}<AxisBox
       {draft}
       axis={edited}
-      unfolded={Boolean(part) && axes.length === 1}
+      unfolded={axis === own}
       along={plainAxes(axis).slice(1)}
     />{:else}
     <div class="box">
-      <span>{draft.titleOf(axis)}</span><button
-        type="button"
-        class="link"
-        onclick={() => draft.remove(pathOf(axis))}
-      >
-        remove
-      </button>
+      <span>
+        {pathsOf([axis])
+          .map((of) => titleOf(of).title)
+          .join(' with ')}
+      </span><button type="button" class="link" onclick={() => draft.remove(pathOf(axis))}> remove </button>
     </div>
+    {#if isZip(axis) && (!part || axis === own)}
+      {const narrowed = $derived(draft.narrowed[pathOf(axis)])}
+      {const whole = $derived(narrowed?.whole ?? axis)}
+      {const names = $derived(dimensionsOf([whole], titleOf)[0]?.names ?? [])}
+      <Choices
+        choices={names.map((label, i) => ({ label, on: narrowed?.kept[i] ?? true }))}
+        onchange={(ticked) => draft.narrow(whole, ticked)}
+      />
+    {/if}
   {/if}
 {/snippet}
 
 <form onsubmit={submit(onsubmit)}>
+  {#if own}<section>{@render box(own)}</section>{/if}
   {#each Object.entries(groups).filter(([, some]) => some.length) as [title, some] (title)}
     <section aria-label={title}>
       <h2 class="heading">{title}</h2>

@@ -3,10 +3,12 @@
   import { groupsOf } from '../../util/lists'
   import { rangeOf } from '../../util/numberRange'
   import Icon from '../../ui/Icon.svelte'
+  import { asPercent, isShare } from '../dimensions'
   import { valueText } from '../document'
   import type { Draft } from '../draft.svelte'
   import { isOption, matchingFields } from '../fields'
   import type { SweepField } from '../fields'
+  import OtherNetworks from './OtherNetworks.svelte'
 
   /** With `only`, it lists only these parameters, and has no search. */
   let { draft, only }: { draft: Draft; only?: ((field: SweepField) => boolean) | undefined } = $props()
@@ -21,11 +23,16 @@
         ? f.listed?.kind === 'text'
           ? 'any text'
           : 'names of nodes'
-        : rangeOf(f)
+        : isShare(f.path)
+          ? `${asPercent(f.lo)} to ${asPercent(f.hi)}`
+          : rangeOf(f)
   /** Returns a field's value in the base scenario, as text. */
   const now = (f: SweepField): string => {
     if (f.base === undefined || f.base === null) return ''
-    return f.options.find((o) => isOption(f.path, o, f.base))?.label ?? valueText(f.base)
+    if (isShare(f.path)) return asPercent(Number(f.base))
+    const value = f.options.find((o) => isOption(f.path, o, f.base))?.label ?? valueText(f.base)
+    // Only for the current run is it known what automatic link selection has chosen.
+    return f.isAutomatic && !draft.scenario.ofThisRun ? `${value} or automatic` : value
   }
 </script>
 
@@ -72,14 +79,13 @@
           </span>
         </button>
         {#if draft.refusal?.path === field.path}
-          <p class="refusal warned" role="alert">
+          <div class="refusal">
             {#if field.path === 'topology' && draft.base?.events?.length}
-              Other networks lack nodes or links that the events of this run name ({draft.refusal.reason}).
-              <button class="link" onclick={() => void draft.replaceEvents(field)}>
-                Use automatic traffic instead of the events
-              </button>
-            {:else}{field.title} cannot vary here: {draft.refusal.reason}.{/if}
-          </p>
+              <OtherNetworks {draft} onreplaced={() => void draft.toggle(field)} />
+            {:else}<p class="warned" role="alert">
+                {field.title} cannot vary here: {draft.refusal.reason}.
+              </p>{/if}
+          </div>
         {/if}
       {/each}
     </section>

@@ -24,9 +24,12 @@
   )
   const groups = $derived(
     [
-      { title: 'Recorded', measures: recorded.map((name) => measureOf(name, draft.protocol, compared)) },
+      {
+        title: 'Recorded, and drawn at once',
+        measures: recorded.map((name) => measureOf(name, draft.protocol, compared)),
+      },
       ...groupsOf(listed, ({ group }) => group).map((measures) => ({
-        title: measures[0].group + (recorded.length ? ' (needs new runs)' : ''),
+        title: measures[0].group,
         measures,
       })),
     ].filter(({ measures }) => measures.length),
@@ -50,7 +53,8 @@
       {#each measures as { name, title: words, help } (name)}
         {#if onchoose}
           <button class="entry" title={help} aria-pressed={name === chosen} onclick={() => onchoose(name)}>
-            {capitalise(words)}
+            <span>{capitalise(words)}</span>
+            {#if recorded.length && !recorded.includes(name)}<span class="help">needs new runs</span>{/if}
           </button>
         {:else}
           <label class="check" title={help}>
@@ -78,6 +82,16 @@
   }
   p:not(:first-child) {
     margin-top: 8px;
+  }
+  .entry {
+    display: flex;
+    flex-direction: row;
+    align-items: baseline;
+    justify-content: space-between;
+    gap: 10px;
+  }
+  .entry .help {
+    flex: none;
   }
   [aria-pressed='true'] {
     background: var(--sunk);

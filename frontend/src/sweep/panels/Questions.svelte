@@ -101,7 +101,7 @@
             </div>
           {/snippet}
           <h3>
-            <button class="opens own" onclick={() => (draft.editing = true)}>
+            <button class="opens own" onclick={() => draft.openOwn()}>
               <Icon name="plus" small />Your own question
             </button>
           </h3>

@@ -1,9 +1,9 @@
 <!-- Shows a sweep with its results, or the reason why it cannot be shown. -->
 <script lang="ts">
-  import { untrack } from 'svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import { sweepPage } from '../../state/sweepPage.svelte'
-  import { Draft, draft as newDraft } from '../draft.svelte'
+  import { draft } from '../draft.svelte'
+  import type { Draft } from '../draft.svelte'
   import type { Result } from '../result.svelte'
   import ChartPane from './ChartPane.svelte'
   import ResultQuestion from './ResultQuestion.svelte'
@@ -14,22 +14,11 @@
     sweepPage.title = result.job?.name || 'Sweep'
   })
 
-  /** The changes to this sweep's question. They leave the draft of a new sweep alone. */
-  const draft = new Draft()
-  $effect.pre(() => {
-    const stored = result.document
-    if (!stored) return
-    untrack(() => {
-      draft.revise(stored)
-      void draft.load()
-    })
-  })
-
   /** Opens a copy of the question, with its changes, in the full form or as JSON. */
   function edit(pane: Draft['unfolded']): void {
-    if (!draft.document) return
-    newDraft.copyDocument(draft.document)
-    newDraft.unfolded = pane
+    if (!result.draft.document) return
+    draft.copyDocument(result.draft.document)
+    draft.unfolded = pane
     sweepPage.open(null, 'form')
   }
 </script>
@@ -48,7 +37,7 @@
 {:else}
   <div class="result">
     <div class="zone answer scroll">
-      {#if result.document}<ResultQuestion {result} stored={result.document} {draft} />{/if}
+      {#if result.document}<ResultQuestion {result} stored={result.document} />{/if}
       <ChartPane {result}>
         <button class="link" onclick={() => edit('form')}>All settings</button>
         <button class="link" onclick={() => edit('json')}>JSON</button>

@@ -1,41 +1,26 @@
 <!-- Shows the editable question of a sweep that has been started, and offers to run it with the changes. -->
 <script lang="ts">
-  import { sweepPage } from '../../state/sweepPage.svelte'
-  import { pathsOf } from '../document'
   import type { SweepDocument } from '../document'
-  import type { Draft } from '../draft.svelte'
   import type { Result } from '../result.svelte'
   import RunOffer from './RunOffer.svelte'
   import Sentence from './Sentence.svelte'
 
-  let { result, stored, draft }: { result: Result; stored: SweepDocument; draft: Draft } = $props()
-  /** The chosen metric, if the sweep has not recorded it. */
-  let wanted = $state<string | null>(null)
-  const metric = $derived(wanted ?? (result.view?.metric || result.metrics[0]) ?? 'messages')
+  let { result, stored }: { result: Result; stored: SweepDocument } = $props()
+  const { draft } = $derived(result)
+  const metric = $derived(result.wanted ?? (result.view?.metric || result.metrics[0]) ?? 'messages')
   let root = $state<HTMLElement>()
 
   function measure(name: string): void {
-    wanted = result.metrics.includes(name) ? null : name
+    result.wanted = result.metrics.includes(name) ? null : name
     draft.metrics = stored.metrics
-    if (wanted) draft.lead(name, stored.metrics.length ? stored.metrics : result.metrics)
+    if (result.wanted) draft.lead(name, stored.metrics.length ? stored.metrics : result.metrics)
     else result.setView({ metric: name })
   }
 
   function discard(): void {
-    wanted = null
+    result.wanted = null
     draft.revise(stored)
     root?.querySelector('button')?.focus()
-  }
-
-  /** Starts the changed sweep, and opens it with the same chart if it has the same axes. */
-  async function run(): Promise<void> {
-    const job = await draft.start()
-    if (!job || !root) return // the user may have left the page
-    const isSameChart = pathsOf(draft.axes).join() === pathsOf(stored.axes).join()
-    const chart = new URLSearchParams(isSameChart ? sweepPage.chart : '')
-    chart.delete('run')
-    chart.set('y', metric)
-    sweepPage.open(job.id, chart.toString())
   }
 </script>
 
@@ -43,7 +28,7 @@
   <Sentence {draft} {metric} recorded={result.metrics} onmeasure={measure} />
   {#if draft.isRevised}
     <div class="changed">
-      <RunOffer {draft} onrun={() => void run()}>
+      <RunOffer {draft} onrun={() => void result.startAgain()}>
         <button class="outline" onclick={discard}>Discard changes</button>
       </RunOffer>
       <p class="help">

@@ -7,6 +7,7 @@
   import { pointsOf } from '../document'
   import type { Draft } from '../draft.svelte'
   import { writeNetwork } from '../writtenNetwork.svelte'
+  import OtherNetworks from './OtherNetworks.svelte'
 
   interface Props {
     draft: Draft
@@ -17,13 +18,22 @@
   let { draft, onrun, children }: Props = $props()
   const { estimate } = $derived(draft)
   const cost = $derived.by(() => {
-    const size = `${count(pointsOf(draft.axes))} × ${plural(draft.repetitions ?? 0, 'seed')}`
+    const size = `${count(pointsOf(draft.axes))} × ${plural(draft.document?.repetitions ?? 0, 'seed')}`
     if (!estimate) return draft.ready && !draft.problem ? `${size}, estimating…` : size
     const { method, workers, disk_mb, seconds } = estimate
     const disk = `${disk_mb < 1 ? 'under 1' : count(disk_mb)} MB`
     const time = seconds === null ? [] : [`about ${durationText(seconds)}`]
-    return [size, method, `${plural(workers, 'run')} at a time`, disk, ...time].join(', ')
+    const extra = `Starting Spark${method === 'compiled' ? ' and compiling' : ''} can add a minute or more.`
+    return `${[size, method, `${plural(workers, 'run')} at a time`, disk, ...time].join(', ')}. ${extra}`
   })
+  const hasUnfitNetwork = $derived(
+    draft.axes.some(
+      (axis) =>
+        'labels' in axis &&
+        axis.path === 'topology' &&
+        axis.labels?.some((name) => draft.unfitNetworks[name]),
+    ),
+  )
 
   $effect(() => {
     const { source, lacksNetwork } = draft.scenario
@@ -42,7 +52,7 @@
       onclick={onrun}
     >
       {#if draft.starting}Starting…{:else}
-        Run {plural(draft.runs, 'run')}{draft.missingTraffic && ' without traffic'}
+        Run{draft.runs ? ` ${plural(draft.runs, 'run')}` : ''}{draft.missingTraffic && ' without traffic'}
       {/if}
     </button>
     {@render children?.()}
@@ -54,6 +64,7 @@
       <p class="mute">{draft.missingTraffic}</p>
     </div>
   {/if}
+  {#if hasUnfitNetwork}<OtherNetworks {draft} />{/if}
   {#each estimate?.warnings ?? [] as warning (warning)}<p class="help warned">{warning}</p>{/each}
   <ErrorMessage problem={draft.problem} />
 </div>

@@ -61,7 +61,7 @@
               }}
             />
           {:else}
-            <DraftForm {draft} {part} onsubmit={() => draft.hasErrors || close()} />
+            <DraftForm {draft} {part} path={key} onsubmit={() => draft.hasErrors || close()} />
             {#if part === 'events'}<p class="mute">
                 To choose another fault, edit the events in the JSON document.
               </p>{/if}

@@ -22,7 +22,6 @@
   const active = $derived(job?.state === 'running' || job?.state === 'queued')
   const isComplete = $derived(job?.state === 'done' && !job.failed)
   let failures = $state<ReturnType<typeof Popover>>()
-  let adding = $state(false)
 
   const how = $derived.by(() => {
     if (!job) return ''
@@ -39,12 +38,6 @@
         return job.failed ? '' : 'Complete. No run failed.'
     }
   })
-
-  async function addSeeds(): Promise<void> {
-    adding = true
-    await result.startAgain(result.moreSeeds)
-    adding = false
-  }
 </script>
 
 {#if job}
@@ -93,13 +86,11 @@
       {#if !active}
         <button
           class={needsSeeds ? 'solid' : 'link'}
-          disabled={adding}
-          title={job.outdated
-            ? `Repeat with ${count(result.moreSeeds)} seeds, as a new sweep`
-            : `Extend to ${count(result.moreSeeds)} seeds. Only the missing runs are simulated.`}
-          onclick={() => void addSeeds()}
+          disabled={!result.canStart}
+          title="Run the question above with {plural(result.moreSeeds, 'seed')}"
+          onclick={() => void result.addSeeds()}
         >
-          {needsSeeds ? `Run with ${plural(result.moreSeeds, 'seed')}` : 'Add seeds'}
+          {needsSeeds ? `Run with ${plural(result.moreSeeds, 'seed')}` : 'Add seeds'} ({result.moreRuns})
         </button>
       {/if}
       {@render children()}
@@ -128,7 +119,12 @@
   <p class="note" role="note" data-testid="other-engine">
     <b>These results are from engine {job.engine}.</b>
     This server has another version, which may give other results. {job.format_warning}
-    <button class="link" title="The old results are kept." onclick={() => void result.startAgain()}>
+    <button
+      class="link"
+      title="The old results are kept."
+      disabled={!result.canStart}
+      onclick={() => void result.startAgain()}
+    >
       Run again
     </button>
   </p>
