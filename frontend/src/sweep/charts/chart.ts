@@ -6,7 +6,7 @@ import { drawRows } from './rows'
 import type { Size } from './scales'
 import { hueOf, type ChartSpec } from './spec'
 import { circle, styleOf, type ChartTheme } from './style'
-import { svgElement, svgText, type Point } from './svg'
+import { svgElement, type Point } from './svg'
 import type { Tie } from './tie'
 import { ring } from './words'
 

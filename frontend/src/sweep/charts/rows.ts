@@ -194,7 +194,7 @@ function label(
 ): Element[] {
   const size = high && width > 110 ? 16 : 13
   const most = Math.floor(width / (size * 0.52))
-  const names = high ? wrapped(row.name, most) : [row.name]
+  const names = high || (row.name.length > most && !row.note) ? wrapped(row.name, most) : [row.name]
   const named = (text: string) => ({ text: cut(text, most), size, weight: 650, fill: hue })
   const small = (text: string) => ({ text, size: high ? 13 : 11, weight: 400, fill: color['ink-3'] })
   const value = {

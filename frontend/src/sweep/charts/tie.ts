@@ -11,7 +11,7 @@ export interface Tie {
   text: string
 }
 
-/** Returns the best pair of neighbours in a group's ranking that has no clear difference, or null. */
+/** Returns the best pair in a group's ranking that has no clear difference, or null. */
 export function tieOf(
   rows: readonly Row[],
   differences: readonly SweepDifference[],
@@ -22,9 +22,9 @@ export function tieOf(
   const fair = rows.filter(({ cell }) => !cell.biased && cell.spread.mean !== null)
   for (const group of groupsOf(fair, (row) => row.group)) {
     const ranking = sortBy(group, ({ cell }) => sign * mean(cell))
-    for (const [k, b] of ranking.slice(1).entries()) {
-      const a = ranking[k]!
-      if (relate(a.cell, b.cell) !== 'open') continue
+    for (const [k, a] of ranking.entries()) {
+      const b = ranking.slice(k + 1).find(({ cell }) => relate(a.cell, cell) === 'open')
+      if (!b) continue
       const points = [a.cell.point, b.cell.point]
       const pair = differences.find(
         (d) => d.metric === measure.name && points.includes(d.point_a) && points.includes(d.point_b),

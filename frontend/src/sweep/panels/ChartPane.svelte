@@ -28,7 +28,11 @@
       ...shown,
       compared: result.document?.compare ?? null,
       progress,
-      held: view ? fixedAxes(view, result.dims).map(({ dim, at }) => valueName(dim, at)) : [],
+      held: view
+        ? fixedAxes(view, result.dims).flatMap(({ dim, at }) =>
+            dim.values.length > 1 ? valueName(dim, at) : [],
+          )
+        : [],
       differences: result.summary?.differences ?? [],
     }),
   )
