@@ -181,7 +181,7 @@ test.describe('a sweep', () => {
     await expect(sentence).not.toContainText('10 to 80 nodes')
     await sentence.getByRole('button', { name: 'PSVR' }).click()
     await sentence.getByRole('checkbox', { name: 'Flooding' }).check()
-    await sentence.getByRole('checkbox', { name: 'MPL' }).check()
+    await sentence.getByRole('checkbox', { name: 'MPL', exact: true }).check()
     await expect(sentence).toContainText('Compare 3 protocols')
   })
 

@@ -91,7 +91,15 @@ export class Draft {
       measureOf(this.measured[0] ?? 'messages', this.protocol).title,
     ),
   )
-  private readonly question = $derived(JSON.stringify([this.metrics[0], pathsOf(this.axes), this.varied]))
+  /** What a title may name: the first metric, the fields that vary, and how many protocols or networks there are. */
+  private readonly question = $derived(
+    JSON.stringify([
+      this.metrics[0],
+      pathsOf(this.axes),
+      this.varied,
+      this.axes.filter((axis) => isComposite(pathOf(axis))).map(lengthOf),
+    ]),
+  )
   /** The copied title would name another question. */
   private readonly isRetitled = $derived((this.title.question ?? this.question) !== this.question)
   /** The stored sweep that is being revised, and what the form made of it before any change. */

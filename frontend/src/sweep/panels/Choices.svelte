@@ -46,6 +46,7 @@
   .option {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;
+    align-items: center;
     gap: 12px;
     min-height: 24px;
   }
