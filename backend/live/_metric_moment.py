@@ -20,7 +20,7 @@ CONTINUED_EVENTS = 200_000
 
 
 def moment_search(track: Track, metric: str, check: Callable[[], None]) -> Callable[[], MetricMoment]:
-    """Return a function for a worker thread that finds the moment. Call this in the session's task.
+    """Return a function for a worker thread that finds the moment.
 
     Both raise ScenarioError. `check` is called before and during the replay, and may raise to abandon it.
     """
@@ -35,7 +35,7 @@ def moment_search(track: Track, metric: str, check: Callable[[], None]) -> Calla
     def search() -> MetricMoment:
         check()
         deadline = cpu_time() + MOST_CPU_S
-        run = snapshots.run_towards(scenario, scenario.duration_s)
+        run = snapshots.run_towards(scenario, 0.0)  # a later snapshot lacks the earlier samples
         # A run without engine events still takes samples, so a slice is also limited in virtual time.
         while not run.advance(min(scenario.duration_s, run.now + 10), SLICE) or run.now < scenario.duration_s:
             check()

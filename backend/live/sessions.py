@@ -185,13 +185,18 @@ class Sessions(SessionHost[Session]):
             id, lambda session: session.ask(id, lambda _: action(session.tracks), together=True)
         )
 
-    async def _ask(self, id: str, ask: Callable[[Session], Awaitable[T]]) -> T:
-        """Wake a session and return the result of `ask`. Raises Refusal for a testbed, a timeout or a stopped session."""
+    async def replayable(self, id: str) -> Session:
+        """Wake a session for a request that needs a replay. Raises Refusal for a testbed."""
         session = await self.visit(id)
         if session.real_commands:
             message = "this needs a replay, which a testbed of real processes cannot give"
             raise Refusal(404, "session", id, "the id of a simulated run", message)
         session.post(session.notice)
+        return session
+
+    async def _ask(self, id: str, ask: Callable[[Session], Awaitable[T]]) -> T:
+        """Wake a session and return the result of `ask`. Raises Refusal for a testbed, a timeout or a stopped session."""
+        session = await self.replayable(id)
         try:
             async with asyncio.timeout(REPLAY_WAIT_S):
                 return await ask(session)

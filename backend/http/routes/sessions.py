@@ -170,7 +170,7 @@ async def moment(
     """The moment that a metric is about, from a replay until the end of the scenario. The session does not move."""
     # Searches wait for each other, and a session process that takes `answer_s` to answer is killed.
     give_up_at = time.monotonic() + server.settings.answer_s / 3
-    session = await server.sessions.visit(id)
+    session = await server.sessions.replayable(id)
 
     def check() -> None:
         if server.sessions.live.get(session.id) is not session:
@@ -179,8 +179,8 @@ async def moment(
             message = "the session is busy with other requests"
             raise Refusal(503, "session", id, "another attempt in a few seconds", message, retry_s=5)
 
-    search = await server.sessions.on(id, lambda track: moment_search(track, metric, check))
-    return await server.sessions.answers.find(search)
+    # The search has its own run, so it does not wait for a replay of the session.
+    return await server.sessions.answers.find(moment_search(session.track(id), metric, check))
 
 
 @router.get("/{id}/link", Where.SESSION, Cost.FREE, responses=refusals(404, 503))

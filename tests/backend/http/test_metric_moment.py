@@ -37,6 +37,18 @@ def test_a_session_finds_the_recovery_that_a_sweep_has_measured_and_does_not_mov
 
 
 @pytest.mark.hosts("local")
+def test_the_moment_does_not_depend_on_how_far_the_session_has_simulated(server):
+    def moment(session):
+        return server.http.get(f"/api/sessions/{session['id']}/moment?metric=healed_s").json()
+
+    at_start, at_end = (server.create({"scenario": DOCUMENT, "from_s": t, "play": False}) for t in (0, 40))
+    expected = moment(at_start)
+    assert moment(at_end) == expected
+    server.http.get(f"/api/sessions/{at_end['id']}/figures")  # this waits for the end of the replay
+    assert moment(at_end) == expected
+
+
+@pytest.mark.hosts("local")
 def test_the_replay_for_a_moment_ends_at_its_limit_and_when_nobody_wants_it(server, monkeypatch):
     session = server.create({"scenario": DOCUMENT, "play": False})
     id = session["id"]
