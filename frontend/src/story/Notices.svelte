@@ -7,9 +7,14 @@
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Note from './Note.svelte'
 
+  /** Of the notices that it `skips`, only a button is shown. */
+  let { skips = [] }: { skips?: readonly number[] } = $props()
+
   /** What a command has done matters more than the notices before it. Of those, only a button remains. */
   const notice = $derived(
-    notices.list.findLast(({ commands, ofRun }) => ofRun || commands === session.commandsGiven),
+    notices.list.findLast(
+      ({ id, commands, ofRun }) => !skips.includes(id) && (ofRun || commands === session.commandsGiven),
+    ),
   )
   const offer = $derived(notices.list.findLast(({ action }) => action))
   const placed = $derived(run.world.names[ui.placing?.node ?? -1])

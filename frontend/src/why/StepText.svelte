@@ -53,6 +53,9 @@
       {#if why.cause && !why.cause.confirmed && index === account?.deciding}<p class="mute">
           {why.cause.note}
         </p>{/if}
+      {#if why.cause && why.cause.corrections.length > 1 && index === account?.deciding}
+        <p class="mute"><i>Details</i> lists everything that went wrong.</p>
+      {/if}
       {#if problem}<p role="alert">No cause was found. {capitalise(problem)}.</p>{/if}
       {#if !session.owner}
         <p class="mute">

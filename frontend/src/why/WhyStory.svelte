@@ -3,6 +3,7 @@
   import { untrack } from 'svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { fitSentence } from '../story/fit'
   import Notices from '../story/Notices.svelte'
@@ -16,6 +17,9 @@
 
   explanation.follow()
   const { account, steps, index, row, problem } = $derived(explanation)
+
+  /** An earlier notice with a button stays until it is dismissed, and would hide the steps for that long. */
+  const skips = notices.list.filter(({ action, problem: error }) => action && !error).map(({ id }) => id)
 
   // A click on another subscriber in a picture explains that subscriber.
   let selected = untrack(() => comparison.inspected.node)
@@ -68,7 +72,7 @@
           Replaying the publication{row?.t === null ? ` to find out why ${nameOf(row.node)} lacks it` : ''} …
         </span>{/if}
     </h2>
-    <div class="notes" role="status"><Reconnecting /><Notices /></div>
+    <div class="notes" role="status"><Reconnecting /><Notices {skips} /></div>
     <ol aria-label="Steps">
       {#each steps as { title }, k (k)}
         <li>
@@ -115,7 +119,18 @@
   }
   .notes {
     --lines: 1;
+    gap: 0.7em;
   }
+  .notes :global(.link) {
+    flex: none;
+    white-space: nowrap;
+  }
+  /* A button without a note stands at the end of the row of the steps. */
+  .notes:not(:has(:global(.note))) {
+    float: right;
+    padding-left: 8px;
+  }
+  .notes:has(:global(.note)) > :global(.offer),
   .notes > :global(.note ~ .note),
   .notes:has(:global(.note)) + ol {
     display: none;
@@ -198,6 +213,9 @@
       position: absolute;
       inset: auto 8.5em 4px 0;
       line-height: 1.3;
+    }
+    .notes:not(:has(:global(.note))) {
+      display: none;
     }
     li + li::before,
     .kbd {
