@@ -17,6 +17,7 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
 }) => {
   const heading = page.getByTestId('sweep-run')
   const clock = page.getByTestId('run-clock')
+  const seconds = async () => parseFloat(`${await clock.textContent()}`)
   const own = () => page.evaluate(() => [window.ringcast.session, window.ringcast.t, window.ringcast.digest])
   const restarts: { seed: number; protocol: { name: string } }[] = []
   let gate = Promise.resolve()
@@ -45,6 +46,13 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
     expect(await page.evaluate(() => history.length)).toBe(entries + 1)
   })
 
+  await test.step('the run opens after the missed publication, which Play replays', async () => {
+    const published = Number(/at\s([\d.]+)\ss/.exec(await heading.innerText())?.[1])
+    await expect.poll(seconds).toBeGreaterThan(published)
+    await page.getByRole('toolbar', { name: 'Time' }).getByRole('button', { name: 'Play' }).click()
+    await expect.poll(seconds, { intervals: [20] }).toBeLessThanOrEqual(published)
+  })
+
   const session = await others()
   expect(session).toHaveLength(1)
 
@@ -65,7 +73,7 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
     await shown(page)
     const seed = Number(await heading.getAttribute('data-seed'))
     expect(restarts[0]?.seed).not.toBe(seed)
-    expect(restarts.slice(1).map((scenario) => scenario.seed)).toEqual([seed, seed])
+    expect(restarts.slice(1).map((scenario) => scenario.seed)).toEqual([seed])
     expect(await (await page.request.get(`/api/sessions/${session[0]}/scenario`)).json()).toMatchObject({
       seed,
     })
@@ -81,7 +89,6 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
       .click()
     await expect(heading).toHaveText(/^Node\s5\s/)
     await expect(page.getByTestId('run-interval')).toBeVisible()
-    const seconds = async () => parseFloat(`${await clock.textContent()}`)
     const t = await seconds()
     expect(t).toBeGreaterThanOrEqual(32)
     await button(page, 'One second back').click()
@@ -132,5 +139,7 @@ test.describe('a full server', () => {
     await button(page, 'Try again').click()
     await newRun(page, () => button(page, 'Why?').click())
     await expect(page.getByTestId('step-marks')).toBeAttached()
+    await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible()
+    await expect(button(page, 'Back to the sweep')).toBeVisible()
   })
 })

@@ -163,6 +163,10 @@ class MetricMoment(TypedDict):
     """The moment of a finished run that a metric is about."""
 
     t: Annotated[float, Field(description="the virtual time to show")]
+    over_s: Annotated[
+        float | None,
+        Field(description="if `t` is that of a publication: a time at which its route is complete"),
+    ]
     from_s: Annotated[
         float | None, Field(description="the beginning of the measured interval, such as a recovery")
     ]

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial
+from math import inf
 from typing import TypeAlias
 
 from engine.documents.wording import plural
@@ -11,6 +12,7 @@ from engine.run._figure_types import MetricMoment
 from engine.run.deliveries import Publication, _made_between
 from engine.run.delivery_states import DeliveryState
 from engine.run.metrics import Results
+from engine.run.why._cause import _moment
 
 Pair: TypeAlias = tuple[Publication, int]
 """A publication and the index of a subscriber."""
@@ -35,12 +37,22 @@ def moment_of(results: Results, column: str) -> MetricMoment:
 
 def _at(t: float, cause: str = "", detail: str = "") -> MetricMoment:
     return MetricMoment(
-        t=t, from_s=None, to_s=None, healed=None, fault=None, more=0, cause=cause, detail=detail,
+        t=t, over_s=None, from_s=None, to_s=None, healed=None, fault=None, more=0, cause=cause, detail=detail,
         publication=None, node=None,
     )  # fmt: skip
 
 
 # --- publications
+
+_LAST_HOP_S = 0.5
+"""The time that the last transmission of a publication is given to arrive."""
+
+
+def _of(results: Results, p: Publication, cause: str, detail: str) -> MetricMoment:
+    """Return the moment of a publication. If possible, it is over before the next publication."""
+    later = (q.t for q in results._books.publications[p.number :] if q.t > p.last)
+    over_s = min(p.last + _LAST_HOP_S, (p.last + 9 * next(later, inf)) / 10)
+    return _at(p.t, cause, detail) | {"publication": p.number, "over_s": over_s}
 
 
 def _pairs(publications: Iterable[Publication], subscribers: Callable[[Publication], set[int]]) -> list[Pair]:
@@ -49,23 +61,26 @@ def _pairs(publications: Iterable[Publication], subscribers: Callable[[Publicati
 
 
 def _about(results: Results, pair: Pair, cause: str, detail: str = "") -> MetricMoment:
-    """Return the moment of a pair's publication. `cause` may contain {node}, {publication} and {publisher}."""
+    """Return the moment of a pair's publication. `cause` may contain {node}, {publication}, {publisher} and {t}."""
     (p, v), network = pair, results.run.network
-    words = cause.format(node=network.names[v], publication=p.id, publisher=network.names[p.node])
-    return _at(p.t, words, detail) | {"publication": p.number, "node": network.ids[v]}
+    words = cause.format(
+        node=network.names[v], publication=p.id, publisher=network.names[p.node], t=_moment(p.t)
+    )
+    return _of(results, p, words, detail) | {"node": network.ids[v]}
 
 
 def _tally(results: Results, pairs: Sequence[Pair], verb: str) -> str:
     """Return a sentence such as "Node b missed 2 publications." about the first pair's subscriber, and count the others."""
     by_node, first = Counter(v for _, v in pairs), pairs[0][1]
-    text = f"Node {results.run.network.names[first]} {verb} {plural(by_node.pop(first), 'publication')}"
-    return text + (
-        f", and {plural(len(by_node), 'other subscriber')} {verb} {by_node.total():,}." if by_node else "."
-    )
+    names = results.run.network.names
+    text = f"Node {names[first]} {verb} {plural(by_node.pop(first), 'publication')}"
+    if len(by_node) > 1:
+        return f"{text}, and {len(by_node):,} other subscribers {verb} {by_node.total():,} in total."
+    return text + "".join(f", and node {names[v]} {verb} {count:,}" for v, count in by_node.items()) + "."
 
 
 _UNDELIVERED = {
-    DeliveryState.MISSED: "Node {node} missed {publication} from {publisher}.",
+    DeliveryState.MISSED: "Node {node} missed {publication} from {publisher} at {t}.",
     DeliveryState.KEPT: "Publication {publication} was still stored for {node}.",
     DeliveryState.ON_ITS_WAY: "Publication {publication} was still on its way to {node}.",
 }
@@ -103,14 +118,14 @@ def _subscribed(p: Publication) -> set[int]:
     return p.expected | p.out_of_reach
 
 
-_OUT_OF_REACH = "Node {node} was out of reach of {publication} from {publisher}."
+_OUT_OF_REACH = "Node {node} was out of reach of {publication} from {publisher} at {t}."
 
 
 def _out_of_reach(results: Results, _: str) -> MetricMoment | None:
     """Find the first publication with a subscriber that had failed or was in another partition."""
     if not (pairs := _pairs(results.published, lambda p: p.out_of_reach)):
         return None
-    detail = _tally(results, pairs, "could not be reached by")
+    detail = _tally(results, pairs, "could not receive")
     # *Why?* explains only the subscribers that were reachable.
     return _about(results, pairs[0], _OUT_OF_REACH, detail) | {"publication": None}
 
@@ -123,44 +138,48 @@ def _delivery(results: Results, pair: Pair, cause: str) -> MetricMoment:
     """Return the moment of a delivered pair, with the interval from its publication to its delivery."""
     p, v = pair
     t, hops = p.delivered[v]
-    detail = f"It took {t - p.t:.3g} s" + ("." if hops is None else f" and {plural(hops, 'hop')}.")
+    detail = f"That delivery took {t - p.t:.3g} s" + ("." if hops is None else f" and {plural(hops, 'hop')}.")
     return _about(results, pair, cause, detail) | {"from_s": p.t, "to_s": t}
 
 
 def _slowest(results: Results, _: str) -> MetricMoment | None:
     # Rounding lets the earliest of equally slow deliveries win.
     pair = max(_received(results), key=lambda x: round(x[0].delivered[x[1]][0] - x[0].t, 9), default=None)
-    return pair and _delivery(results, pair, "The slowest delivery was {publication} to {node}.")
+    return pair and _delivery(results, pair, "The slowest delivery was that of {publication} to {node}.")
 
 
 def _longest(results: Results, _: str) -> MetricMoment | None:
     pair = max(_received(results), key=lambda x: x[0].delivered[x[1]][1] or 0, default=None)
     if pair is None or results._books.untraced:
         return None
-    return _delivery(results, pair, "The longest route took {publication} to {node}.")
+    return _delivery(results, pair, "The longest route was that of {publication} to {node}.")
 
 
 def _publication(
-    p: Publication | None, cause: str, detail: Callable[[Publication], str]
+    results: Results, p: Publication | None, cause: str, detail: Callable[[Publication], str]
 ) -> MetricMoment | None:
-    return None if p is None else _at(p.t, cause.format(p.id), detail(p)) | {"publication": p.number}
+    return None if p is None else _of(results, p, cause.format(p.id), detail(p))
 
 
 def _costliest(results: Results, _: str) -> MetricMoment | None:
     p = None if results._books.untraced else max(results.published, key=lambda p: p.messages, default=None)
     cause = "The costliest publication was {}."
-    return _publication(p, cause, lambda p: f"It took {plural(p.messages, 'transmission')}.")
+    return _publication(
+        results, p, cause, lambda p: f"Publication {p.id} took {plural(p.messages, 'transmission')}."
+    )
 
 
 def _duplicate(results: Results, _: str) -> MetricMoment | None:
     p = next((p for p in results.published if p.duplicates), None)
     cause = "The first publication to arrive twice was {}."
-    return _publication(p, cause, lambda p: f"It had {plural(p.duplicates, 'duplicate')}.")
+    return _publication(
+        results, p, cause, lambda p: f"Publication {p.id} had {plural(p.duplicates, 'duplicate')}."
+    )
 
 
 def _unfinished(results: Results, _: str) -> MetricMoment | None:
     p = next((p for p in results.published if p.number in results._books._unfinished), None)
-    return _publication(p, "Publication {} was still on its way at the end.", lambda _: "")
+    return _publication(results, p, "Publication {} was still on its way at the end.", lambda _: "")
 
 
 # --- recoveries
@@ -183,7 +202,7 @@ def _healing(results: Results, layer: str) -> MetricMoment | None:
     if recovery.kind == "fault" and recovery.command is not None:
         moment |= {"fault": run._named(recovery.command), "more": recovery.faults - 1}
     else:
-        moment["cause"] = "The network started up."
+        moment["cause"] = "No fault occurred, so the start-up is measured."
     meanwhile = _made_between(results._books.publications, recovery.t, to_s)
     if missed := _first_undelivered(results, _pairs(meanwhile, Publication.missing)):
         moment |= {"detail": missed["detail"], "publication": missed["publication"], "node": missed["node"]}
@@ -210,7 +229,8 @@ def _missed_while_healing(results: Results, _: str) -> MetricMoment | None:
     )
     if healing is None:
         return missed
-    return healing | {"t": missed["t"] if missed else run.recoveries.last_fault.t, "healed": None}
+    shown = missed or _at(run.recoveries.last_fault.t)
+    return healing | {"t": shown["t"], "over_s": shown["over_s"], "healed": None}
 
 
 # --- nodes

@@ -4,6 +4,10 @@ import { ReplayClock } from '../run/replay'
 import { Run } from '../run/run.svelte'
 import { onTick } from '../state/animationLoop'
 import type { Created, RunState, ServerMessage } from '../wire/messages.gen'
+import type { ReplayTimes } from './replayTimes'
+
+/** The speed at which a publication's route is recorded before the run is shown. */
+const RECORDING_SPEED = 100
 
 const wallS = (): number => performance.now() / 1000
 
@@ -18,6 +22,7 @@ export class Replay {
     () => this.latest,
   )
   private hasSought = false
+  private isRecording = false
   private readonly stopTicking = onTick(() => {
     this.run.tick(wallS())
     this.clock.tick(wallS())
@@ -26,13 +31,14 @@ export class Replay {
   /** `onSettled` is called when an attempt to connect has ended. */
   constructor(
     session: Created,
-    private readonly at_s: number,
+    private readonly times: ReplayTimes,
     onSettled: () => void,
   ) {
     this.run.open(session, {
       welcome: ({ run }) => {
         this.seeking.forget()
         this.hasSought = this.ready
+        this.isRecording = false
         this.clock.jump(run.t, wallS())
         // The connection takes requests only once it has passed on the welcome.
         queueMicrotask(() => this.follow(run))
@@ -46,6 +52,20 @@ export class Replay {
 
   /** Like `onTick`, with the time of this run. */
   readonly onTick: typeof onTick = (tick) => onTick(() => tick(this.clock.now, this.run.state?.speed ?? 1))
+
+  /** Whether the run is paused at the moment at which it opens. */
+  get isAtOpening(): boolean {
+    const { state } = this.run
+    return state !== null && !state.playing && Math.abs(state.t - this.times.at_s) < 1e-6
+  }
+
+  /** Plays the run. If it shows the publication with which it has opened, that publication is replayed. */
+  play(): void {
+    const { from_s, at_s } = this.times
+    const play = (): void => void this.run.send({ type: 'play' })
+    if (this.isAtOpening && from_s < at_s) this.seeking.to(from_s, play)
+    else play()
+  }
 
   /** Shows another moment; null: the latest. */
   seek(t: number | null): void {
@@ -71,8 +91,22 @@ export class Replay {
     this.clock.run(state.playing, state.speed)
     if (state.replaying !== null) return
     this.seeking.arrived(state.jumps)
+    const { from_s, at_s } = this.times
+    if (this.isRecording && !state.playing && (state.t >= at_s || state.stopped)) {
+      this.isRecording = false
+      this.run.send({ type: 'speed', value: 1 })
+      this.clock.jump(state.t, wallS())
+      this.ready = true
+    }
     if (this.hasSought) return
     this.hasSought = true
-    this.seeking.to(this.at_s, () => (this.ready = true))
+    this.seeking.to(from_s, () => (from_s < at_s && !state.stopped ? this.record() : (this.ready = true)))
+  }
+
+  /** Plays quickly up to the opening moment, because the server sends no routes for the time that a seek skips. */
+  private record(): void {
+    this.run.send({ type: 'speed', value: RECORDING_SPEED })
+    this.run.send({ type: 'until', what: 'time', t: this.times.at_s })
+    this.isRecording = true
   }
 }

@@ -2,20 +2,27 @@
 import { asScenario } from '../run/scenario'
 import type { MetricMoment, SweepRun } from '../wire/messages.gen'
 
-/** A run opens this long before a publication, so that Play shows its whole route. */
+/** Play begins this long before a publication, so that it shows the whole route. */
 const BEFORE_S = 0.5
 /** The timeline goes on for this long after the measured interval, which also lets a publication finish. */
 const AFTER_S = 5
 
+/** The run opens at `at_s`, Play begins at `from_s`, and the timeline goes at least to `to_s`. */
+export type ReplayTimes = Record<'from_s' | 'at_s' | 'to_s', number>
+
 export function replayTimes(
   moment: MetricMoment | null,
   { document }: Pick<SweepRun, 'document'>,
-): { at_s: number; to_s: number } {
-  if (!moment) return { at_s: 0, to_s: 0 }
-  const { t, publication, healed } = moment
-  const end = Math.max(t, moment.to_s ?? t)
-  const lead = publication !== null && healed === null ? BEFORE_S : 0
+): ReplayTimes {
+  if (!moment) return { from_s: 0, at_s: 0, to_s: 0 }
+  const { t, over_s } = moment
+  const at_s = over_s ?? t
+  const end = Math.max(at_s, moment.to_s ?? t)
   // The server's limit on virtual time may be the scenario's duration.
   const latest = Math.max(end, asScenario(document).duration_s ?? end)
-  return { at_s: Math.max(0, t - lead), to_s: Math.min(end + AFTER_S, latest) }
+  return {
+    from_s: over_s === null ? t : Math.max(0, t - BEFORE_S),
+    at_s,
+    to_s: Math.min(end + AFTER_S, latest),
+  }
 }

@@ -4,6 +4,7 @@
  * One session serves all runs: the server restarts it with each scenario. Its requests are made one after the other, and
  * each run gets a new connection, so that no message about an earlier run can reach the pictures.
  */
+import { asScenario } from '../run/scenario'
 import { debounce } from '../util/debounce'
 import { asProblem, json, part, post, request } from '../wire/api'
 import type { Created, MetricMoment, Problem, SweepRun } from '../wire/messages.gen'
@@ -13,6 +14,8 @@ import { replayTimes } from './replayTimes'
 
 /** A run is opened once it has been chosen for this long, so that quick steps skip the runs between. */
 const SETTLED_MS = 150
+/** Runs whose moments take longer to find cannot be browsed fast enough to reach the server's rate limit. */
+const QUICK_MS = 1500
 
 export class RunSession {
   replay = $state.raw<Replay | null>(null)
@@ -26,6 +29,8 @@ export class RunSession {
   settled = Promise.resolve()
   private session: Created | null = null
   private requests = Promise.resolve()
+  /** Whether the latest run was quick. The next run is then simulated to its end at once, which saves a second start. */
+  private isQuick = true
 
   /** Shows a run at the moment that a metric is about, until the returned function is called. */
   show(run: SweepRun, metric: string): () => void {
@@ -34,17 +39,26 @@ export class RunSession {
     let replay: Replay | undefined
     const open = async (signal: AbortSignal): Promise<void> => {
       try {
-        let session = await this.start(run, 0, signal)
+        let goal = this.isQuick ? (asScenario(run.document).duration_s ?? 0) : 0
+        let session = await this.start(run, goal, signal).catch((error: unknown) => {
+          // The end may lie beyond the server's limit on virtual time.
+          if (asProblem(error).path !== 'from_s') throw error
+          return this.start(run, (goal = 0), signal)
+        })
         signal.throwIfAborted()
+        const askedAt = performance.now()
         // The next restart ends the search on the server, so another run need not wait for it.
         const [moment, noMoment] = await sweepsApi.moment(session.id, metric, signal).then(
           (found) => [found, ''] as const,
           (error: unknown) => [null, asProblem(error).message] as const,
         )
-        const { at_s, to_s } = replayTimes(moment, run)
-        if (to_s) session = await this.start(run, to_s, signal)
         signal.throwIfAborted()
-        replay = new Replay(session, at_s, settle)
+        this.isQuick = performance.now() - askedAt < QUICK_MS
+        const times = replayTimes(moment, run)
+        if (this.isQuick ? times.to_s > goal : times.to_s !== goal)
+          session = await this.start(run, times.to_s, signal)
+        signal.throwIfAborted()
+        replay = new Replay(session, times, settle)
         ;[this.replay, this.moment, this.noMoment] = [replay, moment, noMoment]
       } catch (error) {
         if (!signal.aborted) this.problem = asProblem(error)

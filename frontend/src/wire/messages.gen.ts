@@ -1095,6 +1095,8 @@ export interface MessageValue {
 export interface MetricMoment {
   /** the virtual time to show */
   t: number;
+  /** if `t` is that of a publication: a time at which its route is complete */
+  over_s: number | null;
   /** the beginning of the measured interval, such as a recovery */
   from_s: number | null;
   /** its end, which may follow the end of the run */

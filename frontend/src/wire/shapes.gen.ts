@@ -188,7 +188,7 @@ export const SHAPES = {
 
   MessageValue: {"name": "string", "fields": {"list": "FieldValue"}},
 
-  MetricMoment: {"t": "number", "from_s": {"any": ["number", "null"]}, "to_s": {"any": ["number", "null"]}, "healed": {"any": ["boolean", "null"]}, "fault": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "cause": "string", "detail": "string", "publication": {"any": ["number", "null"]}, "node": {"any": ["string", "null"]}},
+  MetricMoment: {"t": "number", "over_s": {"any": ["number", "null"]}, "from_s": {"any": ["number", "null"]}, "to_s": {"any": ["number", "null"]}, "healed": {"any": ["boolean", "null"]}, "fault": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "cause": "string", "detail": "string", "publication": {"any": ["number", "null"]}, "node": {"any": ["string", "null"]}},
 
   Mistake: {"line": "number", "message": "string", "remedy": "string", "detail": "string"},
 

@@ -132,6 +132,9 @@ def test_the_moment_of_every_metric_agrees_with_the_report(name):
         expected = expected_moment(report, column)
         assert expected is not None, f"{column} needs a reading"
         assert {key: found[key] for key in expected} == pytest.approx(expected), column
+        if found["publication"] and found["healed"] is None:
+            delivered = report["publications"][found["publication"] - 1]["delivered"]
+            assert found["over_s"] > max([found["t"], *(d["t"] for d in delivered.values())]), column
 
 
 @pytest.mark.slow
@@ -140,7 +143,7 @@ def test_the_moment_of_a_recovery_names_the_fault_and_counts_the_missed_publicat
     found, report = moment_of(Results(run), "healed_s"), run_report(run)
     assert found["fault"] == {"t": FAULT_S, "do": "fail-node", "node": "r"}
     a, b = (sum(p["t"] >= FAULT_S and v not in p["delivered"] for p in report["publications"]) for v in "ab")
-    assert found["detail"] == f"Node a missed {a} publications, and 1 other subscriber missed {b}."
+    assert found["detail"] == f"Node a missed {a} publications, and node b missed {b}."
     assert moment_of(Results(run_of("never heals")), "healed_s")["more"] == 1
 
 
@@ -148,8 +151,17 @@ def test_the_moment_of_pairs_out_of_reach_counts_the_other_subscribers():
     events = [{"t": 17, "do": "fail-node", "node": "1"}, *publications("0", (18, 19))]
     run = played({"name": "flooding"}, {"kind": "line", "n": 5}, "234", events, 20)
     assert moment_of(Results(run), "out_of_reach")["detail"] == (
-        "Node 2 could not be reached by 2 publications, and 2 other subscribers could not be reached by 4."
+        "Node 2 could not receive 2 publications, and 2 other subscribers could not receive 4 in total."
     )
+
+
+def test_a_missed_publication_is_named_with_its_time_and_is_over_before_the_next():
+    events = [*publications("0", (18,)), {"t": 18.001, "do": "fail-link", "link": ["1", "2"]}]
+    events.append({"t": 18.3, "do": "publish", "node": "0", "channel": "c"})
+    run = played({"name": "flooding"}, {"kind": "line", "n": 3}, "12", events, 20)
+    found = moment_of(Results(run), "delivery_ratio")
+    assert found["cause"] == "Node 2 missed p1 from 0 at 18.0 s."
+    assert run_report(run)["publications"][0]["delivered"]["1"]["t"] < found["over_s"] < 18.3
 
 
 def test_a_publication_that_is_in_transit_at_the_end_is_not_called_missed():

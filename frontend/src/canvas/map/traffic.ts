@@ -103,7 +103,7 @@ export function collectMessages(
   const { losses } = flights
   visitLosses(losses, now, speed, (k, u) => {
     const [at, other] = [losses.node[k]!, losses.from[k]!]
-    if (at >= world.n || other >= world.n) return
+    if (at >= world.n || other >= world.n || kinds[losses.kind[k]!]?.hidden) return
     const angle = Math.atan2(sy[at]! - sy[other]!, sx[at]! - sx[other]!)
     const away = r + arrow + 2
     const of = kinds[losses.kind[k]!]?.shape ?? 'structure'

@@ -254,6 +254,7 @@ export function collectMessages(
   })
   const { losses } = flights
   visitLosses(losses, now, speed, (k, u) => {
+    if (kinds[losses.kind[k]!]?.hidden) return
     const of = shapeOf(losses.kind[k]!)
     const node = losses.node[k]!
     if (of === 'structure' || !scene.parts.includes(scene.state.part[node]!)) return

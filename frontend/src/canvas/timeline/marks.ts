@@ -76,7 +76,7 @@ export const inPaintOrder = (clusters: readonly Cluster[]): Cluster[] =>
 /** Returns the label of a single mark, or a count such as "3 faults" for several marks. */
 export function labelOf(c: Cluster): string {
   const [first] = c.marks
-  if (c.marks.length === 1 && first) return first.label
+  if (first && (c.marks.length === 1 || c.marks.every(({ label }) => !label))) return first.label
   const size = c.marks.reduce((sum, mark) => sum + (mark.size ?? 1), 0)
   const alike = c.marks.every(({ many }) => many === first?.many) && first?.many
   return `${size} ${alike || MANY[first?.effect ?? 'change']}`

@@ -67,7 +67,7 @@
     {const { sentence, name, detail, caveat } = $derived(wordsOf(result, run))}
     <header>
       <h2 data-testid="sweep-run" data-run={run.run} data-seed={run.seed} data-digest={run.digest}>
-        {withoutBreaks(sentence)}
+        {withoutBreaks(sentence).replace(/(?<=\d) s\b/g, '\u00a0s')}
       </h2>
       <button class="outline" disabled={opening.busy} onclick={() => void openRun(result, run)}>
         <Icon name="fit" small />Open in Play
@@ -106,7 +106,7 @@
         <div class="stack"><RunNumbers {result} {run} /></div>
       </details>
     {/if}
-    {#if hasStage}<RunStage {replay} {interval} />{/if}
+    {#if hasStage}<RunStage {replay} {moment} {interval} />{/if}
   {:else if result.selected === null}
     <p class="none mute">
       {result.dots?.run.length ? 'Click a dot to watch its run.' : 'A finished run appears here.'}

@@ -2,23 +2,30 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { TopologyView } from '../../canvas/map'
+  import type { Note } from '../../canvas/map/names'
   import { OverlayView } from '../../canvas/overlay'
   import type { Overlay } from '../../canvas/overlay/drawing'
   import { OVERLAYS } from '../../canvas/overlay/overlays'
   import type { Picture } from '../../canvas/picture'
   import type { PictureOptions } from '../../canvas/types'
-  import { missedSubscribers } from '../../run/measures/misses'
+  import { missedBy, missedSubscribers } from '../../run/measures/misses'
   import { FLAG, hasFlag } from '../../run/model'
   import { describeNode } from '../../state/node'
   import { describePicture, paintRun } from '../../state/picture.svelte'
   import PaneFrame from '../../structure/PaneFrame.svelte'
   import { plural } from '../../util/format'
   import { theme } from '../../util/theme.svelte'
+  import type { MetricMoment } from '../../wire/messages.gen'
   import { formatShort } from '../measures'
   import type { Replay } from '../replay.svelte'
 
   /** The properties stay the same. Without a `structure`, the map is shown. */
-  let { replay, structure }: { replay: Replay; structure?: { name: string; overlay: Overlay } } = $props()
+  interface Props {
+    replay: Replay
+    moment: MetricMoment | null
+    structure?: { name: string; overlay: Overlay }
+  }
+  let { replay, moment, structure }: Props = $props()
   const uid = $props.id()
 
   /** With more failed nodes, their labels would hide the network. */
@@ -35,6 +42,34 @@
     const { summary, world } = run
     return structure || !summary ? '' : `${plural(world.n, 'node')}, ${plural(summary.links, 'link')}`
   })
+
+  /** The publication that the sentence is about, while the run shows its opening moment. */
+  const publication = $derived.by(() => {
+    if (typeof moment?.over_s !== 'number' || !replay.isAtOpening) return undefined
+    return run.publications.find((p) => p.t === moment.t && p.number === (moment.publication ?? p.number))
+  })
+
+  /** Other messages and their losses would hide the route of that publication. */
+  const kinds = $derived(
+    run.kinds.map((kind) => ({ ...kind, hidden: publication !== undefined && kind.shape !== 'publication' })),
+  )
+
+  /** Returns labels for the publisher, and for the node that the sentence names. */
+  function momentNotes(): Note[] {
+    const id = moment?.node ?? null
+    if (!publication) return []
+    const notes = [{ at: [run.indexOf(publication.node)], text: `published ${publication.id}` }]
+    if (id === null) return notes
+    const lacks = publication.out_of_reach.includes(id)
+      ? 'out of reach'
+      : missedBy(publication).includes(id)
+        ? 'missed it'
+        : 'lacks it'
+    return [
+      ...notes,
+      { at: [run.indexOf(id)], text: Object.hasOwn(publication.delivered, id) ? 'got it' : lacks },
+    ]
+  }
 
   onMount(() => {
     const input: PictureOptions = {
@@ -57,7 +92,7 @@
     view = made
     describePicture(host, structure ? 'overlay' : 'network', `${title} of the chosen run`, uid)
     const onWorld = (): void => {
-      made.setKinds(run.kinds)
+      made.setKinds(kinds)
       const layer = run.model.curves.layers.indexOf(structure?.name ?? '')
       if (made instanceof OverlayView) made.setWrongMask(layer < 0 ? FLAG.anyWrong : FLAG.wrong(layer))
     }
@@ -68,6 +103,7 @@
     void theme.name
     view?.setTheme()
   })
+  $effect(() => view?.setKinds(kinds))
   $effect(() => view?.hover(run.hovered))
   $effect(() => view?.select(run.selection))
   $effect(() => view?.setPlaying(run.state?.playing ?? false))
@@ -76,7 +112,20 @@
     view?.setRoles(special.map(({ node, role, of }) => [run.indexOf(node), `${role} for ${of}`]))
   })
   $effect(() => {
-    const missed = missedSubscribers(run.publications, run.state?.t ?? 0, Infinity)
+    view?.paths.choose(publication?.number ?? null)
+    view?.paths.showOlder(!publication)
+    if (!publication) return
+    // A new picture learns only about the latest publication.
+    view?.paths.publish(run.indexOf(publication.node), publication.number, publication.t)
+    for (const id of Object.keys(publication.delivered))
+      view?.paths.deliver(run.indexOf(id), publication.number)
+  })
+  $effect(() => {
+    const missed = missedSubscribers(
+      publication ? [publication] : run.publications,
+      run.state?.t ?? 0,
+      Infinity,
+    )
     view?.setMissed(missed.map(({ id }) => run.indexOf(id)))
   })
   $effect(() => {
@@ -88,7 +137,7 @@
     const notes = [...failedAt]
       .filter(([node]) => !hasFlag(run.model, node, FLAG.alive))
       .map(([node, at]) => ({ at: [node], text: `failed at ${formatShort(at)} s` }))
-    if (!structure) view?.name([], notes.length > MOST_LABELS ? [] : notes)
+    if (!structure) view?.name([], [...(notes.length > MOST_LABELS ? [] : notes), ...momentNotes()])
   })
 </script>
 

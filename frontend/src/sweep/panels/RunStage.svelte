@@ -5,12 +5,17 @@
   import { overlayOf } from '../../structure/overlayOf'
   import NotLoaded from '../../ui/NotLoaded.svelte'
   import { capitalise, secondsText } from '../../util/format'
+  import type { MetricMoment } from '../../wire/messages.gen'
   import type { Replay } from '../replay.svelte'
   import RunPicture from './RunPicture.svelte'
   import RunTime from './RunTime.svelte'
 
-  let { replay, interval }: { replay: Replay | null; interval: ComponentProps<typeof RunTime>['interval'] } =
-    $props()
+  interface Props {
+    replay: Replay | null
+    moment: MetricMoment | null
+    interval: ComponentProps<typeof RunTime>['interval']
+  }
+  let { replay, moment, interval }: Props = $props()
 
   /** The shorter side of the smallest legible picture, px. */
   const LEGIBLE = 190
@@ -35,10 +40,10 @@
   >
     {#if replay?.ready}
       {#key replay}
-        <RunPicture {replay} />
+        <RunPicture {replay} {moment} />
         {#if name}
           {#await OVERLAYS[name]!.load() then overlay}
-            <RunPicture {replay} structure={{ name, overlay }} />
+            <RunPicture {replay} {moment} structure={{ name, overlay }} />
           {:catch}<NotLoaded />{/await}
         {/if}
       {/key}

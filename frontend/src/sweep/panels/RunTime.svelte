@@ -88,7 +88,7 @@
       class="play"
       aria-label={playing ? 'Pause' : 'Play'}
       disabled={!run.live}
-      onclick={() => run.send({ type: playing ? 'pause' : 'play' })}
+      onclick={() => (playing ? run.send({ type: 'pause' }) : replay.play())}
     >
       <Icon name={playing ? 'pause' : 'play'} />
     </button>
