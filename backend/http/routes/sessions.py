@@ -15,6 +15,7 @@ from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.live._metric_moment import moment_search
+from backend.live.host import unknown
 from backend.live.start import ExpectedDigest, Start
 from backend.live.track import Track
 from backend.live.why import Question, what_was_said, who_set
