@@ -116,7 +116,29 @@ test('one session replays the chosen runs, and the run in Play stays as it is @s
     await until(page, () => window.ringcast.verified !== null)
     await button(page, 'Back to the sweep').click()
     await expect(heading).toHaveText(sentence)
+    await expect.poll(own).toEqual(before)
   })
+})
+
+test('the run of a dot is in sight, and the page scrolls over the chart @slow', async ({ page }) => {
+  const [chart, stage] = [page.getByTestId('sweep-chart'), page.getByTestId('run-stage')]
+  await page.setViewportSize({ width: 1024, height: 768 })
+  await page.goto(`/sweep/${ID}#y=hops_per_delivery`)
+  await shown(page)
+  await expect(stage).toBeInViewport({ ratio: 0.99 })
+  await expect(page.getByTestId('run-detail')).toContainText(/^\s*(PSVR|Shen),/)
+  await expect(stage).toContainText(/The route of p\d+ to \d/)
+
+  await page.setViewportSize({ width: 390, height: 844 })
+  const spare = () => chart.evaluate(({ parentElement: frame }) => frame!.scrollHeight - frame!.clientHeight)
+  await expect.poll(spare).toBe(0)
+  await chart.hover()
+  await page.mouse.wheel(0, 300)
+  await expect.poll(() => page.getByRole('main').evaluate((main) => main.scrollTop)).toBeGreaterThan(250)
+  await page.getByRole('main').evaluate((main) => main.scrollTo(0, 0))
+  const dot = (await chart.locator('svg circle').last().boundingBox())!
+  await page.mouse.click(dot.x + dot.width / 2, dot.y + dot.height / 2)
+  await expect(stage).toBeInViewport({ ratio: 0.9 })
 })
 
 test.describe('a full server', () => {

@@ -56,16 +56,21 @@ def _problem(sweep: Sweep, at: int, j: int, settings: Settings) -> str | None:
             check_nodes(document, settings)
             checked(load_scenario(document), drawn=False)
         except ScenarioError as error:
-            return _in_words(error)
+            return _in_words(error, document)
     return None
 
 
-def _in_words(error: ScenarioError) -> str:
+def _in_words(error: ScenarioError, document: object) -> str:
     """Shorten an error to a phrase such as `unknown node: 7`."""
     if not error.problem:
         return f"{error.path} must be {error.allowed}"
     # Append the wrong value only if it is a short text that the message does not contain already.
-    append_value = (
-        isinstance(error.value, str) and len(error.value) <= 20 and error.value not in error.problem
-    )
-    return f"{error.problem}: {error.value}" if append_value else error.problem
+    is_new = isinstance(error.value, str) and len(error.value) <= 20 and error.value not in error.problem
+    return f"{error.problem}: {error.value}" if is_new and _holds(document, error.value) else error.problem
+
+
+def _holds(part: object, value: object) -> bool:
+    """Return whether a document has this value. Some errors have only a description, such as "a workload"."""
+    if isinstance(part, Mapping):
+        part = list(part.values())
+    return any(_holds(x, value) for x in part) if isinstance(part, list | tuple) else str(part) == value

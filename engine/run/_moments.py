@@ -205,7 +205,8 @@ def _healing(results: Results, layer: str) -> MetricMoment | None:
         moment["cause"] = "No fault occurred, so the start-up is measured."
     meanwhile = _made_between(results._books.publications, recovery.t, to_s)
     if missed := _first_undelivered(results, _pairs(meanwhile, Publication.missing)):
-        moment |= {"detail": missed["detail"], "publication": missed["publication"], "node": missed["node"]}
+        detail = f"Meanwhile, node{missed['detail'].removeprefix('Node')}"
+        moment |= {"detail": detail, "publication": missed["publication"], "node": missed["node"]}
     return moment
 
 

@@ -156,7 +156,7 @@ class Metric(NamedTuple):
     on_request: bool = False
     """Whether it takes long, so that only sweeps that ask for it measure it."""
     of_delivered: bool = False
-    """Whether the metric improves when fewer subscribers are reached, because the distant subscribers are missed first."""
+    """Whether the metric improves when fewer subscribers are reached, as delays and the costs of publications do."""
     of_routed: bool = False
     """Whether the metric exists only for protocols that report the subscribers they know (`Layer.counts_routed`)."""
     null_is_worst: bool = False
@@ -345,6 +345,7 @@ def _bytes_for(results: Results) -> Mapping[str, int | None]:
 _ALL_MESSAGES = Metric(
     "all_messages_per_publication", "messages of all kinds per publication", "Cost", "less",
     ratio=("messages", "publications"), help="All messages, including control messages, divided by the publications.",
+    of_delivered=True,
 )  # fmt: skip
 
 METRICS = (
@@ -393,7 +394,7 @@ METRICS = (
         "transmissions_per_publication", "transmissions per publication", "Cost", "less",
         ratio=("transmissions", "publications"), covers="publications",
         help="How often all nodes together send one publication, on average. Control messages do not count.",
-        moment="costliest",
+        moment="costliest", of_delivered=True,
     ),
     _ALL_MESSAGES,
     # The comparison has a field of this name, which holds `transmissions_per_publication`.
@@ -401,15 +402,16 @@ METRICS = (
     Metric(
         "transmissions_per_delivery", "transmissions per delivery", "Cost", "less",
         ratio=("transmissions", "received"), help="Only transmissions of publications count.", covers="publications",
-        moment="costliest",
+        moment="costliest", of_delivered=True,
     ),
     Metric(
         "messages", "messages", "Cost", "less", lambda r: sum(r.window.counts.values()),
-        help="All messages sent, of every kind.",
+        help="All messages sent, of every kind.", of_delivered=True,
     ),
     Metric(
         "sent_by", "transmissions of {}", "Cost", "less", _sent_by, family="senders",
         help="A multi-hop message counts at every hop. A broadcast counts once.", moment="most messages",
+        of_delivered=True,
     ),
     Metric(
         "upkeep_per_s", "control transmissions per second", "Cost", "less", _overhead,
@@ -434,18 +436,20 @@ METRICS = (
     Metric(
         "bytes", "bytes sent", "Cost", "less", lambda r: sum(r.radio_use.bytes), unit="B",
         help="By all nodes, with headers, retries and ACKs. A multi-hop message counts at every hop.",
+        of_delivered=True,
     ),
     Metric(
         "bytes_for", "bytes sent for {}", "Cost", "less", _bytes_for, family="traffic", unit="B",
-        help="By all nodes.",
+        help="By all nodes.", of_delivered=True,
     ),
     Metric(
         "air_time_s", "air time", "Cost", "less", lambda r: fsum(r.radio_use.air_time_s), unit="s",
-        counted=False, help="The total transmission time of all nodes.",
+        counted=False, help="The total transmission time of all nodes.", of_delivered=True,
     ),
     Metric(
         "energy_j", "energy use", "Cost", "less", lambda r: fsum(r.radio_use.energy_j), unit="J",
         counted=False, help="Of all nodes, to send and receive with a CC2420. Overheard frames count.",
+        of_delivered=True,
     ),
     Metric(
         "listening_j", "energy use for listening", "Cost", "", lambda r: fsum(r.radio_use.listening_j),
@@ -453,16 +457,17 @@ METRICS = (
     ),
     Metric(
         "most_bytes", "bytes sent by the busiest node", "Cost", "less", lambda r: max(r.radio_use.bytes),
-        unit="B", help="The most that one node has sent.", moment="most bytes",
+        unit="B", help="The most that one node has sent.", moment="most bytes", of_delivered=True,
     ),
     Metric(
         "most_air_time_s", "air time of the busiest node", "Cost", "less",
         lambda r: max(r.radio_use.air_time_s), unit="s", counted=False, help="The longest that one node has sent.",
-        moment="most air time",
+        moment="most air time", of_delivered=True,
     ),
     Metric(
         "most_energy_j", "energy use of the busiest node", "Cost", "less", lambda r: max(r.radio_use.energy_j),
         unit="J", counted=False, help="The most that one node has used to send and receive.", moment="most energy",
+        of_delivered=True,
     ),
     Metric("publications", "publications", "Outcome", "", _tally("publications"), covers="publications"),
     Metric(
@@ -508,7 +513,7 @@ METRICS = (
     ),
     Metric(
         "duplicates", "duplicate deliveries", "Outcome", "less", _tally("duplicates"),
-        covers="publications", moment="duplicate",
+        covers="publications", moment="duplicate", of_delivered=True,
     ),
     # An entry that was lost during the warm-up can spoil the results afterwards, so this covers the whole run.
     Metric(
@@ -518,9 +523,12 @@ METRICS = (
     ),
     Metric(
         "transmissions", "transmissions of publications", "Cost", "less", _tally("transmissions"), covers="publications",
-        moment="costliest",
+        moment="costliest", of_delivered=True,
     ),
-    Metric("hops", "hops of all deliveries", "Outcome", "less", _tally("hops"), covers="publications", moment="longest"),
+    Metric(
+        "hops", "hops of all deliveries", "Outcome", "less", _tally("hops"), covers="publications", moment="longest",
+        of_delivered=True,
+    ),
     Metric("events", "engine events", "Cost", "less", lambda r: r.run.events, covers="run"),
     Metric("end_s", "virtual time simulated", "Cost", "", lambda r: r.run.now, unit="s", counted=False, covers="run"),
     Metric(

@@ -65,9 +65,9 @@ const ofPublications = ({ kept, pending, publications }: Figures): FigureState =
   kept || 2 * pending > publications ? 'pending' : 'final'
 
 /** Returns a value with its unit. Delays are shown in seconds, and totals with a prefix that suits their size. */
-function textOf(value: number, { unit, of_delivered }: Measure): string {
+function textOf(value: number, { unit, group }: Measure): string {
   if (!unit) return number(value)
-  return unit === 's' && of_delivered ? seconds(value) : quantityText(value, unit)
+  return unit === 's' && group === 'Outcome' ? seconds(value) : quantityText(value, unit)
 }
 
 /** The rows that differ from the usual row, which shows a cost or a delay that depends on who is reached. */

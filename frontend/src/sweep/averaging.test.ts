@@ -23,3 +23,13 @@ it.each([
     expect(leftOut(dots, summary, { chart, metric: 'hops', dots: shown })).toBe(note)
   },
 )
+
+it.each([
+  [0, '1 run without a value, because nothing was delivered.'],
+  [0.5, '1 run without a value.'],
+])('explains a missing value if the least delivery ratio is %d', (min, note) => {
+  const metrics = { delay_s: { n: 2 }, delivery_ratio: { n: 3, min, max: 1 } }
+  const summary = { runs_done: 3, points: [{ metrics }] } as unknown as SweepSummary
+  const dots = { run: [0, 1], of: 3 } as SweepDots
+  expect(leftOut(dots, summary, { chart: 'lines', metric: 'delay_s', dots: true })).toBe(note)
+})

@@ -2,7 +2,7 @@
 import { count, plural } from '../util/format'
 import { sumBy } from '../util/lists'
 import type { SweepDots, SweepSummary } from '../wire/messages.gen'
-import type { Measure } from './measures'
+import { DELIVERY_RATIO, measureOf, type Measure } from './measures'
 import type { Cell, View } from './results'
 
 /** What each run computes its value from, by the first part of the metric's name. */
@@ -30,6 +30,12 @@ export function averaging(
   return `${how} Left out, because they had no ${source} or failed: ${count(missing)} of ${plural(runs, 'run')}.`
 }
 
+/** Counts the runs without a value at the points where a lack of deliveries explains that. */
+const withoutDeliveries = (summary: SweepSummary | null, metric: string): number =>
+  sumBy(summary?.points ?? [], ({ metrics: { [DELIVERY_RATIO]: ratio, [metric]: own } }) =>
+    own && ratio && (own.n ? ratio.min : ratio.max) === 0 ? ratio.n - own.n : 0,
+  )
+
 /** Counts the finished runs without a value, and says if the chart draws only a sample of the other runs. */
 export function leftOut(
   dots: SweepDots,
@@ -42,11 +48,15 @@ export function leftOut(
   const isKnown = summary?.runs_done === dots.of && !summary.truncated
   const valued = isKnown ? sumBy(summary.points, ({ metrics }) => metrics[view.metric]?.n ?? 0) : dots.of
   const drawsRuns = view.chart === 'histogram' || (view.dots && !['heat', 'table'].includes(view.chart))
+  const missing = dots.of - valued
+  const isExplained =
+    measureOf(view.metric).of_delivered && withoutDeliveries(summary, view.metric) === missing
   return [
     drawsRuns &&
       drawn < valued &&
       `The chart shows ${isKnown ? 'a sample: ' : ''}${count(drawn)} of ${plural(valued, 'run')}.`,
-    valued < dots.of && `${plural(dots.of - valued, 'run')} without a value.`,
+    missing > 0 &&
+      `${plural(missing, 'run')} without a value${isExplained ? ', because nothing was delivered' : ''}.`,
   ]
     .filter(Boolean)
     .join(' ')

@@ -30,3 +30,9 @@ test('the values of every prepared sweep have distinct names without JSON', () =
     expect(new Set(names).size).toBe(names.length)
   }
 })
+
+test('protocols without labels go by their titles, and keep their values', () => {
+  const axis = { path: 'protocol', values: [{ name: 'psvr' }, { name: 'mine' }] }
+  const [dim] = dimensionsOf([axis], (title) => ({ title, unit: '' }), [{ name: 'psvr', title: 'PSVR' }])
+  expect(dim).toMatchObject({ names: ['PSVR', 'mine'], values: ['psvr', 'mine'] })
+})

@@ -30,16 +30,22 @@ export const isShare = (path: string): boolean => path.endsWith('.loss')
 
 export const asPercent = (share: number): string => `${formatNumber(Number((100 * share).toPrecision(12)))} %`
 
-export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
+/** `known` gives the titles of protocols, for an axis of protocols without labels. */
+export function dimensionsOf(
+  axes: readonly Axis[],
+  title: Title,
+  known: readonly { name: string; title: string }[] = [],
+): Dimension[] {
   return axes.flatMap((axis) => {
     const [first, ...others] = plainAxes(axis).map((a) => (title(a.path).integer ? wholeNumbers(a) : a))
     if (!first) return []
     const n = isZip(axis) ? lengthOf(axis) : Infinity
     const raw = valuesOf(first).slice(0, n)
+    const titles = isProtocol(first) && !('labels' in first && first.labels) ? known : []
     const own = toldApart(
       raw,
       raw.map((_, i) => labelOf(first, i)),
-    )
+    ).map((text) => text.replace(/^[^,]+/, (name) => titles.find((p) => p.name === name)?.title ?? name))
     const values = inRows(first, raw)
     const { title: name, unit } = title(first.path)
     const numeric = raw.every((v) => typeof v === 'number') && !('labels' in first && first.labels)
@@ -56,7 +62,7 @@ export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
     const names = rounded.map((text, i) =>
       [text, ...spelt.map((o) => `with ${title(o.path).title.toLowerCase()} ${shown(o, i)}`)].join(' '),
     )
-    const protocols = plainAxes(axis).find(({ path }) => /^protocol(\.name)?$/.test(path))
+    const protocols = plainAxes(axis).find(isProtocol)
     return {
       ...(protocols && { protocols: valuesOf(protocols).slice(0, n).map(valueText) }),
       key: first.path,
@@ -71,6 +77,8 @@ export function dimensionsOf(axes: readonly Axis[], title: Title): Dimension[] {
     }
   })
 }
+
+const isProtocol = ({ path }: PlainAxis): boolean => /^protocol(\.name)?$/.test(path)
 
 /** Returns whether an axis has values that can only be written as JSON. */
 const isStructured = (axis: PlainAxis): boolean =>

@@ -270,12 +270,12 @@ export class Draft {
   measure(name: string): void {
     const now = this.measured
     const next = now.includes(name) ? now.filter((m) => m !== name) : [...now, name]
-    if (next.length) this.metrics = withDeliveryRatio(next)
+    if (next.length) this.metrics = importantFirst(next, withDeliveryRatio(next, this.protocol))
   }
 
   /** Makes a metric the first, which the chart shows, and keeps the `others`. */
   lead(name: string, others: readonly string[] = this.measured): void {
-    this.metrics = importantFirst([name], withDeliveryRatio([...others, name]))
+    this.metrics = importantFirst([name], withDeliveryRatio([...others, name], this.protocol))
   }
 
   /** Starts from a stored sweep. Fields that the user does not change stay exactly as they are stored. */

@@ -231,7 +231,8 @@ describe('the metrics of a sweep', () => {
   })
 
   it('include the delivery ratio if another metric depends on deliveries', () => {
-    expect(withDeliveryRatio(['messages'])).toEqual(['messages'])
+    expect(withDeliveryRatio(['upkeep_per_s'])).toEqual(['upkeep_per_s'])
+    expect(withDeliveryRatio(['messages'], { services: [] } as never)).toEqual(['messages'])
     expect(withDeliveryRatio(['delay_s'])).toEqual(['delivery_ratio', 'delay_s'])
   })
 

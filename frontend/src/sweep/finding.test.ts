@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { SweepDifference, SweepSpread, SweepSummary } from '../wire/messages.gen'
 import type { Answer } from './answer'
 import { asSweep } from './document'
-import { findingOf } from './finding'
+import { biasNote, findingOf } from './finding'
 import { measureOf, formatMeasure, formatShort, formatMean } from './measures'
 import { fullNames, dimensionsOf, pointName } from './dimensions'
 import { cellsOf, summaryOfDots, defaultView, fixedAxes, assignAxis, rankOf } from './results'
@@ -308,18 +308,39 @@ describe('from the summary to a chart', () => {
   )
 
   it('marks delivery-dependent metrics as biased where few subscribers are reached', () => {
+    const costs = [
+      'transmissions_per_delivery',
+      'transmissions_per_publication',
+      'all_messages_per_publication',
+      'transmissions',
+      'hops',
+      'duplicates',
+      'messages',
+      'sent_by.most',
+      'bytes',
+      'bytes_for.publications',
+      'air_time_s',
+      'energy_j',
+      'most_bytes',
+      'most_air_time_s',
+      'most_energy_j',
+    ]
+    const others = ['upkeep_per_s', 'bytes_for.upkeep', 'memory.structure', 'missed', 'healed_s']
     const points = summary.points.map((point, i) => ({
       ...point,
       metrics: {
         hops_per_delivery: around(3),
-        messages: around(9),
+        ...Object.fromEntries([...costs, ...others].map((name) => [name, around(9)])),
         delivery_ratio: around(i % 2 ? 0.95 : 0.5),
       },
     }))
     const biased = (metric: string): number =>
       cellsOf({ ...summary, points }, dims, { ...view, metric }).filter((c) => c.biased).length
     expect(biased('hops_per_delivery')).toBe(4)
-    expect(biased('messages')).toBe(0)
+    expect(costs.filter((name) => biased(name) !== 4)).toEqual([])
+    expect(others.filter(biased)).toEqual([])
+    expect(biasNote([{ ...cell(0, 0, 3), biased: true }])).toContain('reaches under 90 % of the subscribers')
+    expect(biasNote([cell(0, 0, 3)])).toBe('')
     expect(biased('delivery_ratio')).toBe(0)
   })
 

@@ -12,7 +12,7 @@ import { HEALING_TIME, whichHealsFastest } from './healing'
 import { few, relating, withInterval } from './intervals'
 import { DELIVERY_RATIO, formatMeasure } from './measures'
 import type { Measure } from './measures'
-import { fixedAxes, type Cell, type View } from './results'
+import { ENOUGH, fixedAxes, type Cell, type View } from './results'
 
 /** Which runs the cells are made of. */
 export interface Progress {
@@ -152,9 +152,14 @@ export function coverage({ done, covered = done }: Progress, dots: number | null
   return covered < done ? `${means}.` : ''
 }
 
-/** Returns whether any mean is marked as biased. */
-export const hasHollow = (cells: readonly Cell[]): boolean =>
-  cells.some(({ biased, spread }) => biased && spread.mean !== null)
+/** Says why some means are marked as biased; empty if none is. */
+export function biasNote(cells: readonly Cell[]): string {
+  if (!cells.some(({ biased, spread }) => biased && spread.mean !== null)) return ''
+  const why = unhealedRuns(cells)
+    ? 'leaves out runs that did not heal'
+    : `reaches under ${100 * ENOUGH} % of the subscribers`
+  return `* or a hollow mark: ${why}, so the value looks better than it is.`
+}
 
 /** The text under the finding: what does not vary, and how to read the chart. */
 export function caption(
@@ -175,14 +180,11 @@ export function caption(
   }
   const held = fixedAxes(view, dims).map(({ dim, at }) => valueName(dim, at))
   const first = [base, ...held].filter(Boolean).join(', ')
-  const why = unhealedRuns(cells)
-    ? 'runs that did not heal are left out'
-    : 'fewer than 90 % of the subscribers are reached, mostly nearby subscribers'
   return [
     first && `${capitalise(first)}.`,
     how[view.chart],
     view.dots && view.chart !== 'heat' && view.chart !== 'table' && 'Each dot is one run.',
-    hasHollow(cells) && `Hollow marks and *: ${why}, so the value looks better than it is.`,
+    biasNote(cells),
   ]
     .filter(Boolean)
     .join(' ')

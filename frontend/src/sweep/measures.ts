@@ -71,7 +71,9 @@ export function measureOf(
     return { ...rest, name, says: '', ...percentileWords(Number(member.slice(1)), title) }
   const own = [protocol, ...others].map((p) => p?.metrics?.[name]).find(Boolean)
   const usual = title.replace('{}', () => memberTitle(members, member || name, protocol))
-  return { ...rest, name, title: own?.title || usual, unit: own?.unit ?? rest.unit }
+  // Of the bytes by traffic, only those of publications depend on who is reached.
+  const of_delivered = rest.of_delivered && member !== 'upkeep'
+  return { ...rest, name, of_delivered, title: own?.title || usual, unit: own?.unit ?? rest.unit }
 }
 
 function percentileWords(percent: number, title: string): Pick<Measure, 'title' | 'help'> {
@@ -111,8 +113,10 @@ function memberTitle(family: string, member: string, protocol: Protocol | null):
 export const DELIVERY_RATIO = 'delivery_ratio'
 
 /** Adds the delivery ratio to the metrics if any of them depends on how many deliveries there were. */
-export const withDeliveryRatio = (names: readonly string[]): string[] =>
-  names.includes(DELIVERY_RATIO) || !names.some((name) => measureOf(name).of_delivered)
+export const withDeliveryRatio = (names: readonly string[], protocol: Protocol | null = null): string[] =>
+  names.includes(DELIVERY_RATIO) ||
+  protocol?.services.includes('publish') === false ||
+  !names.some((name) => measureOf(name).of_delivered)
     ? [...names]
     : [DELIVERY_RATIO, ...names]
 

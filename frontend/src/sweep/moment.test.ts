@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { MetricMoment } from '../wire/messages.gen'
 import { measureOf } from './measures'
-import { runSentence } from './moment'
+import { runSentence, shownText } from './moment'
 
 const say = (metric: string, value: number | null, moment: Partial<MetricMoment> | null): string =>
   runSentence(measureOf(metric), value, moment as MetricMoment | null, (id) => id)
@@ -33,3 +33,18 @@ test.each([
   ['travel.PUB.underlay', 3, 'Hops of PUB messages between routers: 3.'],
   ['delay_s.p50', 2, 'Median time until delivery: 2.00 s.'],
 ])('says what %s counts', (metric, value, text) => expect(say(metric, value, null)).toBe(text))
+
+test('says that a value is missing because nothing was delivered', () => {
+  const at = (ratio: number): string => runSentence(measureOf('hops_per_delivery'), null, null, String, ratio)
+  expect(at(0)).toBe('Nothing was delivered, so there is no value for hops per delivery.')
+  expect(at(0.5)).toBe('Hops per delivery: no value.')
+})
+
+test.each([
+  [true, undefined, null, 'At the end of healing.'],
+  [false, undefined, null, 'At the end of the run.'],
+  [null, 'p2', null, 'All copies of p2.'],
+  [null, 'p2', 'O', 'The route of p2 to O.'],
+])('says what the picture shows (healed: %s, publication %s, route to %s)', (healed, id, to, text) =>
+  expect(shownText({ healed } as MetricMoment, id, to)).toBe(text),
+)

@@ -25,12 +25,21 @@ function valueText(measure: Measure, value: number | null, moment: MetricMoment 
   return (measure.says || `${title}: {}.`).replace('{}', formatMeasure(value, measure))
 }
 
-/** "Node a failed. Healing took 23.0 s." Without the `moment`, it gives only the value. */
+/** "Node a failed. Healing took 23.0 s." Without the `moment`, it gives only the value. `ratio` is the run's delivery ratio. */
 export function runSentence(
   measure: Measure,
   value: number | null,
   moment: MetricMoment | null,
   name: (id: string) => string,
+  ratio: number | null = null,
 ): string {
+  if (value === null && ratio === 0 && measure.of_delivered)
+    return `Nothing was delivered, so there is no value for ${measure.title}.`
   return [moment && causeText(moment, name), valueText(measure, value, moment)].filter(Boolean).join(' ')
+}
+
+/** Says which moment the picture shows when a run opens. `id` names the publication that is drawn, if any. */
+export function shownText({ healed }: MetricMoment, id: string | undefined, routeTo: string | null): string {
+  if (id !== undefined) return routeTo === null ? `All copies of ${id}.` : `The route of ${id} to ${routeTo}.`
+  return healed === null ? '' : healed ? 'At the end of healing.' : 'At the end of the run.'
 }

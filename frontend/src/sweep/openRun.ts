@@ -7,6 +7,7 @@ import { sweepPage } from '../state/sweepPage.svelte'
 import { capitalise } from '../util/format'
 import type { SweepRun } from '../wire/messages.gen'
 import { pointName } from './dimensions'
+import { DELIVERY_RATIO } from './measures'
 import { runSentence } from './moment'
 import { replayTimes } from './replayTimes'
 import type { Result } from './result.svelte'
@@ -20,7 +21,7 @@ export function wordsOf({ runSession, measure, dims, job }: Result, run: SweepRu
   return {
     sentence: run.error
       ? 'This run failed.'
-      : runSentence(measure, value, moment, (id) => replay?.run.name(id) ?? id),
+      : runSentence(measure, value, moment, (id) => replay?.run.name(id) ?? id, run.metrics[DELIVERY_RATIO]),
     name: `${capitalise([pointName(run.values, dims), `seed ${run.seed}`].filter(Boolean).join(', '))}.`,
     detail: moment?.detail ?? '',
     caveat: job?.outdated ? `Engine ${run.engine} measured this dot, so its replay may differ.` : '',
@@ -38,13 +39,18 @@ export function openRun(result: Result, run: SweepRun, explains = false): Promis
     const { sentence, name, detail, caveat } = wordsOf(result, run)
     const { at_s, to_s } = replayTimes(moment, run)
     const from_s = explains ? to_s : replay?.ready ? (replay.run.state?.t ?? at_s) : at_s
+    const earlier = opening.key
     introduction.end()
     if (!(await opening.replace({ scenario: run.document, from_s, digest: run.digest, play: false }))) return
     sweepPage.leave()
     if (explains && moment) [ui.why, ui.whySubscriber] = [moment.publication, moment.node ?? '']
     notices.showWithRun(sentence, [name, detail, caveat].filter(Boolean).join(' '), {
       label: 'Back to the sweep',
-      run: () => sweepPage.open(result.id, chart),
+      run() {
+        // The questions of the start page are about the run in Play, so the user's own run returns too.
+        if (opening.previousRuns.at(-1) === earlier) opening.goBack()
+        sweepPage.open(result.id, chart)
+      },
     })
   })
 }

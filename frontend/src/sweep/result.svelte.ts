@@ -85,7 +85,9 @@ export class Result {
   private readonly fields = $derived(
     this.document && this.schema ? fieldsToVary(this.document.base, this.schema, this.protocols) : [],
   )
-  readonly dims = $derived(dimensionsOf(this.document?.axes ?? [], (path) => titleOfPath(path, this.fields)))
+  readonly dims = $derived(
+    dimensionsOf(this.document?.axes ?? [], (path) => titleOfPath(path, this.fields), this.protocols),
+  )
   readonly metrics = $derived.by(() => {
     const there = Object.keys(this.summary?.points[0]?.metrics ?? {})
     const wanted = this.document?.metrics.length ? this.document.metrics : defaultMeasures(this.protocol)

@@ -46,7 +46,7 @@ export interface Cell {
 }
 
 /** Below this delivery ratio, what is measured of deliveries says little about the others. */
-const ENOUGH = 0.9
+export const ENOUGH = 0.9
 
 /** Returns the keys of the axes that the view uses as x, series and facet. An unused role is an empty string. */
 export function rolesOf(view: View): { x: string; series: string; facet: string } {

@@ -114,7 +114,7 @@ export const METRICS = {
     "counted": true,
     "help": "How often all nodes together send one publication, on average. Control messages do not count.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": true
@@ -127,7 +127,7 @@ export const METRICS = {
     "counted": true,
     "help": "All messages, including control messages, divided by the publications.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": true
@@ -140,7 +140,7 @@ export const METRICS = {
     "counted": true,
     "help": "All messages, including control messages, divided by the publications.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": false,
     "says": "",
     "is_ratio": true
@@ -153,7 +153,7 @@ export const METRICS = {
     "counted": true,
     "help": "Only transmissions of publications count.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": true
@@ -166,7 +166,7 @@ export const METRICS = {
     "counted": true,
     "help": "All messages sent, of every kind.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": false
@@ -179,7 +179,7 @@ export const METRICS = {
     "counted": true,
     "help": "A multi-hop message counts at every hop. A broadcast counts once.",
     "family": "senders",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": false
@@ -257,7 +257,7 @@ export const METRICS = {
     "counted": true,
     "help": "By all nodes, with headers, retries and ACKs. A multi-hop message counts at every hop.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": false
@@ -270,7 +270,7 @@ export const METRICS = {
     "counted": true,
     "help": "By all nodes.",
     "family": "traffic",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": false
@@ -283,7 +283,7 @@ export const METRICS = {
     "counted": false,
     "help": "The total transmission time of all nodes.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": false
@@ -296,7 +296,7 @@ export const METRICS = {
     "counted": false,
     "help": "Of all nodes, to send and receive with a CC2420. Overheard frames count.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": false
@@ -322,7 +322,7 @@ export const METRICS = {
     "counted": true,
     "help": "The most that one node has sent.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": false
@@ -335,7 +335,7 @@ export const METRICS = {
     "counted": false,
     "help": "The longest that one node has sent.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": false
@@ -348,7 +348,7 @@ export const METRICS = {
     "counted": false,
     "help": "The most that one node has used to send and receive.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": false
@@ -504,7 +504,7 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": false
@@ -530,7 +530,7 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": false
@@ -543,7 +543,7 @@ export const METRICS = {
     "counted": true,
     "help": "",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "",
     "is_ratio": false

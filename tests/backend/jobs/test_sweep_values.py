@@ -34,6 +34,12 @@ def test_a_protocol_that_does_not_support_the_scenarios_events_is_reported(serve
     assert problems(server, "protocol", [asked], events=[corrupt])[2] is not None
 
 
+def test_a_problem_does_not_end_with_the_description_of_a_value(server: Serving) -> None:
+    workload = {"publishers": 1, "subscribers": 1}
+    found = problems(server, "protocol", [protocols("token-ring")], events=[], workload=workload)
+    assert found == ["Token ring serves no applications"]
+
+
 def test_a_network_that_lacks_an_events_node_or_is_too_large_is_reported(server: Serving) -> None:
     networks = {"path": "topology", "values": [{"kind": "line", "n": n} for n in (4, 5, 30_000)]}
     small, same, large = problems(server, "topology", [networks])

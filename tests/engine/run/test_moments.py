@@ -143,7 +143,7 @@ def test_the_moment_of_a_recovery_names_the_fault_and_counts_the_missed_publicat
     found, report = moment_of(Results(run), "healed_s"), run_report(run)
     assert found["fault"] == {"t": FAULT_S, "do": "fail-node", "node": "r"}
     a, b = (sum(p["t"] >= FAULT_S and v not in p["delivered"] for p in report["publications"]) for v in "ab")
-    assert found["detail"] == f"Node a missed {a} publications, and node b missed {b}."
+    assert found["detail"] == f"Meanwhile, node a missed {a} publications, and node b missed {b}."
     assert moment_of(Results(run_of("never heals")), "healed_s")["more"] == 1
 
 

@@ -25,6 +25,12 @@ function valueScale({ y, means, dots }: ChartSpec): Plot.ScaleOptions {
   return { domain: y.extent ?? [lo < hi / 2 ? Math.min(0, lo) : lo, hi], nice: true }
 }
 
+/** Places the title of the axis beside the first tick, which is centred on `left`, or else below the ticks. */
+export const axisTitle = (title: string, left: number, width: number): { text: string; dy: number } => ({
+  text: cut(title, Math.floor(width / 6.6)),
+  dy: 7.2 * title.length < left - 28 ? 17 : 36,
+})
+
 export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: Tie | null): Picture {
   const { color } = theme
   const { width } = frame
@@ -124,13 +130,8 @@ export function drawRows(spec: ChartSpec, frame: Size, theme: ChartTheme, tie: T
     )
   })
   const title = capitalise(spec.y.log ? spec.y.label : spec.title)
-  wrapped(title, (left - 22) / 6.6)
-    .slice(0, 3)
-    .forEach((line, k) =>
-      svg.append(
-        svgText(line, { x: 0, y: y + 17 + 13 * k, fill: color.ink, 'font-size': 12, 'font-weight': 650 }),
-      ),
-    )
+  const { text: shown, dy } = axisTitle(title, left, width)
+  svg.append(svgText(shown, { x: 0, y: y + dy, fill: color.ink, 'font-size': 12, 'font-weight': 650 }))
   if (!tie) return { svg, spots, radius, top, right: width }
 
   const [a, b] = [middles[first]!, middles[last]!]

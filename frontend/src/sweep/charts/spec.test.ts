@@ -5,6 +5,7 @@ import { measureOf } from '../measures'
 import type { Dimension } from '../dimensions'
 import type { Cell, ChartKind, View } from '../results'
 import { histogram } from './distributions'
+import { axisTitle } from './rows'
 import { ticksOf } from './scales'
 import { wrapped } from './svg'
 import { nextInChart } from '../keyboard'
@@ -315,4 +316,10 @@ it.each(['lines', 'box', 'histogram', 'ecdf'] as const)('the arrow keys reach ev
         reached.add(nextInChart(drawn, from, `Arrow${way}`) ?? from)
     expect(reached).toEqual(new Set(run))
   }
+})
+
+it('a title that would reach the first tick of the rows goes below the ticks', () => {
+  expect(axisTitle('Time to heal', 126, 800).dy).toBe(17)
+  const text = 'Publication–subscriber pairs out of reach'
+  expect(axisTitle(text, 114, 358)).toEqual({ text, dy: 36 })
 })

@@ -94,11 +94,11 @@
     await choose(run)
   }
 
-  /** Selects a run, and scrolls to its sentence, which is below the chart in a narrow window. */
+  /** Selects a run, and scrolls to its replay, which is below the chart in a narrow window. */
   async function choose(run: number): Promise<void> {
     await result.select(run)
     await tick()
-    document.querySelector('.run-pane > header')?.scrollIntoView({ block: 'nearest' })
+    document.querySelector('.run-pane')?.scrollIntoView({ block: 'nearest' })
   }
 
   /** Moves the selection on a navigation key, and opens the selected run on Enter. */
@@ -189,6 +189,10 @@
   }
   .chart :global(circle) {
     scroll-margin: 48px;
+  }
+  /* Below the picture, this would make the frame scroll by one pixel, and swallow the page's scroll gestures. */
+  .aloud {
+    top: 0;
   }
   .hit {
     cursor: pointer;

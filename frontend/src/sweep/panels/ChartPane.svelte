@@ -7,7 +7,7 @@
   import { averaging, leftOut } from '../averaging'
   import { specOf } from '../charts/spec'
   import { colorsOf, valueName } from '../dimensions'
-  import { caption, coverage, findingOf, hasHollow } from '../finding'
+  import { biasNote, caption, coverage, findingOf } from '../finding'
   import { splitAtNames } from '../headline'
   import { withoutBreaks } from '../measures'
   import type { Result } from '../result.svelte'
@@ -64,7 +64,7 @@
       thinned,
       coverage(progress, drawn?.of ?? null),
       result.summary?.truncated && 'Only the first points are drawn; the export has them all.',
-      hasHollow(cells) && 'Hollow marks and * look better than they are; see Details.',
+      biasNote(cells),
     ]
       .filter(Boolean)
       .join(' '),

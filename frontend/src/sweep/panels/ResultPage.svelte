@@ -70,7 +70,7 @@
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
     border-left: 1px solid var(--line);
   }
-  @media (width < 1100px) {
+  @media (width < 960px) {
     .result {
       display: block;
     }

@@ -106,7 +106,7 @@
         <div class="stack"><RunNumbers {result} {run} /></div>
       </details>
     {/if}
-    {#if hasStage}<RunStage {replay} {moment} {interval} />{/if}
+    {#if hasStage}<RunStage {replay} {moment} {metric} {interval} />{/if}
   {:else if result.selected === null}
     <p class="none mute">
       {result.dots?.run.length ? 'Click a dot to watch its run.' : 'A finished run appears here.'}
@@ -194,7 +194,7 @@
     margin: auto;
     padding: var(--inset);
   }
-  @media (width < 1100px) {
+  @media (width < 960px) {
     .staged details {
       max-height: none;
     }

@@ -7,6 +7,7 @@
   import type { Overlay } from '../../canvas/overlay/drawing'
   import { OVERLAYS } from '../../canvas/overlay/overlays'
   import type { Picture } from '../../canvas/picture'
+  import type { Sketch } from '../../canvas/sketch/types'
   import type { PictureOptions } from '../../canvas/types'
   import { missedBy, missedSubscribers } from '../../run/measures/misses'
   import { FLAG, hasFlag } from '../../run/model'
@@ -14,21 +15,25 @@
   import { describePicture, paintRun } from '../../state/picture.svelte'
   import PaneFrame from '../../structure/PaneFrame.svelte'
   import { plural } from '../../util/format'
+  import { range } from '../../util/lists'
   import { theme } from '../../util/theme.svelte'
   import type { MetricMoment } from '../../wire/messages.gen'
   import { formatShort } from '../measures'
+  import { shownText } from '../moment'
   import type { Replay } from '../replay.svelte'
 
-  /** The properties stay the same. Without a `structure`, the map is shown. */
+  /** Only the route changes. Without a `structure`, the map is shown. */
   interface Props {
     replay: Replay
     moment: MetricMoment | null
+    metric: string
+    route: Sketch | null
     structure?: { name: string; overlay: Overlay }
   }
-  let { replay, moment, structure }: Props = $props()
+  let { replay, moment, metric, route, structure }: Props = $props()
   const uid = $props.id()
 
-  /** With more failed nodes, their labels would hide the network. */
+  /** With more failed or wrong nodes, their labels would hide the network. */
   const MOST_LABELS = 3
 
   const { run } = $derived(replay)
@@ -49,15 +54,45 @@
     return run.publications.find((p) => p.t === moment.t && p.number === (moment.publication ?? p.number))
   })
 
+  const sketch = $derived(publication ? route : null)
+
+  function wrongNodes(mask: number): number[] {
+    void run.summary // the flags are not reactive, but the summary follows them
+    return range(run.world.n).filter((v) => hasFlag(run.model, v, FLAG.alive) && hasFlag(run.model, v, mask))
+  }
+
+  /** Says which moment the map shows, and what its amber marks mean. */
+  const shown = $derived.by(() => {
+    if (structure || !moment || !replay.isAtOpening) return ''
+    return shownText(moment, publication?.id, sketch && run.name(moment.node ?? ''))
+  })
+  const amber = $derived.by(() => {
+    if (structure) return ''
+    const meanings = [
+      wrongNodes(FLAG.anyWrong).length && 'wrong state',
+      publication && missedBy(publication).length && 'a miss',
+    ].filter(Boolean)
+    return meanings.length ? `Amber: ${meanings.join(' or ')}.` : ''
+  })
+  const hint = $derived(remark || [shown || `${size}${size && amber && '.'}`, amber].join(' ').trim())
+
+  /** Returns a label for the nodes that are still wrong just before the measured layers have healed. */
+  function healingNotes(): Note[] {
+    if (!moment?.healed || !replay.isAtOpening) return []
+    const layer = run.model.curves.layers.indexOf(metric.split('.')[1] ?? '')
+    const nodes = wrongNodes(layer < 0 ? FLAG.anyWrong : FLAG.wrong(layer))
+    return nodes.length > MOST_LABELS ? [] : nodes.map((v) => ({ at: [v], text: 'the last to heal' }))
+  }
+
   /** Other messages and their losses would hide the route of that publication. */
   const kinds = $derived(
     run.kinds.map((kind) => ({ ...kind, hidden: publication !== undefined && kind.shape !== 'publication' })),
   )
 
-  /** Returns labels for the publisher, and for the node that the sentence names. */
+  /** Returns labels for the publisher and the node that the sentence names, or else for the end of healing. */
   function momentNotes(): Note[] {
     const id = moment?.node ?? null
-    if (!publication) return []
+    if (!publication) return healingNotes()
     const notes = [{ at: [run.indexOf(publication.node)], text: `published ${publication.id}` }]
     if (id === null) return notes
     const lacks = publication.out_of_reach.includes(id)
@@ -104,6 +139,7 @@
     view?.setTheme()
   })
   $effect(() => view?.setKinds(kinds))
+  $effect(() => view?.setSketch(sketch))
   $effect(() => view?.hover(run.hovered))
   $effect(() => view?.select(run.selection))
   $effect(() => view?.setPlaying(run.state?.playing ?? false))
@@ -146,13 +182,13 @@
   label="{title} of the chosen run"
   {title}
   count=""
-  hint={remark || size}
-  brief=""
+  {hint}
+  brief={shown || amber}
   round={structure?.name === 'ring'}
   onfit={zoomed ? () => view?.fit() : null}
 >
   <div class="fill" bind:this={host}></div>
-  <p id={uid} class="aloud">{remark || size} Arrow keys move from node to node.</p>
+  <p id={uid} class="aloud">{hint} Arrow keys move from node to node.</p>
   {#if !structure}
     <p class="aloud" role="status">{run.node >= 0 && run.summary ? describeNode(run.node, run) : ''}</p>
   {/if}

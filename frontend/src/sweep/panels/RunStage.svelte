@@ -2,20 +2,24 @@
 <script lang="ts">
   import type { ComponentProps } from 'svelte'
   import { OVERLAYS } from '../../canvas/overlay/overlays'
+  import type { Sketch } from '../../canvas/sketch/types'
   import { overlayOf } from '../../structure/overlayOf'
   import NotLoaded from '../../ui/NotLoaded.svelte'
   import { capitalise, secondsText } from '../../util/format'
+  import { api } from '../../wire/api'
   import type { MetricMoment } from '../../wire/messages.gen'
   import type { Replay } from '../replay.svelte'
+  import { routeSketch } from '../route'
   import RunPicture from './RunPicture.svelte'
   import RunTime from './RunTime.svelte'
 
   interface Props {
     replay: Replay | null
     moment: MetricMoment | null
+    metric: string
     interval: ComponentProps<typeof RunTime>['interval']
   }
-  let { replay, moment, interval }: Props = $props()
+  let { replay, moment, metric, interval }: Props = $props()
 
   /** The shorter side of the smallest legible picture, px. */
   const LEGIBLE = 190
@@ -30,6 +34,22 @@
     const stopped = replay?.run.state?.stopped
     return stopped && `The run has stopped: ${stopped}`
   })
+
+  /** The route of the delivery that the sentence names. Without it, the pictures show all copies, and say so. */
+  let route = $state.raw<Sketch | null>(null)
+  $effect(() => {
+    route = null
+    if (!replay?.ready || !moment) return undefined
+    const { t, from_s, over_s, publication, node, fault } = moment
+    if (fault || over_s === null || from_s !== t || publication === null || node === null) return undefined
+    const { run } = replay
+    let isWanted = true
+    api.why(run.session, publication).then(
+      (why) => isWanted && (route = routeSketch(why, node, (id) => run.indexOf(id))),
+      () => null,
+    )
+    return () => (isWanted = false)
+  })
 </script>
 
 <div class="stage" data-testid="run-stage" aria-busy={!replay?.ready}>
@@ -40,10 +60,10 @@
   >
     {#if replay?.ready}
       {#key replay}
-        <RunPicture {replay} {moment} />
+        <RunPicture {replay} {moment} {metric} {route} />
         {#if name}
           {#await OVERLAYS[name]!.load() then overlay}
-            <RunPicture {replay} {moment} structure={{ name, overlay }} />
+            <RunPicture {replay} {moment} {metric} {route} structure={{ name, overlay }} />
           {:catch}<NotLoaded />{/await}
         {/if}
       {/key}

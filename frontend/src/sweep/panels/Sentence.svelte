@@ -99,14 +99,14 @@
     min-height: 32px;
     padding: 4px 7px 4px 9px;
     border-radius: var(--r2);
-    background: var(--sunk);
+    background: color-mix(in srgb, var(--line-2) 40%, transparent);
     color: var(--ink);
     font-weight: 600;
     text-align: left;
     overflow-wrap: anywhere;
   }
   .phrase :global(.words:is(:hover, [aria-expanded='true'])) {
-    background: var(--line);
+    background: color-mix(in srgb, var(--line-2) 75%, transparent);
   }
   .phrase :global(.words .ic) {
     color: var(--ink-3);
