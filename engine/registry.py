@@ -25,6 +25,7 @@ from engine.protocols.aodv import AODV
 from engine.protocols.brokers import BROKERS
 from engine.protocols.flooding import FLOODING
 from engine.protocols.hash import HASH
+from engine.protocols.managed_flooding import ManagedFlooding
 from engine.protocols.mft import MFT
 from engine.protocols.mpl import MPL
 from engine.protocols.phoenix import PHOENIX
@@ -44,6 +45,18 @@ from engine.scenario import spelling
 from engine.scenario._parameters import checked_value, infinities, spelt
 from engine.scenario.migrations import migrated
 
+_MANAGED_FLOODING = replace(
+    classes.spec_of(ManagedFlooding),
+    source="Meshtastic firmware 2.8.0",
+    built_in_since="2.4.0",
+    profile=Profile(
+        family=Family.TREES,
+        how="A node waits before it repeats a new publication, and waits less the weaker the signal was, so "
+        "distant nodes go first. A client that hears another copy in the meantime stays silent. Routers repeat "
+        "before all clients and never stay silent, and mute clients never repeat.",
+    ),
+)
+"""The description is here to keep the class short, because users copy its file."""
 PROTOCOLS: dict[str, ProtocolSpec] = {
     spec.name: spec
     for spec in (
@@ -55,6 +68,7 @@ PROTOCOLS: dict[str, ProtocolSpec] = {
         SOURCE_TREES,
         FLOODING,
         MPL,
+        _MANAGED_FLOODING,
         TOKEN_RING,
         HASH,
         SB,
