@@ -31,6 +31,11 @@ LEFT_OUT = (
     "numpy/lib/recfunctions", "numpy/ma/", "numpy/polynomial/", "numpy/random/", "numpy/testing/", "numpy/typing/",
     "pydantic/mypy", "ringcast/_runs", "ringcast/_statistics", "ringcast/_sweeps",
     "starlette/testclient", "_yaml/", "yaml/_yaml", "yaml/cyaml",
+    "annotated_types/test_cases", "anyio/_core/_tempfile", "anyio/functools", "anyio/itertools", "anyio/to_interpreter",
+    "anyio/to_process", "defusedxml/lxml", "defusedxml/xmlrpc", "fastapi/.agents/", "pydantic/experimental/",
+    "starlette/authentication", "starlette/config", "starlette/endpoints", "starlette/middleware/authentication",
+    "starlette/middleware/cors", "starlette/middleware/gzip", "starlette/middleware/sessions", "starlette/middleware/wsgi",
+    "starlette/schemas", "starlette/templating",
 )  # fmt: skip
 """Commands and the compiled engine, which do not run in a browser, and parts of packages that nobody uses here."""
 REPLACED = {
@@ -53,6 +58,10 @@ STDLIB_LEFT_OUT = (
     "multiprocessing/", "optparse", "pdb", "pickletools", "plistlib", "poplib", "profile", "pstats", "pydoc", "smtplib",
     "socketserver", "tarfile", "tkinter/", "trace.", "turtle", "unittest/", "wave", "wsgiref/", "xml/dom/",
     "xmlrpc/",
+    "_markupbase", "asyncio/__main__", "asyncio/proactor_events", "asyncio/tools", "asyncio/windows_", "cProfile", "code.",
+    "compileall", "concurrent/futures/interpreter", "concurrent/futures/process", "concurrent/interpreters/", "configparser",
+    "email/mime/", "filecmp", "fileinput", "getopt", "getpass", "html/parser", "netrc", "pty", "pyclbr", "pyodide/console",
+    "rlcompleter", "runpy", "shelve", "sysconfig/__main__", "tabnanny", "tomllib/", "urllib/robotparser", "zipapp",
 )  # fmt: skip
 ENCODINGS = re.compile(r"encodings/(?!__init__|aliases|ascii|charmap|cp1252|cp437|idna|latin_1|punycode|utf)")
 """Those that no file in use has."""
