@@ -90,11 +90,12 @@ class Run:
 
     @cached_property
     def radio_use(self) -> pd.DataFrame:
-        """Bytes, air time and energy after the warm-up: a row for each node, by its label."""
+        """Bytes, air time, energy and battery life after the warm-up: a row for each node, by its label."""
         import pandas as pd
 
         nodes = pd.Index(self._played.nodes, name="node", tupleize_cols=False)
-        return pd.DataFrame(self._played.radio_use(), index=nodes)
+        table = pd.DataFrame(self._played.radio_use(), index=nodes)
+        return table.astype({"air_time_share": "float64", "battery_days": "float64"})
 
     @cached_property
     def nodes(self) -> dict[Hashable, Any]:

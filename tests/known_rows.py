@@ -11,6 +11,7 @@ MORE_IS_BETTER = {
     "delivery_of_routed",
     "delivered",
     "received",
+    "least_battery_days",
 }
 RING_TIMES = {"stabilised_s.ring", "stabilised_rounds.ring", "legitimate_s.ring"}
 NAMES = [f"{m.name}.ring" if m.family else m.name for m in METRICS]

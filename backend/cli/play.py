@@ -31,6 +31,8 @@ from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.limits import MAX_DOCUMENT, by_memory
 from engine.documents.text import decoded
+from engine.run._radio_budget import percent
+from engine.run._report_types import Report
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.expectation import NAME
@@ -143,10 +145,24 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
         json.dump(document, report, indent=2, ensure_ascii=False)
         report.write("\n")
         print_notes([f"note: {note}"] if (note := run.selection_note) else [])
+        print_notes(_budget_notes(document))
         print_notes([f"warning: {warning}" for warning in document["warnings"]])
         files.close()  # the results are complete, even if the second simulation is interrupted
         print_notes(_verdict(run))
     return 0
+
+
+def _budget_notes(report: Report) -> list[str]:
+    """Return notes on the busiest node's air time and battery life, for a radio that has a duty cycle."""
+    budget = report["radio_budget"]
+    if budget["duty_cycle"] is None or (busiest := budget["busiest"]) is None:
+        return []
+    text = f"The busiest node, {busiest['node']}, sent for {percent(busiest['air_time_share'])} of the time."
+    if (days := busiest["battery_days"]) is not None:
+        text += f" Its projected battery life is {days:,.1f} days."
+    return [
+        f"note: {note}" for note in (text, budget["currents_note"]) if note and note not in report["warnings"]
+    ]
 
 
 def _is_same_file(name: str | None, other: str | None) -> bool:

@@ -27,7 +27,7 @@ _NEW_FIELDS = {
     "ReportedStabilisation": ("left_out",),
     "Figures": ("metrics",),
     "HealingFigures": ("named",),
-    "Report": ("overflows", "delay_s", "ignored_requests"),
+    "Report": ("overflows", "delay_s", "ignored_requests", "radio_budget"),
 }
 """Required fields that version 2.2.0 lacked. In that version's data they are None, and a dump leaves them out."""
 

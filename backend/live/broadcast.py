@@ -533,7 +533,9 @@ class Broadcast:
     def _inspect(self, v: int, channel: str | None) -> str:
         """Return the `inspect` message about node v as JSON."""
         lines, usage = self.reader.node_lines(v), self.meter.of(v)
-        return run_messages.inspect(self.run, v, channel, lines, usage).model_dump_json()
+        return run_messages.inspect(
+            self.run, v, channel, lines, usage, self.meter.budget_of(v)
+        ).model_dump_json()
 
 
 def _progress(run: Run, p: Publication) -> Progress:

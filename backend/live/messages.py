@@ -845,6 +845,14 @@ class Usage(Outgoing):
     listening_j: float
 
 
+class NodeBudget(Outgoing):
+    """A node's share of time spent sending since the start, and its projected battery life, as in the run report."""
+
+    node: str = Field(description="id")
+    air_time_share: float = Field(description="from 0 to 1, of the time in which the node was switched on")
+    battery_days: float | None = Field(description="null without the radio's `battery_mah`")
+
+
 class RadioUse(Outgoing):
     """Bytes, air time and energy, for a viewer whose `show` asks for them."""
 
@@ -855,6 +863,10 @@ class RadioUse(Outgoing):
     most_energy_j: float
     tint: Tint | None
     values: list[float] = Field(description="the values of `tint`, by node index; empty without `tint`")
+    budget: NodeBudget | None = Field(
+        default=None, description="of the node with the highest share, whose battery is empty first"
+    )
+    warnings: list[str] = Field(default=[], description="about the duty cycle and the projected battery life")
 
 
 class Inspect(Outgoing):
@@ -871,6 +883,7 @@ class Inspect(Outgoing):
     table: Table | None
     messages: list[Line] = Field(description="the node's latest log lines, newest last")
     radio_use: Usage
+    budget: NodeBudget | None = Field(default=None, description="null if the node has never been switched on")
 
 
 class PreviewHop(Outgoing):

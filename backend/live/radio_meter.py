@@ -2,9 +2,10 @@
 
 from collections.abc import Sequence
 
-from backend.live.messages import RadioUse, Tint, Usage
+from backend.live.messages import NodeBudget, RadioUse, Tint, Usage
 from backend.live.viewer import Viewer
 from engine.run import energy
+from engine.run._radio_budget import RadioBudget
 from engine.run.run import Run
 
 PAUSE_S = 0.25
@@ -23,6 +24,7 @@ class RadioMeter:
     def forget(self) -> None:
         """Discard the cached count, so that the next request counts again."""
         self._counted: tuple[float, energy.RadioUse] | None = None
+        self._budgeted: RadioBudget | None = None
         self._texts: dict[Tint | None, str] = {}
 
     def emit(self, viewers: Sequence[Viewer], now: float, at_once: bool) -> None:
@@ -45,6 +47,18 @@ class RadioMeter:
         _, use = self._count()
         return Usage.model_validate(use.of(v))
 
+    def budget_of(self, v: int | None) -> NodeBudget | None:
+        """Return the share of time spent sending and the battery life of node v, if it has been switched on."""
+        found = self._budget().of(v, self.run.network.ids)
+        return None if found is None else NodeBudget(**found)
+
+    def _budget(self) -> RadioBudget:
+        """Return the budget that follows from the cached count."""
+        _, use = self._count()
+        if self._budgeted is None or len(self._budgeted.shares) != len(use.bytes):
+            self._budgeted = RadioBudget(self.run.simulation.radio, use)
+        return self._budgeted
+
     def _count(self) -> tuple[float, energy.RadioUse]:
         """Return the virtual time and the radio use of all nodes. Both are cached until `forget`, or until nodes join."""
         if self._counted is None or len(self._counted[1].bytes) != len(self.run.network.ids):
@@ -54,7 +68,7 @@ class RadioMeter:
     def _message(self, tint: Tint | None) -> RadioUse:
         """Return the `radio-use` message: the totals, the busiest node, and each node's value of the metric `tint`."""
         t, use = self._count()
-        busiest = use.busiest()
+        busiest, budget = use.busiest(), self._budget()
         return RadioUse(
             t=t,
             total=Usage.model_validate(use.total()),
@@ -62,4 +76,6 @@ class RadioMeter:
             most_energy_j=use.energy_j[busiest],
             tint=tint,
             values=[] if tint is None else getattr(use, tint),
+            budget=self.budget_of(budget.busiest),
+            warnings=budget.warnings(self.run.network.names),
         )

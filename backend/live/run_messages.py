@@ -108,11 +108,16 @@ def publication(run: Run, p: deliveries.Publication) -> Publication:
 
 
 def inspect(
-    run: Run, v: int, channel: str | None, lines: list[messages.Line], usage: messages.Usage
+    run: Run,
+    v: int,
+    channel: str | None,
+    lines: list[messages.Line],
+    usage: messages.Usage,
+    budget: messages.NodeBudget | None = None,
 ) -> Inspect:
     """Return the `inspect` message with node v's internal state, its latest log lines and its radio use."""
     return Inspect.model_validate(
-        {**views.inspect(run.simulation, v, channel), "messages": lines, "radio_use": usage}
+        {**views.inspect(run.simulation, v, channel), "messages": lines, "radio_use": usage, "budget": budget}
     )
 
 

@@ -149,9 +149,12 @@ class Played:
         ]
 
     def radio_use(self) -> dict[str, list[Any]]:
-        """The report's columns of bytes, air time and energy, without the ids."""
-        use, split = after_warmup(self.run).radio_use, not self.books.untraced
-        columns: dict[str, Any] = dict(radios(self.run.simulation, split=split, use=use)["nodes"])
+        """The report's columns of `radio_use` and `radio_budget`, without the ids."""
+        window, split = after_warmup(self.run), not self.books.untraced
+        columns: dict[str, Any] = {
+            **radios(self.run.simulation, split=split, use=window.radio_use)["nodes"],
+            **window.radio_budget.reported(self.run.network.ids)["nodes"],
+        }
         del columns["node"]
         return columns
 

@@ -15,6 +15,7 @@ from engine.core.medium import Medium
 from engine.documents.field_types import Fraction
 from engine.documents.variant import Variant
 from engine.networks.network import Network, Position
+from engine.radios._currents import CC2420, Currents
 
 if TYPE_CHECKING:
     from engine.core.signals import Signals
@@ -49,6 +50,8 @@ class Radio(Variant):
     sample_s: ClassVar[float] = 0.1
     """The interval at which the legitimacy of a small network is sampled."""
     protocol_hints: ClassVar[ProtocolHints] = ProtocolHints()
+    currents: ClassVar[Currents] = CC2420
+    """The currents from which energy and battery life are computed."""
 
     @property
     def constant_delay_s(self) -> float | None:

@@ -268,4 +268,5 @@ _SEARCHES: dict[str, Search] = {
     "most bytes": partial(_busiest, lambda r: r.radio_use.bytes),
     "most air time": partial(_busiest, lambda r: r.radio_use.air_time_s),
     "most energy": partial(_busiest, lambda r: r.radio_use.energy_j),
+    "highest share": partial(_busiest, lambda r: [share or 0.0 for share in r.window.radio_budget.shares]),
 }

@@ -331,6 +331,45 @@ class ReportedRadioUse(Part):
     nodes: Annotated[ReportedRadios, Field(description="each node")]
 
 
+class ReportedExtreme(Part):
+    """The node with the highest share of time spent sending, whose battery is empty first; in a tie, the first node."""
+
+    node: Annotated[str, Field(description="its id")]
+    air_time_share: Annotated[
+        float, Field(description="the time spent sending, divided by the time switched on; from 0 to 1")
+    ]
+    battery_days: Annotated[
+        float | None,
+        Field(description="the projected battery life if the traffic continues; null without `battery_mah`"),
+    ]
+
+
+class ReportedBudgets(Part):
+    """A table by columns, in node order. The values are null for a node that was switched off all the time."""
+
+    node: Annotated[list[str], Field(description="the ids")]
+    air_time_share: Annotated[list[float | None], Field(description="as in `busiest`")]
+    battery_days: Annotated[list[float | None], Field(description="as in `busiest`")]
+
+
+class ReportedBudget(Part):
+    """The share of time spent sending and the projected battery life, for the same period as `radio_use`."""
+
+    duty_cycle: Annotated[
+        float | None,
+        Field(description="the highest share that is allowed; null: the radio has no such setting"),
+    ]
+    currents_note: Annotated[
+        str | None,
+        Field(description="a note if `tx_dbm` is outside the data sheet's figures, and otherwise null"),
+    ]
+    busiest: Annotated[
+        ReportedExtreme | None,
+        Field(description="the node with the highest share; null: no node was switched on"),
+    ]
+    nodes: Annotated[ReportedBudgets, Field(description="each node")]
+
+
 class ReportedDelay(Part):
     """Seconds from publication to the first delivery of each pair, even if it was out of reach or came after `end_s`.
 
@@ -382,7 +421,7 @@ class Report(Part):
             OMIT_NONE,
             Field(
                 description="only with a warm-up, which `messages`, `travel`, `counters`, `means`, `dropped`, `radio_use`, "
-                "`delivery`, `delay_s` and `ignored_requests` then leave out"
+                "`radio_budget`, `delivery`, `delay_s` and `ignored_requests` then leave out"
             ),
         ]
     ]
@@ -424,6 +463,7 @@ class Report(Part):
         ),
     ]
     radio_use: Annotated[ReportedRadioUse, Field(description="bytes, air time and energy")]
+    radio_budget: Annotated[ReportedBudget, Field(description="duty cycle and battery life")]
     delivery: Annotated[ReportedCounts, Field(description="how many deliveries took place")]
     delay_s: Annotated[ReportedDelay, Field(description="the time from publication to delivery")]
     ignored_requests: Annotated[

@@ -13,6 +13,7 @@ from typing import Any
 from engine.core._own_metrics import totals_between, totals_in_state
 from engine.core.simulator import Simulator
 from engine.run import energy, views
+from engine.run._radio_budget import RadioBudget
 from engine.run.simulation import Simulation
 from engine.run.state import RunState
 
@@ -84,6 +85,11 @@ class Window:
     def radio_use(self) -> energy.RadioUse:
         """The bytes, air time and energy of each node."""
         return energy._use_of(self._radio, self._meter)
+
+    @cached_property
+    def radio_budget(self) -> RadioBudget:
+        """Each node's share of time spent sending, and its projected battery life."""
+        return RadioBudget(self._radio, self.radio_use)
 
 
 def warmup_reading(run: RunState) -> Reading | None:

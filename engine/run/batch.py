@@ -64,6 +64,7 @@ def run_batch(
     - `upkeep.PURPOSE`: control overhead in transmissions per node and second, for subscriptions and for structure;
     - `bytes`, `bytes_for.PART`, `air_time_s`, `energy_j`, `listening_j`: of all radios (`engine.run.energy`);
       `most_bytes`, `most_air_time_s`, `most_energy_j`: the most of one node;
+    - `most_air_time_share`, `least_battery_days`: of the node that sends for the largest share of its time;
     - `delay_s`, `last_delivery_s` and `most_hops`: from publication to a subscriber and to the last one, on average, and
       the longest route; percentiles such as `delay_s.p95`, and `memory.PURPOSE`, only if `metrics` names them;
     - `healed_s`: from the last fault, or else the start, until all layers were legitimate; a subscription is no fault;
@@ -181,6 +182,7 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
     too_early = early_warnings(run._setup, run.scenario)
     of_run = (*run._code_warnings.texts(), *table_warnings, *run._of_clients(), *too_early)
     warnings = [f"{text}." for text in of_run] + books_of(run).warnings()
+    warnings += measured.window.radio_budget.warnings(run.network.names)
     return {
         "method": run.engine,
         "digest": run.digest,

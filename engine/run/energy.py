@@ -1,19 +1,15 @@
-"""Computes the bytes, air time and energy of each node's radio, as docs/reference.md defines them.
+"""Computes the bytes, air time and energy of each node's radio, as docs/reference.md defines them."""
 
-Source of the currents: the CC2420's data sheet (Texas Instruments, SWRS041).
-"""
-
-from itertools import pairwise
 from math import fsum
 from typing import Any, NamedTuple
 
 from engine.core.meter import BITRATE_BPS, BYTE, HEARD, OVERLAP, PUBLISHED, SWITCHED, UPKEEP
+from engine.radios._currents import CC2420
+from engine.radios.radio import Radio
 from engine.run.simulation import Simulation
 
 SUPPLY_V = 3.3
-RECEIVE_MA = 18.8
-SEND_MA = ((-25, 8.5), (-15, 9.9), (-10, 11.2), (-7, 12.5), (-5, 13.9), (-3, 15.2), (-1, 16.5), (0, 17.4))
-"""The current while sending, as (transmit power in dBm, mA), by rising power."""
+RECEIVE_MA, SEND_MA = CC2420.receive_ma, CC2420.send_table
 
 
 class RadioUse(NamedTuple):
@@ -46,11 +42,13 @@ class RadioUse(NamedTuple):
 
 
 def send_ma(tx_dbm: float) -> float:
-    """Return the current in mA at this transmit power, interpolated from the data sheet and clamped to its range."""
-    for (low, low_ma), (high, high_ma) in pairwise(SEND_MA):
-        if tx_dbm < high:
-            return low_ma + (high_ma - low_ma) * max(0.0, tx_dbm - low) / (high - low)
-    return SEND_MA[-1][1]
+    """Return the CC2420's current in mA at this transmit power."""
+    return CC2420.send_ma(tx_dbm)
+
+
+def _tx_dbm(radio: Radio) -> float:
+    """Return the transmit power, which is 0 dBm for a radio model without that setting."""
+    return getattr(radio, "tx_dbm", 0.0)
 
 
 def radio_use(simulation: Simulation) -> RadioUse:
@@ -72,10 +70,11 @@ def _read_meter(simulation: Simulation) -> dict[str, list[Any]]:
     }
 
 
-def _use_of(radio: object, meter: dict[str, list[Any]]) -> RadioUse:
+def _use_of(radio: Radio, meter: dict[str, list[Any]]) -> RadioUse:
     """Convert radio counters to bytes, times and energy under this radio model."""
     byte_s = BYTE / getattr(radio, "bitrate_bps", BITRATE_BPS)
-    send_w, receive_w = (SUPPLY_V * ma / 1000 for ma in (send_ma(getattr(radio, "tx_dbm", 0.0)), RECEIVE_MA))
+    currents_ma = radio.currents.send_ma(_tx_dbm(radio)), radio.currents.receive_ma
+    send_w, receive_w = (SUPPLY_V * ma / 1000 for ma in currents_ma)
     sent_bytes = [a + b for a, b in zip(meter["published"], meter["upkeep"], strict=True)]
     sending_s = [size * byte_s for size in sent_bytes]
     # A radio that is on and not sending either receives or listens. Frames that overlap count only once.

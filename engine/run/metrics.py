@@ -448,8 +448,7 @@ METRICS = (
     ),
     Metric(
         "energy_j", "energy use", "Cost", "less", lambda r: fsum(r.radio_use.energy_j), unit="J",
-        counted=False, help="Of all nodes, to send and receive with a CC2420. Overheard frames count.",
-        of_delivered=True,
+        counted=False, help="Of all nodes, to send and receive. Overheard frames count.",
     ),
     Metric(
         "listening_j", "energy use for listening", "Cost", "", lambda r: fsum(r.radio_use.listening_j),
@@ -468,6 +467,18 @@ METRICS = (
         "most_energy_j", "energy use of the busiest node", "Cost", "less", lambda r: max(r.radio_use.energy_j),
         unit="J", counted=False, help="The most that one node has used to send and receive.", moment="most energy",
         of_delivered=True,
+    ),
+    Metric(
+        "most_air_time_share", "air time share of the busiest node", "Cost", "less",
+        lambda r: r.window.radio_budget.most_share, unit="%", counted=False,
+        help="The largest share of its time that one node has spent sending. A duty cycle limits this share.",
+        moment="highest share", says="The busiest node sent for {} of the time.",
+    ),
+    Metric(
+        "least_battery_days", "battery life of the busiest node", "Cost", "more",
+        lambda r: r.window.radio_budget.least_battery_days, unit="days", counted=False,
+        help="A projection: when the first battery is empty if the traffic continues. It needs the radio's battery_mah.",
+        moment="highest share", says="The first battery would be empty after {}.",
     ),
     Metric("publications", "publications", "Outcome", "", _tally("publications"), covers="publications"),
     Metric(

@@ -62,6 +62,7 @@ def run_report(run: RunState, *, most_events: int | None = None) -> Report:
         "dropped": window.dropped,
         "overflows": run.overflows(),
         "radio_use": radios(simulation, split=not books.untraced, use=window.radio_use),
+        "radio_budget": window.radio_budget.reported(run.network.ids),
         "delivery": books.counts(),
         "delay_s": delay_summary(_delays_s(books.measured)),
         "ignored_requests": window.ignored_requests,
@@ -85,7 +86,7 @@ def run_report(run: RunState, *, most_events: int | None = None) -> Report:
             for x in run.schedule.written
         ],
         "parts": parts(simulation, trees, judged=bool(run.layers)),
-        "warnings": run.warnings() + books.warnings(),
+        "warnings": run.warnings() + books.warnings() + window.radio_budget.warnings(run.network.names),
         "ring": ring(simulation, trees),
     }
     for optional in _OPTIONAL_KEYS:

@@ -827,6 +827,8 @@ export interface Inspect {
   /** the node's latest log lines, newest last */
   messages: (SendLine | ReceiveLine | LossLine | DeliveryLine | LayerLine | PublicationLine | CompletionLine)[];
   radio_use: Usage;
+  /** null if the node has never been switched on */
+  budget: NodeBudget | null;
 }
 
 /** A sweep on this server and its progress. */
@@ -1205,6 +1207,16 @@ export interface NoPreview {
   reason: 'too-large' | 'playing' | 'testbed' | 'hidden-fault' | 'question' | 'unsaved' | 'error' | 'refused' | 'busy';
   /** a complete sentence for the user */
   message: string;
+}
+
+/** A node's share of time spent sending since the start, and its projected battery life, as in the run report. */
+export interface NodeBudget {
+  /** id */
+  node: string;
+  /** from 0 to 1, of the time in which the node was switched on */
+  air_time_share: number;
+  /** null without the radio's `battery_mah` */
+  battery_days: number | null;
 }
 
 /** Why a choice is unavailable. */
@@ -1633,6 +1645,10 @@ export interface RadioUse {
   tint: 'bytes' | 'air_time_s' | 'energy_j' | null;
   /** the values of `tint`, by node index; empty without `tint` */
   values: number[];
+  /** of the node with the highest share, whose battery is empty first */
+  budget: NodeBudget | null;
+  /** about the duty cycle and the projected battery life */
+  warnings: string[];
 }
 
 /** What became of the latest publications, at most 2,000, in the order of their numbers. */

@@ -294,7 +294,7 @@ export const METRICS = {
     "better": "less",
     "unit": "J",
     "counted": false,
-    "help": "Of all nodes, to send and receive with a CC2420. Overheard frames count.",
+    "help": "Of all nodes, to send and receive. Overheard frames count.",
     "family": "",
     "of_delivered": true,
     "is_offered": true,
@@ -351,6 +351,32 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_ratio": false
+  },
+  "most_air_time_share": {
+    "title": "air time share of the busiest node",
+    "group": "Cost",
+    "better": "less",
+    "unit": "%",
+    "counted": false,
+    "help": "The largest share of its time that one node has spent sending. A duty cycle limits this share.",
+    "family": "",
+    "of_delivered": false,
+    "is_offered": true,
+    "says": "The busiest node sent for {} of the time.",
+    "is_ratio": false
+  },
+  "least_battery_days": {
+    "title": "battery life of the busiest node",
+    "group": "Cost",
+    "better": "more",
+    "unit": "days",
+    "counted": false,
+    "help": "A projection: when the first battery is empty if the traffic continues. It needs the radio's battery_mah.",
+    "family": "",
+    "of_delivered": false,
+    "is_offered": true,
+    "says": "The first battery would be empty after {}.",
     "is_ratio": false
   },
   "publications": {

@@ -140,7 +140,7 @@ export const SHAPES = {
 
   InFlight: {"t": "number", "shared_medium": "boolean", "counts": {"map": "number"}, "held": "number", "matching": "number", "offset": "number", "messages": {"list": "MessageInFlight"}},
 
-  Inspect: {"type": {"is": ["inspect"]}, "node": "string", "t": "number", "name": "string", "layers": {"list": "LayerFacts"}, "subscriptions": {"list": "string"}, "table": {"any": ["Table", "null"]}, "messages": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "radio_use": "Usage"},
+  Inspect: {"type": {"is": ["inspect"]}, "node": "string", "t": "number", "name": "string", "layers": {"list": "LayerFacts"}, "subscriptions": {"list": "string"}, "table": {"any": ["Table", "null"]}, "messages": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "radio_use": "Usage", "budget": {"any": ["NodeBudget", "null"]}},
 
   Job: {"id": "string", "name": "string", "state": {"is": ["queued", "running", "done", "failed", "cancelled"]}, "made": "string", "runs": "number", "points": "number", "done": "number", "failed": "number", "per_s": {"any": ["number", "null"]}, "left_s": {"any": ["number", "null"]}, "doing": {"any": ["string", "null"]}, "queue_place": {"any": ["number", "null"]}, "reason": {"any": ["string", "null"]}, "summary_version": "number", "yours": "boolean", "engine": "string", "outdated": "boolean", "format_warning": {"any": ["string", "null"]}},
 
@@ -203,6 +203,8 @@ export const SHAPES = {
   NewSession: {"scenario": {"any": [{"map": "unknown"}, "null"]}, "link": {"any": ["string", "null"]}, "example": {"any": ["string", "null"]}, "play": {"any": ["boolean", "null"]}, "hurry": "boolean", "from_s": {"any": ["number", "null"]}, "digest": {"any": ["string", "null"]}},
 
   NoPreview: {"reason": {"is": ["too-large", "playing", "testbed", "hidden-fault", "question", "unsaved", "error", "refused", "busy"]}, "message": "string"},
+
+  NodeBudget: {"node": "string", "air_time_share": "number", "battery_days": {"any": ["number", "null"]}},
 
   Obstacle: {"reason": "string", "way_out": "string"},
 
@@ -274,7 +276,7 @@ export const SHAPES = {
 
   RadioSummary: {"summary": "string", "range_m": {"any": ["number", "null"]}},
 
-  RadioUse: {"type": {"is": ["radio-use"]}, "t": "number", "total": "Usage", "busiest": "string", "most_energy_j": "number", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j"]}, "null"]}, "values": {"list": "number"}},
+  RadioUse: {"type": {"is": ["radio-use"]}, "t": "number", "total": "Usage", "busiest": "string", "most_energy_j": "number", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j"]}, "null"]}, "values": {"list": "number"}, "budget": {"any": ["NodeBudget", "null"]}, "warnings": {"list": "string"}},
 
   Reached: {"first": "number", "t": {"list": "number"}, "expected": {"list": "number"}, "reached": {"list": "number"}, "on_its_way": {"list": "number"}, "kept": {"list": "number"}},
 

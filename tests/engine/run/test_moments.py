@@ -108,6 +108,10 @@ def expected_moment(report, column):
         "most_bytes": lambda: busiest("bytes"),
         "most_air_time_s": lambda: busiest("air_time_s"),
         "most_energy_j": lambda: busiest("energy_j"),
+        "most_air_time_share least_battery_days": lambda: {
+            "t": WARMUP_S,
+            "node": report["radio_budget"]["busiest"]["node"],
+        },
         "memory wrong records": lambda: {"t": report["end_s"]},
         "overflows events end_s": lambda: {"t": 0},
         "all_messages_per_publication messages_per_publication messages sent_by upkeep_per_s upkeep bytes bytes_for "

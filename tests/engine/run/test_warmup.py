@@ -117,7 +117,16 @@ def test_the_report_accounts_for_everything_that_the_warmup_leaves_out():
     plain, warm = run_report(play(PLAIN)), run_report(play(WARM))
     TypeAdapter(Report).validate_python(warm)
     changed = {name for name in warm if warm[name] != plain.get(name)}
-    assert changed == {"scenario", "warmup", "messages", "dropped", "radio_use", "delivery", "delay_s"}
+    assert changed == {
+        "scenario",
+        "warmup",
+        "messages",
+        "dropped",
+        "radio_use",
+        "radio_budget",
+        "delivery",
+        "delay_s",
+    }
     early = [p for p in plain["publications"] if p["t"] < WARMUP_S]
     assert warm["warmup"] == {
         "until_s": WARMUP_S,

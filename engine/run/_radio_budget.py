@@ -1,0 +1,102 @@
+"""Computes each node's share of time spent sending and its projected battery life, and warns about them."""
+
+from collections.abc import Sequence
+
+from engine.documents.wording import plural
+from engine.radios.radio import Radio
+from engine.run._report_types import ReportedBudget, ReportedExtreme
+from engine.run.energy import RadioUse, _tx_dbm
+
+HOUR_S = 3600.0
+"""The period over which regulations limit the duty cycle."""
+
+
+class RadioBudget:
+    """The shares of time spent sending and the battery lives that follow from a period's radio use.
+
+    Both refer to the time in which a node was switched on, and are None for a node that was off throughout.
+    """
+
+    def __init__(self, radio: Radio, use: RadioUse) -> None:
+        self.duty_cycle: float | None = getattr(radio, "duty_cycle", None)
+        self._battery_mah: float | None = getattr(radio, "battery_mah", None)
+        currents, tx_dbm = radio.currents, _tx_dbm(radio)
+        self._send_ma, self._receive_ma = currents.send_ma(tx_dbm), currents.receive_ma
+        self._board_ma: float = getattr(radio, "board_ma", 0.0)
+        self._note = currents.note(tx_dbm)
+        self._on_s = [
+            sum(times) for times in zip(use.air_time_s, use.receiving_s, use.listening_s, strict=True)
+        ]
+        # A window's first reading is taken an instant early, which must not count as time switched on.
+        self.shares = [
+            sending / on if round(on, 9) else None
+            for sending, on in zip(use.air_time_s, self._on_s, strict=True)
+        ]
+        self.battery_days = [self._days(share) for share in self.shares]
+        known = {v: share for v, share in enumerate(self.shares) if share is not None}
+        self.busiest = max(known, key=known.__getitem__, default=None)
+        """The first node with the highest share. Its battery is empty first, because sending draws the most current."""
+
+    def _days(self, share: float | None) -> float | None:
+        if share is None or self._battery_mah is None:
+            return None
+        mean_ma = self._board_ma + self._send_ma * share + self._receive_ma * (1 - share)
+        return self._battery_mah / mean_ma / 24
+
+    @property
+    def most_share(self) -> float | None:
+        """The highest share of any node."""
+        return None if self.busiest is None else self.shares[self.busiest]
+
+    @property
+    def least_battery_days(self) -> float | None:
+        """The shortest battery life of any node."""
+        return None if self.busiest is None else self.battery_days[self.busiest]
+
+    def of(self, v: int | None, ids: Sequence[str]) -> ReportedExtreme | None:
+        """Return the rounded values of node v, or None without a node or if the node was switched off throughout."""
+        if v is None:
+            return None
+        share, days = _rounded([self.shares[v], self.battery_days[v]])
+        return None if share is None else {"node": ids[v], "air_time_share": share, "battery_days": days}
+
+    def reported(self, ids: Sequence[str]) -> ReportedBudget:
+        """Return the report's `radio_budget`."""
+        return {
+            "duty_cycle": self.duty_cycle,
+            "currents_note": self._note,
+            "busiest": self.of(self.busiest, ids),
+            "nodes": {
+                "node": list(ids),
+                "air_time_share": _rounded(self.shares),
+                "battery_days": _rounded(self.battery_days),
+            },
+        }
+
+    def warnings(self, names: Sequence[str]) -> list[str]:
+        """Return a warning if nodes exceed the duty cycle, and a warning if battery life rests on a guessed current."""
+        of_battery = [self._note] if self._note and self._battery_mah is not None else []
+        v, share, limit = self.busiest, self.most_share, self.duty_cycle
+        if v is None or share is None or limit is None or share <= limit:
+            return of_battery
+        text = (
+            f"Node {names[v]} sent for {percent(share)} of the time, but duty_cycle allows {percent(limit)}."
+        )
+        if others := sum(x is not None and x > limit for x in self.shares) - 1:
+            text += f" {plural(others, 'other node')} also exceeded the limit."
+        text += " Ringcast does not enforce the limit, so send less or choose a faster preset."
+        if self._on_s[v] < HOUR_S / 2:
+            text += (
+                f" This share covers only {self._on_s[v]:,.4g} s, whereas regulations count a whole hour, "
+                "so the node exceeds them only if this traffic continues."
+            )
+        return [text, *of_battery]
+
+
+def percent(share: float) -> str:
+    """Format a share with three significant digits, as in `1.25 %`."""
+    return f"{100 * share:.3g} %"
+
+
+def _rounded(values: Sequence[float | None]) -> list[float | None]:
+    return [None if x is None else round(x, 9) for x in values]
