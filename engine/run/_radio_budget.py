@@ -77,13 +77,14 @@ class RadioBudget:
         """Return a warning if nodes exceed the duty cycle, and a warning if battery life rests on a guessed current."""
         of_battery = [self._note] if self._note and self._battery_mah is not None else []
         v, share, limit = self.busiest, self.most_share, self.duty_cycle
-        if v is None or share is None or limit is None or share <= limit:
+        above = sum(x is not None and x > limit for x in _rounded(self.shares)) if limit is not None else 0
+        if v is None or share is None or limit is None or not above:
             return of_battery
         text = (
             f"Node {names[v]} sent for {percent(share)} of the time, but duty_cycle allows {percent(limit)}."
         )
-        if others := sum(x is not None and x > limit for x in self.shares) - 1:
-            text += f" {plural(others, 'other node')} also exceeded the limit."
+        if above > 1:
+            text += f" {plural(above - 1, 'other node')} also exceeded the limit."
         text += " Ringcast does not enforce the limit, so send less or choose a faster preset."
         if self._on_s[v] < HOUR_S / 2:
             text += (
