@@ -17,12 +17,11 @@ from engine.commands.publish import Publish
 from engine.core._own_metrics import unknown_metrics, unknown_warning
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.documents.wording import plural
-from engine.registry import is_built_in
 from engine.run._held import HeldPublications
 from engine.run._report_types import ReportedCounts, ReportedStates
 from engine.run._untraced import why_untraced
 from engine.run._window import after_warmup
-from engine.run.copies import buffers_are_idle
+from engine.run.copies import buffers_are_idle, shows_all_copies
 from engine.run.deliveries import Publication, _made_between, tally
 from engine.run.delivery_states import DeliveryState, is_travelling, pending
 from engine.run.state import RunState
@@ -243,7 +242,7 @@ def _may_change(run: RunState, count: int, skip: int = 0) -> bool:
         return True
     published, spec = run.publications[skip:count], run.protocol
     # Ringcast may not see a plug-in's copies, so it waits for a while after each publication's last activity.
-    if published and not is_built_in(spec):
+    if published and not shows_all_copies(spec):
         patience_s = HIDDEN_S + run.sizes.demand.latest_copy_s
         if any(run.now < p.last + patience_s for p in published):
             return True

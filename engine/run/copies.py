@@ -8,9 +8,10 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 
 from engine.core.contents import publications_in
-from engine.core.declare import NONE
+from engine.core.declare import NONE, ProtocolSpec
 from engine.layers.mpl_sets import Mpl
 from engine.layers.trickle import Expire
+from engine.registry import is_built_in
 from engine.run.simulation import Simulation
 
 ANYBODY = NONE
@@ -48,6 +49,11 @@ def find_copies(simulation: Simulation) -> dict[int, Copies]:
         for number, subscriber in _held(simulation, "store"):
             copies[number].kept.add(subscriber)
     return dict(copies)
+
+
+def shows_all_copies(spec: ProtocolSpec) -> bool:
+    """Return whether `find_copies` surely finds every copy. A plug-in or a class may hold some that it does not declare."""
+    return is_built_in(spec) and spec.nodes.declares_state
 
 
 def buffers_are_idle(simulation: Simulation) -> bool:

@@ -11,8 +11,7 @@ from collections.abc import Sequence
 from enum import StrEnum
 
 from engine.core.deprecation import keep_names
-from engine.registry import is_built_in
-from engine.run.copies import ANYBODY, Copies
+from engine.run.copies import ANYBODY, Copies, shows_all_copies
 from engine.run.deliveries import Publication
 from engine.run.state import RunState
 
@@ -112,6 +111,6 @@ def copies_of(run: RunState, publication: Publication) -> Copies:
 def _may_hide_copies(run: RunState) -> bool:
     """Return whether the protocol is a plug-in that declares no `queue` or `store`, and so may hold copies unseen."""
     spec = run.protocol
-    if is_built_in(spec):
+    if shows_all_copies(spec):
         return False
     return not any("publication" in spec.overlays.get(name, {}) for name in ("queue", "store"))
