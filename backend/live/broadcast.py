@@ -145,6 +145,7 @@ class Broadcast:
                 first_command=self.first_command,
                 protocol=Protocol.model_validate(describe(run.protocol)),
                 selected=run.selected,
+                time_scale=run.scenario.radio.time_scale,
                 columns=list(self.frames.state.columns),
                 layers=run.layers,
                 world=self.frames.world,

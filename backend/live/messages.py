@@ -1084,6 +1084,9 @@ class Welcome(Outgoing):
     selected: dict[str, float | str] = Field(
         default={}, description="the parameters that automatic link selection has set"
     )
+    time_scale: int = Field(
+        default=1, description="the radio's factor for times that assume hops of milliseconds"
+    )
     columns: list[str] = Field(description="names of the node columns, in the order of their ids")
     layers: list[str] = Field(
         description="names of the judged layers, bottom up: the order of `history` and of flag bits"

@@ -50,8 +50,11 @@ class Radio(Variant):
     sample_s: ClassVar[float] = 0.1
     """The interval at which the legitimacy of a small network is sampled."""
     protocol_hints: ClassVar[ProtocolHints] = ProtocolHints()
-    currents: ClassVar[Currents] = CC2420
-    """The currents from which energy and battery life are computed."""
+    usual_range_m: ClassVar[float | None] = None
+    """The range for which generated networks are spaced; None: they keep their own size.
+
+    It does not follow the settings, so that runs with different settings have the same network.
+    """
 
     @property
     def constant_delay_s(self) -> float | None:
@@ -62,6 +65,11 @@ class Radio(Variant):
     def slow_hop_s(self) -> float:
         """The time that a message takes to a neighbour under load. It is used to size the caches of publications."""
         return self.constant_delay_s or 0.1
+
+    @property
+    def time_scale(self) -> int:
+        """The factor for all fixed times that assume hops of milliseconds, such as deadlines and the sample traffic."""
+        return 1
 
     @property
     def reorders(self) -> bool:
@@ -120,5 +128,6 @@ class Radio(Variant):
             **super().hints(),
             "needs_metres": cls.needs_metres,
             "needs_quality": cls.needs_quality,
+            "usual_range_m": cls.usual_range_m,
             "protocol_hints": cls.protocol_hints._asdict(),
         }

@@ -1632,6 +1632,8 @@ export interface RadioSummary {
   summary: string;
   /** the distance at which half of the frames arrive; null: no such distance */
   range_m: number | null;
+  /** the factor for times that assume hops of milliseconds */
+  time_scale: number;
 }
 
 /** Bytes, air time and energy, for a viewer whose `show` asks for them. */
@@ -2456,6 +2458,8 @@ export interface Welcome {
   protocol: Protocol;
   /** the parameters that automatic link selection has set */
   selected: Record<string, number | string>;
+  /** the radio's factor for times that assume hops of milliseconds */
+  time_scale: number;
   /** names of the node columns, in the order of their ids */
   columns: string[];
   /** names of the judged layers, bottom up: the order of `history` and of flag bits */
