@@ -19,7 +19,7 @@ from engine.core.declare import NONE
 from engine.core.errors import ProtocolBug
 from engine.core.ieee802154 import AT_POWER_ON
 from engine.core.medium import DECAY, Medium
-from engine.core.meter import RADIO_ROWS, TRAFFIC_ROWS, frame_sizes
+from engine.core.meter import RADIO_ROWS, TRAFFIC_ROWS, frame_sizes, further_rows
 from engine.core.rng import GOLD, PURPOSES, stream_base
 from engine.core.storage import columns
 from engine.core.trace import CHUNK, REASONS
@@ -88,6 +88,7 @@ def create(
     link = np.ones((len(links.near), 4), np.int32)
     link[:, kernel.L_NODE], link[:, kernel.L_BACK] = links.near, links.back
     link[:, kernel.L_SLOT] = links.back - links.offset[links.near]
+    byte_rows, time_rows = further_rows(stack.spec, medium)
     fields: dict[str, Any] = {
         "k": k,
         "clock": np.array([0.0, delay_s, buckets_per_s, 1.0]),
@@ -116,8 +117,8 @@ def create(
         "local_list": np.zeros((local, carried + 1 if any(stack.lists) else 0), np.int64),
         "counts": np.zeros(len(stack.kinds), np.int64),
         "sent_by": np.zeros(n, np.int64),
-        "traffic": np.zeros((TRAFFIC_ROWS, n), np.int64),
-        "radio_s": np.zeros((RADIO_ROWS, n)),
+        "traffic": np.zeros((TRAFFIC_ROWS + byte_rows, n), np.int64),
+        "radio_s": np.zeros((RADIO_ROWS + time_rows, n)),
         "sizes": _sizes(stack, medium, home),
         "dropped": np.zeros(len(REASONS), np.int64),
         "travel": np.zeros((len(stack.kinds), 3), np.int64),
@@ -167,6 +168,7 @@ def create(
             "bit_hazards": np.array(medium.bit_hazards),
             "decay": np.array(DECAY),
             "fades": np.array(medium.fades),
+            "air_s": np.array(medium.air_s, np.float64),
             "fade_base": np.array([stream_base(seed, "fading")], np.uint64),
             "frames": np.zeros((local, frames_in_flight.FRAME_WIDTH), np.int64),
             "start_s": np.zeros(local),

@@ -47,6 +47,7 @@ from engine.compiled.memory import (
 )
 from engine.core.declare import Layer, ProtocolSpec, has_list, int_fields
 from engine.core.errors import OutsideSubset
+from engine.core.meter import note_too_long
 from engine.core.rng import P_PROTOCOL
 from engine.core.source import reachable
 from engine.core.storage import columns
@@ -71,6 +72,7 @@ from engine.compiled.frames_in_flight import (
 )
 from engine.compiled.kernel import nearly_full as arrays_nearly_full
 from engine.core.medium import ACKS, BIT_S, DELAYED, M_KIND, M_NODE, M_REASON, M_RECEIVED, M_SEQ, M_SLOT, M_STATE, ON_AIR
+from engine.core.medium import air_time_s
 from engine.core.transmissions import lacks_room
 """
 
@@ -726,6 +728,7 @@ _provide("signal_index", frames_in_flight.signal_index)
 _provide("call_at", frames_in_flight.call_at)
 _provide("free_frame", frames_in_flight.free_frame)
 _provide("count_transmission", frames_in_flight.count_transmission)
+_provide("note_too_long", note_too_long)
 _provide("report_loss", frames_in_flight.report_loss)
 _provide("link_loss", frames_in_flight.link_loss)
 _provide("in_reach", frames_in_flight.in_reach)

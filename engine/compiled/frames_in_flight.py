@@ -85,16 +85,17 @@ from engine.core.medium import (
     ORDER,
     STANDARD,
     UNUSED,
+    air_time_s,
     scheduler_delay_s,
 )
-from engine.core.meter import BYTE, occupy
+from engine.core.meter import BYTE, HEARD_S, SENT_S, note_too_long, occupy
 from engine.core.rng import GOLD, P_LOSS
 from engine.core.source import reachable
 from engine.core.trace import AIRBORNE, FILTERED
 from engine.core.transmissions import lacks_room
 
 FIELDS = (
-    *("radio", "mac", "ratios", "ratio_guide", "bit_hazards", "decay", "fades", "fade_base"),
+    *("radio", "mac", "ratios", "ratio_guide", "bit_hazards", "decay", "fades", "fade_base", "air_s"),
     *("frames", "start_s", "queue", "transceiver", "reassembly"),
     *("tx_counters", "tx_since", "tx_node", "tx_time"),
     *("heard", "heard_count", "nearby", "nearby_mw", "reached"),
@@ -107,6 +108,7 @@ GUIDE_SHIFT = 44  # leaves the exponent of a float and eight bits of its mantiss
 _GOLD = np.uint64(GOLD)
 
 inlined(occupy)
+not_inlined(note_too_long)
 
 _RULES = ("enqueue", "continue_frame", "bits_on_air", "frame_loss", "finish_transmission")
 let_compile(reachable([getattr(rules, name) for rules in (medium, ieee802154) for name in _RULES]))
@@ -240,6 +242,12 @@ def count_transmission(
     for e in range(net.offset[v], net.offset[v + 1]):
         if net.link[e][L_WORKS] == WORKS:
             occupy(radio_s, net.link[e][L_NODE], now, begin, end)
+    if len(net.air_s) > 0:
+        seconds = net.air_s[bits // BYTE]
+        radio_s[SENT_S][v] += seconds
+        for e in range(net.offset[v], net.offset[v + 1]):
+            if net.link[e][L_WORKS] == WORKS:
+                radio_s[HEARD_S][net.link[e][L_NODE]] += seconds
 
 
 @inlined
@@ -431,7 +439,7 @@ def end_flight(st: Any, net: Any, x: int) -> None:
     # The result 0 means that no transmission has ended, so nothing is received in this step.
     if continue_frame(net, place, t) == 0:
         if frame[M_STATE] == ON_AIR:
-            trace_airborne(net, place, t + bits_on_air(net, place) * net.radio[BIT_S])
+            trace_airborne(net, place, t + air_time_s(net.air_s, net.radio[BIT_S], bits_on_air(net, place)))
         return
     v, j, kind, seq = frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ]
     # A delayed frame is a copy for one receiver that bypasses the MAC, and so has no collisions or acknowledgements.

@@ -29,7 +29,17 @@ from engine.core.medium import (
     UNUSED,
     Medium,
 )
-from engine.core.meter import BUSY_UNTIL, BYTE, PAUSE_BEGIN, PAUSE_END, UPKEEP, occupy
+from engine.core.meter import (
+    BUSY_UNTIL,
+    BYTE,
+    HEARD_S,
+    PAUSE_BEGIN,
+    PAUSE_END,
+    SENT_S,
+    UPKEEP,
+    note_too_long,
+    occupy,
+)
 from engine.core.portable_math import LN10, log
 from engine.core.reach import SlotChange
 from engine.core.rng import GOLD, MASK, P_LOSS, mix, stream_base
@@ -53,9 +63,10 @@ class FramesInFlight:
         self.sim, self._hand_over = sim, hand_over
         self.radio, self.mac = list(given.radio), list(given.mac)
         self.rules = ieee802154 if given.mac.standard else medium
-        self.alive = sim.alive
+        self.alive, self.traffic = sim.alive, sim.traffic
         self.bit_hazards, self.ratio_index = given.bit_hazards, given.ratio_index
-        self.decay, self.fades, self._has_powers = medium.DECAY, given.fades, given.has_powers
+        self.decay, self.fades, self.air_s = medium.DECAY, given.fades, given.air_s
+        self._noise_floor_mw = given.noise_floor_mw
         self._arrived = NONE, NONE  # the sequence number and the sender of the latest frame that has ended
         self.fade_base = stream_base(sim.seed, "fading")
         self.chance = sim.streams[P_LOSS].next
@@ -184,6 +195,11 @@ class FramesInFlight:
         if (row := sim.sizes[kind][0]) != UPKEEP and x != NONE:
             row = sim._traffic_row(kind, self.messages[x])
         sim.traffic[row][v] += bits // BYTE
+        if self.air_s:
+            seconds = self.air_s[bits // BYTE]
+            radio_s[SENT_S][v] += seconds
+            for w in sim.receiver_nodes[v]:
+                radio_s[HEARD_S][w] += seconds
         for w in (v, *sim.receiver_nodes[v]):
             if until[w] > begin:
                 occupy(radio_s, w, now, begin, end)
@@ -192,6 +208,8 @@ class FramesInFlight:
                 pause_begin[w], pause_end[w], until[w] = until[w], begin, end
             else:
                 until[w] = end
+
+    note_too_long = note_too_long
 
     def free_frame(self, x: int) -> None:
         """Release the entry of frame x for reuse."""
@@ -221,11 +239,11 @@ class FramesInFlight:
         The result is None if v is handling anything else, or if the radio has no powers.
         """
         sim, (seq, sender) = self.sim, self._arrived
-        if not self._has_powers or sim.cause != seq or w != sender:
+        if self._noise_floor_mw is None or sim.cause != seq or w != sender:
             return None
         mean_mw = self.signal_mw[self.signal_index(sender, v)]
         mw = mean_mw * medium.fading(self, sender, v, medium.fading_period(self, sim.now))
-        return 10.0 * log(mw / self.radio[medium.NOISE]) / LN10
+        return 10.0 * log(mw / self._noise_floor_mw) / LN10
 
     def channel_busy(self, v: int) -> bool:
         """Whether node v is sending or senses a carrier at this instant.
@@ -290,8 +308,10 @@ class FramesInFlight:
         # `rules` is the module with the MAC protocol. Its step returns 0 unless the frame's transmission has ended.
         rules = self.rules
         if not rules.continue_frame(self, x, t):
-            if self.frames[x][M_STATE] == ON_AIR:
-                self._record_airborne(x, t, t + rules.bits_on_air(self, x) * self.radio[medium.BIT_S])
+            frame = self.frames[x]
+            if frame[M_STATE] == ON_AIR and self.sim.traced[frame[M_KIND]]:
+                seconds = medium.air_time_s(self.air_s, self.radio[medium.BIT_S], rules.bits_on_air(self, x))
+                self._record_airborne(x, t, t + seconds)
             return 0
         # The transmission has ended. Find the receivers, let the MAC finish the frame, and call the handlers.
         sim, frame = self.sim, self.frames[x]

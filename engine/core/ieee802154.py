@@ -60,6 +60,7 @@ from engine.core.medium import (
     TURNAROUND_S,
     TURNING,
     WAITING,
+    air_time_s,
     bit_hazard,
     draw_loss,
     fading,
@@ -186,7 +187,7 @@ def continue_frame(net: Any, x: int, t: float) -> int:
     elif state == TURNING:
         net.frames[x][M_STATE], net.start_s[x] = ON_AIR, t
         bits = bits_on_air(net, x)
-        send(net, x, net.frames[x][M_NODE], bits, t, t + bits * net.radio[BIT_S])
+        send(net, x, net.frames[x][M_NODE], bits, t, t + air_time_s(net.air_s, net.radio[BIT_S], bits))
     elif state == ACK_DUE:
         send_ack(net, x, t)
     elif state == ACK_ON_AIR:
@@ -217,7 +218,7 @@ def assess_channel(net: Any, x: int, t: float) -> None:
         sleep(net, x, t)
     elif net.mac[CSMA] == 0 or not channel_busy(net, v, t):
         frame[M_STATE] = TURNING
-        turn_around(net, x, v, t, bits_on_air(net, x) * net.radio[BIT_S])
+        turn_around(net, x, v, t, air_time_s(net.air_s, net.radio[BIT_S], bits_on_air(net, x)))
     elif frame[M_BACKOFFS] < net.mac[BACKOFFS]:
         frame[M_BACKOFFS] += 1
         back_off(net, x, t)

@@ -2,11 +2,11 @@
 
 Both engines run this source. `net` holds nested lists in one and arrays in the other, and brings its own functions:
 `chance` (the next random number of a node), `fade_index`, `ratio_index` and `signal_index` (where to find something
-in `fades`, `bit_hazards`, `signal_mw`), `call_at`, `count_transmission`, `free_frame` and `report_loss`.
+in `fades`, `bit_hazards`, `signal_mw`), `call_at`, `count_transmission`, `note_too_long`, `free_frame` and `report_loss`.
 In arguments v and w are nodes, e is a link as its sender sees it, x a frame in `frames`, t the time.
 
 Theory of operation. The frames of a node wait in a queue. The first one waits a random moment, then listens (CSMA):
-if the channel is busy, it waits again, longer each time. Then it is transmitted for as long as its bits take.
+if the channel is busy, it waits again, longer each time. Then it is transmitted for its `air_time_s`.
 `engine.core.transmissions` knows who sends when, and who hears it. When a frame ends, each
 receiver's signal to interference and noise ratio is worked out for every stretch of time in which the same nodes
 send. A bit is wrong with probability ½·erfc √(ratio · bandwidth / bit rate). The hazard of a bit is -ln(1 - that
@@ -28,7 +28,7 @@ from typing import Any, NamedTuple
 from engine.core.declare import NONE
 from engine.core.deprecation import keep_names
 from engine.core.portable_math import exp
-from engine.core.trace import BUSY, COLLISION, FADING
+from engine.core.trace import BUSY, COLLISION, FADING, TOO_LONG
 from engine.core.transmissions import BEGIN, END, add_transmission, find_nearby, others_send, search_all
 
 FRAME_DUE = -3  # a pseudo-slot in the event queue, which means that `continue_frame` is due
@@ -66,11 +66,12 @@ class Physical(NamedTuple):
     ack_s: float = 0.0
     min_delay_s: float = 0.0
     max_delay_s: float = 0.0
+    detection_s: float = 0.0  # carrier sense notices only the signals that began at least this long ago
 
 
 # Columns of `radio`, in the order of Physical.
 (NOISE, SENSITIVITY, CARRIER_SENSE, BIT_S, JITTER_S, BACKOFF_S) = range(6)
-(COHERENCE_S, TURNAROUND_S, ACK_S, MIN_DELAY_S, MAX_DELAY_S) = range(6, 11)
+(COHERENCE_S, TURNAROUND_S, ACK_S, MIN_DELAY_S, MAX_DELAY_S, DETECTION_S) = range(6, 12)
 
 
 class Mac(NamedTuple):
@@ -100,7 +101,8 @@ class Medium(NamedTuple):
     `bit_hazards[k]` belongs to signal to noise ratios from `ratios[k-1]` up to `ratios[k]`. `fades` has 256 equally likely
     factors of power, or only one. `gain[v]` lists (receiver, mW) for every node that v's frames may reach, however weakly.
     `qualities` maps mean powers to the shares of frames that arrive without interference. If it is None, all frames arrive.
-    `has_powers` is false if the powers are only placeholders, so that a node cannot measure a signal-to-noise ratio.
+    `noise_floor_mw` is the noise against which a node measures a signal, or None if the powers are only placeholders.
+    `air_s` has the air time for each possible size of a frame in bytes. It is empty if every bit takes `radio.bit_s`.
     """
 
     radio: Physical
@@ -110,11 +112,18 @@ class Medium(NamedTuple):
     fades: Sequence[float] = (1.0,)
     gain: Sequence[Sequence[tuple[int, float]]] = ()
     qualities: Callable[[Sequence[float]], list[float]] | None = None
-    has_powers: bool = False
+    noise_floor_mw: float | None = None
+    air_s: Sequence[float] = ()
 
     def ratio_index(self, ratio: float) -> int:
         """Return the index in `bit_hazards` for this signal to noise ratio."""
         return bisect_right(self.ratios, ratio)
+
+
+def air_time_s(air_s: Any, bit_s: float, bits: int) -> float:
+    """Return the time for which a frame of `bits` bits is on the air. `air_s` and `bit_s` are those of a `Medium`."""
+    seconds: float = air_s[bits >> 3] if len(air_s) > 0 else bits * bit_s
+    return seconds
 
 
 # --- queues
@@ -199,10 +208,14 @@ def continue_frame(net: Any, x: int, t: float) -> int:
 
 
 def try_to_send(net: Any, x: int, t: float) -> None:
-    """Transmit frame x if the channel is free, else back off."""
+    """Transmit frame x if the channel is free, else back off. Drop a frame that is too long for the radio."""
     frame = net.frames[x]
-    v = frame[M_NODE]
-    if channel_busy(net, v, t):
+    v, bits = frame[M_NODE], frame[M_BITS]
+    if 0 < len(net.air_s) <= bits >> 3:
+        frame[M_REASON] = TOO_LONG
+        net.note_too_long(x)
+        give_up(net, x, t)
+    elif channel_busy(net, v, t):
         frame[M_BACKOFFS] += 1
         if frame[M_BACKOFFS] > net.mac[BACKOFFS]:
             frame[M_REASON] = BUSY
@@ -211,10 +224,10 @@ def try_to_send(net: Any, x: int, t: float) -> None:
             # The random backoff grows linearly with the number of times that the channel was busy.
             net.call_at(x, t + net.radio[BACKOFF_S] * frame[M_BACKOFFS] * net.chance(v))
     else:
-        end = t + frame[M_BITS] * net.radio[BIT_S]
+        end = t + air_time_s(net.air_s, net.radio[BIT_S], bits)
         frame[M_STATE] = ON_AIR
         net.start_s[x] = t
-        transmit(net, x, v, frame[M_BITS], t, t, end)
+        transmit(net, x, v, bits, t, t, end)
         net.call_at(x, end)
 
 
@@ -280,10 +293,13 @@ def channel_busy(net: Any, v: int, t: float) -> bool:
     """Whether node v sends, or receives more power than its carrier sense tolerates."""
     # `net.nearby` gets the ongoing transmissions that v sends or hears.
     count = find_nearby(net, v, NONE, t)
+    if count == 0:
+        return False
     for k in range(count):
         if net.tx_node[net.nearby[k]] == v:
             return True
-    return net.mac[CSMA] == 1 and nearby_power(net, v, count, t, t) >= net.radio[CARRIER_SENSE]
+    begun = t - net.radio[DETECTION_S]
+    return net.mac[CSMA] == 1 and nearby_power(net, v, count, begun, t) >= net.radio[CARRIER_SENSE]
 
 
 def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:

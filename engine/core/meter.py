@@ -5,6 +5,9 @@ are *settled* late: they are added to all its receivers before these change, and
 medium, overhearing thus costs no work per frame. On a shared medium, frames can overlap at a node, and that time must count
 only once, so `occupy` sums up the time that would count twice.
 
+Where air time is proportional to size, the bytes also give the time spent sending and hearing. A medium with a table of air
+times has further rows, which sum these seconds frame by frame, and note the frames that were too long for the table.
+
 Both tables have a row for each name below and a column for each node: lists in one engine, arrays in the other.
 """
 
@@ -13,7 +16,7 @@ from typing import Any, NamedTuple
 
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import ProtocolSpec, int_fields
-from engine.core.medium import FIFO, Medium
+from engine.core.medium import FIFO, M_BITS, M_KIND, M_NODE, Medium
 
 BYTE = 8  # bits
 OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES, BITRATE_BPS = 17, 2, 20, 250_000.0
@@ -22,12 +25,15 @@ ROUTE_NUMBERS = 3  # in a routing table, for each router
 
 # Rows of `traffic`, in bytes: sent as control overhead; sent for publications; settled so far; heard from others.
 UPKEEP, PUBLISHED, SETTLED, HEARD = range(4)
-TRAFFIC_ROWS = 4
+TRAFFIC_ROWS = (
+    4  # row TRAFFIC_ROWS + k, if any, has the longest frame of message kind k that was too long to be sent
+)
 # Rows of `radio_s`. SWITCHED: the sum of the times at which the node went off, less those at which it came on.
 # OVERLAP: for how long frames that it sent or heard overlapped earlier ones. BUSY_UNTIL: when the last of them ends.
 # PAUSE_BEGIN, PAUSE_END: the silence before the latest one that was counted before it began, as an ACK may be.
 SWITCHED, OVERLAP, BUSY_UNTIL, PAUSE_BEGIN, PAUSE_END = range(5)
 RADIO_ROWS = 5
+SENT_S, HEARD_S = RADIO_ROWS, RADIO_ROWS + 1  # only on a medium with a table of air times
 
 
 class Meter(NamedTuple):
@@ -43,6 +49,18 @@ class Meter(NamedTuple):
         # SWITCHED sums the off times minus the on times, so a live node counts as switched on at time t.
         radio_s[SWITCHED] = [0.0 - t * on for on in alive]
         return cls([[0] * len(alive) for _ in range(TRAFFIC_ROWS)], radio_s)
+
+
+def further_rows(spec: ProtocolSpec, medium: Medium | None) -> tuple[int, int]:
+    """Return the numbers of rows that this medium adds to `traffic` and to `radio_s`."""
+    return (len(spec.messages), 2) if medium is not None and medium.air_s else (0, 0)
+
+
+def note_too_long(net: Any, x: int) -> None:
+    """Note the size of frame x, which is too long to be sent. `net` is described in `engine.core.medium`."""
+    frame = net.frames[x]
+    v, longest = frame[M_NODE], net.traffic[TRAFFIC_ROWS + frame[M_KIND]]
+    longest[v] = max(longest[v], frame[M_BITS] // BYTE)
 
 
 def is_shared(medium: Medium | None) -> bool:

@@ -28,8 +28,8 @@ from engine.core.value_text import json_of
 Record: TypeAlias = tuple[Any, ...]
 
 SEND, RECV, DROP, DELIVER, COMMAND, AIRBORNE, ROUTE, RESCHEDULE = range(8)
-LOSS, DEAD_LINK, DEAD_NODE, FILTERED, FADING, COLLISION, BUSY, BY_COMMAND = range(8)
-REASONS = ("loss", "dead-link", "dead-node", "filtered", "fading", "collision", "busy", "command")
+LOSS, DEAD_LINK, DEAD_NODE, FILTERED, FADING, COLLISION, BUSY, BY_COMMAND, TOO_LONG = range(9)
+REASONS = ("loss", "dead-link", "dead-node", "filtered", "fading", "collision", "busy", "command", "too-long")
 
 UNTRACED = 1 << 30
 """Hop counts start here at a node that has a publication although no message with its number has reached the node."""

@@ -101,6 +101,11 @@ class Propagation(SharedMedium):
         return _bit_hazards(self.bandwidth_hz / self.bitrate_bps)
 
     @property
+    def _error_noise_mw(self) -> float:
+        """The noise that counts in the ratios of `error_curve`."""
+        return milliwatts(self.noise_dbm)
+
+    @property
     def weakest_dbm(self) -> float:
         """The power below which a signal is ignored, even as interference."""
         return self.noise_dbm - BELOW_NOISE_DB
@@ -120,7 +125,7 @@ class Propagation(SharedMedium):
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
         """Return the shared medium, with the mean received power between all nodes at these positions."""
         physical = Physical(
-            noise_mw=milliwatts(self.noise_dbm),
+            noise_mw=self._error_noise_mw,
             sensitivity_mw=self.sensitivity_mw,
             carrier_sense_mw=milliwatts(self.carrier_sense_dbm),
             coherence_s=self.coherence_s if self.fading_db > 0.0 else 0.0,
@@ -129,8 +134,13 @@ class Propagation(SharedMedium):
         ratios, bit_hazards = self.error_curve
         fades = _fades(self.fading_db)
         gain = self.gain(seed, positions)
-        tables = {"ratios": ratios, "bit_hazards": bit_hazards, "fades": fades}
-        return self.shared(physical, gain, **tables, qualities=self.qualities, has_powers=True)
+        tables = {
+            "ratios": ratios,
+            "bit_hazards": bit_hazards,
+            "fades": fades,
+            "noise_floor_mw": milliwatts(self.noise_dbm),
+        }
+        return self.shared(physical, gain, **tables, qualities=self.qualities)
 
     def check_network(self, network: Network) -> None:
         """Raise ScenarioError unless the network has positions in metres."""
@@ -333,7 +343,7 @@ class Propagation(SharedMedium):
     def quality(self, mw: float, size: int = TYPICAL_BYTES) -> float:
         """Return the delivery ratio of frames of `size` bytes at this mean power, with fading but without interference."""
         ratios, bit_hazards = self.error_curve
-        noise, sensitivity, total = milliwatts(self.noise_dbm), self.sensitivity_mw, 0.0
+        noise, sensitivity, total = self._error_noise_mw, self.sensitivity_mw, 0.0
         fades = _fades(self.fading_db)
         # Average over equally likely fading factors. The hazard is -ln of the probability that all bits are correct,
         # so `survival`, which is exp(-hazard), gives the probability that the frame arrives.
@@ -351,7 +361,7 @@ class Propagation(SharedMedium):
 
         decay = np.array(DECAY)
         ratios, bit_hazards = map(np.array, self.error_curve)
-        noise, sensitivity = milliwatts(self.noise_dbm), self.sensitivity_mw
+        noise, sensitivity = self._error_noise_mw, self.sensitivity_mw
         mw, total, fades = np.array(powers), np.zeros(len(powers)), _fades(self.fading_db)
         # Average over equally likely fading factors. The hazard is -ln of the probability that all bits are correct,
         # so `survival`, which is exp(-hazard), gives the probability that the frame arrives.

@@ -11,7 +11,8 @@ from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, TypeAlias
 
 from pydantic import Field
 
-from engine.core.medium import Medium
+from engine.core.medium import Medium, air_time_s
+from engine.core.meter import BITRATE_BPS, BYTE
 from engine.documents.field_types import Fraction
 from engine.documents.variant import Variant
 from engine.networks.network import Network, Position
@@ -65,6 +66,15 @@ class Radio(Variant):
     def slow_hop_s(self) -> float:
         """The time that a message takes to a neighbour under load. It is used to size the caches of publications."""
         return self.constant_delay_s or 0.1
+
+    def air_time_s(self, frame_bytes: int) -> float:
+        """Return the time for which a frame of this size is on the air. A radio without a bit rate has the default rate."""
+        return air_time_s((), 1.0 / getattr(self, "bitrate_bps", BITRATE_BPS), BYTE * frame_bytes)
+
+    @property
+    def slot_s(self) -> float:
+        """The time in which a node notices that a neighbour has begun to send. It is the unit of a protocol's backoff."""
+        return self.slow_hop_s
 
     @property
     def time_scale(self) -> int:

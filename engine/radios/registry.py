@@ -7,11 +7,12 @@ from pydantic import BeforeValidator, Field
 from engine.documents.validation import load_part
 from engine.radios.ideal import IdealRadio
 from engine.radios.log_distance import LogDistance
+from engine.radios.lora import LoRa
 from engine.radios.measured import Measured
 from engine.radios.radio import Radio
 from engine.radios.unit_disk import UnitDisk
 
-Models: TypeAlias = IdealRadio | Measured | UnitDisk | LogDistance
+Models: TypeAlias = IdealRadio | Measured | UnitDisk | LogDistance | LoRa
 
 
 def _ideal_by_default(value: object) -> object:

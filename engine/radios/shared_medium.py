@@ -10,6 +10,7 @@ from engine.documents.field_types import Boolean, Fraction, Number, WholeNumber
 from engine.radios.radio import Radio
 
 HEADER_BYTES = 11  # of a frame's overhead; the rest is the preamble, which an ACK has too
+_SLOT_BYTES = 10  # a slot lasts as long as these bytes, like the backoff period of IEEE 802.15.4
 
 Seconds = Annotated[float, Number(0.0, 10.0, "seconds")]
 
@@ -55,12 +56,43 @@ class SharedMedium(Radio):
     queue: Annotated[int, WholeNumber(1, 10_000)] = Field(
         default=64, description="the length of a node's transmit queue, in frames"
     )
+    # Documents without these three settings stay readable for older versions.
+    duty_cycle: Annotated[float, Number(0.0, 1.0, open_low=True)] = Field(
+        default=1.0,
+        description="a run warns if a node sends for more than this share of the time; it is not enforced",
+        exclude_if=lambda share: share == 1.0,
+    )
+    battery_mah: Annotated[float, Number(0.0, 1e6, "mAh", open_low=True)] | None = Field(
+        default=None,
+        description="the capacity of each node’s battery, from which its life is projected",
+        exclude_if=lambda capacity: capacity is None,
+    )
+    board_ma: Annotated[float, Number(0.0, 10_000.0, "mA")] = Field(
+        default=0.0,
+        description="the current that a node draws besides its radio",
+        exclude_if=lambda current: current == 0.0,
+    )
+
+    @property
+    def waits_s(self) -> tuple[float, float]:
+        """The values of `jitter_s` and `backoff_s` that the MAC uses. A radio may derive them from other settings."""
+        return self.jitter_s, self.backoff_s
+
+    @property
+    def publication_s(self) -> float:
+        """The air time of a frame with a payload, but without fields."""
+        return self.air_time_s(self.overhead_bytes + self.payload_bytes)
+
+    @property
+    def slot_s(self) -> float:
+        """The unit of a protocol's backoff, which is 320 µs at the default bit rate."""
+        return self.air_time_s(_SLOT_BYTES)
 
     @property
     def slow_hop_s(self) -> float:
         """The time to send a publication that finds the medium busy at every attempt."""
-        frame_s = BYTE * (self.overhead_bytes + self.payload_bytes) / self.bitrate_bps
-        return self.jitter_s + (1 + self.backoffs) * (self.backoff_s + frame_s)
+        jitter_s, backoff_s = self.waits_s
+        return jitter_s + (1 + self.backoffs) * (backoff_s + self.publication_s)
 
     @property
     def ack_bits(self) -> int:
@@ -69,10 +101,11 @@ class SharedMedium(Radio):
 
     def shared(self, physical: Physical, gain: list[list[tuple[int, float]]], **tables: Any) -> Medium:
         """Build a Medium from the powers in `physical` and this radio's settings. Medium explains `gain` and `tables`."""
+        jitter_s, backoff_s = self.waits_s
         physical = physical._replace(
             bit_s=1.0 / self.bitrate_bps,
-            jitter_s=self.jitter_s,
-            backoff_s=self.backoff_s,
+            jitter_s=jitter_s,
+            backoff_s=backoff_s,
             turnaround_s=self.turnaround_s,
             ack_s=self.ack_bits / self.bitrate_bps,
         )

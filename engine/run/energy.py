@@ -3,8 +3,7 @@
 from math import fsum
 from typing import Any, NamedTuple
 
-from engine.core.meter import BITRATE_BPS, BYTE, HEARD, OVERLAP, PUBLISHED, SWITCHED, UPKEEP
-from engine.radios._currents import CC2420
+from engine.core.meter import HEARD, HEARD_S, OVERLAP, PUBLISHED, RADIO_ROWS, SENT_S, SWITCHED, UPKEEP
 from engine.radios.radio import Radio
 from engine.run.simulation import Simulation
 
@@ -61,6 +60,7 @@ def _read_meter(simulation: Simulation) -> dict[str, list[Any]]:
     sim = simulation.sim
     (traffic, radio_s), now = sim.meter(), sim.now
     return {
+        **({"sent_s": radio_s[SENT_S], "heard_s": radio_s[HEARD_S]} if len(radio_s) > RADIO_ROWS else {}),
         "published": traffic[PUBLISHED],
         "upkeep": traffic[UPKEEP],
         "heard": traffic[HEARD],
@@ -70,18 +70,22 @@ def _read_meter(simulation: Simulation) -> dict[str, list[Any]]:
     }
 
 
+def _air_times_s(radio: Radio, sizes: list[int]) -> list[float]:
+    """Return the air time of each number of bytes, on a radio where every byte takes the same time."""
+    byte_s = radio.air_time_s(1)
+    return [size * byte_s for size in sizes]
+
+
 def _use_of(radio: Radio, meter: dict[str, list[Any]]) -> RadioUse:
     """Convert radio counters to bytes, times and energy under this radio model."""
-    byte_s = BYTE / getattr(radio, "bitrate_bps", BITRATE_BPS)
-    currents_ma = radio.currents.send_ma(_tx_dbm(radio)), radio.currents.receive_ma
-    send_w, receive_w = (SUPPLY_V * ma / 1000 for ma in currents_ma)
+    send_w, receive_w = (SUPPLY_V * ma / 1000 for ma in (send_ma(getattr(radio, "tx_dbm", 0.0)), RECEIVE_MA))
     sent_bytes = [a + b for a, b in zip(meter["published"], meter["upkeep"], strict=True)]
-    sending_s = [size * byte_s for size in sent_bytes]
+    # The meter sums seconds only where they are not proportional to the bytes.
+    sending_s = meter.get("sent_s") or _air_times_s(radio, sent_bytes)
+    audible_s = meter.get("heard_s") or _air_times_s(radio, meter["heard"])
     # A radio that is on and not sending either receives or listens. Frames that overlap count only once.
     silent_s = [max(0.0, on - sending) for on, sending in zip(meter["on_s"], sending_s, strict=True)]
-    heard_s = [
-        size * byte_s - overlap_s for size, overlap_s in zip(meter["heard"], meter["overlap_s"], strict=True)
-    ]
+    heard_s = [audible - overlap for audible, overlap in zip(audible_s, meter["overlap_s"], strict=True)]
     receiving_s = [min(max(0.0, heard), most) for heard, most in zip(heard_s, silent_s, strict=True)]
     listening_s = [silent - receiving for silent, receiving in zip(silent_s, receiving_s, strict=True)]
     return RadioUse(

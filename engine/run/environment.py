@@ -59,8 +59,12 @@ class Model(NamedTuple):
             # Mobile nodes start with a gain of 0 to every other node, in a medium that is built for one dummy node.
             silent = [(w, 0.0) for w in range(len(self.network.ids))]
             gain = [silent[:v] + silent[v + 1 :] for v in range(len(silent))]
-            return self.radio.medium(self.seed, [[]], [(0.0, 0.0, 0.0)])._replace(gain=gain)
-        return self.radio.medium(self.seed, self.network.peers(), self.network.positions())
+            medium = self.radio.medium(self.seed, [[]], [(0.0, 0.0, 0.0)])._replace(gain=gain)
+        else:
+            medium = self.radio.medium(self.seed, self.network.peers(), self.network.positions())
+        if getattr(self.spec, "own_backoff", False) and not medium.mac.standard:
+            return medium._replace(radio=medium.radio._replace(jitter_s=0.0))
+        return medium
 
     def new_engine(self, engine: Callable[..., E]) -> E:
         """Create an engine of the given class, with every node in its power-on state."""

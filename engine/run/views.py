@@ -19,7 +19,7 @@ SHOWN_ENTRIES = 8
 def dropped(simulation: Simulation) -> dict[str, int]:
     """Return the number of lost messages by reason. The reason `command` is listed only if its count is not 0."""
     counts = zip(REASONS, simulation.sim.dropped, strict=True)
-    return {reason: count for reason, count in counts if count or reason != REASONS[BY_COMMAND]}
+    return {reason: count for reason, count in counts if count or reason in REASONS[:BY_COMMAND]}
 
 
 def receivers(simulation: Simulation, v: int, kind: int) -> list[int]:

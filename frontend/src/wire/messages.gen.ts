@@ -2780,6 +2780,6 @@ export const CLOSE = {
   GARBAGE: 4010,
   ENDED: 4011,
 } as const;
-export const DROP_REASONS = ['loss', 'dead-link', 'dead-node', 'filtered', 'fading', 'collision', 'busy', 'command'] as const;
+export const DROP_REASONS = ['loss', 'dead-link', 'dead-node', 'filtered', 'fading', 'collision', 'busy', 'command', 'too-long'] as const;
 export const MIN_SPEED = 0.1;
 export const MAX_SPEED = 100;

@@ -1,0 +1,217 @@
+"""Defines the LoRa radio, with the settings that Meshtastic and MeshCore use. All nodes share one frequency.
+
+A frame arrives if its power is at least the sensitivity, the receiver sends at no time during it, and it stays `capture_db`
+above the sum of all other signals. The shared medium applies this rule as an error table with one step.
+
+Sources: Semtech's SX126x driver 2.3.2 (air time), Meshtastic's firmware 2.8.0 (presets, slot, detection time),
+Meshtasticator (path loss, carrier sense), and Bor et al., MSWiM 2016 (capture).
+"""
+
+import math
+from collections.abc import Sequence
+from types import ModuleType
+from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Literal, NamedTuple
+
+from pydantic import Field
+
+from engine.core.medium import Medium
+from engine.core.meter import BYTE
+from engine.core.portable_math import LN10
+from engine.documents.field_types import Boolean, Number, WholeNumber
+from engine.documents.variant import Preset
+from engine.networks.network import Position
+from engine.radios import scalar
+from engine.radios.propagation import ErrorCurve, Power, Propagation
+
+LONGEST_BYTES = 255
+_THERMAL_DBM, _NOISE_FIGURE_DB = -174.0, 6.0  # the noise in 1 Hz, and what a receiver adds to it
+_SENSED_DB, _IGNORED_DB = 3.0, 6.0  # below the sensitivity
+_DETECTION_SYMBOLS = 2.5
+_SWITCHING_MS = 7.6  # the rest of a slot: propagation, turning around and processing
+_JITTER_SLOTS = 8
+_NO_NOISE_MW = 1e-40  # noise acts only through the sensitivity, but the medium divides by this power
+_FATAL_HAZARD = 1e12  # for each bit, so that even the shortest overlap destroys a frame
+
+
+class Modulation(NamedTuple):
+    """The settings that determine the air time and the sensitivity. The coding rate is 4 / `coding_rate`."""
+
+    spreading_factor: int
+    bandwidth_hz: float
+    coding_rate: int
+    preamble_symbols: int
+
+    @property
+    def symbol_s(self) -> float:
+        """The duration of one symbol."""
+        return (1 << self.spreading_factor) / self.bandwidth_hz
+
+    def air_time_s(self, frame_bytes: int) -> float:
+        """Return the duration of a frame with an explicit header and a CRC."""
+        factor = self.spreading_factor
+        # Long symbols carry two bits less, which is called low-data-rate optimisation.
+        block_bits = 4 * (factor - 2 * (self.symbol_s >= 0.016))
+        blocks = max(0, math.ceil((BYTE * frame_bytes - 4 * factor + 44) / block_bits))
+        return (self.preamble_symbols + 12.25 + self.coding_rate * blocks) * self.symbol_s
+
+
+_PRESETS = {
+    "long-fast": ("Long Fast", "Meshtastic’s default.", Modulation(11, 250e3, 5, 16)),
+    "short-fast": ("Short Fast", "Meshtastic’s preset for dense meshes.", Modulation(7, 250e3, 5, 16)),
+    "medium-fast": ("Medium Fast", "Meshtastic’s preset for towns.", Modulation(9, 250e3, 5, 16)),
+    "long-slow": ("Long Slow", "Meshtastic’s preset for long links.", Modulation(12, 125e3, 8, 16)),
+    "meshcore": ("MeshCore", "MeshCore’s narrow band.", Modulation(8, 62.5e3, 5, 32)),
+}
+_Wait = Annotated[float, Number(0.0, 100.0, "seconds")]
+
+
+class LoRa(Propagation):
+    """Slow frames that travel kilometres; the stronger of two frames may survive. Needs positions in metres."""
+
+    title = "LoRa"
+    presets = tuple(
+        Preset(
+            f"LoRa {title}",
+            f"{summary} A frame of 56 bytes takes {modulation.air_time_s(56):.2g} s. Needs positions in metres.",
+            {} if name == "long-fast" else {"preset": name},
+        )
+        for name, (title, summary, modulation) in _PRESETS.items()
+    )
+    sample_s = 2.0  # a hop takes seconds
+
+    kind: Literal["lora"]
+    preset: Literal["long-fast", "short-fast", "medium-fast", "long-slow", "meshcore"] = Field(
+        default="long-fast", description="sets the spreading factor, bandwidth, coding rate and preamble"
+    )
+    # Whatever follows from the preset is None by default, so that a written scenario does not keep an old preset's values.
+    spreading_factor: Annotated[int, WholeNumber(7, 12)] | None = Field(
+        default=None, description="replaces the preset’s value; each step doubles the duration of a symbol"
+    )
+    bandwidth_hz: Annotated[float, Number(7_800.0, 500_000.0, "hertz")] | None = Field(  # type: ignore[assignment]
+        default=None, description="replaces the preset’s value; a narrower band is slower and has less noise"
+    )
+    coding_rate: Annotated[int, WholeNumber(5, 8)] | None = Field(
+        default=None, description="replaces the preset’s value; the bits that are sent for 4 bits of data"
+    )
+    preamble_symbols: Annotated[int, WholeNumber(6, 1_000)] | None = Field(
+        default=None, description="replaces the preset’s value; the length of the preamble"
+    )
+    jitter_s: _Wait | None = Field(  # type: ignore[assignment]
+        default=None, description="wait up to this long before every frame; by default, 8 slots"
+    )
+    backoff_s: _Wait | None = Field(  # type: ignore[assignment]
+        default=None,
+        description="wait up to n times this long when the medium is busy for the n-th time; "
+        "by default, a publication’s air time",
+    )
+    capture_db: Annotated[float, Number(0.0, 100.0, "dB", open_low=True)] = Field(
+        default=6.0,
+        description="a frame survives if it is this much stronger than all other signals together",
+    )
+    path_loss_db: Annotated[float, Number(0.0, 150.0, "dB")] = Field(
+        default=13.15, description="the power lost over the first metre"
+    )
+    exponent: Annotated[float, Number(1.0, 8.0)] = Field(
+        default=4.49,
+        description="path loss exponent; the default is for antennas 1 m high in a suburb, and raised antennas lose less",
+    )
+    tx_dbm: Power = Field(default=22.0, description="the power with which every node sends")
+    overhead_bytes: Annotated[int, WholeNumber(0, LONGEST_BYTES, "bytes")] = Field(
+        default=8, description="added to every frame, besides LoRa’s own preamble, header and check sum"
+    )
+    payload_bytes: Annotated[int, WholeNumber(0, LONGEST_BYTES, "bytes")] = Field(
+        default=40, description="the size of a publication’s data"
+    )
+    backoffs: Annotated[int, WholeNumber(0, 100)] = Field(
+        default=100, description="give up when it was busy more often than this"
+    )
+    acks: Boolean = Field(default=False, description="acknowledge unicast frames")
+    ack_bytes: Annotated[int, WholeNumber(1, LONGEST_BYTES, "bytes")] = Field(
+        default=11, description="the size of an ACK without its preamble"
+    )
+    queue: Annotated[int, WholeNumber(1, 10_000)] = Field(
+        default=16, description="the length of a node's transmit queue, in frames"
+    )
+
+    if not TYPE_CHECKING:
+        # These are settings of the base classes. Here they follow from the modulation, so a document cannot have them.
+        bitrate_bps: ClassVar = property(lambda self: self._bitrate_bps())
+        noise_dbm: ClassVar = property(lambda self: self._noise_dbm())
+        sensitivity_dbm: ClassVar = property(lambda self: self._sensitivity_dbm())
+        carrier_sense_dbm: ClassVar = property(lambda self: self._sensitivity_dbm() - _SENSED_DB)
+
+    @property
+    def modulation(self) -> Modulation:
+        """The preset's modulation, with the values that the settings replace."""
+        given = {name: value for name in Modulation._fields if (value := getattr(self, name)) is not None}
+        return _PRESETS[self.preset][2]._replace(**given)
+
+    # --- times
+
+    def _bitrate_bps(self) -> float:
+        """Return the nominal bit rate, which leaves out the preamble and therefore does not give the air time."""
+        modulation = self.modulation
+        return modulation.spreading_factor * 4 / modulation.coding_rate / modulation.symbol_s
+
+    def air_time_s(self, frame_bytes: int) -> float:
+        """Return the duration of a frame of this size, including the preamble."""
+        return self.modulation.air_time_s(frame_bytes)
+
+    @property
+    def slot_s(self) -> float:
+        """The time in which a node notices that a neighbour has begun to send, in whole milliseconds."""
+        return int(1000 * _DETECTION_SYMBOLS * self.modulation.symbol_s + _SWITCHING_MS) / 1000
+
+    @property
+    def waits_s(self) -> tuple[float, float]:
+        """The values of `jitter_s` and `backoff_s`, which by default follow from the modulation."""
+        return (
+            _JITTER_SLOTS * self.slot_s if self.jitter_s is None else self.jitter_s,
+            self.publication_s if self.backoff_s is None else self.backoff_s,
+        )
+
+    @property
+    def ack_bits(self) -> int:
+        """The size of an ACK. Its preamble is a part of the air time."""
+        return BYTE * self.ack_bytes
+
+    # --- powers
+
+    def _noise_dbm(self) -> float:
+        return _THERMAL_DBM + 10.0 * scalar.log(self.modulation.bandwidth_hz) / LN10 + _NOISE_FIGURE_DB
+
+    def _sensitivity_dbm(self) -> float:
+        """Return Semtech's limit, which is from 7.5 dB (spreading factor 7) to 20 dB (12) below the noise."""
+        return self._noise_dbm() - 2.5 * (self.modulation.spreading_factor - 4)
+
+    def loss_db(self, squared_m: Any, number: ModuleType) -> Any:
+        """Return `path_loss_db` + 10 · exponent · log₁₀(distance), given the squared distance."""
+        return self.path_loss_db + 5.0 * self.exponent * number.log(squared_m) / LN10
+
+    @property
+    def error_curve(self) -> ErrorCurve:
+        """A table with one step: a frame is lost if it is less than `capture_db` above the interference."""
+        return [scalar.milliwatts(self.capture_db)], [_FATAL_HAZARD, 0.0]
+
+    @property
+    def _error_noise_mw(self) -> float:
+        return _NO_NOISE_MW
+
+    @property
+    def weakest_dbm(self) -> float:
+        """The power below which a signal is ignored, even as interference."""
+        return self.sensitivity_dbm - _IGNORED_DB
+
+    def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
+        """Return the shared medium, with a table of air times and the delay of carrier sense."""
+        medium, modulation = super().medium(seed, peers, positions), self.modulation
+        physical = medium.radio._replace(
+            ack_s=modulation.air_time_s(self.ack_bytes), detection_s=_DETECTION_SYMBOLS * modulation.symbol_s
+        )
+        air_s = [modulation.air_time_s(size) for size in range(LONGEST_BYTES + 1)]
+        return medium._replace(radio=physical, air_s=air_s)
+
+    def summary(self) -> str:
+        """Return sentences for the web UI that state the air time and the range."""
+        size = self.overhead_bytes + self.payload_bytes
+        return f"A frame of {size} bytes takes {self.publication_s:.2g} s. {super().summary()}"
