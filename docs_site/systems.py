@@ -109,6 +109,8 @@ def _card(name: str) -> str:
 
 def _module(spec: ProtocolSpec) -> ModuleType:
     """The module that declares a system."""
+    if spec.objects is not None:
+        return sys.modules[spec.objects.cls.__module__]
     modules = (module for name, module in sys.modules.items() if name.startswith("engine.protocols."))
     return next(module for module in modules if any(value is spec for value in vars(module).values()))
 
@@ -152,10 +154,10 @@ def _parameters(params: tuple[Param, ...]) -> str:
 
 def _parameter(param: Param) -> tuple[str, ...]:
     symbol = f" ({param.symbol})" if param.symbol else ""
-    meaning = f"**{plain(param.title + symbol)}.** {plain(param.help)}"
+    meaning = f"**{plain(param.title + symbol)}.** " * bool(param.title) + plain(param.help)
     if param.kind in ("int", "float"):
         unit = f"&nbsp;{param.unit}" if param.unit else ""
-        default = f"{param.default:,.12g}{unit}"
+        default = "empty" if param.default is None else f"{param.default:,.12g}{unit}"
         meaning += f" The range is {param.lo:,.12g} to {param.hi:,.12g}{unit}."
     else:
         default = f"`{param.default}`" if param.default else "empty"

@@ -46,7 +46,7 @@ from engine.scenario._parameters import checked_value, infinities, spelt
 from engine.scenario.migrations import migrated
 
 _MANAGED_FLOODING = replace(
-    classes.spec_of(ManagedFlooding),
+    classes._built_in_spec(ManagedFlooding),
     source="Meshtastic firmware 2.8.0",
     built_in_since="2.4.0",
     profile=Profile(
@@ -54,6 +54,9 @@ _MANAGED_FLOODING = replace(
         how="A node waits before it repeats a new publication, and waits less the weaker the signal was, so "
         "distant nodes go first. A client that hears another copy in the meantime stays silent. Routers repeat "
         "before all clients and never stay silent, and mute clients never repeat.",
+        assumes=(
+            "Each node is told whether it is a client, a router or a mute client. By default all are clients.",
+        ),
     ),
 )
 """The description is here to keep the class short, because users copy its file."""

@@ -21,12 +21,14 @@ if TYPE_CHECKING:
     from engine.core.errors import ScenarioError
     from engine.plain.protocol import Protocol, Timer, message
     from engine.plain.values import NodeId, Publication
+    from engine.protocols.managed_flooding import ManagedFlooding
     from engine.registry import protocols, register
     from ringcast._runs import Run, examples, run
     from ringcast._sweeps import SweepResults, read_sweep, sweep
 
 __all__ = [
     "CheckResult",
+    "ManagedFlooding",
     "Message",
     "Node",
     "NodeId",
@@ -52,6 +54,7 @@ _MODULES = {
     "engine.core.errors": ("ScenarioError",),
     "engine.plain.protocol": ("Protocol", "Timer", "message"),
     "engine.plain.values": ("NodeId", "Publication"),
+    "engine.protocols.managed_flooding": ("ManagedFlooding",),
     "engine.registry": ("protocols", "register"),
     "ringcast._runs": ("Run", "examples", "run"),
     "ringcast._sweeps": ("SweepResults", "read_sweep", "sweep"),

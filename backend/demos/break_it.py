@@ -52,6 +52,13 @@ BREAK_IT = dict([
         from_s=10, delay_s=0.1, control_expirations=0,
     ),
     written(
+        "managed-flooding", "Silence leaves a node out",
+        "Nothing fails, and all nodes are clients. m usually hears a second copy while it waits, and stays silent. It is "
+        "the only neighbour of s, so s misses the publication.",
+        FAN, [*subscribe(1, "s"), *publish(12, "p")],
+        from_s=10, delay_s=0.2, slot_s=0.05,
+    ),
+    written(
         "hash", "The broker restarts",
         "r2-1, the broker of “news”, fails at 24 s and is back at 25 s, with empty memory. Publications end there "
         "until r0-2 renews its subscription.",

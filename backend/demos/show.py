@@ -1,7 +1,7 @@
 """Defines the *Show me* demos: for each protocol, a run of at most twelve nodes that shows its idea."""
 
 from backend.demos.demo import cut, publish, subscribe, written
-from backend.demos.networks import FIG_4, FIG_5, LATTICE, LOOP, ROW, WALKING_BROKER, WALKING_CLIENT
+from backend.demos.networks import FAN, FIG_4, FIG_5, LATTICE, LOOP, ROW, WALKING_BROKER, WALKING_CLIENT
 
 SHOW = dict([
     written(
@@ -60,6 +60,13 @@ SHOW = dict([
             {"t": 16, "do": "restore-link", "link": ["d", "h"]},
         ],
         from_s=10, delay_s=0.1,
+    ),
+    written(
+        "managed-flooding", "Routers go first",
+        "Five nodes hear p, and wait. The routers c and m repeat first, and bring the publication to s. A client that "
+        "hears m while it still waits stays silent.",
+        FAN, [*subscribe(1, "s"), *publish(12, "p", 12)],
+        from_s=10, delay_s=0.2, slot_s=0.1, routers=["c", "m"],
     ),
     written(
         "hash", "One broker for a topic",

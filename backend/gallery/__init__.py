@@ -27,6 +27,7 @@ _SUMMARIES = {
     "psvr": "The paper's ring with shortcuts.",
     "psvr2": "PSVR that heals in seconds.",
     "mpl": "Flooding that repairs losses.",
+    "managed-flooding": "Meshtastic's broadcast.",
     "simple-routing": "Static brokers on a tree.",
     "token-ring": "One token circles the ring.",
 }

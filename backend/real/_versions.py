@@ -13,7 +13,7 @@ from engine import registry
 from engine.core.declare import Env, ProtocolSpec
 
 FIRST_VERSION = "2.2.0"
-MESSAGE_VERSIONS = {"mpl": "2.3.0"}
+MESSAGE_VERSIONS = {"mpl": "2.3.0", "managed-flooding": "2.4.0"}
 """The protocols whose messages are newer than `FIRST_VERSION`."""
 CROWDED_VERSION = "2.3.0"
 """The version of the hellos that nodes send if `max_neighbours` can limit their links."""

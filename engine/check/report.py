@@ -34,6 +34,9 @@ MOST_TO_SHRINK_STORM = 60_000
 """An exercise stops shrinking a message storm after so many messages, because each attempt may simulate another storm.
 A count, unlike a time limit, gives the same counterexample on every machine."""
 PARTLY_SHRUNK = " Simplifying this message storm was stopped early, so a smaller case may also fail."
+_NO_PROMISE = (
+    " It promises no delivery, so they tested only that it has no errors, duplicates or unwanted deliveries."
+)
 _DECLARE_FIFO = (
     "In this run, a message overtakes another message on the same link. If the protocol is meant for links "
     "that keep the order, import Assumption and Promises from ringcast.declare, and {}"
@@ -213,6 +216,7 @@ def check(name: str, task: Task, runner: Runner = in_this_process) -> Steps:
         report.outcome, report.sentence = "error", tally.doubt
     elif report.outcome == "passed":
         report.sentence = _passes(report, exhaustive.left_out(name, task))
+        report.sentence += _NO_PROMISE * checker.may_miss
         # Name the parameter values on which the protocol's promises depend.
         used = checker.protocol.get("params", {})
         if needed := [f"{key} = {used[key]}" for key in spec.promised_with if key in used]:
@@ -422,7 +426,7 @@ def _promises(checker: Checker, tally: _Tally, broken: Promise | None) -> list[P
         result.cases, result.deliveries = tally.passed[promise], tally.deliveries[promise]
         if promise is broken:
             result.state = "failed"
-        elif promise in checker.promises:
+        elif promise in checker.promises and not checker.may_miss:
             result.state = "ok" if 0 < planned[promise] == result.cases else "not tested"
             if promise is Promise.CORRUPTION and result.state == "ok" and tally.excused:
                 result.reason = EXCUSED

@@ -42,7 +42,8 @@ class Checker:
     """Checks a protocol for `promises`, by default the promises that it makes. Raises ScenarioError.
 
     `times` has the deadlines of an exercise, which replace the protocol's own promises and judges. With `trees`, no network
-    has a cycle. The attributes record the progress:
+    has a cycle. If there is no promise to check, `may_miss` is true: the cases of `quiet` are run, and they may fail in any
+    way except by a missed delivery. The other attributes record the progress:
 
     passed: the number of random cases that have passed, by the promise that they test.
     deliveries: the number of deliveries that these cases required, by promise.
@@ -66,9 +67,8 @@ class Checker:
         self.spec, self._is_judged = protocol(name), times is None
         if times is not None:
             self.spec = _without_judges(replace(self.spec, promises=times))
-        self.promises = tuple(dict.fromkeys(promises)) or self.spec.promised.made
-        if not self.promises:
-            raise ScenarioError("protocol", name, "a protocol that makes a promise", "nothing to check")
+        self.may_miss = not (promises or self.spec.promised.made)
+        self.promises = tuple(dict.fromkeys(promises)) or self.spec.promised.made or (Promise.QUIET,)
         # For an exercise, `Task.objection` reports a protocol that cannot be corrupted.
         if (
             self._is_judged
@@ -230,7 +230,10 @@ class Checker:
     def _findings(self, spec: ProtocolSpec, model: Model, seen: Observed) -> Findings:
         """Compare a run with the model for the promises under test. An exercise ignores the judges."""
         judged = seen if self._is_judged else replace(seen, verdicts=[])
-        return Findings(spec, {Promise.QUIET, *self.promises}, model, judged)
+        found = Findings(spec, {Promise.QUIET, *self.promises}, model, judged)
+        if self.may_miss:
+            found.failures = [f for f in found.failures if f.kind in (Kind.TWICE, Kind.UNWANTED)]
+        return found
 
     def explained(self, found: Counterexample) -> Counterexample:
         """Return the counterexample, with a text that names the deadline if its missed publication is only late.

@@ -120,6 +120,10 @@ class Device:
     def __init__(self, cls: type[Protocol], own: OwnCode) -> None:
         self._cls, self._codes = cls, own.codes
         self._helpers = [x for x in own.classes if x not in cls.__mro__]
+        self._asks_for_class = any(
+            "__class__" in code.co_names or ("type" in code.co_names and "type" in global_names(code))
+            for code in self._codes
+        )
         self.readings = [name for name in READINGS if self._is_read(name) and not self._is_own(name)]
         self.hook, self.warnings = self._find_hook()
         members: dict[str, Any] = {name: _Provided(name, READINGS[name]) for name in self.readings}
@@ -167,7 +171,7 @@ class Device:
         Any mention of the name counts, because a wrong guess only costs the time to lay out the network. The exception is
         code that asks for the class of an object, and could thus notice the generated subclass.
         """
-        if any("type" in global_names(code) or "__class__" in code.co_names for code in self._codes):
+        if self._asks_for_class:
             return bool(self._sure_reads(name))
         return any(name in code.co_names or name in code.co_consts for code in self._codes)
 

@@ -83,22 +83,40 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
 
     On the way, its functions are recompiled with sorted sets and with a limit on loop iterations.
     """
-    # `own` has the members that the author wrote, as opposed to those inherited unchanged from Protocol.
-    members = {name: inspect.getattr_static(cls, name) for base in cls.__mro__[::-1] for name in vars(base)}
-    own = {name: x for name, x in members.items() if x is not inspect.getattr_static(Protocol, name, None)}
-    for name, problem, remedy in mistakes_in(cls, own):
+    for name, problem, remedy in mistakes_in(cls, _own_members(cls)):
         raise PluginError(*place_of(cls, name), problem, remedy)
     check_statements(cls)
+    return _converted(cls, is_built_in=False)
+
+
+def _built_in_spec(cls: type[Protocol]) -> ProtocolSpec:
+    """Convert a built-in protocol's class without reading its source, which would delay every start of the program.
+
+    The class runs as it is written. The tests load a copy as a plug-in, which must pass the checks and give the same runs.
+    """
+    return _converted(cls, is_built_in=True)
+
+
+def _own_members(cls: type[Protocol]) -> dict[str, Any]:
+    """Return the members that the author wrote, as opposed to those inherited unchanged from Protocol."""
+    members = {name: inspect.getattr_static(cls, name) for base in cls.__mro__[::-1] for name in vars(base)}
+    return {name: x for name, x in members.items() if x is not inspect.getattr_static(Protocol, name, None)}
+
+
+def _converted(cls: type[Protocol], *, is_built_in: bool) -> ProtocolSpec:
+    """Build the `ProtocolSpec` of a class. Raises PluginError."""
+    own = _own_members(cls)
     try:
         parameters = Parameters(cls)
     except ProtocolBug as error:
         raise PluginError(*place_of(cls, error.args[1]), error.args[0], error.remedy) from None
     signatures = [_signature(cls, name, x) for name, x in own.items() if is_message(x)]
     code = OwnCode(cls, [record for x in signatures for record in x.types.records] + parameters.enums)
-    without_source = [] if rewrite(code.confined) else [_WITHOUT_SOURCE.format(cls.__name__)]
+    without_source = [] if is_built_in or rewrite(code.confined) else [_WITHOUT_SOURCE.format(cls.__name__)]
     name, title = name_of(cls), vars(cls).get("title", cls.__name__)
     objects = _Objects(cls, signatures, code, parameters)
-    objects.code_warnings, objects.confined = warnings_about(cls, code), code.confined
+    objects.code_warnings = () if is_built_in else warnings_about(cls, code)
+    objects.confined = code.confined
     watch_sets(code.classes)
     layers = layers_of(name, title, objects, signatures, code)
     # A second layer is the neighbourhood layer, whose own message would clash with a message named `hello`.

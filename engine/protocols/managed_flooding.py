@@ -1,4 +1,21 @@
-"""Managed flooding, as Meshtastic's firmware 2.8 broadcasts without acknowledgements."""
+"""Managed flooding is the broadcast of Meshtastic's LoRa meshes.
+
+Source: Meshtastic's firmware 2.8.0, for broadcasts without acknowledgement. The publisher waits 0 to 7 slots. A client
+repeats after 16 to 15 + 2^w slots, and a router after 0 to 2w − 1 slots. The exponent w grows from 3 at an SNR of −20 dB
+to 8 at 10 dB, and is 6 without an SNR. Only the first frame of the queue has a timer.
+
+Deviations, because these rules of the firmware are omitted:
+- The publisher's window grows with the use of the channel, up to 256 slots.
+- With acknowledgement, the publisher sends up to three times, until it hears a repetition.
+- A copy with more hops left replaces the waiting copy, and a hop between favourite routers does not count.
+- The queue has 16 places and priorities, and repetitions go before the node's own publications.
+- The wait is also drawn again after a damaged frame and when sending ends, but not when the node publishes.
+- The window keeps growing above 10 dB, and a duplicate renews its entry in the history.
+- There are further roles, such as ROUTER_LATE and CLIENT_BASE, and routes for direct messages.
+
+Weaknesses: a silent node may be the only path to a subscriber, and a publication crosses at most `hop_limit` + 1 links.
+A node that has forgotten a publication, after a restart or `HISTORY` newer publications, delivers a late copy again.
+"""
 
 from typing import Annotated
 
@@ -6,24 +23,22 @@ from engine.core.promises import Promise, Promises
 from engine.plain.protocol import Protocol, Timer, message
 from engine.plain.values import NodeId, Publication
 
-REMEMBERED = 200  # publications; the oldest is forgotten first
+HISTORY = 240  # publications that a node remembers, as on most boards
+LOSSES = "Silent nodes and the hop limit lose publications, even if nothing fails."
 
 
 class ManagedFlooding(Protocol):
     """Meshtastic's broadcast: distant nodes repeat first, and a node that hears a repetition stays silent."""
 
+    name = "managed-flooding"
     title = "Managed flooding"
-    promises = Promises(
-        dict.fromkeys(Promise, "Silence and the hop limit lose publications even without loss.")
-    )
-    own_backoff = True  # the radio sends at once
+    promises = Promises(dict.fromkeys(Promise, LOSSES), settle_s=1.0, deliver_s=10.0)
+    own_backoff = True  # the radio adds no random wait
 
     hop_limit: Annotated[int, "How often a publication may be repeated along a path.", (0, 7)] = 3
-    slot_s: Annotated[float | None, "The unit of all waits. By default, the radio's slot.", (0.0001, 10)] = (
-        None
-    )
-    routers: Annotated[frozenset[NodeId], "Nodes that repeat first, and never stay silent."] = frozenset()
-    mute: Annotated[frozenset[NodeId], "Nodes that never repeat, even if they are routers."] = frozenset()
+    slot_s: Annotated[float | None, "The unit of waiting. By default, the radio's slot.", (1e-4, 10)] = None
+    routers: Annotated[frozenset[NodeId], "They repeat first, and never stay silent."] = frozenset()
+    mute: Annotated[frozenset[NodeId], "They never repeat, even if they are routers."] = frozenset()
 
     def start(self) -> None:
         self.seen: list[int] = []
@@ -52,18 +67,22 @@ class ManagedFlooding(Protocol):
         w = 3 + (min(max(int(snr_db), -20), 10) + 20) // 6
         return range(2 * w) if self.id in self.routers else range(16, 16 + 2**w)
 
-    def remember(self, p: Publication) -> None:
-        self.seen = [*self.seen, p.id][-REMEMBERED:]
-
     def wait(self) -> None:
         """Draw a new wait for the first frame of the queue."""
         if self.timer:
             self.timer.cancel()
         if self.queue:
             p, _, slots = next(iter(self.queue.values()))
-            self.timer = self.after(self.random.choice(slots) * (self.slot_s or 0.028), self.attempt, p)
+            slot_s = self.slot_s or 0.028
+            self.timer = self.after(self.random.choice(slots) * slot_s, self.attempt, p)
 
     def attempt(self, p: Publication) -> None:
         if not self.channel_busy():
             self.all.data(p, self.queue.pop(p.id)[1])
         self.wait()
+
+    def remember(self, p: Publication) -> None:
+        self.seen = [*self.seen, p.id][-HISTORY:]
+
+    def corrupt(self) -> None:
+        self.seen = []  # a memory fault erases the history

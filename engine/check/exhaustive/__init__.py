@@ -45,6 +45,11 @@ def jobs(name: str, task: Task, *, nodes: int | None = None, short: bool = False
     if short and task.cases < FEWEST_CASES:
         return []
     setting, planned = Setting(name, task), []
+    if setting.checker.may_miss:  # the searches look for missed deliveries
+        if short:
+            return []
+        allowed = "a protocol that makes a promise, or a check that is not exhaustive"
+        raise ScenarioError("protocol", name, allowed, "nothing to check exhaustively")
     for family, module in _FAMILIES.items():
         if parts := module.plan(setting, max_nodes, short=short):
             scope = module.describe(setting, parts)

@@ -46,7 +46,7 @@ class Files:
             self._plugin_files = dict(zip(self._plugin.texts, self.texts, strict=False))
         # Show each built-in module that defines the protocol, or a rule, state class, helper or message type of it.
         rules = [rule for rule in reversed(spec.rules) if isinstance(rule, FunctionType)]
-        definitions: list[Any] = [*rules, *(layer.state for layer in reversed(spec.layers))]
+        definitions: list[Any] = [*spec.nodes.classes, *rules, *(x.state for x in reversed(spec.layers))]
         definitions += [*_called(rules), *spec.message_types]
         for module in (*_homes(spec), *(str(thing.__module__) for thing in definitions)):
             if module.startswith(PACKAGES):

@@ -5,7 +5,7 @@ import { luminance } from './theme'
 
 const BUILT_IN =
   `psvr psvr2 ringps shen single-tree source-trees flooding mpl token-ring hash sb sf brokers spine rb
-  simple-routing phoenix mft aodv`.split(/\s+/)
+  simple-routing phoenix mft aodv managed-flooding`.split(/\s+/)
 const PLUG_INS = ['gossip', 'mine', 'constructor', 'a', 'g', 'm']
 const GROUNDS = { light: ['#fff', '#faf9f6', '#f2f0ea'], dark: ['#161a21', '#0f1217', '#0b0e12'] }
 
@@ -13,7 +13,7 @@ describe.each(['light', 'dark'] as const)('in the %s theme', (theme) => {
   const all = protocolColors([...BUILT_IN, ...PLUG_INS], theme)
 
   it('the built-in protocols and six plug-ins have different colours', () =>
-    expect(new Set(all).size).toBe(25))
+    expect(new Set(all).size).toBe(26))
 
   it('every colour has the contrast that WCAG AA requires of text', () => {
     for (const color of all)

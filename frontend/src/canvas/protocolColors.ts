@@ -14,6 +14,7 @@ const BUILT_IN = new Map<string, Pair>([
   ['single-tree', ['#00725b', '#3fd0ae']],
   ['flooding', ['#5f6269', '#a3aab6']],
   ['mpl', ['#a84a00', '#ffa057']],
+  ['managed-flooding', ['#0b6b3f', '#67ea94']],
   ['ringps', ['#006f8a', '#56d2f0']],
   ['shen', ['#b01d74', '#ff8ac6']],
   ['source-trees', ['#566f00', '#b2d44e']],
