@@ -103,7 +103,7 @@
         {quantityText(bytes, 'B')} · {quantityText(air_time_s, 's')} · {quantityText(energy_j, 'J')}
         <Icon name="chevron" small />
       </summary>
-      <RadioFacts usage={facts.radio_use} />
+      <RadioFacts usage={facts.radio_use} budget={facts.budget} />
     </details>
   </section>
   {#if facts.name !== id}<section class="help">

@@ -1,12 +1,21 @@
-<!-- Shows the bytes, air time and energy of a node, or of all nodes together. -->
+<!-- Shows the bytes, air time, energy and battery life of a node, or of all nodes together. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { quantityText } from '../util/units'
-  import type { Usage } from '../wire/messages.gen'
+  import type { NodeBudget, Usage } from '../wire/messages.gen'
   import { TINTS } from '../run/tints'
 
-  /** `children`: further terms and values. */
-  let { usage, children }: { usage: Usage; children?: Snippet } = $props()
+  interface Props {
+    usage: Usage
+    budget: NodeBudget | null
+    /** The name of the budget's node, if `usage` is that of all nodes. */
+    busiest?: string
+    /** Further terms and values. */
+    children?: Snippet
+  }
+  let { usage, budget, busiest, children }: Props = $props()
+
+  const where = $derived(busiest ? ` at node ${busiest}` : '')
 </script>
 
 <dl data-testid="radio-use">
@@ -18,10 +27,20 @@
   <dd>{quantityText(usage.upkeep_bytes, 'B')}</dd>
   <dt title="How long the radio has been sending">{TINTS.air_time_s.title}</dt>
   <dd>{quantityText(usage.air_time_s, 's')}</dd>
-  <dt title="Assuming a CC2420 radio">{TINTS.energy_j.title}</dt>
+  {#if budget}
+    <dt class="part" title="Of the time in which the node was switched on">
+      {busiest ? 'highest share' : 'share'} of time
+    </dt>
+    <dd>{quantityText(100 * budget.air_time_share, '%')}{where}</dd>
+  {/if}
+  <dt title="From the currents in the data sheet of a typical chip for this radio">{TINTS.energy_j.title}</dt>
   <dd>{quantityText(usage.energy_j, 'J')}</dd>
   <dt title="These radios never sleep: they listen for the rest of the time">Energy to listen</dt>
   <dd>{quantityText(usage.listening_j, 'J')}</dd>
+  {#if budget?.battery_days}
+    <dt title="Projected from the mean current so far">{busiest ? 'Shortest battery' : 'Battery'} life</dt>
+    <dd>{quantityText(budget.battery_days, 'days')}{where}</dd>
+  {/if}
   {@render children?.()}
 </dl>
 

@@ -2,6 +2,8 @@
 <script lang="ts">
   import { comparison } from '../state/comparison.svelte'
   import type { Run } from '../run/run.svelte'
+  import Warning from '../ui/Warning.svelte'
+  import { warningText } from '../util/format'
   import { quantityText } from '../util/units'
   import RadioFacts from './RadioFacts.svelte'
 
@@ -15,8 +17,8 @@
 </script>
 
 {#if shown.radioUse}
-  {const { total, busiest, most_energy_j } = $derived(shown.radioUse)}
-  <RadioFacts usage={total}>
+  {const { total, busiest, most_energy_j, budget, warnings } = $derived(shown.radioUse)}
+  <RadioFacts usage={total} {budget} busiest={budget ? shown.name(budget.node) : ''}>
     {#if most_energy_j}
       <dt title="The busiest node, by its energy to send and receive">Most energy</dt>
       <dd>
@@ -27,6 +29,7 @@
       </dd>
     {/if}
   </RadioFacts>
+  {#each warnings as text, k (k)}<Warning text={warningText(text, [])} />{/each}
 {:else}
   <p class="mute">Counting…</p>
 {/if}

@@ -1,4 +1,4 @@
-/** Formats bytes, joules and seconds with the prefix that suits their size. */
+/** Formats bytes, joules, metres and seconds with the prefix that suits their size. */
 
 /** A unit with a prefix. `size` is its value in the base unit. */
 export interface Unit {
@@ -10,6 +10,7 @@ export interface Unit {
 const PREFIXED: Readonly<Record<string, [number, string[]]>> = {
   B: [0, ['B', 'kB', 'MB', 'GB', 'TB']],
   J: [-6, ['µJ', 'mJ', 'J', 'kJ', 'MJ']],
+  m: [0, ['m', 'km']],
   s: [-6, ['µs', 'ms', 's']],
 }
 
