@@ -12,7 +12,7 @@ import { session } from '../run/session.svelte'
 import type { Find, Until } from '../wire/messages.gen'
 
 export const SPEEDS = [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100]
-/** For "Replay slowly". */
+/** For "Replay slowly". A slow radio needs less slow motion. */
 const SLOW = 0.2
 
 /** Returns why this viewer cannot control the run, or '' if the viewer can. */
@@ -61,7 +61,7 @@ export const fork = (): Promise<void> => go('fork', 'The run cannot continue fro
 
 export function replaySlowly(): void {
   session.withShownCode(() => {
-    session.speed(SLOW)
+    session.speed(Math.max(SLOW, (run.state?.time_scale ?? 1) / 10))
     session.play()
   })
 }

@@ -26,6 +26,8 @@ export class BaseScenario {
 
   readonly source = $derived(this.copied ?? run.scenario)
   readonly ofThisRun = $derived(this.copied === null)
+  /** The factor by which the radio of the current run stretches all times. */
+  readonly timeScale = $derived((this.ofThisRun && run.state?.time_scale) || 1)
   /** Every seed would make another network. */
   readonly random = $derived(
     this.schema !== null &&
@@ -48,7 +50,7 @@ export class BaseScenario {
     const protocol = this.ofThisRun ? withoutDefaults(source.protocol, run.protocol?.params) : source.protocol
     const times = { duration_s: this.duration ?? 0, ...(this.warmup ? { warmup_s: this.warmup } : {}) }
     const document = { ...source, protocol, topology, events, ...times }
-    return this.traffic ? { ...document, workload: usualTraffic(document.duration_s, run.world.n) } : document
+    return this.traffic ? { ...document, workload: usualTraffic(document.duration_s, run.world.n, this.timeScale) } : document
   })
   /** Events that come too late to happen. */
   readonly late = $derived(
@@ -58,7 +60,7 @@ export class BaseScenario {
   /** How long a run lasts, virtual s. */
   get duration(): number | null {
     if (this.chosenDuration !== undefined) return this.chosenDuration
-    return this.copied?.duration_s ?? (run.scenario && usualDuration(run.scenario))
+    return this.copied?.duration_s ?? (run.scenario && usualDuration(run.scenario, this.timeScale))
   }
 
   set duration(seconds: number | null) {

@@ -23,6 +23,8 @@ export class Replay {
   )
   private hasSought = false
   private isRecording = false
+  /** The speed with which the server has begun the session, because it suits the radio. */
+  private usualSpeed = 0
   private readonly stopTicking = onTick(() => {
     this.run.tick(wallS())
     this.clock.tick(wallS())
@@ -36,6 +38,7 @@ export class Replay {
   ) {
     this.run.open(session, {
       welcome: ({ run }) => {
+        this.usualSpeed ||= run.speed
         this.seeking.forget()
         this.hasSought = this.ready
         this.isRecording = false
@@ -94,7 +97,7 @@ export class Replay {
     const { from_s, at_s } = this.times
     if (this.isRecording && !state.playing && (state.t >= at_s || state.stopped)) {
       this.isRecording = false
-      this.run.send({ type: 'speed', value: 1 })
+      this.run.send({ type: 'speed', value: this.usualSpeed })
       this.clock.jump(state.t, wallS())
       this.ready = true
     }

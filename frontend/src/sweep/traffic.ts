@@ -1,5 +1,6 @@
-/** Chooses the duration of a sweep's runs, and checks or supplies their traffic. */
+/** Chooses the duration of a sweep's runs, and checks or supplies their traffic. `scale` is the radio's time scale. */
 import type { Protocol } from '../wire/messages.gen'
+import { TRAFFIC } from '../wire/traffic.gen'
 import type { Scenario } from '../run/scenario'
 
 /** After the last event, virtual s: time to heal. */
@@ -15,11 +16,11 @@ const MOST_PUBLISHERS = 4
  * Returns the default duration of a sweep's runs. It differs from the scenario's if that continues long after its last
  * event, or has events after its planned end.
  */
-export function usualDuration(scenario: Scenario): number {
+export function usualDuration(scenario: Scenario, scale = 1): number {
   const { duration_s = SHORTEST_S, warmup_s = 0, events = [], workload } = scenario
   const ends = events.map(({ t = 0, duration_s: lasts = 0 }) => t + lasts)
   const last = Math.max(0, ...ends)
-  const needed = Math.max(SHORTEST_S, Math.ceil(Math.max(last, warmup_s) + AFTER_S))
+  const needed = Math.max(SHORTEST_S * scale, Math.ceil(Math.max(last, warmup_s) + AFTER_S * scale))
   // Traffic goes on until the end.
   return workload || last >= duration_s ? Math.max(duration_s, last && needed) : Math.min(duration_s, needed)
 }
@@ -33,19 +34,21 @@ export function missingTraffic(scenario: Scenario, protocol: Protocol | null): s
 }
 
 /** Traffic in the second half of a run, once the network has grown. */
-export function usualTraffic(duration_s: number, nodes: number): Record<string, unknown> {
+export function usualTraffic(duration_s: number, nodes: number, scale = 1): Record<string, unknown> {
   const publishers = Math.max(1, Math.min(MOST_PUBLISHERS, nodes >> 2))
   const subscribers = nodes < 10 ? Math.max(1, nodes >> 1) : { share: 0.2 }
   const start_s = Math.round(duration_s / 2)
-  const rate = PUBLICATIONS / publishers / Math.max(1, duration_s - start_s)
+  const wanted = PUBLICATIONS / publishers / Math.max(1, duration_s - start_s)
+  // On a slow radio, a short run gets fewer publications instead of a full channel.
+  const rate = scale > 1 ? Math.min(wanted, TRAFFIC.workload.rate_per_s / scale) : wanted
   return { publishers, subscribers, rate_per_s: Number(rate.toPrecision(2)), start_s }
 }
 
 /** Ends the traffic before the run ends, so that the last publications can arrive. `varied` has the paths of the axes. */
-export function withTimeToArrive(scenario: Scenario, varied: readonly string[]): Scenario {
+export function withTimeToArrive(scenario: Scenario, varied: readonly string[], scale = 1): Scenario {
   const { duration_s = 0 } = scenario
   const workload = scenario['workload'] as { start_s?: number; end_s?: number | null } | undefined
   if (!workload || varied.includes('duration_s') || varied.includes('workload.start_s')) return scenario
-  const end_s = Math.min(workload.end_s ?? Infinity, duration_s - ARRIVAL_S)
+  const end_s = Math.min(workload.end_s ?? Infinity, duration_s - ARRIVAL_S * scale)
   return end_s > (workload.start_s ?? Infinity) ? { ...scenario, workload: { ...workload, end_s } } : scenario
 }

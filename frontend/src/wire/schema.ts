@@ -31,6 +31,8 @@ export interface Schema {
   protocol_hints?: ProtocolHints
   needs_metres?: boolean
   needs_quality?: boolean
+  /** Set if the engine scales generated networks to the radio. */
+  usual_range_m?: number | null
   metric?: boolean
   random?: boolean
   $defs?: Record<string, Schema>
@@ -79,6 +81,8 @@ const UNITS: [string, string][] = [
   ['_bps', 'bit/s'],
   ['_bytes', 'bytes'],
   ['_hz', 'Hz'],
+  ['_mah', 'mAh'],
+  ['_ma', 'mA'],
   ['_m', 'm'],
 ]
 

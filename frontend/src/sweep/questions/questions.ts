@@ -16,9 +16,9 @@ import { axisOfOptions } from '../proposals'
 import { RANDOM_FAILURE, faultOf, inOrder, scheduled } from './fault'
 import type { Fault } from './fault'
 import { contendersOf } from './rivals'
-import { GENERATED_ROLES, TRAFFIC_S, USUAL_SUBSCRIBERS, rolesOf, trafficOf } from './roles'
+import { GENERATED_ROLES, USUAL_SUBSCRIBERS, rolesOf, trafficOf } from './roles'
 import type { Roles } from './roles'
-import { USUAL_NODES, generated, isMobile, publishes, radioNeeds, risksMessageStorm } from './setting'
+import { USUAL_NODES, generated, isMobile, publishes, radioSchema, risksMessageStorm } from './setting'
 import { onRandomNetworks, settingOf, withoutLoss } from './setting'
 import type { Setting } from './setting'
 import type { Situation } from './situation'
@@ -105,7 +105,7 @@ const ROUTINE = new Set(['subscribe', 'unsubscribe', 'publish', 'note', 'guess',
  */
 function healingByProtocol(situation: Situation): Question | null {
   const { scenario, protocol, judged } = situation
-  if (!judged || !publishes(protocol) || isMobile(scenario) || radioNeeds(situation).metres) return null
+  if (!judged || !publishes(protocol) || isMobile(scenario) || radioSchema(situation).needs_metres) return null
   const setting = withoutLoss(settingOf(situation), protocol)
   const contenders = contendersOf(situation, setting.scenario.protocol)
   if (contenders.length < 2) return null
@@ -219,10 +219,10 @@ function nameOf({ scenario }: Setting, { note }: Roles, fault = ''): string {
 
 /** Returns the setting's scenario with traffic, and with a duration that lets the last publication arrive. */
 function withTraffic(setting: Setting, protocol: Protocol, roles: Roles): Timed {
-  const { built, ready, arrival } = timingOf(setting, [protocol])
-  const traffic = publishes(protocol) ? trafficOf(roles, built, ready) : {}
+  const timing = timingOf(setting, [protocol])
+  const traffic = publishes(protocol) ? trafficOf(roles, timing) : {}
   const name = roles.note ? { name: nameOf(setting, roles) } : {}
-  return { ...setting.scenario, ...name, ...traffic, duration_s: ready + TRAFFIC_S + arrival }
+  return { ...setting.scenario, ...name, ...traffic, duration_s: timing.ready + timing.traffic + timing.arrival }
 }
 
 /**
@@ -235,9 +235,10 @@ function withFault(
   roles: Roles,
   fault: Fault,
 ): { base: Timed; healing: number } {
-  const { built, ready, healing } = timingOf(setting, protocols)
+  const timing = timingOf(setting, protocols)
+  const { ready, healing } = timing
   const { events, over } = scheduled(fault, ready)
-  const traffic = protocols.every(publishes) ? trafficOf(roles, built, ready) : { events: [] }
+  const traffic = protocols.every(publishes) ? trafficOf(roles, timing) : { events: [] }
   const all = inOrder([...events, ...traffic.events])
   const earlier = fault.before.length ? `, after ${plural(fault.before.length, 'earlier change')}` : ''
   const name = nameOf(setting, roles, fault.title + earlier)

@@ -8,6 +8,7 @@ import type { Protocol } from '../../wire/messages.gen'
 import { inOrder } from './fault'
 import type { Setting } from './setting'
 import type { Situation } from './situation'
+import type { Timing } from './timing'
 
 type Workload = { publishers?: NodeChoice; subscribers?: NodeChoice } & Record<string, unknown>
 
@@ -141,21 +142,19 @@ function spaced(ids: readonly string[], taken: readonly string[], most: number):
 }
 
 const PUBLICATIONS = 20
-export const TRAFFIC_S = 20
 
-/** The traffic in which the nodes subscribe at `subscribe_s`, and publish regularly from `start_s` on. */
+/** The traffic in which the nodes subscribe once the protocol is `built`, and publish regularly once it is `ready`. */
 export function trafficOf(
   { workload, subscriptions = [], publications = [] }: Roles,
-  subscribe_s: number,
-  start_s: number,
+  { built: subscribe_s, ready: start_s, traffic }: Timing,
 ): { workload?: Workload; events: ScenarioEvent[] } {
-  const period = TRAFFIC_S / PUBLICATIONS
+  const period = traffic / PUBLICATIONS
   const events = subscriptions.map((event) => ({ ...event, t: subscribe_s }))
   for (let k = 0; k < PUBLICATIONS && publications.length; k++)
     events.push({ ...publications[k % publications.length]!, t: start_s + (k + 0.5) * period })
   if (!workload) return { events }
   const { publishers } = workload
   const rate_per_s = 1 / period / (Array.isArray(publishers) ? publishers.length : publishers)
-  const times = { subscribe_s, publications: 'periodic', rate_per_s, start_s, end_s: start_s + TRAFFIC_S }
+  const times = { subscribe_s, publications: 'periodic', rate_per_s, start_s, end_s: start_s + traffic }
   return { workload: { ...workload, ...times }, events }
 }

@@ -17,6 +17,8 @@ export interface Setting {
   own: boolean
   /** Sentences that say what differs from the run. */
   notes: string[]
+  /** The factor by which the scenario's radio stretches all times. */
+  timeScale: number
 }
 
 const IDEAL_DELAY_S = 0.05
@@ -44,10 +46,9 @@ export const needsWriting = (scenario: Scenario, schema: Schema, nodes: number):
   !isMobile(scenario) &&
   generatorsOf(schema).some(({ kind, random }) => random && kind === scenario.topology.kind)
 
-export function radioNeeds({ scenario, schema }: Situation): { metres: boolean; quality: boolean } {
-  const model = radioModels(schema).find(({ name }) => name === radioOf(scenario).kind)
-  return { metres: Boolean(model?.schema.needs_metres), quality: Boolean(model?.schema.needs_quality) }
-}
+/** Returns the schema of the run's radio, which says what the radio needs from a network. */
+export const radioSchema = ({ scenario, schema }: Situation): Schema =>
+  radioModels(schema).find(({ name }) => name === radioOf(scenario).kind)?.schema ?? {}
 
 /** Returns why the run's network is too small or too large for a question, or an empty string if it is suitable. */
 function unsuitable({ scenario, protocol, network }: Situation): string {
@@ -90,7 +91,7 @@ export function settingOf(situation: Situation): Setting {
     ? { ...randomExtent(network.nodes), links: Math.min(network.nodes ** 2 / 2, 10 * network.nodes) }
     : network
   const kept = { ...own, protocol: withoutDefaults(choice, protocol.params) } as Scenario
-  return { scenario: kept, extent, own: true, notes: [] }
+  return { scenario: kept, extent, own: true, notes: [], timeScale: situation.timeScale ?? 1 }
 }
 
 /**
@@ -122,9 +123,10 @@ export function generated(situation: Situation, topology: Topology, extent: Exte
     extent,
     own: false,
     notes: isMobile(scenario) ? ['The nodes do not move.'] : [],
+    timeScale: situation.timeScale ?? 1,
   }
-  const { metres, quality } = radioNeeds(situation)
-  if (metres || quality)
+  const { needs_metres, needs_quality, usual_range_m } = radioSchema(situation)
+  if ((needs_metres && !usual_range_m) || needs_quality)
     return withIdealRadio(setting, protocol, 'The radio is ideal, because this radio depends on the network.')
   if (!risksMessageStorm(protocol)) return setting
   return withoutLoss(setting, protocol, `loss can cause a message storm in ${protocol.title}`)
@@ -156,7 +158,7 @@ function withIdealRadio(setting: Setting, protocol: Protocol, note: string): Set
     ? { ...before, loss: 0 }
     : { kind: 'ideal', delay_s: before['delay_s'] ?? IDEAL_DELAY_S }
   const choice = keeping({ scenario, protocol }, ({ kind }) => wasIdeal || kind !== 'float')
-  return { ...setting, scenario: { ...scenario, radio, protocol: choice }, notes: [...notes, note] }
+  return { ...setting, scenario: { ...scenario, radio, protocol: choice }, notes: [...notes, note], timeScale: 1 }
 }
 
 /** Returns the scenario's protocol setting with only the parameters that `keeps` accepts. */

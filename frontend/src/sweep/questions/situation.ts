@@ -15,6 +15,8 @@ export interface Situation {
   judged: boolean
   /** How far the run has been simulated, in seconds. */
   now: number
+  /** The factor by which the run's radio stretches all times; missing: 1. */
+  timeScale?: number
   network: NetworkShape
   /** The network as a list of nodes and links, if other seeds would generate other networks. */
   written: Topology | null

@@ -11,6 +11,8 @@ export interface Timing {
   built: number
   /** The subscriptions have spread. */
   ready: number
+  /** How long the nodes publish. */
+  traffic: number
   /** How long a publication may take. */
   arrival: number
   /** How long the protocol gets to heal. */
@@ -22,11 +24,14 @@ const DEFAULT_DELAY_S = 0.01
 const MEDIUM_HOP_S = 0.05
 const MOST_SLOWDOWN = 4
 const LONGEST_S = 600
+const TRAFFIC_S = 20
+/** A slow radio has long frames, so its publications must be rarer by this further factor to stay apart. */
+const QUIETER = 3
 /** With link selection, nodes measure their links for up to this long before they use them. */
 const MEASURING_S = 30
 
 /** Estimates the times for start-up, subscribing, delivery and healing that suit all `protocols` in this setting. */
-export function timingOf({ scenario, extent }: Setting, protocols: readonly Protocol[]): Timing {
+export function timingOf({ scenario, extent, timeScale }: Setting, protocols: readonly Protocol[]): Timing {
   const radio = radioOf(scenario)
   const unfair = (radio['order'] ?? 'fifo') !== 'fifo'
   const given = radio[unfair ? 'worst_delay_s' : 'delay_s']
@@ -42,10 +47,11 @@ export function timingOf({ scenario, extent }: Setting, protocols: readonly Prot
   const route = has('ring') ? Math.min(2 * extent.nodes * hop, 8 * crossing) : 3 * crossing
   // A protocol without publications, such as the token ring, needs whole laps of its ring to stabilise.
   const laps = has('ring') && !protocols.some(publishes) ? 4 * extent.nodes * hop : 0
-  const seconds = (s: number): number => Math.min(LONGEST_S, Math.ceil(s))
+  const seconds = (s: number): number => timeScale * Math.min(LONGEST_S, Math.ceil(s))
   return {
     built: seconds(built),
     ready: seconds(built) + seconds(10 * slowdown + 2 * crossing + laps),
+    traffic: TRAFFIC_S * (timeScale > 1 ? QUIETER * timeScale : 1),
     arrival: seconds(3 + route),
     healing: 10 * Math.ceil(seconds(60 * slowdown + growth + laps) / 10),
   }
@@ -78,8 +84,8 @@ const WORK = { interpreted: 1.2e6, compiled: 12e6 }
 const MEDIUM_FACTOR = 3
 
 /** Estimates the cost of one run, in the units of WORK. */
-export const workOf = ({ scenario, extent }: Setting, duration_s: number): number =>
-  (extent.nodes + 2 * extent.links) * duration_s * ('delay_s' in radioOf(scenario) ? 1 : MEDIUM_FACTOR)
+export const workOf = ({ scenario, extent, timeScale }: Setting, duration_s: number): number =>
+  (extent.nodes + 2 * extent.links) * (duration_s / timeScale) * ('delay_s' in radioOf(scenario) ? 1 : MEDIUM_FACTOR)
 
 /**
  * The seeds and the engine for this `work` per seed. Each protocol that is not in the cache must first be compiled (see
