@@ -72,7 +72,8 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
 
 def _check_radio(scenario: Scenario, network: Network) -> None:
     """Raise ScenarioError if the network lacks the positions or measured link losses that the scenario's radio needs."""
-    scenario.radio.check_network(network)
+    if scenario._spacing_m is None:
+        scenario.radio.check_network(network)
     check_measured(scenario.radio, network)
 
 

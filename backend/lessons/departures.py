@@ -26,7 +26,7 @@ def commands_from(run: Run, publication: Publication) -> list[Command]:
 
 def _during(run: Run, publication: Publication) -> list[Command]:
     """Return the commands from this publication until its last copy can have arrived."""
-    end = publication.last + run.protocol.promised.deliver_s + run.scenario.radio.slow_hop_s
+    end = publication.last + run._scaled(run.protocol.promised.deliver_s) + run.scenario.radio.slow_hop_s
     return [command for command in commands_from(run, publication) if command.t <= end]
 
 

@@ -35,7 +35,8 @@ async def find(session: Session, asked: Find) -> None:
         session.playback.check(Trigger.STEP)
     time_controls.play(session, playing=False)
     origin, past = _origin(session, track, asked), Past(track.present.scenario, track.snapshots)
-    until, events_per_s = min(origin.t + AHEAD_S, session.playback.end_s), track.run.events_per_s
+    until = min(origin.t + track.run._scaled(AHEAD_S), session.playback.end_s)
+    events_per_s = track.run.events_per_s
 
     def search() -> Outcome:
         """Search forwards or backwards from the starting position, for at most CPU_S seconds of CPU time."""

@@ -71,7 +71,7 @@ class Geometric(Source):
     range_m: Metres | None = Field(
         default=None, description="instead of the mean degree: nodes up to this far apart are linked"
     )
-    side_m: Metres = Field(default=1000.0, description="side of the square")
+    side_m: Metres = Field(default=1000.0, description="side of the square; with `mean_degree`, a long-range radio has a larger default")
     allow_disconnected: Boolean = Field(
         default=False,
         description="take the first network drawn; otherwise draw until one is connected, unless nodes are mobile",
@@ -103,6 +103,10 @@ class Geometric(Source):
         if self.mean_degree is not None:
             _check_degree(self.count, self.mean_degree)
         return self
+
+    def side_for(self, range_m: float) -> float:
+        """Return the side of the square, in whole metres, with which this range gives `mean_degree`."""
+        return float(math.ceil(range_m / range_for_degree(self.count, self.mean_degree or 0.0)))
 
     def for_moving_nodes(self) -> Geometric:
         """Return these settings without the need to be connected. Raises ScenarioError if there are weak links."""

@@ -23,6 +23,7 @@ class Line(Source):
 
     title = "Line"
     presets = (Preset("Line", "Nodes in a row: the deepest tree.", {"n": 20}),)
+    regular = True
 
     kind: Literal["line"]
     n: NodeCount = Field(description="how many nodes")
@@ -31,12 +32,18 @@ class Line(Source):
         """Return the line. The seed is not used."""
         return numbered(tuple((i, i + 1) for i in range(self.n - 1)), regular_layout.row(self.n))
 
+    def spaced(self, link_m: float) -> Network:
+        """Return a straight line, because a radio would link the rows of a line that winds back and forth."""
+        x = tuple(k * link_m for k in range(self.n))
+        return replace(self.build(), x=x, y=(0.0,) * self.n, metric=True)
+
 
 class Ring(Source):
     """n nodes in a circle."""
 
     title = "Circle"
     presets = (Preset("Circle", "Nodes in a circle: one link too many for a tree.", {"n": 24}),)
+    regular = True
 
     kind: Literal["ring"]
     n: Annotated[int, NetworkSize(3)] = Field(description="how many nodes")
@@ -52,6 +59,7 @@ class Star(Source):
 
     title = "Star"
     presets = (Preset("Star", "One centre and leaves: the flattest tree.", {"n": 24}),)
+    regular = True
 
     kind: Literal["star"]
     n: Annotated[int, NetworkSize(2)] = Field(description="how many nodes, with the centre")
@@ -72,6 +80,7 @@ class Grid(Source):
             {"rows": 8, "cols": 12},
         ),
     )
+    regular = True
 
     kind: Literal["grid"]
     rows: NodeCount | None = Field(default=None, description="how many rows")

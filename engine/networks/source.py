@@ -3,6 +3,8 @@
 A new generator is a class derived from `Source` and a name in `engine.networks.topology`.
 """
 
+from dataclasses import replace
+from math import dist
 from typing import Any, ClassVar, Self
 
 from engine.documents.variant import Variant
@@ -17,6 +19,8 @@ class Source(Variant):
     """Whether a generator gives its nodes positions in metres."""
     random: ClassVar[bool] = False
     """Whether another seed gives another network."""
+    regular: ClassVar[bool] = False
+    """Whether linked nodes are the nearest nodes, so that a radio gives a similar network if `spaced` places them."""
 
     def check(self, at: str) -> None:
         """Raise ScenarioError for errors that the field types cannot express. `at` is the path in the document."""
@@ -30,11 +34,19 @@ class Source(Variant):
         """
         raise NotImplementedError
 
+    def spaced(self, link_m: float) -> Network:
+        """Return a `regular` network with positions in metres, in which the longest link has this length."""
+        network = self.build()
+        positions = network.positions
+        longest = max((dist(positions[a], positions[b]) for a, b in network.links), default=link_m)
+        x, y = (tuple(round(value * link_m / longest, 1) for value in axis) for axis in (network.x, network.y))
+        return replace(network, x=x, y=y, metric=True)
+
     def for_moving_nodes(self) -> Self:
         """Return the settings to use with mobile nodes, which need not be connected at the start."""
         return self
 
     @classmethod
     def hints(cls) -> dict[str, Any]:
-        """Return the variant's hints for the web UI, with `metric` and `random` added."""
-        return {**super().hints(), "metric": cls.metric, "random": cls.random}
+        """Return the variant's hints for the web UI, with `metric`, `random` and `regular` added."""
+        return {**super().hints(), "metric": cls.metric, "random": cls.random, "regular": cls.regular}

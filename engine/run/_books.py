@@ -242,14 +242,14 @@ def _may_change(run: RunState, count: int, skip: int = 0) -> bool:
         return True
     published, spec = run.publications[skip:count], run.protocol
     # Ringcast may not see a plug-in's copies, so it waits for a while after each publication's last activity.
-    if published and not shows_all_copies(spec):
-        patience_s = HIDDEN_S + run.sizes.demand.latest_copy_s
+    if published and not is_built_in(spec):
+        patience_s = run._scaled(HIDDEN_S) + run.sizes.demand.latest_copy_s
         if any(run.now < p.last + patience_s for p in published):
             return True
     if not any(copies.kept for number, copies in run.copies.items() if skip < number <= count):
         return False
     # Some copies are stored. A store that is being emptied pauses between bursts, so a recent delivery suggests more.
-    since = run.now - spec.promised.deliver_s - run.round_s
+    since = run.now - run._scaled(spec.promised.deliver_s) - run.round_s
     return any(t > since for p in published for t, _ in p.arrivals())
 
 
@@ -262,7 +262,7 @@ def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str, s
     if most_events == 0:
         return run, "", ""
     continued, count, step_s, held = run, len(run.publications), FIRST_STEP_S, HeldPublications()
-    time_limit_s = run.now + MOST_S + run.protocol.promised.deliver_s
+    time_limit_s = run.now + run._scaled(MOST_S) + run._scaled(run.protocol.promised.deliver_s)
     event_limit = run.events + (most_events or MOST_EVENTS + MOST_EVENTS_PER_NODE * len(run.network.ids))
     # This reason applies if the loop never starts. The steps double in length, and the first step copies the run.
     reason = "a run of real processes cannot be continued"
@@ -275,7 +275,7 @@ def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str, s
                 break
             continued = run._copy() if continued is run else continued
             continued.advance(continued.now + step_s, event_limit - continued.events)
-            step_s = min(2 * step_s, LONGEST_STEP_S)
+            step_s = min(2 * step_s, run._scaled(LONGEST_STEP_S))
     except (ScenarioError, ProtocolBug) as error:
         reason = f"its continuation failed ({error})"
     if _any_travels(continued, count):

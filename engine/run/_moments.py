@@ -51,7 +51,7 @@ _LAST_HOP_S = 0.5
 def _of(results: Results, p: Publication, cause: str, detail: str) -> MetricMoment:
     """Return the moment of a publication. If possible, it is over before the next publication."""
     later = (q.t for q in results._books.publications[p.number :] if q.t > p.last)
-    over_s = min(p.last + _LAST_HOP_S, (p.last + 9 * next(later, inf)) / 10)
+    over_s = min(p.last + results.run._scaled(_LAST_HOP_S), (p.last + 9 * next(later, inf)) / 10)
     return _at(p.t, cause, detail) | {"publication": p.number, "over_s": over_s}
 
 

@@ -102,7 +102,7 @@ def copies_of(run: RunState, publication: Publication) -> Copies:
     visible_copies = run.copies.get(publication.number, _NOWHERE)
     if _may_hide_copies(run):
         # The plug-in may hold copies unseen, so assume a copy in transit until the publication has long been inactive.
-        quiet_s = run.protocol.promised.deliver_s + run.round_s + run.scenario.radio.slow_hop_s
+        quiet_s = run._scaled(run.protocol.promised.deliver_s) + run.round_s + run.scenario.radio.slow_hop_s
         if run.now < publication.last + quiet_s:
             return Copies(visible_copies.travelling | {ANYBODY}, visible_copies.kept)
     return visible_copies

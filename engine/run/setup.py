@@ -103,8 +103,8 @@ class Setup:
             movement.put(self.network)
         self.movement, self.first_network = movement, network
         # Choose the sampling interval, schedule the commands, and size the tables for them.
-        sample_factor = min(ceil(network.n / NODES_PER_SAMPLE), RAREST_SAMPLES)
-        self.sample_s = scenario.radio.sample_s * sample_factor if judged else inf
+        radio, sample_factor = scenario.radio, min(ceil(network.n / NODES_PER_SAMPLE), RAREST_SAMPLES)
+        self.sample_s = radio.sample_s * radio.time_scale * sample_factor if judged else inf
         self.schedule = Schedule(scenario, network)
         count_subscriptions = partial(most_subscriptions, spec, values, network)
         demand = ScenarioDemand(scenario, network, values, self.schedule.planned, count_subscriptions)

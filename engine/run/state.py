@@ -148,6 +148,10 @@ class RunState:
         )
         return (1 + JITTER) * longest_period_s
 
+    def _scaled(self, seconds: float) -> float:
+        """Return a fixed time that suits hops of milliseconds, stretched to suit this run's radio."""
+        return seconds * self.scenario.radio.time_scale
+
     def _independent_layers(self) -> int:
         """Count the judged layers below the lowest layer that handles the application's requests."""
         requests = {m.type for m in self.protocol.requests}

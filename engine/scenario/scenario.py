@@ -23,12 +23,16 @@ from engine.mobility.registry import AnyMobility
 from engine.mobility.static import Static
 from engine.networks.clients import Clients
 from engine.networks.network import Network
+from engine.networks.random_networks import Geometric
 from engine.networks.topology import Topology
 from engine.radios.ideal import IdealRadio
 from engine.radios.registry import AnyRadio
 from engine.scenario.expectation import NAME, Expectation
 from engine.scenario.spelling import respelt
 from engine.scenario.workload import Workload
+
+_SPACING = 0.58
+"""The links of a regular network as a share of the radio's usual range, so that its faster settings also bridge them."""
 
 
 class ProtocolChoice(Part):
@@ -113,6 +117,20 @@ class Scenario(Part):
         radio = self.radio
         return bool(radio.loss or radio.protocol_hints.values or getattr(self.topology, "trace", None))
 
+    @property
+    def _spacing_m(self) -> float | None:
+        """The length of the links of a regular network that is placed to suit the radio; None: it is not placed."""
+        range_m = self.radio.usual_range_m
+        return float(round(_SPACING * range_m, -1)) if range_m and self.topology.regular else None
+
+    @property
+    def _default_side_m(self) -> float | None:
+        """The side of a random geometric network that suits the radio; None: the generator's own default applies."""
+        topology, range_m = self.topology, self.radio.usual_range_m
+        if range_m and isinstance(topology, Geometric) and topology.mean_degree is not None:
+            return topology.side_for(range_m)
+        return None
+
     def without_link_selection(self) -> Scenario:
         """Return a copy with `link_selection` off, or this scenario if none of its runs can have weak links."""
         if not any(self.of(variant).may_have_weak_links for variant in (Variant(), *self.compare)):
@@ -127,7 +145,8 @@ class Scenario(Part):
         if getattr(self.topology, "trace", None) is not None:
             self._check_trace()
         topology = self.topology.for_moving_nodes() if self.mobility.moves else self.topology
-        network = topology.build(self.seed, drawn=drawn)
+        spacing_m = self._spacing_m
+        network = topology.spaced(spacing_m) if spacing_m else topology.build(self.seed, drawn=drawn)
         if self.mobility.moves or self.radio.needs_metres:
             network = network.in_metres()
         # Mobile nodes need a radio range. For listed links without clients or qualities, infer it from the longest link.
@@ -188,6 +207,8 @@ def load_scenario(data: bytes | str | dict[str, Any], what: str = "scenario") ->
     if scenario.warmup_s >= scenario.duration_s:
         allowed = f"less than duration_s, which is {scenario.duration_s:g}"
         raise ScenarioError("warmup_s", scenario.warmup_s, allowed, "the warm-up leaves no time to measure")
+    if "side_m" not in scenario.topology.model_fields_set and (side_m := scenario._default_side_m):
+        return scenario.model_copy(update={"topology": scenario.topology.model_copy(update={"side_m": side_m})})
     return scenario
 
 
@@ -217,7 +238,13 @@ def canonical(scenario: Scenario) -> bytes:
 
 def canonical_tree(scenario: Scenario) -> dict[str, Any]:
     """Return the scenario as JSON data, without the fields that have their default value."""
-    return scenario.model_dump(mode="json", by_alias=True, exclude_defaults=True)
+    tree = scenario.model_dump(mode="json", by_alias=True, exclude_defaults=True)
+    # The default of `side_m` depends on the radio.
+    if isinstance(topology := scenario.topology, Geometric) and (default_m := scenario._default_side_m):
+        tree["topology"]["side_m"] = topology.side_m
+        if topology.side_m == default_m:
+            del tree["topology"]["side_m"]
+    return tree
 
 
 def dump(tree: Any) -> bytes:

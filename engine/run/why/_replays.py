@@ -157,7 +157,7 @@ class Replays:
         # A rule may fail on the corrected state, and a later command may not fit this other course of the run.
         with suppress(PluginError, ScenarioError):
             self.advance(run, self.publication.t)
-            self._restore_until(run, corrections, self.publication.last + LONGER_S)
+            self._restore_until(run, corrections, self.publication.last + run._scaled(LONGER_S))
             self.spread(run, self.publication.number, subscribers)
         return Outcome(story_of(run, self.publication.number), saved)
 
@@ -166,7 +166,7 @@ class Replays:
         if number > len(run.publications):
             return
         publication, step_s = run.publications[number - 1], FIRST_STEP_S
-        end = publication.t + self.publication.last - self.publication.t + LONGER_S
+        end = publication.t + self.publication.last - self.publication.t + run._scaled(LONGER_S)
         while run.now < end and not pending(run, publication).keys().isdisjoint(subscribers):
             self.advance(run, min(end, run.now + step_s))
             step_s *= 1.5

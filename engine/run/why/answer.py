@@ -242,7 +242,7 @@ def _replay_publication(
         if run.now >= end:
             if end >= now or not (waiting() or read(records, kinds, publication.number).under_way()):
                 break
-            end = min(now, end + SETTLE_S)
+            end = min(now, end + run._scaled(SETTLE_S))
     return departures
 
 
