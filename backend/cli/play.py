@@ -153,16 +153,18 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
 
 
 def _budget_notes(report: Report) -> list[str]:
-    """Return notes on the busiest node's air time and battery life, for a radio that has a duty cycle."""
+    """Return a note on the highest share of air time and the shortest battery life, if the radio limits either."""
     budget = report["radio_budget"]
-    if budget["duty_cycle"] is None or (busiest := budget["busiest"]) is None:
+    busiest, first_empty = budget["busiest"], budget["first_empty"]
+    if busiest is None or (budget["duty_cycle"] in (None, 1) and first_empty is None):
         return []
-    text = f"The busiest node, {busiest['node']}, sent for {percent(busiest['air_time_share'])} of the time."
-    if (days := busiest["battery_days"]) is not None:
-        text += f" Its projected battery life is {days:,.1f} days."
-    return [
-        f"note: {note}" for note in (text, budget["currents_note"]) if note and note not in report["warnings"]
-    ]
+    text = (
+        f"note: Node {busiest['node']} sent the most, for {percent(busiest['air_time_share'])} of the time."
+    )
+    if first_empty is not None:
+        days = first_empty["battery_days"]
+        text += f" Node {first_empty['node']} has the shortest projected battery life, {days:,.1f} days."
+    return [text]
 
 
 def _is_same_file(name: str | None, other: str | None) -> bool:

@@ -863,8 +863,9 @@ class RadioUse(Outgoing):
     most_energy_j: float
     tint: Tint | None
     values: list[float] = Field(description="the values of `tint`, by node index; empty without `tint`")
-    budget: NodeBudget | None = Field(
-        default=None, description="of the node with the highest share, whose battery is empty first"
+    budget: NodeBudget | None = Field(default=None, description="of the node with the highest share")
+    first_empty: NodeBudget | None = Field(
+        default=None, description="of the node with the shortest battery life"
     )
     warnings: list[str] = Field(default=[], description="about the duty cycle and the projected battery life")
 

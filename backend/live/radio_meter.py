@@ -77,5 +77,6 @@ class RadioMeter:
             tint=tint,
             values=[] if tint is None else getattr(use, tint),
             budget=self.budget_of(budget.busiest),
+            first_empty=self.budget_of(budget.first_empty),
             warnings=budget.warnings(self.run.network.names),
         )

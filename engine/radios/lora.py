@@ -21,6 +21,7 @@ from engine.documents.field_types import Boolean, Number, WholeNumber
 from engine.documents.variant import Preset
 from engine.networks.network import Position
 from engine.radios import scalar
+from engine.radios._currents import SX1262
 from engine.radios.propagation import ErrorCurve, Power, Propagation
 
 LONGEST_BYTES = 255
@@ -69,6 +70,7 @@ class LoRa(Propagation):
     """Slow frames that travel kilometres; the stronger of two frames may survive. Needs positions in metres."""
 
     title = "LoRa"
+    currents = SX1262
     presets = tuple(
         Preset(
             f"LoRa {title}",

@@ -248,6 +248,14 @@ def _busiest(
     return _at(begin_s, f"Node {network.names[v]} was the busiest.") | {"node": network.ids[v]}
 
 
+def _first_empty(results: Results, _: str) -> MetricMoment | None:
+    """Name the node with the shortest projected battery life."""
+    window, network = results.window, results.run.network
+    if (v := window.radio_budget.first_empty) is None:
+        return None
+    return _at(window.begin_s, f"Node {network.names[v]} drew the most current.") | {"node": network.ids[v]}
+
+
 _SEARCHES: dict[str, Search] = {
     "undelivered": _undelivered(_expected),
     "unreceived": _undelivered(_subscribed),
@@ -268,5 +276,6 @@ _SEARCHES: dict[str, Search] = {
     "most bytes": partial(_busiest, lambda r: r.radio_use.bytes),
     "most air time": partial(_busiest, lambda r: r.radio_use.air_time_s),
     "most energy": partial(_busiest, lambda r: r.radio_use.energy_j),
+    "first empty": _first_empty,
     "highest share": partial(_busiest, lambda r: [share or 0.0 for share in r.window.radio_budget.shares]),
 }

@@ -1,6 +1,6 @@
 """Computes each node's share of time spent sending and its projected battery life, and warns about them."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from engine.documents.wording import plural
 from engine.radios.radio import Radio
@@ -33,9 +33,9 @@ class RadioBudget:
             for sending, on in zip(use.air_time_s, self._on_s, strict=True)
         ]
         self.battery_days = [self._days(share) for share in self.shares]
-        known = {v: share for v, share in enumerate(self.shares) if share is not None}
-        self.busiest = max(known, key=known.__getitem__, default=None)
-        """The first node with the highest share. Its battery is empty first, because sending draws the most current."""
+        self.busiest = _first_with(max, self.shares)
+        self.first_empty = _first_with(min, self.battery_days)
+        """The node with the shortest battery life. A CC2420 draws more to listen than to send, so it may be the idlest."""
 
     def _days(self, share: float | None) -> float | None:
         if share is None or self._battery_mah is None:
@@ -51,7 +51,7 @@ class RadioBudget:
     @property
     def least_battery_days(self) -> float | None:
         """The shortest battery life of any node."""
-        return None if self.busiest is None else self.battery_days[self.busiest]
+        return None if self.first_empty is None else self.battery_days[self.first_empty]
 
     def of(self, v: int | None, ids: Sequence[str]) -> ReportedExtreme | None:
         """Return the rounded values of node v, or None without a node or if the node was switched off throughout."""
@@ -66,6 +66,7 @@ class RadioBudget:
             "duty_cycle": self.duty_cycle,
             "currents_note": self._note,
             "busiest": self.of(self.busiest, ids),
+            "first_empty": self.of(self.first_empty, ids),
             "nodes": {
                 "node": list(ids),
                 "air_time_share": _rounded(self.shares),
@@ -85,7 +86,7 @@ class RadioBudget:
         )
         if above > 1:
             text += f" {plural(above - 1, 'other node')} also exceeded the limit."
-        text += " Ringcast does not enforce the limit, so send less or choose a faster preset."
+        text += " Ringcast does not enforce the limit, so send less or use a faster radio."
         if self._on_s[v] < HOUR_S / 2:
             text += (
                 f" This share covers only {self._on_s[v]:,.4g} s, whereas regulations count a whole hour, "
@@ -97,6 +98,12 @@ class RadioBudget:
 def percent(share: float) -> str:
     """Format a share with three significant digits, as in `1.25 %`."""
     return f"{100 * share:.3g} %"
+
+
+def _first_with(extreme: Callable[[list[float]], float], values: list[float | None]) -> int | None:
+    """Return the index of the first highest or lowest value, or None if all values are None."""
+    known = [x for x in values if x is not None]
+    return values.index(extreme(known)) if known else None
 
 
 def _rounded(values: Sequence[float | None]) -> list[float | None]:

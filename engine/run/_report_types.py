@@ -332,7 +332,7 @@ class ReportedRadioUse(Part):
 
 
 class ReportedExtreme(Part):
-    """The node with the highest share of time spent sending, whose battery is empty first; in a tie, the first node."""
+    """The values of one node. Of nodes with equal values, the first is named."""
 
     node: Annotated[str, Field(description="its id")]
     air_time_share: Annotated[
@@ -366,6 +366,10 @@ class ReportedBudget(Part):
     busiest: Annotated[
         ReportedExtreme | None,
         Field(description="the node with the highest share; null: no node was switched on"),
+    ]
+    first_empty: Annotated[
+        ReportedExtreme | None,
+        Field(description="the node with the shortest battery life; null: there is no battery"),
     ]
     nodes: Annotated[ReportedBudgets, Field(description="each node")]
 

@@ -475,10 +475,10 @@ METRICS = (
         moment="highest share", says="The busiest node sent for {} of the time.",
     ),
     Metric(
-        "least_battery_days", "battery life of the busiest node", "Cost", "more",
+        "least_battery_days", "shortest battery life", "Cost", "more",
         lambda r: r.window.radio_budget.least_battery_days, unit="days", counted=False,
         help="A projection: when the first battery is empty if the traffic continues. It needs the radio's battery_mah.",
-        moment="highest share", says="The first battery would be empty after {}.",
+        moment="first empty", says="The first battery would be empty after {}.",
     ),
     Metric("publications", "publications", "Outcome", "", _tally("publications"), covers="publications"),
     Metric(

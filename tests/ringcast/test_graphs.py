@@ -46,6 +46,8 @@ def test_flooding_takes_shortest_paths_and_results_keep_the_graphs_node_labels(g
     used = run.radio_use
     assert used.index.tolist() == list(graph)
     assert used["bytes"].tolist() == run.report["radio_use"]["nodes"]["bytes"]
+    assert used["air_time_share"].tolist() == pytest.approx(used["air_time_s"] / 11, abs=1e-9)
+    assert used["battery_days"].isna().all()
     assert used["energy_j"].sum() == pytest.approx(run.report["radio_use"]["total"]["energy_j"], abs=1e-7)
 
 

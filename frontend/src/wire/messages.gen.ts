@@ -1647,8 +1647,10 @@ export interface RadioUse {
   tint: 'bytes' | 'air_time_s' | 'energy_j' | null;
   /** the values of `tint`, by node index; empty without `tint` */
   values: number[];
-  /** of the node with the highest share, whose battery is empty first */
+  /** of the node with the highest share */
   budget: NodeBudget | null;
+  /** of the node with the shortest battery life */
+  first_empty: NodeBudget | null;
   /** about the duty cycle and the projected battery life */
   warnings: string[];
 }

@@ -367,7 +367,7 @@ export const METRICS = {
     "is_ratio": false
   },
   "least_battery_days": {
-    "title": "battery life of the busiest node",
+    "title": "shortest battery life",
     "group": "Cost",
     "better": "more",
     "unit": "days",

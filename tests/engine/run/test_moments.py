@@ -108,7 +108,8 @@ def expected_moment(report, column):
         "most_bytes": lambda: busiest("bytes"),
         "most_air_time_s": lambda: busiest("air_time_s"),
         "most_energy_j": lambda: busiest("energy_j"),
-        "most_air_time_share least_battery_days": lambda: {
+        "least_battery_days": lambda: {"t": WARMUP_S, "node": None},  # these radios have no battery
+        "most_air_time_share": lambda: {
             "t": WARMUP_S,
             "node": report["radio_budget"]["busiest"]["node"],
         },

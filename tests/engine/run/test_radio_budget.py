@@ -11,7 +11,11 @@ from engine.run.report import run_report
 from tests.engine.support import document_of, play, publish
 
 FRAME_S = 0.681984  # 56 bytes on Long Fast, by Semtech's driver
-LINE = {"kind": "explicit", "nodes": [{"id": v, "x": 1000 * k, "y": 0} for k, v in enumerate("abc")], "range_m": 1200}
+LINE = {
+    "kind": "explicit",
+    "nodes": [{"id": v, "x": 1000 * k, "y": 0} for k, v in enumerate("abc")],
+    "range_m": 1200,
+}
 
 
 def mesh(events, duration_s, hop_limit=3, warmup_s=0, **radio):
@@ -33,7 +37,11 @@ def test_a_battery_of_3000_mah_lasts_as_long_as_calculated_by_hand(board_ma, day
     assert budget["nodes"]["air_time_share"] == [0, 0.01, 0]
     expected = [3000 / (board_ma + ma) / 24 for ma in (4.6, 5.734, 4.6)]
     assert budget["nodes"]["battery_days"] == pytest.approx(expected)
-    assert budget["busiest"] == {"node": "b", "air_time_share": 0.01, "battery_days": pytest.approx(expected[1])}
+    assert budget["busiest"] == {
+        "node": "b",
+        "air_time_share": 0.01,
+        "battery_days": pytest.approx(expected[1]),
+    }
     assert row["most_air_time_share"] == pytest.approx(0.01)
     assert round(row["least_battery_days"], 1) == days
     assert (report["warnings"], row["warnings"], budget["currents_note"]) == ([], None, None)
@@ -63,7 +71,8 @@ def test_shares_and_battery_lives_match_the_trace_with_a_warm_up_and_nodes_that_
     on_s = [80, 60, 0, 40]
     shares = [s / on if on else None for s, on in zip(sent_s, on_s, strict=True)]
     days = [
-        1000 / (2 + (111 * s + 4.6 * (on - s)) / on) / 24 if on else None for s, on in zip(sent_s, on_s, strict=True)
+        1000 / (2 + (111 * s + 4.6 * (on - s)) / on) / 24 if on else None
+        for s, on in zip(sent_s, on_s, strict=True)
     ]
     nodes = run_report(run)["radio_budget"]["nodes"]
     assert nodes["air_time_share"] == pytest.approx(shares)
@@ -83,9 +92,13 @@ def test_a_node_above_the_duty_cycle_is_named_in_the_report_and_in_a_row(duratio
     events = [publish(v, 5 * k) for k, v in enumerate("abbbcc")]
     document = mesh(events, duration_s, hop_limit=0, duty_cycle=limit)
     (warning,) = run_report(play(document))["warnings"]
-    assert warning.startswith(f"Node b sent for {300 * FRAME_S / duration_s:.3g} % of the time, but duty_cycle allows")
+    assert warning.startswith(
+        f"Node b sent for {300 * FRAME_S / duration_s:.3g} % of the time, but duty_cycle allows"
+    )
     assert "1 other node also" in warning
-    assert ("only 100 s, whereas regulations count a whole hour" in warning) == ("hour" in warning) == is_short
+    assert (
+        ("only 100 s, whereas regulations count a whole hour" in warning) == ("hour" in warning) == is_short
+    )
     assert play_one(document, {})["warnings"] == warning
 
 
