@@ -472,13 +472,13 @@ METRICS = (
         "most_air_time_share", "air time share of the busiest node", "Cost", "less",
         lambda r: r.window.radio_budget.most_share, unit="%", counted=False,
         help="The largest share of its time that one node has spent sending. A duty cycle limits this share.",
-        moment="highest share", says="The busiest node sent for {} of the time.",
+        moment="highest share", says="The busiest node sent for {} of the time.", of_delivered=True,
     ),
     Metric(
         "least_battery_days", "shortest battery life", "Cost", "more",
         lambda r: r.window.radio_budget.least_battery_days, unit="days", counted=False,
         help="A projection: when the first battery is empty if the traffic continues. It needs the radio's battery_mah.",
-        moment="first empty", says="The first battery would be empty after {}.",
+        moment="first empty", says="The first battery would be empty after {}.", of_delivered=True,
     ),
     Metric("publications", "publications", "Outcome", "", _tally("publications"), covers="publications"),
     Metric(

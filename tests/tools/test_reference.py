@@ -22,6 +22,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.scenario.schemas import schema
 from tests.engine.run import measuring
+from tests.engine.run.test_radio_budget import one_percent
 from tools.console import ROOT
 
 WRITTEN = (ROOT / "docs" / "reference.md").read_text("utf-8")
@@ -163,6 +164,7 @@ def test_the_run_report_has_exactly_the_fields_that_the_reference_lists(own_regi
     ]
     late = {"topology": {"kind": "line", "n": 2}, "protocol": {"name": "psvr"}, "events": events}
     found |= set(reported(play({"version": 1, "duration_s": 50, **late})))
+    found |= set(reported(play(one_percent(battery_mah=3000))))  # for `first_empty`
     listed = {
         (heading, key): cells[-1]
         for heading, text in REPORT.items()

@@ -361,7 +361,7 @@ export const METRICS = {
     "counted": false,
     "help": "The largest share of its time that one node has spent sending. A duty cycle limits this share.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "The busiest node sent for {} of the time.",
     "is_ratio": false
@@ -374,7 +374,7 @@ export const METRICS = {
     "counted": false,
     "help": "A projection: when the first battery is empty if the traffic continues. It needs the radio's battery_mah.",
     "family": "",
-    "of_delivered": false,
+    "of_delivered": true,
     "is_offered": true,
     "says": "The first battery would be empty after {}.",
     "is_ratio": false

@@ -24,6 +24,7 @@ from engine.registry import protocols
 from engine.run._report_types import Report
 from engine.scenario import share_link
 from tests.backend.support import scenario
+from tests.engine.run.test_radio_budget import one_percent
 
 Call = Callable[..., tuple[int, str, str]]
 
@@ -493,6 +494,13 @@ def test_the_run_command_prints_scenario_warnings_and_the_detected_file_encoding
     out, errors = capsys.readouterr()
     (warning,) = json.loads(out)["warnings"]
     assert (f"warning: {warning}" in errors, "Windows-1252" in errors) == (True, True)
+
+
+def test_the_run_command_sums_up_the_air_time_and_the_battery_life(tmp_path, capsys):
+    (tmp_path / "mesh.json").write_text(json.dumps(one_percent(battery_mah=3000)), "utf-8")
+    assert main(["run", str(tmp_path / "mesh.json")]) == 0
+    note = "Node b sent the most, for 1 % of the time. Node b has the shortest projected battery life, 21.8 days."
+    assert note in capsys.readouterr().err
 
 
 @pytest.mark.slow

@@ -4,6 +4,7 @@ import pytest
 
 from tests.backend.live.test_past import play_to, shown
 from tests.backend.support import kind, scenario, wait_for
+from tests.engine.run.test_radio_budget import one_percent
 
 pytestmark = pytest.mark.hosts("local", "processes")
 
@@ -64,6 +65,20 @@ def test_the_byte_and_energy_metrics_that_viewers_receive_match_the_run_report_f
             assert figures["most_bytes"] == max(expected["nodes"]["bytes"])
             for name in ("bytes", "air_time_s", "energy_j"):
                 assert figures[name] == pytest.approx(expected["total"][name], abs=1e-9)
+
+
+@pytest.mark.slow
+def test_viewers_receive_the_share_of_air_time_the_battery_life_and_the_warning(server):
+    document = one_percent(battery_mah=3000, duty_cycle=0.005)
+    with server.viewer(server.create({"scenario": document, "play": False})) as viewer:
+        viewer.send(type="show", messages=[], totals=True)
+        play_to(viewer, document["duration_s"])
+        found = viewer.until(lambda m: kind(m) == "radio-use" and m["t"] == document["duration_s"])
+        expected = {"node": "b", "air_time_share": 0.01, "battery_days": pytest.approx(21.8, abs=0.01)}
+        assert found["budget"] == found["first_empty"] == expected
+        assert found["warnings"][0].startswith("Node b sent for 1 % of the time")
+        viewer.send(type="select", node="a")
+        assert viewer.until("inspect")["budget"]["battery_days"] == pytest.approx(3000 / 4.6 / 24)
 
 
 def test_an_unknown_metric_for_colouring_nodes_is_refused(server):

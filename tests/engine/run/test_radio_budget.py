@@ -19,7 +19,8 @@ LINE = {
 
 
 def mesh(events, duration_s, hop_limit=3, warmup_s=0, **radio):
-    document = document_of("managed-flooding", LINE, events, duration_s, radio={"kind": "lora", **radio})
+    radio = radio if "kind" in radio else {"shadowing_db": 0, **radio}
+    document = document_of("managed-flooding", LINE, events, duration_s, radio={"kind": "lora"} | radio)
     protocol = {"name": "managed-flooding", "params": {"hop_limit": hop_limit}}
     return document | {"protocol": protocol, "warmup_s": warmup_s}
 
@@ -120,6 +121,17 @@ def test_the_note_on_the_power_becomes_a_warning_only_with_a_battery():
     assert plain["warnings"] == []
     assert with_battery["warnings"] == [plain["radio_budget"]["currents_note"]]
     assert "118 mA of 22 dBm" in with_battery["warnings"][0]
+
+
+def test_on_a_cc2420_the_battery_of_the_node_that_sends_least_is_empty_first():
+    document = mesh([publish("a", 1), publish("b", 2)], 10, hop_limit=0, kind="unit-disk", battery_mah=3000)
+    budget = run_report(play(document))["radio_budget"]
+    assert budget["first_empty"] == {
+        "node": "c",
+        "air_time_share": 0,
+        "battery_days": pytest.approx(3000 / 18.8 / 24),
+    }
+    assert budget["busiest"]["battery_days"] > play_one(document, {})["least_battery_days"]
 
 
 def test_other_radios_have_shares_but_no_limit_and_no_battery():
