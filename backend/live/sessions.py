@@ -21,7 +21,7 @@ from backend.live.host import SessionHost, unknown
 from backend.live.messages import Close
 from backend.live.prepared import Prepared, key_of
 from backend.live.session import Session
-from backend.live.start import Start, from_stored
+from backend.live.start import Start, from_stored, usual_speed
 from backend.live.track import Track
 from backend.live.why import Answers
 from backend.settings import Settings
@@ -106,6 +106,7 @@ class Sessions(SessionHost[Session]):
         self, id: str, token: str, scenario: Scenario, start: Start, example: str | None
     ) -> Session:
         """Build a session with a new run, without starting it. Raises ScenarioError."""
+        start = replace(start, speed=usual_speed(scenario))
         run, start, key = await self._begin(scenario, start, example)
         return Session(
             id,

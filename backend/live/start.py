@@ -9,6 +9,7 @@ from backend.live.history import Curves
 from backend.live.messages import Led
 from backend.live.stored_branches import StoredBranches
 from engine.run.run import Run
+from engine.scenario.scenario import Scenario
 
 
 @dataclass
@@ -76,6 +77,11 @@ class Start:
 
 PLAIN_START = TypeAdapter(Start)
 """Converts a `Start` to plain data and back."""
+
+
+def usual_speed(scenario: Scenario) -> float:
+    """Return the speed of a new session, at which a frame of a slow radio is in flight for about a third of a second."""
+    return max(1.0, scenario.radio.time_scale / 5)
 
 
 def to_stored(start: Start) -> dict[str, Any]:
