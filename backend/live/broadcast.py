@@ -20,7 +20,7 @@ from backend.live.frames import EVERY_LOSS, Frames, Shown
 from backend.live.history import Curves, history, thinned
 from backend.live.messages import MAX_HISTORY, MAX_LINES, MAX_LOG, By, EventMessage, Log, RunState, Welcome
 from backend.live.radio_meter import RadioMeter
-from backend.live.roles import special_nodes
+from backend.live.roles import listed_nodes, special_nodes, waiting_nodes
 from backend.live.start import ExpectedDigest
 from backend.live.state_machine import Playback, State
 from backend.live.trace_reader import TraceBatch, TraceReader
@@ -259,7 +259,8 @@ class Broadcast:
             repair=recovery,
             outlook=outlook_of(run, self.present),
             flooded=flooded(run),
-            special=special_nodes(run),
+            special=listed_nodes(run) + special_nodes(run),
+            waiting=waiting_nodes(run),
             measuring=is_measuring(run),
             by_quality=required_quality(run) > 0,
             measured_at=measured_at(run),

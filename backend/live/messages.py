@@ -455,12 +455,13 @@ class Flooded(Outgoing):
 
 
 class SpecialNode(Outgoing):
-    """A node at which the subscriptions and publications of a channel or filter meet."""
+    """A node at which subscriptions and publications meet, or to which a parameter gives a role."""
 
     node: str = Field(description="its id")
     role: str = Field(description='what the protocol calls it, such as "broker"')
     of: str = Field(
-        description="the channel or filter in words, or the number of filters if there are several"
+        description="the channel or filter in words, or the number of filters if there are several; empty for the "
+        "role from a parameter"
     )
 
 
@@ -551,7 +552,11 @@ class RunState(Outgoing):
     special: list[SpecialNode] = Field(
         [],
         description="the nodes at which subscriptions meet their publications, such as Hash's brokers; empty "
-        "during the hunt for a hidden fault",
+        "during the hunt for a hidden fault. They follow the nodes that a parameter lists, such as `routers`",
+    )
+    waiting: list[str] = Field(
+        default=[],
+        description="on a radio with a time scale above 1, the nodes that wait with a publication for a timer",
     )
     measuring: bool = Field(
         False, description="nodes are still finding out which links are good enough to use"

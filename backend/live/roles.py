@@ -14,11 +14,15 @@ from engine.core.declare import NONE, Layer
 from engine.layers.chord import id_of
 from engine.layers.lattice import SIDES, candidate
 from engine.layers.records import find_record
+from engine.plain.values import Publication
 from engine.protocols.hash import BROKER
 from engine.protocols.rb import RENDEZVOUS, place_of
 from engine.run.hunt import hunt_of
 from engine.run.run import Run
 from engine.run.simulation import Simulation
+
+MOST_NODES = 500
+"""On a larger map, captions for waiting nodes could not be read."""
 
 Finder = Callable[[int, int], int]
 """Maps a key and a component to the node of that component which is responsible for the key."""
@@ -77,6 +81,34 @@ def _role_in(layers: Sequence[Layer]) -> Role | None:
         ):
             return role
     return None
+
+
+def listed_nodes(run: Run) -> list[SpecialNode]:
+    """Return the nodes in each parameter that is a set of nodes. The parameter `routers` gives the role "router"."""
+    return [
+        SpecialNode(node=run.network.ids[v], role=p.name.removesuffix("s"), of="")
+        for p in run.protocol.all_params()
+        if p.holds == "nodes"
+        for v, _ in getattr(run.simulation.state().par, p.name) or ()
+    ]
+
+
+def waiting_nodes(run: Run) -> list[str]:
+    """Return the ids of the nodes that have a timer with a publication, if the radio is so slow that waits are visible."""
+    nodes, simulation = run.protocol.nodes, run.simulation
+    if nodes.declares_timers or run.scenario.radio.time_scale == 1 or run.network.n > MOST_NODES:
+        return []
+    state = simulation.state()
+    return [
+        node
+        for v, node in enumerate(run.network.ids)
+        if simulation.sim.alive[v]
+        and any(
+            type(x) is Publication
+            for call in nodes.timers(state, v).values()
+            for x in call.arguments.values()
+        )
+    ]
 
 
 def special_nodes(run: Run) -> list[SpecialNode]:

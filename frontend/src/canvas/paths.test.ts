@@ -105,7 +105,7 @@ describe('the paths of publications', () => {
     const { paths, send, read } = setUp()
     for (let p = 1; p < 12; p++) send(p, 6, 7, p)
     send(20, 3, 4, 2)
-    paths.letFade(false)
+    paths.lingers = Infinity
     read(21)
     expect([paths.current, paths.publisher]).toEqual([11, 6])
   })

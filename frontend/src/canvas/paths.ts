@@ -42,7 +42,8 @@ export class Paths {
   private latest: number | null = null
   private newest = -1
   private showsOlder = true
-  private fades = true
+  /** The factor by which a finished path stays longer; Infinity: it never fades. */
+  lingers = 1
   /** The opacity of the paths, 0 … 1. */
   strength = 1
   /** What is drawn instead of the paths and deliveries. */
@@ -90,17 +91,12 @@ export class Paths {
   /** Sets the opacity from the age of the latest path. A path that the user has chosen does not fade. */
   private fade(now: number): void {
     const began = this.published.find(({ number }) => number === this.latest)?.t ?? -Infinity
-    const age = now - Math.max(began, this.lastArrival)
-    const stays = !this.fades || this.chosen !== null || this.latest === null
+    const age = (now - Math.max(began, this.lastArrival)) / this.lingers
+    const stays = this.chosen !== null || this.latest === null
     // Each step repaints the picture, so there are few steps.
     const strength = stays ? 1 : Math.ceil(8 * Math.max(0, Math.min(1, 1 - (age - STAYS_S) / FADES_S))) / 8
     if (strength !== this.strength) this.version++
     this.strength = strength
-  }
-
-  /** Sets whether a finished path fades. */
-  letFade(fades: boolean): void {
-    this.fades = fades
   }
 
   /** Shows a sketch instead of the paths and deliveries; null: none. */

@@ -4,10 +4,13 @@
  */
 import { isAlive, isBlocked } from '../canvas/failures'
 import { LinkKind, linkKind } from '../canvas/tree'
-import { contactsOf, hasFlag, FLAG, LINK } from '../run/model'
+import { contactsOf, flightSlot, hasFlag, FLAG, LINK } from '../run/model'
+import { longestLink } from '../run/radios'
 import { drawnRoots } from '../run/roots'
 import type { Run } from '../run/run.svelte'
 import { capitalise, andList, count, durationText, plural } from '../util/format'
+import { range } from '../util/lists'
+import { quantityText } from '../util/units'
 import { failedAt, lostPublications } from './failures'
 
 export type Described = Pick<Run, 'model' | 'protocol' | 'events' | 'kinds' | 'log' | 'hunting' | 'state'>
@@ -75,10 +78,11 @@ function kindOf(v: number, shown: Described): string {
   return home.some((router, w) => router !== w) ? 'a router' : ''
 }
 
-/** "the broker for news"; empty: the protocol gives the node no special role. */
+/** "the broker for news" or "a router node"; empty: the protocol gives the node no special role. */
 function roleOf(v: number, { state, model }: Described): string {
   const found = state?.special.find(({ node }) => node === model.world.ids[v])
-  return found ? `the ${found.role} for ${found.of}` : ''
+  if (!found) return ''
+  return found.of ? `the ${found.role} for ${found.of}` : `a ${found.role} node`
 }
 
 /**
@@ -157,6 +161,23 @@ function neighboursText(v: number, shown: Described): string {
   return n ? plural(n, 'neighbour') : 'no neighbours'
 }
 
+/** On a slow radio, a further sentence on what v has done with the latest publication that the map has shown. */
+function relayText(v: number, { model, state }: Described): string {
+  if ((state?.time_scale ?? 1) === 1) return ''
+  if (state?.waiting.includes(model.world.ids[v]!)) return ' It is waiting to send a publication.'
+  const { flights } = model
+  const slots = range(flights.size).map((i) => flightSlot(flights, i))
+  const latest = slots.reduce((most, k) => Math.max(most, flights.publication[k]!), 0)
+  const hops = slots.filter((k) => flights.publication[k] === latest)
+  if (hops.some((k) => flights.from[k] === v)) return ' It has sent the latest publication.'
+  const hasArrived = (k: number): boolean =>
+    !flights.lost[k] && flights.start[k]! + flights.flight[k]! <= model.state.t
+  const heard = hops.filter((k) => flights.to[k] === v && hasArrived(k)).length
+  return heard
+    ? ` It has heard ${plural(heard, 'copy', 'copies')} of the latest publication, and has stayed silent.`
+    : ''
+}
+
 /** Returns the note and the sentence on the card of a node. */
 export function nodeWords(v: number, shown: Described): Words {
   if (!hasFlag(shown.model, v, FLAG.alive))
@@ -168,7 +189,10 @@ export function nodeWords(v: number, shown: Described): Words {
   const neighbours = neighboursText(v, shown)
   const isAlone = neighbours === 'no neighbours'
   const does = activity && !(isAlone && activity === 'forwards') ? `${activity}, and ` : ''
-  return { note, sentence: `It ${does}has ${neighbours}.${rootText(v, shown)}${positionText(v, shown)}` }
+  return {
+    note,
+    sentence: `It ${does}has ${neighbours}.${rootText(v, shown)}${positionText(v, shown)}${relayText(v, shown)}`,
+  }
 }
 
 /** The drawer's headline about a node, and the most important sentence about its state. */
@@ -215,9 +239,11 @@ export function linkWords(k: number, shown: Described): Words {
     const [from, to] = (byte & LINK.forth ? [a, b] : [b, a]).map((v) => nameOf(shown, v))
     return { note: 'one-way', sentence: `It works only from ${from} to ${to}.` }
   }
+  const metres = longestLink({ ...world, from: Uint32Array.of(a), to: Uint32Array.of(b) })
+  const length = metres ? `is ${quantityText(metres, 'm')} long, and ` : ''
   const other = builds(shown, 'ring') ? 'a shortcut' : builds(shown, 'tree') ? 'not in the tree' : ''
   return {
     note: kind === LinkKind.tree ? 'a tree link' : kind === LinkKind.excluded ? 'not in use' : other,
-    sentence: shown.hunting ? 'It may have the hidden fault.' : 'It works in both directions.',
+    sentence: shown.hunting ? 'It may have the hidden fault.' : `It ${length}works in both directions.`,
   }
 }

@@ -16,6 +16,8 @@ export interface Observed {
   measuring?: boolean
   /** Whether its headline reports wrong values now, so that a spreading subscription is not expected to arrive. */
   stuck?: boolean
+  /** The factor by which its radio stretches all times; missing: 1. */
+  timeScale?: number
 }
 
 export interface Difference {
@@ -84,7 +86,7 @@ type Phase = { t: number; is: 'correct' | 'spreading' | 'wrong' }
  * merely spreading if only subscriptions have changed since they were correct, and if they have become correct again or
  * are still expected to.
  */
-function phases({ curves, causes = [], stuck }: Observed): Phase[] {
+function phases({ curves, causes = [], stuck, timeScale = 1 }: Observed): Phase[] {
   const out: Phase[] = []
   let [first, next] = [0, 0]
   for (let i = 0; i < curves.size; i++) {
@@ -94,7 +96,7 @@ function phases({ curves, causes = [], stuck }: Observed): Phase[] {
     let is: Phase['is'] = 'wrong'
     if (curves.wrong.every((wrong) => wrong[i] === 0)) {
       is = 'correct'
-      while ((causes[first]?.t ?? Infinity) < t - PROMPT_S) first++
+      while ((causes[first]?.t ?? Infinity) < t - PROMPT_S * timeScale) first++
     } else if (
       before !== 'wrong' &&
       next > first &&
@@ -116,9 +118,13 @@ const changes = (run: Observed): { t: number; correct: boolean }[] =>
  * Returns whether the run turns wrong at its first sample after `t`, and soon. Runs are sampled at different times, so
  * the same fault can show a little later in one run than in another.
  */
-function turnsWrongNext({ curves }: Observed, changed: ReturnType<typeof changes>, t: number): boolean {
+function turnsWrongNext(
+  { curves, timeScale = 1 }: Observed,
+  changed: ReturnType<typeof changes>,
+  t: number,
+): boolean {
   const next = changed.find((change) => change.t > t && !change.correct)
-  if (!next || next.t - t >= PROMPT_S) return false
+  if (!next || next.t - t >= PROMPT_S * timeScale) return false
   return !curves.t.subarray(0, curves.size).some((sample) => sample > t && sample < next.t)
 }
 

@@ -7,10 +7,14 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import { withChange } from '../state/nextScenario'
+  import { notices } from '../state/notices.svelte'
+  import { opening } from '../state/open.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
   import Popover from '../ui/Popover.svelte'
   import { quantityText } from '../util/units'
+  import { asProblem } from '../wire/api'
   import Beliefs from './Beliefs.svelte'
   import NodeSymbol from './NodeSymbol.svelte'
   import RoutingTable from './RoutingTable.svelte'
@@ -31,6 +35,31 @@
   const choosesChannel = $derived(
     session.owner && run.offers('subscribe') && (run.topics.length > 1 || run.protocol?.by_content),
   )
+
+  /** The parameters that give a role to a set of nodes, such as `routers`, with their present nodes. */
+  const sets = $derived(
+    (shown === run && session.owner && !run.real && !run.edited ? (run.protocol?.params ?? []) : [])
+      .filter(({ is_set }) => is_set)
+      .map(({ name, title }) => {
+        const members = (run.state?.special ?? []).filter(
+          ({ role, of }) => !of && role === name.replace(/s$/, ''),
+        )
+        return { name, title, ids: members.map(({ node }) => node) }
+      }),
+  )
+
+  /** Starts the run again, with this node added to such a parameter or removed from it. */
+  async function toggle(name: string, ids: string[]): Promise<void> {
+    const { protocol } = run.scenario!
+    const nodes = ids.includes(id) ? ids.filter((other) => other !== id) : [...ids, id]
+    const scenario = withChange(
+      { protocol: { ...protocol, params: { ...protocol.params, [name]: nodes } } },
+      true,
+    )!
+    await opening
+      .begin(scenario, { title: `New run with another role for node ${run.name(id)}`, text: '' })
+      .catch((error: unknown) => notices.showError('The role was not changed', asProblem(error)))
+  }
 
   function choose(action: () => unknown): void {
     isMoreOpen = false
@@ -57,6 +86,12 @@
             <kbd class="kbd" aria-hidden="true">
               {action.key === 'delete' ? 'Del' : action.key?.toUpperCase()}
             </kbd>
+          </button>
+        {/each}
+        {#if sets.length}<p class="subheading">Start a new run</p>{/if}
+        {#each sets as { name, title, ids } (name)}
+          <button onclick={() => choose(() => toggle(name, ids))}>
+            <GlyphIcon name="special" />{ids.includes(id) ? 'Remove from' : 'Add to'} “{title}”
           </button>
         {/each}
         {#if others.some(({ command }) => command === 'corrupt')}

@@ -24,6 +24,7 @@
     quality: () => shown.world.quality !== null,
     excluded: () => shown.builds('neighbourhood'),
   }
+  const special = $derived(shown.state?.special?.at(-1))
   const all = $derived<[string, [Glyph, string][]][]>([
     [
       'Nodes',
@@ -31,7 +32,12 @@
         ['forwards', shown.offers('subscribe') ? 'forwards only' : 'works'],
         ['subscriber', 'subscribes'],
         ['broker', 'broker: serves nearby clients'],
-        ['special', `${shown.state?.special?.[0]?.role}: subscriptions and publications meet here`],
+        [
+          'special',
+          special?.of
+            ? `${special.role}: subscriptions and publications meet here`
+            : 'has a role that a parameter gives it',
+        ],
         ['delivered', 'got the publication'],
         ['would-get', 'would get the previewed publication'],
         ['missed', 'missed a publication'],

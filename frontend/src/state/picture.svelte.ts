@@ -11,9 +11,13 @@ import { run } from '../run/run.svelte'
 import type { Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { theme } from '../util/theme.svelte'
+import type { SpecialNode } from '../wire/messages.gen'
 import { ui } from './openPanels.svelte'
 import { picked } from './picked.svelte'
 import { sketches } from './sketches.svelte'
+
+/** Words the role of a special node, such as "broker for news" or "router". */
+export const roleText = ({ role, of }: SpecialNode): string => (of ? `${role} for ${of}` : role)
 
 export interface ShownMap {
   readonly size: { width: number; height: number }
@@ -128,24 +132,30 @@ export function followPage(view: () => Picture | undefined, shown: () => Run, tr
   })
   $effect(() => view()?.hover(shown().hovered))
   $effect(() => view()?.select(picked.message?.shown === shown() ? picked.pointed : shown().selection))
+  // As a text, the list changes only when its nodes do, so that not every new state causes a repaint.
+  const waiting = $derived(shown().state?.waiting.join('\n'))
   $effect(() => {
     void shown().world
+    const waits = waiting ? waiting.split('\n').map((id) => ({ at: [id], text: 'waits' })) : []
     const nodes = (ids: readonly string[]): number[] => ids.map((id) => shown().indexOf(id))
     view()?.name(
       nodes(ui.pointed),
-      ui.labels.map(({ at, text }) => ({ at: nodes(at), text })),
+      [...waits, ...ui.labels].map(({ at, text }) => ({ at: nodes(at), text })),
     )
   })
   $effect(() => {
     const { state, world } = shown()
     const special = world.n && tree() ? (state?.special ?? []) : []
-    view()?.setRoles(special.map(({ node, role, of }) => [shown().indexOf(node), `${role} for ${of}`]))
+    view()?.setRoles(special.map((one) => [shown().indexOf(one.node), roleText(one)]))
   })
   $effect(() => view()?.setPlaying(run.state?.playing ?? false))
   $effect(() => view()?.setKinds(shownKinds(shown())))
   $effect(() => view()?.paths.showOlder(!introduction.chapter && !ui.parts))
   // A lesson's text refers to the route for as long as its step is shown.
-  $effect(() => view()?.paths.letFade(!ui.parts))
+  $effect(() => {
+    const paths = view()?.paths
+    if (paths) paths.lingers = ui.parts ? Infinity : (shown().state?.time_scale ?? 1)
+  })
   $effect(() => view()?.setSketch(sketches.of(shown())))
   $effect(() => view()?.paths.choose(run.shownPublication))
 }

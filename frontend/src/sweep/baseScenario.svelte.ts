@@ -50,7 +50,9 @@ export class BaseScenario {
     const protocol = this.ofThisRun ? withoutDefaults(source.protocol, run.protocol?.params) : source.protocol
     const times = { duration_s: this.duration ?? 0, ...(this.warmup ? { warmup_s: this.warmup } : {}) }
     const document = { ...source, protocol, topology, events, ...times }
-    return this.traffic ? { ...document, workload: usualTraffic(document.duration_s, run.world.n, this.timeScale) } : document
+    return this.traffic
+      ? { ...document, workload: usualTraffic(document.duration_s, run.world.n, this.timeScale) }
+      : document
   })
   /** Events that come too late to happen. */
   readonly late = $derived(

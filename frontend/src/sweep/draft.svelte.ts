@@ -109,7 +109,9 @@ export class Draft {
       ...this.rest,
       version: 1,
       name: this.name.trim() || this.defaultTitle,
-      base: this.scenario.ofThisRun ? withTimeToArrive(this.base, pathsOf(this.axes), this.scenario.timeScale) : this.base,
+      base: this.scenario.ofThisRun
+        ? withTimeToArrive(this.base, pathsOf(this.axes), this.scenario.timeScale)
+        : this.base,
       axes: this.axes,
       repetitions: checkNumber(SEEDS, this.repetitions) ? 0 : Number(this.repetitions),
       first_seed: this.firstSeed ?? 0,

@@ -3,8 +3,11 @@
   import { movesUntil } from '../../run/mobility'
   import { TRAFFIC_S } from '../../run/scenario'
   import NumberField from '../../ui/NumberField.svelte'
+  import { debounce } from '../../util/debounce'
   import { count, plural } from '../../util/format'
   import { RADIO_RANGE } from '../../util/numberRange'
+  import { quantityText } from '../../util/units'
+  import { api } from '../../wire/api'
   import type { Draft } from '../draft.svelte'
   import type { FileNetwork } from './fileNetwork.svelte'
   import FileNotes from './FileNotes.svelte'
@@ -15,6 +18,18 @@
   const file = $derived(given)
   const { network, topology, links, parts } = $derived(file)
   const { nodes, diameter } = $derived(network.facts)
+
+  /** A radio with a usual range keeps its power, so its own range decides the links, and the preview must show them. */
+  const followsRadio = $derived(file.offered !== null && Boolean(draft.radio.model?.schema.usual_range_m))
+  $effect(() => {
+    const [shown, asked] = [file, draft.radio.radio]
+    if (!followsRadio || draft.radio.lack) return
+    return debounce(async (signal) => {
+      const answer = await api.radioSummary(asked).catch(() => null) // starting a run reports the error
+      if (answer?.range_m && !signal.aborted)
+        shown.range = Math.min(RADIO_RANGE.hi, Math.ceil(answer.range_m))
+    })
+  })
 </script>
 
 <NetworkThumbnail network={{ ...network.drawing, links, parent: null, roots: [] }} />
@@ -22,7 +37,11 @@
   {plural(nodes, 'node')}, {plural(links.length / 2, 'link')}, mean degree {(links.length / nodes).toFixed(
     1,
   )}{file.hasOtherRange ? '' : `, ${plural(diameter, 'hop')} across`}.
-  {#if parts.length > 1}It has {count(parts.length)} partitions; each builds its own tree and ring.{/if}
+  {#if followsRadio && file.range}
+    The radio reaches {quantityText(file.range, 'm')} without shadowing.
+    {#if parts.length > 1}That leaves {count(parts.length)} partitions; under Radio, raise the power or lower the
+      exponent.{/if}
+  {:else if parts.length > 1}It has {count(parts.length)} partitions; each builds its own tree and ring.{/if}
   {#if network.mobility}
     Its nodes move for {plural(Math.round(movesUntil(network)), 'second')}.
   {/if}
@@ -38,7 +57,7 @@
   </p>
 {/if}
 <div class="fields">
-  {#if file.offered !== null}
+  {#if file.offered !== null && !followsRadio}
     <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={file.range} />
   {/if}
   <!-- What the user has chosen under Traffic or Radio takes precedence over the proposals for this file. -->

@@ -6,6 +6,7 @@
   import SchemaForm from '../../ui/SchemaForm.svelte'
   import { debounce } from '../../util/debounce'
   import { plural } from '../../util/format'
+  import { quantityText } from '../../util/units'
   import { api } from '../../wire/api'
   import type { Draft } from '../draft.svelte'
   import Fold from '../Fold.svelte'
@@ -65,7 +66,9 @@
       const answer = await api.radioSummary(asked).catch(() => null) // starting a run reports the error
       if (signal.aborted) return
       summary = answer?.summary ?? ''
-      power = answer?.range_m && !draft.fitsPower ? powerFor(all, answer.range_m, reach) : null
+      // A radio with a usual range keeps its realistic power, because networks are scaled to suit it.
+      const adapts = !draft.fitsPower && !radio.model?.schema.usual_range_m
+      power = answer?.range_m && adapts ? powerFor(all, answer.range_m, reach) : null
     })
   })
 </script>
@@ -79,7 +82,7 @@
     <p class="help">
       {summary}
       {#if power !== null}
-        The links of this network are up to {Number(reach.toPrecision(2)).toLocaleString('en-GB')} m long.
+        The links of this network are up to {quantityText(Number(reach.toPrecision(2)), 'm')} long.
         <button type="button" class="link" onclick={() => radio.edit({ ...values, tx_dbm: power })}>
           Send with {power} dBm to reach as far
         </button>

@@ -12,7 +12,7 @@
   import { missedBy, missedSubscribers } from '../../run/measures/misses'
   import { FLAG, hasFlag } from '../../run/model'
   import { describeNode } from '../../state/node'
-  import { describePicture, paintRun } from '../../state/picture.svelte'
+  import { describePicture, paintRun, roleText } from '../../state/picture.svelte'
   import PaneFrame from '../../structure/PaneFrame.svelte'
   import { plural } from '../../util/format'
   import { range } from '../../util/lists'
@@ -145,7 +145,7 @@
   $effect(() => view?.setPlaying(run.state?.playing ?? false))
   $effect(() => {
     const special = run.state?.special ?? []
-    view?.setRoles(special.map(({ node, role, of }) => [run.indexOf(node), `${role} for ${of}`]))
+    view?.setRoles(special.map((one) => [run.indexOf(one.node), roleText(one)]))
   })
   $effect(() => {
     view?.paths.choose(publication?.number ?? null)

@@ -105,7 +105,8 @@ const ROUTINE = new Set(['subscribe', 'unsubscribe', 'publish', 'note', 'guess',
  */
 function healingByProtocol(situation: Situation): Question | null {
   const { scenario, protocol, judged } = situation
-  if (!judged || !publishes(protocol) || isMobile(scenario) || radioSchema(situation).needs_metres) return null
+  if (!judged || !publishes(protocol) || isMobile(scenario) || radioSchema(situation).needs_metres)
+    return null
   const setting = withoutLoss(settingOf(situation), protocol)
   const contenders = contendersOf(situation, setting.scenario.protocol)
   if (contenders.length < 2) return null
@@ -222,7 +223,12 @@ function withTraffic(setting: Setting, protocol: Protocol, roles: Roles): Timed 
   const timing = timingOf(setting, [protocol])
   const traffic = publishes(protocol) ? trafficOf(roles, timing) : {}
   const name = roles.note ? { name: nameOf(setting, roles) } : {}
-  return { ...setting.scenario, ...name, ...traffic, duration_s: timing.ready + timing.traffic + timing.arrival }
+  return {
+    ...setting.scenario,
+    ...name,
+    ...traffic,
+    duration_s: timing.ready + timing.traffic + timing.arrival,
+  }
 }
 
 /**

@@ -158,7 +158,12 @@ function withIdealRadio(setting: Setting, protocol: Protocol, note: string): Set
     ? { ...before, loss: 0 }
     : { kind: 'ideal', delay_s: before['delay_s'] ?? IDEAL_DELAY_S }
   const choice = keeping({ scenario, protocol }, ({ kind }) => wasIdeal || kind !== 'float')
-  return { ...setting, scenario: { ...scenario, radio, protocol: choice }, notes: [...notes, note], timeScale: 1 }
+  return {
+    ...setting,
+    scenario: { ...scenario, radio, protocol: choice },
+    notes: [...notes, note],
+    timeScale: 1,
+  }
 }
 
 /** Returns the scenario's protocol setting with only the parameters that `keeps` accepts. */

@@ -85,7 +85,9 @@ const MEDIUM_FACTOR = 3
 
 /** Estimates the cost of one run, in the units of WORK. */
 export const workOf = ({ scenario, extent, timeScale }: Setting, duration_s: number): number =>
-  (extent.nodes + 2 * extent.links) * (duration_s / timeScale) * ('delay_s' in radioOf(scenario) ? 1 : MEDIUM_FACTOR)
+  (extent.nodes + 2 * extent.links) *
+  (duration_s / timeScale) *
+  ('delay_s' in radioOf(scenario) ? 1 : MEDIUM_FACTOR)
 
 /**
  * The seeds and the engine for this `work` per seed. Each protocol that is not in the cache must first be compiled (see
