@@ -35,6 +35,7 @@ from engine.core.declare import (
     has_list,
 )
 from engine.core.errors import ProtocolBug
+from engine.core.meter import default_air_time_s, publication_bytes
 from engine.core.simulator import JITTER
 from engine.run.inputs import _is_input
 
@@ -55,6 +56,7 @@ UNREADABLE = ValueError, DecodeError, IndexError, RecursionError
 _decode_item = msgpack.Decoder(tuple[Annotated[int, Meta(ge=0)], Raw, bytes | None, int]).decode
 _decode_number = msgpack.Decoder(Annotated[int, Meta(ge=0, le=LARGEST)]).decode
 _new_tuple: Any = tuple.__new__  # faster than calling the class of a named tuple
+_SLOT_S = 0.01  # the unit of a class's backoff, as on the ideal radio
 
 
 class Program(NamedTuple):
@@ -509,6 +511,13 @@ class Host:
 
     def channel_busy(self, v: int) -> bool:
         return False
+
+    def air_time_s(self, frame_bytes: int | None) -> float:
+        """Return the air time that the ideal radio gives, because a socket does not tell its bit rate."""
+        return default_air_time_s(publication_bytes(None) if frame_bytes is None else frame_bytes)
+
+    def radio_slot_s(self) -> float:
+        return _SLOT_S
 
     def note_hops(self, v: int, publication: int, hops: int) -> None:
         # Do nothing, because only the simulator collects hop counts.

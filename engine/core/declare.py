@@ -584,6 +584,8 @@ class ProtocolSpec:
 
     `built_in_since` is the release that added a built-in protocol. Older plug-ins may have its name, so a plug-in may
     replace it. It is empty for the protocols whose names plug-ins could never have.
+
+    `own_backoff` means that the protocol waits itself before it sends, so the simple MAC adds no jitter.
     """
 
     name: str
@@ -603,6 +605,7 @@ class ProtocolSpec:
     losses: tuple[float, ...] = (0.0, 0.05, 0.1, 0.25, 0.5)
     tuning_candidates: Mapping[str, Mapping[str, Any]] = field(default_factory=dict, compare=False)
     built_in_since: str = ""
+    own_backoff: bool = False
 
     def __post_init__(self) -> None:
         """Check `layers`, `profile` and `losses`, and derive an empty `title`, `summary` or `requests`."""

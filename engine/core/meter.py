@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import ProtocolSpec, int_fields
-from engine.core.medium import FIFO, M_BITS, M_KIND, M_NODE, Medium
+from engine.core.medium import FIFO, M_BITS, M_KIND, M_NODE, Medium, air_time_s
 
 BYTE = 8  # bits
 OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES, BITRATE_BPS = 17, 2, 20, 250_000.0
@@ -74,6 +74,17 @@ def part_sizes(medium: Medium | None) -> tuple[int, int, int]:
         return OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES
     mac = medium.mac
     return mac.overhead_bits // BYTE, mac.field_bits // BYTE, mac.payload_bits // BYTE
+
+
+def publication_bytes(medium: Medium | None) -> int:
+    """Return the size of a class's frame with a publication, which has three fields, and one further field."""
+    overhead, field, payload = part_sizes(medium)
+    return overhead + payload + 4 * field
+
+
+def default_air_time_s(frame_bytes: int) -> float:
+    """Return the air time of a frame where there is no radio model, as on a real node."""
+    return air_time_s((), 1.0 / BITRATE_BPS, BYTE * frame_bytes)
 
 
 def frame_sizes(

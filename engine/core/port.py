@@ -190,6 +190,14 @@ class Port:
         """Whether node v senses a carrier now. Without a shared medium it never does."""
         return self._sim.shares_medium and bool(self._sim.radio.channel_busy(v))
 
+    def air_time_s(self, frame_bytes: int | None) -> float:
+        """Return the air time of a frame of this size. None means a frame with a publication and one further field."""
+        return self._sim.air_time_of(self._sim.publication_bytes if frame_bytes is None else frame_bytes)
+
+    def radio_slot_s(self) -> float:
+        """Return the time in which a node notices that a neighbour has begun to send."""
+        return self._sim.radio_slot_s
+
     def note_hops(self, v: int, publication: int, hops: int) -> None:
         """Record the hop count of the copy of a publication that node v is about to deliver."""
         # A count from UNTRACED on means that the route of this copy is unknown.

@@ -31,7 +31,7 @@ from engine.core.event_queue import Event
 from engine.core.frames_in_flight import FramesInFlight
 from engine.core.loop_fusion import Fused, fuse
 from engine.core.medium import FRAME_DUE, M_SEQ, Medium
-from engine.core.meter import frame_sizes, further_rows, is_shared, part_sizes, switch
+from engine.core.meter import frame_sizes, further_rows, is_shared, part_sizes, publication_bytes, switch
 from engine.core.port import LOCAL, Port
 from engine.core.reach import Reach, SlotChange
 from engine.core.rng import P_TIMER, Stream
@@ -79,7 +79,7 @@ class Simulator(SimulatorState):
         byte_rows, time_rows = further_rows(spec, medium)
         self.traffic += [[0] * self.n for _ in range(byte_rows)]
         self.radio_s += [[0.0] * self.n for _ in range(time_rows)]
-        self.payload_bytes = part_sizes(medium)[2]
+        self.payload_bytes, self.publication_bytes = part_sizes(medium)[2], publication_bytes(medium)
         self._medium = medium  # for its sizes and qualities; the signals are in `radio`
         if uses_etx(spec, par):
             self.underlay.ratios = self._delivery_ratios

@@ -13,7 +13,7 @@ from engine.core.contents import Packed
 from engine.core.declare import NONE, ProtocolSpec, has_list
 from engine.core.event_queue import Event, EventQueue
 from engine.core.held_copies import HeldCopies
-from engine.core.meter import PUBLISHED, UPKEEP, Meter, _carries_publication, settle
+from engine.core.meter import PUBLISHED, UPKEEP, Meter, _carries_publication, default_air_time_s, settle
 from engine.core.rng import P_LOSS, PURPOSES, Streams
 from engine.core.trace import DEAD_LINK, DEAD_NODE, DROP, LOSS, REASONS, Digest, Record
 from engine.core.underlay import Underlay
@@ -26,6 +26,7 @@ class SimulatorState:
     shares_medium: bool  # see engine.core.meter.is_shared
     sizes: list[tuple[int, int, int]]  # see engine.core.meter.frame_sizes
     payload_bytes: int
+    publication_bytes: int  # see engine.core.meter.publication_bytes
     radio: Any  # a `FramesInFlight`, or None
 
     def __init__(
@@ -44,6 +45,8 @@ class SimulatorState:
         self.names: Sequence[str] = ()  # of the nodes, for a plug-in's output and errors
         self.channel_names: Sequence[str] = ()
         self.position_of: Callable[[int], tuple[float, float]] = lambda v: (0.0, 0.0)  # a run replaces it
+        self.air_time_of: Callable[[int], float] = default_air_time_s  # a run gives it its radio's times
+        self.radio_slot_s = delay_s
         self.reverse_slots = [[peers[w].index(v) for w in row] for v, row in enumerate(peers)]
         self.alive = [True] * self.n
         self.works = [[True] * len(row) for row in peers]

@@ -1,4 +1,4 @@
-"""Gives the nodes of a protocol's class `position`, `snr_db`, `channel_busy`, `channel_name` and the hook `send_failed`.
+"""Gives the nodes of a protocol's class the `READINGS`, such as `position` and `snr_db`, and the hook `send_failed`.
 
 Theory of operation. Classes written for 2.3.0 may use these names for their own purposes, and may test whether they exist.
 So `Protocol` does not have them. Instead, the code of each class is read once. If it uses any of these names without giving
@@ -19,6 +19,7 @@ from pathlib import PurePath
 from types import CodeType, FunctionType
 from typing import Any, NoReturn
 
+from engine.core._numbers import python_number
 from engine.core.errors import ProtocolBug
 from engine.core.source import global_names
 from engine.plain.own_code import OwnCode, _loaded_name
@@ -44,6 +45,24 @@ def snr_db(self: Protocol, sender: int | None) -> float | None:
 def channel_busy(self: Protocol) -> bool:
     """Whether the radio senses a carrier now."""
     found: bool = self._ringcast_net.channel_busy(self._ringcast_id)
+    return found
+
+
+def air_time_s(self: Protocol, frame_bytes: object = None) -> float:
+    """The air time of a frame of this size. By default, the frame has a publication and one further field."""
+    size = python_number(frame_bytes)
+    if size is not None and not (type(size) is int and size >= 0):
+        remedy = "Pass a number of bytes, as in self.air_time_s(56), or nothing for a publication's frame"
+        raise ProtocolBug(
+            f"self.air_time_s() got {reprlib.repr(frame_bytes)}, which is not a size", remedy=remedy
+        )
+    found: float = self._ringcast_net.air_time_s(size)
+    return found
+
+
+def radio_slot_s(self: Protocol) -> float:
+    """The time in which a node notices that a neighbour has begun to send."""
+    found: float = self._ringcast_net.radio_slot_s()
     return found
 
 
@@ -76,7 +95,10 @@ class DeviceMethod(partial[object]):
 
 READINGS: dict[str, Any] = {
     "position": position,
-    **{f.__name__: partial(DeviceMethod, f) for f in (snr_db, channel_busy, channel_name)},
+    **{
+        f.__name__: partial(DeviceMethod, f)
+        for f in (snr_db, channel_busy, air_time_s, radio_slot_s, channel_name)
+    },
 }
 """For each name, a function that gives the value of that attribute of a node."""
 
@@ -135,6 +157,11 @@ class Device:
             # The new base comes last, so that `super().send_failed` reaches it. `type` uses the metaclass of `cls`.
             base = type("Device", (), {"__slots__": (), **members})
             self.node_class = type(cls.__name__, (_NoSubclassHook, cls, base), {"__slots__": (), **names})
+
+    def has_setting(self, name: str) -> bool:
+        """Whether the class sets `name = True` for Ringcast. Code that mentions the name gives it a meaning of its own."""
+        is_mentioned = any(name in code.co_names or name in code.co_consts for code in self._codes)
+        return inspect.getattr_static(self._cls, name, None) is True and not is_mentioned
 
     def _accesses(self, name: str) -> Iterator[tuple[CodeType, int, str]]:
         """Yield for each `x.name` in the author's code: that code, the line if it assigns or else 0, and what x is.

@@ -199,6 +199,12 @@ class Protocol:
         def channel_busy(self) -> bool:
             """Whether the radio senses a carrier now."""
 
+        def air_time_s(self, frame_bytes: int | None = None) -> float:
+            """The air time of a frame of this size. By default, the frame has a publication and one further field."""
+
+        def radio_slot_s(self) -> float:
+            """The time in which a node notices that a neighbour has begun to send."""
+
         def channel_name(self, channel: int) -> str:
             """The name that the scenario gives to a channel."""
 

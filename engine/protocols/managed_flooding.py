@@ -73,7 +73,7 @@ class ManagedFlooding(Protocol):
             self.timer.cancel()
         if self.queue:
             p, _, slots = next(iter(self.queue.values()))
-            slot_s = self.slot_s or 0.028
+            slot_s = self.slot_s or self.radio_slot_s()
             self.timer = self.after(self.random.choice(slots) * slot_s, self.attempt, p)
 
     def attempt(self, p: Publication) -> None:

@@ -62,7 +62,7 @@ class Model(NamedTuple):
             medium = self.radio.medium(self.seed, [[]], [(0.0, 0.0, 0.0)])._replace(gain=gain)
         else:
             medium = self.radio.medium(self.seed, self.network.peers(), self.network.positions())
-        if getattr(self.spec, "own_backoff", False) and not medium.mac.standard:
+        if self.spec.own_backoff and not medium.mac.standard:
             return medium._replace(radio=medium.radio._replace(jitter_s=0.0))
         return medium
 

@@ -311,6 +311,7 @@ class InterpretedSimulation(Simulation):
         super().__init__(model, sim or model.new_engine(Simulator))
         self.sim.names, self.sim.position_of = self.network.names, self.network._x_and_y
         self.sim.channel_names = self.topics.names
+        self.sim.air_time_of, self.sim.radio_slot_s = self.radio.air_time_s, self.radio.slot_s
         # Of links: first node, its slot, second node, its slot.
         self._slots: list[tuple[int, int, int, int]] = []
         self._slots_epoch = 0

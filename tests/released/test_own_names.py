@@ -35,7 +35,19 @@ DIGESTS = {
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("own_registry")
-@pytest.mark.parametrize("name", ["position", "snr_db", "channel_busy", "channel_name", "send_failed"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "position",
+        "snr_db",
+        "channel_busy",
+        "air_time_s",
+        "radio_slot_s",
+        "channel_name",
+        "send_failed",
+        "own_backoff",
+    ],
+)
 def test_a_class_with_its_own_meaning_for_a_new_name_keeps_its_digest(name, tmp_path):
     text = Path(__file__).with_name("own_names.txt").read_text("utf-8")
     (tmp_path / "own.py").write_text(text.replace("NAME", name), "utf-8")

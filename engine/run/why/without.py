@@ -37,6 +37,7 @@ class Silence:
         self._position, self._is_busy = port.position(v), port.channel_busy(v)
         self._sender, self._addressee = port.sender(v, j), port.addressee(v, j)
         self.channel_names = port.channel_names
+        self.air_time_s, self.radio_slot_s = port.air_time_s, port.radio_slot_s
         self._snr_db = port.snr_db(v, self._sender)
         self.distance, self.sender, self.node_name, self.slot_of = (
             net.distance,

@@ -25,8 +25,8 @@ METHODS = {
     for name, method in inspect.getmembers(Port, inspect.isfunction)
     if not name.startswith("_")
 }
-FREE = {"now", "node_name", "channel_names", "count_routed", "add_to_counter"}
-"""`now` takes no node, and names are no secret. The last two only keep statistics, and tell the rule nothing."""
+FREE = {"now", "node_name", "channel_names", "air_time_s", "radio_slot_s", "count_routed", "add_to_counter"}
+"""`now` takes no node, and names and the radio's times are no secret. The last two only keep statistics, and tell the rule nothing."""
 
 
 def failure_of(statement, definitions="", guarded=False):

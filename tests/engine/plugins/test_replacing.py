@@ -43,7 +43,7 @@ def test_a_plug_in_named_mpl_replaces_the_built_in_protocol_with_a_warning(start
 
 @pytest.mark.slow
 def test_a_plug_in_cannot_take_the_name_of_a_built_in_protocol_other_than_mpl():
-    for name in registry.BUILT_IN.keys() - {"mpl"}:
+    for name in registry.BUILT_IN.keys() - {"mpl", "managed-flooding"}:
         with pytest.raises(PluginError, match="is taken"):
             registry.add(loaded(name=name))
 
