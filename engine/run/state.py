@@ -17,6 +17,7 @@ from engine.core.promises import Assumption
 from engine.core.simulator import JITTER
 from engine.registry import warnings
 from engine.run import views
+from engine.run._long_frames import long_frame_warnings
 from engine.run.copies import Copies, find_copies, shows_all_copies
 from engine.run.deliveries import Publication
 from engine.run.recoveries import Recoveries
@@ -239,7 +240,7 @@ class RunState:
         `until`: a time beyond the scenario's end that the run is going to reach.
         """
         of_network = views.warnings(self.simulation, fixed_depth=not self._setup.automatic_depth)
-        of_network += self._of_clients()
+        of_network += self._of_clients() + long_frame_warnings(self.simulation)
         removed = migration_warnings(self.protocol.name, self.scenario.protocol.params)
         reached = max(self.now, until)
         of_document = removed + document_warnings(self.scenario, self.protocol, reached) + self._of_trace()
