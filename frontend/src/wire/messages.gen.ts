@@ -1871,8 +1871,10 @@ export interface RunState {
   outlook: Outlook | null;
   /** if the protocol fell back on flooding for the latest publication, the number of that `publication` and the `reason`; otherwise null */
   flooded: Flooded | null;
-  /** the nodes at which subscriptions meet their publications, such as Hash's brokers; empty during the hunt for a hidden fault */
+  /** the nodes at which subscriptions meet their publications, such as Hash's brokers; empty during the hunt for a hidden fault. They follow the nodes that a parameter lists, such as `routers` */
   special: SpecialNode[];
+  /** on a radio with a time scale above 1, the nodes that wait with a publication for a timer */
+  waiting: string[];
   /** nodes are still finding out which links are good enough to use */
   measuring: boolean;
   /** links are chosen by their measured quality, and not by a handshake alone */
@@ -2026,13 +2028,13 @@ export interface SourceLine {
   ran: boolean;
 }
 
-/** A node at which the subscriptions and publications of a channel or filter meet. */
+/** A node at which subscriptions and publications meet, or to which a parameter gives a role. */
 export interface SpecialNode {
   /** its id */
   node: string;
   /** what the protocol calls it, such as "broker" */
   role: string;
-  /** the channel or filter in words, or the number of filters if there are several */
+  /** the channel or filter in words, or the number of filters if there are several; empty for the role from a parameter */
   of: string;
 }
 
