@@ -16,6 +16,7 @@ from typing import Any
 
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.run._books import books_of
+from engine.run._long_frames import long_frame_warnings
 from engine.run._percentiles import delay_percentiles
 from engine.run.deliveries import Publication
 from engine.run.delivery_states import missed
@@ -179,6 +180,7 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
     requested_names = {name.split(".")[0] for name in metrics}
     computed_metrics = [m for m in METRICS if m.name in requested_names or not m.on_request]
     table_warnings = (*run._overflow_warnings().values(), *run.sizes.warnings())
+    table_warnings += tuple(long_frame_warnings(run.simulation))
     too_early = early_warnings(run._setup, run.scenario)
     of_run = (*run._code_warnings.texts(), *table_warnings, *run._of_clients(), *too_early)
     warnings = [f"{text}." for text in of_run] + books_of(run).warnings()

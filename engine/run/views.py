@@ -17,7 +17,7 @@ SHOWN_ENTRIES = 8
 
 
 def dropped(simulation: Simulation) -> dict[str, int]:
-    """Return the number of lost messages by reason. The reason `command` is listed only if its count is not 0."""
+    """Return the number of lost messages by reason. `command` and `too-long` are listed only if they have occurred."""
     counts = zip(REASONS, simulation.sim.dropped, strict=True)
     return {reason: count for reason, count in counts if count or reason in REASONS[:BY_COMMAND]}
 

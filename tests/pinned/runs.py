@@ -21,6 +21,8 @@ RADIOS = {
     "measured": {"kind": "measured"},
     "unit-disk": {"kind": "unit-disk"},
     "log-distance": {"kind": "log-distance", "tx_dbm": -5.0, "shadowing_db": 1.0},
+    # The fastest modulation leaves room for the default periods of all protocols.
+    "lora": {"kind": "lora", "spreading_factor": 7, "bandwidth_hz": 5e5, "tx_dbm": -40, "shadowing_db": 1.0},
 }
 
 # a - b - c

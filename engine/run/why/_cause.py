@@ -36,6 +36,7 @@ _HOW_LOST = {
     "dead-link": "was sent over a link that did not work",
     "dead-node": "was sent to a node that was off",
     "command": "was dropped by a command",
+    "too-long": "was too long for a frame of this radio",
 }
 
 

@@ -23,6 +23,7 @@ LOST = {
     "dead-node": "{to} was off.",
     "filtered": "{to} did not accept {node} as a neighbour.",
     "command": "The command drop-message dropped it at {end:g} s.",
+    "too-long": "It was too long for a frame of this radio.",
 }
 
 

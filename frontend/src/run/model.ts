@@ -382,7 +382,7 @@ export function markLost(
 }
 
 /** The sender gave up before it sent the frame, so the loss is drawn at the sender. */
-const BUSY = DROP_REASONS.indexOf('busy')
+const UNSENT = [DROP_REASONS.indexOf('busy'), DROP_REASONS.indexOf('too-long')]
 const BY_COMMAND = DROP_REASONS.indexOf('command')
 
 /** Adds a loss, and marks the message in flight as lost. */
@@ -398,9 +398,9 @@ export function pushLoss(
   const l = f.losses
   const k = l.head
   const before = (k - 1 + l.capacity) % l.capacity
-  const sent = reason === BUSY
+  const sent = UNSENT.includes(reason)
   // A broadcast given up is one loss for each neighbour: draw the first only.
-  if (sent && l.size && l.reason[before] === BUSY && l.node[before] === from && l.t[before] === t) return
+  if (sent && l.size && l.reason[before] === reason && l.node[before] === from && l.t[before] === t) return
   l.t[k] = t
   l.from[k] = sent ? to : from
   l.node[k] = sent ? from : to

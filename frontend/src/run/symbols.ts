@@ -63,4 +63,5 @@ export const LOSSES: readonly Loss[] = [
   'collision',
   'busy',
   'loss',
+  'loss',
 ]

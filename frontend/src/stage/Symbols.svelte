@@ -82,7 +82,7 @@
     [
       'Lost messages',
       lossReasons
-        .filter(({ reason }) => !['filtered', 'dead-link', 'command'].includes(reason))
+        .filter(({ reason }) => !['filtered', 'dead-link', 'command', 'too-long'].includes(reason))
         .map(({ glyph, text }) => [glyph, text]),
     ],
   ])

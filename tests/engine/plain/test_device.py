@@ -36,8 +36,13 @@ RADIOS = {
     "unit-disk": {"kind": "unit-disk"},
     "simple": PATH_LOSS,
     "ieee802.15.4": PATH_LOSS | {"mac": "ieee802.15.4"},
+    # The noise is 11.01 dB lower in 500 kHz, so this power gives the same signal-to-noise ratios.
+    "lora": PATH_LOSS
+    | {"kind": "lora", "spreading_factor": 7, "bandwidth_hz": 5e5, "tx_dbm": -11.01, "acks": True},
 }
-SHARED, WITH_POWERS = ("unit-disk", "simple", "ieee802.15.4"), ("simple", "ieee802.15.4")
+WITH_BIT_ERRORS = ("simple", "ieee802.15.4")
+WITH_POWERS = (*WITH_BIT_ERRORS, "lora")
+SHARED = ("unit-disk", *WITH_POWERS)
 PLACES = {"a": (0, 0), "b": (10, 0), "c": (10, 20)}
 TRIANGLE = {
     "kind": "explicit",
@@ -226,7 +231,7 @@ def test_snr_db_is_that_of_the_frame_being_handled_and_otherwise_none(radio, mov
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("radio", WITH_POWERS)
+@pytest.mark.parametrize("radio", WITH_BIT_ERRORS)
 def test_snr_db_includes_the_fading_that_decides_whether_a_frame_arrives(radio):
     events = [publish("a", 1 + k / 10) for k in range(300)]
 
@@ -251,7 +256,7 @@ class Listening(Logging):
         self.busy_on_arrival = self.channel_busy()
 
 
-@pytest.mark.parametrize("radio", RADIOS)
+@pytest.mark.parametrize("radio", [name for name in RADIOS if name != "lora"])  # see test_lora.py
 def test_the_channel_is_busy_exactly_while_a_frame_is_on_the_air(radio):
     times = [1 + k / 5000 for k in range(1, 70)]
     events = [subscribe("b"), publish("a", 1), *(publish("b", t) for t in times)]

@@ -14,6 +14,7 @@ const TEXT: Record<Reason, string> = {
   fading: 'too weak to be heard',
   collision: 'lost in a collision',
   busy: 'dropped: channel busy',
+  'too-long': 'dropped: frame too long',
 }
 
 export const lossReasons: readonly { reason: Reason; glyph: Loss; text: string }[] = DROP_REASONS.map(
