@@ -9,7 +9,7 @@ from backend.live.messages import MAX_SENDS, World
 from backend.live.trace_reader import TRAFFIC, TraceBatch
 from engine.core.contents import publications_in
 from engine.core.scheduling import all_copies
-from engine.core.trace import AIRBORNE, BUSY, COLLISION, DROP, FADING, LOSS, SEND, Record
+from engine.core.trace import AIRBORNE, BUSY, COLLISION, DROP, FADING, LOSS, SEND, TOO_LONG, Record
 from engine.core.underlay import access_slot
 from engine.run import views
 from engine.run.hunt import hunt_of
@@ -19,7 +19,7 @@ Shown = frozenset[int]
 """The kinds of message that a viewer wants to see besides publications and subscriptions, and perhaps EVERY_LOSS."""
 EVERY_LOSS = -1
 """In `Shown`, this value asks for the radio's losses of every kind of message."""
-BY_RADIO = (LOSS, FADING, COLLISION, BUSY)
+BY_RADIO = (LOSS, FADING, COLLISION, BUSY, TOO_LONG)
 IN_BATCH = -2
 """As `from_pos`, this value marks a row as a further publication in the message of the previous row."""
 
