@@ -76,14 +76,17 @@ def load_network(given: Input) -> Loaded:
         loaded = Loaded(file.topology, mobility, file.notes, file.read_as, file.format, file.lacks_ids)
         if range_m is None:
             return loaded
-        # The note that suggests giving a range is unnecessary, because the user has given a range.
-        notes = tuple(note for note in file.notes if not note.startswith(OFFER))
-        return loaded._replace(topology=with_range(file.topology, range_m), notes=notes)
+        return loaded._replace(topology=with_range(file.topology, range_m), notes=without_offer(file.notes))
     if entry is None:
         raise _missing(name)
     for option, value in options.items():
         raise ScenarioError(OPTIONS[option].flag, value, "a file", f"{name} is a built-in network")
     return Loaded(Builtin(kind="builtin", name=name, range_m=range_m or entry.range_m))
+
+
+def without_offer(notes: tuple[str, ...]) -> tuple[str, ...]:
+    """Return a file's notes without the suggested range, which is of no use if a range or a radio makes the links."""
+    return tuple(note for note in notes if not note.startswith(OFFER))
 
 
 def load_movements(given: Input, topology: Topology, seed: int) -> Loaded:

@@ -3,10 +3,17 @@
 from math import inf
 from typing import Any, NamedTuple
 
-from backend.choices import links
+from backend.choices import _slow_radio, links
 from backend.choices.answers import Chosen, Proposal, WayOut
 from backend.choices.power import suitable_power
-from backend.choices.remedies import WITHOUT_WEAK_LINKS, Remedy, check_measured, label, remedy_for
+from backend.choices.remedies import (
+    WITHOUT_HELLOS,
+    WITHOUT_WEAK_LINKS,
+    Remedy,
+    check_measured,
+    label,
+    remedy_for,
+)
 from backend.errors import Problem
 from backend.live import limits
 from backend.settings import Settings
@@ -46,6 +53,20 @@ def propose(
         scenario = load_scenario(document)
     except ScenarioError as error:
         return Proposal(problem=Problem(**error.as_dict()))
+    change, notes = _slow_radio.adapted(document, scenario) if chosen in ("network", "radio") else ({}, [])
+    if change:
+        scenario = load_scenario(document := document | change)
+    proposal = _proposal(document, scenario, chosen, settings, fit_power=fit_power)
+    proposal.change, proposal.notes = change | proposal.change, notes + proposal.notes
+    if proposal.way_out is not None:
+        proposal.way_out.change = change | proposal.way_out.change
+    return proposal
+
+
+def _proposal(
+    document: dict[str, Any], scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power: bool
+) -> Proposal:
+    """Return the proposal for a valid document that already suits the speed and the range of its radio."""
     try:
         setup, network, better_dbm = _accept(scenario, chosen, settings, fit_power=fit_power)
     except ScenarioError as error:
@@ -76,6 +97,9 @@ def propose(
     if route_warnings := links.weak_routes(setup):
         proposal.warnings += route_warnings
         proposal.way_out = _way_out(document, WITHOUT_WEAK_LINKS, chosen, settings)
+    if overload := _slow_radio.overload(setup):
+        proposal.warnings += overload
+        proposal.way_out = _way_out(document, WITHOUT_HELLOS, chosen, settings)
     # The preview of a file and the drawing editor show the partitions of an explicit network themselves.
     if chosen == "network" and not isinstance(scenario.topology, Explicit):
         proposal.warnings += links.of_range(network)
@@ -98,6 +122,7 @@ def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power
         check_measured(radio, network)
     if (
         isinstance(radio, Propagation)
+        and radio.usual_range_m is None  # else the network is adapted to the radio
         and (suitable_dbm := suitable_power(radio, network, scenario.seed)) != radio.tx_dbm
     ):
         if fit_power:

@@ -6,17 +6,22 @@ from typing import Any, NamedTuple
 from backend.choices.answers import Chosen
 from engine.core.errors import ScenarioError
 from engine.networks.network import Network
-from engine.networks.random_networks import Geometric, range_for_degree
+from engine.networks.random_networks import Geometric
 from engine.radios.ideal import IdealRadio
 from engine.radios.radio import Radio
 from engine.registry import protocol
-from engine.scenario.proposal import DURATION_S, PROTOCOL, proposed_workload
+from engine.scenario.proposal import (
+    DURATION_S,
+    MEAN_DEGREE,
+    NODES,
+    PROTOCOL,
+    SLOW_PROTOCOL,
+    proposed_topology,
+    proposed_workload,
+)
+from engine.scenario.proposal import MARGIN as MARGIN
 from engine.scenario.scenario import Scenario
 
-NODES, MEAN_DEGREE = 40, 8
-"""Of a network that replaces the user's."""
-MARGIN = 0.8
-"""Its links are this share of the radio's range long at most, because links near the full range lose many frames."""
 MEASURED_NETWORK = {"name": "Leipzig mesh", "topology": {"kind": "builtin", "name": "leipzig"}}
 NOT_MEASURED = "this network has no measured link qualities"
 
@@ -32,6 +37,7 @@ class Remedy(NamedTuple):
 
 
 WITHOUT_WEAK_LINKS = Remedy("", "with the unit-disk radio", {"radio": {"kind": "unit-disk"}})
+WITHOUT_HELLOS = Remedy("", "with managed flooding", {"protocol": {"name": SLOW_PROTOCOL}})
 
 
 def check_measured(radio: Radio, network: Network) -> None:
@@ -162,8 +168,9 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
         "mobility": {"kind": "static"},
     }
     if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
-        change["workload"] = proposed_workload(NODES).model_dump(mode="json", exclude_defaults=True)
-        change["duration_s"] = max(scenario.duration_s, DURATION_S)
+        scale = scenario.radio.time_scale
+        change["workload"] = proposed_workload(NODES, scale).model_dump(mode="json", exclude_defaults=True)
+        change["duration_s"] = max(scenario.duration_s, scale * DURATION_S)
     without_traffic = " without automatic traffic" if scenario.workload else ""
     traffic_phrase = " with sample traffic" if change["workload"] else without_traffic
     mobility = scenario.mobility.model_dump(mode="json")
@@ -178,7 +185,7 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
         phrase = f"a new run on the {MEASURED_NETWORK['name']}{traffic_phrase}"
         return Remedy(reason, phrase, change | MEASURED_NETWORK)
     else:
-        side_m = ceil(MARGIN * (scenario.radio.range_m() or 100.0) / range_for_degree(NODES, MEAN_DEGREE))
+        side_m = ceil(proposed_topology(scenario.radio).side_m)
     topology = {"kind": "geometric", "n": NODES, "mean_degree": MEAN_DEGREE, "side_m": side_m}
     phrase = f"a new run on a random network{traffic_phrase}"
     return Remedy(reason, phrase, change | {"name": Geometric.title, "topology": topology})

@@ -15,7 +15,7 @@ from typing import Any
 
 from backend._common.files import open_output, read_file
 from backend._common.input_options import FileFlag, Given, add_options, by_file, lists_formats
-from backend._common.inputs import Input, load_movements, load_network
+from backend._common.inputs import Input, load_movements, load_network, without_offer
 from backend._common.switching import EVENTS_PER_SLICE, play_to_end
 from backend._common.unwatched import CompilationNotice as CompilationNotice
 from backend._common.unwatched import needs_layout as needs_layout
@@ -29,15 +29,17 @@ from backend.terminal import clear_progress, gigabytes, seconds, show_progress
 from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
+from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT, by_memory
 from engine.documents.text import decoded
-from engine.run._radio_budget import percent
-from engine.run._report_types import Report
+from engine.documents.validation import load_part
+from engine.radios.ideal import IdealRadio
+from engine.radios.registry import load_radio
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.expectation import NAME
-from engine.scenario.proposal import proposed_scenario
-from engine.scenario.scenario import Scenario, load_scenario
+from engine.scenario.proposal import proposed_scenario, proposed_topology
+from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
 
 SILENT_S = 1.0
 """Shorter runs show no progress."""
@@ -53,6 +55,13 @@ def add_to(commands: Any) -> None:
         metavar="NAME_OR_FILE",
         help="simulate this network (a built-in name or a file); without a scenario, it runs "
         "PSVR 2 with sample traffic",
+    )
+    run.add_argument("--protocol", metavar="NAME", help="use this protocol, with its default parameters")
+    run.add_argument(
+        "--radio",
+        metavar="KIND_OR_JSON",
+        help='use this radio, such as lora or {"kind": "lora", "tx_dbm": 30}; without a scenario, the sample '
+        "traffic suits it, and so does the random network that is used without --topology",
     )
     run.add_argument(
         "--until", type=seconds, help="virtual seconds to simulate (default: the document's duration_s)"
@@ -119,7 +128,9 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
         if any(_is_same_file(name, given) for given in (args.file, args.topology, args.mobility)):
             raise ScenarioError(option, name, "another file", "this would overwrite an input of the run")
     with by_memory(args.memory or available_bytes()), ExitStack() as files:
-        scenario = read_scenario(args.file, args.topology, args.mobility, args.options)
+        scenario = read_scenario(
+            args.file, args.topology, args.mobility, args.options, protocol=args.protocol, radio=args.radio
+        )
         end_s = args.until or scenario.duration_s
         run = start_run(scenario, "all" if args.trace else "none", args.engine, "--engine", end_s)
         write_trace = _ignore
@@ -214,25 +225,31 @@ def _link(args: argparse.Namespace) -> int:
 
 
 def read_scenario(
-    name: str | None, topology: str | None = None, mobility: str | None = None, options: Iterable[Given] = ()
+    name: str | None,
+    topology: str | None = None,
+    mobility: str | None = None,
+    options: Iterable[Given] = (),
+    *,
+    protocol: str | None = None,
+    radio: str | None = None,
 ) -> Scenario:
-    """Read the scenario file `name`, and apply the given network and movements. Without a file, propose a scenario."""
+    """Read the scenario file `name`, and replace the given parts of it. Without a file, propose a scenario."""
     files = {
         field: file for field, file in (("topology", topology), ("mobility", mobility)) if file is not None
     }
     inputs = {
         field: Input(files[field], file_options) for field, file_options in by_file(options, files).items()
     }
-    if name is None and topology is None:
+    if name is None and topology is None and protocol is None and radio is None:
         raise ScenarioError(
             "file", "nothing", "a scenario document, or --topology NAME_OR_FILE", "nothing to simulate"
         )
-    scenario = None
-    if name is not None:
-        source_name = "standard input" if name == "-" else name
-        text, note = decoded(read_file(name, MAX_DOCUMENT), source_name, MAX_DOCUMENT)
-        print_notes([note] if note else [])
-        scenario = load_scenario(text, source_name)
+    scenario = None if name is None else _read_document(name)
+    model = None if radio is None else load_radio(_radio_settings(radio))
+    if scenario is None and topology is None:
+        scenario = proposed_scenario(proposed_topology(model or IdealRadio()), radio=model)
+    elif scenario is not None and model is not None:
+        scenario = scenario.model_copy(update={"radio": model})
     # The topology comes first, because a movement file refers to its nodes.
     for field, given in inputs.items():
         if field == "mobility" and scenario is not None:
@@ -240,16 +257,34 @@ def read_scenario(
         else:
             loaded = load_network(given)
         print_reading(given.shown, loaded.read_as)
-        print_notes(loaded.notes)
+        in_use = model if scenario is None else scenario.radio
+        print_notes(without_offer(loaded.notes) if in_use and in_use.needs_metres else loaded.notes)
         if scenario is None:
             # The delivery ratios in an edge list count as measured link qualities.
             has_ratios = loaded.format == "edgelist" and bool(getattr(loaded.topology, "quality", None))
-            scenario = proposed_scenario(loaded.topology, loaded.mobility, measured=has_ratios)
+            scenario = proposed_scenario(loaded.topology, loaded.mobility, measured=has_ratios, radio=model)
         else:
             moves = loaded.mobility or scenario.mobility
             scenario = scenario.model_copy(update={"topology": loaded.topology, "mobility": moves})
     assert scenario is not None
-    return scenario
+    if protocol is not None:
+        scenario = scenario.model_copy(
+            update={"protocol": load_part(ProtocolChoice, {"name": protocol}, "protocol")}
+        )
+    return scenario._with_default_side()
+
+
+def _read_document(name: str) -> Scenario:
+    """Read the scenario in the file of this name, or on standard input."""
+    source_name = "standard input" if name == "-" else name
+    text, note = decoded(read_file(name, MAX_DOCUMENT), source_name, MAX_DOCUMENT)
+    print_notes([note] if note else [])
+    return load_scenario(text, source_name)
+
+
+def _radio_settings(text: str) -> Any:
+    """Return the settings that the value of --radio stands for: a JSON object, or only the kind."""
+    return parse_json(text, "--radio") if text.lstrip().startswith("{") else {"kind": text}
 
 
 def _ignore(run: Run, records: list[Record]) -> None:

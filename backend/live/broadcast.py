@@ -272,7 +272,8 @@ class Broadcast:
     def _latest_warnings(self) -> list[str]:
         """Return the run's warnings, followed by a warning if the routes of the latest publications are unknown.
 
-        The run's warnings are cached, and recomputed only when its network, scenario, scheduling or overflows change.
+        The run's warnings are cached, and recomputed only when its network, scenario, scheduling or overflows change,
+        and at growing intervals on a shared medium.
         """
         simulation = self.run.simulation
         # This sum changes when a command on a message in flight has had no effect, or has reordered messages.
@@ -291,6 +292,8 @@ class Broadcast:
             events_reached,
             self.run.overflows(),
             len(self.run._code_warnings),
+            # The load of a shared medium is estimated again whenever the run's time has doubled.
+            scenario.radio.shares_medium and int(self.run.now).bit_length(),
         )
         if cache_key != self._warned_of:
             self._warned_of, self._warnings = cache_key, self.run.warnings(horizon_s)

@@ -4,10 +4,11 @@ import logging
 import os
 from argparse import ArgumentTypeError
 from collections.abc import Callable, Mapping
+from contextlib import suppress
 from typing import Any
 
 from backend._common.input_options import OPTIONS, Given, by_file
-from backend._common.inputs import Input, Loaded, load_movements, load_network, with_range
+from backend._common.inputs import Input, Loaded, load_movements, load_network, with_range, without_offer
 from backend.errors import Refusal
 from backend.python import frames
 from backend.python.graphs import ignored_link_properties, is_graph
@@ -19,6 +20,7 @@ from engine.documents.wording import one_of
 from engine.networks.explicit import Explicit
 from engine.networks.formats.ratios import _NEEDS_MEASURED
 from engine.networks.topology import load_topology
+from engine.radios.registry import load_radio
 
 log = logging.getLogger("ringcast")
 
@@ -44,6 +46,7 @@ class Inputs:
         self._labels, self._convert = labels, convert
         self._warned: set[str] = set()
         self._is_measured = False  # whether the document's radio applies the delivery ratios of links
+        self._makes_links = False  # whether the document's radio derives the links from positions
 
     def fields(self, given: Mapping[str, Any], inherited: Any = None) -> dict[str, Any]:
         """Return the converted fields `topology` and `mobility`, from these two fields and the file options in `given`.
@@ -55,6 +58,8 @@ class Inputs:
         if (radio := given.get("radio")) is not None:
             kind = radio.get("kind") if isinstance(radio, Mapping) else radio
             self._is_measured = isinstance(kind, str) and kind == "measured"
+            with suppress(ScenarioError):  # the document's loader reports an unknown kind
+                self._makes_links = isinstance(kind, str) and load_radio({"kind": kind}).needs_metres
         mobility = given.get("mobility")
         if mobility is None and is_file(inherited):
             mobility = inherited
@@ -125,7 +130,7 @@ class Inputs:
         """Return the loaded topology and mobility as JSON data, and issue the loader's notes as warnings."""
         if loaded.read_as:
             log.info("%s: %s", file.name, loaded.read_as)
-        for note in loaded.notes:
+        for note in without_offer(loaded.notes) if self._makes_links else loaded.notes:
             # The advice to use the measured radio is unnecessary if the scenario uses it already.
             if not (self._is_measured and note == _NEEDS_MEASURED):
                 self._warn(f"{file.name}: {with_keywords(note)}")

@@ -61,6 +61,8 @@ class Converter:
             return as_topology(value, self.labels, path)
         if is_frame(value):
             value = as_rows(value, path)
+        if path == "radio" and isinstance(value, str):
+            value = {"kind": value}
         if PROTOCOL_NAME.fullmatch(path):
             value = self._registered(value, path)
         value = self._named_protocol(value, path) if PROTOCOL.fullmatch(path) else builtin(value)

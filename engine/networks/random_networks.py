@@ -71,7 +71,10 @@ class Geometric(Source):
     range_m: Metres | None = Field(
         default=None, description="instead of the mean degree: nodes up to this far apart are linked"
     )
-    side_m: Metres = Field(default=1000.0, description="side of the square; with `mean_degree`, a long-range radio has a larger default")
+    side_m: Metres = Field(
+        default=1000.0,
+        description="side of the square; with `mean_degree`, a long-range radio has a larger default",
+    )
     allow_disconnected: Boolean = Field(
         default=False,
         description="take the first network drawn; otherwise draw until one is connected, unless nodes are mobile",

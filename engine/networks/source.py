@@ -39,7 +39,9 @@ class Source(Variant):
         network = self.build()
         positions = network.positions
         longest = max((dist(positions[a], positions[b]) for a, b in network.links), default=link_m)
-        x, y = (tuple(round(value * link_m / longest, 1) for value in axis) for axis in (network.x, network.y))
+        x, y = (
+            tuple(round(value * link_m / longest, 1) for value in axis) for axis in (network.x, network.y)
+        )
         return replace(network, x=x, y=y, metric=True)
 
     def for_moving_nodes(self) -> Self:

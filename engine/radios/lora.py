@@ -9,6 +9,7 @@ Meshtasticator (path loss, carrier sense), and Bor et al., MSWiM 2016 (capture).
 
 import math
 from collections.abc import Sequence
+from itertools import count
 from types import ModuleType
 from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Literal, NamedTuple
 
@@ -30,6 +31,8 @@ _SENSED_DB, _IGNORED_DB = 3.0, 6.0  # below the sensitivity
 _DETECTION_SYMBOLS = 2.5
 _SWITCHING_MS = 7.6  # the rest of a slot: propagation, turning around and processing
 _JITTER_SLOTS = 8
+_BUSY_ATTEMPTS = 8  # as on the other radios
+_FAST_FRAME_S = 0.1
 _NO_NOISE_MW = 1e-40  # noise acts only through the sensitivity, but the medium divides by this power
 _FATAL_HAZARD = 1e12  # for each bit, so that even the shortest overlap destroys a frame
 
@@ -79,7 +82,7 @@ class LoRa(Propagation):
         )
         for name, (title, summary, modulation) in _PRESETS.items()
     )
-    sample_s = 2.0  # a hop takes seconds
+    usual_range_m = 1_300.0  # of Long Fast
 
     kind: Literal["lora"]
     preset: Literal["long-fast", "short-fast", "medium-fast", "long-slow", "meshcore"] = Field(
@@ -171,6 +174,17 @@ class LoRa(Propagation):
             _JITTER_SLOTS * self.slot_s if self.jitter_s is None else self.jitter_s,
             self.publication_s if self.backoff_s is None else self.backoff_s,
         )
+
+    @property
+    def busy_attempts(self) -> int:
+        """The attempts under load. The many further `backoffs` only keep the radio from giving up."""
+        return min(_BUSY_ATTEMPTS, 1 + self.backoffs)
+
+    @property
+    def time_scale(self) -> int:
+        """The air time of a publication as a multiple of what the fixed times allow for, raised to a round number."""
+        factors = (digit * 10**k for k in count() for digit in (1, 2, 5))
+        return next(factor for factor in factors if self.publication_s <= factor * _FAST_FRAME_S)
 
     @property
     def ack_bits(self) -> int:

@@ -89,10 +89,15 @@ class SharedMedium(Radio):
         return self.air_time_s(_SLOT_BYTES)
 
     @property
+    def busy_attempts(self) -> int:
+        """The number of attempts to send that `slow_hop_s` allows for."""
+        return 1 + self.backoffs
+
+    @property
     def slow_hop_s(self) -> float:
         """The time to send a publication that finds the medium busy at every attempt."""
         jitter_s, backoff_s = self.waits_s
-        return jitter_s + (1 + self.backoffs) * (backoff_s + self.publication_s)
+        return jitter_s + self.busy_attempts * (backoff_s + self.publication_s)
 
     @property
     def ack_bits(self) -> int:

@@ -182,7 +182,7 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
     table_warnings = (*run._overflow_warnings().values(), *run.sizes.warnings())
     table_warnings += tuple(long_frame_warnings(run.simulation))
     too_early = early_warnings(run._setup, run.scenario)
-    of_run = (*run._code_warnings.texts(), *table_warnings, *run._of_clients(), *too_early)
+    of_run = (*run._code_warnings.texts(), *table_warnings, *run._of_clients(), *too_early, *run._of_radio())
     warnings = [f"{text}." for text in of_run] + books_of(run).warnings()
     warnings += measured.window.radio_budget.warnings(run.network.names)
     return {

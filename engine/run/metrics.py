@@ -315,9 +315,9 @@ def _most_hops(results: Results) -> int | None:
 
 
 def _late(results: Results) -> float | None:
-    """Return the share of deliveries that took longer than LATE_S, or None without deliveries."""
-    delays_s = results.delays_s
-    return sum(delay_s > LATE_S for delay_s in delays_s) / len(delays_s) if delays_s else None
+    """Return the share of deliveries that took longer than the radio's LATE_S, or None without deliveries."""
+    delays_s, late_s = results.delays_s, results.run._scaled(LATE_S)
+    return sum(delay_s > late_s for delay_s in delays_s) / len(delays_s) if delays_s else None
 
 
 def _sent_by(results: Results) -> Mapping[str, float]:
@@ -379,7 +379,7 @@ METRICS = (
     ),
     Metric(
         "late_ratio", "share of late deliveries", "Outcome", "less", _late, unit="%", counted=False,
-        help=f"More than {LATE_S:g} s after publication, for example because a node stored it.",
+        help=f"More than {LATE_S:g} s after publication (longer on LoRa), for example because a node stored it.",
         of_delivered=True, covers="publications", moment="slowest",
     ),
     Metric(

@@ -108,7 +108,7 @@ class ScenarioDemand:
     def hop_s(self) -> float:
         """The seconds that a message takes to a neighbour if the medium is free."""
         radio = self._scenario.radio
-        return radio.slow_hop_s / (1 + radio.backoffs if isinstance(radio, SharedMedium) else 1)
+        return radio.slow_hop_s / (radio.busy_attempts if isinstance(radio, SharedMedium) else 1)
 
     @cached_property
     def movers(self) -> int:

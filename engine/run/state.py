@@ -17,7 +17,8 @@ from engine.core.promises import Assumption
 from engine.core.simulator import JITTER
 from engine.registry import warnings
 from engine.run import views
-from engine.run._long_frames import long_frame_warnings
+from engine.run._overload import overload_warnings
+from engine.run._radio_fit import fit_warnings
 from engine.run.copies import Copies, find_copies, shows_all_copies
 from engine.run.deliveries import Publication
 from engine.run.recoveries import Recoveries
@@ -248,7 +249,7 @@ class RunState:
         of_parameters += early_warnings(self._setup, self.scenario)
         of_order = [broken] if (broken := self.broken_assumption()) else []
         of_tables = list(self._overflow_warnings().values())
-        of_run = of_tables + of_network + of_order + self._without_effect()
+        of_run = of_tables + of_network + of_order + self._without_effect() + self._of_radio()
         return self._code_warnings.texts() + of_document + of_parameters + of_run
 
     @property
@@ -281,6 +282,11 @@ class RunState:
     def _of_weak_links(self) -> list[str]:
         """The warnings about nodes that weak links make unreachable."""
         return threshold_warnings(self._setup)
+
+    def _of_radio(self) -> list[str]:
+        """Return warnings if the radio does not suit the network, the workload or the protocol's periodic messages."""
+        of_scenario = fit_warnings(self.scenario, self._setup.first_network)
+        return of_scenario + overload_warnings(self.simulation, self.params)
 
     def _of_clients(self) -> list[str]:
         """Return a warning if a mobile client has left the range of all routers, but its link keeps working anyway."""

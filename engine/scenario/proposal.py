@@ -7,9 +7,12 @@ from math import ceil, sqrt
 
 from engine.mobility.static import Static
 from engine.mobility.trace import Trace
+from engine.networks.random_networks import Geometric
 from engine.networks.topology import Topology
 from engine.radios.ideal import IdealRadio
 from engine.radios.measured import Measured
+from engine.radios.radio import Radio
+from engine.radios.registry import AnyRadio
 from engine.scenario.scenario import ProtocolChoice, Scenario
 from engine.scenario.workload import Workload
 
@@ -17,36 +20,58 @@ PROTOCOL = "psvr2"
 DURATION_S = 300.0
 MOST_PUBLISHERS = 3
 START_S = 30.0  # by then most networks have built their ring
+RATE_PER_S = 0.1
+SLOW_PROTOCOL = "managed-flooding"
+"""The protocol for a radio with a long range, whose channel is too slow for hellos."""
+NODES, MEAN_DEGREE = 40, 8
+"""Of a proposed network."""
+MARGIN = 0.8
+"""Its links are this share of the radio's range long at most, because links near the full range lose many frames."""
 
 
-def proposed_workload(nodes: int) -> Workload:
-    """Return a workload with √`nodes` subscribers and up to three publishers, which each publish every ten seconds."""
+def proposed_workload(nodes: int, time_scale: int = 1) -> Workload:
+    """Return a workload with √`nodes` subscribers and up to three publishers, which each publish every ten seconds.
+
+    `time_scale` is that of the radio, and lengthens this period.
+    """
     return Workload(
         subscribers=ceil(sqrt(nodes)),
         publishers=min(MOST_PUBLISHERS, ceil(nodes / 10)),
         publications="periodic",
-        rate_per_s=0.1,
+        rate_per_s=RATE_PER_S / time_scale,
         subscribe_s=2.0,
         start_s=START_S,
     )
 
 
+def proposed_topology(radio: Radio) -> Geometric:
+    """Return a random network of several hops that suits the radio's range."""
+    topology = Geometric(kind="geometric", n=NODES, mean_degree=MEAN_DEGREE)
+    return topology.model_copy(update={"side_m": topology.side_for(MARGIN * (radio.range_m() or 100.0))})
+
+
 def proposed_scenario(
-    topology: Topology, mobility: Trace | None = None, *, measured: bool = False
+    topology: Topology,
+    mobility: Trace | None = None,
+    *,
+    measured: bool = False,
+    radio: AnyRadio | None = None,
 ) -> Scenario:
     """Return a five-minute scenario with PSVR 2 on this topology.
 
-    The radio is ideal, unless `measured` is set or the network has a lossy trace; then it is the radio `measured`.
+    By default the radio is ideal, unless `measured` is set or the network has a lossy trace; then it is the radio
+    `measured`. A slow radio gets a longer scenario with managed flooding.
     """
     network = topology.build(1, drawn=False)
+    if radio is None:
+        is_measured = measured or network.has_lossy_trace
+        radio = Measured(kind="measured", delay_s=0.12) if is_measured else IdealRadio(delay_s=0.12)
     return Scenario(
         version=1,
         topology=topology,
-        radio=Measured(kind="measured", delay_s=0.12)
-        if measured or network.has_lossy_trace
-        else IdealRadio(delay_s=0.12),
+        radio=radio,
         mobility=mobility or Static(),
-        protocol=ProtocolChoice(name=PROTOCOL),
-        workload=proposed_workload(network.n),
-        duration_s=DURATION_S,
+        protocol=ProtocolChoice(name=SLOW_PROTOCOL if radio.usual_range_m else PROTOCOL),
+        workload=proposed_workload(network.n, radio.time_scale),
+        duration_s=DURATION_S * radio.time_scale,
     )

@@ -131,6 +131,12 @@ class Scenario(Part):
             return topology.side_for(range_m)
         return None
 
+    def _with_default_side(self) -> Scenario:
+        """Return the scenario with the `side_m` that suits its radio, unless its document has that field."""
+        if "side_m" in self.topology.model_fields_set or (side_m := self._default_side_m) is None:
+            return self
+        return self.model_copy(update={"topology": self.topology.model_copy(update={"side_m": side_m})})
+
     def without_link_selection(self) -> Scenario:
         """Return a copy with `link_selection` off, or this scenario if none of its runs can have weak links."""
         if not any(self.of(variant).may_have_weak_links for variant in (Variant(), *self.compare)):
@@ -207,9 +213,7 @@ def load_scenario(data: bytes | str | dict[str, Any], what: str = "scenario") ->
     if scenario.warmup_s >= scenario.duration_s:
         allowed = f"less than duration_s, which is {scenario.duration_s:g}"
         raise ScenarioError("warmup_s", scenario.warmup_s, allowed, "the warm-up leaves no time to measure")
-    if "side_m" not in scenario.topology.model_fields_set and (side_m := scenario._default_side_m):
-        return scenario.model_copy(update={"topology": scenario.topology.model_copy(update={"side_m": side_m})})
-    return scenario
+    return scenario._with_default_side()
 
 
 def load_event(data: dict[str, Any]) -> AnyCommand:

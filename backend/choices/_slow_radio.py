@@ -1,0 +1,60 @@
+"""Adapts a scenario's defaults to a slow radio with a long range, and warns of hellos that would overload it."""
+
+from typing import Any
+
+from engine.core.meter import frame_sizes
+from engine.networks.random_networks import Geometric
+from engine.run._overload import OVERLOAD
+from engine.run.setup import Setup
+from engine.scenario.proposal import DURATION_S, RATE_PER_S, proposed_workload
+from engine.scenario.scenario import Scenario
+from engine.scenario.workload import Workload
+
+
+def adapted(document: dict[str, Any], scenario: Scenario) -> tuple[dict[str, Any], list[str]]:
+    """Return the top-level fields with which default sizes, traffic and duration suit the radio, and notes on them."""
+    topology, workload, scale = scenario.topology, scenario.workload, scenario.radio.time_scale
+    change: dict[str, Any] = {}
+    notes = []
+    # Mobile nodes would gather in the field of their own model, so their network keeps its size.
+    is_default = (
+        isinstance(topology, Geometric) and topology.side_m == Geometric.model_fields["side_m"].default
+    )
+    if is_default and not scenario.mobility.moves and (side_m := scenario._default_side_m):
+        change["topology"] = {**document["topology"], "side_m": side_m}
+        notes.append(f"The network is {side_m / 1000:.1f} km wide, to suit the range of this radio.")
+    if workload is not None and _is_sample(workload) and workload.rate_per_s > RATE_PER_S / scale:
+        change["workload"] = {**document["workload"], "rate_per_s": RATE_PER_S / scale}
+        notes.append(
+            f"Each publisher publishes about every {scale / RATE_PER_S:g} s, because frames are slow."
+        )
+        if workload.end_s is None and scenario.duration_s < scale * DURATION_S:
+            change["duration_s"] = scale * DURATION_S
+    return change, notes
+
+
+def _is_sample(workload: Workload) -> bool:
+    """Return whether a workload has the default rate, or the timing of the sample traffic of some radio."""
+    sample = proposed_workload(1)
+    timing = ("publications", "subscribe_s", "start_s")
+    is_timed_alike = all(getattr(workload, name) == getattr(sample, name) for name in timing)
+    return workload.rate_per_s == RATE_PER_S or (is_timed_alike and workload.rate_per_s < RATE_PER_S)
+
+
+def overload(made: Setup) -> list[str]:
+    """Return a warning if even the smallest frames, sent by the protocol's lowest layer, overload this slow radio."""
+    radio, spec = made.scenario.radio, made.protocol
+    # The timers of the lowest layer, such as hellos, send whether or not anything has changed.
+    names = next((layer.every.values() for layer in spec.layers if layer.every), ())
+    if radio.usual_range_m is None or not names:
+        return []
+    name = min(names, key=made.params.__getitem__)
+    frame_s = radio.air_time_s(
+        min(size for _, size, _ in frame_sizes(spec, radio.medium(0, [[]], [(0.0, 0.0, 0.0)])))
+    )
+    if (1 + max(map(len, made.first_network.adjacency))) * frame_s <= OVERLOAD * made.params[name]:
+        return []
+    return [
+        f"{spec.title} sends control messages every {made.params[name]:g} s, and each takes at least {frame_s:.2g} s "
+        "on this radio. They would overload the channel, so most publications would be lost."
+    ]
