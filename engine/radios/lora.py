@@ -32,7 +32,8 @@ _DETECTION_SYMBOLS = 2.5
 _SWITCHING_MS = 7.6  # the rest of a slot: propagation, turning around and processing
 _JITTER_SLOTS = 8
 _BUSY_ATTEMPTS = 8  # as on the other radios
-_FAST_FRAME_S = 0.1
+_WINDOW_SLOTS = 256  # the firmware's largest contention window
+_FAST_FRAME_S, _FAST_WINDOW_S = 0.1, 1.0  # what the fixed times allow for without a factor
 _NO_NOISE_MW = 1e-40  # noise acts only through the sensitivity, but the medium divides by this power
 _FATAL_HAZARD = 1e12  # for each bit, so that even the shortest overlap destroys a frame
 
@@ -182,9 +183,10 @@ class LoRa(Propagation):
 
     @property
     def time_scale(self) -> int:
-        """The air time of a publication as a multiple of what the fixed times allow for, raised to a round number."""
+        """A round factor with which the fixed times allow for a publication's air time and for the longest backoff."""
+        needed = max(self.publication_s / _FAST_FRAME_S, _WINDOW_SLOTS * self.slot_s / _FAST_WINDOW_S)
         factors = (digit * 10**k for k in count() for digit in (1, 2, 5))
-        return next(factor for factor in factors if self.publication_s <= factor * _FAST_FRAME_S)
+        return next(factor for factor in factors if factor >= needed)
 
     @property
     def ack_bits(self) -> int:
