@@ -56,6 +56,13 @@ describe('the paths of publications', () => {
     expect(shownAt(99)).toEqual([1, 1, 3, 1])
   })
 
+  it('stay during the long waits of a slow radio', () => {
+    const { paths, send, read } = setUp()
+    paths.lingers = 10
+    send(1, 3, 4, 1)
+    expect([10, 60, 82].map((now) => (read(now), paths.strength))).toEqual([1, 1, 0])
+  })
+
   it('collect the hops of the latest publication and leave subscriptions out', () => {
     const { paths, send, read } = setUp()
     send(1, 3, 4, 1)

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from backend.live.roles import special_nodes
+from backend.live.roles import listed_nodes, special_nodes, waiting_nodes
 from engine.plugins.starting_point import copy_of
 from engine.registry import BUILT_IN, register
 from engine.run.run import Run
@@ -82,3 +82,21 @@ def test_no_broker_is_marked_on_the_map_for_a_protocol_copy_with_another_hash_fu
 
 def test_no_broker_is_marked_on_the_map_for_a_protocol_without_hashed_brokers() -> None:
     assert special_nodes(played("flooding")) == []
+
+
+def test_the_map_marks_routers_mute_nodes_and_a_node_that_waits_on_a_slow_radio() -> None:
+    document = {
+        "version": 1,
+        "topology": {"kind": "line", "n": 4},
+        "radio": {"kind": "lora", "shadowing_db": 0},
+        "protocol": {"name": "managed-flooding", "params": {"routers": ["2"], "mute": ["3"]}},
+        "events": [{"t": 1, "do": "publish", "node": "0", "channel": "news"}],
+        "duration_s": 30,
+    }
+    run = Run(load_scenario(document))
+    assert [(found.node, found.role) for found in listed_nodes(run)] == [("2", "router"), ("3", "mute")]
+    # The frame has arrived after at most 7 slots and 0.68 s. A client then waits at least 16 slots of 28 ms.
+    run.advance(1.95)
+    assert waiting_nodes(run) == ["1"]
+    run.advance(30)
+    assert waiting_nodes(run) == []

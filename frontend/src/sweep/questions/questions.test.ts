@@ -7,7 +7,7 @@ import { questionsAbout } from './questions'
 import { shapeOf } from './situation'
 
 /** Returns the question about loss for a protocol that declares these loss rates. */
-function aboutLoss(name: string, losses: number[]) {
+function aboutLoss(name: string, losses: number[], timeScale = 1) {
   const services = ['publish', 'subscribe', 'unsubscribe']
   const declared = {
     name,
@@ -27,6 +27,7 @@ function aboutLoss(name: string, losses: number[]) {
     schema: { properties: {}, $defs: {} } as Schema,
     judged: false,
     now: 0,
+    timeScale,
     network: shapeOf(worldOf(['0', '1'], [[0, 1]])),
     written: null,
   })[0]!
@@ -40,5 +41,13 @@ describe('the question about loss', () => {
     const { document, varies } = aboutLoss(name, values)
     expect(document.axes).toEqual([{ path: 'radio.loss', values }])
     expect(varies).toContain(range)
+  })
+
+  it('keeps the publications of a slow radio apart, and waits for the last publication', () => {
+    const { base } = aboutLoss('mine', [0, 0.5], 10).document
+    const traffic = base['workload'] as { rate_per_s: number; end_s: number }
+    // On LoRa Long Fast, whose time scale is 10, one hop can take 8 s and a publication crosses up to four links.
+    expect(traffic.rate_per_s).toBeLessThan(1 / 25)
+    expect(Number(base.duration_s) - traffic.end_s).toBeGreaterThanOrEqual(32)
   })
 })
