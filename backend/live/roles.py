@@ -96,7 +96,7 @@ def listed_nodes(run: Run) -> list[SpecialNode]:
 def waiting_nodes(run: Run) -> list[str]:
     """Return the ids of the nodes that have a timer with a publication, if the radio is so slow that waits are visible."""
     nodes, simulation = run.protocol.nodes, run.simulation
-    if nodes.declares_timers or run.scenario.radio.time_scale == 1 or run.network.n > MOST_NODES:
+    if nodes.declares_timers or run.scenario.radio.time_scale == 1 or len(run.network.ids) > MOST_NODES:
         return []
     state = simulation.state()
     return [

@@ -80,7 +80,7 @@ PLAIN_START = TypeAdapter(Start)
 
 
 def usual_speed(scenario: Scenario) -> float:
-    """Return the speed of a new session, at which a frame of a slow radio is in flight for about a third of a second."""
+    """Return the speed of a new session, at which the hops of a slow radio follow each other within seconds."""
     return max(1.0, scenario.radio.time_scale / 5)
 
 

@@ -78,7 +78,7 @@
     <h2 class="heading">{radio.preset?.title}</h2>
     <p class="about">{isPreset ? radio.preset?.summary : radio.model?.about}</p>
   </div>
-  {#if summary && !verdict?.problem}
+  {#if summary && (!verdict?.problem || radio.model?.schema.usual_range_m)}
     <p class="help">
       {summary}
       {#if power !== null}
