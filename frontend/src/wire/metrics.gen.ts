@@ -73,7 +73,7 @@ export const METRICS = {
     "better": "less",
     "unit": "%",
     "counted": false,
-    "help": "More than 1 s after publication, for example because a node stored it.",
+    "help": "More than 1 s after publication (longer on LoRa), for example because a node stored it.",
     "family": "",
     "of_delivered": true,
     "is_offered": true,

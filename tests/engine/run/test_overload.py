@@ -1,0 +1,146 @@
+"""Tests the warning about periodic messages that overload the channel."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+import ringcast
+from engine.run.batch import results
+from engine.run.report import run_report
+from ringcast import Protocol, message
+from tests.engine.support import play
+
+TOWN = Path(__file__).parents[1] / "protocols" / "meshtasticator" / "town-20.csv"
+SLOW_RADIO = {
+    "kind": "log-distance",
+    "bitrate_bps": 1000,
+    "tx_dbm": 30,
+    "path_loss_db": 13.15,
+    "exponent": 4.49,
+    "shadowing_db": 0,
+    "noise_dbm": -140,
+    "sensitivity_dbm": -131.5,
+    "carrier_sense_dbm": -134.5,
+}
+
+
+def overloads(warnings):
+    return [text for text in warnings if "overload the channel" in text]
+
+
+def advised(text):
+    return {name: float(value) for name, value in re.findall(r"(\w+) to ([\d.]+) s", text)}
+
+
+def grid(protocol, radio, duration_s, **params):
+    topology, choice = {"kind": "grid", "n": 9}, {"name": protocol, "params": params}
+    return play(
+        {"version": 1, "topology": topology, "radio": radio, "protocol": choice, "duration_s": duration_s}
+    )
+
+
+@pytest.mark.slow
+def test_following_the_advice_restores_flooding_at_one_kilobit():
+    def town(**params):
+        workload = {"publishers": 3, "subscribers": 20, "rate_per_s": 0.005, "start_s": 200}
+        protocol = {"name": "flooding", "params": params}
+        return ringcast.run(
+            topology=TOWN,
+            radio=SLOW_RADIO,
+            protocol=protocol,
+            workload=workload,
+            duration_s=900,
+            engine="interpreted",
+        ).report
+
+    with pytest.warns(UserWarning, match="mostly HELLO, overload the channel"):
+        before = town()
+    (warning,) = before["warnings"]
+    assert advised(warning).keys() == {"hello_s", "hello_timeout_s"}
+    after = town(**advised(warning))
+    assert after["warnings"] == []
+    assert before["delivery"]["delivered"] < 0.35 * before["delivery"]["expected"]
+    assert after["delivery"]["delivered"] > 0.7 * after["delivery"]["expected"]
+
+
+@pytest.mark.parametrize(("bitrate_bps", "is_overloaded"), [(3_000, True), (6_000, False)])
+def test_the_limit_is_a_quarter_of_the_air_time(bitrate_bps, is_overloaded):
+    """The centre and its four neighbours each send a hello of about 26 bytes a second, which is 1,040 bit/s."""
+    run = grid("flooding", {"kind": "unit-disk", "bitrate_bps": bitrate_bps}, 30)
+    found = overloads(run_report(run)["warnings"])
+    assert len(found) == is_overloaded
+    assert results(run)["warnings"] == (f"{found[0]}." if found else None)
+    for text in found:
+        assert "around node 4" in text
+        assert int(re.search(r"about (\d+) %", text)[1]) == pytest.approx(100 * 1040 / bitrate_bps, rel=0.15)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("protocol", ["psvr", "psvr2", "shen", "source-trees", "brokers", "spine", "rb"])
+def test_the_advised_periods_are_valid_and_end_the_overload(protocol):
+    radio = {"kind": "unit-disk", "bitrate_bps": 5000}
+    (warning,) = grid(protocol, radio, 60).warnings()
+    assert grid(protocol, radio, 300, **advised(warning)).warnings() == []
+
+
+def test_a_period_above_its_limit_gets_another_remedy():
+    (warning,) = overloads(grid("flooding", {"kind": "lora", "preset": "long-slow"}, 100).warnings())
+    assert re.search(
+        r"hello_s would have to be about \d+ s, but can be at most 60 s.*managed-flooding", warning
+    )
+
+
+class Beats(Protocol):
+    beat_s: float = 2.0
+
+    def start(self):
+        self.every(self.beat_s, self.tick)
+        self.every(0.5, self.think)
+
+    def publish(self, p):
+        self.deliver(p)
+
+    def think(self):
+        self.count("thoughts")
+
+    def tick(self):
+        self.all.beat("x" * 100)
+
+    @message
+    def beat(self, sender, text: str):
+        self.count("beats")
+
+
+class FixedBeats(Beats):
+    def start(self):
+        self.every(1, self.all.beat, "x")
+
+
+class LambdaBeats(Beats):
+    def start(self):
+        self.every(1, lambda: self.all.beat("x"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("cls", "period"),
+    [(Beats, "beat_s"), (FixedBeats, "the period of self.all.beat"), (LambdaBeats, "the period of lambda")],
+)
+def test_only_the_sending_timer_of_a_class_is_named(cls, period):
+    with pytest.warns(UserWarning, match=rf"mostly BEAT, overload the channel.*Raise {period} to \d+ s$"):
+        ringcast.run(topology={"kind": "grid", "n": 9}, radio="lora", protocol=cls, duration_s=60)
+
+
+def test_publications_are_not_blamed_on_the_hellos():
+    document = {
+        "version": 1,
+        "topology": {"kind": "grid", "n": 9},
+        "protocol": {"name": "flooding"},
+        "duration_s": 20,
+        "radio": {"kind": "unit-disk", "bitrate_bps": 10_000},
+        "workload": {"rate_per_s": 5, "start_s": 4},
+    }
+    run = play(document)
+    assert results(run)["most_air_time_share"] > 0.1
+    assert overloads(run.warnings()) == []
