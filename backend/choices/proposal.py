@@ -156,6 +156,9 @@ def _way_out(
         except ScenarioError as error:
             remedy = remedy_for(error, scenario, chosen)
         else:
+            if chosen != "protocol" and _slow_radio.overload(setup):
+                remedy = WITHOUT_HELLOS
+                continue
             change |= _with_later_traffic(document | change, setup)
             return WayOut(label=label(applied), change=change | _with_power(document | change, power))
     return None
