@@ -71,7 +71,6 @@ PROTOCOLS: dict[str, ProtocolSpec] = {
         SOURCE_TREES,
         FLOODING,
         MPL,
-        _MANAGED_FLOODING,
         TOKEN_RING,
         HASH,
         SB,
@@ -83,6 +82,7 @@ PROTOCOLS: dict[str, ProtocolSpec] = {
         PHOENIX,
         MFT,
         AODV,
+        _MANAGED_FLOODING,
     )
 }
 BUILT_IN = dict(PROTOCOLS)

@@ -15,6 +15,7 @@ Deviations, because these rules of the firmware are omitted:
 
 Weaknesses: a silent node may be the only path to a subscriber, and a publication crosses at most `hop_limit` + 1 links.
 A node that has forgotten a publication, after a restart or `HISTORY` newer publications, delivers a late copy again.
+Under overload the queue grows, and publications come ever later.
 """
 
 from typing import Annotated

@@ -27,7 +27,7 @@ def replayed(peer):
     events = [subscribe(node["id"]) for node in nodes]
     same_run = {key: peer[key] for key in ("layout", "period_s", "seed")}
     events += [publish(x["node"], float(x["t"])) for x in rows("publications", **same_run)]
-    topology = {"kind": "explicit", "nodes": nodes}
+    topology = {"kind": "explicit", "nodes": nodes, "unit": "m"}
     settings = {"radio": {"kind": "lora", "tx_dbm": 30, "shadowing_db": 0}, "seed": int(peer["seed"])}
     run = play(document_of("managed-flooding", topology, events, int(peer["duration_s"]) + 300, **settings))
     published = len(run.publications)
