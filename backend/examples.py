@@ -56,6 +56,7 @@ SWEEPS = {
     "a real testbed.",
     "protocols-weak": "Weak, asymmetric links without automatic link selection, so that trees and rings use them too.",
     "protocols-lossy": "Each protocol's delivery ratio and cost on links that all lose 30 % of their frames.",
+    "protocols-lora": "The delivery ratio, air time and delay of managed flooding and four other protocols on LoRa.",
     "everybody-walks": "The table of the MFT paper: brokers, subscribers and publishers are all mobile, in five "
     "network sizes and at five speeds. The figures mft-2 to mft-5 show these runs.",
     "density": "PSVR and a single tree in random networks with more and more links, and with loss.",

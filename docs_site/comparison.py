@@ -1,7 +1,9 @@
 """Generates the tables that compare all protocols from the data of the figure `systems`, with links to the runs."""
 
 import csv
+from collections.abc import Sequence
 
+from backend.research import _lora_comparison as lora
 from backend.research.figures.systems_runs import COLUMNS, Point, has_access_links, points, sweep
 from backend.research.system_sweeps import DEFAULT, FIRST, RATES, RATES_PER_S, SEEDS, SETTINGS, label
 from backend.settings import ROOT
@@ -22,8 +24,8 @@ Cells = dict[tuple[Point, str], dict[str, str]]
 def tables() -> str:
     """A table for each sweep, as Markdown."""
     cells: Cells = {}
-    with (ROOT / "docs" / "figures" / "systems.csv").open(encoding="utf-8") as file:
-        for row in csv.DictReader(file):
+    for path in (ROOT / "docs" / "figures" / "systems.csv", lora.DATA):
+        for row in csv.DictReader(path.read_text("utf-8").splitlines()):
             rate = float(row["rate_per_s"]) if row["rate_per_s"] else None
             cells[Point(row["sweep"], row["series"], row["parameters"], rate), row["metric"]] = row
     return blocks(
@@ -31,16 +33,16 @@ def tables() -> str:
             section(
                 f"### {setting.heading}",
                 f"`examples/sweeps/{name}.json`",
-                _rates(cells) if name == RATES else _table(name, cells),
+                _rates(cells) if name == RATES else _table(name, cells, setting.columns),
                 *([FREE_LINKS] if any(has_access_links(name, p.system) for p in points(name)) else []),
             )
             for name, setting in SETTINGS.items()
-        )
+        ),
+        section("### LoRa", f"`examples/sweeps/{lora.FILE}.json`", _table(lora.FILE, cells, lora.METRICS)),
     )
 
 
-def _table(file: str, cells: Cells) -> str:
-    metrics = SETTINGS[file].columns
+def _table(file: str, cells: Cells, metrics: Sequence[str]) -> str:
     rows = [
         [
             _name(point),

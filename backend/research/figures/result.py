@@ -119,20 +119,22 @@ class FigureResult:
         """Write NAME.csv, NAME.svg and NAME.verdict.json, and return their paths. Equal results give identical files."""
         folder.mkdir(parents=True, exist_ok=True)
         files = [folder / f"{name}.{kind}" for kind in ("csv", "svg", "verdict.json")]
-        with files[0].open("w", newline="", encoding="utf-8") as file:
-            self._write_table(csv.writer(file, lineterminator="\n"))
+        write_cells(files[0], self.cells)
         save(files[1], self.size, lambda figure: self.draw(figure, self.cells), f"engine {ENGINE_VERSION}")
         verdicts = [v._entry() for v in self.verdicts]
         files[2].write_text(json.dumps(verdicts, indent=2, ensure_ascii=False) + "\n", encoding="utf-8")
         return files
 
-    def _write_table(self, out: Any) -> None:
-        """Write a header and one row for each data point, with its coordinates and statistics, to the CSV writer `out`."""
-        axes = list(dict.fromkeys(axis for c in self.cells for axis in c.axes))
-        quantiles = [f"p{100 * q:g}" for q in QUANTILES] if any(c.quantiles for c in self.cells) else []
+
+def write_cells(path: Path, cells: Sequence[Cell]) -> None:
+    """Write a CSV file with a header and one row for each data point, with its coordinates and statistics."""
+    with path.open("w", newline="", encoding="utf-8") as file:
+        out = csv.writer(file, lineterminator="\n")
+        axes = list(dict.fromkeys(axis for c in cells for axis in c.axes))
+        quantiles = [f"p{100 * q:g}" for q in QUANTILES] if any(c.quantiles for c in cells) else []
         statistics = ["n", "mean", "sd", "ci95_low", "ci95_high", *quantiles]
         out.writerow(["series", *axes, "metric", *statistics, "engine"])
-        for c in self.cells:
+        for c in cells:
             coordinates = [
                 x if isinstance(x, str) else f"{x:g}" for x in (c.axes.get(axis, "") for axis in axes)
             ]

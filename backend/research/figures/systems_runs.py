@@ -54,6 +54,10 @@ COLUMNS = {
     ),
     "total": Column("total, B/s/node", 0, _a_node_a_second("bytes")),
     "delay_ms": Column("delay, ms", 0, _scaled("delay_s", 1_000)),
+    "delay_s": Column("delay, s", 1, lambda row: row["delay_s"]),
+    "air_time_s": Column(
+        "air time per publication, s", 1, lambda row: row["air_time_s"] / row["publications"]
+    ),
     "memory": Column(
         "numbers per node", 0, lambda row: row["memory.structure"] + row["memory.subscriptions"]
     ),
@@ -83,8 +87,8 @@ def points(file: str) -> dict[Point, int]:
     for number in range(grid.points):
         values, protocol_label = grid.point(number), grid.shown(number)["protocol"]
         system = values["protocol"]["name"]
-        # The label on the sweep's axis tells whether the point has the default or the tuned parameters.
-        variant = next(variant for variant in VARIANTS if label(system, variant) == protocol_label)
+        # The label on the sweep's axis names the variant after the protocol's title, unless it is the default.
+        variant = str(protocol_label).removeprefix(label(system, DEFAULT)).removeprefix(", ") or DEFAULT
         number_by_point[Point(file, system, variant, values.get("workload.rate_per_s"))] = number
     return number_by_point
 
