@@ -74,7 +74,9 @@ def checked_value(p: Param, value: Any, ids: Sequence[str] | None) -> Any:
         return load_part(_Text, value, path)
     if p.chooses_nodes:
         value = names_in(p, value) or value
-        return () if p.holds and value in ([], "") else load_part(NodeChoice, value, path)
+        # A class's set may be empty. The count 0 lets a sweep's axis of counts begin without such nodes.
+        is_empty = value in ([], "", 0) and value is not False
+        return () if p.holds and is_empty else load_part(NodeChoice, value, path)
     return _node(p, value, ids, path) if p.kind == "node" else _number(p, value, path)
 
 
