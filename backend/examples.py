@@ -59,6 +59,8 @@ SWEEPS = {
     "protocols-lora": "The delivery ratio, air time and delay of managed flooding and four other protocols on LoRa.",
     "everybody-walks": "The table of the MFT paper: brokers, subscribers and publishers are all mobile, in five "
     "network sizes and at five speeds. The figures mft-2 to mft-5 show these runs.",
+    "lora-hops": "Managed flooding among 30 LoRa nodes, with hop limits from 1 to 7, and with 0 to 30 routers "
+    "at random positions.",
     "density": "PSVR and a single tree in random networks with more and more links, and with loss.",
 }
 """The summary of each example sweep, by file name."""
