@@ -19,7 +19,7 @@ AFTER_MEASURING_S = 30.0
 On a shared medium the wait ends then, because collisions often keep the layers from being correct at the same time.
 """
 AHEAD_S = 30.0
-"""The run hurries on to a command that is due within this time after the longest wait."""
+"""The run hurries on to a command that is due within this time after the longest wait, times the radio's time scale."""
 LEAD_S = 0.5
 """The usual speed returns this long before that command."""
 SPEEDS = ((0.0, 10.0), (10.0, 25.0), (30.0, 50.0), (80.0, 100.0))
@@ -55,7 +55,7 @@ class Hurry:
         self._has_started |= run.now >= (measurement_end if is_correct else deadline)
         next_command_t = run.schedule.due
         # If no command is due soon, only the start-up decides.
-        if next_command_t is None or next_command_t > deadline + AHEAD_S:
+        if next_command_t is None or next_command_t > deadline + AHEAD_S * run.scenario.radio.time_scale:
             return None if self._has_started else deadline
         index, command = run.schedule.peek()
         # A negative index marks a command of the generated workload. The cases below do not end the fast-forward.
