@@ -78,10 +78,10 @@ class LoRa(Propagation):
     presets = tuple(
         Preset(
             f"LoRa {title}",
-            f"{summary} A frame of 56 bytes takes {modulation.air_time_s(56):.2g} s. Needs positions in metres.",
+            f"{summary} Needs positions in metres.",
             {} if name == "long-fast" else {"preset": name},
         )
-        for name, (title, summary, modulation) in _PRESETS.items()
+        for name, (title, summary, _) in _PRESETS.items()
     )
     usual_range_m = 1_300.0  # of Long Fast
 
@@ -231,5 +231,7 @@ class LoRa(Propagation):
 
     def summary(self) -> str:
         """Return sentences for the web UI that state the air time and the range."""
-        size = self.overhead_bytes + self.payload_bytes
-        return f"A frame of {size} bytes takes {self.publication_s:.2g} s. {super().summary()}"
+        size, range_m = self.overhead_bytes + self.payload_bytes, self.range_m()
+        reach = f", and reaches {range_m / 1000:.3g} km" if range_m else ""
+        shadowing = " Shadowing makes some links longer and some shorter." if self.shadowing_db else ""
+        return f"A frame of {size} bytes takes {self.publication_s:.2g} s{reach}.{shadowing}"
