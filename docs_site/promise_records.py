@@ -154,7 +154,7 @@ def main() -> int:
         problems: list[str] = []
         if args.only != "bounds":
             problems += _record_runs(BUILT_IN[name], anew=args.anew)
-        if args.only != "runs":
+        if args.only != "runs" and BUILT_IN[name].promised.made:
             problems += _record_bounds(BUILT_IN[name], args.nodes)
         sys.stderr.write("\n".join(problems or [f"{name} is recorded"]) + "\n")
         has_failed |= bool(problems)

@@ -51,7 +51,7 @@ def deadlines() -> str:
 def bounds() -> str:
     """The searches of the exhaustive check that each protocol has passed."""
     rows = []
-    for spec in BUILT_IN.values():
+    for spec in (spec for spec in BUILT_IN.values() if spec.promised.made):
         passed = passed_searches.stored(spec.name)
         searches = list(map(_search, passed.searches)) if passed else [["not recorded", "", "", ""]]
         rows += [[_name(spec) if k == 0 else "", *cells] for k, cells in enumerate(searches)]

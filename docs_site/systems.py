@@ -8,6 +8,7 @@ from backend import demos, examples
 from docs_site import demo, docstring
 from docs_site.families import FROM_S, NOTES, document, heading
 from docs_site.markup import SITE, blocks, card, cards, plain, section, table
+from engine.core.contents import argument_names
 from engine.core.declare import Derived, Field, Layer, Message, Param, ProtocolSpec, fields
 from engine.core.profile import SUMMARIES
 from engine.core.promises import ASSUMED
@@ -132,7 +133,11 @@ def _examples(spec: ProtocolSpec) -> str:
 
 
 def _message(message: Message) -> tuple[str, ...]:
-    return f"`{message.name}`", plain(message.doc), " ".join(f"`{f.name}`" for f in fields(message.type))
+    return (
+        f"`{message.name}`",
+        plain(message.doc),
+        " ".join(f"`{name}`" for name in argument_names(message.type)),
+    )
 
 
 def _state(layer: Layer) -> str:

@@ -164,6 +164,10 @@ def register(plugin: ProtocolSpec | type[Protocol] | str | PathLike[str]) -> lis
     A plug-in replaces an earlier plug-in of the same name, and a built-in protocol in REPLACEABLE. Raises ScenarioError.
     """
     given: Any = plugin
+    for spec in BUILT_IN.values():
+        if spec.objects is not None and given is spec.objects.cls:  # a built-in protocol's class is no plug-in
+            remove(spec.name)
+            return [spec]
     if isinstance(given, ProtocolSpec) or classes.is_protocol_class(given):
         return add([load.from_object(given)])
     if not isinstance(given, str | PathLike):

@@ -101,7 +101,7 @@ def configure(spec: ProtocolSpec, params: Mapping[str, Any], nodes: int) -> tupl
             values[p.name] = min(max(p.default, TABLE_SIZE), int(p.hi))
     for warning in registry.warnings(spec, values):
         log.warning("%s", warning)
-    if not spec.stabilises and Promise.REBOOT not in spec.promised.made:
+    if not spec.stabilises and spec.promised.made and Promise.REBOOT not in spec.promised.made:
         log.warning(
             "%s is not self-stabilising, so a node that restarts may never regain its routes", spec.title
         )

@@ -4,7 +4,7 @@ Source: Meshtastic's firmware 2.8.0, for broadcasts without acknowledgement. The
 repeats after 16 to 15 + 2^w slots, and a router after 0 to 2w − 1 slots. The exponent w grows from 3 at an SNR of −20 dB
 to 8 at 10 dB, and is 6 without an SNR. Only the first frame of the queue has a timer.
 
-Deviations, because these rules of the firmware are omitted:
+Deviations: the class omits these rules of the firmware.
 - The publisher's window grows with the use of the channel, up to 256 slots.
 - With acknowledgement, the publisher sends up to three times, until it hears a repetition.
 - A copy with more hops left replaces the waiting copy, and a hop between favourite routers does not count.
@@ -14,7 +14,7 @@ Deviations, because these rules of the firmware are omitted:
 - There are further roles, such as ROUTER_LATE and CLIENT_BASE, and routes for direct messages.
 
 Weaknesses: a silent node may be the only path to a subscriber, and a publication crosses at most `hop_limit` + 1 links.
-A node that has forgotten a publication, after a restart or `HISTORY` newer publications, delivers a late copy again.
+A node that has forgotten a publication, after a restart or 240 newer publications, delivers a late copy again.
 Under overload the queue grows, and publications come ever later.
 """
 

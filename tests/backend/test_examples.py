@@ -197,7 +197,7 @@ def test_psvr_delivers_little_while_nodes_move_and_everything_soon_after_they_st
 def test_in_the_comparison_sweep_every_pubsub_protocol_delivers_exactly_once_until_the_fault() -> None:
     sweep = load_sweep(examples.document("protocols"))
     assert {spec.name for spec in sweep.protocols} == {
-        name for name, spec in protocols().items() if "publish" in spec.services
+        name for name, spec in protocols().items() if "publish" in spec.services and spec.promised.made
     }
     fault_s = sweep.base["events"][0]["t"]
     for point in range(sweep.points):

@@ -34,7 +34,8 @@ def test_a_protocols_description_documents_every_parameter_field_and_message(spe
 def test_default_parameters_are_valid_and_convert_to_numbers(spec: ProtocolSpec) -> None:
     values = parameters(spec, {}, ["a"])
     assert parameters(spec, {p.name: p.default for p in spec.all_params()}, ["a"]) == values
-    assert all(isinstance(x, (int, float)) for x in as_tuple(spec, values))
+    kinds = (int, float) if spec.objects is None else (int, float, tuple, type(None))  # as for sets of nodes
+    assert all(isinstance(x, kinds) for x in as_tuple(spec, values))
 
 
 def test_the_error_for_an_unknown_protocol_lists_the_known_protocols() -> None:

@@ -11,7 +11,7 @@ NEED_FIFO = [name for name, spec in PROTOCOLS.items() if Assumption.FIFO in spec
 
 
 @pytest.mark.timeout(1800)
-@pytest.mark.parametrize("name", PROTOCOLS)
+@pytest.mark.parametrize("name", [name for name, spec in PROTOCOLS.items() if spec.promised.made])
 def test_the_exhaustive_check_of_each_protocol_completes_without_a_counterexample(name):
     """Another seed than that of the recorded bounds gives other timer phases and other corruptions."""
     last, coverage = search(name, task=Task(seed=2), nodes=4)

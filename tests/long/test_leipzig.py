@@ -32,7 +32,9 @@ def publish(run):
     return {ids[v] for v in publication.delivered}, {ids[v] for _, v, _, _ in publication.sends}
 
 
-@pytest.mark.parametrize("name", [name for name, spec in PROTOCOLS.items() if spec.services])
+@pytest.mark.parametrize(
+    "name", [name for name, spec in PROTOCOLS.items() if spec.services and spec.promised.made]
+)
 def test_each_protocol_reaches_all_14_subscribers_and_survives_a_router_failure_if_it_promises_to(name):
     run, subscribers = settled_run(name, PROTOCOLS[name].promised_with)
     ids = run.network.ids

@@ -19,7 +19,7 @@ def test_each_protocol_keeps_its_promises_in_90_cases_with_non_default_parameter
 
 
 @pytest.mark.timeout(3600)
-@pytest.mark.parametrize("name", PROTOCOLS)
+@pytest.mark.parametrize("name", [name for name, spec in PROTOCOLS.items() if spec.promised.made])
 def test_a_protocol_passes_the_exhaustive_check_within_the_recorded_bounds(name, monkeypatch):
     monkeypatch.delenv("RINGCAST_CHECK_PROCESSES")
     recorded = passed_searches.stored(name)

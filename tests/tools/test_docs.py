@@ -41,7 +41,8 @@ def test_each_protocol_has_a_page_with_its_declaration_and_a_demo_run(site: Path
     if spec.services:
         assert 'id="weaknesses"' in page
         ((reached, subscribers),) = re.findall(r"Reaches (\d+) of (\d+)", page)
-        assert (reached == subscribers) == (name != "simple-routing")  # which loses subscribers that walk
+        # Simple Routing loses subscribers that walk, and managed flooding those beyond its hop limit.
+        assert (reached == subscribers) == (name not in ("simple-routing", "managed-flooding"))
 
 
 @pytest.mark.slow

@@ -19,6 +19,7 @@ from engine.scenario.scenario import load_scenario
 from tests.backend.real.virtual import Mesh, line, ring
 
 GLOBAL = {"hash", "spine", "rb", "aodv", "sf"}
+WITHOUT_STATE_BY_SLOT = {"mpl", "managed-flooding"}
 REAL = [name for name in BUILT_IN if name not in GLOBAL]
 SERVING = [name for name in REAL if BUILT_IN[name].services]
 
@@ -39,7 +40,9 @@ def test_a_real_node_refuses_exactly_the_protocols_that_need_global_knowledge():
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", SERVING)
 def test_each_protocol_delivers_over_several_hops_and_only_to_subscribers(protocol):
-    mesh = Mesh([*ring(6), (3, 6)], protocol).run(25)
+    # As a client, node 3 could hear both halves of the ring, and stay silent.
+    params = {"routers": ["host 3"], "slot_s": 0.005} if protocol == "managed-flooding" else None
+    mesh = Mesh([*ring(6), (3, 6)], protocol, params).run(25)
     mesh[6].topics.subscribe("news")
     assert reaches(mesh.run(15), 0, 6)
     assert [k for k, station in mesh.stations.items() if station.inbox] == [6]
@@ -63,7 +66,7 @@ def test_delivery_recovers_after_the_root_node_is_killed_and_again_after_it_rest
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("protocol", [name for name in REAL if name != "mpl"])  # MPL has no state by slot
+@pytest.mark.parametrize("protocol", [name for name in REAL if name not in WITHOUT_STATE_BY_SLOT])
 def test_adding_and_removing_a_neighbour_leaves_the_protocol_state_unchanged(protocol):
     host = Mesh([(2, 1), (2, 4), (2, 6)], protocol, nodes=8)[2].host
     for w in (1, 4, 6):

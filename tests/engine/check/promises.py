@@ -71,7 +71,7 @@ def check_choices(name, numbers):
         params = {key: x for key, x in any_way(r, spec).items() if is_quiet or key not in AS_IN_PAPERS}
         if params.get("renewal") == "never":  # without leases, a record that nobody unsubscribes stays
             params.pop("lazy_unsubscribe", None)
-        checker = Checker(name, [Promise.QUIET] if is_quiet else (), params)
+        checker = Checker(name, [Promise.QUIET] if is_quiet and spec.promised.made else (), params)
         case = generate(spec, checker.promises, 1, number, on(r.choice(TOPOLOGIES), number))
         if params.get("renewal") == "never":  # a subscription that is sent once needs the structure at once
             case = replace(

@@ -26,7 +26,7 @@ METHODS = {
     if not name.startswith("_")
 }
 FREE = {"now", "node_name", "channel_names", "air_time_s", "radio_slot_s", "count_routed", "add_to_counter"}
-"""`now` takes no node, and names and the radio's times are no secret. The last two only keep statistics, and tell the rule nothing."""
+"""`now` takes no node, and names and radio times are no secret. The last two keep statistics, and tell nothing."""
 
 
 def failure_of(statement, definitions="", guarded=False):

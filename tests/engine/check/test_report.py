@@ -10,6 +10,7 @@ from backend.demos.counterexamples import stored
 from engine.check import exhaustive
 from engine.check.report import CheckProgress, check, finished
 from engine.check.task import Task
+from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.registry import BUILT_IN
 
@@ -85,6 +86,10 @@ def test_check_report_says_nothing_to_test_for_a_search_without_cases(capsys, tm
 @pytest.mark.parametrize("name", BUILT_IN)
 @pytest.mark.parametrize("promises", [(), (Promise.QUIET,)])
 def test_check_report_lists_each_exhaustive_search_as_either_run_or_skipped(name, promises):
+    if not (promises or BUILT_IN[name].promised.made):
+        with pytest.raises(ScenarioError, match="nothing to check exhaustively"):
+            finished(check(name, replace(TASK, promises=())))
+        return
     report = finished(check(name, replace(TASK, promises=promises), lambda _, jobs: (FINE for _ in jobs)))
     run = {search.title.lower() for search in report.searches}
     for title in ("faults at every moment", "late messages", "timer phases"):

@@ -46,7 +46,8 @@ def test_a_copy_of_a_built_in_protocol_differs_only_in_name_and_gives_the_same_r
     (copy,) = add(load.from_source(file, text, BUILT_IN.values(), stop_loops=True))
     assert (copy.name, copy.title) == (f"my-{name}", f"My {original.title}")
     for part in ("overlays", "params", "messages", "weaknesses", "has_table"):
-        assert describe(copy)[part] == describe(original)[part]
+        # The layer of a class has the protocol's name.
+        assert str(describe(copy)[part]).replace(copy.name, name) == str(describe(original)[part])
 
     case = generate(original, [Promise.CORRUPTION if original.stabilises else Promise.REBOOT], 1, 6)
     document = case.document({}, case.events[-1]["t"] + 30)

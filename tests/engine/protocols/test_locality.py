@@ -15,7 +15,8 @@ from engine.scenario.scenario import load_scenario
 from tests.engine.locality import violations
 from tests.engine.support import document_of, publish, subscribe
 
-LAYERS = {id(layer): layer for spec in protocols().values() for layer in spec.layers}
+LAYERS = {id(layer): layer for spec in protocols().values() for layer in spec.layers if not layer.objects}
+"""The declared layers. The methods of a class have no access to `st`."""
 
 
 @pytest.mark.slow

@@ -125,6 +125,8 @@ class Recount:
     def _send(self, line):
         """Count a sent message with its bytes, and work out its possible hops if it carries a publication."""
         fields, ends, radio = line["fields"], {line["from"], line["to"]}, self._radio
+        if isinstance(p := fields.get("p"), dict):  # a class's publication has three fields
+            fields = fields | {"publication": p["id"], "p": [p["channel"], p["publisher"]]}
         numbers = sum(len(value) if isinstance(value, list) else 1 for value in fields.values())
         payload = radio["payload_bytes"] if "publication" in fields else 0
         frame = self._frames[line["seq"]] = line | {

@@ -359,6 +359,13 @@ def test_step_traces_match_the_lines_changes_and_messages_of_the_real_run(name, 
             if len(run.applied) > commands:  # the engine writes inputs for a command
                 continue
             assert told == {(file, k) for file, at in ran for k in whole_statements(files.texts[file], [at])}
+            sent = [spec.messages[record[6]].name for record in run.drain() if record[0] == SEND]
+            local = ("after", "cancel", "deliver")
+            outputs = [x for call in calls for x in call["outputs"] if x["how"] not in local]
+            assert [x["message"]["name"] for x in outputs] == sent
+            counted.update(changes=sum(len(changes(call)) for call in calls), calls=len(calls))
+            if not spec.nodes.declares_state:  # the attributes of a class are no tables of numbers
+                continue
             differences = {
                 path: pytest.approx((before[path], x), abs=1e-9)
                 for path, x in entries(run).items()
@@ -374,10 +381,6 @@ def test_step_traces_match_the_lines_changes_and_messages_of_the_real_run(name, 
             }
             assert listed == {path: differences[path] for path in listed}
             assert len(listed) + sum(call["more_changes"] for call in calls) == len(differences)
-            sent = [spec.messages[record[6]].name for record in run.drain() if record[0] == SEND]
-            outputs = [x for call in calls for x in call["outputs"] if x["how"] not in ("after", "deliver")]
-            assert [x["message"]["name"] for x in outputs] == sent
-            counted.update(changes=len(listed), calls=len(calls))
     assert counted["changes"] > 0
     assert counted["calls"] >= 16
     run.advance(45.0)
@@ -390,7 +393,7 @@ def test_step_traces_match_the_lines_changes_and_messages_of_the_real_run(name, 
                 assert spec.has_far_messages, "only routing sends without a rule"
             else:
                 line = line_at(hop["rule"]["file"], hop["rule"]["line"])
-                assert re.search(r"net\.(broadcast|unicast|send)\(", line)
+                assert re.search(r"(net\.(broadcast|unicast|send)|self\.all\.\w+)\(", line)
 
 
 def indices(variable):

@@ -77,9 +77,13 @@ def test_delivery_states_become_final_by_the_end_of_the_run(protocol):
 
 
 def is_final_after_slow_search(protocol, seed, entry):
-    """Return whether the publication is final after AODV's route search, which on slow links takes a multiple of 22 s."""
+    """Return whether the publication is final after AODV's route search, which on slow links takes a multiple of 22 s.
+
+    Managed flooding gets the time for three repetitions of five publications, each after at most 80 slots.
+    """
     run = Run(load_scenario(document(protocol, seed)), judged=False)
-    run.advance(END_S + 22 * (run.params.get("timeout_factor", 1) - 1))
+    waits_s = 3 * 5 * 80 * run.scenario.radio.slot_s if protocol == "managed-flooding" else 0
+    run.advance(END_S + 22 * (run.params.get("timeout_factor", 1) - 1) + waits_s)
     return is_final(run, next(p for p in run.publications if p.id == entry["id"]))
 
 

@@ -25,7 +25,9 @@ def document(protocol: str) -> dict[str, Any]:
         {"t": END_S - 2, "do": "publish", "node": "B", "channel": "w"}
     )  # AODV has no routes before
     mesh = {"kind": "builtin", "name": "mesh-17"}
-    return {**scenario(mesh, requests if serves else []), "protocol": {"name": protocol}}
+    # Managed flooding must reach the observed node.
+    params = {"routers": "*", "hop_limit": 7} if protocol == "managed-flooding" else {}
+    return {**scenario(mesh, requests if serves else []), "protocol": {"name": protocol, "params": params}}
 
 
 def replays(document: dict[str, Any], until: float) -> tuple[Run, Start]:
@@ -98,7 +100,10 @@ def test_a_replay_confirms_which_event_is_reported_to_have_set_each_value_in_the
             for key, shown in read(run.simulation, NODE).items():
                 found = origin(start, read, NODE, key, END_S)
                 if found.t == 0.0:
-                    assert read(start(0.0).simulation, NODE)[key] == shown
+                    first = start(0.0)
+                    if run.protocol.objects:  # a class creates its variables in the first event
+                        first.advance(0.0)
+                    assert read(first.simulation, NODE)[key] == shown
                 else:
                     check(start, found, read, key, shown)
                 kinds["message" if found.messages else "none"] += 1

@@ -47,7 +47,7 @@ FAULTS = [
 ]
 PUBLISHERS = [name for name in protocols() if protocol(name).services]
 PUBLISHERS.sort(
-    key=lambda name: name == "mpl"
+    key=lambda name: name in ("mpl", "managed-flooding")
 )  # the order decides which radios a protocol meets in the sample
 CONDITIONS = list(product(("heavy", "light"), (True, False)))  # the load, and whether there are faults
 # Each protocol meets a heavy load with faults on one radio, and one of the other conditions on another radio.
@@ -186,7 +186,7 @@ def compare(document, engine="interpreted"):
     has_stored = not report["delivery"]["unfinished"] and any(
         not is_final(run, p) and not is_travelling(run, p) for p in run.publications
     )
-    holds_copies = run.protocol.overlays.keys() & {"queue", "store"}
+    holds_copies = run.protocol.overlays.keys() & {"queue", "store"} or run.protocol.objects
     counted.read(trace_until(run, end_s + (60 if holds_copies else 5)))
     check_sums(report["delivery"], row, at_end, counted.publications, has_stored=has_stored)
     assert row["delivered"] > 0
