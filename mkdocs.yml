@@ -48,6 +48,7 @@ nav:
   - Extend:
       - architecture.md
       - your-own-protocol.md
+      - LoRa meshes: lora.md
       - Declared protocols: declared-protocols.md
       - On a real network: real-network.md
       - Other extensions: extending.md

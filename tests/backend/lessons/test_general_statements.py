@@ -141,3 +141,54 @@ def test_lesson_13_a_publication_between_two_ordered_messages_is_lost():
     run = simulated("out-of-order", 40, [*held, event(36, "publish", "A")])
     assert not run.simulation.has_reordered(0)
     assert [len(publication.missing()) for publication in run.publications] == [1, 0]
+
+
+def managed_flood(*events, seed=2, **params):
+    """Return the run of lesson 14 after P has published, with these parameters of the protocol."""
+    events = [*events, event(3, "publish", "P")]
+    return simulated("staying-silent", 40, events, seed=seed, protocol={"params": {"routers": [], **params}})
+
+
+def left_out(run):
+    return {run.network.ids[v] for v in run.publications[0].missing()}
+
+
+def senders(run):
+    return list(dict.fromkeys(run.network.ids[v] for _, v, _, _ in run.publications[0].sends))
+
+
+def test_lesson_14_is_true_of_its_network_and_its_runs():
+    run = managed_flood()
+    ids = run.network.ids
+    graph = nx.Graph((ids[v], ids[w]) for v, peers in enumerate(run.network.peers()) for w in peers)
+    assert {*graph["X"], *graph["Y"]} == set("BXY")
+    assert set(graph["B"]) == set("PFXY")
+    assert set(graph["F"]) <= set(graph["P"]) | {"P"}  # F reaches nobody new
+    assert round(run.scenario.radio.air_time_s(56), 1) == 0.7
+    assert (left_out(run), senders(run)[:2], "B" in senders(run)) == (set("XY"), ["P", "F"], False)
+    assert sorted(senders(managed_flood(routers="*"))) == sorted(ids)
+    assert not left_out(managed_flood(mute=["F"]))
+
+
+@pytest.mark.slow
+def test_lesson_14_its_outcomes_hold_for_most_seeds_and_only_one_node_solves_its_challenge():
+    for missing, params in (("XY", {}), ("", {"routers": ["B"]}), ("", {"mute": ["F"]})):
+        assert sum(left_out(managed_flood(seed=seed, **params)) == set(missing) for seed in range(20)) >= 16
+    assert sum(senders(managed_flood(seed=seed))[1] == "F" for seed in range(20)) >= 14
+    assert [v for v in "ACDEFGHJKL" if not left_out(managed_flood(event(2, "fail-node", v)))] == ["F"]
+
+
+@pytest.mark.slow
+def test_lesson_14_silence_halves_the_transmissions_in_random_networks_and_saves_more_in_denser_networks():
+    def sends(side_m, routers):
+        topology = {"kind": "geometric", "n": 20, "mean_degree": 6, "side_m": side_m}
+        document = {"version": 1, "topology": topology, "radio": {"kind": "lora"}, "duration_s": 40}
+        document |= {"protocol": {"name": "managed-flooding", "params": {"routers": routers}}}
+        for seed in range(15):
+            run = Run(load_scenario(document | {"seed": seed, "events": [event(1, "publish", "0")]}))
+            run.advance(40)
+            yield run.publications[0].messages
+
+    sparse, usual, dense = (sum(sends(side, [])) / sum(sends(side, "*")) for side in (5500, 3600, 2000))
+    assert sparse > usual > dense
+    assert usual == pytest.approx(0.5, abs=0.1)

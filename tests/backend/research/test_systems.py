@@ -7,6 +7,7 @@ from statistics import fmean
 import pytest
 
 from backend import examples
+from backend.research import _lora_comparison as lora
 from backend.research import system_sweeps
 from backend.research.figures import systems_plot
 from backend.research.figures.systems_runs import COLUMNS, Point, Runs, has_access_links, points, sweep
@@ -269,3 +270,39 @@ def test_total_bytes_grow_linearly_with_the_publication_rate_except_for_aodv_and
         if mean(system, "total", RATES, rate=rate) != pytest.approx(line, rel=0.04):
             off.add(system)
     assert off == {"aodv", "mpl"}
+
+
+ON_LORA = {
+    (row["series"], row["parameters"], row["metric"]): float(row["mean"])
+    for row in csv.DictReader(lora.DATA.read_text("utf-8").splitlines())
+}
+MANAGED, ONLY_ROUTERS = ("managed-flooding", "default"), ("managed-flooding", "only routers")
+
+
+def test_the_manual_quotes_the_published_results_on_lora():
+    assert examples.document(lora.FILE) == lora.document(), "python -m backend.research._lora_comparison"
+    quotes = {
+        "if a delay of {delay_s:.0f} s is acceptable": ("mpl", "tuned"),
+        "{air_time_s:.1f} s with MPL": ("mpl", "tuned"),
+        "where MPL delivers {delivered:.0f} %": ("mpl", "tuned"),
+        "{air_time_s:.1f} s of air time with managed flooding": MANAGED,
+        "Managed flooding delivers only {delivered:.0f} %": MANAGED,
+        "its delivery only to {delivered:.0f} %": ("managed-flooding", "hop limit 7"),
+        "delivers {delivered:.0f} % after {delay_s:.1f} s,** for {air_time_s:.1f} s": ONLY_ROUTERS,
+        "The built-in flooding needs {air_time_s:.0f} s": ("flooding", "tuned"),
+        "MPL delivers {delivered:.0f} %,** for {air_time_s:.0f} s": ("mpl", "default"),
+        "PSVR 2 delivers {delivered:.1f} %, but needs {air_time_s:.0f} s": ("psvr2", "tuned"),
+        "MFT-PubSub delivers {delivered:.0f} %, and needs {air_time_s:.0f} s": ("mft", "tuned"),
+    }
+    for words, variant in quotes.items():
+        assert words.format(**{metric: ON_LORA[*variant, metric] for metric in lora.METRICS}) in PAGE
+    for metric in ("air_time_s", "delivered"):
+        assert min(lora.VARIANTS, key=lambda variant: ON_LORA[*variant, metric]) == MANAGED
+
+
+@pytest.mark.slow
+def test_the_example_sweep_reproduces_the_published_results_of_managed_flooding_on_lora():
+    runs = lora.measured(points=1)
+    for metric in lora.METRICS:
+        found = fmean(runs.values(Point(lora.FILE, *MANAGED), metric))
+        assert found == pytest.approx(ON_LORA[*MANAGED, metric], rel=1e-5)
