@@ -1,5 +1,7 @@
 """Tests that the cards of the prepared sweeps are up to date, and true of their sweeps."""
 
+import json
+
 import pytest
 
 from backend import examples
@@ -15,7 +17,7 @@ def test_the_generated_cards_are_up_to_date():
 
 
 def test_every_sweep_with_published_results_has_a_card_with_its_own_title():
-    published = {row["sweep"] for row in gen_sweep_cards._rows("systems")} | {"everybody-walks"}
+    published = {row["sweep"] for row in gen_sweep_cards._rows("systems")} | {"everybody-walks", "lora-hops"}
     assert set(CARDS) == published <= set(examples.SWEEPS)
     assert len({card["title"] for card in CARDS.values()}) == len(CARDS)
 
@@ -34,6 +36,8 @@ def test_every_sweep_with_published_results_has_a_card_with_its_own_title():
         ("protocols-lattice", "lattice", "topology.kind", "zones"),
         ("protocols-weak", "Without link selection", "link_selection", "off"),
         ("protocols-weak-filtered", "nodes select their links", "link_selection", None),
+        ("lora-hops", "all 30 nodes", "topology.n", 30),
+        ("lora-hops", "LoRa", "radio.kind", "lora"),
     ],
 )
 def test_a_card_names_the_setting_of_its_sweep(name, words, path, value):
@@ -48,6 +52,15 @@ def test_the_card_of_mobile_brokers_names_the_sizes_of_its_sweep():
     sweep = load_sweep(examples.document("everybody-walks"), checked=True)
     few, many = (sum(sweep.point(k)["topology.groups"].values()) for k in (0, sweep.points - 1))
     assert CARDS["everybody-walks"]["picture"]["ends"] == [f"{few} nodes", f"{many}"]
+
+
+@pytest.mark.slow
+def test_the_lora_card_has_results_that_its_sweep_still_gives():
+    stored = json.loads(gen_sweep_cards.LORA_DATA.read_text("utf-8"))
+    hop_limits, routers = (axis["values"] for axis in examples.document("lora-hops")["axes"])
+    assert gen_sweep_cards.LORA_HOP_LIMIT in hop_limits
+    assert [row["routers"] for row in stored] == routers
+    assert gen_sweep_cards.measure_lora(routers[1]) == stored[1], "python -m tools.gen_sweep_cards --measure"
 
 
 @pytest.mark.parametrize(("share", "text"), [(100, "100"), (99.979, "99.9"), (99.29, "99.3"), (98.6, "99")])

@@ -134,6 +134,14 @@ def test_on_a_cc2420_the_battery_of_the_node_that_sends_least_is_empty_first():
     assert budget["busiest"]["battery_days"] > play_one(document, {})["least_battery_days"]
 
 
+def test_the_count_0_chooses_no_routers():
+    def row(routers):
+        return play_one(mesh([publish("a", 1)], 20), {"protocol.params.routers": routers})
+
+    assert row(0)["digest"] == row([])["digest"] != row(3)["digest"]
+    assert "not a choice of nodes" in row(False)["error"]
+
+
 def test_other_radios_have_shares_but_no_limit_and_no_battery():
     report = run_report(play(document_of("flooding", {"kind": "line", "n": 2}, [], 10)))
     budget, sent_s = report["radio_budget"], report["radio_use"]["nodes"]["air_time_s"]
