@@ -174,12 +174,15 @@ def _canonical(document: SweepDocument) -> dict[str, Any]:
     tree = document.model_dump(mode="json", by_alias=True, exclude_defaults=True)
     with suppress(ScenarioError):  # the base may be valid only with values of the axes
         tree["base"] = canonical_tree(load_scenario(document.base))
-        axis_paths = (
-            x.path for axis in document.axes for x in (axis.zip if isinstance(axis, Zip) else (axis,))
-        )
-        # The radio's defaults depend on the MAC. If an axis varies the MAC, keep the radio as it was written, because
-        # a value that is the default for one MAC may not be the default for another.
-        if "radio.mac" in axis_paths and "radio" in document.base:
+        values = {
+            x.path: x.values
+            for axis in document.axes
+            for x in (axis.zip if isinstance(axis, Zip) else (axis,))
+        }
+        # The radio's defaults depend on the MAC, and LoRa has its own. If an axis varies either, keep the radio as it was
+        # written, because a value that is the default for one radio may not be the default for another.
+        varies_defaults = "radio.mac" in values or "lora" in (values.get("radio.kind") or ())
+        if varies_defaults and "radio" in document.base:
             tree["base"]["radio"] = document.base["radio"]
     plain: dict[str, Any] = json.loads(dump(tree))
     return plain

@@ -19,6 +19,7 @@ from engine.run.batch import results
 from engine.run.energy import radio_use
 from engine.run.run import Run
 from engine.scenario.scenario import as_document, canonical_tree, load_scenario
+from engine.sweeps.document import load_sweep
 from tests.engine import odd
 from tests.engine.cases import differences, seen
 from tests.engine.support import document_of, play, publish, subscribe
@@ -101,6 +102,24 @@ def test_everything_follows_the_preset_even_in_a_written_scenario(preset, air_ms
         physical = radio.medium(1, [[]], [(0, 0, 0)]).radio
         assert (physical.jitter_s, physical.backoff_s) == pytest.approx((8 * slot_ms / 1000, air_ms / 1000))
         assert 10 * math.log10(physical.sensitivity_mw) == pytest.approx(sensitivity_dbm, abs=0.05)
+
+
+def swept(axis, **radio):
+    """Return the radios of a sweep over this axis, after its document has been written and read again."""
+    sweep = load_sweep(load_sweep({"version": 1, "base": pair(radio=radio), "axes": [axis]}).plain)
+    return [load_scenario(sweep.document(k)).radio for k in range(sweep.runs)]
+
+
+def test_a_sweep_varies_the_preset_or_a_part_of_it():
+    presets = swept({"path": "radio.preset", "values": ["short-fast", "long-slow"]}, preset="meshcore")
+    factors = swept({"path": "radio.spreading_factor", "from": 7, "to": 12, "count": 3})
+    assert [radio.waits_s[0] for radio in presets] == [0.064, 0.712]
+    assert [radio.modulation.spreading_factor for radio in factors] == [7, 10, 12]
+
+
+def test_a_sweep_over_radio_models_keeps_a_setting_that_is_loras_default():
+    radios = swept({"path": "radio.kind", "values": ["lora", "log-distance"]}, tx_dbm=22)
+    assert [radio.tx_dbm for radio in radios] == [22, 22]
 
 
 def test_the_web_ui_offers_every_preset():
