@@ -186,7 +186,7 @@ class LoRa(Propagation):
         """A round factor with which the fixed times allow for a publication's air time and for the longest backoff."""
         needed = max(self.publication_s / _FAST_FRAME_S, _WINDOW_SLOTS * self.slot_s / _FAST_WINDOW_S)
         factors = (digit * 10**k for k in count() for digit in (1, 2, 5))
-        return next(factor for factor in factors if factor >= needed)
+        return next(int(factor) for factor in factors if factor >= needed)
 
     @property
     def ack_bits(self) -> int:
