@@ -33,7 +33,7 @@ class ManagedFlooding(Protocol):
 
     name = "managed-flooding"
     title = "Managed flooding"
-    promises = Promises(dict.fromkeys(Promise, LOSSES), settle_s=1.0, deliver_s=10.0)
+    promises = Promises(dict.fromkeys(Promise, LOSSES), settle_s=1.0, deliver_s=4.0)
     own_backoff = True  # the radio adds no random wait
 
     hop_limit: Annotated[int, "How often a publication may be repeated along a path.", (0, 7)] = 3

@@ -17,11 +17,12 @@ from engine.commands.publish import Publish
 from engine.core._own_metrics import unknown_metrics, unknown_warning
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.documents.wording import plural
+from engine.registry import is_built_in
 from engine.run._held import HeldPublications
 from engine.run._report_types import ReportedCounts, ReportedStates
 from engine.run._untraced import why_untraced
 from engine.run._window import after_warmup
-from engine.run.copies import buffers_are_idle, shows_all_copies
+from engine.run.copies import buffers_are_idle
 from engine.run.deliveries import Publication, _made_between, tally
 from engine.run.delivery_states import DeliveryState, is_travelling, pending
 from engine.run.state import RunState

@@ -8,7 +8,7 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 
 from engine.core.contents import publications_in
-from engine.core.declare import NONE, ProtocolSpec
+from engine.core.declare import NONE
 from engine.layers.mpl_sets import Mpl
 from engine.layers.trickle import Expire
 from engine.registry import is_built_in
@@ -44,6 +44,8 @@ def find_copies(simulation: Simulation) -> dict[int, Copies]:
             copies[number].travelling.add(getattr(m, subscriber_field) if subscriber_field else ANYBODY)
     for number, subscriber in _held(simulation, "queue"):
         copies[number].travelling.add(subscriber)
+    for number in _queued_in_class(simulation):
+        copies[number].travelling.add(ANYBODY)
     # MPL (RFC 7731) resends a buffered publication only after a CONTROL message, so without these its store is ignored.
     if not _is_mpl(simulation) or simulation.par.control_expirations > 0:
         for number, subscriber in _held(simulation, "store"):
@@ -51,9 +53,17 @@ def find_copies(simulation: Simulation) -> dict[int, Copies]:
     return dict(copies)
 
 
-def shows_all_copies(spec: ProtocolSpec) -> bool:
-    """Return whether `find_copies` surely finds every copy. A plug-in or a class may hold some that it does not declare."""
-    return is_built_in(spec) and spec.nodes.declares_state
+def _queued_in_class(simulation: Simulation) -> list[int]:
+    """Return the publications that the working nodes of a built-in class hold. It keeps a publication only to send it.
+
+    A node without a timer sends nothing by itself, so its attributes are not searched.
+    """
+    spec = simulation.spec
+    if spec.nodes.declares_state or not is_built_in(spec) or simulation.is_real:
+        return []
+    st, alive = simulation.state(), simulation.sim.alive
+    waiting = (v for v, works in enumerate(alive) if works and spec.nodes.timers(st, v))
+    return [number for v in waiting for number in spec.nodes.publications(st, v)]
 
 
 def buffers_are_idle(simulation: Simulation) -> bool:

@@ -11,7 +11,8 @@ from collections.abc import Sequence
 from enum import StrEnum
 
 from engine.core.deprecation import keep_names
-from engine.run.copies import ANYBODY, Copies, shows_all_copies
+from engine.registry import is_built_in
+from engine.run.copies import ANYBODY, Copies
 from engine.run.deliveries import Publication
 from engine.run.state import RunState
 
@@ -102,7 +103,9 @@ def copies_of(run: RunState, publication: Publication) -> Copies:
     visible_copies = run.copies.get(publication.number, _NOWHERE)
     if _may_hide_copies(run):
         # The plug-in may hold copies unseen, so assume a copy in transit until the publication has long been inactive.
-        quiet_s = run._scaled(run.protocol.promised.deliver_s) + run.round_s + run.scenario.radio.slow_hop_s
+        quiet_s = run._scaled(run.protocol.promised.deliver_s) + run.round_s
+        if not run.protocol.own_backoff:  # otherwise, the radio's waits are hardly used
+            quiet_s += run.scenario.radio.slow_hop_s
         if run.now < publication.last + quiet_s:
             return Copies(visible_copies.travelling | {ANYBODY}, visible_copies.kept)
     return visible_copies
@@ -111,6 +114,6 @@ def copies_of(run: RunState, publication: Publication) -> Copies:
 def _may_hide_copies(run: RunState) -> bool:
     """Return whether the protocol is a plug-in that declares no `queue` or `store`, and so may hold copies unseen."""
     spec = run.protocol
-    if shows_all_copies(spec):
+    if is_built_in(spec):
         return False
     return not any("publication" in spec.overlays.get(name, {}) for name in ("queue", "store"))

@@ -15,11 +15,11 @@ from engine.core._code_warnings import CodeWarnings
 from engine.core.declare import Overflows
 from engine.core.promises import Assumption
 from engine.core.simulator import JITTER
-from engine.registry import warnings
+from engine.registry import is_built_in, warnings
 from engine.run import views
 from engine.run._overload import overload_warnings
 from engine.run._radio_fit import fit_warnings
-from engine.run.copies import Copies, find_copies, shows_all_copies
+from engine.run.copies import Copies, find_copies
 from engine.run.deliveries import Publication
 from engine.run.recoveries import Recoveries
 from engine.run.setup import Setup
@@ -107,7 +107,7 @@ class RunState:
         moment = len(self.applied), self.events, self.now
         cached_moment, cached_copies = self._copies
         # Once no copy is left, only a command makes one. A plug-in may also hold some that it does not declare.
-        stays_empty = not cached_copies and cached_moment[0] == moment[0] and shows_all_copies(self.protocol)
+        stays_empty = not cached_copies and cached_moment[0] == moment[0] and is_built_in(self.protocol)
         if cached_moment != moment and not stays_empty:
             self._copies = moment, find_copies(self.simulation)
         return self._copies[1]

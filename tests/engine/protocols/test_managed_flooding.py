@@ -20,6 +20,7 @@ from engine.plugins import load
 from engine.plugins.starting_point import copy_of
 from engine.protocols.managed_flooding import HISTORY
 from engine.run import sharing
+from engine.run.delivery_states import is_travelling
 from engine.run.run import Run
 from engine.sweeps.document import load_sweep
 from tests.engine.support import document_of, play, publish, reached, subscribe
@@ -135,6 +136,16 @@ def test_a_node_remembers_only_the_latest_publications():
     run = play(document_of(NAME, {"kind": "line", "n": 2}, events, HISTORY + 20))
     assert reached(run) == [["1"]] * (HISTORY + 10)
     assert [(x.seen, x.queue) for x in nodes_of(run)] == [(list(range(11, HISTORY + 11)), {})] * 2
+
+
+def test_a_publication_travels_exactly_while_a_node_has_it_in_its_queue_or_on_the_air():
+    events = [subscribe("far"), publish("a", 1), publish("a", 1)]
+    run = play(on_lora({"a": 0, "b": 100, "far": 9000}, events, 99, slot_s=0.1), 1)
+    while run.counts["DATA"] < 4:
+        assert is_travelling(run, run.publications[1])
+        run.advance(run.now + 0.25)
+    run.advance(run.now + 0.7)
+    assert not any(is_travelling(run, p) for p in run.publications)
 
 
 def test_a_snapshot_keeps_the_waiting_frames():

@@ -350,9 +350,14 @@ def test_step_traces_match_the_lines_changes_and_messages_of_the_real_run(name, 
         run.advance(t)
         saved = run.kept()
         for _ in range(16):
-            before, commands = entries(run), len(run.applied)
+            before, commands, events = entries(run), len(run.applied), run.events
             run.drain()
             ran = step_with_its_lines(run)
+            if (run.events, len(run.applied)) == (
+                events,
+                commands,
+            ):  # without periodic timers, events run out
+                break
             calls = traced(run, saved)["calls"]
             told = {(found["file"], k) for call in calls for found in call["lines"] for k in found["lines"]}
             assert ran <= told
@@ -360,7 +365,7 @@ def test_step_traces_match_the_lines_changes_and_messages_of_the_real_run(name, 
                 continue
             assert told == {(file, k) for file, at in ran for k in whole_statements(files.texts[file], [at])}
             sent = [spec.messages[record[6]].name for record in run.drain() if record[0] == SEND]
-            local = ("after", "cancel", "deliver")
+            local = ("after", "timer", "deliver")
             outputs = [x for call in calls for x in call["outputs"] if x["how"] not in local]
             assert [x["message"]["name"] for x in outputs] == sent
             counted.update(changes=sum(len(changes(call)) for call in calls), calls=len(calls))
