@@ -233,7 +233,6 @@ class RadioSummary(BaseModel):
     range_m: float | None = Field(
         None, description="the distance at which half of the frames arrive; null: no such distance"
     )
-    time_scale: int = Field(default=1, description="the factor for times that assume hops of milliseconds")
 
 
 class Caution(BaseModel):

@@ -9,7 +9,6 @@ from engine.radios.ideal import IdealRadio
 from engine.radios.log_distance import LogDistance
 from engine.radios.lora import LoRa
 from engine.radios.measured import Measured
-from engine.radios.radio import Radio
 from engine.radios.unit_disk import UnitDisk
 
 Models: TypeAlias = IdealRadio | Measured | UnitDisk | LogDistance | LoRa
@@ -23,7 +22,7 @@ AnyRadio: TypeAlias = Annotated[Models, Field(discriminator="kind"), BeforeValid
 """The radio of a scenario document."""
 
 
-def load_radio(data: dict[str, Any]) -> Radio:
+def load_radio(data: dict[str, Any]) -> AnyRadio:
     """Validate the `radio` object of a scenario, and return the radio model. Raises ScenarioError."""
-    radio: Radio = load_part(AnyRadio, data, "radio")
+    radio: AnyRadio = load_part(AnyRadio, data, "radio")
     return radio

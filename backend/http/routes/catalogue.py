@@ -220,7 +220,7 @@ async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
 async def check_radio(body: RadioAsked) -> RadioSummary:
     """Describe these radio settings, such as the resulting range. The response is an error if they conflict."""
     radio = load_radio(body.radio)
-    return RadioSummary(summary=radio.summary(), range_m=radio.range_m(), time_scale=radio.time_scale)
+    return RadioSummary(summary=radio.summary(), range_m=radio.range_m())
 
 
 @router.get("/examples", Where.SERVER, Cost.FREE)

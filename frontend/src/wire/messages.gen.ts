@@ -1632,8 +1632,6 @@ export interface RadioSummary {
   summary: string;
   /** the distance at which half of the frames arrive; null: no such distance */
   range_m: number | null;
-  /** the factor for times that assume hops of milliseconds */
-  time_scale: number;
 }
 
 /** Bytes, air time and energy, for a viewer whose `show` asks for them. */

@@ -274,7 +274,7 @@ export const SHAPES = {
 
   RadioAsked: {"radio": {"map": "unknown"}},
 
-  RadioSummary: {"summary": "string", "range_m": {"any": ["number", "null"]}, "time_scale": "number"},
+  RadioSummary: {"summary": "string", "range_m": {"any": ["number", "null"]}},
 
   RadioUse: {"type": {"is": ["radio-use"]}, "t": "number", "total": "Usage", "busiest": "string", "most_energy_j": "number", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j"]}, "null"]}, "values": {"list": "number"}, "budget": {"any": ["NodeBudget", "null"]}, "first_empty": {"any": ["NodeBudget", "null"]}, "warnings": {"list": "string"}},
 
