@@ -341,6 +341,8 @@ def test_step_traces_match_the_lines_changes_and_messages_of_the_real_run(name, 
             {"t": 20, "do": "subscribe", "node": "3", "channel": "news"},
             {"t": 40, "do": "publish", "node": "0", "channel": "news"},
         ]
+    if name == "managed-flooding":  # without hellos, one publication has too few events
+        document["events"].append({"t": 40.1, "do": "publish", "node": "3", "channel": "news"})
     run, counted = played(document, 0.0), Counter()
     run.watch("all")
     ids, files = run.network.ids, Files(spec)
