@@ -139,7 +139,7 @@ def test_only_version_topology_protocol_and_duration_are_required() -> None:
         (lambda d: d.update(duration_s=10**400), "duration_s", "up to 1e6"),
         (lambda d: d.update(duration_s=float("nan")), "duration_s", "finite"),
         (lambda d: d.update(radio=None), "radio", "ideal, measured, unit-disk, log-distance"),
-        (lambda d: d["radio"].update(kind="lora"), "radio.kind", "ideal, measured, unit-disk"),
+        (lambda d: d["radio"].update(kind="wifi"), "radio.kind", "ideal, measured, unit-disk"),
         (lambda d: d["radio"].update(delay_s=0), "radio.delay_s", "0.0001 to 10"),
         (lambda d: d["radio"].update(loss=1.01), "radio.loss", "0 to 1"),
         (lambda d: d["radio"].update(loss="0"), "radio.loss", "number"),
