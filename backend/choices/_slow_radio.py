@@ -41,6 +41,17 @@ def _is_sample(workload: Workload) -> bool:
     return workload.rate_per_s == RATE_PER_S or (is_timed_alike and workload.rate_per_s < RATE_PER_S)
 
 
+def single_hop(made: Setup) -> list[str]:
+    """Return a note if the network is so small for a radio with a long range that no node needs a relay."""
+    n, links = made.first_network.n, made.first_network.links
+    if made.scenario.radio.usual_range_m is None or n < 3 or len(links) < n * (n - 1) / 2:
+        return []
+    return [
+        "With this radio, every node hears every other node. For several hops, generate a network, "
+        "or open a file with positions that are kilometres apart."
+    ]
+
+
 def overload(made: Setup) -> list[str]:
     """Return a warning if even the smallest frames, sent by the protocol's lowest layer, overload this slow radio."""
     radio, spec = made.scenario.radio, made.protocol

@@ -97,6 +97,7 @@ def _proposal(
     if route_warnings := links.weak_routes(setup):
         proposal.warnings += route_warnings
         proposal.way_out = _way_out(document, WITHOUT_WEAK_LINKS, chosen, settings)
+    proposal.notes += _slow_radio.single_hop(setup)
     if overload := _slow_radio.overload(setup):
         proposal.warnings += overload
         proposal.way_out = _way_out(document, WITHOUT_HELLOS, chosen, settings)

@@ -13,7 +13,7 @@ import { range } from '../util/lists'
 import { quantityText } from '../util/units'
 import { failedAt, lostPublications } from './failures'
 
-export type Described = Pick<Run, 'model' | 'protocol' | 'events' | 'kinds' | 'log' | 'hunting' | 'state'>
+export type Described = Pick<Run, 'model' | 'protocol' | 'events' | 'kinds' | 'log' | 'hunting' | 'state'> & Partial<Pick<Run, 'timeScale'>>
 
 /** `note` stands beside the title. */
 export interface Words {
@@ -162,8 +162,8 @@ function neighboursText(v: number, shown: Described): string {
 }
 
 /** On a slow radio, a further sentence on what v has done with the latest publication that the map has shown. */
-function relayText(v: number, { model, state }: Described): string {
-  if ((state?.time_scale ?? 1) === 1) return ''
+function relayText(v: number, { model, state, timeScale = 1 }: Described): string {
+  if (timeScale === 1) return ''
   if (state?.waiting.includes(model.world.ids[v]!)) return ' It is waiting to send a publication.'
   const { flights } = model
   const slots = range(flights.size).map((i) => flightSlot(flights, i))

@@ -62,7 +62,7 @@ export function watchDifference(): () => Comparing | null {
         spreading: one.headline?.topic === 'spreading',
         measuring: one.headline?.topic === 'measuring',
         stuck: isStuck(one),
-        timeScale: one.state?.time_scale,
+        timeScale: one.timeScale,
       })),
     }))
   })

@@ -124,7 +124,7 @@ export function watchSubject(): () => Wanted | null {
     return afterFault({
       t: Math.max(summary.t, state.t),
       speed: state.speed,
-      timeScale: state.time_scale,
+      timeScale: run.timeScale,
       events: run.events,
       hasWorkload: Boolean(run.scenario?.workload),
       latest: run.publications.at(-1),

@@ -91,6 +91,8 @@ export class Run {
   protocol = $state.raw<Protocol | null>(null)
   /** The parameters that automatic link selection has set. */
   selected = $state.raw<Welcome['selected']>({})
+  /** The factor by which the radio stretches all times that assume hops of milliseconds. */
+  timeScale = $state(1)
   /** If the nodes are real processes, which cannot be paused or replayed: the commands that they can carry out. */
   real = $state.raw<string[] | null>(null)
   world = $state.raw<World>(emptyWorld)
@@ -325,6 +327,7 @@ export class Run {
     this.scenario = asScenario(message.scenario)
     this.protocol = message.protocol
     this.selected = message.selected
+    this.timeScale = message.time_scale
     this.real = message.real_commands ?? null
     this.kinds = message.protocol.messages.map(({ name, shape }) => ({
       name,

@@ -27,7 +27,7 @@ export class BaseScenario {
   readonly source = $derived(this.copied ?? run.scenario)
   readonly ofThisRun = $derived(this.copied === null)
   /** The factor by which the radio of the current run stretches all times. */
-  readonly timeScale = $derived((this.ofThisRun && run.state?.time_scale) || 1)
+  readonly timeScale = $derived(this.ofThisRun ? run.timeScale : 1)
   /** Every seed would make another network. */
   readonly random = $derived(
     this.schema !== null &&

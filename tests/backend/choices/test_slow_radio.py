@@ -121,3 +121,17 @@ def test_python_takes_the_links_of_a_node_list_from_the_radio(tmp_path):
         )
     # Neighbours on this path are about 0.9 km apart, and the three hops end after the run.
     assert run.report["delivery"]["delivered"] == run.report["delivery"]["after_end"] == 1
+
+
+def test_the_network_that_replaces_a_network_without_positions_gets_managed_flooding():
+    asked = document({"kind": "builtin", "name": "mesh-17"}, "psvr")
+    assert (
+        propose(asked, "radio", Settings.from_env({})).way_out.change["protocol"]["name"]
+        == "managed-flooding"
+    )
+
+
+@pytest.mark.parametrize(("side_m", "is_noted"), [(200, True), (3000, False)])
+def test_a_network_within_one_hop_gets_a_note(side_m, is_noted):
+    notes = propose(document({**GEOMETRIC, "side_m": side_m}), "radio", Settings.from_env({})).notes
+    assert any("every node hears every other" in note for note in notes) == is_noted

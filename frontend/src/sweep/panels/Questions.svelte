@@ -41,7 +41,7 @@
       schema,
       judged: run.model.curves.layers.length > 0,
       now: run.present,
-      timeScale: run.state?.time_scale ?? 1,
+      timeScale: run.timeScale,
       network,
       written,
     })
