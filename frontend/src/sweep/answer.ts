@@ -27,8 +27,8 @@ export const amid = (dim: Dimension): string => AMID[dim.key] ?? 'at'
 export const SIZE = 'topology.n'
 
 /** Returns the name of an axis within a sentence, such as "loss" or "the network". */
-export const named = ({ key, title }: Dimension): string =>
-  key === SIZE || key === 'workload.subscribers'
+export const named = ({ key, title, countsNodes }: Dimension): string =>
+  key === SIZE || key === 'workload.subscribers' || countsNodes
     ? `the number of ${title.toLowerCase()}`
     : `${isComposite(key) ? 'the ' : ''}${title.toLowerCase()}`
 
@@ -42,7 +42,8 @@ export const kinds = ({ key, title }: Dimension): string =>
  */
 export function where(dim: Dimension, at: readonly number[]): string {
   const [first = 0, ...rest] = at
-  if (rest.length && at.length === dim.values.length) return `${amid(dim)} every ${dim.title.toLowerCase()}`
+  if (rest.length && at.length === dim.values.length)
+    return `${amid(dim)} every ${named(dim).replace(/^the /, '')}`
   const names = [valueName(dim, first), ...rest.map((i) => withUnit(dim, i))]
   const ascending = dim.numeric && dim.values.every((v, i) => !i || Number(v) > Number(dim.values[i - 1]))
   const range = ascending && at.length > 2 && at.every((i, k) => i === first + k)

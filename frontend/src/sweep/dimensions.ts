@@ -15,6 +15,8 @@ export interface Dimension {
   along: string[]
   unit: string
   numeric: boolean
+  /** Whether the values are numbers of nodes for a set, such as the routers. */
+  countsNodes?: true
   /** The values as in the rows of results. */
   values: (string | number)[]
   /** Names of the values. */
@@ -23,7 +25,12 @@ export interface Dimension {
   protocols?: string[]
 }
 
-type Title = (path: string) => { title: string; unit: string; integer?: boolean }
+type Title = (path: string) => {
+  title: string
+  unit: string
+  integer?: boolean
+  listed?: { is_set?: boolean }
+}
 
 /** Loss is a share from 0 to 1 in a document, and is shown in per cent. */
 export const isShare = (path: string): boolean => path.endsWith('.loss')
@@ -47,7 +54,7 @@ export function dimensionsOf(
       raw.map((_, i) => labelOf(first, i)),
     ).map((text) => text.replace(/^[^,]+/, (name) => titles.find((p) => p.name === name)?.title ?? name))
     const values = inRows(first, raw)
-    const { title: name, unit } = title(first.path)
+    const { title: name, unit, listed } = title(first.path)
     const numeric = raw.every((v) => typeof v === 'number') && !('labels' in first && first.labels)
     const plain = 'values' in first ? own : brief(raw, own)
     const rounded = numeric && isShare(first.path) ? plain.map((text) => asPercent(Number(text))) : plain
@@ -66,7 +73,8 @@ export function dimensionsOf(
     return {
       ...(protocols && { protocols: valuesOf(protocols).slice(0, n).map(valueText) }),
       key: first.path,
-      title: name,
+      title: name.replaceAll('_', ' '),
+      ...(numeric && listed?.is_set && { countsNodes: true }),
       along: others.map(
         (other) => title(other.path).title.toLowerCase() + (told.includes(other) ? '' : ' in proportion'),
       ),

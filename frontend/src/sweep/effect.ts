@@ -117,6 +117,8 @@ export function effectOf(
       : { text: `${NOT_YET} whether ${named(x)} matters`, open: true }
   const all = (shape: Shape): boolean => clear.every((line) => line.shape === shape)
   const way = all('rise') ? 'raises' : all('fall') ? 'lowers' : ''
-  const does = way ? `higher ${named(x)} ${way}` : `${named(x)} changes`
+  const does = way
+    ? `${named(x).replace(/^(the )?/, (the) => (the ? 'a higher ' : 'higher '))} ${way}`
+    : `${named(x)} changes`
   return { text: `${does} ${it} ${there(clear)}`, open: false }
 }

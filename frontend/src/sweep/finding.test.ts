@@ -380,9 +380,9 @@ describe('from the summary to a chart', () => {
     }
     const early = summaryOfDots(dots, dims, 'hops_per_delivery')
     expect(early.points.map((p) => pointName(p.values, dims))).toEqual([
-      'mean_degree 8, loss 0 %, PSVR',
-      'mean_degree 8, loss 0 %, Shen',
-      'mean_degree 30, loss 20 %, Shen',
+      'mean degree 8, loss 0 %, PSVR',
+      'mean degree 8, loss 0 %, Shen',
+      'mean degree 30, loss 20 %, Shen',
     ])
     const cells = cellsOf(early, dims, view)
     expect(cells.map((c) => [c.si, c.xi, c.spread.mean])).toEqual([
@@ -448,7 +448,7 @@ describe('from the summary to a chart', () => {
   })
 
   it('names a point by its axis values', () =>
-    expect(pointName(summary.points[3]?.values ?? {}, dims)).toBe('mean_degree 8, loss 10 %, Shen'))
+    expect(pointName(summary.points[3]?.values ?? {}, dims)).toBe('mean degree 8, loss 10 %, Shen'))
 
   it('ranks a run among its seeds from the best', () => {
     expect(rankOf(6, [1, 4, 6, 5], 'less')).toBe(4)
@@ -475,4 +475,20 @@ describe('formatting of metric values', () => {
 
   it('gives a mean and its interval the same number of decimals', () =>
     expect(formatMean(6.081, 0.419, hops)).toEqual(['6.08', '0.42']))
+})
+
+it('words the parameters of a class, and a number of chosen nodes', () => {
+  const axes = ['hop_limit', 'routers'].map((path) => ({ path, values: [1, 5] }))
+  const [x = null, series = null] = dimensionsOf(axes, (title) => ({
+    title,
+    unit: '',
+    listed: { is_set: title === 'routers' },
+  }))
+  const cells = [cell(0, 0, 0.5, 0.01), cell(1, 0, 0.7, 0.01), cell(0, 1, 0.6, 0.01), cell(1, 1, 0.8, 0.01)]
+  const progress = { state: 'final', runs: 240, done: 240, failed: 0, truncated: false } as const
+  expect(
+    findingOf({ cells, measure: ratio, x, series, compared: null, differences: [], progress }).headline,
+  ).toBe(
+    'Delivery ratio: higher hop limit raises it at every number of routers; a higher number of routers raises it at every hop limit',
+  )
 })
