@@ -13,7 +13,8 @@ import { range } from '../util/lists'
 import { quantityText } from '../util/units'
 import { failedAt, lostPublications } from './failures'
 
-export type Described = Pick<Run, 'model' | 'protocol' | 'events' | 'kinds' | 'log' | 'hunting' | 'state'> & Partial<Pick<Run, 'timeScale'>>
+export type Described = Pick<Run, 'model' | 'protocol' | 'events' | 'kinds' | 'log' | 'hunting' | 'state'> &
+  Partial<Pick<Run, 'timeScale'>>
 
 /** `note` stands beside the title. */
 export interface Words {

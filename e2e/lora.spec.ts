@@ -1,0 +1,103 @@
+/** Tests the journey of somebody who tries a flooding rule on a LoRa mesh of their own. */
+import { test } from './fixtures.ts'
+import {
+  card,
+  clickNode,
+  conditions,
+  drawer,
+  expect,
+  live,
+  menuItem,
+  newRun,
+  openCondition,
+  openMesh,
+  setupPanel,
+  showDetails,
+  until,
+} from './page.ts'
+import { entry, openParameters, selectProtocol, startRun } from './setup.ts'
+import { sentence } from './story.ts'
+
+const NODES = `name,lat,lon
+Mill,52.500,13.400
+School,52.505,13.406
+Tower,52.500,13.412
+Farm,52.495,13.406
+Bridge,52.501,13.424
+Church,52.506,13.431
+Lake,52.496,13.433
+`
+
+test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is compared and shared @slow', async ({
+  page,
+}) => {
+  const panel = setupPanel(page)
+  await openMesh(page)
+
+  await test.step('choosing LoRa gives its range and air time, and offers managed flooding', async () => {
+    await openCondition(page, 'Radio')
+    await entry(page, 'LoRa Long Fast').click()
+    await expect(panel).toContainText('takes 0.6 s, and reaches 1.34 km')
+    await newRun(page, () => panel.getByRole('button', { name: /^Start.*managed flooding/ }).click())
+    await expect(conditions(page)).toContainText('Managed flooding on a random network with the lora radio')
+    await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('2')
+  })
+
+  await test.step('the preview of a file has the links of the radio', async () => {
+    await openCondition(page, 'Network')
+    await entry(page, 'Open a file').click()
+    await page
+      .getByTestId('file')
+      .setInputFiles({ name: 'village.csv', mimeType: 'text/csv', buffer: Buffer.from(NODES) })
+    await expect(page.getByTestId('network-facts')).toContainText('The radio reaches 1.34 km')
+    await panel.getByLabel('Subscribers').fill('0')
+    await panel.getByLabel('Publishers').fill('0')
+    await openCondition(page, 'Radio')
+    await panel.getByLabel(/^Battery/).fill('3000')
+    await startRun(page)
+    await until(page, () => !window.ringcast.hurrying)
+  })
+
+  await test.step('a publication is missed, and the card of the only gateway says that it has stayed silent', async () => {
+    await clickNode(page, 'Lake')
+    await menuItem(page, 'Subscribe')
+    await clickNode(page, 'Mill')
+    await menuItem(page, 'Publish')
+    await expect(sentence(page)).toContainText('Lake missed your publication')
+    await clickNode(page, 'Tower')
+    await expect(card(page)).toContainText('2 copies of the latest publication, and has stayed silent')
+  })
+
+  await test.step('as a router, that node passes the publication on, and shows its battery life', async () => {
+    await showDetails(page)
+    await drawer(page).getByRole('button', { name: 'More actions' }).click()
+    await newRun(page, () => page.getByRole('button', { name: 'Add to “routers”' }).click())
+    await until(page, () => window.ringcast.publications[0]?.delivered === 1)
+    await clickNode(page, 'Tower')
+    await showDetails(page)
+    await expect(drawer(page)).toContainText('a router node')
+    await drawer(page).getByText('Radio', { exact: true }).click()
+    await expect(page.getByTestId('radio-use')).toContainText(
+      /share of time\s*[1-9][\d.]* %.*Battery life\s*[\d.]+ days/,
+    )
+  })
+
+  await test.step('PSVR gets the warning that its hellos overload the channel', async () => {
+    await selectProtocol(page, 'PSVR')
+    await expect(panel.getByRole('status')).toContainText('overload the channel')
+    await page.keyboard.press('Escape')
+  })
+
+  await test.step('a lower hop limit is compared side by side, and the link opens both runs', async () => {
+    await openParameters(page)
+    await panel.getByLabel('hop_limit').fill('0')
+    await panel.getByRole('button', { name: 'Compare with Managed flooding', exact: true }).click()
+    await expect(sentence(page)).toContainText('The runs first differ')
+    await page.getByRole('button', { name: 'Share' }).click()
+    const address = page.getByTestId('share-url')
+    await expect(address).toHaveValue(/^http/)
+    await page.goto(await address.inputValue())
+    await live(page)
+    await expect(conditions(page)).toContainText('2 variants')
+  })
+})
