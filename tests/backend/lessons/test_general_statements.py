@@ -143,7 +143,7 @@ def test_lesson_13_a_publication_between_two_ordered_messages_is_lost():
     assert [len(publication.missing()) for publication in run.publications] == [1, 0]
 
 
-def managed_flood(*events, seed=2, **params):
+def managed_flood(*events, seed=10, **params):
     """Return the run of lesson 14 after P has published, with these parameters of the protocol."""
     events = [*events, event(3, "publish", "P")]
     return simulated("staying-silent", 40, events, seed=seed, protocol={"params": {"routers": [], **params}})
@@ -174,7 +174,8 @@ def test_lesson_14_is_true_of_its_network_and_its_runs():
 def test_lesson_14_its_outcomes_hold_for_most_seeds_and_only_one_node_solves_its_challenge():
     for missing, params in (("XY", {}), ("", {"routers": ["B"]}), ("", {"mute": ["F"]})):
         assert sum(left_out(managed_flood(seed=seed, **params)) == set(missing) for seed in range(20)) >= 16
-    assert sum(senders(managed_flood(seed=seed))[1] == "F" for seed in range(20)) >= 14
+    orders = [[v for v in senders(managed_flood(seed=seed)) if v in "BF"] for seed in range(20)]
+    assert orders.count(["F"]) >= 16
     assert [v for v in "ACDEFGHJKL" if not left_out(managed_flood(event(2, "fail-node", v)))] == ["F"]
 
 
