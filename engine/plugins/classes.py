@@ -93,6 +93,7 @@ def _built_in_spec(cls: type[Protocol]) -> ProtocolSpec:
     """Convert a built-in protocol's class without reading its source, which would delay every start of the program.
 
     The class runs as it is written. The tests load a copy as a plug-in, which must pass the checks and give the same runs.
+    The class must declare its `metrics`, because the standalone HTML file's bytecode lacks the columns to find them.
     """
     return _converted(cls, is_built_in=True)
 

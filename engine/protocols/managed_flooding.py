@@ -20,6 +20,7 @@ Under overload the queue grows, and publications come ever later.
 
 from typing import Annotated
 
+from engine.core.declare import Count
 from engine.core.promises import Promise, Promises
 from engine.plain.protocol import Protocol, Timer, message
 from engine.plain.values import NodeId, Publication
@@ -34,6 +35,7 @@ class ManagedFlooding(Protocol):
     name = "managed-flooding"
     title = "Managed flooding"
     promises = Promises(dict.fromkeys(Promise, LOSSES), settle_s=1.0, deliver_s=4.0)
+    metrics = {"withdrawn": Count("withdrawn repetitions")}
     own_backoff = True  # the radio adds no random wait
 
     hop_limit: Annotated[int, "How often a publication may be repeated along a path.", (0, 7)] = 3

@@ -14,6 +14,7 @@ from engine.check.failure import Kind
 from engine.check.report import check, finished
 from engine.check.search import Checker
 from engine.check.task import Task
+from engine.core.declare import Count
 from engine.core.errors import ScenarioError
 from engine.core.trace import SEND
 from engine.plugins import load
@@ -146,6 +147,10 @@ def test_a_publication_travels_exactly_while_a_node_has_it_in_its_queue_or_on_th
         run.advance(run.now + 0.25)
     run.advance(run.now + 0.7)
     assert not any(is_travelling(run, p) for p in run.publications)
+
+
+def test_its_metrics_are_declared_for_bytecode_without_columns():
+    assert registry.protocol(NAME).own_names(Count) == [*ringcast.ManagedFlooding.metrics] == ["withdrawn"]
 
 
 def test_a_snapshot_keeps_the_waiting_frames():
