@@ -10,10 +10,12 @@
     budget: NodeBudget | null
     /** The name of the budget's node, if `usage` is that of all nodes. */
     busiest?: string
+    /** The battery that is empty first and the name of its node, if `usage` is that of all nodes. */
+    firstEmpty?: NodeBudget | null
     /** Further terms and values. */
     children?: Snippet
   }
-  let { usage, budget, busiest, children }: Props = $props()
+  let { usage, budget, busiest, firstEmpty = budget, children }: Props = $props()
 
   const where = $derived(busiest ? ` at node ${busiest}` : '')
 </script>
@@ -37,9 +39,9 @@
   <dd>{quantityText(usage.energy_j, 'J')}</dd>
   <dt title="These radios never sleep: they listen for the rest of the time">Energy to listen</dt>
   <dd>{quantityText(usage.listening_j, 'J')}</dd>
-  {#if budget?.battery_days}
+  {#if firstEmpty?.battery_days}
     <dt title="Projected from the mean current so far">{busiest ? 'Shortest battery' : 'Battery'} life</dt>
-    <dd>{quantityText(budget.battery_days, 'days')}{where}</dd>
+    <dd>{quantityText(firstEmpty.battery_days, 'days')}{busiest && ` at node ${firstEmpty.node}`}</dd>
   {/if}
   {@render children?.()}
 </dl>

@@ -17,8 +17,13 @@
 </script>
 
 {#if shown.radioUse}
-  {const { total, busiest, most_energy_j, budget, warnings } = $derived(shown.radioUse)}
-  <RadioFacts usage={total} {budget} busiest={budget ? shown.name(budget.node) : ''}>
+  {const { total, busiest, most_energy_j, budget, first_empty, warnings } = $derived(shown.radioUse)}
+  <RadioFacts
+    usage={total}
+    {budget}
+    busiest={budget ? shown.name(budget.node) : ''}
+    firstEmpty={first_empty && { ...first_empty, node: shown.name(first_empty.node) }}
+  >
     {#if most_energy_j}
       <dt title="The busiest node, by its energy to send and receive">Most energy</dt>
       <dd>
