@@ -38,7 +38,11 @@ def tables() -> str:
             )
             for name, setting in SETTINGS.items()
         ),
-        section("### Protocols on LoRa", f"`examples/sweeps/{lora.FILE}.json`", _table(lora.FILE, cells, lora.METRICS)),
+        section(
+            "### Protocols on LoRa",
+            f"`examples/sweeps/{lora.FILE}.json`",
+            _table(lora.FILE, cells, lora.METRICS),
+        ),
     )
 
 

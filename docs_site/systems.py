@@ -110,8 +110,8 @@ def _card(name: str) -> str:
 
 def _module(spec: ProtocolSpec) -> ModuleType:
     """The module that declares a system."""
-    if spec.objects is not None:
-        return sys.modules[spec.objects.cls.__module__]
+    if spec.nodes.classes:
+        return sys.modules[spec.nodes.classes[0].__module__]
     modules = (module for name, module in sys.modules.items() if name.startswith("engine.protocols."))
     return next(module for module in modules if any(value is spec for value in vars(module).values()))
 

@@ -165,9 +165,7 @@ def register(plugin: ProtocolSpec | type[Protocol] | str | PathLike[str]) -> lis
     """
     given: Any = plugin
     for spec in BUILT_IN.values():
-        if (
-            spec.objects is not None and given is spec.objects.cls
-        ):  # a built-in protocol's class is no plug-in
+        if any(given is cls for cls in spec.nodes.classes):  # a built-in protocol's class is no plug-in
             remove(spec.name)
             return [spec]
     if isinstance(given, ProtocolSpec) or classes.is_protocol_class(given):
