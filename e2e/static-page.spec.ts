@@ -10,11 +10,12 @@ import {
   live,
   menuItem,
   openMesh,
+  openScenario,
   speed,
   switchOff,
   until,
 } from './page.ts'
-import { expectHealed } from './story.ts'
+import { expectHealed, sentence } from './story.ts'
 import { pause, play } from './time.ts'
 
 /** Pauses the run, and returns its link from the # on. */
@@ -58,6 +59,21 @@ test('the standalone HTML file opens from the disk, keeps its run, and shares li
   await live(page)
   await page.waitForFunction((id) => window.ringcast.node(id)?.alive === false, victim)
   await page.waitForFunction((same) => window.ringcast.digest === same, digest)
+
+  await test.step('the built-in class runs on LoRa, where its nodes count what they withdraw', async () => {
+    await openScenario(page, {
+      version: 1,
+      topology: { kind: 'grid', n: 9 },
+      radio: { kind: 'lora' },
+      protocol: { name: 'managed-flooding' },
+      events: [
+        { t: 0, do: 'subscribe', node: '3', channel: 'news' },
+        { t: 1, do: 'publish', node: '0', channel: 'news' },
+      ],
+      duration_s: 60,
+    })
+    await expect(sentence(page)).toContainText(/reached its only subscriber with \d transmissions/)
+  })
 })
 
 test('a link from a server opens in the standalone HTML file, where a fault heals @firefox @slow', async ({

@@ -140,7 +140,9 @@ def _packed(path: Path, name: str) -> dict[str, bytes]:
         return {name: gzip.compress(gzip.decompress(path.read_bytes()), compresslevel=0, mtime=0)}
     if name.endswith("dist-info/METADATA"):  # the package's README follows the first empty line
         return {name: path.read_bytes().partition(b"\n\n")[0]}
-    if path.suffix != ".py":
+    # The names that a protocol's class counts are found by their columns, which the bytecode compiled here lacks.
+    is_class = name.startswith("engine/protocols/") and b"engine.plain" in path.read_bytes()
+    if path.suffix != ".py" or is_class:
         return {name: path.read_bytes()}
     level = 0 if name.startswith(OURS) else 2
     if level:
