@@ -59,9 +59,10 @@ STDLIB_LEFT_OUT = (
     "socketserver", "tarfile", "tkinter/", "trace.", "turtle", "unittest/", "wave", "wsgiref/", "xml/dom/",
     "xmlrpc/",
     "_markupbase", "asyncio/__main__", "asyncio/proactor_events", "asyncio/tools", "asyncio/windows_", "cProfile", "code.",
-    "compileall", "concurrent/futures/interpreter", "concurrent/futures/process", "concurrent/interpreters/", "configparser",
-    "email/mime/", "filecmp", "fileinput", "getopt", "getpass", "html/parser", "netrc", "pty", "pyclbr", "pyodide/console",
-    "rlcompleter", "runpy", "shelve", "sysconfig/__main__", "tabnanny", "tomllib/", "urllib/robotparser", "zipapp",
+    "compileall", "concurrent/futures/interpreter", "concurrent/futures/process", "concurrent/interpreters/",
+    "configparser", "email/mime/", "filecmp", "fileinput", "getopt", "getpass", "html/parser", "netrc", "pty", "pyclbr",
+    "pyodide/console", "rlcompleter", "runpy", "shelve", "sysconfig/__main__", "tabnanny", "tomllib/",
+    "urllib/robotparser", "zipapp",
 )  # fmt: skip
 ENCODINGS = re.compile(r"encodings/(?!__init__|aliases|ascii|charmap|cp1252|cp437|idna|latin_1|punycode|utf)")
 """Those that no file in use has."""
