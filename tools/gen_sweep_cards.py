@@ -2,7 +2,7 @@
 
     python -m tools.gen_sweep_cards [--measure]
 
-`--measure` first simulates the points that the card of the sweep `lora-hops` shows, and stores their means in lora_card.json.
+`--measure` first simulates the points on the card of the sweep `lora-hops`, and stores their means in lora_card.json.
 
 A card shows only results that its own sweep produced, with the protocols' default parameters. Its sentence takes every
 number from those results. A prepared sweep without a card here appears with its name and summary, and has no picture.

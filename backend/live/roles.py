@@ -10,11 +10,11 @@ from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from backend.live.messages import SpecialNode
+from engine.core.contents import Given, given_as
 from engine.core.declare import NONE, Layer
 from engine.layers.chord import id_of
 from engine.layers.lattice import SIDES, candidate
 from engine.layers.records import find_record
-from engine.plain.values import Publication
 from engine.protocols.hash import BROKER
 from engine.protocols.rb import RENDEZVOUS, place_of
 from engine.run.hunt import hunt_of
@@ -104,7 +104,7 @@ def waiting_nodes(run: Run) -> list[str]:
         for v, node in enumerate(run.network.ids)
         if simulation.sim.alive[v]
         and any(
-            type(x) is Publication
+            given_as(x) is Given.PUBLICATION
             for call in nodes.timers(state, v).values()
             for x in call.arguments.values()
         )

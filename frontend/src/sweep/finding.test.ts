@@ -485,7 +485,6 @@ it('words the parameters of a class, and a number of chosen nodes', () => {
     listed: { is_set: title === 'routers' },
   }))
   const cells = [cell(0, 0, 0.5, 0.01), cell(1, 0, 0.7, 0.01), cell(0, 1, 0.6, 0.01), cell(1, 1, 0.8, 0.01)]
-  const progress = { state: 'final', runs: 240, done: 240, failed: 0, truncated: false } as const
   expect(
     findingOf({ cells, measure: ratio, x, series, compared: null, differences: [], progress }).headline,
   ).toBe(
