@@ -16,7 +16,7 @@ from typing import Any, NamedTuple
 
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import ProtocolSpec, int_fields
-from engine.core.medium import FIFO, M_BITS, M_KIND, M_NODE, Medium, air_time_s
+from engine.core.medium import FIFO, M_BITS, M_KIND, M_NODE, Medium
 
 BYTE = 8  # bits
 OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES, BITRATE_BPS = 17, 2, 20, 250_000.0
@@ -25,9 +25,8 @@ ROUTE_NUMBERS = 3  # in a routing table, for each router
 
 # Rows of `traffic`, in bytes: sent as control overhead; sent for publications; settled so far; heard from others.
 UPKEEP, PUBLISHED, SETTLED, HEARD = range(4)
-TRAFFIC_ROWS = (
-    4  # row TRAFFIC_ROWS + k, if any, has the longest frame of message kind k that was too long to be sent
-)
+# Row TRAFFIC_ROWS + k, if any, has the longest frame of message kind k that was too long to be sent.
+TRAFFIC_ROWS = 4
 # Rows of `radio_s`. SWITCHED: the sum of the times at which the node went off, less those at which it came on.
 # OVERLAP: for how long frames that it sent or heard overlapped earlier ones. BUSY_UNTIL: when the last of them ends.
 # PAUSE_BEGIN, PAUSE_END: the silence before the latest one that was counted before it began, as an ACK may be.
@@ -82,9 +81,9 @@ def publication_bytes(medium: Medium | None) -> int:
     return overhead + payload + 4 * field
 
 
-def default_air_time_s(frame_bytes: int) -> float:
-    """Return the air time of a frame where there is no radio model, as on a real node."""
-    return air_time_s((), 1.0 / BITRATE_BPS, BYTE * frame_bytes)
+def default_air_time_s(frame_bytes: int, bitrate_bps: float = BITRATE_BPS) -> float:
+    """Return the air time of a frame if every bit takes the same time. Without a radio model, the default rate applies."""
+    return BYTE * frame_bytes / bitrate_bps
 
 
 def frame_sizes(

@@ -223,9 +223,7 @@ class LoRa(Propagation):
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:
         """Return the shared medium, with a table of air times and the delay of carrier sense."""
         medium, modulation = super().medium(seed, peers, positions), self.modulation
-        physical = medium.radio._replace(
-            ack_s=modulation.air_time_s(self.ack_bytes), detection_s=_DETECTION_SYMBOLS * modulation.symbol_s
-        )
+        physical = medium.radio._replace(detection_s=_DETECTION_SYMBOLS * modulation.symbol_s)
         air_s = [modulation.air_time_s(size) for size in range(LONGEST_BYTES + 1)]
         return medium._replace(radio=physical, air_s=air_s)
 

@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, TypeAlias
 
 from pydantic import Field
 
-from engine.core.medium import Medium, air_time_s
-from engine.core.meter import BITRATE_BPS, BYTE
+from engine.core.medium import Medium
+from engine.core.meter import BITRATE_BPS, default_air_time_s
 from engine.documents.field_types import Fraction
 from engine.documents.variant import Variant
 from engine.networks.network import Network, Position
@@ -69,7 +69,7 @@ class Radio(Variant):
 
     def air_time_s(self, frame_bytes: int) -> float:
         """Return the time for which a frame of this size is on the air. A radio without a bit rate has the default rate."""
-        return air_time_s((), 1.0 / getattr(self, "bitrate_bps", BITRATE_BPS), BYTE * frame_bytes)
+        return default_air_time_s(frame_bytes, getattr(self, "bitrate_bps", BITRATE_BPS))
 
     @property
     def slot_s(self) -> float:

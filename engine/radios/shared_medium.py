@@ -112,7 +112,7 @@ class SharedMedium(Radio):
             jitter_s=jitter_s,
             backoff_s=backoff_s,
             turnaround_s=self.turnaround_s,
-            ack_s=self.ack_bits / self.bitrate_bps,
+            ack_s=self.air_time_s(self.ack_bits // BYTE),
         )
         mac = Mac(
             carrier_sense=int(self.carrier_sense),

@@ -104,6 +104,13 @@ def test_everything_follows_the_preset_even_in_a_written_scenario(preset, air_ms
         assert 10 * math.log10(physical.sensitivity_mw) == pytest.approx(sensitivity_dbm, abs=0.05)
 
 
+def test_the_slow_hop_of_another_radio_has_its_released_value_to_the_last_bit():
+    for size in range(20, 60):
+        waits = {"jitter_s": 0, "backoff_s": 0, "backoffs": 0}
+        radio = load_radio({"kind": "unit-disk", "payload_bytes": size, **waits})
+        assert radio.slow_hop_s == 8 * (17 + size) / 250_000
+
+
 def swept(axis, **radio):
     """Return the radios of a sweep over this axis, after its document has been written and read again."""
     sweep = load_sweep(load_sweep({"version": 1, "base": pair(radio=radio), "axes": [axis]}).plain)
