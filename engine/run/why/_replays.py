@@ -23,7 +23,7 @@ from engine.run.why.origin import Start
 from engine.run.why.story import Hop, Story, read
 
 BY_CHANCE = ("loss", "fading", "collision", "busy")
-CAN_BE_SAVED = (*BY_CHANCE, "dead-link", "dead-node", "command")
+CAN_BE_SAVED = (*BY_CHANCE, "dead-link", "dead-node", "command", "too-long")
 FIRST_STEP_S = 0.25
 LONGER_S = 20.0
 """How much longer than in the run a publication may travel in a replay."""
