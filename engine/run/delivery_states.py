@@ -104,9 +104,8 @@ def copies_of(run: RunState, publication: Publication) -> Copies:
     if _may_hide_copies(run):
         # The plug-in may hold copies unseen, so assume a copy in transit until the publication has long been inactive.
         quiet_s = run._scaled(run.protocol.promised.deliver_s) + run.round_s
-        if not run.protocol.own_backoff:  # otherwise, the radio's waits are hardly used
-            quiet_s += run.scenario.radio.slow_hop_s
-        if run.now < publication.last + quiet_s:
+        quiet_s += run.scenario.radio.slow_hop_s
+        if run.now < publication.last + quiet_s and not _is_given_up(run, publication):
             return Copies(visible_copies.travelling | {ANYBODY}, visible_copies.kept)
     return visible_copies
 
@@ -117,3 +116,14 @@ def _may_hide_copies(run: RunState) -> bool:
     if is_built_in(spec):
         return False
     return not any("publication" in spec.overlays.get(name, {}) for name in ("queue", "store"))
+
+
+def _is_given_up(run: RunState, publication: Publication) -> bool:
+    """Return whether a class has sent this publication, and none of its nodes holds it any more.
+
+    Searching the nodes takes time, so it is done only on a slow radio, where waiting instead would take a minute.
+    """
+    if run.protocol.nodes.declares_state or run.scenario.radio.time_scale == 1 or run.simulation.is_real:
+        return False
+    # A class that sends only the fields of a publication probably also stores only these.
+    return publication.messages > 0 and publication.number not in run._held_by_nodes()

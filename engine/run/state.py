@@ -59,6 +59,7 @@ class RunState:
         self._disturbances: list[Command] = []
         self._filtered = 0  # of `applied`, for `disturbances`
         self._copies: tuple[tuple[int, int, float], dict[int, Copies]] = (-1, 0, 0.0), {}
+        self._held: tuple[tuple[int, int], set[int]] = (-1, 0), set()
 
     def advance(self, until: float, budget: int | None = None) -> bool:
         """Simulate until time `until`, as `Run.advance` does. Code that only reads a run calls this on a `_copy`."""
@@ -111,6 +112,14 @@ class RunState:
         if cached_moment != moment and not stays_empty:
             self._copies = moment, find_copies(self.simulation)
         return self._copies[1]
+
+    def _held_by_nodes(self) -> set[int]:
+        """Return the numbers of the publications that the working nodes of a class hold in attributes and timers."""
+        if self._held[0] != (moment := (len(self.applied), self.events)):
+            st, nodes = self.simulation.state(), self.protocol.nodes
+            working = (v for v, is_alive in enumerate(self.simulation.sim.alive) if is_alive)
+            self._held = moment, {number for v in working for number in nodes.publications(st, v)}
+        return self._held[1]
 
     @property
     def counts(self) -> dict[str, int]:

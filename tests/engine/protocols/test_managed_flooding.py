@@ -23,6 +23,7 @@ from engine.protocols.managed_flooding import HISTORY
 from engine.run import sharing
 from engine.run.delivery_states import is_travelling
 from engine.run.run import Run
+from engine.run.why.answer import why
 from engine.sweeps.document import load_sweep
 from tests.engine.support import document_of, play, publish, reached, subscribe
 
@@ -139,9 +140,32 @@ def test_a_node_remembers_only_the_latest_publications():
     assert [(x.seen, x.queue) for x in nodes_of(run)] == [(list(range(11, HISTORY + 11)), {})] * 2
 
 
-def test_a_publication_travels_exactly_while_a_node_has_it_in_its_queue_or_on_the_air():
+def edited_copy():
+    file, text = copy_of(registry.BUILT_IN[NAME])
+    text = text.replace("HISTORY = 240", "HISTORY = 100")
+    (spec,) = registry.add(load.load_answer(file, text, registry.BUILT_IN.values()))
+    return spec.name
+
+
+WITH_COPY = pytest.mark.parametrize("is_copy", [False, pytest.param(True, marks=pytest.mark.slow)])
+
+
+@WITH_COPY
+def test_why_names_a_frame_that_is_too_long(is_copy):
+    events = [subscribe("b"), publish("a", 1)]
+    document = on_lora({"a": 0, "b": 100}, events, 99, edited_copy() if is_copy else NAME)
+    document["radio"]["payload_bytes"] = 250
+    answer = why(lambda t: play(document, t), play(document, 5).publications[0], 5.0, subscriber=1)
+    assert answer.cause.plain["confirmed"]
+    assert "too long for a frame" in answer.cause.plain["sentence"]
+    assert "too long for a frame" in str(answer.reasons)
+
+
+@WITH_COPY
+def test_a_publication_travels_exactly_while_a_node_has_it_in_its_queue_or_on_the_air(is_copy):
+    name = edited_copy() if is_copy else NAME
     events = [subscribe("far"), publish("a", 1), publish("a", 1)]
-    run = play(on_lora({"a": 0, "b": 100, "far": 9000}, events, 99, slot_s=0.1), 1)
+    run = play(on_lora({"a": 0, "b": 100, "far": 9000}, events, 99, name, slot_s=0.1), 1)
     while run.counts["DATA"] < 4:
         assert is_travelling(run, run.publications[1])
         run.advance(run.now + 0.25)
