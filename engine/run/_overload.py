@@ -2,7 +2,7 @@
 
 The load is what the nodes try to send, because what they do send cannot exceed the channel's capacity. It is estimated from
 counters that every run keeps, so the simulation does no extra work. A message is periodic if the code of a periodic timer
-names it.
+names it. If no such message is found, as with timers that restart themselves, all control messages count.
 """
 
 from collections.abc import Iterable, Mapping
@@ -42,21 +42,23 @@ def overload_warnings(simulation: Simulation, params: Mapping[str, Any]) -> list
         return []
     use = radio_use(simulation)
     busy = [v for v, s in enumerate(use.receiving_s) if s + use.air_time_s[v] > NOTICEABLE * now]
-    periods = _periods_by_kind(simulation, params) if busy else {}
-    if not periods:
+    if not busy:
         return []
-    v, loads = _loads(simulation, use, periods.keys(), busy)
+    messages, periods = simulation.spec.messages, _periods_by_kind(simulation, params)
+    control = [kind for kind, m in enumerate(messages) if m.shape not in ("local", "publication")]
+    v, loads = _loads(simulation, use, periods or control, busy)
     if (load := sum(loads.values())) <= OVERLOAD:
         return []
     # Each kind gets an equal part of the target, and the kinds that need more have their periods raised.
     factors: dict[Period, float] = {}
     for kind, share in loads.items():
-        for period in periods[kind] if share * len(loads) > TARGET else ():
+        for period in periods.get(kind, ()) if share * len(loads) > TARGET else ():
             factors[period] = max(factors.get(period, 1.0), share * len(loads) / TARGET)
-    worst = simulation.spec.messages[max(loads, key=loads.__getitem__)].name
+    worst = messages[max(loads, key=loads.__getitem__)].name
+    advice = _advice(simulation.spec, params, factors) if periods else f"Send {worst} less often"
     return [
-        f"Periodic messages, mostly {worst}, overload the channel: they need about {100 * load:,.0f} % of the air time "
-        f"around node {simulation.network.names[v]}, so many frames are lost. {_advice(simulation.spec, params, factors)}"
+        f"{'Periodic' if periods else 'Control'} messages, mostly {worst}, overload the channel: they need about "
+        f"{100 * load:,.0f} % of the air time around node {simulation.network.names[v]}, so many frames are lost. {advice}"
     ]
 
 

@@ -132,6 +132,27 @@ def test_only_the_sending_timer_of_a_class_is_named(cls, period):
         ringcast.run(topology={"kind": "grid", "n": 9}, radio="lora", protocol=cls, duration_s=60)
 
 
+class RestartedBeats(Beats):
+    def start(self):
+        self.after(self.random.random(), self.start)
+        self.all.beat("x")
+
+
+@pytest.mark.slow
+def test_a_timer_that_restarts_itself_also_causes_a_warning():
+    with pytest.warns(UserWarning, match=r"Control messages, mostly BEAT, overload.*Send BEAT less often$"):
+        ringcast.run(topology={"kind": "grid", "n": 9}, radio="lora", protocol=RestartedBeats, duration_s=60)
+
+
+@pytest.mark.parametrize(("period_s", "warnings"), [(1, 1), (60, 0)])
+def test_the_trickle_timers_of_mpl_cause_a_warning_only_if_they_are_fast(period_s, warnings):
+    params = {"control_imin_s": period_s, "control_imax_s": period_s, "control_k": 10}
+    topology, protocol = {"kind": "grid", "n": 9}, {"name": "mpl", "params": params}
+    events = [{"t": 1, "do": "publish", "node": "4", "channel": "news"}]
+    document = {"version": 1, "topology": topology, "radio": {"kind": "lora"}, "protocol": protocol}
+    assert len(overloads(play(document | {"events": events, "duration_s": 30}).warnings())) == warnings
+
+
 def test_publications_are_not_blamed_on_the_hellos():
     document = {
         "version": 1,
