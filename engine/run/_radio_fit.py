@@ -4,6 +4,7 @@ from engine.networks.explicit import Explicit
 from engine.networks.network import Network
 from engine.scenario.proposal import RATE_PER_S
 from engine.scenario.scenario import Scenario
+from engine.scenario.workload import Workload
 
 CLIQUE_NODES = 10
 """A smaller network in which all nodes hear each other is probably meant to be so."""
@@ -14,9 +15,14 @@ def fit_warnings(scenario: Scenario, network: Network) -> list[str]:
     radio, workload, found = scenario.radio, scenario.workload, []
     if radio.usual_range_m is None:
         return []
-    if workload and "rate_per_s" not in workload.model_fields_set and radio.time_scale > 1:
+    # A link leaves out a default that was written, so only the value can tell.
+    if (
+        workload
+        and workload.rate_per_s == Workload.model_fields["rate_per_s"].default
+        and radio.time_scale > 1
+    ):
         found.append(
-            f"workload.rate_per_s has its default of {workload.rate_per_s:g}, which overloads this radio. "
+            f"workload.rate_per_s has its default of {workload.rate_per_s:g}, which is high for this radio. "
             f"Set it to about {RATE_PER_S / radio.time_scale:g}"
         )
     if scenario.mobility.moves:

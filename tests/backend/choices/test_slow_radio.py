@@ -64,6 +64,7 @@ def test_the_side_survives_the_canonical_form(side):
         ({"topology": GEOMETRIC | {"side_m": 500}}, "all nodes hear each other"),
         ({"topology": GEOMETRIC | {"side_m": 20_000}}, "partitions"),
         ({"workload": {}}, "Set it to about 0.01"),
+        ({"workload": {"rate_per_s": 0.1}}, "Set it to about 0.01"),
     ],
 )
 def test_a_run_warns_of_what_does_not_suit_the_radio(change, words):
