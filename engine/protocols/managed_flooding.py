@@ -2,7 +2,7 @@
 
 Source: Meshtastic's firmware 2.8.0, for broadcasts without acknowledgement. The publisher waits 0 to 7 slots. A client
 repeats after 16 to 15 + 2^w slots, and a router after 0 to 2w − 1 slots. The exponent w grows from 3 at an SNR of −20 dB
-to 8 at 10 dB, and is 6 without an SNR. Only the first frame of the queue has a timer.
+to 8 at 10 dB. A radio that measures no SNR counts as 0 dB. Only the first frame of the queue has a timer.
 
 Deviations: the class omits these rules of the firmware.
 - The publisher's window grows with the use of the channel, up to 256 slots.
