@@ -1,8 +1,6 @@
 """Write the cards of the prepared sweeps, with results from docs/figures, to frontend/src/sweep/cards.gen.ts.
 
-    python -m tools.gen_sweep_cards [--measure]
-
-`--measure` first simulates the points on the card of the sweep `lora-hops`, and stores their means in lora_card.json.
+    python -m tools.gen_sweep_cards
 
 A card shows only results that its own sweep produced, with the protocols' default parameters. Its sentence takes every
 number from those results. A prepared sweep without a card here appears with its name and summary, and has no picture.
@@ -10,22 +8,17 @@ number from those results. A prepared sweep without a card here appears with its
 
 import csv
 import json
-import sys
 from collections.abc import Callable
 from functools import cache
-from statistics import fmean
 from typing import Any
 
-from backend import examples
+from backend.research import _lora_comparison as lora
 from backend.research import system_sweeps as sweeps
 from backend.settings import ROOT
 from engine.registry import PROTOCOLS
-from engine.run.batch import play_one
-from engine.sweeps import load_sweep
 
 TARGET = ROOT / "frontend" / "src" / "sweep" / "cards.gen.ts"
 FIGURES = ROOT / "docs" / "figures"
-LORA, LORA_DATA, LORA_HOP_LIMIT = "lora-hops", ROOT / "tools" / "lora_card.json", 3
 USUAL = ("psvr", "psvr2", "single-tree", "flooding", "mpl")
 SHORT_TITLES = {"single-tree": "Single tree", "sb": "SB", "brokers": "Brokers", "mft": "MFT"}
 MEASURES = {"delivered": "Delivered", "publication": "Bytes per publication", "healed_s": "Time to heal"}
@@ -123,31 +116,22 @@ def _by_size() -> Card:
     }
 
 
-def measure_lora(routers: int) -> dict[str, float]:
-    """Simulate all seeds of the sweep `lora-hops` with this many routers and the usual hop limit, and return the means."""
-    sweep = load_sweep(examples.document(LORA), checked=True)
-    point = {"protocol.params.hop_limit": LORA_HOP_LIMIT, "protocol.params.routers": routers}
-    rows = [play_one(sweep.base, point | {"seed": sweep.seed(run)}) for run in range(sweep.repetitions)]
-    return {
-        "routers": routers,
-        "delivered": round(fmean(100 * row["delivered"] / row["expected"] for row in rows), 3),
-        "air_time_s": round(fmean(row["air_time_s"] for row in rows), 3),
-    }
-
-
 def _by_routers() -> Card:
-    rows = json.loads(LORA_DATA.read_text("utf-8"))
-    none, every = (_text("delivered", row["delivered"]) for row in (rows[0], rows[-1]))
+    def mean(routers: int, metric: str) -> float:
+        return _mean(lora.DATA.stem, sweep=lora.HOPS_FILE, parameters=f"{routers} routers", metric=metric)
+
+    counts = lora.router_counts()
+    none, every = (_text("delivered", mean(routers, "delivered")) for routers in (0, counts[-1]))
+    times = {routers: mean(routers, "total_air_time_s") for routers in counts}
     series = [
-        _series("managed-flooding", [row["air_time_s"]])
-        | {"label": f"{row['routers']} routers", "text": f"{row['air_time_s']:.0f}\xa0s"}
-        for row in rows
+        _series("managed-flooding", [time_s]) | {"label": f"{routers} routers", "text": f"{time_s:.0f}\xa0s"}
+        for routers, time_s in times.items()
     ]
     return {
-        "name": LORA,
+        "name": lora.HOPS_FILE,
         "title": "Do routers help a LoRa mesh?",
-        "sentence": f"It delivers {none} without routers, and {every} if all {rows[-1]['routers']} nodes are routers.",
-        "picture": {"measure": f"Air time at hop limit {LORA_HOP_LIMIT}", "most": None, "series": series},
+        "sentence": f"It delivers {none} without routers, and {every} if all {counts[-1]} nodes are routers.",
+        "picture": {"measure": f"Air time at hop limit {lora.HOP_LIMIT}", "most": None, "series": series},
     }
 
 
@@ -196,7 +180,4 @@ def source() -> str:
 
 
 if __name__ == "__main__":
-    if "--measure" in sys.argv:
-        counts = examples.document(LORA)["axes"][1]["values"]
-        LORA_DATA.write_text(json.dumps(list(map(measure_lora, counts)), indent=2) + "\n", "utf-8")
     TARGET.write_text(source(), "utf-8")

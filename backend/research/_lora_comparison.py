@@ -1,14 +1,14 @@
-"""Compares protocols on the LoRa radio, for docs/comparison.md.
+"""Measures the LoRa results in docs/comparison.md and on the card of the prepared sweep `lora-hops`.
 
-`python -m backend.research._lora_comparison` writes the sweep document, simulates its runs, and writes their means.
+`python -m backend.research._lora_comparison` writes the comparison's sweep, simulates all runs, and writes their means.
 The settings of `system_sweeps` last four minutes and use periods of a second, which does not suit this radio.
 """
 
 import json
 from typing import Any
 
-from backend.examples import SWEEPS_FOLDER
-from backend.research.figures.result import cell, write_cells
+from backend import examples
+from backend.research.figures.result import Cell, cell, write_cells
 from backend.research.figures.systems_runs import Runs, sweep
 from backend.research.system_sweeps import DEFAULT, SEEDS, TUNED_VARIANT, Document, label
 from backend.settings import ROOT
@@ -17,6 +17,8 @@ from engine.sweeps.rows import Rows
 
 FILE = "protocols-lora"
 DATA = ROOT / "docs" / "figures" / "systems-lora.csv"
+HOPS_FILE, HOP_LIMIT = "lora-hops", 3
+"""The prepared sweep, and the hop limit at which its card compares the numbers of routers."""
 METRICS = ("delivered", "air_time_s", "delay_s")
 SCENARIO = {
     "version": 1,
@@ -78,12 +80,30 @@ def measured(points: int) -> Runs:
     return runs
 
 
+def with_routers(routers: int) -> list[Cell]:
+    """Simulate all seeds of the prepared sweep with this many routers, and return the delivery and the total air time."""
+    grid = sweep(HOPS_FILE)
+    point = {"protocol.params.hop_limit": HOP_LIMIT, "protocol.params.routers": routers}
+    rows = [play_one(grid.base, point | {"seed": grid.seed(k)}) for k in range(grid.repetitions)]
+    samples = {
+        "delivered": [100 * row["delivered"] / row["expected"] for row in rows],
+        "total_air_time_s": [row["air_time_s"] for row in rows],
+    }
+    axes = {"sweep": HOPS_FILE, "parameters": f"{routers} routers", "rate_per_s": ""}
+    return [cell("managed-flooding", axes, metric, sample) for metric, sample in samples.items()]
+
+
+def router_counts() -> list[int]:
+    """Return the numbers of routers in the prepared sweep."""
+    return list(examples.document(HOPS_FILE)["axes"][1]["values"])
+
+
 if __name__ == "__main__":
-    (SWEEPS_FOLDER / f"{FILE}.json").write_text(json.dumps(document()) + "\n", encoding="utf-8")
+    (examples.SWEEPS_FOLDER / f"{FILE}.json").write_text(json.dumps(document()) + "\n", encoding="utf-8")
     results = measured(len(VARIANTS))
     cells = [
         cell(p.system, {"sweep": FILE, "parameters": p.variant, "rate_per_s": ""}, m, results.values(p, m))
         for p in results.rows
         for m in METRICS
     ]
-    write_cells(DATA, cells)
+    write_cells(DATA, cells + [c for routers in router_counts() for c in with_routers(routers)])

@@ -1,10 +1,9 @@
 """Tests that the cards of the prepared sweeps are up to date, and true of their sweeps."""
 
-import json
-
 import pytest
 
 from backend import examples
+from backend.research import _lora_comparison as lora
 from engine.sweeps import load_sweep
 from tools import gen_sweep_cards
 
@@ -56,11 +55,10 @@ def test_the_card_of_mobile_brokers_names_the_sizes_of_its_sweep():
 
 @pytest.mark.slow
 def test_the_lora_card_has_results_that_its_sweep_still_gives():
-    stored = json.loads(gen_sweep_cards.LORA_DATA.read_text("utf-8"))
-    hop_limits, routers = (axis["values"] for axis in examples.document("lora-hops")["axes"])
-    assert gen_sweep_cards.LORA_HOP_LIMIT in hop_limits
-    assert [row["routers"] for row in stored] == routers
-    assert gen_sweep_cards.measure_lora(routers[1]) == stored[1], "python -m tools.gen_sweep_cards --measure"
+    assert lora.HOP_LIMIT in examples.document(lora.HOPS_FILE)["axes"][0]["values"]
+    for found in lora.with_routers(lora.router_counts()[1]):
+        stored = gen_sweep_cards._mean(lora.DATA.stem, metric=found.metric, **found.axes)
+        assert found.mean == pytest.approx(stored, rel=1e-5), "python -m backend.research._lora_comparison"
 
 
 @pytest.mark.parametrize(("share", "text"), [(100, "100"), (99.979, "99.9"), (99.29, "99.3"), (98.6, "99")])
