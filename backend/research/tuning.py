@@ -21,10 +21,8 @@ from engine.run.batch import varied
 
 Params = dict[str, Any]
 
-SYSTEMS = [
-    name for name, spec in PROTOCOLS.items() if "publish" in spec.services and name != "managed-flooding"
-]
-"""Managed flooding needs signal strengths and carrier sense, so it is compared only on LoRa."""
+SYSTEMS = [name for name, spec in PROTOCOLS.items() if "publish" in spec.services and spec.promised.made]
+"""The protocols that promise delivery. Managed flooding does not, and is compared only on LoRa."""
 PUBLISHED = "published"
 """The label of the default parameters."""
 BELOW = (0.5, 1.0, 1.5, 2.0)
