@@ -47,12 +47,12 @@ def graph(network, least=0.0):
     return found
 
 
-def delivered(document, at_s, within_s=14):
-    """The share of the expected deliveries that take place, for publications from `at_s` on."""
+def delivered(document, at_s, within_s=14, scale=1):
+    """The share of the expected deliveries that take place, for publications from `at_s` on, stretched by `scale`."""
     workload = {"publishers": 2, "subscribers": 3, "subscribe_s": at_s - 15, "publications": "periodic"}
-    workload |= {"start_s": at_s, "end_s": at_s + 4, "rate_per_s": 0.5}
+    workload |= {"start_s": at_s, "end_s": at_s + 4 * scale, "rate_per_s": 0.5 / scale}
     run = Run(load_scenario({**document, "workload": workload}), judged=False, drawn=False, trace="none")
-    run.advance(at_s + within_s)
+    run.advance(at_s + within_s * scale)
     got = sum(len(p.delivered) for p in run.publications)
     return got / sum(len(p.expected) + len(p.out_of_reach) for p in run.publications)
 
@@ -217,9 +217,8 @@ def test_every_protocol_delivers_on_every_radio_once_the_fix_for_any_warning_is_
         proposal, document = user.choose(before, "protocol", name)
         if proposal.warnings:
             document = user.suited(document, proposal.way_out.change)
-        if (
-            name == "managed-flooding"
-        ):  # the network is wider than the default hop limit, and routers wait less
+        if name == "managed-flooding":
+            # The network is wider than the default hop limit, and routers wait less.
             document["protocol"] = {"name": name, "params": {"hop_limit": 7, "routers": "*"}}
         # A hop of MPL or managed flooding takes about ten link delays, which is 10 s under this unfair scheduler.
         assert delivered(document, 90, 60 if name in ("mpl", "managed-flooding") else 14) > 0.5, name
@@ -230,13 +229,19 @@ def test_every_protocol_delivers_on_every_radio_once_the_fix_for_any_warning_is_
     "network", [long_unless(name in SAMPLE, name) for name in NETWORKS if name != "munich"]
 )
 def test_a_publication_is_delivered_on_every_network_and_radio(user, network):
-    """With flooding, which needs nothing but accepted links. Munich is left out because it is not connected."""
+    """With flooding, which needs nothing but accepted links. Munich is left out because it is not connected.
+
+    If its hellos would overload a slow radio, the panel warns, and the protocol that it offers instead must deliver.
+    """
     before, seen = {**PLAIN, "protocol": {"name": "flooding"}, "topology": NETWORKS[network]}, []
     for title, radio in RADIOS.items():
         proposal, document = user.choose(before, "radio", radio)
         if not proposal.problem and document not in seen:
             seen.append(document)
-            share = delivered(document, 56 if radio["kind"] == "log-distance" else 20)
+            if any("overload the channel" in warning for warning in proposal.warnings):
+                document = user.suited(document, proposal.way_out.change)
+            scale = load_scenario(document).radio.time_scale
+            share = delivered(document, 56 if radio["kind"] in ("log-distance", "lora") else 20, scale=scale)
             assert share > (0.0 if proposal.warnings else 0.5), title
 
 
