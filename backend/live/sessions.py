@@ -106,7 +106,8 @@ class Sessions(SessionHost[Session]):
         self, id: str, token: str, scenario: Scenario, start: Start, example: str | None
     ) -> Session:
         """Build a session with a new run, without starting it. Raises ScenarioError."""
-        start = replace(start, speed=usual_speed(scenario))
+        if start.speed == Start.speed:
+            start = replace(start, speed=usual_speed(scenario))
         run, start, key = await self._begin(scenario, start, example)
         return Session(
             id,
