@@ -1,6 +1,6 @@
 /** Tests opening network, movement and scenario files. */
 import { test } from './fixtures.ts'
-import { conditions, expect, newRun, openMesh, openNetworks, setupPanel, until } from './page.ts'
+import { conditions, dropFile, expect, newRun, openMesh, openNetworks, setupPanel, until } from './page.ts'
 import { startRun } from './setup.ts'
 
 test.use({ expectedErrors: [/422|413/] })
@@ -108,20 +108,9 @@ test('a map with link qualities can be run with its measured loss and only its l
 })
 
 test('a file that is dropped on the page opens, as a network or as a run @slow', async ({ page }) => {
-  const drop = async (name: string, text: string): Promise<void> => {
-    const dataTransfer = await page.evaluateHandle(
-      (file) => {
-        const data = new DataTransfer()
-        data.items.add(new File([file.text], file.name))
-        return data
-      },
-      { name, text },
-    )
-    await page.getByRole('main').dispatchEvent('drop', { dataTransfer })
-  }
   await page.keyboard.press('Escape')
   await expect(setupPanel(page)).toBeHidden()
-  await drop('path.edges', 'a b\nb c\n')
+  await dropFile(page, 'path.edges', 'a b\nb c\n')
   await expect(page.getByTestId('network-facts')).toContainText('3 nodes, 2 links')
   await startRun(page)
   await expect(conditions(page)).toContainText('PSVR on path with an ideal radio')
@@ -132,7 +121,7 @@ test('a file that is dropped on the page opens, as a network or as a run @slow',
     protocol: { name: 'shen' },
     duration_s: 60,
   }
-  await newRun(page, () => drop('line.json', JSON.stringify(scenario)))
+  await newRun(page, () => dropFile(page, 'line.json', JSON.stringify(scenario)))
   await expect(conditions(page)).toContainText('Shen on a line')
   await expect(setupPanel(page)).toBeHidden()
 })

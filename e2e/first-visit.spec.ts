@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { ifLong } from './long.ts'
 import { MEASURING } from './measuring.ts'
-import { expect, legitimate, live, newRun, painted, rested, speed, until } from './page.ts'
+import { dropFile, expect, legitimate, live, newRun, painted, rested, speed, until } from './page.ts'
 import { runCommand } from './palette.ts'
 import { expectPane } from './stage.ts'
 import { sentence, story } from './story.ts'
@@ -207,6 +207,13 @@ test.describe('the first minute', () => {
       await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()))
       await page.goto('about:blank')
     }
+  })
+
+  test('a file that is dropped during the introduction opens @slow', async ({ page }) => {
+    await page.goto('/')
+    await expect(page.getByRole('button', { name: 'Switch this node off' })).toBeVisible()
+    await dropFile(page, 'path.edges', 'a b\nb c\n')
+    await expect(page.getByTestId('network-facts')).toContainText('3 nodes, 2 links')
   })
 
   test('the introduction offers to show the start-up of the network, which ends legitimate @slow', async ({

@@ -398,3 +398,16 @@ export async function cutSelectedLink(page: Page): Promise<void> {
 }
 
 export { expect }
+
+/** Drops a file with this text on the page. */
+export async function dropFile(page: Page, name: string, text: string): Promise<void> {
+  const dataTransfer = await page.evaluateHandle(
+    (file) => {
+      const data = new DataTransfer()
+      data.items.add(new File([file.text], file.name))
+      return data
+    },
+    { name, text },
+  )
+  await page.getByRole('main').dispatchEvent('drop', { dataTransfer })
+}

@@ -183,6 +183,7 @@
     if (!file) return
     e.preventDefault()
     if (sweepPage.sweep) return
+    introduction.end() // it hides the set-up panel
     ui.drawing = null
     ui.setup = 'network'
     void import('../state/upload.svelte').then(({ upload }) => upload.read(file))
