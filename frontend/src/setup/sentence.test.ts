@@ -60,6 +60,7 @@ describe('the sentence in the header', () => {
     ['measured link losses', { kind: 'measured' }],
     ['an IEEE 802.15.4 radio', { kind: 'log-distance', mac: 'ieee802.15.4' }],
     ['a simple CSMA radio', { kind: 'log-distance' }],
+    ['a LoRa radio', { kind: 'lora' }],
     ['the unit-disk radio', { kind: 'unit-disk' }],
   ])('calls a radio "%s"', (phrase, radio) => expect(radioPhrase(radio)).toBe(phrase))
 })

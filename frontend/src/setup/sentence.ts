@@ -43,6 +43,7 @@ export function radioPhrase({ kind, loss, order = 'fifo', mac }: Radio): string 
   if (kind === 'measured') return 'measured link losses'
   if (mac === 'ieee802.15.4') return 'an IEEE 802.15.4 radio'
   if (kind === 'log-distance') return 'a simple CSMA radio'
+  if (kind === 'lora') return 'a LoRa radio'
   if (kind !== 'ideal') return `the ${kind} radio`
   if (order !== 'fifo') return 'an unfair scheduler'
   return loss ? `${Number((100 * Number(loss)).toPrecision(3))}\u00a0% loss` : 'an ideal radio'

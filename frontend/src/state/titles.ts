@@ -21,7 +21,7 @@ function settings(run: Described, others: readonly Described[]): string[] {
     others.some(({ scenario }) => !same(radioOf(scenario)[name], value)),
   )
   if (differing.some(([name]) => name === 'kind'))
-    return [`${capitalise(radio.kind.replaceAll('-', ' '))} radio`]
+    return [`${radio.kind === 'lora' ? 'LoRa' : capitalise(radio.kind.replaceAll('-', ' '))} radio`]
   if (others.some(({ scenario }) => macOf(radioOf(scenario)) !== macOf(radio))) return [macOf(radio)]
   return differing.map(([name, value]) => `${name.replace(/_s$/, '').replaceAll('_', ' ')} ${String(value)}`)
 }

@@ -62,10 +62,13 @@
   {/if}
   <!-- What the user has chosen under Traffic or Radio takes precedence over the proposals for this file. -->
   {#if !draft.traffic.isChanged || !file.scenario}
-    <NumberField label="Subscribers" lo={0} hi={file.nodes} integer bind:value={file.subscribers} />
-    <NumberField label="Publishers" lo={0} hi={file.nodes} integer bind:value={file.publishers} />
+    <NumberField label="Subscribers" {...file.countRange(file.publishers)} bind:value={file.subscribers} />
+    <NumberField label="Publishers" {...file.countRange(file.subscribers)} bind:value={file.publishers} />
   {/if}
 </div>
+{#if !file.subscribers !== !file.publishers}
+  <p class="help">For a run without automatic traffic, set both numbers to 0.</p>
+{/if}
 {#if parts.length > 1 && !network.mobility}
   <label class="check">
     <input type="checkbox" bind:checked={file.largestOnly} />

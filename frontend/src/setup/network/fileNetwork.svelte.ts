@@ -58,14 +58,18 @@ export class FileNetwork {
   /** How many nodes the run has. */
   readonly nodes = $derived.by(() => (this.largestOnly ? this.largest.length : this.network.facts.nodes))
 
+  /** The range for one side of the traffic. Traffic needs both sides, so 0 is allowed only if the `other` side is 0 too. */
+  countRange(other: number | null): { lo: number; hi: number; integer: true } {
+    return { lo: other ? 1 : 0, hi: this.nodes, integer: true }
+  }
+
   private get isValid(): boolean {
-    const some = { lo: 0, hi: this.nodes, integer: true }
     return [
       this.offered === null ? null : checkNumber(RADIO_RANGE, this.range),
       checkNumber(TRACE_START, this.start),
       checkNumber(TRACE_SPEED, this.speed),
-      checkNumber(some, this.subscribers),
-      checkNumber(some, this.publishers),
+      checkNumber(this.countRange(this.publishers), this.subscribers),
+      checkNumber(this.countRange(this.subscribers), this.publishers),
     ].every((error) => error === null)
   }
 
