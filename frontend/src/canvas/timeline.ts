@@ -126,6 +126,12 @@ export class TimelineView {
     this.stale = true
   }
 
+  /** Sets the factor by which the radio stretches all times. */
+  setTimeScale(scale: number): void {
+    this.timeWindow.timeScale = scale
+    this.stale = true
+  }
+
   setTheme(): void {
     this.theme = readTheme(this.host)
     this.stale = true
@@ -173,7 +179,8 @@ export class TimelineView {
     const moved = Math.abs(this.xOf(at) - this.xOf(this.painted))
     if (!this.stale && moved < 0.9 && !this.rescaling(curves)) return
     timeWindow.advance(this.present ?? at)
-    if (moved > 0 && this.dragged === null) timeWindow.reveal(at)
+    // The user cannot move the window of the compact trace, so it always contains the moment shown.
+    if ((moved > 0 || !this.geometry.open) && this.dragged === null) timeWindow.reveal(at)
     this.rescale(curves)
     this.layer.repaint((ctx) => this.paint(ctx, curves, at))
     this.stale = false

@@ -73,6 +73,7 @@
         history: () => {
           made.setCurves(lanes?.curves ?? run.model.curves)
           made.setDelivery(run.measures.deliveryRatio)
+          made.setTimeScale(run.timeScale)
           made.setMarks(marks())
         },
         marks: () => made.setMarks(marks()),

@@ -23,6 +23,8 @@ export class TimeWindow {
   now = 0
   /** How far any branch of the run has gone. */
   furthest = 0
+  /** The factor by which the radio stretches GROWN and LONGEST. */
+  timeScale = 1
   /** The seconds that the user has zoomed to; null: the window grows with the run. */
   private zoomed: number | null = null
 
@@ -30,7 +32,7 @@ export class TimeWindow {
 
   /** The length of the window in seconds while the user has not zoomed. */
   private get grown(): number {
-    return Math.min(GROWN, Math.max(SPAN, this.now / (1 - AHEAD)))
+    return Math.min(GROWN * this.timeScale, Math.max(SPAN, this.now / (1 - AHEAD)))
   }
 
   private get span(): number {
@@ -75,7 +77,7 @@ export class TimeWindow {
     const resizes = Math.abs(span - (this.window.to - this.window.from)) > 1e-6
     if (!resizes && !this.moved && this.showsAll) return
     const inside = clampWindow(w, Math.max(this.length, this.now + span * 0.1), SHORTEST)
-    if (inside.to - inside.from > LONGEST) return
+    if (inside.to - inside.from > LONGEST * this.timeScale) return
     if (resizes) this.zoomed = inside.to - inside.from
     const ahead = inside.to - this.now
     const near = ahead >= 0 && inside.from <= this.now && ahead <= (inside.to - inside.from) * 0.12
@@ -96,9 +98,9 @@ export class TimeWindow {
   /** Scales the window by `factor` around `at`, or around now while following. Zooming out ends at the whole run. */
   zoom(at: number, factor: number): void {
     const to = stretched(this.window, at, factor)
-    const span = Math.min(LONGEST, Math.max(SHORTEST, to.to - to.from))
+    const span = Math.min(LONGEST * this.timeScale, Math.max(SHORTEST, to.to - to.from))
     const whole = Math.max(SPAN, this.now / (1 - AHEAD))
-    if (span >= whole && whole <= GROWN) this.reset()
+    if (span >= whole && whole <= GROWN * this.timeScale) this.reset()
     else if (!this.follows) this.look(to)
     else {
       this.zoomed = Math.min(span, whole)

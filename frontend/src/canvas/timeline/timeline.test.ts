@@ -89,6 +89,16 @@ describe('the visible time window', () => {
     expect(l.window.to - l.window.from).toBeCloseTo(300)
   })
 
+  it('grows further on a slow radio, and can still be moved to an early moment', () => {
+    const l = new TimeWindow(() => undefined)
+    l.timeScale = 50
+    l.advance(10_000)
+    expect(l.showsAll).toBe(true)
+    l.advance(40_000)
+    l.reveal(27)
+    expect(l.window.from).toBeLessThanOrEqual(27)
+  })
+
   it('returns to the whole run when it is zoomed far out, and then grows with the run again', () => {
     const { l } = at(100)
     l.shift(-30)

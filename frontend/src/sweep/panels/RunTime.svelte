@@ -60,6 +60,7 @@
     view?.setMarks(marks())
   })
   $effect(() => view?.setGeometry(geometry))
+  $effect(() => view?.setTimeScale(run.timeScale))
   $effect(() => view?.setPresent(run.state?.present ?? null))
   $effect(() => view?.setMeasuredAt(run.state?.measured_at ?? 0))
   $effect(() => {
