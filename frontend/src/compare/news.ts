@@ -23,7 +23,7 @@ export function newsOf(
   if ((topic === 'missed' || topic === 'duplicates') && roomy)
     return `${figure?.value} ${word.toLowerCase()} ${period}`
   if (topic === 'missed')
-    return `${figure?.value} missed ${period === 'in the last minute' ? 'recently' : period}`
+    return `${figure?.value} missed ${period?.startsWith('in the last') ? 'recently' : period}`
   const shared = topic === 'partitions' && sameParts ? ' in every run' : ''
   if (figure?.value) return `${figure.value} ${word.toLowerCase()}${shared}`
   return roomy ? `${word}, ${detail}` : word

@@ -1,7 +1,7 @@
 <!-- Shows the names and current values of the lanes of the opened timeline. -->
 <script lang="ts">
   import type { Lane as Place, TimelineGeometry } from '../canvas/timeline/geometry'
-  import { WINDOW_S, type DeliveryCounts } from '../run/measures/deliveryRatio'
+  import { WINDOW_S, lastMinutes, type DeliveryCounts } from '../run/measures/deliveryRatio'
   import { countedFrom } from '../run/measures/stopwatch'
   import { run } from '../run/run.svelte'
   import { session, type Lane } from '../run/session.svelte'
@@ -20,7 +20,9 @@
       ),
   )
   const someOutOfReach = $derived(
-    run.publications.some((p) => p.out_of_reach.length && p.t > (run.summary?.t ?? 0) - WINDOW_S),
+    run.publications.some(
+      (p) => p.out_of_reach.length && p.t > (run.summary?.t ?? 0) - WINDOW_S * run.timeScale,
+    ),
   )
   /** Returns the words that follow the delivery ratio, such as " so far". */
   const qualifier = ({ onItsWay, kept }: DeliveryCounts): string =>
@@ -78,7 +80,9 @@
   <div
     class="label"
     style={placed(geometry.delivery)}
-    title="The deliveries of the last minute to subscribers in reach. Their share can still rise while deliveries are on the way or kept for later."
+    title="The deliveries of {lastMinutes(
+      run.timeScale,
+    )} to subscribers in reach. Their share can still rise while deliveries are on the way or kept for later."
     data-testid="delivery"
   >
     <GlyphIcon name="delivered" />

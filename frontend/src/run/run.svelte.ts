@@ -327,7 +327,7 @@ export class Run {
     this.scenario = asScenario(message.scenario)
     this.protocol = message.protocol
     this.selected = message.selected
-    this.timeScale = message.time_scale
+    this.timeScale = this.measures.deliveryRatio.timeScale = message.time_scale
     this.real = message.real_commands ?? null
     this.kinds = message.protocol.messages.map(({ name, shape }) => ({
       name,

@@ -40,6 +40,7 @@
       run.hurrying || introduction.chapter || ui.why !== null ? [] : shown.publications,
       second,
       startedAt,
+      shown.timeScale,
     ).filter(({ id }) => !shown.world.removed?.has(shown.indexOf(id))),
   )
   const nodes = $derived(missed.map(({ id }) => shown.indexOf(id)).join())

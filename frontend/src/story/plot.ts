@@ -10,7 +10,7 @@
  * A sentence that puts deeds beside a healing or a miss suggests a cause. It therefore names every deed since the state
  * was last correct, or none of them. Only the server's explanation can single one deed out.
  */
-import { WINDOW_S } from '../run/measures/deliveryRatio'
+import { WINDOW_S, lastMinutes } from '../run/measures/deliveryRatio'
 import { isWrong } from '../run/measures/headline'
 import { outcomeOf } from '../run/measures/outcome'
 import { countedFrom } from '../run/measures/stopwatch'
@@ -34,6 +34,9 @@ const CALM_S = 10
 const FRESH_S = 10
 /** A shorter time would be shown as 0.0 s. */
 export const INSTANT_S = 0.05
+
+/** Stretches virtual seconds by the radio's time scale. */
+const scaled = ({ facts }: Scene, s: number): number => s * (facts.timeScale ?? 1)
 
 export const seconds = (s: number): string => Object.values(elapsedTime(s)).join(' ')
 
@@ -125,9 +128,10 @@ function suspects(scene: Scene, p: Publication): Deed[] {
   const { cause, start, stop, spreadingSince } = scene.facts.summary.stopwatch
   const isUnhealed = cause !== null && p.t <= (stop ?? Infinity)
   const deeds = deedsBetween(scene, isUnhealed ? (spreadingSince ?? cause.t) : (stop ?? start), p.t).filter(
-    (deed) => isUnhealed || (deed.t > 0 && p.t - endOf(deed) < WINDOW_S),
+    (deed) => isUnhealed || (deed.t > 0 && p.t - endOf(deed) < scaled(scene, WINDOW_S)),
   )
-  const matters = ({ effect, t }: Deed): boolean => effect === 'fault' || (isUnhealed && p.t - t < FRESH_S)
+  const matters = ({ effect, t }: Deed): boolean =>
+    effect === 'fault' || (isUnhealed && p.t - t < scaled(scene, FRESH_S))
   return deeds.some(matters) ? deeds : []
 }
 
@@ -162,7 +166,7 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
   const { cause, stop, spreadingSince } = summary.stopwatch
   if (!cause || stop === null || stop < (latest?.t ?? 0) || isWrong(scene.facts)) return null
   if (hunting || measuring || lastingDeed(scene)) return null
-  if (outlook?.state === 'lossy' && summary.t - stop < CALM_S) return null
+  if (outlook?.state === 'lossy' && summary.t - stop < scaled(scene, CALM_S)) return null
   const deeds = deedsBetween(scene, spreadingSince ?? cause.t, stop)
   const [first, last] = [deeds[0], deeds.at(-1)]
   // A deed that makes the state correct at once, such as the repair of a cut, has left nothing to heal.
@@ -198,15 +202,15 @@ function missesSince(scene: Scene, since: number, deed: Deed | undefined): Told 
   const { publications, facts } = scene
   const missed = publications.filter((p) => p.t >= since && missedBy(p).length)
   const [first, last] = [missed[0], missed.at(-1)]
-  const isRecent = ({ t }: Publication): boolean => facts.summary.t - t < WINDOW_S
+  const isRecent = ({ t }: Publication): boolean => facts.summary.t - t < scaled(scene, WINDOW_S)
   if (!first || !last || !(isRecent(last) || last === publications.at(-1))) return null
   const followsTurn =
-    first.t - since < WINDOW_S && (deed !== undefined || first.number === scene.ownPublication)
+    first.t - since < scaled(scene, WINDOW_S) && (deed !== undefined || first.number === scene.ownPublication)
   if (followsTurn && isRecent(first)) return ofMiss(scene, first, deed)
   if (facts.missed <= missedBy(last).length) return ofMiss(scene, last, deed)
   return {
     words: sentence(
-      `subscribers missed ${plural(facts.missed, 'delivery', 'deliveries')} in the last minute`,
+      `subscribers missed ${plural(facts.missed, 'delivery', 'deliveries')} in ${lastMinutes(facts.timeScale)}`,
     ),
     link: ofPublication(scene, last).link,
     key: 'misses',
@@ -218,7 +222,7 @@ function missesSince(scene: Scene, since: number, deed: Deed | undefined): Told 
 function ofDeed(scene: Scene, deed: Deed): Told {
   const told = { words: sentence(clauseOf(deed, scene.name)), key: `deed ${deed.from} ${deed.events[0].do}` }
   const p = scene.publications.findLast(
-    (one) => one.t <= deed.t && deed.t - one.t < IN_FLIGHT_S && missedBy(one).length > 0,
+    (one) => one.t <= deed.t && deed.t - one.t < scaled(scene, IN_FLIGHT_S) && missedBy(one).length > 0,
   )
   if (!p || !canBeCause(deed)) return told
   const cause = causeOfMiss(scene.answers.get(p.number), missedBy(p), scene.deeds, deed.t)
@@ -250,7 +254,7 @@ export function plotOf(scene: Scene): Told | null {
     }
   }
 
-  const isRecentMiss = turn?.told.missed && facts.summary.t - turn.at < WINDOW_S
+  const isRecentMiss = turn?.told.missed && facts.summary.t - turn.at < scaled(scene, WINDOW_S)
   const misses = isRecentMiss ? null : missesSince(scene, since, deed)
   if (misses) return misses
 

@@ -1,4 +1,5 @@
 /** Words the second line of the story: the state of the layers, and whether the protocol promises to correct them. */
+import { lastMinutes } from '../run/measures/deliveryRatio'
 import { isWrong, wordWhileWrong } from '../run/measures/headline'
 import type { Part, Summary } from '../run/measures/summary'
 import { andList, count, momentText, plural } from '../util/format'
@@ -88,17 +89,18 @@ function whileWrong(scene: Scene): State {
 }
 
 /** Says how many deliveries of the last minute have arrived, or returns '' if there were none to count. */
-function deliveryShare({ facts: { delivery } }: Scene): string {
+function deliveryShare({ facts: { delivery, timeScale } }: Scene): string {
   if (typeof delivery === 'string') return ''
+  const period = lastMinutes(timeScale)
   const { reached, expected } = delivery
-  if (expected === 1) return `The only delivery of the last minute has ${reached ? '' : 'not '}arrived.`
+  if (expected === 1) return `The only delivery of ${period} has ${reached ? '' : 'not '}arrived.`
   const share =
     reached < expected
       ? `${count(reached)} of ${count(expected)}`
       : expected > 2
         ? `All ${count(expected)}`
         : 'Both'
-  return `${share} deliveries of the last minute ${have(reached)} arrived.`
+  return `${share} deliveries of ${period} ${have(reached)} arrived.`
 }
 
 /** Returns the second line while all checked layers are correct. */
@@ -236,7 +238,10 @@ export function statusOf(scene: Scene, main: Told): Status {
   const lasting = lastingDeed(scene)
   const tellsMisses = missed > (main.missed ?? 0) && summary.stopwatch.phase !== 'unjudged'
   const lastMiss = scene.publications.findLast((p) => missedBy(p).length)
-  const when = lastMiss && lastMiss.t < startedAt(summary) ? 'during the start-up' : 'in the last minute'
+  const when =
+    lastMiss && lastMiss.t < startedAt(summary)
+      ? 'during the start-up'
+      : `in ${lastMinutes(scene.facts.timeScale)}`
   return {
     glyph: tellsMisses && glyph === 'forwards' ? 'missed' : glyph,
     lead,

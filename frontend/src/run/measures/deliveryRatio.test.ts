@@ -1,7 +1,7 @@
 /** Tests the delivery ratio of the last minute. */
 
 import { describe, expect, it } from 'vitest'
-import { DeliveryRatio, awaitedText } from './deliveryRatio'
+import { DeliveryRatio, awaitedText, lastMinutes } from './deliveryRatio'
 
 const publication = (
   number: number,
@@ -76,6 +76,15 @@ describe('the delivery ratio', () => {
     r.note(publication(2, 20, ['b'], [], [], ['b']))
     expect(r.why(22)).toBe('kept')
     expect(r.why(81)).toBe('none in 60 s')
+  })
+
+  it('has a longer window on a slow radio, also when it looks back', () => {
+    const r = new DeliveryRatio()
+    r.timeScale = 10
+    r.note(publication(1, 10, ['a', 'b'], ['a']))
+    for (const ratio of [r, r.asOf(600, new DeliveryRatio())])
+      expect([ratio.at(600)?.reached, ratio.missedAt(600), ratio.at(611)]).toEqual([1, 1, null])
+    expect([r.why(611), lastMinutes(10)]).toEqual(['none in 600 s', 'the last 10 minutes'])
   })
 
   it('continues from the server’s history, even if publication numbers are skipped', () => {

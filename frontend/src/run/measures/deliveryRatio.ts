@@ -1,5 +1,5 @@
 /**
- * Computes the delivery ratio of the last minute, at any time of the run.
+ * Computes the delivery ratio of the last minute, at any time of the run. A slow radio stretches that minute.
  *
  * Every publication counts at the time it was published, whatever becomes of it. The ratio can therefore still rise while
  * deliveries are in transit or kept, and whatever shows the ratio also says so.
@@ -10,6 +10,9 @@ import { outcomeOf, type Deliveries, type Outcome } from './outcome'
 
 /** Length of the window, virtual s. */
 export const WINDOW_S = 60
+/** Names the window on a radio with this time scale. */
+export const lastMinutes = (timeScale = 1): string =>
+  timeScale > 1 ? `the last ${timeScale} minutes` : 'the last minute'
 const MAX_PUBLICATIONS = 4000
 const EMPTY: Outcome = { expected: 0, arrived: 0, onItsWay: 0, kept: 0, missed: 0 }
 
@@ -31,10 +34,16 @@ export const awaitedText = ({ onItsWay, kept }: DeliveryCounts): string =>
   (onItsWay ? `, ${count(onItsWay)} on the way` : '') + (kept ? `, ${count(kept)} kept` : '')
 
 export class DeliveryRatio {
+  /** The factor by which the radio stretches the window. */
+  timeScale = 1
   /** Number of the first publication kept; they are numbered without gaps. */
   private first = 1
   private t: number[] = []
   private outcomes: Outcome[] = []
+
+  get windowS(): number {
+    return WINDOW_S * this.timeScale
+  }
 
   get size(): number {
     return this.t.length
@@ -75,6 +84,7 @@ export class DeliveryRatio {
   asOf(time: number, latest: DeliveryRatio): DeliveryRatio {
     const older = this.t.filter((t, i) => (latest.size ? this.first + i < latest.first : t < time))
     const then = new DeliveryRatio()
+    then.timeScale = this.timeScale
     then.first = older.length ? this.first : latest.first
     then.t = [...older, ...latest.t]
     then.outcomes = [...this.outcomes.slice(0, older.length), ...latest.outcomes]
@@ -98,9 +108,9 @@ export class DeliveryRatio {
     return { t: this.t, missed: this.outcomes.map((o) => o.missed) }
   }
 
-  /** How many deliveries of the minute before `time` are missed, also of publications that are still on their way. */
+  /** How many deliveries of the window before `time` are missed, also of publications that are still on their way. */
   missedAt(time: number): number {
-    const isRecent = (t = 0): boolean => t <= time && t > time - WINDOW_S
+    const isRecent = (t = 0): boolean => t <= time && t > time - this.windowS
     return this.outcomes.reduce((sum, { missed }, i) => (isRecent(this.t[i]) ? sum + missed : sum), 0)
   }
 
@@ -126,7 +136,7 @@ export class DeliveryRatio {
     let [from, to] = [0, 0]
     return Array.from(times, (time) => {
       while (to < t.length && (t[to] ?? 0) <= time) add(to++, 1)
-      while (from < to && (t[from] ?? 0) <= time - WINDOW_S) add(from++, -1)
+      while (from < to && (t[from] ?? 0) <= time - this.windowS) add(from++, -1)
       return sum.expected > sum.onItsWay + sum.kept ? { ...sum } : null
     })
   }
@@ -137,8 +147,8 @@ export class DeliveryRatio {
 
   /** Says why there is no ratio. */
   why(now: number): string {
-    const from = this.t.findIndex((t) => t > now - WINDOW_S)
-    if (from < 0) return this.t.length ? `none in ${WINDOW_S} s` : 'no publication'
+    const from = this.t.findIndex((t) => t > now - this.windowS)
+    if (from < 0) return this.t.length ? `none in ${this.windowS} s` : 'no publication'
     const recent = this.outcomes.slice(from)
     if (recent.some((o) => o.onItsWay)) return 'on its way'
     return recent.some((o) => o.kept) ? 'kept' : 'no subscribers'

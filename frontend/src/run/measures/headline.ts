@@ -8,7 +8,13 @@ import { failureText } from '../counterexample'
 import { stopsOrStarts } from '../mobility'
 import type { Scenario } from '../scenario'
 import type { Glyph } from '../symbols'
-import { awaitedText, deliveredShare, type DeliveryCounts, type DeliveryRatio } from './deliveryRatio'
+import {
+  awaitedText,
+  deliveredShare,
+  lastMinutes,
+  type DeliveryCounts,
+  type DeliveryRatio,
+} from './deliveryRatio'
 import { outcomeOf } from './outcome'
 import { countedFrom } from './stopwatch'
 import type { Summary } from './summary'
@@ -28,6 +34,8 @@ export interface Facts {
   /** The time since the start, or since the links were first measured. */
   startingFor: number
   moving: boolean
+  /** The factor by which the radio stretches all times; missing: 1. */
+  timeScale?: number
   /** What the Delivery lane shows. */
   delivery: DeliveryCounts | string
   /** Missed deliveries of the last minute, which lower the Delivery lane. */
@@ -127,7 +135,7 @@ const RULES = {
       Math.max(f.missed, f.missedLatest),
       'Delivery missed',
       'Deliveries missed',
-      `${f.missed ? 'in the last minute' : 'of the latest publication'}${split(f) || settled(f)}`,
+      `${f.missed ? `in ${lastMinutes(f.timeScale)}` : 'of the latest publication'}${split(f) || settled(f)}`,
       'missed',
     ),
   duplicates: (f) =>
@@ -216,15 +224,15 @@ const WITHOUT_RATIO: Record<string, string> = {
  * Explains why there is no delivery ratio. A student's code may keep a publication in its variables, so the engine waits
  * a while after the last message.
  */
-const whyNoRatio = (delivery: string, exercising: boolean): string =>
+const whyNoRatio = (delivery: string, exercising: boolean, timeScale?: number): string =>
   exercising && delivery === 'on its way'
     ? 'a publication has not reached every subscriber'
-    : (WITHOUT_RATIO[delivery] ?? 'nothing was published in the last minute')
+    : (WITHOUT_RATIO[delivery] ?? `nothing was published in ${lastMinutes(timeScale)}`)
 
 /** Returns a headline with the delivery ratio, or with the reason why there is none. */
-const shareOfDeliveries = (word: string, { delivery, exercising }: Facts): Statement =>
+const shareOfDeliveries = (word: string, { delivery, exercising, timeScale }: Facts): Statement =>
   typeof delivery === 'string'
-    ? plain(word, whyNoRatio(delivery, exercising), 'unchecked')
+    ? plain(word, whyNoRatio(delivery, exercising, timeScale), 'unchecked')
     : {
         word,
         detail: `of recent deliveries to subscribers in reach arrived${awaitedText(delivery)}`,
@@ -298,6 +306,7 @@ export function factsOf(summary: Summary, observed: Observed): Facts {
   const most = STORM_SENDS_PER_LINK * (summary.links + summary.alive)
   return {
     summary,
+    timeScale: measures.shownRatio.timeScale,
     outlook: state?.outlook ?? null,
     replaying: state?.replaying ?? null,
     stopped: state?.stopped ?? '',

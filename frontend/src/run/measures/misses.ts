@@ -41,15 +41,20 @@ export interface Missed {
 /**
  * Returns the subscribers to mark, those with the latest misses first. A miss stays marked for a minute, and beyond that
  * until the subscriber has received a later publication. A miss before `startedAt`, the end of the start-up, does not get
- * that minute.
+ * that minute. The radio's `timeScale` stretches the minute.
  */
-export function missedSubscribers(publications: readonly Publication[], t: number, startedAt = 0): Missed[] {
+export function missedSubscribers(
+  publications: readonly Publication[],
+  t: number,
+  startedAt = 0,
+  timeScale = 1,
+): Missed[] {
   const found = new Map<string, Missed>()
   for (const p of publications.toReversed())
     for (const id of missedBy(p)) {
       const mark = found.get(id)
       const earlier = mark?.earlier || isServedAfter(p, id, publications)
-      if ((t - p.t >= WINDOW_S || p.t < startedAt) && earlier) continue
+      if ((t - p.t >= WINDOW_S * timeScale || p.t < startedAt) && earlier) continue
       if (mark) mark.count++
       else found.set(id, { id, count: 1, publication: p.number, earlier })
     }
