@@ -10,9 +10,11 @@ from typing import Any
 from engine.commands.command import ANY, Command
 from engine.core.declare import NONE
 from engine.core.errors import PluginError
+from engine.run.code.words import BRIEF_LETTERS
 from engine.run.run import Run
 from engine.run.simulation import Simulation
 from engine.run.why._beliefs import Belief, beliefs
+from engine.run.why._ending import Ending, copies_at, ending
 from engine.run.why._replays import BY_CHANCE, Correction, LeftOut, Replays, Restored, Saved, TooLong
 from engine.run.why._search import Search
 from engine.run.why._types import WhyBelief, WhyCause, WhyCorrection, WhyStep
@@ -28,6 +30,8 @@ WORDING_EVENTS = 600_000
 """The budget of the replays that find out since when and until when the deciding node was wrong."""
 AROUND_S = 30.0
 """How far before and after the deciding moment those replays look."""
+HEADLINE_FACTS = 2
+"""If more values were observed at the last node, only its step has them."""
 _HOW_LOST = {
     "loss": "was lost on the radio",
     "fading": "was too weak to be received",
@@ -102,19 +106,20 @@ class _Teller:
     def unconfirmed(self, note: str) -> Cause:
         """Report only what was observed, and why no cause is confirmed."""
         observed, name = self.observed, self.names[self.v]
-        arrivals = {hop.to: hop.end for hop in reversed(self.hops) if hop.end is not None and not hop.lost}
-        arrivals[self.case.publisher] = self.replays.publication.t
-        links = sorted(self.case.network.links) if self.case.network else []
-        # Without a route, the best observation is a neighbour that had the publication.
-        towards = self.search.route[::-1] or [a + b - self.v for a, b in links if self.v in (a, b)]
-        node = next((w for w in [self.v, *towards] if w in arrivals), self.case.publisher)
+        end = ending(self.case, self.run.simulation, self.v, self.search.route)
+        node, t = self.case.publisher, self.replays.publication.t
         sentence = f"{name} missed the publication, and no cause is confirmed."
+        text = f"{observed.title} {observed.text}".strip()
+        if end:
+            node, t = end.node, max(t, end.t)
+        elif copies := copies_at(self.case, self.v):
+            node, t = self.v, copies[0].end or t
         if self.v in self.case.waiting:
             sentence = f"{name} has not received the publication yet."
-        elif node in towards and node != self.v:
-            sentence = f"{name} missed the publication, which got as far as {self.names[node]}."
-        text = f"{observed.title} {observed.text}".strip()
-        step = self._step("observed", arrivals[node], observed.title.rstrip("."), text, [node, self.v])
+        elif end:
+            sentence = f"{name} missed the publication, which got as far as {self._place(end)}."
+            text += f" {end.text}"
+        step = self._step("observed", t, observed.title.rstrip("."), text, [node, self.v])
         return Cause(self._plain(sentence, note, node, step, [step]), observed)
 
     def confirmed(self) -> Cause:
@@ -136,6 +141,7 @@ class _Teller:
         sentence = f"{name} missed the publication because {first.clause}"
         others = f"{more} more things" if more > 1 else "one more thing"
         sentence += f", and {others} went wrong." if more else "."
+        sentence += self._add_ending(told, steps)
         change = f"these {len(told)} things are corrected" if more else self._change(first)
         note = f"{name} receives the publication in a replay in which {change}, and nothing else is changed."
         for source in dict.fromkeys(c.source for c in self.search.found if isinstance(c, Restored)):
@@ -151,6 +157,27 @@ class _Teller:
         plain["confirmed"], plain["belief"] = True, belief
         plain["corrections"] = [self._correction(x, belief if x is first else None) for x in told]
         return Cause(plain, self._reason(first, plain), [x.correction for x in told])
+
+    def _add_ending(self, told: list[_Told], steps: list[WhyStep]) -> str:
+        """If a lost copy's receiver got another copy, append the step at which the publication ended; return a sentence."""
+        lost = (x.correction for x in told if isinstance(x.correction, Saved))
+        other = next((hop for saved in lost for hop in copies_at(self.case, saved.to)), None)
+        if other is None:
+            return ""
+        got = capitalised(f"{self.names[other.to]} got another copy")
+        route = [hop.node for hop in self.search.outcome.way_to(self.v)]
+        end = ending(self.case, self.run.simulation, self.v, [*route, self.v])
+        if end is None:
+            return f" {got}, but {self.names[self.v]} did not deliver the publication."
+        text = f"{got} from {self.names[other.node]}. {end.text}"
+        t, title = max(end.t, steps[-1]["t"]), f"It ends at {self.names[end.node]}"
+        steps.append(self._step("observed", t, title, text, [end.node, self.v]))
+        return f" {got}, but the publication ended at {self._place(end)}."
+
+    def _place(self, end: Ending) -> str:
+        """Return the name of the last node, with what was observed there if that is brief enough for a headline."""
+        facts = ", ".join(end.facts) if len(end.facts) <= HEADLINE_FACTS else ""
+        return self.names[end.node] + (f" ({facts})" if 0 < len(facts) <= BRIEF_LETTERS else "")
 
     def _change(self, told: _Told) -> str:
         """Return a clause that says what a correction changes in the replay."""

@@ -26,6 +26,7 @@ from engine.run.plugin_mistakes import has_stopped
 from engine.run.run import Run
 from engine.run.simulation import Simulation
 from engine.run.why import _cause
+from engine.run.why._ending import watch_counters
 from engine.run.why._replays import CAN_BE_SAVED, Replays, Saved, TooLong
 from engine.run.why.case import Case, Reason, Unroutable, decided_by
 from engine.run.why.departures import Departures
@@ -100,6 +101,7 @@ def why(
     missed = publication.missing()
     watch = TableWatch(run, publication.number, publication.channel, missed)
     sent_at, unroutable = _watch_sends(run, publication.number, files or Files(run.protocol))
+    counted = watch_counters(run.simulation.interpreted().sim)
     run.watch("publications")
     # Replay up to the publication, and record the tree, the failures and the network at that moment.
     events_at_start = run.events
@@ -142,6 +144,7 @@ def why(
         watch.columns[:1] == (("subscriber", "node"),) and any("key" in names for names in message_fields),
         unroutable,
         run.protocol.overlays.get("store", {}).keys() == {"publication"},
+        counted,
     )
     if missed - waiting.keys():
         case.rescued = _rescued(Replays(start, publication, 2 * MOST_EVENTS), story, missed - waiting.keys())

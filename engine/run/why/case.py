@@ -73,6 +73,7 @@ class Case:
     `network`: the network at the time of the publication.
     `has_keys`: whether publications are routed by a key to a node whose table lists the subscribers.
     `is_buffered`: whether nodes store publications for any node that lacks them.
+    `counted`: the protocol's own counters that a node raised in an event, by the event and the node.
     """
 
     story: Story
@@ -93,6 +94,7 @@ class Case:
     has_keys: bool = False
     unroutable: Sequence[Unroutable] = ()
     is_buffered: bool = False
+    counted: Mapping[tuple[int, int], Sequence[str]] = field(default_factory=dict)
 
 
 def addressee(case: Case, hop: Hop) -> int:

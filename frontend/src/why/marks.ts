@@ -1,5 +1,6 @@
 /** Draws a step of *Why?* on the map and the structures: the route so far, the deciding node, and the copy that is missing. */
 import { linkBetween } from '../canvas/failures'
+import { showsAllNames } from '../canvas/map/scene'
 import { along, apart, straight, trace, type Curve } from '../canvas/overlay/curve'
 import { circle, fill, line, polyline, setFont, stroke, strokeCurves } from '../canvas/pen'
 import { boxAround } from '../canvas/room'
@@ -206,6 +207,15 @@ function subscriberMark({ shown, why, row, t }: Scene): NodeMark[] {
   return [{ node, look: 'gets', label: { text, ink: 'pub' } }]
 }
 
+/** Whether a picture of `n` nodes is a map that writes their names neither inside nor beside them. */
+export function needsNames(sheet: Pick<Sheet, 'isMap' | 'namedRadius' | 'anchorsOf'>, n: number): boolean {
+  if (!sheet.isMap || sheet.namedRadius) return false
+  // The smallest halo is 5 px larger than a plain node.
+  const fits = (v: number): boolean => sheet.anchorsOf(v).every(({ r }) => showsAllNames(n, r - 5))
+  for (let v = 0; v < n; v++) if (!fits(v)) return true
+  return false
+}
+
 /** Returns the sketch of a step. `report` learns what each picture has drawn. */
 export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn) => void): Sketch {
   const { shown, why, row, step, t, isThen, lit } = scene
@@ -268,9 +278,10 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
       if (middle && gapLabel) labels.unshift([middle, { text: gapLabel, ink: 'wrong-ink' }])
       if (middle && step.kind === 'fault')
         labels.push([middle, { text: step.title, ink: 'wrong-ink', framed: true }])
-      // A large network has no names inside its nodes.
-      for (const v of sheet.namedRadius || !sheet.isMap ? [] : new Set([actor, ...others, nodes[0]?.node]))
-        for (const at of v === undefined || v === publisher ? [] : sheet.anchorsOf(v))
+      // The map itself names the publisher and the failed nodes.
+      const named = new Set([publisher, ...why.failed_nodes.map((id) => shown.indexOf(id))])
+      for (const v of needsNames(sheet, shown.world.n) ? new Set([actor, ...others, nodes[0]?.node]) : [])
+        for (const at of v === undefined || named.has(v) ? [] : sheet.anchorsOf(v))
           labels.push([
             { ...at, r: Math.max(at.r, 13) },
             { text: shown.world.names[v!] ?? '', ink: 'ink' },

@@ -1,0 +1,45 @@
+"""Tests that Why? names the place where a publication ended, and what was observed there."""
+
+import pytest
+
+from tests.engine.run.test_why import cause_of
+from tests.engine.support import document_of, play, publish, subscribe
+
+pytestmark = pytest.mark.slow
+
+
+def missed(topology, events, subscriber, **params):
+    events = [subscribe(subscriber), *events, publish("P", 5)]
+    run = play(document_of("managed-flooding", topology, events, 300, params=params))
+    return cause_of(run, run.network.ids.index(subscriber))
+
+
+def linked(*links):
+    nodes = [{"id": x} for x in dict.fromkeys("".join(links))]
+    return {"kind": "explicit", "nodes": nodes, "links": [list(link) for link in links]}
+
+
+@pytest.mark.parametrize("subscriber", ["X", "Y"])
+def test_the_hop_limit_shows_in_the_last_message(subscriber):
+    cause = missed(linked("PB", "BC", "CX", "XY"), [], subscriber, hop_limit=1)
+    assert cause["sentence"] == f"{subscriber} missed the publication, which got as far as C (hops = 0)."
+    assert cause["steps"][0]["text"].endswith("C received it from B with hops = 0. C sent no copy to X.")
+
+
+def test_a_silent_node_shows_its_counter():
+    cause = missed(linked("PB", "PF", "FB", "BX"), [], "X", routers=["F"])
+    assert cause["node"] == "B"
+    assert "When the copy from F arrived, B counted “withdrawn”." in cause["steps"][-1]["text"]
+
+
+def test_a_loss_that_only_caused_a_detour_is_followed_to_the_end():
+    drop = {"t": 5.005, "do": "drop-message", "message": "DATA", "from": "P", "to": "M"}
+    cause = missed(linked("PM", "PD", "DM", "MC", "CX"), [drop], "X", hop_limit=2, slot_s=1e-4)
+    assert cause["sentence"] == (
+        "X missed the publication because the copy from P to M was dropped by a command. "
+        "M got another copy, but the publication ended at C (hops = 0)."
+    )
+    assert cause["steps"][cause["deciding_step"]]["kind"] == "lost"
+    assert cause["steps"][-1]["text"] == (
+        "M got another copy from D. C received it from M with hops = 0. C sent no copy to X."
+    )
