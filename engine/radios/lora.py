@@ -30,6 +30,7 @@ _THERMAL_DBM, _NOISE_FIGURE_DB = -174.0, 6.0  # the noise in 1 Hz, and what a re
 _SENSED_DB, _IGNORED_DB = 3.0, 6.0  # below the sensitivity
 _DETECTION_SYMBOLS = 2.5
 _SWITCHING_MS = 7.6  # the rest of a slot: propagation, turning around and processing
+_FIELDS = 4  # in the frame that the summary describes, as in managed flooding
 _JITTER_SLOTS = 8
 _BUSY_ATTEMPTS = 8  # as on the other radios
 _WINDOW_SLOTS = 256  # the firmware's largest contention window
@@ -108,7 +109,7 @@ class LoRa(Propagation):
     backoff_s: _Wait | None = Field(  # type: ignore[assignment]
         default=None,
         description="wait up to n times this long when the medium is busy for the n-th time; "
-        "by default, a publication’s air time",
+        "by default, the air time of the overhead and the payload",
     )
     capture_db: Annotated[float, Number(0.0, 100.0, "dB", open_low=True)] = Field(
         default=6.0,
@@ -229,7 +230,10 @@ class LoRa(Propagation):
 
     def summary(self) -> str:
         """Return sentences for the web UI that state the air time and the range."""
-        size, range_m = self.overhead_bytes + self.payload_bytes, self.range_m()
+        size, range_m = self.overhead_bytes + self.payload_bytes + _FIELDS * self.field_bytes, self.range_m()
+        frame = f"A publication’s frame of {size} bytes, with {_FIELDS} fields,"
+        if size > LONGEST_BYTES:
+            return f"{frame} is too long to be sent. Lower payload_bytes until it has at most {LONGEST_BYTES} bytes."
         reach = f", and reaches {range_m / 1000:.3g} km" if range_m else ""
         shadowing = " Shadowing makes some links longer and some shorter." if self.shadowing_db else ""
-        return f"A frame of {size} bytes takes {self.publication_s:.2g} s{reach}.{shadowing}"
+        return f"{frame} takes {self.air_time_s(size):.2g} s{reach}.{shadowing}"

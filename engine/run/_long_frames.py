@@ -13,7 +13,8 @@ def long_frame_warnings(simulation: Simulation) -> list[str]:
     longest = map(max, simulation.sim.meter().traffic[TRAFFIC_ROWS:])
     return [
         f"The radio dropped {message.name} frames of up to {size:,} bytes, because a frame may have at most "
-        f"{LONGEST_BYTES}. Shorten the message, or lower the radio's payload_bytes or field_bytes"
+        f"{LONGEST_BYTES}. They count as messages and transmissions, but took no air time. "
+        "Shorten the message, or lower the radio's payload_bytes or field_bytes"
         for message, size in zip(simulation.spec.messages, longest, strict=True)
         if size
     ]

@@ -314,3 +314,12 @@ def test_both_engines_agree_on_routed_messages_also_after_a_snapshot(radio, more
     ] * 3
     assert views.dropped(runs[0].simulation)[reason] > 0
     assert sum(runs[0].simulation.sim.st.odd.heard) > 0
+
+
+def test_the_summary_describes_the_frame_of_managed_flooding_and_says_if_it_is_too_long():
+    def summary(**settings):
+        return LoRa(kind="lora", **settings).summary()
+
+    assert "56 bytes, with 4 fields, takes 0.68 s" in summary()
+    assert "255 bytes, with 4 fields, takes" in summary(payload_bytes=239)
+    assert "256 bytes, with 4 fields, is too long" in summary(payload_bytes=240)
