@@ -270,7 +270,7 @@ class Broadcast:
         )
 
     def _latest_warnings(self) -> list[str]:
-        """Return the run's warnings, followed by a warning if the routes of the latest publications are unknown.
+        """Return the run's warnings, followed by warnings about the duty cycle and about unknown routes.
 
         The run's warnings are cached, and recomputed only when its network, scenario, scheduling or overflows change,
         and at growing intervals on a shared medium.
@@ -298,7 +298,7 @@ class Broadcast:
         if cache_key != self._warned_of:
             self._warned_of, self._warnings = cache_key, self.run.warnings(horizon_s)
         route_warning = why_untraced(self.run.protocol, self.run.publications[-LATEST_PUBLICATIONS:])
-        return [*self._warnings, route_warning] if route_warning else self._warnings
+        return [*self._warnings, *self.meter.warnings(), *filter(None, [route_warning])]
 
     def _history(self) -> messages.History:
         """Return the `history` message of the present run, with a complete event log."""
@@ -396,6 +396,8 @@ class Broadcast:
         episode = _episode_of(self.run)
         if episode != self._episode and now >= self._episode_due:
             self._run_state_due, self._episode_due = now, now + EPISODE_S
+        if at_once:
+            self.meter.forget()  # the `run` message has its warning
         if at_once or now >= self._run_state_due:
             self._episode = episode
             self.send(self.run_state(), "run")

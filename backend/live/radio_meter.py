@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from backend.live.messages import NodeBudget, RadioUse, Tint, Usage
 from backend.live.viewer import Viewer
 from engine.run import energy
-from engine.run._radio_budget import RadioBudget
+from engine.run._radio_budget import RadioBudget, percent
 from engine.run.run import Run
 
 PAUSE_S = 0.25
@@ -51,6 +51,16 @@ class RadioMeter:
         """Return the share of time spent sending and the battery life of node v, if it has been switched on."""
         found = self._budget().of(v, self.run.network.ids)
         return None if found is None else NodeBudget(**found)
+
+    def warnings(self) -> list[str]:
+        """Return a warning if a node exceeds the duty cycle. It omits the changing shares, so it is announced once."""
+        limit = getattr(self.run.simulation.radio, "duty_cycle", None)
+        if limit is None or not self._budget().nodes_above():
+            return []
+        return [
+            f"A node has sent for more than the {percent(limit)} of the time that duty_cycle allows. "
+            "Totals names the node and its share"
+        ]
 
     def _budget(self) -> RadioBudget:
         """Return the budget that follows from the cached count."""

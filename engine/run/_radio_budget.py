@@ -74,11 +74,16 @@ class RadioBudget:
             },
         }
 
+    def nodes_above(self) -> int:
+        """Return the number of nodes that exceed the duty cycle."""
+        limit = self.duty_cycle
+        return 0 if limit is None else sum(x is not None and x > limit for x in _rounded(self.shares))
+
     def warnings(self, names: Sequence[str]) -> list[str]:
         """Return a warning if nodes exceed the duty cycle, and a warning if battery life rests on a guessed current."""
         of_battery = [self._note] if self._note and self._battery_mah is not None else []
         v, share, limit = self.busiest, self.most_share, self.duty_cycle
-        above = sum(x is not None and x > limit for x in _rounded(self.shares)) if limit is not None else 0
+        above = self.nodes_above()
         if v is None or share is None or limit is None or not above:
             return of_battery
         text = (

@@ -85,3 +85,12 @@ def test_an_unknown_metric_for_colouring_nodes_is_refused(server):
     with server.viewer(server.create()) as viewer:
         viewer.send(type="show", messages=[], tint="count")
         assert "tint" in viewer.until("error")["path"]
+
+
+@pytest.mark.parametrize(("duty_cycle", "warns"), [(0.005, True), (0.02, False)])
+@pytest.mark.slow
+def test_the_warnings_of_the_run_include_the_duty_cycle(server, duty_cycle, warns):
+    document = one_percent(duty_cycle=duty_cycle)
+    with server.viewer(server.create({"scenario": document, "play": False})) as viewer:
+        play_to(viewer, document["duration_s"])
+        assert any("duty_cycle allows" in text for text in viewer.all("run")[-1]["warnings"]) == warns
