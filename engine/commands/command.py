@@ -14,7 +14,7 @@ from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.core.rng import Stream
 from engine.documents.field_types import Part, Time
-from engine.networks.node_choice import draw
+from engine.networks.node_choice import REST, draw
 from engine.radios.radio import Radio
 
 ANY = "*"
@@ -151,11 +151,19 @@ class Command(Part):
         The ids are chosen among all nodes that exist now. Raises ScenarioError.
         """
         choice = getattr(self, "nodes", None)
-        if choice is None or isinstance(choice, tuple):
+        if choice is None:
             return self
         # The scenario's seed and the command's index among its events make the random choice reproducible.
         stream = Stream(seed, "nodes of a command", index)
-        return self.model_copy(update={"nodes": tuple(draw(choice, registry.ids(), stream, f"{path}.nodes"))})
+        if not isinstance(choice, tuple):
+            nodes = draw(choice, registry.ids(), stream, f"{path}.nodes")
+        elif patterns := [x for x in choice if x.endswith(REST) and x not in registry.ids()]:
+            nodes = [x for x in choice if x not in patterns]
+            matched = (x for p in patterns for x in draw(p, registry.ids(), stream, f"{path}.nodes"))
+            nodes += [x for x in dict.fromkeys(matched) if x not in choice]
+        else:
+            return self
+        return self.model_copy(update={"nodes": tuple(nodes)})
 
     @property
     def node_ids(self) -> tuple[str, ...]:

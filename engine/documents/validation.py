@@ -59,7 +59,8 @@ def _ranked(
     if error_type == "extra_forbidden":
         fields = _field_names(declaration)
         guess = nearest(loc[-1], fields)
-        hint = f"did you mean {guess!r}? Fields: " if guess else "the fields "
+        meant = guess or _in_other_part(loc, annotation)
+        hint = f"did you mean {meant!r}? Fields: " if meant else "the fields "
         return (0 if guess else 1), ScenarioError(path, value, hint + listed(fields, 20), "unknown field")
     if error_type == "missing":
         return 1, ScenarioError(path, NOTHING, allowed_by(declaration), "missing")
@@ -74,6 +75,15 @@ def _ranked(
             path, f"{ctx['actual_length'] or 0:,} entries", allowed, error_type.replace("_", " ")
         )
     return 1, ScenarioError(path, value, allowed_by(declaration), _wrong_shape(value))
+
+
+def _in_other_part(loc: Loc, annotation: Any) -> str | None:
+    """Return the path of an unknown field in another part of the document, such as `radio.payload_bytes`, or None."""
+    parts = annotation.model_fields if _is_model(annotation) else {}
+    for name, part in parts.items():
+        if name != loc[0] and any(loc[-1] in _field_names(member) for member in _members(part)):
+            return f"{name}.{loc[-1]}"
+    return None
 
 
 def _wrong_tag(path: str, value: Any, spec: Any) -> ScenarioError:

@@ -1,6 +1,6 @@
 """Selects nodes as a document specifies them: by a count, a share, a list of ids or an id prefix."""
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from typing import Annotated
 
 from pydantic import Field
@@ -60,6 +60,11 @@ Ids = Annotated[tuple[NodeId, ...], Field(min_length=1, max_length=MAX_NODES)]
 NodeChoice = Annotated[int | str | ShareOfNodes | Ids, Field(union_mode="left_to_right"), NodeChoiceType()]
 
 
+def is_pattern(entry: str, ids: Container[str]) -> bool:
+    """Return whether an entry of a list is an id prefix. The id of a node stands only for that node."""
+    return entry.endswith(REST) and entry not in ids
+
+
 def choose(
     choice: int | str | ShareOfNodes | Ids,
     network: Network,
@@ -74,11 +79,16 @@ def choose(
     Raises: ScenarioError
     """
     if isinstance(choice, tuple):
-        nodes = [network.index(node, f"{path}[{k}]") for k, node in enumerate(choice)]
-        if len(set(nodes)) < len(nodes):
+        nodes = []
+        for k, node in enumerate(choice):
+            if is_pattern(node, network.index_by_id):
+                nodes += choose(node, network, stream, f"{path}[{k}]", among)
+            else:
+                nodes.append(network.index(node, f"{path}[{k}]"))
+        if len(set(choice)) < len(choice):
             repeated_id = next(node for node in choice if choice.count(node) > 1)
             raise ScenarioError(path, repeated_id, "each node once", "node given twice")
-        return nodes
+        return list(dict.fromkeys(nodes))
     among = among or network.served()
     noun = "clients" if len(among) < network.n else "nodes"
     return [network.index_by_id[node] for node in draw(choice, among, stream, path, noun)]

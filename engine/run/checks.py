@@ -5,6 +5,7 @@ from __future__ import annotations
 from math import inf
 from typing import Any
 
+from engine.commands.add_node import AddNode
 from engine.commands.command import Command
 from engine.core.declare import ProtocolSpec, Role
 from engine.core.errors import ScenarioError
@@ -41,8 +42,9 @@ def _parameters(spec: ProtocolSpec, scenario: Scenario, network: Network) -> dic
     A node accepts a link at the quality `quality_in`, and drops it below `quality_out`. If only `quality_out` is given, it
     is checked against the `quality_in` that link selection will choose.
     """
+    joining = [event.id for event in scenario.events if isinstance(event, AddNode)]
     given, quality_in, quality_out = (
-        with_ids(spec, scenario.protocol.params, network),
+        with_ids(spec, scenario.protocol.params, network, joining),
         spec.name_of(Role.QUALITY_IN),
         spec.name_of(Role.QUALITY_OUT),
     )

@@ -7,9 +7,9 @@ from engine.commands.add_node import AddNode
 from engine.core.declare import ProtocolSpec
 from engine.core.rng import Stream
 from engine.networks.network import Network, central_node
-from engine.networks.node_choice import REST, ShareOfNodes, choose
+from engine.networks.node_choice import REST, ShareOfNodes, choose, is_pattern
 from engine.run.live_network import LiveNetwork
-from engine.scenario._parameters import names_in, renamed
+from engine.scenario._parameters import is_one_name, names_in, renamed
 from engine.scenario.scenario import Scenario
 
 
@@ -29,26 +29,32 @@ class ChosenNodes:
         clients = set(network.clients())
         routers = [node for node in network.ids if node not in clients]
         self._routers = len(routers)
-        joining = {e.id for e in scenario.events if isinstance(e, AddNode) and self._names(e.id)}
-        candidates: Sequence[str] = routers
-        if isinstance(choice, tuple):
-            # Listed nodes that join later are not in the network yet, so `__contains__` selects them.
-            choice = tuple(node for node in choice if node not in joining)
-        elif isinstance(choice, int) and choice > len(routers):
-            candidates = network.ids
-        elif isinstance(choice, str) and not any(map(self._names, routers)):
-            candidates = network.ids
-            # The pattern matches no router. If it matches only nodes that join later, nothing is selected at the start.
-            if joining and not any(map(self._names, clients)):
-                choice = ()
+        joining = {e.id for e in scenario.events if isinstance(e, AddNode)}
+        entries, known = choice if isinstance(choice, tuple) else (), {*network.ids, *joining}
+        patterns = [choice] if isinstance(choice, str) else [x for x in entries if is_pattern(x, known)]
+        self._prefixes = tuple(x.removesuffix(REST) for x in patterns)
+        candidates = network.ids if isinstance(choice, int) and choice > len(routers) else routers
+
+        def at_start(pattern: str) -> list[str]:
+            """Return the matching routers, or else clients. `choose` refuses a pattern that matches no node at all."""
+            for nodes in (routers, network.ids, joining):
+                if found := [x for x in nodes if x.startswith(pattern.removesuffix(REST))]:
+                    return [] if nodes is joining else found
+            return [pattern]
+
+        if patterns or entries:
+            # Nodes that join later are not in the network yet, so `__contains__` selects them.
+            listed = [x for x in entries if x not in joining and x not in patterns]
+            matched = dict.fromkeys(x for pattern in patterns for x in at_start(pattern) if x not in listed)
+            choice = (*listed, *matched)
+            if isinstance(self._choice, str) and not known.issuperset(choice):
+                choice, candidates = self._choice, network.ids
         stream = Stream(scenario.seed, name)
         self._at_start = frozenset(choose(choice, network, stream, f"protocol.params.{name}", candidates))
 
     def _names(self, node: str) -> bool:
         """Return whether the choice is a pattern or a list that matches this node id."""
-        if isinstance(self._choice, str):
-            return node.startswith(self._choice.removesuffix(REST))
-        return isinstance(self._choice, tuple) and node in self._choice
+        return node.startswith(self._prefixes) or (isinstance(self._choice, tuple) and node in self._choice)
 
     def __contains__(self, v: Any) -> bool:
         """Return whether the node with index v is selected, whether it existed at the start or joined later."""
@@ -66,7 +72,9 @@ def index_of(node: str, network: Network) -> int:
     return network.index_by_id[node] if node else central_node(network)
 
 
-def with_ids(spec: ProtocolSpec, given: Mapping[str, Any], network: Network) -> dict[str, Any]:
+def with_ids(
+    spec: ProtocolSpec, given: Mapping[str, Any], network: Network, joining: Sequence[str] = ()
+) -> dict[str, Any]:
     """Return the given parameters, in which a class's nodes have their ids even if they were given by their names.
 
     A class sees only the names of nodes, and the names in some network files differ from the ids.
@@ -75,6 +83,8 @@ def with_ids(spec: ProtocolSpec, given: Mapping[str, Any], network: Network) -> 
     for p in spec.all_params():
         value = given.get(p.name, p.default)
         names = names_in(p, value) if p.gives_nodes else ()
+        if len(names) > 1 and is_one_name(p, value, {*network.ids, *network.names, *joining}):
+            names = value = found[p.name] = [value]
         unique = [x for x in names if x not in network.ids and network.names.count(x) == 1]
         if unique:
             found[p.name] = renamed(p, value, {x: network.ids[network.names.index(x)] for x in unique})

@@ -50,6 +50,11 @@ def names_in(p: Param, value: Any) -> list[Any]:
     return value if isinstance(value, list) else []
 
 
+def is_one_name(p: Param, value: Any, known: Set[str]) -> bool:
+    """Return whether a text is the name of a node, although it has commas. A list of `known` nodes stays a list."""
+    return isinstance(value, str) and value in known and not known >= set(names_in(p, value))
+
+
 def renamed(p: Param, value: Any, new_names: Mapping[str, str]) -> Any:
     """Return a value of this parameter in which the listed nodes are replaced by their entries in `new_names`."""
     names = [new_names.get(x, x) if isinstance(x, str) else x for x in names_in(p, value)]

@@ -11,6 +11,7 @@ from engine.commands.add_node import AddNode
 from engine.core.errors import ScenarioError
 from engine.networks._node_count import node_count
 from engine.networks.network import Network
+from engine.networks.node_choice import REST
 from engine.registry import protocol
 from engine.scenario._parameters import names_in
 from engine.scenario.scenario import Scenario, load_scenario
@@ -52,8 +53,12 @@ class _Networks:
         spec, given = protocol(scenario.protocol.name), scenario.protocol.params
         joining = {x.id for x in scenario.events if isinstance(x, AddNode)}
         for p in (p for p in spec.all_params() if p.gives_nodes):
-            for name in map(str, names_in(p, given.get(p.name, p.default))):
-                if p.chooses_nodes and name in joining:  # a set of nodes may list nodes that join later
+            value = given.get(p.name, p.default)
+            if isinstance(value, str) and any(value in x.ids or value in x.names for x in self._networks):
+                continue
+            for name in map(str, names_in(p, value)):
+                # A set of nodes may list nodes that join later, and patterns.
+                if p.chooses_nodes and (name in joining or name.endswith(REST)):
                     continue
                 # A class may use a node's name instead of its id.
                 if self._networks and not any(name in x.ids or name in x.names for x in self._networks):

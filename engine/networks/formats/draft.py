@@ -8,6 +8,7 @@ from pydantic_core import PydanticCustomError
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import Text, as_id, is_printable
 from engine.documents.limits import MAX_COORDINATE, MAX_ID, MAX_LINKS, MAX_NODES
+from engine.documents.wording import listed
 from engine.networks.explicit import UNITS_M, Explicit, NodeSpec, Unit, unit_of
 from engine.networks.formats.geography import Place, flat, is_legible, on_globe, origin_of
 from engine.networks.formats.range_offer import offered_range
@@ -262,7 +263,8 @@ class Draft:
                 what, f"{len(unplaced):,} nodes", "x and y, or links", "no node has a position"
             )
         if unplaced:
-            self.notes.append(f"nodes without a position left out: {len(unplaced):,}")
+            names = [self.nodes[node].name or node for node in unplaced]
+            self.notes.append(f"nodes without a position left out: {len(unplaced):,} ({listed(names)})")
             for node in unplaced:
                 del self.nodes[node]
 

@@ -111,7 +111,7 @@ def test_freifunk_nodes_without_links_get_positions_in_metres() -> None:
         assert (found.format, found.needs_range) == ("freifunk", True)
         assert [node.name for node in found.topology.nodes] == ["roof a", "roof b"]
         assert placed(found)[0][2] == pytest.approx(55.6, abs=0.1)
-        assert found.notes[0] == "nodes without a position left out: 1"
+        assert found.notes[0] == "nodes without a position left out: 1 (c)"
 
 
 def test_freifunk_tq_values_are_inverted_to_give_link_qualities() -> None:
@@ -142,7 +142,7 @@ def test_cooja_motes_and_edges_are_read_and_plugin_motes_are_ignored() -> None:
     disk = "<radiomedium>UDGM<transmitting_range>50.0</transmitting_range></radiomedium>"
     found = read(f"<simconf><simulation>{disk}{motes}</simulation>{window}</simconf>")
     assert placed(found) == [("1", 1.5, 2), ("2", 9, 2)]
-    assert (found.topology.range_m, found.notes) == (50, ("nodes without a position left out: 1",))
+    assert (found.topology.range_m, found.notes) == (50, ("nodes without a position left out: 1 (3)",))
     edge = (
         "<edge><source>{}</source><dest>DGRMDestinationRadio<radio>{}</radio><ratio>{}</ratio></dest></edge>"
     )
