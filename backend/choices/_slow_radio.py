@@ -2,11 +2,13 @@
 
 from typing import Any
 
+from backend.choices.links import is_out_of_range
+from backend.choices.remedies import Remedy
 from engine.core.meter import frame_sizes
 from engine.networks.random_networks import Geometric
 from engine.run._overload import OVERLOAD
 from engine.run.setup import Setup
-from engine.scenario.proposal import DURATION_S, RATE_PER_S, proposed_workload
+from engine.scenario.proposal import DURATION_S, MARGIN, RATE_PER_S, proposed_workload
 from engine.scenario.scenario import Scenario
 from engine.scenario.workload import Workload
 
@@ -39,6 +41,24 @@ def _is_sample(workload: Workload) -> bool:
     timing = ("publications", "subscribe_s", "start_s")
     is_timed_alike = all(getattr(workload, name) == getattr(sample, name) for name in timing)
     return workload.rate_per_s == RATE_PER_S or (is_timed_alike and workload.rate_per_s < RATE_PER_S)
+
+
+def narrower(document: dict[str, Any], made: Setup) -> Remedy | None:
+    """Return the remedy for a random network that is too wide for the radio's settings, or None.
+
+    A network's default size suits the usual range, so that all settings of a radio can be compared on the same network.
+    """
+    topology, range_m = made.scenario.topology, made.scenario.radio.range_m()
+    if not isinstance(topology, Geometric) or topology.mean_degree is None or made.scenario.mobility.moves:
+        return None
+    if (
+        not range_m
+        or not is_out_of_range(made)
+        or (side_m := topology.side_for(MARGIN * range_m)) >= topology.side_m
+    ):
+        return None
+    change = {"topology": {**document["topology"], "side_m": side_m}}
+    return Remedy("", f"on a network that is {side_m / 1000:.1f} km wide", change)
 
 
 def single_hop(made: Setup) -> list[str]:

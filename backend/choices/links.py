@@ -72,8 +72,15 @@ def waiting_note(made: Setup) -> list[str]:
     return [f"Nodes measure their links for about {seconds:,} s before they use them.{longer}"]
 
 
+def is_out_of_range(made: Setup) -> bool:
+    """Return whether the range of a radio that keeps its realistic power is too short to connect the nodes."""
+    return made.scenario.radio.usual_range_m is not None and len(made.first_network.components()) > 1
+
+
 def _why_unusable(made: Setup, network: Network) -> str:
     """Return a sentence on why links are not used. `network` has only the usable links."""
+    if is_out_of_range(made):
+        return f"This radio reaches only about {made.scenario.radio.range_m() or 0:,.0f} m."
     if not made.scenario.radio.needs_quality and not network.has_lossy_trace:
         return "Too few links are good enough with these settings."
     total = len(made.first_network.links)

@@ -101,6 +101,9 @@ def _proposal(
     if overload := _slow_radio.overload(setup):
         proposal.warnings += overload
         proposal.way_out = _way_out(document, WITHOUT_HELLOS, chosen, settings)
+    if narrower := _slow_radio.narrower(document, setup):
+        # A narrower network is denser, so even a protocol that has just been chosen may have to be replaced.
+        proposal.way_out = _way_out(document, narrower, "radio", settings)
     # The preview of a file and the drawing editor show the partitions of an explicit network themselves.
     if chosen == "network" and not isinstance(scenario.topology, Explicit):
         proposal.warnings += links.of_range(network)

@@ -136,3 +136,17 @@ def test_the_network_that_replaces_a_network_without_positions_gets_managed_floo
 def test_a_network_within_one_hop_gets_a_note(side_m, is_noted):
     notes = propose(document({**GEOMETRIC, "side_m": side_m}), "radio", Settings.from_env({})).notes
     assert any("every node hears every other" in note for note in notes) == is_noted
+
+
+@pytest.mark.parametrize(
+    ("protocol", "chosen", "ending"),
+    [("managed-flooding", "radio", "km wide"), ("flooding", "protocol", "km wide and with managed flooding")],
+)
+def test_a_network_that_is_too_wide_for_the_preset_is_named_and_narrowed(protocol, chosen, ending):
+    before = document(protocol=protocol, preset="short-fast")
+    proposal = propose(before, chosen, Settings.from_env({}))
+    assert proposal.warnings[0].startswith("This radio reaches only about 801 m. The network falls into")
+    assert proposal.way_out.label.endswith(ending)
+    after = before | proposal.way_out.change
+    assert len(load_scenario(after).network().components()) == 1
+    assert propose(after, chosen, Settings.from_env({})).warnings == []
