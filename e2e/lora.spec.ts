@@ -43,13 +43,14 @@ test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is
     await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('2')
   })
 
-  await test.step('the preview of a file has the links of the radio', async () => {
+  await test.step('the preview of a file has the range of the radio, and no other links or range', async () => {
     await openCondition(page, 'Network')
     await entry(page, 'Open a file').click()
     await page
       .getByTestId('file')
       .setInputFiles({ name: 'village.csv', mimeType: 'text/csv', buffer: Buffer.from(NODES) })
     await expect(page.getByTestId('network-facts')).toContainText('The radio reaches 1.34 km')
+    await expect(panel).not.toContainText(/\d\slinks|to begin with/)
     await panel.getByLabel('Publishers').fill('0')
     await expect(panel.getByLabel('Publishers')).toHaveAttribute('aria-invalid', 'true')
     await panel.getByLabel('Subscribers').fill('0')

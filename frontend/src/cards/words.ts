@@ -170,7 +170,7 @@ function relayText(v: number, { model, state, timeScale = 1 }: Described): strin
   const slots = range(flights.size).map((i) => flightSlot(flights, i))
   const latest = slots.reduce((most, k) => Math.max(most, flights.publication[k]!), 0)
   const hops = slots.filter((k) => flights.publication[k] === latest)
-  if (hops.some((k) => flights.from[k] === v)) return ' It has sent the latest publication.'
+  if (hops.some((k) => flights.from[k] === v)) return ' It has transmitted a copy of the latest publication.'
   const hasArrived = (k: number): boolean =>
     !flights.lost[k] && flights.start[k]! + flights.flight[k]! <= model.state.t
   const heard = hops.filter((k) => flights.to[k] === v && hasArrived(k)).length

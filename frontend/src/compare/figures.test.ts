@@ -144,6 +144,24 @@ describe('the comparison table', () => {
     expect(row([psvr, flooding, plain], 'healed 80')).toEqual(['27 s', '3.5 s best', 'not promised'])
   })
 
+  test('says nothing about the healing of a protocol that is not judged', () => {
+    const healings = FIGURES.healings.map((h) => ({ ...h, healed: null, final: false }))
+    const plain = { title: 'Plain', figures: { ...FIGURES, healings } }
+    expect(rowsOf([plain, plain]).map(({ key }) => key)).toEqual(Object.keys(METRICS))
+    expect(row([psvr, plain], 'healed 80')).toEqual(['27 s', '–'])
+    expect(row([psvr, plain], 'meanwhile 80')).toEqual(['12 of 14', '–'])
+  })
+
+  test('says that the delivery ratio may rise only while a delivery is awaited', () => {
+    const notes = (awaited: number): string[] =>
+      notesOf([
+        psvr,
+        { title: 'Slow', figures: { ...FIGURES, pending: 1, delivered: 140 - awaited, awaited } },
+      ])
+    expect(notes(0)).toEqual(['Still on the way or kept: 1 publication.'])
+    expect(notes(2)).toEqual(['Still on the way or kept: 1 publication. The delivery ratio may still rise.'])
+  })
+
   test('never marks an unfinished healing as the fastest', () => {
     const healings = FIGURES.healings.map((healing) => ({
       ...healing,

@@ -155,9 +155,13 @@ function healingState(healing: HealingFigures | undefined, shortest: number): Fi
 
 /** Builds the rows for the fault at time `t`: the time to heal, and the deliveries in the meantime. */
 function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: string) => string): Row[] {
-  const found = runs.map(({ figures }) => after(t, figures))
+  // Without a judge, a healing has no end, so nothing is known about it.
+  const judged = (f: Figures): HealingFigures | undefined =>
+    after(t, f)?.healed === null ? undefined : after(t, f)
+  const found = runs.map(({ figures }) => judged(figures))
   const first = found.find(Boolean)
-  const cause = (first?.named ?? first?.cause) as ScenarioEvent | null | undefined
+  if (!first) return []
+  const cause = (first.named ?? first.cause) as ScenarioEvent | null
   const shortest = Math.min(...found.map((healing) => timeToHeal(healing) ?? Infinity))
   const more = Math.max(...found.map((healing) => healing?.more ?? 0))
   const others = more ? ` and ${plural(more, 'more fault')}` : ''
@@ -184,8 +188,8 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
           : 'Delivered during the start-up',
         help: 'Deliveries of the publications that were sent before the state was correct.',
         better: 'more',
-        state: (f) => (after(t, f)?.final && !after(t, f)?.pending ? 'final' : 'pending'),
-        value: (f) => reached(after(t, f) ?? { delivered: 0, expected: 0 }),
+        state: (f) => (judged(f) && (!judged(f)?.final || judged(f)?.pending) ? 'pending' : 'final'),
+        value: (f) => reached(judged(f) ?? { delivered: 0, expected: 0 }),
         text: (_, f) => `${count(after(t, f)?.delivered ?? 0)} of ${count(after(t, f)?.expected ?? 0)}`,
       },
       runs,
@@ -321,13 +325,12 @@ export function notesOf(runs: readonly ComparedFigures[]): string[] {
   const stopped = runs.filter(({ figures }) => hasStopped(figures, runs))
   const others = runs.filter((run) => !stopped.includes(run))
   const pending = Math.max(0, ...others.map(({ figures }) => figures.pending))
+  const mayRise = others.some(({ figures }) => figures.awaited) ? ' The delivery ratio may still rise.' : ''
   return [
     ...stopped.map(
       ({ title, figures }) => `${title} has stopped at ${momentText(figures.t)}, and is not compared.`,
     ),
-    ...(pending
-      ? [`Still on the way or kept: ${plural(pending, 'publication')}. The delivery ratio may still rise.`]
-      : []),
+    ...(pending ? [`Still on the way or kept: ${plural(pending, 'publication')}.${mayRise}`] : []),
     ...others
       .filter(({ figures }) => figures.preliminary)
       .map(({ title }) => `The cost and delays of ${title} cover the publications that it has finished.`),

@@ -136,7 +136,7 @@ function placeCommands(): Command[] {
     ...group('Set up the run', [
       section('Choose a network', 'network', 'net', 'topology generate open a file upload import'),
       section('Choose a protocol', 'protocol', 'list', 'parameters algorithm show me break it'),
-      section('Choose a radio', 'radio', 'radio', 'delay wifi lora model'),
+      section('Choose a radio', 'radio', 'radio', 'delay wifi lora model power duty cycle battery'),
       run.offers('publish') && section('Set the traffic', 'traffic', 'traffic', 'workload automatic rate'),
       section('Set the movement', 'mobility', 'move', 'mobility mobile'),
       section('Set the seed', 'seed', 'dice', 'random'),

@@ -22,15 +22,22 @@
     const links = corners?.length || m > MOST_LINKS ? [] : [...from].flatMap((v, k) => [v, to[k]!])
     return x.length ? { x: [...x], y: [...y], links, parent: null, roots: [] } : null
   })
+  /** The chosen radio would replace the range and the links of this built-in network. */
+  const isRelinked = $derived(draft.radio.hasOwnRange && typeof entry?.range_m === 'number')
+  const picture = $derived(
+    network.picture && isRelinked ? { ...network.picture, links: [] } : network.picture,
+  )
   const scenario = $derived(network.scenario ?? run.scenario)
 </script>
 
 {#if scenario}
-  <NetworkThumbnail network={source === 'builtin' ? network.picture : present} />
+  <NetworkThumbnail network={source === 'builtin' ? picture : present} />
   <div>
     <h2 class="heading">{entry?.title ?? networkTitle(scenario, draft.offers)}</h2>
     <p class="about">{entry?.summary ?? `The network of this run has ${plural(network.nodes, 'node')}.`}</p>
-    {#if entry}
+    {#if entry && isRelinked}
+      <p class="about mute">It has {plural(entry.nodes, 'node')}. The radio makes the links.</p>
+    {:else if entry}
       <p class="about mute">
         It has {plural(entry.nodes, 'node')} and {plural(entry.links, 'link')}{entry.range_m === null
           ? ''
@@ -38,7 +45,7 @@
       </p>
     {/if}
   </div>
-  {#if entry && entry.range_m !== null}
+  {#if entry && entry.range_m !== null && !isRelinked}
     <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={network.range} />
   {/if}
 {:else}

@@ -19,8 +19,16 @@
   const { network, topology, links, parts } = $derived(file)
   const { nodes, diameter } = $derived(network.facts)
 
-  /** A radio with a usual range keeps its power, so its own range decides the links, and the preview must show them. */
-  const followsRadio = $derived(file.offered !== null && Boolean(draft.radio.model?.schema.usual_range_m))
+  const { hasOwnRange, values } = $derived(draft.radio)
+  const followsRadio = $derived(file.offered !== null && hasOwnRange)
+  /** Shadowing is drawn when the run starts, so the preview cannot know the links. */
+  const knowsLinks = $derived(!hasOwnRange || (file.hasOtherRange && !values['shadowing_db']))
+  /** The server's note on the range that it suggests does not apply to such a radio. */
+  const notes = $derived(network.notes.filter((note) => !followsRadio || !note.startsWith('positions only')))
+  const linksText = $derived(
+    `, ${plural(links.length / 2, 'link')}, mean degree ${(links.length / nodes).toFixed(1)}` +
+      (file.hasOtherRange ? '' : `, ${plural(diameter, 'hop')} across`),
+  )
   $effect(() => {
     const [shown, asked] = [file, draft.radio.radio]
     if (!followsRadio || draft.radio.lack) return
@@ -32,21 +40,20 @@
   })
 </script>
 
-<NetworkThumbnail network={{ ...network.drawing, links, parent: null, roots: [] }} />
+<NetworkThumbnail network={{ ...network.drawing, links: knowsLinks ? links : [], parent: null, roots: [] }} />
 <p data-testid="network-facts">
-  {plural(nodes, 'node')}, {plural(links.length / 2, 'link')}, mean degree {(links.length / nodes).toFixed(
-    1,
-  )}{file.hasOtherRange ? '' : `, ${plural(diameter, 'hop')} across`}.
+  {plural(nodes, 'node')}{knowsLinks ? linksText : '. The radio makes the links when the run starts'}.
   {#if followsRadio && file.range}
     The radio reaches {quantityText(file.range, 'm')} without shadowing.
     {#if parts.length > 1}That leaves {count(parts.length)} partitions; under Radio, raise the power or lower the
       exponent.{/if}
-  {:else if parts.length > 1}It has {count(parts.length)} partitions; each builds its own tree and ring.{/if}
+  {:else if parts.length > 1 && knowsLinks}It has {count(parts.length)} partitions; each builds its own tree and
+    ring.{/if}
   {#if network.mobility}
     Its nodes move for {plural(Math.round(movesUntil(network)), 'second')}.
   {/if}
 </p>
-<FileNotes notes={network.notes} />
+<FileNotes {notes} />
 {#if topology.trace}
   <div class="fields">
     <NumberField label="Start in the trace" unit="s" {...TRACE_START} bind:value={file.start} />

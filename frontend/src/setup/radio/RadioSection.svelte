@@ -67,7 +67,7 @@
       if (signal.aborted) return
       summary = answer?.summary ?? ''
       // A radio with a usual range keeps its realistic power, because networks are scaled to suit it.
-      const adapts = !draft.fitsPower && !radio.model?.schema.usual_range_m
+      const adapts = !draft.fitsPower && !radio.hasOwnRange
       power = answer?.range_m && adapts ? powerFor(all, answer.range_m, reach) : null
     })
   })
@@ -78,7 +78,7 @@
     <h2 class="heading">{radio.preset?.title}</h2>
     <p class="about">{isPreset ? radio.preset?.summary : radio.model?.about}</p>
   </div>
-  {#if summary && (!verdict?.problem || radio.model?.schema.usual_range_m)}
+  {#if summary && (!verdict?.problem || radio.hasOwnRange)}
     <p class="help">
       {summary}
       {#if power !== null}
