@@ -4,7 +4,6 @@ from typing import Any
 
 from backend.choices.links import is_out_of_range
 from backend.choices.remedies import Remedy
-from engine.core.meter import frame_sizes
 from engine.networks.random_networks import Geometric
 from engine.run._overload import OVERLOAD
 from engine.run.setup import Setup
@@ -73,19 +72,18 @@ def single_hop(made: Setup) -> list[str]:
 
 
 def overload(made: Setup) -> list[str]:
-    """Return a warning if even the smallest frames, sent by the protocol's lowest layer, overload this slow radio."""
+    """Return a warning if the periodic messages of the protocol's lowest layer would overload this slow radio."""
     radio, spec = made.scenario.radio, made.protocol
     # The timers of the lowest layer, such as hellos, send whether or not anything has changed.
     names = next((layer.every.values() for layer in spec.layers if layer.every), ())
     if radio.usual_range_m is None or not names:
         return []
     name = min(names, key=made.params.__getitem__)
-    frame_s = radio.air_time_s(
-        min(size for _, size, _ in frame_sizes(spec, radio.medium(0, [[]], [(0.0, 0.0, 0.0)])))
-    )
+    # A hello that lists a few neighbours is about as long as a publication.
+    frame_s = radio.publication_s
     if (1 + max(map(len, made.first_network.adjacency))) * frame_s <= OVERLOAD * made.params[name]:
         return []
     return [
-        f"{spec.title} sends control messages every {made.params[name]:g} s, and each takes at least {frame_s:.2g} s "
-        "on this radio. They would overload the channel, so most publications would be lost."
+        f"{spec.title} sends control messages every {made.params[name]:g} s, and a frame takes about {frame_s:.2g} s "
+        "on this radio. They would overload the channel, so many publications would be lost."
     ]
