@@ -51,6 +51,8 @@ class Radio(Variant):
     sample_s: ClassVar[float] = 0.1
     """The interval at which the legitimacy of a small network is sampled."""
     protocol_hints: ClassVar[ProtocolHints] = ProtocolHints()
+    currents: ClassVar[Currents] = CC2420
+    """The currents from which energy and battery life are computed."""
     usual_range_m: ClassVar[float | None] = None
     """The range for which generated networks are spaced; None: they keep their own size.
 

@@ -4,6 +4,7 @@ from math import fsum
 from typing import Any, NamedTuple
 
 from engine.core.meter import HEARD, HEARD_S, OVERLAP, PUBLISHED, RADIO_ROWS, SENT_S, SWITCHED, UPKEEP
+from engine.radios._currents import CC2420
 from engine.radios.radio import Radio
 from engine.run.simulation import Simulation
 
@@ -78,7 +79,8 @@ def _air_times_s(radio: Radio, sizes: list[int]) -> list[float]:
 
 def _use_of(radio: Radio, meter: dict[str, list[Any]]) -> RadioUse:
     """Convert radio counters to bytes, times and energy under this radio model."""
-    send_w, receive_w = (SUPPLY_V * ma / 1000 for ma in (send_ma(getattr(radio, "tx_dbm", 0.0)), RECEIVE_MA))
+    currents_ma = radio.currents.send_ma(_tx_dbm(radio)), radio.currents.receive_ma
+    send_w, receive_w = (SUPPLY_V * ma / 1000 for ma in currents_ma)
     sent_bytes = [a + b for a, b in zip(meter["published"], meter["upkeep"], strict=True)]
     # The meter sums seconds only where they are not proportional to the bytes.
     sending_s = meter.get("sent_s") or _air_times_s(radio, sent_bytes)

@@ -449,6 +449,7 @@ METRICS = (
     Metric(
         "energy_j", "energy use", "Cost", "less", lambda r: fsum(r.radio_use.energy_j), unit="J",
         counted=False, help="Of all nodes, to send and receive. Overheard frames count.",
+        of_delivered=True,
     ),
     Metric(
         "listening_j", "energy use for listening", "Cost", "", lambda r: fsum(r.radio_use.listening_j),

@@ -17,6 +17,7 @@ from engine.core.promises import Assumption
 from engine.core.simulator import JITTER
 from engine.registry import is_built_in, warnings
 from engine.run import views
+from engine.run._long_frames import long_frame_warnings
 from engine.run._overload import overload_warnings
 from engine.run._radio_fit import fit_warnings
 from engine.run.copies import Copies, find_copies
