@@ -5,6 +5,7 @@ from typing import Any
 from backend.choices.links import is_out_of_range
 from backend.choices.remedies import Remedy
 from engine.networks.random_networks import Geometric
+from engine.radios.shared_medium import SharedMedium
 from engine.run._overload import OVERLOAD
 from engine.run.setup import Setup
 from engine.scenario.proposal import DURATION_S, MARGIN, RATE_PER_S, proposed_workload
@@ -76,7 +77,7 @@ def overload(made: Setup) -> list[str]:
     radio, spec = made.scenario.radio, made.protocol
     # The timers of the lowest layer, such as hellos, send whether or not anything has changed.
     names = next((layer.every.values() for layer in spec.layers if layer.every), ())
-    if radio.usual_range_m is None or not names:
+    if not isinstance(radio, SharedMedium) or radio.usual_range_m is None or not names:
         return []
     name = min(names, key=made.params.__getitem__)
     # A hello that lists a few neighbours is about as long as a publication.

@@ -1,5 +1,6 @@
 """Predicts what would happen if a scenario were started. One proposal checks at most `MOST_REMEDIES` + 1 scenarios."""
 
+from dataclasses import replace
 from math import inf
 from typing import Any, NamedTuple
 
@@ -19,6 +20,7 @@ from backend.live import limits
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.documents.limits import radio_within
+from engine.networks.builtin import Builtin
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network
 from engine.radios.propagation import Propagation
@@ -124,11 +126,7 @@ def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power
         limits.check_network(network, protocol(scenario.protocol.name), settings)
     if chosen in ("network", "radio"):
         check_measured(radio, network)
-    if (
-        isinstance(radio, Propagation)
-        and radio.usual_range_m is None  # else the network is adapted to the radio
-        and (suitable_dbm := suitable_power(radio, network, scenario.seed)) != radio.tx_dbm
-    ):
+    if isinstance(radio, Propagation) and (suitable_dbm := _power(scenario, radio, network)) != radio.tx_dbm:
         if fit_power:
             scenario = scenario.model_copy(
                 update={"radio": radio.model_copy(update={"tx_dbm": suitable_dbm})}
@@ -136,6 +134,20 @@ def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power
         power = suitable_dbm if fit_power or suitable_dbm > radio.tx_dbm else None
     with radio_within(settings.session_mb * 1e6):
         return Accepted(limits.check(scenario, settings), network, power)
+
+
+def _power(scenario: Scenario, radio: Propagation, network: Network) -> float:
+    """Return the transmit power in dBm that suits `network`, which is the network of the scenario's topology.
+
+    A radio with a usual range keeps its realistic power, unless a generated network needs more to be connected.
+    """
+    if radio.usual_range_m is None:
+        return suitable_power(radio, network, scenario.seed)
+    if scenario.mobility.moves or isinstance(scenario.topology, Explicit | Builtin):
+        return radio.tx_dbm
+    if spacing_m := scenario._spacing_m:
+        network = replace(scenario.topology.spaced(spacing_m), range_m=spacing_m)
+    return max(radio.tx_dbm, suitable_power(radio, network, scenario.seed))
 
 
 def _way_out(

@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any, get_args
 
 from backend.choices.answers import Chosen, Obstacle, Unavailable
+from backend.choices.proposal import propose
 from backend.choices.remedies import Remedy, check_measured, label, remedy_for
 from backend.live import limits
 from backend.settings import Settings
@@ -58,6 +59,11 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
         obstacles.radios |= _marked(
             kind, with_radio, "radio", [partial(_check_radio, with_radio, topology_network)]
         )
+        # Whether a slow radio also needs another protocol depends on the network that the remedy creates.
+        if kind in obstacles.radios and model.usual_range_m:
+            way_out = propose(document | {"radio": {"kind": kind}}, "radio", settings).way_out
+            if way_out is not None:
+                obstacles.radios[kind].way_out = way_out.label
 
     for name, spec in protocols().items():
         with_protocol = scenario.model_copy(update={"protocol": ProtocolChoice(name=name)})

@@ -120,7 +120,7 @@ def test_the_setup_panel_routes_name_an_invalid_field_and_list_the_unavailable_r
         == "protocol.name"
     )
     assert post("propose", scenario=PLAIN, chosen="weather").status_code == 422
-    assert post("unavailable", scenario=PLAIN).json()["radios"].keys() == {"measured", "log-distance"}
+    assert post("unavailable", scenario=PLAIN).json()["radios"].keys() == {"measured", "log-distance", "lora"}
     assert post("unavailable", scenario={}).status_code == 422
 
 
@@ -142,7 +142,11 @@ def test_every_combination_of_network_radio_and_protocol_is_valid_or_comes_with_
             assert nx.number_connected_components(good) <= (
                 1 if proposal.problem else nx.number_connected_components(own)
             )
-            assert 2 * good.number_of_edges() / len(good) < 40
+            if radio["kind"] == "lora" and network.startswith("iotlab-"):
+                # LoRa keeps its realistic power at real positions, and these testbeds are inside a building.
+                assert any("every node hears every other node" in note for note in proposal.notes)
+            else:
+                assert 2 * good.number_of_edges() / len(good) < 40
         # A way out leads to a network with a case of its own, and presets of one model differ only in numbers.
         if proposal.problem or radio["kind"] in seen:
             limits.check(scenario, SETTINGS)

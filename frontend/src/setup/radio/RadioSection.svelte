@@ -66,7 +66,7 @@
       const answer = await api.radioSummary(asked).catch(() => null) // starting a run reports the error
       if (signal.aborted) return
       summary = answer?.summary ?? ''
-      // A radio with a usual range keeps its realistic power, because networks are scaled to suit it.
+      // A radio with a usual range keeps its realistic power; the server raises it for a generated network.
       const adapts = !draft.fitsPower && !radio.hasOwnRange
       power = answer?.range_m && adapts ? powerFor(all, answer.range_m, reach) : null
     })

@@ -18,7 +18,7 @@ export class RadioChoice {
   readonly before = $derived.by(() => radioOf(this.base()))
   readonly kind = $derived(this.picked?.kind ?? this.before.kind)
   readonly model = $derived(this.modelOf(this.kind))
-  /** A radio with a usual range keeps its power, so its own range replaces the range and the links of a network. */
+  /** A radio with a usual range keeps its power at real positions, so its own range replaces the range and the links of a network. */
   readonly hasOwnRange = $derived(Boolean(this.model?.schema.usual_range_m))
   readonly values = $derived(this.picked?.values ?? this.valuesOf(this.before))
   readonly fields = $derived(fieldsWith(this.model, this.values))
