@@ -13,5 +13,6 @@ test.each([
   [2500, 'J', '2.5 kJ'],
   [0.000_032, 's', '32 µs'],
   [2500, 's', '2,500 s'],
-  [2500, 'm', '2,500 m'],
+  [2500, 'm', '2.5 km'],
+  [2500, 'days', '2,500 days'],
 ])('%d %s is formatted as %s', (value, unit, text) => expect(quantityText(value, unit)).toBe(text))

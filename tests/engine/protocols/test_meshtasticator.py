@@ -59,4 +59,4 @@ if __name__ == "__main__":
     for layout, period_s in CASES:
         reach, *others = compared(layout, period_s)
         cells = [f"{100 * reach[0]:.1f} ({100 * reach[1]:.1f})", *(f"{a:.2f} ({b:.2f})" for a, b in others)]
-        sys.stdout.write(f"| `{layout}` | {period_s} | {' | '.join(cells)} |\n")
+        sys.stdout.write(f"| {layout} | {period_s} | {' | '.join(cells)} |\n")

@@ -215,7 +215,7 @@ def test_mpl_guarantees_no_delivery_by_default_because_trickle_suppression_can_s
 def test_the_explanation_of_a_missed_delivery_names_the_suppressed_neighbour():
     run = play(BREAK_IT["mpl"].scenario, 19)
     answer = why(again(run), run.publications[0], run.now, subscriber=run.network.ids.index("s"))
-    assert answer.cause.plain["sentence"] == "s missed the publication, which got as far as m."
+    assert answer.cause.plain["sentence"] == "s missed the publication, which got as far as m (sequence = 0)."
 
 
 @pytest.mark.parametrize(
