@@ -43,6 +43,7 @@ describe('the paths of publications', () => {
 
   it('fade with their marks some time after the last arrival, unless they are chosen', () => {
     const { paths, send, read } = setUp()
+    paths.publish(3, 1, 1)
     send(1, 3, 4, 1)
     paths.deliver(4, 1)
     const shownAt = (now: number): number[] => {
@@ -65,12 +66,23 @@ describe('the paths of publications', () => {
 
   it('collect the hops of the latest publication and leave subscriptions out', () => {
     const { paths, send, read } = setUp()
+    paths.publish(3, 1, 1)
     send(1, 3, 4, 1)
     send(1.1, 4, 5, 1)
     send(1.1, 8, 9, -1, SUB)
     read(2)
     expect(ends(paths.path)).toBe('34 45')
     expect(paths.publisher).toBe(3)
+  })
+
+  it('never name a forwarder as the publisher if the first hops were not seen', () => {
+    const { paths, send, read } = setUp()
+    send(2, 4, 5, 1)
+    read(2)
+    expect(paths.publisher).toBe(-1)
+    const before = paths.version
+    paths.publish(3, 1, 1)
+    expect([paths.publisher, paths.version > before]).toEqual([3, true])
   })
 
   it('show the previous publication until the next has begun at the time shown', () => {
@@ -111,6 +123,7 @@ describe('the paths of publications', () => {
   it('ignore an old publication that was stored and is sent later', () => {
     const { paths, send, read } = setUp()
     for (let p = 1; p < 12; p++) send(p, 6, 7, p)
+    paths.publish(6, 11, 11)
     send(20, 3, 4, 2)
     paths.lingers = Infinity
     read(21)

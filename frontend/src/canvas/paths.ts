@@ -24,6 +24,8 @@ const LOST_AT = 0.8
 
 /** Paths kept: the current one and a few older ones, which are drawn thin. */
 const KEPT = 4
+/** Publications whose publishers are kept. The server reports them ahead of the time that is shown. */
+const MOST_PUBLISHED = 64
 /** Longest path that is drawn, in hops. */
 const LONGEST = 4000
 /** A finished path stays for STAYS_S and then fades for FADES_S, virtual s. A pause therefore keeps it. */
@@ -174,15 +176,16 @@ export class Paths {
     return [...this.hops].filter(([p, list]) => p !== now && !this.floods.has(list)).map(([, list]) => list)
   }
 
-  /** The node that published the current publication; -1: unknown. */
+  /** The node that published the current publication; -1: unknown. After a seek, the path may begin at a forwarder. */
   get publisher(): number {
     if (this.sketch) return this.sketch.publisher
-    return this.path[0]?.from ?? this.published.find(({ number }) => number === this.current)?.node ?? -1
+    return this.published.find(({ number }) => number === this.current)?.node ?? -1
   }
 
   /** Records that a node has published at time t. From then on the previous path is no longer the current path. */
   publish(node: number, number: number, t: number): void {
-    this.published = [...this.published, { number, t, node }].slice(-KEPT)
+    this.published = [...this.published, { number, t, node }].slice(-MOST_PUBLISHED)
+    this.version++
   }
 
   /** Records that a node has received a publication. */

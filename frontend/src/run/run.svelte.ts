@@ -358,14 +358,12 @@ export class Run {
     this.measures.summarise()
   }
 
-  /** Shows who has received the latest publication, after joining late. */
+  /** Shows who has published, and who has received the latest publication, after joining late. */
   private restoreDeliveries(): void {
     this.cleared = false
-    for (const publication of this.publications.slice(-1)) {
-      this.notifyPublication(publication)
-      for (const id of Object.keys(publication.delivered))
-        this.notifyDelivery(this.indexOf(id), publication.number)
-    }
+    for (const publication of this.publications) this.notifyPublication(publication)
+    for (const { delivered, number } of this.publications.slice(-1))
+      for (const id of Object.keys(delivered)) this.notifyDelivery(this.indexOf(id), number)
   }
 
   private notifyPublication({ node, number, t }: Publication): void {
@@ -412,6 +410,7 @@ export class Run {
       case 'world':
         this.setWorld(message, false)
         for (const viewer of this.viewers) viewer.world?.()
+        if (!this.cleared) this.restoreDeliveries()
         return
       case 'history':
         this.history(message)
