@@ -15,7 +15,7 @@ import { groupsOf, sortBy } from '../util/lists'
 import { theme } from '../util/theme.svelte'
 import { group, type Command, type Entry } from './command'
 import { networkCommands } from './networkCommands'
-import { BACK, FORWARD, showsRun, timeCommands } from './timeCommands'
+import { BACK, FORWARD, showsRun, showsStage, timeCommands } from './timeCommands'
 import { CLASS, HELP, LOOK, PLACES, viewCommands } from './viewCommands'
 
 const [TINT, UNTIL] = ['Colour the nodes', 'Play until']
@@ -50,7 +50,13 @@ const section = (label: string, which: Setup, icon: NonNullable<Entry['icon']>, 
 
 /** Returns the commands that change how the run is displayed: colours, panels, pictures and zoom. */
 function lookCommands(): Command[] {
-  if (!showsRun()) return []
+  const totals = tab(
+    'Totals',
+    'totals',
+    'messages counts statistics digest transmissions report air time duty cycle battery',
+  )
+  // A warning may refer to the totals while an explanation is shown.
+  if (!showsRun()) return group(LOOK, [showsStage() && totals])
   return [
     ...group(LOOK, [
       {
@@ -75,7 +81,7 @@ function lookCommands(): Command[] {
         does: () => (ui.timelineOpen = !ui.timelineOpen),
       },
       tab('Events', 'events', 'log history'),
-      tab('Totals', 'totals', 'messages counts statistics digest transmissions'),
+      totals,
       comparison.compares && tab('Metrics', 'metrics', 'comparison results'),
       ...panes.options.map(pane),
       { label: 'Zoom in', icon: 'plus', words: 'larger', does: zoomIn },
@@ -163,7 +169,8 @@ function placeCommands(): Command[] {
       {
         label: 'Share',
         icon: 'share',
-        words: 'link picture screenshot embed cite download export save take it with you',
+        words:
+          'link picture screenshot embed cite download export save scenario run report json take it with you',
         does: withHeader(() => (ui.share = true)),
       },
       {
