@@ -54,13 +54,13 @@ class ManagedFlooding(Protocol):
         self.wait()
 
     @message
-    def data(self, sender: NodeId, p: Publication, hops: int) -> None:
+    def data(self, sender: NodeId, p: Publication, hops_left: int) -> None:
         """A publication, and how often it may still be repeated."""
         if p.id not in self.seen:
             self.remember(p)
             self.deliver(p)
-            if hops > 0 and self.id not in self.mute:
-                self.queue[p.id] = (p, hops - 1, self.slots(self.snr_db(sender) or 0))
+            if hops_left > 0 and self.id not in self.mute:
+                self.queue[p.id] = (p, hops_left - 1, self.slots(self.snr_db(sender) or 0))
         elif self.id not in self.routers and self.queue.pop(p.id, None):
             self.count("withdrawn")
         self.wait()

@@ -87,7 +87,7 @@ def cause(replays: Replays, run: Run, case: Case, v: int, observed: Reason, now:
         return teller.unconfirmed(
             "The nodes of this class cannot be copied, so no replay can correct their state."
         )
-    return teller.unconfirmed("No replay with a corrected message or node delivered the publication.")
+    return teller.unconfirmed("Ringcast found no lost message or fault that explains this.")
 
 
 def _moment(t: float) -> str:
@@ -109,16 +109,18 @@ class _Teller:
         end = ending(self.case, self.run.simulation, self.v, self.search.route)
         node, t = self.case.publisher, self.replays.publication.t
         sentence = f"{name} missed the publication, and no cause is confirmed."
-        text = f"{observed.title} {observed.text}".strip()
+        text = observed.text
         if end:
             node, t = end.node, max(t, end.t)
+            if observed.hop == NONE and node != self.case.publisher:  # the row's route leads to the last node
+                observed = replace(observed, hop=self.hops.index(copies_at(self.case, node)[0]))
         elif copies := copies_at(self.case, self.v):
             node, t = self.v, copies[0].end or t
         if self.v in self.case.waiting:
             sentence = f"{name} has not received the publication yet."
         elif end:
             sentence = f"{name} missed the publication, which got as far as {self._place(end)}."
-            text += f" {end.text}"
+            text = f"{text} {end.text}".strip()
         step = self._step("observed", t, observed.title.rstrip("."), text, [node, self.v])
         return Cause(self._plain(sentence, note, node, step, [step]), observed)
 

@@ -49,7 +49,7 @@
           </div>
         </dl>
       {/if}
-      <p>{step.text}</p>
+      {#if step.text}<p>{step.text}</p>{/if}
       {#if why.cause && !why.cause.confirmed && index === account?.deciding}<p class="mute">
           {why.cause.note}
         </p>{/if}

@@ -112,7 +112,7 @@ def test_in_random_networks_each_node_repeats_or_stays_silent_as_its_role_says()
         topology = {"kind": "geometric", "n": 16, "mean_degree": 6}
         run = play(document_of(NAME, topology, [publish("0", 1)], 60, params=params, seed=seed), trace="all")
         sends, peers = [record for record in run.drain() if record[0] == SEND], run.network.peers()
-        sent = {v: (t, m.arguments(str)["hops"]) for _, t, _, _, v, _, _, m in sends}
+        sent = {v: (t, m.arguments(str)["hops_left"]) for _, t, _, _, v, _, _, m in sends}
         assert len(sent) == len(sends)
         for v in range(1, 16):
             copies = [(t + 0.01, hops) for w, (t, hops) in sent.items() if w in peers[v]]

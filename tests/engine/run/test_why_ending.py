@@ -2,6 +2,9 @@
 
 import pytest
 
+from engine.run.run import Run
+from engine.run.why.answer import why
+from engine.run.why.plain import as_plain
 from tests.engine.run.test_why import cause_of
 from tests.engine.support import document_of, play, publish, subscribe
 
@@ -22,8 +25,19 @@ def linked(*links):
 @pytest.mark.parametrize("subscriber", ["X", "Y"])
 def test_the_hop_limit_shows_in_the_last_message(subscriber):
     cause = missed(linked("PB", "BC", "CX", "XY"), [], subscriber, hop_limit=1)
-    assert cause["sentence"] == f"{subscriber} missed the publication, which got as far as C (hops = 0)."
-    assert cause["steps"][0]["text"].endswith("C received it from B with hops = 0. C sent no copy to X.")
+    assert cause["sentence"] == f"{subscriber} missed the publication, which got as far as C (hops_left = 0)."
+    assert cause["steps"][0]["text"] == "C received it from B with hops_left = 0. C sent no copy to X."
+
+
+def test_the_route_of_a_subscriber_leads_to_the_node_at_which_the_publication_ended():
+    events = [subscribe("X"), publish("P", 5)]
+    run = play(
+        document_of("managed-flooding", linked("PB", "BC", "CX"), events, 300, params={"hop_limit": 1})
+    )
+    start, v = lambda _: Run(run.scenario), run.network.ids.index("X")
+    plain = as_plain(why(start, run.publications[0], run.now, subscriber=v))
+    way = [plain["hops"][k] for k in plain["rows"][0]["way"]]
+    assert [(hop["sender"], hop["receiver"]) for hop in way] == [("P", "B"), ("B", "C")]
 
 
 def test_a_silent_node_shows_its_counter():
@@ -37,9 +51,9 @@ def test_a_loss_that_only_caused_a_detour_is_followed_to_the_end():
     cause = missed(linked("PM", "PD", "DM", "MC", "CX"), [drop], "X", hop_limit=2, slot_s=1e-4)
     assert cause["sentence"] == (
         "X missed the publication because the copy from P to M was dropped by a command. "
-        "M got another copy, but the publication ended at C (hops = 0)."
+        "M got another copy, but the publication ended at C (hops_left = 0)."
     )
     assert cause["steps"][cause["deciding_step"]]["kind"] == "lost"
     assert cause["steps"][-1]["text"] == (
-        "M got another copy from D. C received it from M with hops = 0. C sent no copy to X."
+        "M got another copy from D. C received it from M with hops_left = 0. C sent no copy to X."
     )
