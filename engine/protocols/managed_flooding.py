@@ -61,7 +61,7 @@ class ManagedFlooding(Protocol):
             self.deliver(p)
             if hops_left > 0 and self.id not in self.mute:
                 self.queue[p.id] = (p, hops_left - 1, self.slots(self.snr_db(sender) or 0))
-        elif self.id not in self.routers and self.queue.pop(p.id, None):
+        elif self.id not in self.routers and self.queue.pop(p.id, None) is not None:
             self.count("withdrawn")
         self.wait()
 
