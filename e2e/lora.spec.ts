@@ -37,7 +37,7 @@ test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is
   await test.step('choosing LoRa gives its range and air time, and offers managed flooding', async () => {
     await openCondition(page, 'Radio')
     await entry(page, 'LoRa Long Fast').click()
-    await expect(panel).toContainText('takes 0.6 s, and reaches 1.34 km')
+    await expect(panel).toContainText('takes 0.68 s, and reaches 1.34 km')
     await newRun(page, () => panel.getByRole('button', { name: /^Start.*managed flooding/ }).click())
     await expect(conditions(page)).toContainText('Managed flooding on a random network with a LoRa radio')
     await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('2')
