@@ -28,6 +28,7 @@ from tools import docs, install, selection, static_page
 from tools.checks import Check, environment_of
 from tools.ci_budget import cost, slow_tests
 from tools.console import ROOT, Stop, say
+from tools.reports import read_vitest
 from tools.steps import LOGS
 from tools.suites import SUITES
 
@@ -121,8 +122,13 @@ def entries(seconds: Mapping[str, float], listed: Set[str], left_out: Set[str]) 
     return sums
 
 
-def _only(check: Check, functions: Set[str]) -> Check:
-    """Restrict a check to these test functions. It may also run tests with similar names."""
+def _only(check: Check, functions: Set[str]) -> Check | None:
+    """Restrict a check to these test functions. It may also run tests with similar names.
+
+    The result is None for vitest, whose tests have only one time together.
+    """
+    if check.reader is read_vitest:
+        return None
     if Path(check.command[0]).name == "pytest":
         names = sorted(x.rpartition("::")[2] for x in functions if x.startswith("tests/"))
         return replace(check, command=[*check.command, "-k", " or ".join(names) or "no_test"])
@@ -150,7 +156,7 @@ def main(argv: Sequence[str]) -> int:
     unmeasured = cost(listed - left_out, recorded)[1]
     jobs = [(name, check) for name in names for check in checks[name].ci]
     if args.new:
-        jobs = [(name, _only(check, unmeasured)) for name, check in jobs]
+        jobs = [(name, only) for name, check in jobs if (only := _only(check, unmeasured))]
     else:
         jobs += [(name, check) for name in names for check in checks[name].rest]
     seconds: selection.Times = {name: {} for name in names}

@@ -9,6 +9,7 @@ import pytest
 from tools import measure_tests, selection
 from tools.checks import Check
 from tools.ci_budget import BUDGET_S, RESERVED_S, cost, problems
+from tools.suites import SUITES
 
 DEAR, CHEAP, BROWSER = (
     "tests/a.py::test_a[dear]",
@@ -123,3 +124,9 @@ def test_the_cpu_time_of_a_process_counts_after_its_parent_has_ended(tmp_path):
         seconds, code = pool.submit(measure_tests.measure, check, tmp_path / "log", str(tmp_path)).result()
     assert (seconds.keys(), code) == ({"tests/a.py::test_a", "orphan"}, 3)
     assert sum(seconds.values()) >= 0.45  # the kernel counts in steps of 0.01 s
+
+
+@pytest.mark.parametrize(("suite", "option"), [("python", "-k"), ("e2e", "--grep"), ("unit", None)])
+def test_measuring_new_tests_uses_only_an_option_that_the_suites_tool_has(suite, option):
+    only = measure_tests._only(SUITES[suite].split.ci[0], set())
+    assert (only and only.command[-2]) == option
