@@ -20,6 +20,7 @@ from engine.networks.network import Network
 from engine.networks.topology import load_topology
 from engine.radios.ideal import ORDERS
 from engine.radios.ieee802154 import FIXED
+from engine.radios.lora import LoRa
 from engine.radios.registry import AnyRadio
 from engine.registry import protocol, protocols
 from engine.scenario.scenario import load_event
@@ -27,6 +28,7 @@ from engine.scenario.scenario import load_event
 NAMES = [spec.name for spec in protocols().values() if spec.compiled and spec.name != "mpl"]
 RADIOS = ("ideal", "measured", "ideal", "unfair", "unit-disk", "log-distance")
 ROUND = len(NAMES) * len(RADIOS)
+FIRST_LORA = 1_000_000  # cases at least this far from 0 use LoRa
 KINDS = (
     "subscribe", "unsubscribe", "publish", "publish", "fail-node", "restore-node", "fail-link", "restore-link",
     "partition", "restore-all", "set-loss", "move-node", "add-node", "attach", "corrupt", "corrupt", "corrupt-messages",
@@ -117,7 +119,7 @@ def parameters(r: Random, spec: ProtocolSpec, ids: list[str]) -> Document:
 
 
 def any_radio(r: Random, kind: str, network: Network, calm: bool) -> Document:
-    """Return random settings for a radio of this kind, one of `RADIOS`. `calm` means short delays and little loss."""
+    """Return random settings for a radio of this kind. `calm` means short delays and little loss."""
     delay = r.choice([0.01, 0.01, 0.0001] if calm else [0.01, 0.0001, 0.3, 2.5])
     loss = r.choice([0, 0, 0.05] if calm else [0, 0.05, 0.5])
     ideal = {"kind": "ideal", "delay_s": delay, "loss": loss}
@@ -136,6 +138,13 @@ def any_radio(r: Random, kind: str, network: Network, calm: bool) -> Document:
     reach = network.range_m or 300.0
     tx_dbm = 24.0 * log10(reach) - 40.0 + r.uniform(-6, 3)
     fading = {"fading_db": r.choice([0.0, 3.0]), "coherence_s": r.choice([0.05, 2.0])}
+    if kind == "lora":
+        del shared["bitrate_bps"]
+        lora = {"kind": "lora", "preset": r.choice(["short-fast", "short-fast", "long-fast"])}
+        model = LoRa(**lora)
+        loss_db = model.path_loss_db + 10 * model.exponent * log10(reach)
+        sizes = {"payload_bytes": r.choice([40, 40, 245]), "shadowing_db": r.choice([0.0, 4.0])}
+        return shared | lora | sizes | fading | {"tx_dbm": model.sensitivity_dbm + loss_db + r.uniform(-3, 6)}
     return shared | {"kind": "log-distance", "tx_dbm": tx_dbm, "shadowing_db": r.choice([0.0, 4.0]), **fading}
 
 
@@ -323,7 +332,7 @@ def any_network(r: Random, radio: str) -> tuple[int, Document, Network]:
         if radio == "measured":
             drawn = with_qualities(r, network)
             network = load_topology(drawn).build(seed, drawn=False)
-        if network.metric or radio != "log-distance":
+        if network.metric or radio not in ("log-distance", "lora"):
             return seed, drawn, network
 
 
@@ -334,7 +343,17 @@ def name_of(number: int) -> str:
 
 def radio_of(number: int) -> str:
     """Return the kind of radio that case `number` uses."""
+    if abs(number) >= FIRST_LORA:
+        return "lora"
     return RADIOS[(number if number < 0 else number // len(NAMES)) % len(RADIOS)]
+
+
+def lora_cases(rounds: int) -> list[int]:
+    """Return the numbers of this many cases on LoRa for each protocol."""
+    return [
+        *range(-FIRST_LORA, -FIRST_LORA - rounds, -1),
+        *range(FIRST_LORA, FIRST_LORA + rounds * len(NAMES)),
+    ]
 
 
 def has_medium(number: int) -> bool:

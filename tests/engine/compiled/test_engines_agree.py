@@ -8,13 +8,13 @@ from engine.registry import protocols
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine import bounds, cases, random_scenarios
-from tests.engine.random_scenarios import NAMES, ROUND, has_medium, name_of
+from tests.engine.random_scenarios import NAMES, ROUND, has_medium, lora_cases, name_of
 from tests.engine.support import publish, scenario, slow_unless, subscribe
 from tests.pinned.runs import RADIOS
 
 # With a medium only PSVR, since each protocol costs a compilation. tests/long has all.
 USUAL = [k for k in range(-6, ROUND + len(NAMES)) if not has_medium(k)]
-USUAL += [k for k in range(3 * ROUND) if has_medium(k) and name_of(k) == "psvr"]
+USUAL += [k for k in (*range(3 * ROUND), *lora_cases(6)) if has_medium(k) and name_of(k) == "psvr"]
 
 
 def kind_of(radio):
@@ -45,7 +45,7 @@ def test_the_random_scenarios_cover_every_event_protocol_radio_and_mobility_mode
 
 @pytest.mark.slow
 def test_random_scenario_generator_pairs_every_compiled_protocol_with_every_radio_model() -> None:
-    documents = [random_scenarios.case(number)[0] for number in range(-6, ROUND)]
+    documents = [random_scenarios.case(number)[0] for number in (*range(-6, ROUND), *lora_cases(1))]
     pairs = {(document["protocol"]["name"], kind_of(document["radio"])) for document in documents}
     assert pairs == {(spec.name, radio) for spec in protocols().values() if spec.compiled for radio in RADIOS}
     assert all("quality" in d["topology"] for d in documents if d["radio"]["kind"] == "measured")
