@@ -23,7 +23,9 @@ test('a comparison shows its metrics, and offers a sweep of the same runs with o
   await expect(page.getByText('The compared runs with other seeds')).toBeVisible()
   await expect(page.getByTestId('sweep-sentence')).toContainText('Compare 2 protocols')
   await page.getByRole('button', { name: '2 protocols' }).click()
-  await expect(page.getByRole('region', { name: 'Compare' })).toContainText('PSVR, Flooding')
+  const varied = page.getByRole('dialog', { name: 'What varies' })
+  await expect(varied).toContainText('PSVR, Flooding')
+  await expect(varied.getByRole('checkbox', { name: 'compare its values in pairs' })).toBeChecked()
   await expect(page.getByTestId('sweep-start')).toHaveText('Run 60 runs without traffic')
   // The server accepts the sweep.
   await expect(page.getByText(/^2 × 30 seeds, compiled/)).toBeVisible({ timeout: 60_000 })

@@ -180,7 +180,7 @@ test.describe('a sweep', () => {
     const sentence = page.getByTestId('sweep-sentence')
     await expect(sentence).not.toContainText('10 to 80 nodes')
     await sentence.getByRole('button', { name: 'PSVR' }).click()
-    await sentence.getByRole('checkbox', { name: 'Flooding' }).check()
+    await sentence.getByRole('checkbox', { name: 'Flooding', exact: true }).check()
     await sentence.getByRole('checkbox', { name: 'MPL', exact: true }).check()
     await expect(sentence).toContainText('Compare 3 protocols')
   })
