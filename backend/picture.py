@@ -6,7 +6,7 @@ from typing import Literal
 
 from engine.core.declare import NONE
 from engine.run import views
-from engine.run.deliveries import Publication
+from engine.run._records.deliveries import Publication
 from engine.run.run import Run
 
 WIDTH, HEIGHT, MARGIN = 560, 400, 34

@@ -8,7 +8,7 @@ from backend.http._released_models import as_model
 from docs_site.field_table import Links, Model, default, fields, meaning, models
 from docs_site.markup import blocks, plain, table
 from engine.commands.node_command import NodesByRole
-from engine.run._report_types import Report
+from engine.run._measure.report_types import Report
 from engine.scenario.scenario import Scenario
 
 TAGS = ("kind", "do")

@@ -11,7 +11,7 @@ from backend.python import graphs, notebook_picture
 from backend.python.documents import Source, read_scenario
 from backend.python.messages import warn
 from backend.python.played import DELIVERY_COLUMNS, Played
-from engine.run.deliveries import _delays_s
+from engine.run._records.deliveries import _delays_s
 
 if TYPE_CHECKING:
     import networkx as nx

@@ -27,9 +27,9 @@ from backend.workbench import answers as workbench
 from engine.commands.registry import COMMANDS
 from engine.core.trace import REASONS
 from engine.networks.builtin import CatalogueEntry
-from engine.run import _figure_types
+from engine.run._measure import figure_types
+from engine.run._measure.metrics import METRICS
 from engine.run.code import _types as code_types
-from engine.run.metrics import METRICS
 from engine.run.why import _types as why_types
 from engine.scenario.proposal import proposed_workload
 
@@ -54,7 +54,7 @@ def models() -> list[type]:
             check_bodies,
             why_types,
             code_types,
-            _figure_types,
+            figure_types,
             schemas,
             networks,
             file_formats,
@@ -218,7 +218,7 @@ def generate() -> dict[Path, str]:
         WIRE / "messages.gen.ts": messages_ts(),
         WIRE / "shapes.gen.ts": shapes_ts(),
         WIRE / "commands.gen.ts": declarations_ts("engine/commands", "COMMANDS", commands),
-        WIRE / "metrics.gen.ts": declarations_ts("engine/run/metrics.py", "METRICS", metrics),
+        WIRE / "metrics.gen.ts": declarations_ts("engine/run/_measure/metrics.py", "METRICS", metrics),
         WIRE / "traffic.gen.ts": declarations_ts("engine/scenario/proposal.py", "TRAFFIC", sample_traffic()),
     }
 

@@ -20,9 +20,9 @@ from backend._common.unwatched import needs_layout, start_run
 from backend.platforms import cores
 from backend.terminal import clear_progress, is_terminal
 from engine.core.errors import Interruption, OutsideSubset, ScenarioError
-from engine.run.engine_choice import Code, Place
+from engine.run._setup.engine_choice import Code, Place
+from engine.run._setup.setup import HAS_NUMBA
 from engine.run.run import Run
-from engine.run.setup import HAS_NUMBA
 from engine.scenario.scenario import Scenario, as_document
 
 EVENTS_PER_SLICE = {"interpreted": 50_000, "compiled": 2_000_000}

@@ -6,8 +6,8 @@ from backend.choices.links import is_out_of_range
 from backend.choices.remedies import Remedy
 from engine.networks.random_networks import Geometric
 from engine.radios.shared_medium import SharedMedium
-from engine.run._overload import OVERLOAD
-from engine.run.setup import Setup
+from engine.run._setup.setup import Setup
+from engine.run._warnings.overload import OVERLOAD
 from engine.scenario.proposal import DURATION_S, MARGIN, RATE_PER_S, proposed_workload
 from engine.scenario.scenario import Scenario
 from engine.scenario.workload import Workload

@@ -4,10 +4,10 @@ from engine.core.declare import Role
 from engine.core.underlay import ROUTE_METRIC
 from engine.layers.neighbourhood import Hood
 from engine.networks.network import Network
-from engine.run.link_limit import likely_parts, must_cut
-from engine.run.setup import Setup
-from engine.run.weak_links import LUCK as LUCK
-from engine.run.weak_links import USABLE, longer_wait, usable, waiting_s
+from engine.run._setup.setup import Setup
+from engine.run._warnings.link_limit import likely_parts, must_cut
+from engine.run._warnings.weak_links import LUCK as LUCK
+from engine.run._warnings.weak_links import USABLE, longer_wait, usable, waiting_s
 
 NOTICEABLE_S = 10.0
 

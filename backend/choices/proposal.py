@@ -25,8 +25,8 @@ from engine.networks.explicit import Explicit
 from engine.networks.network import Network
 from engine.radios.propagation import Propagation
 from engine.registry import protocol
-from engine.run.setup import Setup
-from engine.run.weak_links import accepting_s, traffic_start_s
+from engine.run._setup.setup import Setup
+from engine.run._warnings.weak_links import accepting_s, traffic_start_s
 from engine.scenario.proposal import START_S
 from engine.scenario.scenario import Scenario, load_scenario
 

@@ -35,8 +35,8 @@ from engine.documents.text import decoded
 from engine.documents.validation import load_part
 from engine.radios.ideal import IdealRadio
 from engine.radios.registry import load_radio
-from engine.run._radio_budget import percent
-from engine.run._report_types import Report
+from engine.run._measure.radio_budget import percent
+from engine.run._measure.report_types import Report
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.expectation import NAME

@@ -9,7 +9,7 @@ from pydantic import BaseModel, Field
 from backend.picture import role_of
 from engine.core.declare import NONE
 from engine.run import views
-from engine.run.deliveries import Publication
+from engine.run._records.deliveries import Publication
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario
 

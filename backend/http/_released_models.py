@@ -12,11 +12,11 @@ from typing import Annotated, Any, NotRequired, get_args, get_origin
 from pydantic import BaseModel, Field, create_model
 from typing_extensions import is_typeddict
 
-from engine.run import _figure_types, _report_types
+from engine.run._measure import figure_types, report_types
 from engine.run.code import _types as _code_types
 from engine.run.why import _types as _why_types
 
-Digest = _report_types.Digest
+Digest = report_types.Digest
 
 _NEW_COUNTS = ("on_its_way", "missed", "after_end", "out_of_reach")
 _NEW_FIELDS = {
@@ -40,7 +40,7 @@ def as_model(declared: Any) -> type[BaseModel]:
         if iskeyword(key):  # the key `from` becomes the attribute `from_`
             fields[f"{key}_"] = Annotated[_with_models(annotation), Field(alias=key)]
         elif key in _NEW_FIELDS.get(declared.__name__, ()):
-            fields[key] = _or_none(_with_models(annotation)), _report_types.OMIT_NONE
+            fields[key] = _or_none(_with_models(annotation)), report_types.OMIT_NONE
         else:
             fields[key] = _with_models(annotation)
     base = declared.__orig_bases__[0]
@@ -74,5 +74,5 @@ def _with_models(annotation: Any) -> Any:
     return annotation if origin is None else origin[arguments]
 
 
-for _module in (_code_types, _figure_types, _report_types, _why_types):
+for _module in (_code_types, figure_types, report_types, _why_types):
     globals().update({name: as_model(x) for name, x in vars(_module).items() if is_typeddict(x)})

@@ -9,7 +9,7 @@ from pydantic import TypeAdapter
 from backend.errors import Refusal
 from backend.protocols import Protocol
 from engine.documents.wording import one_of
-from engine.run._report_types import Report
+from engine.run._measure.report_types import Report
 from engine.scenario import schemas as world
 from engine.sweeps import schema as sweep
 

@@ -19,9 +19,9 @@ from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.networks.network import hops_from
 from engine.run import views
-from engine.run.deliveries import Publication
-from engine.run.delivery_states import DeliveryState, is_travelling, missed, states
-from engine.run.figures import figures
+from engine.run._measure.delivery_states import DeliveryState, is_travelling, missed, states
+from engine.run._measure.figures import figures
+from engine.run._records.deliveries import Publication
 from engine.run.run import Run
 
 Value: TypeAlias = float | str

@@ -6,11 +6,11 @@ from backend.live.clock import cpu_time
 from backend.live.track import Track
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
-from engine.run._books import books_of
-from engine.run._columns import declaration
-from engine.run._figure_types import MetricMoment
-from engine.run._moments import moment_of
-from engine.run.metrics import METRICS, Results
+from engine.run._interactive.moments import moment_of
+from engine.run._measure.books import books_of
+from engine.run._measure.columns import declaration
+from engine.run._measure.figure_types import MetricMoment
+from engine.run._measure.metrics import METRICS, Results
 
 MOST_CPU_S = 5.0
 SLICE = 5_000

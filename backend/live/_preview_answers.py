@@ -17,12 +17,12 @@ from backend.live.track import Track
 from engine.core.declare import NONE
 from engine.core.errors import PluginError, ProtocolBug
 from engine.core.trace import FILTERED, REASONS
-from engine.run._preview import Trial, copy_size
-from engine.run._untraced import why_untraced
-from engine.run.delivery_states import DeliveryState, is_travelling
-from engine.run.hunt import hunt_of
-from engine.run.outlook import _has_lost
-from engine.run.plugin_mistakes import has_stopped
+from engine.run._interactive.hunt import hunt_of
+from engine.run._interactive.preview import Trial, copy_size
+from engine.run._measure.delivery_states import DeliveryState, is_travelling
+from engine.run._measure.outlook import _has_lost
+from engine.run._records.untraced import why_untraced
+from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario
 

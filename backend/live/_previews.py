@@ -25,7 +25,7 @@ from backend.live.track import Track
 from backend.live.viewer import Viewer
 from backend.live.why import _unnoticed
 from engine.core.errors import PluginError, ScenarioError
-from engine.run._preview import Document, Trial, failure, publish_commands
+from engine.run._interactive.preview import Document, Trial, failure, publish_commands
 
 log = logging.getLogger("ringcast")
 T = TypeVar("T")

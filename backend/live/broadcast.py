@@ -30,13 +30,13 @@ from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.registry import describe
 from engine.run import views
-from engine.run._untraced import why_untraced
-from engine.run.copies import Copies
-from engine.run.deliveries import Publication
-from engine.run.delivery_states import copies_of, is_at_rest
-from engine.run.link_measurement import is_measuring, measured_at, required_quality
-from engine.run.outlook import outlook
-from engine.run.plugin_mistakes import problem_of
+from engine.run._measure.delivery_states import copies_of, is_at_rest
+from engine.run._measure.link_measurement import is_measuring, measured_at, required_quality
+from engine.run._measure.outlook import outlook
+from engine.run._records.deliveries import Publication
+from engine.run._records.untraced import why_untraced
+from engine.run._simulation.copies import Copies
+from engine.run._simulation.plugin_mistakes import problem_of
 from engine.run.run import Run
 
 RUN_STATE_S = 0.25

@@ -14,8 +14,8 @@ from backend.live.session import Session
 from backend.live.snapshots import scenario_so_far
 from backend.live.state_machine import Trigger
 from engine.core.errors import ScenarioError
-from engine.run.in_flight import aimed
-from engine.run.plugin_mistakes import has_stopped
+from engine.run._interactive.in_flight import aimed
+from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run.run import Run
 from engine.scenario.scenario import Variant
 

@@ -12,8 +12,8 @@ from backend.live.state_machine import State, Trigger
 from backend.live.track import EVENTS_AT_ONCE, Track
 from backend.live.why import ANSWERING, Past, shown_files
 from engine.core.errors import ScenarioError
+from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run.code.search import Outcome, Position, Search, Target
-from engine.run.plugin_mistakes import has_stopped
 
 AHEAD_S = 300.0
 """The virtual time that a forward search covers at most."""

@@ -19,7 +19,7 @@ from backend.live.start import Start, TrackNumbers
 from backend.live.state_machine import State
 from backend.live.track import Track
 from engine.core.errors import ScenarioError
-from engine.run.plugin_mistakes import has_stopped
+from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.scenario.scenario import Scenario, Variant
 
 

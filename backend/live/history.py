@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
 from backend.live.messages import MAX_HISTORY, Attached, History, Line, Reached
-from engine.run.delivery_states import DeliveryState, awaited
+from engine.run._measure.delivery_states import DeliveryState, awaited
 from engine.run.run import Run
 
 Sample = tuple[float, tuple[int, ...]]

@@ -8,7 +8,7 @@ command does, because its author wants to see it. Only the pace changes, so the 
 from engine.commands.change_links import ChangeLinks
 from engine.commands.publish import Publish
 from engine.commands.subscribe import Subscribe, Unsubscribe
-from engine.run.link_measurement import measured_at, required_quality
+from engine.run._measure.link_measurement import measured_at, required_quality
 from engine.run.run import Run
 
 SETTLE_S = 60.0

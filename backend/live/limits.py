@@ -11,13 +11,13 @@ from engine.core.errors import ScenarioError
 from engine.core.storage import columns
 from engine.networks.network import Network
 from engine.registry import protocol
-from engine.run.checks import check_channels
+from engine.run._setup.checks import check_channels
+from engine.run._setup.setup import Setup
 from engine.run.run import Run
-from engine.run.setup import Setup
 from engine.scenario.scenario import Scenario
 
 if TYPE_CHECKING:
-    from engine.run.movement import Movement
+    from engine.run._environment.movement import Movement
 
 MOST_ENTRIES = 5_000_000
 """The size limit of a field with an entry for each neighbour and each node. Changing more entries takes over 0.25 s."""
@@ -84,7 +84,10 @@ def _check_movement(movement: Movement | None, nodes: int) -> None:
     """Raise ScenarioError if there are too many mobile nodes for a live session."""
     # `slots` is set only if the network is so large that its mobile nodes must reuse their neighbour slots.
     if movement is not None and movement.slots is not None:
-        from engine.run.movement import MOST_NODES, SLOTS_FOR_ALL  # imports numpy, already loaded here
+        from engine.run._environment.movement import (  # imports numpy, already loaded here
+            MOST_NODES,
+            SLOTS_FOR_ALL,
+        )
 
         allowed = f"at most {SLOTS_FOR_ALL} nodes, or `ringcast run` and sweeps, which simulate up to {MOST_NODES:,}"
         raise ScenarioError("topology", f"{nodes} nodes", allowed, "too many mobile nodes to watch")

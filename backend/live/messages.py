@@ -9,7 +9,7 @@ from typing import Annotated, Any, Literal, TypeAlias, get_args
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
 from backend.protocols import Protocol
-from engine.run import outlook as outlooks
+from engine.run._measure import outlook as outlooks
 
 VERSION = 1
 MIN_SPEED, MAX_SPEED = 0.1, 100.0

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from backend.live.messages import NodeBudget, RadioUse, Tint, Usage
 from backend.live.viewer import Viewer
-from engine.run import energy
-from engine.run._radio_budget import RadioBudget, percent
+from engine.run._measure.radio_budget import RadioBudget, percent
+from engine.run._simulation import energy
 from engine.run.run import Run
 
 PAUSE_S = 0.25

@@ -7,10 +7,11 @@ from backend.live import messages
 from backend.live.branches import Branch, Branches
 from backend.live.messages import Delivered, Difference, Inspect, Publication, Recovery, World
 from engine.networks.network import components
-from engine.run import deliveries, views
-from engine.run.delivery_states import DeliveryState, is_at_rest, pending
-from engine.run.hunt import hunt_of
-from engine.run.recoveries import rounds
+from engine.run import views
+from engine.run._interactive.hunt import hunt_of
+from engine.run._measure.delivery_states import DeliveryState, is_at_rest, pending
+from engine.run._records import deliveries
+from engine.run._records.recoveries import rounds
 from engine.run.run import Run
 
 SHOWN_COMMANDS = 3

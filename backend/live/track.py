@@ -23,7 +23,7 @@ from backend.live.start import Start
 from backend.live.state_machine import Playback
 from backend.live.viewer import Viewer
 from backend.settings import Settings
-from engine.run.delivery_states import is_final
+from engine.run._measure.delivery_states import is_final
 from engine.run.run import Run
 from engine.scenario.scenario import as_document
 

@@ -18,10 +18,10 @@ from backend.live.track import Track
 from engine.core.declare import Layer
 from engine.core.errors import ScenarioError
 from engine.plugins.blame import HYPOTHETICAL
+from engine.run._measure.delivery_states import DeliveryState, pending
+from engine.run._records.deliveries import Publication
+from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run.code.files import Files
-from engine.run.deliveries import Publication
-from engine.run.delivery_states import DeliveryState, pending
-from engine.run.plugin_mistakes import has_stopped
 from engine.run.run import Run
 from engine.run.why._cause import AROUND_S
 from engine.run.why._types import LayerMessages, Origin, Why

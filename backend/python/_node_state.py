@@ -5,7 +5,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from engine.core.declare import Field, Layer, fields
-from engine.run.simulation import Simulation
+from engine.run._simulation.simulation import Simulation
 
 
 def declared_states(simulation: Simulation, labels: Sequence[Hashable]) -> dict[Hashable, Any]:

@@ -17,12 +17,12 @@ from backend.python.messages import warn
 from engine.core._own_metrics import own_columns, unknown_metrics, unknown_warning
 from engine.core.errors import ScenarioError
 from engine.registry import PROTOCOLS
-from engine.run._books import Books
-from engine.run._columns import alternatives, declaration, measure, parts_of
-from engine.run._percentiles import check_percentile
-from engine.run._window import Window, counters, just_before
-from engine.run.deliveries import _made_between
-from engine.run.metrics import Results
+from engine.run._measure.books import Books
+from engine.run._measure.columns import alternatives, declaration, measure, parts_of
+from engine.run._measure.metrics import Results
+from engine.run._measure.percentiles import check_percentile
+from engine.run._measure.window import Window, counters, just_before
+from engine.run._records.deliveries import _made_between
 from engine.run.run import Run
 from engine.sweeps.metrics import metrics_of
 

@@ -15,7 +15,7 @@ from engine.documents.field_types import is_printable
 from engine.documents.limits import MAX_ID
 from engine.networks.formats.attributes import Unused, _link_advice
 from engine.run import views
-from engine.run.simulation import Simulation
+from engine.run._simulation.simulation import Simulation
 
 if TYPE_CHECKING:
     import networkx as nx

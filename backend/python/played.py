@@ -19,8 +19,8 @@ from backend.python.labels import _ByLabel
 from backend.terminal import progress_bar
 from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
-from engine.run._books import books_of
-from engine.run._window import after_warmup
+from engine.run._measure.books import books_of
+from engine.run._measure.window import after_warmup
 from engine.run.batch import results
 from engine.run.report import radios, run_report
 from engine.sweeps.metrics import with_ratios

@@ -37,7 +37,7 @@ from engine.core.declare import (
 from engine.core.errors import ProtocolBug
 from engine.core.meter import default_air_time_s, publication_bytes
 from engine.core.simulator import JITTER
-from engine.run.inputs import _is_input
+from engine.run._environment.inputs import _is_input
 
 IDS = 1 << 31
 LARGEST = (1 << 63) - 1

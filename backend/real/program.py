@@ -13,7 +13,7 @@ from engine.core import storage
 from engine.core.declare import ALL_NODES, NONE, Env, Param, ProtocolSpec, Role
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
-from engine.run.inputs import ALL_WANTS, VALUES, _is_input
+from engine.run._environment.inputs import ALL_WANTS, VALUES, _is_input
 from engine.scenario._parameters import names_in
 
 MOST_NODES = 256

@@ -11,10 +11,10 @@ from backend.real.program import real_protocol
 from engine.commands.command import Command
 from engine.core.errors import ScenarioError
 from engine.plugins.found import hand_down
-from engine.run.environment import Model
+from engine.run._environment.environment import Model
+from engine.run._simulation.simulation import InterpretedSimulation
 from engine.run.report import run_report
 from engine.run.run import Run
-from engine.run.simulation import InterpretedSimulation
 from engine.scenario.scenario import Scenario
 
 MOST_PROCESSES = 64

@@ -224,5 +224,7 @@ def _warned(run: Run) -> Failure | None:
 def _place(error: Exception) -> str:
     """Return the name, file and line of the innermost function of the protocol in the error's traceback."""
     frames = traceback.extract_tb(error.__traceback__)
-    frame = next((f for f in reversed(frames) if Path(f.filename).parent not in NO_RULES), frames[-1])
+    frame = next(
+        (f for f in reversed(frames) if set(Path(f.filename).parents).isdisjoint(NO_RULES)), frames[-1]
+    )
     return f"{frame.name} ({Path(frame.filename).name}:{frame.lineno})"

@@ -16,7 +16,7 @@ from engine.check.findings import CALM_S, wrongly
 from engine.check.memory import MemoryWatch
 from engine.check.play import Delivery, Observed, play
 from engine.core.errors import ScenarioError
-from engine.run.deliveries import Publication
+from engine.run._records.deliveries import Publication
 from engine.run.run import Run
 from engine.scenario.expectation import NAME, Expectation
 from engine.scenario.scenario import Scenario, as_document

@@ -10,8 +10,25 @@ _DIAGNOSES = "engine.compat.diagnoses"
 _TABLES = "engine.compat.tables"
 _EVIDENCE = "engine.networks.formats.tables.evidence"
 _PROGRESS = {"told": "on_progress"}
+_GROUPED = {
+    "engine.run._environment": "chosen_nodes environment inputs interventions live_network losses movement "
+    "neighbour_slots topics",
+    "engine.run._interactive": "hunt in_flight",
+    "engine.run._measure": "delivery_states figures link_measurement metrics outlook",
+    "engine.run._records": "deliveries legitimacy recoveries",
+    "engine.run._setup": "checks depth_limit engine_choice link_selection setup sizes tree_setup",
+    "engine.run._simulation": "compiled_simulation copies deprecated_simulation energy plugin_mistakes simulation "
+    "snapshot",
+    "engine.run._warnings": "link_limit weak_links",
+}
+"""The modules that were beside each of these packages before they moved into it."""
 
 MODULES = {
+    **{
+        f"{package.rpartition('.')[0]}.{name}": Moved(f"{package}.{name}")
+        for package, names in _GROUPED.items()
+        for name in names.split()
+    },
     "engine.api": Moved("engine.run.run"),
     "engine.batch": Moved(
         "engine.run.batch", keywords={**_PROGRESS, "given": "parameters"}, measured="engine.run.batch:results"
@@ -25,21 +42,30 @@ MODULES = {
     "engine.networks.formats.table": Moved("engine.networks.formats.tables.table"),
     "engine.networks.formats.tables.ends": Moved(_EVIDENCE, odd_end=f"{_TABLES}:odd_end"),
     "engine.networks.formats.tables.numbers": Moved(_EVIDENCE, places_or_links=f"{_TABLES}:places_or_links"),
-    "engine.oracle.delivery": Moved("engine.run.deliveries", Deliveries="engine.run.deliveries:DeliveryLog"),
-    "engine.oracle.legitimacy": Moved("engine.run.legitimacy", Judge="engine.run.legitimacy:Legitimacy"),
+    "engine.oracle.delivery": Moved(
+        "engine.run._records.deliveries", Deliveries="engine.run._records.deliveries:DeliveryLog"
+    ),
+    "engine.oracle.legitimacy": Moved(
+        "engine.run._records.legitimacy", Judge="engine.run._records.legitimacy:Legitimacy"
+    ),
     "engine.oracle.repairs": Moved(
-        "engine.run.recoveries",
-        Repair="engine.run.recoveries:Recovery",
-        Repairs="engine.run.recoveries:Recoveries",
+        "engine.run._records.recoveries",
+        Repair="engine.run._records.recoveries:Recovery",
+        Repairs="engine.run._records.recoveries:Recoveries",
     ),
     "engine.oracle.structure": Moved(
         "engine.layers.truth", Truth="engine.compat.declarations:Truth", structure=f"{_CALLS}:structure"
     ),
     "engine.play.headless": Moved(
-        "engine.run.compiled_simulation", Headless="engine.run.compiled_simulation:CompiledSimulation"
+        "engine.run._simulation.compiled_simulation",
+        Headless="engine.run._simulation.compiled_simulation:CompiledSimulation",
     ),
-    "engine.play.living": Moved("engine.run.live_network", Living="engine.run.live_network:LiveNetwork"),
-    "engine.play.scene": Moved("engine.run.simulation", Scene="engine.run.simulation:Simulation"),
+    "engine.play.living": Moved(
+        "engine.run._environment.live_network", Living="engine.run._environment.live_network:LiveNetwork"
+    ),
+    "engine.play.scene": Moved(
+        "engine.run._simulation.simulation", Scene="engine.run._simulation.simulation:Simulation"
+    ),
     "engine.run.why.off_ring": Moved(_DIAGNOSES),
     "engine.run.why.on_ring": Moved(_DIAGNOSES),
     "engine.run.why.rendezvous": Moved(_DIAGNOSES),

@@ -12,7 +12,7 @@ from engine.documents.validation import load_part
 from engine.layers import truth
 from engine.networks.network import Network
 from engine.networks.topology import Topology
-from engine.run._percentiles import percentile
+from engine.run._measure.percentiles import percentile
 from engine.scenario import scenario as scenarios
 from engine.scenario import share_link
 from engine.scenario.read_file import read_network_file

@@ -98,7 +98,7 @@ class Env(NamedTuple):
 class Content(NamedTuple):
     """Precomputed facts about the filters and events of a run, which a node could derive itself.
 
-    Filters and events are numbered by engine.run.topics.
+    Filters and events are numbered by engine.run._environment.topics.
     """
 
     matches: Any  # [filter][event]: 1 if the filter matches
@@ -224,7 +224,7 @@ def written_by_fault(kind: Kind, value: float | None, now: float) -> float | Non
 class Input(Kind):
     """The kind of a field that is set from outside the protocol. Memory faults and restarts do not change it.
 
-    The engine fills the inputs that engine/run/inputs.py lists, in any layer.
+    The engine fills the inputs that engine/run/_environment/inputs.py lists, in any layer.
     """
 
     name: str = "input"
@@ -302,7 +302,9 @@ class Role(StrEnum):
     RECORDS = "records"  # the capacity for subscriptions; 0 becomes the scenario's peak number plus a margin
     FORGET = "forget"  # how long nodes remember a subscription that is not renewed
     MOST_NEIGHBOURS = "most_neighbours"  # links that a node may use
-    MAX_DEPTH = "max_depth"  # how deep a tree may get; 0: it follows the network (engine.run.depth_limit)
+    MAX_DEPTH = (
+        "max_depth"  # how deep a tree may get; 0: it follows the network (engine.run._setup.depth_limit)
+    )
     QUALITY_IN = "quality_in"  # the least delivery ratio at which a link is used; 0: quality does not matter
     QUALITY_OUT = "quality_out"  # the delivery ratio below which a link is given up
     TIMEOUT = "timeout"  # how long to wait for a neighbour: longer on a slow radio
@@ -506,8 +508,8 @@ class Layer:
 
     `overlays` names the fields that are drawn: neighbourhood (up), tree (root, depth, parent), ring (length, size,
     positions), zones (peer, left, right, top, bottom), brokers (is_broker: all others are clients of their parent in the
-    tree), subscriptions (wants), store and queue (publication, kept_for: see engine.run.copies). Any of them may have
-    `contacts`, the nodes that a node sends to. `place(v)` is the position of node v on a circle, from 0 to 2^20.
+    tree), subscriptions (wants), store and queue (publication, kept_for: see engine.run._simulation.copies). Any of them
+    may have `contacts`, the nodes that a node sends to. `place(v)` is the position of node v on a circle, from 0 to 2^20.
     A layer without a `judge` is not judged, so reports and the stopwatch leave it out.
 
     `counts_routed` means that the rules call `net.count_routed` for each subscriber to which the nodes know a route for a
@@ -543,7 +545,9 @@ class Layer:
     judge: Judge | None = None
     check: Check | None = None
     counts_routed: bool = False
-    waits_for_tree: str = ""  # an input that is 1 until the tree is first complete: see engine.run.tree_setup
+    waits_for_tree: str = (
+        ""  # an input that is 1 until the tree is first complete: see engine.run._setup.tree_setup
+    )
     requests: tuple[Message, ...] = ()
     objects: NodeObjects | None = None
 

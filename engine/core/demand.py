@@ -2,7 +2,8 @@
 
     Param("memory", 16, …, size=Size(lambda demand: demand.publications_within(demand.crossing_s)))
 
-The size is then what the scenario needs, from the default up to the parameter's limit. `engine.run.sizes` computes it.
+The size is then what the scenario needs, from the default up to the parameter's limit. `engine.run._setup.sizes` computes
+it.
 """
 
 from collections.abc import Callable, Mapping, Sequence

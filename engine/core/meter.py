@@ -1,4 +1,4 @@
-"""Counts the bytes and times of each node's radio in both engines. `engine.run.energy` turns them into seconds and joules.
+"""Counts the bytes and times of each node's radio in both engines, from which a run computes seconds and joules.
 
 Theory of operation. Sending a frame only adds its bytes to the sender. The receivers of a node seldom change, so its bytes
 are *settled* late: they are added to all its receivers before these change, and before the meter is read. Without a shared

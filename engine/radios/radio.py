@@ -28,7 +28,8 @@ LinkQuality: TypeAlias = Callable[[Position, Position], float]
 class ProtocolHints(NamedTuple):
     """Recommended changes to a protocol's parameters on this radio, compared with the ideal radio.
 
-    The web UI offers the factors when a radio is chosen. The values are the thresholds of `engine.run.link_selection`.
+    The web UI offers the factors when a radio is chosen. The values are the thresholds of
+    `engine.run._setup.link_selection`.
     """
 
     period_factor: float = 1.0  # for all periods, so that frames collide less often

@@ -15,14 +15,14 @@ from threading import Lock
 from typing import Any
 
 from engine.core.errors import ProtocolBug, ScenarioError
-from engine.run._books import books_of
-from engine.run._long_frames import long_frame_warnings
-from engine.run._percentiles import delay_percentiles
-from engine.run.deliveries import Publication
-from engine.run.delivery_states import missed
-from engine.run.metrics import METRICS, Results
+from engine.run._measure.books import books_of
+from engine.run._measure.delivery_states import missed
+from engine.run._measure.metrics import METRICS, Results
+from engine.run._measure.percentiles import delay_percentiles
+from engine.run._records.deliveries import Publication
+from engine.run._warnings.long_frames import long_frame_warnings
+from engine.run._warnings.weak_links import early_warnings
 from engine.run.run import Run
-from engine.run.weak_links import early_warnings
 from engine.scenario.scenario import load_scenario
 
 Row = dict[str, Any]
@@ -63,7 +63,7 @@ def run_batch(
     - `subscribed` and `received`: the same for all subscribers, with those `out_of_reach`;
       `routed`: the subscribers that a broker on the route knew, if the protocol counts them;
     - `upkeep.PURPOSE`: control overhead in transmissions per node and second, for subscriptions and for structure;
-    - `bytes`, `bytes_for.PART`, `air_time_s`, `energy_j`, `listening_j`: of all radios (`engine.run.energy`);
+    - `bytes`, `bytes_for.PART`, `air_time_s`, `energy_j`, `listening_j`: of all radios (`engine.run._simulation.energy`);
       `most_bytes`, `most_air_time_s`, `most_energy_j`: the most of one node;
     - `most_air_time_share`, `least_battery_days`: the highest share of time spent sending, and the shortest battery life;
     - `delay_s`, `last_delivery_s` and `most_hops`: from publication to a subscriber and to the last one, on average, and
@@ -71,7 +71,7 @@ def run_batch(
     - `healed_s`: from the last fault, or else the start, until all layers were legitimate; a subscription is no fault;
     - `wrong.LAYER`: variables wrong at the latest sample; `legitimate_s.LAYER`: since when none is (s; None: some are);
     - `stabilised_s.LAYER` and `stabilised_rounds.LAYER`: how long after the last fault that was
-      (`engine.run.recoveries`);
+      (`engine.run._records.recoveries`);
     - `worst_s`, `worst_why`: where to look first, see `worst_moment`.
     """
     done, reporting = count(1), Lock()

@@ -4,7 +4,7 @@ from typing import Any
 
 from engine.core.deprecation import deprecated
 from engine.run import views
-from engine.run._report_types import Report
+from engine.run._measure.report_types import Report
 from engine.run.report import run_report
 from engine.run.state import RunState
 

@@ -7,9 +7,10 @@ from typing import Any, Literal, get_args
 from engine import ENGINE_VERSION
 from engine.core._own_metrics import own_values
 from engine.core.declare import NONE, Count, Mean
-from engine.run._books import Books, books_of
-from engine.run._percentiles import delay_summary
-from engine.run._report_types import (
+from engine.run._measure.books import Books, books_of
+from engine.run._measure.delivery_states import DeliveryState, pending
+from engine.run._measure.percentiles import delay_summary
+from engine.run._measure.report_types import (
     FaultRecovery,
     LoggedPublication,
     Report,
@@ -22,12 +23,11 @@ from engine.run._report_types import (
     ReportedTravel,
     ReportedWarmup,
 )
-from engine.run._window import Window, after_warmup
-from engine.run.deliveries import Publication, _delays_s, _made_between, tally
-from engine.run.delivery_states import DeliveryState, pending
-from engine.run.energy import RadioUse, radio_use
-from engine.run.recoveries import Recoveries, rounds
-from engine.run.simulation import Simulation, Trees
+from engine.run._measure.window import Window, after_warmup
+from engine.run._records.deliveries import Publication, _delays_s, _made_between, tally
+from engine.run._records.recoveries import Recoveries, rounds
+from engine.run._simulation.energy import RadioUse, radio_use
+from engine.run._simulation.simulation import Simulation, Trees
 from engine.run.state import RunState
 from engine.run.views import positions, wrong_bits
 from engine.scenario.scenario import as_document

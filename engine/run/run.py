@@ -25,18 +25,20 @@ from engine.core.deprecation import keep_constants, renamed_argument
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import COMMAND, Record
 from engine.registry import digest_of, protocol
-from engine.run import setup, snapshot, views
-from engine.run._effects import pending_until, takes_effect
-from engine.run._window import just_before, read
-from engine.run.checks import check_channels, check_later_events
-from engine.run.checks import checked as checked
+from engine.run import views
+from engine.run._environment.environment import Model
+from engine.run._measure.effects import pending_until, takes_effect
+from engine.run._measure.window import just_before, read
+from engine.run._setup import setup
+from engine.run._setup.checks import check_channels, check_later_events
+from engine.run._setup.checks import checked as checked
+from engine.run._setup.depth_limit import links_vary, next_limit
+from engine.run._setup.sizes import MORE_RECORDS as MORE_RECORDS
+from engine.run._setup.tree_setup import TreeSetup
+from engine.run._simulation import snapshot
+from engine.run._simulation.plugin_mistakes import blames_plugin
+from engine.run._simulation.simulation import Simulation
 from engine.run.deprecated import DeprecatedMembers
-from engine.run.depth_limit import links_vary, next_limit
-from engine.run.environment import Model
-from engine.run.plugin_mistakes import blames_plugin
-from engine.run.simulation import Simulation
-from engine.run.sizes import MORE_RECORDS as MORE_RECORDS
-from engine.run.tree_setup import TreeSetup
 from engine.scenario.scenario import Scenario, as_document, load_event, load_scenario
 
 CHECK_S = 1.0  # between two checks of tables and depth: fixed times, whatever the engine, judges and slices
@@ -45,7 +47,7 @@ BRIEF = 4_000  # records between two calls of `drain`: see `watch`
 T = TypeVar("T")
 
 _MOVED = ("CHANNELS", "HAS_NUMBA", "LARGE_NODES", "NODES_PER_SAMPLE", "RAREST_SAMPLES", "WORTH_COMPILING")
-keep_constants(__name__, "engine.run.setup", **{name: vars(setup)[name] for name in _MOVED})
+keep_constants(__name__, "engine.run._setup.setup", **{name: vars(setup)[name] for name in _MOVED})
 
 
 class Progress(NamedTuple):

@@ -17,15 +17,15 @@ from engine.core.promises import Assumption
 from engine.core.simulator import JITTER
 from engine.registry import is_built_in, warnings
 from engine.run import views
-from engine.run._long_frames import long_frame_warnings
-from engine.run._overload import overload_warnings
-from engine.run._radio_fit import fit_warnings
-from engine.run.copies import Copies, find_copies
-from engine.run.deliveries import Publication
-from engine.run.recoveries import Recoveries
-from engine.run.setup import Setup
-from engine.run.simulation import Simulation
-from engine.run.weak_links import early_warnings, selection_note, threshold_warnings
+from engine.run._records.deliveries import Publication
+from engine.run._records.recoveries import Recoveries
+from engine.run._setup.setup import Setup
+from engine.run._simulation.copies import Copies, find_copies
+from engine.run._simulation.simulation import Simulation
+from engine.run._warnings.long_frames import long_frame_warnings
+from engine.run._warnings.overload import overload_warnings
+from engine.run._warnings.radio_fit import fit_warnings
+from engine.run._warnings.weak_links import early_warnings, selection_note, threshold_warnings
 from engine.scenario.migrations import migration_warnings
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule
@@ -104,7 +104,7 @@ class RunState:
     def copies(self) -> dict[int, Copies]:
         """Where copies of each publication are at the moment, in transit or stored, by publication number.
 
-        The result is cached until the run advances. `engine.run.delivery_states` derives delivery states from it.
+        The result is cached until the run advances. `engine.run._measure.delivery_states` derives delivery states from it.
         """
         moment = len(self.applied), self.events, self.now
         cached_moment, cached_copies = self._copies

@@ -7,8 +7,8 @@ from typing import Any
 from engine.core.contents import Call
 from engine.core.declare import NONE, Kind, Layer, Role, fields
 from engine.core.trace import BY_COMMAND, REASONS
-from engine.run import link_limit
-from engine.run.simulation import Simulation
+from engine.run._simulation.simulation import Simulation
+from engine.run._warnings import link_limit
 
 ALIVE, SUBSCRIBER, ROOT, CORRUPTED, PUBLISHER = 1, 2, 4, 8, 16
 WRONG = 8  # bit of the lowest layer

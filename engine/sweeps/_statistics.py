@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from math import fsum, isnan, nan, sqrt
 from typing import Any
 
-from engine.run._percentiles import percentile
+from engine.run._measure.percentiles import percentile
 from engine.sweeps.folder import MIN_FOR_QUANTILES
 from engine.sweeps.grid import Sweep
 from engine.sweeps.student_t import half_width

@@ -8,10 +8,10 @@ from typing import Any
 from engine.core.declare import Role
 from engine.core.errors import ScenarioError
 from engine.registry import parameters, protocol
+from engine.run._setup.checks import checked
+from engine.run._setup.setup import Setup
+from engine.run._warnings.weak_links import early_warnings, selection_note, threshold_warnings
 from engine.run.batch import varied
-from engine.run.checks import checked
-from engine.run.setup import Setup
-from engine.run.weak_links import early_warnings, selection_note, threshold_warnings
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import document_warnings
 from engine.sweeps._node_names import _Networks

@@ -4,12 +4,12 @@ from collections.abc import Iterable, Sequence
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.run._columns import RATIOS as RATIOS
-from engine.run._columns import alternatives
-from engine.run._columns import declaration as declaration
-from engine.run._columns import with_ratios as with_ratios
-from engine.run._percentiles import USUAL, check_percentile
-from engine.run.metrics import METRICS
+from engine.run._measure.columns import RATIOS as RATIOS
+from engine.run._measure.columns import alternatives
+from engine.run._measure.columns import declaration as declaration
+from engine.run._measure.columns import with_ratios as with_ratios
+from engine.run._measure.metrics import METRICS
+from engine.run._measure.percentiles import USUAL, check_percentile
 
 MOST_METRICS, LONGEST_NAME = 100, 100
 TALLIES = (

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields
 from typing import Any
 
-from engine.run.metrics import METRICS
+from engine.run._measure.metrics import METRICS
 from engine.sweeps._late_subscriptions import may_subscribe_late
 from engine.sweeps.grid import Sweep
 

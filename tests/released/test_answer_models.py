@@ -10,7 +10,7 @@ from pydantic import BaseModel, TypeAdapter, ValidationError
 from typing_extensions import is_typeddict
 
 from backend.http._released_models import as_model
-from engine.run import _figure_types, _report_types
+from engine.run._measure import figure_types, report_types
 from engine.run.code import _types as _code_types
 from engine.run.report import run_report
 from engine.run.why import _types as _why_types
@@ -73,7 +73,7 @@ def test_no_model_requires_a_key_that_version_2_2_0_lacked(module):
         assert required <= set(keys[name]), name
 
 
-@pytest.mark.parametrize("module", [_code_types, _figure_types, _report_types, _why_types])
+@pytest.mark.parametrize("module", [_code_types, figure_types, report_types, _why_types])
 def test_each_field_of_a_model_keeps_its_declared_description(module):
     def descriptions(schema):
         return {key: field.get("description") for key, field in schema["properties"].items()}

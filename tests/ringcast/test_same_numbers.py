@@ -5,8 +5,8 @@ import re
 import pytest
 
 import ringcast
+from engine.run._measure.figures import figures
 from engine.run.batch import play_one
-from engine.run.figures import figures
 from engine.sweeps import load_sweep
 from engine.sweeps.metrics import declaration, metrics_of
 from engine.sweeps.rows import Rows

@@ -20,10 +20,10 @@ from backend.live.start import ExpectedDigest, Start
 from backend.live.track import Track
 from backend.live.why import Question, what_was_said, who_set
 from engine.core.errors import ScenarioError
-from engine.run._figure_types import ComparisonFigures, Figures, MetricMoment
-from engine.run._report_types import Report
-from engine.run.figures import compared_figures
-from engine.run.figures import figures as run_figures
+from engine.run._measure.figure_types import ComparisonFigures, Figures, MetricMoment
+from engine.run._measure.figures import compared_figures
+from engine.run._measure.figures import figures as run_figures
+from engine.run._measure.report_types import Report
 from engine.run.report import run_report
 from engine.run.why._types import LayerMessages, Origin, Why
 from engine.scenario.scenario import Scenario, load_scenario

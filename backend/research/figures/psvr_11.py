@@ -36,8 +36,8 @@ from backend.research.figures.result import (
 from engine.commands.arrivals import exponential
 from engine.core.rng import Stream
 from engine.networks.network import central_node, hops_from
+from engine.run._records.deliveries import Publication
 from engine.run.batch import varied
-from engine.run.deliveries import Publication
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any, Literal
 from backend.research.plots import save
 from engine import ENGINE_VERSION
 from engine.core.deprecation import keep_names
-from engine.run._percentiles import percentile
+from engine.run._measure.percentiles import percentile
 from engine.sweeps._statistics import interval
 from engine.sweeps.student_t import NORMAL, half_width
 

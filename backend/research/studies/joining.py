@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from backend.research.studies.common import Document, OnProgress, Outcome, random_nodes, select_protocols
 from engine.core.declare import ProtocolSpec
 from engine.core.rng import Stream
-from engine.run.recoveries import rounds as rounds_in
+from engine.run._records.recoveries import rounds as rounds_in
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

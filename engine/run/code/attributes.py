@@ -8,9 +8,9 @@ from engine.core._nodes import DeclaredNodes
 from engine.core.contents import Call
 from engine.core.value_text import attributes_of, text_of
 from engine.run import views
+from engine.run._simulation.simulation import Simulation
 from engine.run.code._types import StateCell, StateTable, VariableChange
 from engine.run.code.tables import MOST_ROWS
-from engine.run.simulation import Simulation
 
 CELL_LETTERS, LABEL_LETTERS = 40, 60
 DEEPEST = 4

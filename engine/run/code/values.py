@@ -13,6 +13,7 @@ from types import FrameType
 from typing import Any
 
 from engine.core.contents import Packed, is_node_object
+from engine.run._simulation.simulation import Simulation
 from engine.run.code import words
 from engine.run.code._types import LineValue, RepeatedValue
 from engine.run.code.files import Files
@@ -20,7 +21,6 @@ from engine.run.code.meanings import Meaning, Meanings, declared_meanings
 from engine.run.code.outputs import WatchedNet
 from engine.run.code.peek import MISSING, describe, look_up
 from engine.run.code.statements import Function, Statement, function_at
-from engine.run.simulation import Simulation
 
 MOST_STATEMENTS = 2_000
 """The largest number of executed statements whose values are recorded in one call of a rule."""

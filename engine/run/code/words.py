@@ -9,9 +9,9 @@ from engine.core.contents import Call, Packed
 from engine.core.declare import NONE, Field, Kind, fields
 from engine.core.value_text import text_of
 from engine.run import views
+from engine.run._simulation.simulation import Simulation
 from engine.run.code._types import MessageValue, VariableChange
 from engine.run.code.variables import Change
-from engine.run.simulation import Simulation
 
 MOST_ENTRIES, MOST_LETTERS = 32, 200
 """The most entries shown for a list, and the most characters for a value, because a plug-in may store anything."""

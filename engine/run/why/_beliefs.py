@@ -11,7 +11,7 @@ from engine.core.contents import Given, given_as
 from engine.core.declare import NONE, Field, fields
 from engine.core.value_text import text_of
 from engine.run import views
-from engine.run.simulation import Simulation
+from engine.run._simulation.simulation import Simulation
 from engine.run.why._replays import Restored
 from engine.run.why._variables import ABSENT, Place, value_at
 

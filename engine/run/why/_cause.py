@@ -10,9 +10,9 @@ from typing import Any
 from engine.commands.command import ANY, Command
 from engine.core.declare import NONE
 from engine.core.errors import PluginError
+from engine.run._simulation.simulation import Simulation
 from engine.run.code.words import BRIEF_LETTERS
 from engine.run.run import Run
-from engine.run.simulation import Simulation
 from engine.run.why._beliefs import Belief, beliefs
 from engine.run.why._ending import Ending, copies_at, ending
 from engine.run.why._replays import BY_CHANCE, Correction, LeftOut, Replays, Restored, Saved, TooLong

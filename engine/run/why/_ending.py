@@ -7,8 +7,8 @@ from typing import Any, NamedTuple
 
 from engine.core.contents import Given, Packed, arguments_of, given_as
 from engine.core.simulator import Simulator
+from engine.run._simulation.simulation import Simulation
 from engine.run.code.words import brief
-from engine.run.simulation import Simulation
 from engine.run.why.case import Case, how_lost
 from engine.run.why.node_names import capitalised
 from engine.run.why.story import Hop

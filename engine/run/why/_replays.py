@@ -15,8 +15,8 @@ from engine.core.errors import PluginError, ProtocolBug, ScenarioError
 from engine.core.port import LOCAL
 from engine.core.simulator import Simulator
 from engine.core.trace import REASONS, RECV
-from engine.run.deliveries import Publication
-from engine.run.delivery_states import pending
+from engine.run._measure.delivery_states import pending
+from engine.run._records.deliveries import Publication
 from engine.run.run import Run
 from engine.run.why._variables import Place, Source
 from engine.run.why.origin import Start

@@ -10,7 +10,7 @@ from collections.abc import Collection
 from engine.core.contents import Packed
 from engine.core.declare import NONE
 from engine.core.trace import RECV, SEND, Record
-from engine.run.deliveries import DeliveryLog, Publication
+from engine.run._records.deliveries import DeliveryLog, Publication
 
 
 class _FrameHops(int):

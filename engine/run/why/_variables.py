@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from engine.core import storage
 from engine.core.declare import Field, Input, Seconds
 from engine.core.value_text import text_of
-from engine.run.simulation import Simulation
+from engine.run._simulation.simulation import Simulation
 
 ABSENT = None
 """The value of an attribute or a dictionary's entry that does not exist."""

@@ -18,13 +18,13 @@ from engine.core.declare import NONE
 from engine.core.deprecation import keep_names
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import Record
+from engine.run._measure.delivery_states import DeliveryState, is_final, pending
+from engine.run._records.deliveries import Publication
+from engine.run._simulation.plugin_mistakes import has_stopped
+from engine.run._simulation.simulation import Simulation
 from engine.run.code.files import Files, Place
 from engine.run.code.outputs import Output, watch_outputs
-from engine.run.deliveries import Publication
-from engine.run.delivery_states import DeliveryState, is_final, pending
-from engine.run.plugin_mistakes import has_stopped
 from engine.run.run import Run
-from engine.run.simulation import Simulation
 from engine.run.why import _cause
 from engine.run.why._ending import watch_counters
 from engine.run.why._replays import CAN_BE_SAVED, Replays, Saved, TooLong

@@ -17,8 +17,8 @@ from typing import Any
 from engine.core.declare import NONE, Layer
 from engine.core.errors import ScenarioError
 from engine.run import views
+from engine.run._simulation.simulation import Simulation
 from engine.run.run import Run
-from engine.run.simulation import Simulation
 from engine.run.why.change_watch import Beginning, Carried, ChangeWatch, Read, Shown
 from engine.run.why.node_names import capitalised, in_sentences
 

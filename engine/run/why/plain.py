@@ -5,9 +5,9 @@ from typing import Any
 
 from engine.core.declare import NONE
 from engine.run import views
+from engine.run._measure.delivery_states import DeliveryState
+from engine.run._simulation.simulation import Simulation
 from engine.run.code.files import _code_place
-from engine.run.delivery_states import DeliveryState
-from engine.run.simulation import Simulation
 from engine.run.why._types import MessageHop, Why, WhyEntry, WhyHop, WhyNetwork, WhyRow
 from engine.run.why._types import Origin as PlainOrigin
 from engine.run.why.answer import Answer

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from engine.core.declare import NONE
 from engine.core.deprecation import keep_names
-from engine.run.delivery_states import DeliveryState
+from engine.run._measure.delivery_states import DeliveryState
 from engine.run.why.case import Case, Reason, addressee, lost
 from engine.run.why.departures import Departure
 from engine.run.why.node_names import capitalised

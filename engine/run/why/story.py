@@ -7,7 +7,7 @@ from typing import Any
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.trace import DELIVER, DROP, REASONS, RECV, RESCHEDULE, SEND, Record
-from engine.run.deliveries import DeliveryLog
+from engine.run._records.deliveries import DeliveryLog
 from engine.run.why._routes import Routes
 
 DELIVERED, DUPLICATE, PASSED_ON, IGNORED = "delivered", "duplicate", "passed-on", "ignored"

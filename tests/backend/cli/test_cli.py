@@ -21,7 +21,7 @@ from backend.cli import main, parser, play
 from backend.cli.commands import COMMANDS
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
-from engine.run._report_types import Report
+from engine.run._measure.report_types import Report
 from engine.scenario import share_link
 from tests.backend.support import scenario
 from tests.engine.run.test_radio_budget import one_percent

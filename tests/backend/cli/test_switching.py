@@ -10,9 +10,9 @@ import pytest
 
 from backend._common import switching
 from engine.compiled.codegen import Stack
-from engine.run import engine_choice
+from engine.run._setup import engine_choice
+from engine.run._setup.engine_choice import Code
 from engine.run.batch import run_batch
-from engine.run.engine_choice import Code
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

@@ -96,7 +96,7 @@ def test_a_share_link_with_a_long_replay_opens_when_numba_is_unavailable(
     """A browser has no compiled engine."""
     monkeypatch.setattr(snapshots, "HAS_NUMBA", False)
     monkeypatch.setattr(snapshots, "LONG_EVENTS", 0)
-    monkeypatch.setitem(sys.modules, "engine.run.compiled_simulation", None)  # importing it fails
+    monkeypatch.setitem(sys.modules, "engine.run._simulation.compiled_simulation", None)  # importing it fails
 
     async def journey() -> None:
         async with client(tmp_path, prepared_mb=0.0) as page:  # so it has to replay

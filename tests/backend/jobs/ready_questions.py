@@ -20,7 +20,7 @@ from engine.networks.explicit import to_explicit
 from engine.radios.log_distance import LogDistance
 from engine.radios.measured import Measured
 from engine.radios.unit_disk import UnitDisk
-from engine.run.checks import checked
+from engine.run._setup.checks import checked
 from engine.scenario.scenario import as_document, load_scenario
 from engine.sweeps.metrics import null_is_unhealed
 from engine.sweeps.student_t import TABLE

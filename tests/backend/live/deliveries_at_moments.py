@@ -10,7 +10,7 @@ import sys
 from pydantic import TypeAdapter
 
 from backend.live import event_log, history, run_messages
-from engine.run.delivery_states import pending
+from engine.run._measure.delivery_states import pending
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why._types import Why

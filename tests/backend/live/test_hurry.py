@@ -7,9 +7,9 @@ import pytest
 from backend.live.hurry import Hurry, hurrying_speed
 from engine.radios.registry import load_radio
 from engine.registry import BUILT_IN, protocol
-from engine.run.link_measurement import measured_at
+from engine.run._measure.link_measurement import measured_at
+from engine.run._warnings.weak_links import suited_params
 from engine.run.run import Run
-from engine.run.weak_links import suited_params
 from engine.scenario import share_link
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import Serving, kind, scenario

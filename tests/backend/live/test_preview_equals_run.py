@@ -14,8 +14,8 @@ from engine.core.contents import publications_in
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP, FILTERED, REASONS, RECV, SEND
 from engine.registry import protocols
-from engine.run._preview import Trial, failure, publish_commands
-from engine.run.delivery_states import states
+from engine.run._interactive.preview import Trial, failure, publish_commands
+from engine.run._measure.delivery_states import states
 from tests.engine import random_scenarios
 from tests.engine.plain.test_tools import LINE, loaded
 from tests.engine.support import document_of, long_unless, play, publish, slow_unless, subscribe

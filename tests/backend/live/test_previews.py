@@ -7,8 +7,8 @@ import pytest
 from backend import examples
 from backend.live import _preview_answers, _previews
 from backend.live._preview_answers import Moment
-from engine.run import _preview
-from engine.run._preview import Trial
+from engine.run._interactive import preview as _preview
+from engine.run._interactive.preview import Trial
 from tests.backend.live.test_past import ask, play_to, shown
 from tests.backend.live.test_tracks import watch
 from tests.backend.support import PATIENCE_S, kind, scenario

@@ -10,7 +10,7 @@ from typing import Annotated, Literal
 import pytest
 
 import ringcast
-from engine.run.energy import radio_use
+from engine.run._simulation.energy import radio_use
 from engine.run.report import run_report
 from engine.run.run import Run
 from ringcast import Protocol, Publication, message

@@ -9,10 +9,10 @@ from pydantic import TypeAdapter
 from engine.core.errors import ScenarioError
 from engine.plain.held import count_values
 from engine.registry import register
-from engine.run._report_types import Report
+from engine.run._measure.figures import figures
+from engine.run._measure.report_types import Report
+from engine.run._simulation.copies import find_copies
 from engine.run.batch import play_one
-from engine.run.copies import find_copies
-from engine.run.figures import figures
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

@@ -5,7 +5,7 @@ from math import sqrt
 import pytest
 
 import ringcast
-from engine.run import _books
+from engine.run._measure import books as _books
 from engine.run.batch import play_one
 from engine.run.report import run_report
 from engine.run.run import Run

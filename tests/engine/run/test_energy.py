@@ -5,8 +5,8 @@ from collections import Counter
 import pytest
 
 from engine.core.trace import AIRBORNE, SEND
+from engine.run._simulation.energy import radio_use, send_ma
 from engine.run.batch import play_one
-from engine.run.energy import radio_use, send_ma
 from engine.run.report import run_report
 from engine.run.run import Run
 from tests.engine.support import document_of, play, publish, subscribe, subscriber_away

@@ -6,9 +6,9 @@ import pytest
 from pydantic import TypeAdapter
 
 import ringcast
-from engine.run._report_types import Report
+from engine.run._measure.figures import figures
+from engine.run._measure.report_types import Report
 from engine.run.batch import results
-from engine.run.figures import figures
 from engine.sweeps.metrics import with_ratios
 from ringcast.declare import (
     NONE,

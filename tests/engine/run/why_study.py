@@ -9,7 +9,7 @@ from random import Random
 from engine.core.contents import publications_in
 from engine.core.trace import DROP, REASONS, SEND
 from engine.registry import protocols, register
-from engine.run import delivery_states
+from engine.run._measure import delivery_states
 from engine.run.run import Run
 from engine.run.why._replays import LeftOut, Restored, Saved
 from engine.run.why.answer import Answer, why

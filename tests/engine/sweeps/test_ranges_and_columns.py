@@ -6,7 +6,7 @@ import pytest
 
 from backend.jobs import results
 from engine.core.errors import ScenarioError
-from engine.run.metrics import METRICS
+from engine.run._measure.metrics import METRICS
 from engine.scenario.scenario import Scenario
 from engine.sweeps import load_sweep
 from engine.sweeps._columns import axis_columns

@@ -1,0 +1,45 @@
+"""Computes metrics by the names of their columns, such as `delay_s.p95`, for comparisons, time series and sweeps."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from engine.documents.wording import one_of
+from engine.run._measure.metrics import METRICS, Metric, Results
+from engine.run._measure.percentiles import delay_percentiles
+
+RATIOS = {metric.name: metric.ratio for metric in METRICS if metric.ratio is not None}
+"""The numerator and the denominator of each ratio metric. A ratio has no value if its denominator is 0."""
+_BY_NAME = {metric.name: metric for metric in METRICS}
+
+
+def declaration(name: str) -> Metric:
+    """The entry of METRICS for a column, such as `wrong.tree`. Raises: KeyError"""
+    return _BY_NAME[name.partition(".")[0]]
+
+
+def alternatives(name: str, known: Sequence[str]) -> str:
+    """Return the phrase of an error message that suggests known columns instead of `name`."""
+    return one_of(name, [column for column in known if declaration(column).is_offered], 40)
+
+
+def parts_of(names: Sequence[str]) -> set[Metric]:
+    """Return the entries of METRICS that these columns need, including the numerators and denominators of ratios."""
+    return {declaration(part) for name in names for part in (name, *(declaration(name).ratio or ()))}
+
+
+def measure(results: Results, names: Sequence[str]) -> dict[str, Any]:
+    """Return the values of these columns. A column that the run lacks is None."""
+    row = with_ratios(dict(column for metric in parts_of(names) for column in metric.columns(results)))
+    row |= delay_percentiles(results.delays_s, names)
+    return {name: row.get(name) for name in names}
+
+
+def with_ratios(row: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a row of `run_batch` extended by the total `messages` and the ratio metrics."""
+    sent = [count for name, count in row.items() if name.startswith("sent.")]
+    result = dict(row)
+    result.setdefault("messages", sum(sent) if sent else None)
+    for name, (numerator, denominator) in RATIOS.items():
+        dividend, divisor = result.get(numerator), result.get(denominator)
+        result[name] = dividend / divisor if dividend is not None and divisor else None
+    return result

@@ -1,0 +1,146 @@
+"""Selects the metrics by which runs on the same network are compared side by side, at any simulated time."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from math import inf
+from typing import Any
+
+from engine.core._own_metrics import own_columns
+from engine.documents.field_types import Part
+from engine.run._measure.books import books_of
+from engine.run._measure.columns import measure, with_ratios
+from engine.run._measure.delivery_states import DeliveryState, awaited, is_at_rest, states
+from engine.run._measure.figure_types import Figures, HealingFigures, OwnMetricFigure
+from engine.run._measure.metrics import Results
+from engine.run._measure.outlook import outlook
+from engine.run._measure.subscription_time import subscription_seconds as subscription_seconds
+from engine.run._measure.window import after_warmup
+from engine.run._records.deliveries import Publication, tally
+from engine.run.state import RunState
+
+LATEST = 10
+"""How many of the latest recoveries are reported."""
+_OF_FINAL = ("transmissions_per_publication", "last_delivery_s", "delay_s.p95", "duplicates")
+"""The metrics that cover only final publications."""
+_SHOWN = (
+    "delivery_ratio", *_OF_FINAL, "upkeep_per_s", "subscription_upkeep_per_s", "bytes", "most_bytes", "air_time_s",
+    "energy_j",
+)  # fmt: skip
+"""The metrics that a comparison shows, in the order of its table."""
+
+
+def figures(run: RunState) -> Figures:
+    """Return the comparison metrics of a run so far. Messages count at every hop, so multi-hop protocols are comparable."""
+    return compared_figures([run])[0]
+
+
+def compared_figures(runs: Sequence[RunState]) -> list[Figures]:
+    """Return the comparison metrics of each run.
+
+    The counts of deliveries cover all publications after the warm-up. Costs, delays and duplicates cover only the
+    publications that are final in all runs that are at the same simulated time. Recoveries ignore the warm-up.
+    """
+    pending = defaultdict[float, set[tuple[float, int]]](set)
+    for run in runs:
+        pending[run.now].update((p.t, p.node) for p in run.publications if not is_at_rest(run, p))
+    return [_figures(run, pending[run.now]) for run in runs]
+
+
+def _figures(run: RunState, pending: set[tuple[float, int]]) -> Figures:
+    """Return the comparison metrics of one run.
+
+    `pending` identifies the publications that are not final by (time, publisher), because their numbers may differ
+    between runs.
+    """
+    books, window = books_of(run, most_events=0), after_warmup(run)
+    unfinished = [p for p in books.measured if (p.t, p.node) in pending]
+    final = [p for p in books.measured if (p.t, p.node) not in pending]
+    results, totals = Results(run, published=final, window=window, books=books), tally(books.measured)
+    values = measure(results, [*_SHOWN, "transmissions_per_subscription"])
+    # Unlike the costs and delays, the delivery ratio also covers the pending publications.
+    values["delivery_ratio"] = with_ratios(totals)["delivery_ratio"]
+    metrics: Figures = {
+        "t": run.now,
+        "warmup_s": window.begin_s,
+        "protocol": _plain(run.scenario.protocol),
+        "radio": _plain(run.scenario.radio),
+        "publications": len(books.measured),
+        "pending": len(unfinished),
+        "kept": sum(_is_kept(run, p) for p in unfinished),
+        "expected": totals["expected"],
+        "delivered": totals["delivered"],
+        "awaited": sum(len(awaited(run, p)) for p in unfinished),
+        "metrics": {name: values[name] for name in _SHOWN},
+        # These fields repeat metrics, some under an older name.
+        "messages_per_publication": values["transmissions_per_publication"],
+        "messages_per_subscription": values["transmissions_per_subscription"],
+        "last_delivery_s": values["last_delivery_s"],
+        "delay_p95_s": values["delay_s.p95"],
+        "duplicates": values["duplicates"],
+        "upkeep_per_s": values["upkeep_per_s"],
+        "subscription_upkeep_per_s": values["subscription_upkeep_per_s"],
+        "bytes": values["bytes"],
+        "most_bytes": values["most_bytes"],
+        "air_time_s": values["air_time_s"],
+        "energy_j": values["energy_j"],
+        "own_metrics": _own_metrics(results),
+        "healings": list(_healings(run, pending)),
+    }
+    if not final and (own := [p for p in unfinished if is_at_rest(run, p)]):
+        metrics["preliminary"] = measure(Results(run, published=own, window=window, books=books), _OF_FINAL)
+    if not window.begin_s:
+        del metrics["warmup_s"]
+    if not run.protocol.own_metrics:
+        del metrics["own_metrics"]
+    return metrics
+
+
+def _own_metrics(results: Results) -> dict[str, OwnMetricFigure]:
+    """Return the title, unit and value of each metric that the protocol defines, by column name."""
+    spec = results.run.protocol
+    values = own_columns(spec, results.window.counters)
+    return {
+        x.column(name): {"title": x.label, "unit": x.unit, "value": values[x.column(name)]}
+        for name, x in spec.own_metrics
+    }
+
+
+def _is_kept(run: RunState, publication: Publication) -> bool:
+    """Return whether a node stores the publication for an expected subscriber that has not received it."""
+    found = states(run, publication)
+    return any(found[v] is DeliveryState.KEPT for v in publication.missing())
+
+
+def _plain(part: Part) -> dict[str, Any]:
+    """Return a section of the scenario document as JSON data."""
+    return part.model_dump(mode="json", by_alias=True, exclude_none=True)
+
+
+def _healings(run: RunState, pending: set[tuple[float, int]]) -> Iterator[HealingFigures]:
+    """Yield the duration and the deliveries of each of the latest recoveries, from power-on or from a fault.
+
+    A recovery lasts until all layers are legitimate, or until the next fault.
+    """
+    recoveries = [r for r in run.recoveries.all if r.kind != "subscription"][-LATEST:]
+    for recovery, next_fault_s in zip(recoveries, [*(r.t for r in recoveries[1:]), inf], strict=True):
+        t, is_judged = recovery.t, bool(run.layers) and recovery.is_judged(run.protocol)
+        healed_at = recovery.end if is_judged else None
+        until = min(next_fault_s, run.now) if healed_at is None else healed_at
+        published = recovery.publications(run.protocol, run.publications, next_fault_s)
+        counts = tally(published)
+        cause = recovery.command if recovery.kind == "fault" else None
+        yield {
+            "t": t,
+            "cause": None if cause is None else _plain(run.event(cause)[1]),
+            "named": None if cause is None else run._named(cause),
+            "more": 0 if cause is None else recovery.faults - 1,
+            "healed": healed_at is not None if is_judged else None,
+            # Without a recovery so far, this says whether the protocol promises to recover.
+            "promised": None if healed_at is not None else outlook(run, t).state != "unpromised",
+            "seconds": until - t,
+            # A fault may take a round to show, so a shorter time of correct layers does not count yet.
+            "final": next_fault_s < run.now or (healed_at is not None and run.now - healed_at >= run.round_s),
+            "pending": sum((p.t, p.node) in pending for p in published),
+            "expected": counts["expected"],
+            "delivered": counts["delivered"],
+        }

@@ -1,0 +1,1 @@
+"""This package decides everything before a run starts: its checks, parameters, table sizes and engine."""

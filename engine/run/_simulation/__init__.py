@@ -1,0 +1,1 @@
+"""This package drives either engine, and reads its state: snapshots, copies of publications and the radios' energy."""

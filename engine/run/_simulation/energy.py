@@ -1,0 +1,102 @@
+"""Computes the bytes, air time and energy of each node's radio, as docs/reference.md defines them."""
+
+from math import fsum
+from typing import Any, NamedTuple
+
+from engine.core.meter import HEARD, HEARD_S, OVERLAP, PUBLISHED, RADIO_ROWS, SENT_S, SWITCHED, UPKEEP
+from engine.radios._currents import CC2420
+from engine.radios.radio import Radio
+from engine.run._simulation.simulation import Simulation
+
+SUPPLY_V = 3.3
+RECEIVE_MA, SEND_MA = CC2420.receive_ma, CC2420.send_table
+
+
+class RadioUse(NamedTuple):
+    """What the radios have done in a period of time. Each list has an entry for each node."""
+
+    bytes: list[int]
+    publication_bytes: list[int]
+    upkeep_bytes: list[int]
+    """The control overhead."""
+    air_time_s: list[float]
+    """The time spent sending."""
+    receiving_s: list[float]
+    listening_s: list[float]
+    """The time in which the radio was on, but neither sending nor receiving."""
+    energy_j: list[float]
+    """The energy for sending and receiving."""
+    listening_j: list[float]
+
+    def total(self) -> dict[str, Any]:
+        """The sums over all nodes, by name."""
+        return {name: (sum if name.endswith("bytes") else fsum)(x) for name, x in self._asdict().items()}
+
+    def of(self, v: int) -> dict[str, Any]:
+        """The values of node v, by name."""
+        return {name: column[v] for name, column in self._asdict().items()}
+
+    def busiest(self) -> int:
+        """Return the node that has used the most energy to send and receive. The lowest index wins a tie."""
+        return self.energy_j.index(max(self.energy_j))
+
+
+def send_ma(tx_dbm: float) -> float:
+    """Return the CC2420's current in mA at this transmit power."""
+    return CC2420.send_ma(tx_dbm)
+
+
+def _tx_dbm(radio: Radio) -> float:
+    """Return the transmit power, which is 0 dBm for a radio model without that setting."""
+    return getattr(radio, "tx_dbm", 0.0)
+
+
+def radio_use(simulation: Simulation) -> RadioUse:
+    """Compute the bytes, times and energy of each node's radio so far."""
+    return _use_of(simulation.radio, _read_meter(simulation))
+
+
+def _read_meter(simulation: Simulation) -> dict[str, list[Any]]:
+    """Return each node's radio counters. They are sums, so two readings can be subtracted."""
+    sim = simulation.sim
+    (traffic, radio_s), now = sim.meter(), sim.now
+    return {
+        **({"sent_s": radio_s[SENT_S], "heard_s": radio_s[HEARD_S]} if len(radio_s) > RADIO_ROWS else {}),
+        "published": traffic[PUBLISHED],
+        "upkeep": traffic[UPKEEP],
+        "heard": traffic[HEARD],
+        "overlap_s": radio_s[OVERLAP],
+        # SWITCHED is the sum of the switch-off times minus the switch-on times, so a running node adds the current time.
+        "on_s": [t + now * on for t, on in zip(radio_s[SWITCHED], sim.alive, strict=True)],
+    }
+
+
+def _air_times_s(radio: Radio, sizes: list[int]) -> list[float]:
+    """Return the air time of each number of bytes, on a radio where every byte takes the same time."""
+    byte_s = radio.air_time_s(1)
+    return [size * byte_s for size in sizes]
+
+
+def _use_of(radio: Radio, meter: dict[str, list[Any]]) -> RadioUse:
+    """Convert radio counters to bytes, times and energy under this radio model."""
+    currents_ma = radio.currents.send_ma(_tx_dbm(radio)), radio.currents.receive_ma
+    send_w, receive_w = (SUPPLY_V * ma / 1000 for ma in currents_ma)
+    sent_bytes = [a + b for a, b in zip(meter["published"], meter["upkeep"], strict=True)]
+    # The meter sums seconds only where they are not proportional to the bytes.
+    sending_s = meter.get("sent_s") or _air_times_s(radio, sent_bytes)
+    audible_s = meter.get("heard_s") or _air_times_s(radio, meter["heard"])
+    # A radio that is on and not sending either receives or listens. Frames that overlap count only once.
+    silent_s = [max(0.0, on - sending) for on, sending in zip(meter["on_s"], sending_s, strict=True)]
+    heard_s = [audible - overlap for audible, overlap in zip(audible_s, meter["overlap_s"], strict=True)]
+    receiving_s = [min(max(0.0, heard), most) for heard, most in zip(heard_s, silent_s, strict=True)]
+    listening_s = [silent - receiving for silent, receiving in zip(silent_s, receiving_s, strict=True)]
+    return RadioUse(
+        bytes=sent_bytes,
+        publication_bytes=meter["published"],
+        upkeep_bytes=meter["upkeep"],
+        air_time_s=sending_s,
+        receiving_s=receiving_s,
+        listening_s=listening_s,
+        energy_j=[send_w * a + receive_w * b for a, b in zip(sending_s, receiving_s, strict=True)],
+        listening_j=[receive_w * seconds for seconds in listening_s],
+    )

@@ -1,0 +1,255 @@
+"""Builds the notes and warnings about weak links: what link selection chose, and which deliveries it prevents."""
+
+from dataclasses import replace
+from math import ceil, inf, log
+
+from engine.commands.publish import Publish
+from engine.core.declare import ProtocolSpec, Role
+from engine.core.deprecation import keep_constants
+from engine.layers.neighbourhood import STEP
+from engine.networks.network import Network
+from engine.radios.radio import ProtocolHints
+from engine.run._setup.link_selection import (
+    HOPELESS,
+    STEPS,
+    Link,
+    link_ratios,
+    needs_weak_link,
+    selected_params,
+    with_loss,
+)
+from engine.run._setup.link_selection import LUCK as LUCK
+from engine.run._setup.setup import Setup
+from engine.scenario.scenario import Scenario
+
+USABLE = 0.5
+"""A link that a radio makes from positions counts if it delivers this share of frames."""
+ROUTES_FACTOR = 2.5
+"""Imperfect links take longer to be accepted than perfect links, and then routes form and subscriptions spread."""
+
+keep_constants(__name__, "engine.run._setup.link_selection", MOST_CUT_OFF=0.25, MOST_TIMEOUTS=0.02)
+
+
+def suited_params(spec: ProtocolSpec, hints: ProtocolHints) -> dict[str, float]:
+    """Return the protocol parameters whose defaults do not suit a radio model, with the values that its `hints` suggest.
+
+    A hint gives a value directly, or a factor for periods and timeouts.
+    """
+    suited = {}
+    for p in spec.all_params():
+        value = hints.values.get(p.role) if p.role else None
+        if value is None and p.unit == "s" and p.kind == "float" and p.default not in (None, inf, -inf):
+            # A duration without a hinted value is scaled, rounded to six digits, and kept within the parameter's bounds.
+            factor = hints.timeout_factor if p.role is Role.TIMEOUT else hints.period_factor
+            value = min(p.hi, max(p.lo, float(f"{p.default * factor:.6g}")))
+        if value is not None and value != p.default:
+            suited[p.name] = value
+    return suited
+
+
+def usable(made: Setup, quality_in: float | None = None) -> Network:
+    """The network with only those links that the protocol can be expected to use at some time.
+
+    `quality_in` replaces the threshold of the scenario.
+    """
+    network, radio = made.first_network, made.scenario.radio
+    if quality_in is None:
+        quality_in = made.params.get(made.protocol.name_of(Role.QUALITY_IN), 0.0)
+    least_ratio = USABLE if radio.needs_metres else 0.0
+    # A link's measured quality can exceed its true ratio by LUCK, so links slightly below the threshold are used too.
+    good = {
+        link
+        for _, link, ratio in link_ratios(network, radio)
+        if ratio >= least_ratio
+        and (net_ratio := with_loss(ratio, radio)) > 0
+        and net_ratio >= quality_in - LUCK
+    }
+    return replace(network, links=tuple(link for link in network.links if link in good), quality=None)
+
+
+def selection_note(made: Setup) -> str:
+    """What automatic link selection has chosen or, because of mobile nodes, has not chosen; empty: it has no effect."""
+    scenario, chosen = made.scenario, made.selected
+    if scenario.mobility.moves:
+        chosen = selected_params(scenario, made.protocol, made.first_network, made.params, mobile=0)
+    if not chosen:
+        return ""
+    values = ", ".join(f"{name} = {x if isinstance(x, str) else f'{x:g}'}" for name, x in chosen.items())
+    if scenario.mobility.moves:
+        return (
+            f"Some links are weak, so automatic link selection would set {values}, but it is off because nodes are "
+            "mobile. If only a few nodes move slowly, these parameters can raise the delivery ratio. To hide this "
+            'note, set link_selection to "off" in the scenario'
+        )
+    seconds = waiting_s(made)
+    waiting = f" Nodes measure even perfect links for about {seconds:,} s, and deliver nothing until then."
+    waiting = waiting * bool(seconds) + longer_wait(made)
+    return (
+        f"Some links are weak, so automatic link selection has set {values}.{waiting} "
+        'To turn it off, set link_selection to "off" in the scenario'
+    )
+
+
+def longer_wait(made: Setup) -> str:
+    """Return a sentence that warns of a slow start if the network needs a link below the selected threshold, or "".
+
+    Nodes accept such a link only when its measured quality exceeds the threshold by chance.
+    """
+    threshold = made.selected.get(made.protocol.name_of(Role.QUALITY_IN))
+    if threshold is None or not needs_weak_link(made.first_network, made.scenario.radio, threshold):
+        return ""
+    return " The network needs a weak link, and nodes can take a minute or more to accept it."
+
+
+def waiting_s(made: Setup) -> int:
+    """How long nodes measure a perfect link before they use it, to the nearest 5 s."""
+    return 5 * round(accepting_s(made) / 5)
+
+
+def accepting_s(made: Setup) -> float:
+    """Return the time from the start until the measured quality of a perfect link reaches the threshold."""
+    quality_in = made.params.get(made.protocol.name_of(Role.QUALITY_IN), 0.0)
+    # The measured quality starts at 0, and each hello closes 1 / STEP of its gap to 1.
+    periods = ceil(log(max(1.0 - quality_in, 0.005)) / log(1.0 - 1.0 / STEP))
+    # Without the neighbourhood layer there is no threshold, and a class may have its own `hello_s` of any type.
+    return periods * float(made.params.get("hello_s", 0.0)) if periods else 0.0
+
+
+def early_warnings(made: Setup, scenario: Scenario) -> list[str]:
+    """Return a warning if publications that count in the metrics begin before nodes can have accepted any link.
+
+    `scenario` includes the commands that were given since the set-up.
+    """
+    spec, accepted_s = made.protocol, accepting_s(made)
+    # Messages to distant nodes take routes that ignore the threshold.
+    if accepted_s <= scenario.warmup_s or spec.has_far_messages or "neighbourhood" not in spec.overlays:
+        return []
+    times = [event.t for event in scenario.events if isinstance(event, Publish)]
+    if workload := scenario.workload:
+        start_s = max(workload.start_s, scenario.warmup_s)
+        if start_s < (scenario.duration_s if workload.end_s is None else workload.end_s):
+            times.append(start_s)
+    first_s = min((t for t in times if t >= scenario.warmup_s), default=accepted_s)
+    if first_s >= accepted_s:
+        return []
+    name = spec.name_of(Role.QUALITY_IN)
+    other_remedy = 'set link_selection to "off"' if name in made.selected else f"lower {name}"
+    return [
+        f"Publications begin at {first_s:g} s, but link selection accepts no link before about {accepted_s:g} s, and "
+        f"routes form only afterwards, so early publications may be lost. Publish from {traffic_start_s(made):g} s on, "
+        f"leave the start out of the metrics with warmup_s, or {other_remedy}"
+    ]
+
+
+def traffic_start_s(made: Setup) -> float:
+    """Return a round time by which most networks have accepted their links and built routes on them."""
+    return 10.0 * ceil(ROUTES_FACTOR * accepting_s(made) / 10)
+
+
+def threshold_warnings(made: Setup) -> list[str]:
+    """Warnings if weak links, or the threshold that excludes them, make nodes unreachable."""
+    name = made.protocol.name_of(Role.QUALITY_IN)
+    if name in made.selected:
+        return _left_out(made, name)
+    return _unreachable(made) + (_too_strict(made, name) if made.params.get(name) else [])
+
+
+def _in_run(made: Setup) -> list[tuple[Link, float]]:
+    """Return (link, delivery ratio) for each ratio that a link has during the run while it works in both directions."""
+    ratios, end_s = link_ratios(made.first_network, made.scenario.radio), made.scenario.duration_s
+    return [(link, ratio) for t, link, ratio in ratios if t <= end_s and ratio > 0]
+
+
+def _cut_off(network: Network, ratios: list[tuple[Link, float]], least: float) -> list[int]:
+    """Return the nodes that lose their connection to most of their partition without the links below the ratio `least`."""
+
+    def components(least: float) -> list[list[int]]:
+        """Return the partitions that the links with at least this delivery ratio form."""
+        links = tuple(sorted({link for link, ratio in ratios if ratio >= least - 1e-9}))
+        return replace(network, links=links, quality=None).components()
+
+    component_of = {v: k for k, nodes in enumerate(components(0.0)) for v in nodes}
+    parts = components(least)
+    # Partitions come largest first, so in reverse order the largest piece of each original partition is stored last.
+    largest = {component_of[part[0]]: part for part in reversed(parts)}
+    return sorted(v for part in parts if part is not largest[component_of[part[0]]] for v in part)
+
+
+def _unreachable(made: Setup) -> list[str]:
+    """Return a warning about the nodes of a static, measured network that only links below HOPELESS connect."""
+    network, scenario = made.first_network, made.scenario
+    if (
+        scenario.radio.needs_metres
+        or scenario.mobility.moves
+        or not (network.quality or network.has_lossy_trace)
+    ):
+        return []
+    return _hopeless(network, _cut_off(network, _in_run(made), HOPELESS))
+
+
+def _hopeless(network: Network, nodes: list[int]) -> list[str]:
+    """Return the warning that these nodes are practically unreachable with any protocol, or [] if there are none."""
+    if not nodes:
+        return []
+    return [
+        f"{_unreachable_nodes(network, nodes, HOPELESS)}. Deliveries over such routes are still expected, so the "
+        "delivery ratio may be low with any protocol"
+    ]
+
+
+def _left_out(made: Setup, name: str) -> list[str]:
+    """Return warnings about the nodes that the automatically selected threshold parameter `name` cuts off."""
+    network, radio, least = made.first_network, made.scenario.radio, max(HOPELESS, made.params[name] - LUCK)
+    ratios = [(link, with_loss(ratio, radio)) for link, ratio in _in_run(made)]
+    left_out = _cut_off(network, ratios, least)
+    hopeless = set(
+        _cut_off(network, ratios, HOPELESS) if left_out else ()
+    )  # no threshold would help these nodes
+    hopeless_warnings = _hopeless(network, [v for v in left_out if v in hopeless])
+    if not (nodes := [v for v in left_out if v not in hopeless]):
+        return hopeless_warnings
+    return [
+        *hopeless_warnings,
+        f"{_unreachable_nodes(network, nodes, least)}, and automatic link selection avoids such links. Deliveries to "
+        f"these nodes are still expected. A lower {name} than {made.params[name]:g} may reach them, but makes all "
+        "routes less stable",
+    ]
+
+
+def _unreachable_nodes(network: Network, nodes: list[int], least: float) -> str:
+    """Return the sentence that names these nodes as reachable only over links below the ratio `least`."""
+    names = ", ".join(network.ids[v] for v in nodes[:8]) + (", …" if nodes[8:] else "")
+    return (
+        f"{len(nodes):,} of {network.n:,} nodes {'are' if nodes[1:] else 'is'} practically unreachable ({names}): "
+        f"every route there has a link that delivers less than {100 * least:.0f} % of its frames in a direction"
+    )
+
+
+def _too_strict(made: Setup, name: str) -> list[str]:
+    """Return a warning if the scenario's own threshold `name` partitions the network, with a value that would not."""
+    radio, network, threshold = made.scenario.radio, made.first_network, made.params[name]
+    if made.scenario.mobility.moves or not (radio.loss or network.quality or network.has_lossy_trace):
+        return []
+
+    def partitions(step: int) -> int:
+        """Count the partitions that remain with only the links whose delivery ratio is at least `step` / STEPS."""
+        return len(usable(made, step / STEPS + LUCK - 1e-9).components())
+
+    parts, fewest_partitions = usable(made).components(), partitions(1)
+    if len(parts) <= fewest_partitions:
+        return []
+    # Suggest the highest threshold that leaves no more partitions than the lowest threshold does.
+    better_threshold = (
+        next(step for step in range(STEPS, 0, -1) if partitions(step) == fewest_partitions) / STEPS
+    )
+    quality_out = made.protocol.name_of(Role.QUALITY_OUT)
+    quality_out_advice = (
+        f" and {quality_out} = {better_threshold / 2:g}"
+        if made.params.get(quality_out, 0.0) > better_threshold / 2
+        else ""
+    )
+    return [
+        f"{name} = {threshold:g} excludes so many weak links that the network falls into about {len(parts):,} "
+        f"partitions; the largest has {len(parts[0]):,} of {network.n:,} nodes. "
+        f"With {name} = {better_threshold:g}{quality_out_advice}, the weak links between them are used"
+    ]
