@@ -21,6 +21,7 @@ from backend.real.context import Context, put_bounded
 from backend.real.frames import encode
 from backend.real.link import ACK_WAITS_S, Link
 from engine.core import storage
+from engine.core._medium.meter import default_air_time_s, publication_bytes
 from engine.core._own_metrics import add_to_total, new_totals, own_columns, totals_in_state
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import (
@@ -35,7 +36,6 @@ from engine.core.declare import (
     has_list,
 )
 from engine.core.errors import ProtocolBug
-from engine.core.meter import default_air_time_s, publication_bytes
 from engine.core.simulator import JITTER
 from engine.run._environment.inputs import _is_input
 

@@ -11,6 +11,7 @@ _TABLES = "engine.compat.tables"
 _EVIDENCE = "engine.networks.formats.tables.evidence"
 _PROGRESS = {"told": "on_progress"}
 _GROUPED = {
+    "engine.core._medium": "ieee802154 medium meter reach signals transmissions",
     "engine.run._environment": "chosen_nodes environment inputs interventions live_network losses movement "
     "neighbour_slots topics",
     "engine.run._interactive": "hunt in_flight",

@@ -5,7 +5,7 @@ from typing import Any
 
 from engine.commands.registry import AnyCommand
 from engine.compat.declarations import Truth
-from engine.core.medium import FIELD_BITS, OVERHEAD_BITS, PAYLOAD_BITS
+from engine.core._medium.medium import FIELD_BITS, OVERHEAD_BITS, PAYLOAD_BITS
 from engine.documents.json_reader import plain_tree
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.validation import load_part

@@ -45,9 +45,9 @@ from engine.compiled.memory import (
     reference,
     view,
 )
+from engine.core._medium.meter import note_too_long
 from engine.core.declare import Layer, ProtocolSpec, has_list, int_fields
 from engine.core.errors import OutsideSubset
-from engine.core.meter import note_too_long
 from engine.core.rng import P_PROTOCOL
 from engine.core.source import reachable
 from engine.core.storage import columns
@@ -71,9 +71,9 @@ from engine.compiled.frames_in_flight import (
     M_HOPS, M_PUBLICATION, bits_on_air, continue_frame, finish_transmission, frame_loss, return_frame, trace_airborne,
 )
 from engine.compiled.kernel import nearly_full as arrays_nearly_full
-from engine.core.medium import ACKS, BIT_S, DELAYED, M_KIND, M_NODE, M_REASON, M_RECEIVED, M_SEQ, M_SLOT, M_STATE, ON_AIR
-from engine.core.medium import air_time_s
-from engine.core.transmissions import lacks_room
+from engine.core._medium.medium import ACKS, BIT_S, DELAYED, M_KIND, M_NODE, M_REASON, M_RECEIVED, M_SEQ, M_SLOT
+from engine.core._medium.medium import M_STATE, ON_AIR, air_time_s
+from engine.core._medium.transmissions import lacks_room
 """
 
 
@@ -113,7 +113,7 @@ _making = RLock()  # numba's settings are global
 def stack_of(spec: ProtocolSpec, parameters: tuple[str, ...], *, shared: bool = False) -> Stack:
     """Return the generated code for a protocol with these parameter names. It is generated once per process.
 
-    `shared`: whether frames share a medium (engine.core.medium). Raises OutsideSubset.
+    `shared`: whether frames share a medium (engine.core._medium.medium). Raises OutsideSubset.
     """
     key = (spec.name, parameters, shared)
     with _making:
@@ -166,7 +166,7 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
         f"from engine.compiled.kernel import ({_names(kernel)})",
         "from engine.core.trace import (DEAD_LINK, DEAD_NODE, FILTERED, LOSS)",
         "from engine.compiled.event_loop import (LOCAL_ROW, DONE, LOW, FULL, SPAN, STOPPED)",
-        "from engine.core.medium import FRAME_DUE",
+        "from engine.core._medium.medium import FRAME_DUE",
         "from engine.core.rng import P_LOSS, P_TIMER",
         "from engine.compiled.underlay import access_slot",
         ROUTES if spec.has_far_messages else NO_ROUTES,

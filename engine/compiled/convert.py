@@ -13,8 +13,7 @@ from engine.compiled.frames_in_flight import M_HOPS, M_PUBLICATION
 from engine.compiled.lazy_rows import LazyRows
 from engine.compiled.simulator import CompiledSimulator
 from engine.core import checkpoint, frames_in_flight
-from engine.core.declare import NONE
-from engine.core.medium import (
+from engine.core._medium.medium import (
     FIFO,
     FRAME_DUE,
     IN_QUEUE,
@@ -26,6 +25,7 @@ from engine.core.medium import (
     ORDER,
     UNUSED,
 )
+from engine.core.declare import NONE
 from engine.core.simulator import Simulator
 
 PublicationFrames = dict[int, tuple[int, int]]

@@ -20,7 +20,7 @@ import numpy as np
 from numba.extending import register_jitable
 
 from engine.compiled.memory import view
-from engine.core.meter import PUBLISHED, UPKEEP, count_access
+from engine.core._medium.meter import PUBLISHED, UPKEEP, count_access
 from engine.core.rng import GOLD, UNIT
 from engine.core.trace import DELIVER, DROP, FILTERED, RECV, ROUTE, SEND, UNTRACED
 
@@ -33,7 +33,7 @@ FIELDS = (
     *("delayed", "split"),  # see engine.core.scheduling
     *("due", "local", "next_entry", "heap", "bucket", "free", "local_list"),  # the queue
     *("counts", "sent_by", "dropped", "travel"),  # counters
-    *("traffic", "radio_s", "sizes"),  # see engine.core.meter
+    *("traffic", "radio_s", "sizes"),  # see engine.core._medium.meter
     "words",  # of the digest, not yet hashed
     *("trace", "traced", "watched"),  # see engine.compiled.trace
     *("publication_counts", "publication_t", "delivered", "routed", "received"),  # a row a publication

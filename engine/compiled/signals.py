@@ -1,6 +1,6 @@
 """Updates the signal strengths and links of mobile nodes at each step, in compiled loops that are much faster than numpy.
 
-`hear` gives the same result as `engine.core.signals.hear`, to the bit.
+`hear` gives the same result as `engine.core._medium.signals.hear`, to the bit.
 """
 
 from collections.abc import Callable
@@ -12,10 +12,9 @@ import numpy as np
 
 from engine.compiled.cache import compiled
 from engine.compiled.kernel import AWAY, L_NODE, L_WORKS, WORKS, mix
-from engine.core.meter import HEARD, PUBLISHED, SETTLED, UPKEEP
-from engine.core.reach import Reach
-from engine.core.rng import GOLD
-from engine.core.signals import (
+from engine.core._medium.meter import HEARD, PUBLISHED, SETTLED, UPKEEP
+from engine.core._medium.reach import Reach
+from engine.core._medium.signals import (
     CELL_BITS,
     FIRST,
     SHADOWING_BITS,
@@ -25,6 +24,7 @@ from engine.core.signals import (
     Signals,
     steps_up_to,
 )
+from engine.core.rng import GOLD
 
 _GOLD, _SHIFT = np.uint64(GOLD), np.uint64(64 - SHADOWING_BITS)
 
@@ -40,8 +40,8 @@ def hear(signals: Signals, positions: Any, pairs: Pairs) -> tuple[Any, Any]:
 def update_links(reach: Reach, net: Any) -> None:
     """Update the state of every link in `net` from which nodes are in range and alive.
 
-    Few links change, so only their received bytes are corrected (`engine.core.meter`). A receiver that leaves is credited
-    with the sender's pending bytes, and a new receiver has them subtracted in advance.
+    Few links change, so only their received bytes are corrected (`engine.core._medium.meter`). A receiver that leaves is
+    credited with the sender's pending bytes, and a new receiver has them subtracted in advance.
     """
     _updating()(reach.near, reach.works, net.alive, net.link, net.offset, net.traffic)
 

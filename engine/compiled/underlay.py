@@ -23,9 +23,9 @@ from engine.compiled.kernel import (
     record_drop,
 )
 from engine.compiled.memory import prefetch, prefetch_row
+from engine.core._medium.medium import Medium
+from engine.core._medium.meter import UPKEEP
 from engine.core.declare import NONE
-from engine.core.medium import Medium
-from engine.core.meter import UPKEEP
 from engine.core.trace import DEAD_LINK
 from engine.core.underlay import ACCESS, HOPS, LEAST_RATIO, PERFECT_COST, access_slot
 

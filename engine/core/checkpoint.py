@@ -3,9 +3,9 @@
 from typing import Any
 
 from engine.core import storage
-from engine.core.medium import FRAME_DUE
+from engine.core._medium.medium import FRAME_DUE
+from engine.core._medium.meter import Meter
 from engine.core.message_copy import MessageCopy
-from engine.core.meter import Meter
 from engine.core.simulator import Simulator
 from engine.core.trace import Digest
 

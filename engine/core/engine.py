@@ -6,10 +6,10 @@ Equal calls give equal digests on both. Callers change the network only through 
 from collections.abc import Mapping, Sequence
 from typing import Any, Protocol
 
-from engine.core.medium import Medium
+from engine.core._medium.medium import Medium
+from engine.core._medium.meter import Meter
+from engine.core._medium.reach import Reach, SlotChange
 from engine.core.message_copy import MessageCopy
-from engine.core.meter import Meter
-from engine.core.reach import Reach, SlotChange
 from engine.core.rng import Stream
 from engine.core.trace import Record
 

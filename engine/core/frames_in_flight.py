@@ -1,13 +1,12 @@
-"""Simulates the frames on a shared radio medium in the interpreted engine, by running `engine.core.medium` on lists."""
+"""Simulates the frames on a shared radio medium in the interpreted engine, by running `engine.core._medium` on lists."""
 
 from collections.abc import Callable, Collection, Sequence
 from itertools import accumulate, count
 from typing import Any, TypeAlias
 
-from engine.core import ieee802154, medium, storage, transmissions
-from engine.core.declare import NONE
-from engine.core.event_queue import Event
-from engine.core.medium import (
+from engine.core import storage
+from engine.core._medium import ieee802154, medium, transmissions
+from engine.core._medium.medium import (
     CANCELLED,
     DELAYED,
     FIFO,
@@ -29,7 +28,7 @@ from engine.core.medium import (
     UNUSED,
     Medium,
 )
-from engine.core.meter import (
+from engine.core._medium.meter import (
     BUSY_UNTIL,
     BYTE,
     HEARD_S,
@@ -40,8 +39,10 @@ from engine.core.meter import (
     note_too_long,
     occupy,
 )
+from engine.core._medium.reach import SlotChange
+from engine.core.declare import NONE
+from engine.core.event_queue import Event
 from engine.core.portable_math import LN10, log
-from engine.core.reach import SlotChange
 from engine.core.rng import GOLD, MASK, P_LOSS, mix, stream_base
 from engine.core.simulator_state import SimulatorState
 from engine.core.trace import AIRBORNE, FADING, FILTERED
@@ -53,7 +54,7 @@ HandOver: TypeAlias = Callable[[float, int, int, int, Any, list[tuple[int, int]]
 
 
 class FramesInFlight:
-    """The state of the radio medium. It is the `net` argument of `engine.core.medium`, and the simulator's `radio`.
+    """The state of the radio medium. It is the `net` argument of `engine.core._medium.medium`, and the simulator's `radio`.
 
     `frames`, `start_s` (when the transmission began) and `messages` have one entry per frame, and `free` lists the unused
     entries. `rules` is the module with the MAC protocol. `transmissions.tables` and `ieee802154.tables` add attributes.
@@ -148,7 +149,7 @@ class FramesInFlight:
             if (v, frame[M_SLOT]) in left:
                 frame[M_SLOT] = len(self.sim.peers[v]) - 1
 
-    # --- for engine.core.medium
+    # --- for engine.core._medium.medium
 
     def signal_index(self, v: int, w: int) -> int:
         """The index in `signal_mw` of v's signal at w; NONE: w does not receive it."""
@@ -293,7 +294,7 @@ class FramesInFlight:
             self.messages.append(None)
         x = self.free.pop()
         bits = BYTE * self.sim.frame_bytes(kind, m)
-        # The columns are those of `engine.core.medium`, from M_NODE to M_NEXT. The zeros are its counters and flags.
+        # The columns are those of `medium`, from M_NODE to M_NEXT. The zeros are its counters and flags.
         self.frames[x] = [v, j, kind, bits, seq, UNUSED, 0, 0, 0, 0, NONE, NONE]
         self.messages[x] = m
         return x

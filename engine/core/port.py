@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from typing import Any
 
+from engine.core._medium.meter import UPKEEP, _carries_publication, count_access
 from engine.core._own_metrics import add_to_total
 from engine.core.errors import ProtocolBug
-from engine.core.meter import UPKEEP, _carries_publication, count_access
 from engine.core.rng import P_PROTOCOL
 from engine.core.simulator_state import SimulatorState
 from engine.core.trace import DEAD_LINK, DELIVER, ROUTE, SEND, UNTRACED

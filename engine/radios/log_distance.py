@@ -20,9 +20,9 @@ from pydantic import (
 )
 from pydantic_core import InitErrorDetails
 
-from engine.core.ieee802154 import PREAMBLE_BITS
-from engine.core.medium import Medium
-from engine.core.meter import BYTE
+from engine.core._medium.ieee802154 import PREAMBLE_BITS
+from engine.core._medium.medium import Medium
+from engine.core._medium.meter import BYTE
 from engine.core.portable_math import LN10
 from engine.documents.field_types import Number, invalid
 from engine.documents.variant import Preset

@@ -15,8 +15,8 @@ from typing import TYPE_CHECKING, Annotated, Any, ClassVar, Literal, NamedTuple
 
 from pydantic import Field
 
-from engine.core.medium import Medium
-from engine.core.meter import BYTE
+from engine.core._medium.medium import Medium
+from engine.core._medium.meter import BYTE
 from engine.core.portable_math import LN10
 from engine.documents.field_types import Boolean, Number, WholeNumber
 from engine.documents.variant import Preset

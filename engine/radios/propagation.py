@@ -20,9 +20,9 @@ from typing import TYPE_CHECKING, Annotated, Any, TypeAlias
 
 from pydantic import Field
 
+from engine.core._medium.medium import DECAY, MAX_HAZARD, Medium, Physical, survival
+from engine.core._medium.meter import BYTE
 from engine.core.errors import ScenarioError
-from engine.core.medium import DECAY, MAX_HAZARD, Medium, Physical, survival
-from engine.core.meter import BYTE
 from engine.core.portable_math import LN10
 from engine.core.rng import GOLD, MASK, UNIT, mix, stream_base
 from engine.documents import limits
@@ -34,7 +34,7 @@ from engine.radios.scalar import erfc, milliwatts, normal
 from engine.radios.shared_medium import SharedMedium
 
 if TYPE_CHECKING:
-    from engine.core.signals import Signals
+    from engine.core._medium.signals import Signals
 
 FARTHEST_M = 1e9  # farther than any two positions of a document
 CELL_M = 5.0  # nodes in the same pair of cells of this width see the same shadowing
@@ -179,7 +179,7 @@ class Propagation(SharedMedium):
         """Return the tables from which the engine computes the received power between mobile nodes."""
         import numpy as np
 
-        from engine.core import signals
+        from engine.core._medium import signals
         from engine.radios import vectorised
 
         # Tabulate the shadowing as equally likely quantiles of a normal distribution.

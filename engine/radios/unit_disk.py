@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from typing import Literal
 
-from engine.core.medium import Medium, Physical
+from engine.core._medium.medium import Medium, Physical
 from engine.documents.variant import Preset
 from engine.networks.network import Position
 from engine.radios.radio import ProtocolHints

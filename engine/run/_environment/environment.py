@@ -6,10 +6,10 @@ from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from engine.commands.world import Burst, Pair, directions
 from engine.core import scheduling
+from engine.core._medium.medium import Medium
 from engine.core.declare import Env, ProtocolSpec, Role
 from engine.core.engine import Engine
 from engine.core.errors import ScenarioError
-from engine.core.medium import Medium
 from engine.core.message_copy import IN_ORDER, WITHIN_LAYER
 from engine.core.rng import Stream
 from engine.core.simulator import Simulator

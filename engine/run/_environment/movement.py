@@ -17,9 +17,9 @@ from math import inf
 
 import numpy as np
 
+from engine.core._medium.reach import Reach
+from engine.core._medium.signals import Pairs, hear
 from engine.core.errors import ScenarioError
-from engine.core.reach import Reach
-from engine.core.signals import Pairs, hear
 from engine.mobility.mobility import Ways
 from engine.mobility.places import Places
 from engine.networks.distance import widened

@@ -13,8 +13,8 @@ from typing import Any
 
 import numpy as np
 
+from engine.core._medium.reach import SlotChange
 from engine.core.declare import NONE
-from engine.core.reach import SlotChange
 
 FEWEST_SLOTS = 32
 
@@ -26,7 +26,9 @@ class NeighbourSlots:
         self.peers = np.array(peers, np.int64)
         n = len(peers)
         self._nodes = np.arange(n)[:, None]
-        self._known = np.zeros(n * (n - 1), bool)  # by pair, as `engine.core.signals.hear` orders them
+        self._known = np.zeros(
+            n * (n - 1), bool
+        )  # by pair, as `engine.core._medium.signals.hear` orders them
         self._find_pairs()
         self._known[self.pairs[self.used]] = True
 

@@ -12,8 +12,8 @@ from engine.compiled.lazy_rows import LazyRows, lazy
 from engine.compiled.signals import hear
 from engine.compiled.simulator import CompiledSimulator
 from engine.compiled.state_view import StateView
+from engine.core._medium.medium import FRAME_DUE
 from engine.core.declare import NONE, Layer
-from engine.core.medium import FRAME_DUE
 from engine.core.simulator import Simulator
 from engine.run._environment.environment import Model
 from engine.run._records.deliveries import DeliveryLog, Publication

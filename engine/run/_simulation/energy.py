@@ -3,7 +3,7 @@
 from math import fsum
 from typing import Any, NamedTuple
 
-from engine.core.meter import HEARD, HEARD_S, OVERLAP, PUBLISHED, RADIO_ROWS, SENT_S, SWITCHED, UPKEEP
+from engine.core._medium.meter import HEARD, HEARD_S, OVERLAP, PUBLISHED, RADIO_ROWS, SENT_S, SWITCHED, UPKEEP
 from engine.radios._currents import CC2420
 from engine.radios.radio import Radio
 from engine.run._simulation.simulation import Simulation

@@ -4,7 +4,7 @@ from dataclasses import asdict
 from typing import Any
 
 from engine.commands.world import Burst
-from engine.core.medium import M_SEQ
+from engine.core._medium.medium import M_SEQ
 from engine.radios.radio import LinkQuality
 from engine.run._environment.interventions import Interventions
 from engine.run._environment.live_network import LiveNetwork

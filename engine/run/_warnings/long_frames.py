@@ -1,6 +1,6 @@
 """Warns about frames that the radio has dropped because they were too long."""
 
-from engine.core.meter import TRAFFIC_ROWS
+from engine.core._medium.meter import TRAFFIC_ROWS
 from engine.core.trace import TOO_LONG
 from engine.radios.lora import LONGEST_BYTES
 from engine.run._simulation.simulation import Simulation

@@ -10,8 +10,8 @@ from math import ceil, floor, inf, log10
 from types import FunctionType, ModuleType
 from typing import Any, NamedTuple
 
+from engine.core._medium.meter import frame_sizes
 from engine.core.declare import Param, ProtocolSpec
-from engine.core.meter import frame_sizes
 from engine.core.source import names
 from engine.core.trace import BUSY
 from engine.run._simulation.energy import RadioUse, radio_use

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from engine.core import medium
+from engine.core._medium import medium
 from engine.core.errors import ScenarioError
 from engine.core.simulator import Simulator
 from engine.core.trace import BUSY, COLLISION, DROP, RECV, SEND

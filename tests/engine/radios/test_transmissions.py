@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from engine.core import transmissions
+from engine.core._medium import transmissions
 from engine.core.declare import NONE
 
 

@@ -14,9 +14,9 @@ Both tables have a row for each name below and a column for each node: lists in 
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 
+from engine.core._medium.medium import FIFO, M_BITS, M_KIND, M_NODE, Medium
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import ProtocolSpec, int_fields
-from engine.core.medium import FIFO, M_BITS, M_KIND, M_NODE, Medium
 
 BYTE = 8  # bits
 OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES, BITRATE_BPS = 17, 2, 20, 250_000.0
@@ -56,7 +56,7 @@ def further_rows(spec: ProtocolSpec, medium: Medium | None) -> tuple[int, int]:
 
 
 def note_too_long(net: Any, x: int) -> None:
-    """Note the size of frame x, which is too long to be sent. `net` is described in `engine.core.medium`."""
+    """Note the size of frame x, which is too long to be sent. `net` is described in `engine.core._medium.medium`."""
     frame = net.frames[x]
     v, longest = frame[M_NODE], net.traffic[TRAFFIC_ROWS + frame[M_KIND]]
     longest[v] = max(longest[v], frame[M_BITS] // BYTE)

@@ -1,4 +1,4 @@
-"""Simulates the MAC of IEEE 802.15.4 without beacons, at 2.4 GHz. It replaces the simple CSMA of `engine.core.medium`.
+"""Simulates the MAC of IEEE 802.15.4 without beacons, at 2.4 GHz. It replaces the simple CSMA of `medium`.
 
 Both engines run this source. `net` is described there; it also brings `link_loss` (why a link loses a frame now, apart
 from the medium) and `in_reach` (whether a broadcast is for the node behind a link).
@@ -26,8 +26,7 @@ Source: IEEE 802.15.4-2006: 7.5.1.4 (CSMA-CA), 7.5.1.3 (pauses), 7.5.6.4 (ACKs).
 from collections.abc import Sequence
 from typing import Any
 
-from engine.core.declare import NONE
-from engine.core.medium import (
+from engine.core._medium.medium import (
     ACK_BITS,
     ACK_DUE,
     ACK_ON_AIR,
@@ -71,8 +70,9 @@ from engine.core.medium import (
     transmit,
     update_link,
 )
+from engine.core._medium.transmissions import BEGIN, find_nearby, others_send
+from engine.core.declare import NONE
 from engine.core.trace import BUSY, COLLISION, DEAD_NODE, FADING
-from engine.core.transmissions import BEGIN, find_nearby, others_send
 
 # Durations, in bits: a symbol has four.
 BACKOFF_PERIOD, CCA, SHORT_PAUSE, LONG_PAUSE = 80, 32, 48, 160  # aUnitBackoffPeriod, 8 symbols, SIFS, LIFS

@@ -7,15 +7,15 @@ In arguments v and w are nodes, e is a link as its sender sees it, x a frame in 
 
 Theory of operation. The frames of a node wait in a queue. The first one waits a random moment, then listens (CSMA):
 if the channel is busy, it waits again, longer each time. Then it is transmitted for its `air_time_s`.
-`engine.core.transmissions` knows who sends when, and who hears it. When a frame ends, each
+`engine.core._medium.transmissions` knows who sends when, and who hears it. When a frame ends, each
 receiver's signal to interference and noise ratio is worked out for every stretch of time in which the same nodes
 send. A bit is wrong with probability ½·erfc √(ratio · bandwidth / bit rate). The hazard of a bit is -ln(1 - that
 probability); the hazards of a frame's bits add up to h, and the frame survives with probability e^-h. A unicast frame
 is answered by an ACK, which can be lost like any frame. Without an ACK the frame is sent again. A node that sends
 receives nothing.
 
-`engine.core.ieee802154` has other rules for the same queues and signals. An unfair scheduler on an ideal radio needs
-none of this: each receiver gets a frame of its own, delayed by itself.
+`engine.core._medium.ieee802154` has other rules for the same queues and signals. An unfair scheduler on an ideal radio
+needs none of this: each receiver gets a frame of its own, delayed by itself.
 
 Powers are in milliwatts, times in seconds. Only + − × / decide, so a run is the same on every machine.
 Source: the radio of Castalia, which the papers' authors used: additive interference, one ratio for each stretch of time.
@@ -25,11 +25,18 @@ from bisect import bisect_right
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 
+from engine.core._medium.transmissions import (
+    BEGIN,
+    END,
+    add_transmission,
+    find_nearby,
+    others_send,
+    search_all,
+)
 from engine.core.declare import NONE
 from engine.core.deprecation import keep_names
 from engine.core.portable_math import exp
 from engine.core.trace import BUSY, COLLISION, FADING, TOO_LONG
-from engine.core.transmissions import BEGIN, END, add_transmission, find_nearby, others_send, search_all
 
 FRAME_DUE = -3  # a pseudo-slot in the event queue, which means that `continue_frame` is due
 
@@ -458,4 +465,4 @@ def scheduler_delay_s(net: Any, v: int, e: int, t: float) -> float:
     return longest if net.link_period[e] == 1 else shortest
 
 
-keep_names(__name__, "engine.compat.calls", "bits_of", instead="engine.core.meter.frame_sizes")
+keep_names(__name__, "engine.compat.calls", "bits_of", instead="engine.core._medium.meter.frame_sizes")

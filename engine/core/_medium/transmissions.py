@@ -1,6 +1,6 @@
 """Tracks the transmissions on the air, and finds those that a node hears, at a cost that depends only on its surroundings.
 
-Both engines run this source; `net` is described in `engine.core.medium`.
+Both engines run this source; `net` is described in `engine.core._medium.medium`.
 
 Theory of operation. Transmissions are numbered in the order in which they are added. `tx_node` and `tx_time` are a ring
 buffer of those that overlap any that is not over yet. Each node has a list of the latest transmissions that it sends or
