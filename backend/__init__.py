@@ -13,7 +13,21 @@ _PROGRESS = {"told": "on_progress"}
 _MODELS = ("code_answer", "run_figures", "run_report", "why_answer")
 _COMMON = ("files", "input_options", "inputs", "switching", "unwatched")
 _SERVER = ("certificate", "connections", "data_folder", "windows_loop")
+_GROUPED = {
+    "_catalogue": "file_formats networks protocols",
+    "_common": "check_pool",
+    "_export": "picture static_page",
+    "_server": "address",
+    "_storage": "database database_pages store",
+    "_system": "extras lifeline memory open_files outputs platforms terminal",
+}
 MODULES = {
+    **{
+        f"backend.{name}": Moved(f"backend.{package}.{name}")
+        for package, names in _GROUPED.items()
+        for name in names.split()
+    },
+    "backend.inside": Moved("backend.http._inside"),
     "backend.bench.plain": Moved("backend.research.bench.networkx_analysis", keywords={"kept": "members"}),
     "backend.figures.routes": Moved(
         f"{_FIGURES}.routes",

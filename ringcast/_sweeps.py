@@ -10,7 +10,7 @@ from functools import cached_property
 from math import isclose, isnan
 from typing import TYPE_CHECKING, Any
 
-from backend.extras import missing
+from backend._system.extras import missing
 from backend.jobs.old_summaries import current_summary
 from backend.python.documents import Source, read_sweep_document
 from engine import ENGINE_VERSION

@@ -10,7 +10,7 @@ import sys
 from collections.abc import Sequence
 from subprocess import DEVNULL
 
-from backend.address import add_address
+from backend._server.address import add_address
 from tools import docs, install, locks, runner, static_page, suites, wheel
 from tools.console import ROOT, Stop, say, show
 from tools.steps import PYTHON, environment

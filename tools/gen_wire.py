@@ -16,7 +16,8 @@ from typing import Any, get_args
 from pydantic import BaseModel, TypeAdapter
 from typing_extensions import is_typeddict
 
-from backend import demos, errors, examples, file_formats, gallery, networks, protocols
+from backend import demos, errors, examples, gallery
+from backend._catalogue import file_formats, networks, protocols
 from backend.choices import answers as choices
 from backend.http import bodies, check_bodies
 from backend.jobs import schemas

@@ -10,7 +10,7 @@ from pathlib import Path
 from tempfile import TemporaryFile
 from typing import TextIO
 
-from backend.outputs import FILE, is_stream, refusing
+from backend._system.outputs import FILE, is_stream, refusing
 from engine.core.errors import ScenarioError
 
 

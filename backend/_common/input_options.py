@@ -4,7 +4,7 @@ from argparse import Action, ArgumentParser, ArgumentTypeError, Namespace
 from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
-from backend.terminal import index, metres
+from backend._system.terminal import index, metres
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.format import COLUMNS

@@ -17,8 +17,8 @@ from contextlib import suppress
 from pathlib import Path
 
 from backend._common.unwatched import needs_layout, start_run
-from backend.platforms import cores
-from backend.terminal import clear_progress, is_terminal
+from backend._system.platforms import cores
+from backend._system.terminal import clear_progress, is_terminal
 from engine.core.errors import Interruption, OutsideSubset, ScenarioError
 from engine.run._setup.engine_choice import Code, Place
 from engine.run._setup.setup import HAS_NUMBA

@@ -7,7 +7,7 @@ import threading
 import time
 from contextlib import redirect_stdout
 
-from backend.terminal import clear_progress, is_terminal, show_progress
+from backend._system.terminal import clear_progress, is_terminal, show_progress
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario

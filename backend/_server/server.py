@@ -14,11 +14,11 @@ from starlette.types import ASGIApp
 
 from backend._server.connections import AbortingProtocol, PatientProtocol, most_connections
 from backend._server.data_folder import CERTIFICATE
+from backend._system.open_files import allow_many_files
 from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host, own_names
 from backend.http.admission import Admission
 from backend.http.app import create_app, state_of
 from backend.http.forwarded import Forwarded
-from backend.open_files import allow_many_files
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 

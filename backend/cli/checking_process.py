@@ -16,7 +16,7 @@ from typing import Any
 import psutil
 from pydantic import TypeAdapter
 
-from backend.lifeline import end_with_parent
+from backend._system.lifeline import end_with_parent
 from engine.check.jobs import Runner, in_this_process
 from engine.check.report import CheckProgress, CheckReport, Outcome, check, finished, unchecked
 from engine.check.task import Task

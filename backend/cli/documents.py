@@ -56,7 +56,7 @@ def _dump(document: Any) -> None:
 
 def _topology(args: argparse.Namespace) -> int:
     """Run `ringcast topology`: print a network's size and shape, or convert it to the format of --to."""
-    from backend import networks
+    from backend._catalogue import networks
     from backend._common.inputs import Input, load_network
     from engine.networks.formats.registry import write_network
 
@@ -106,7 +106,7 @@ def print_reading(name: str, read_as: str) -> None:
 
 def list_formats() -> None:
     """Print the name of each format, whether it can be written, and its title."""
-    from backend import file_formats
+    from backend._catalogue import file_formats
 
     formats = file_formats.listed()
     width = max(len(form.name) for form in formats)

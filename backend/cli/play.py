@@ -20,12 +20,12 @@ from backend._common.switching import EVENTS_PER_SLICE, play_to_end
 from backend._common.unwatched import CompilationNotice as CompilationNotice
 from backend._common.unwatched import needs_layout as needs_layout
 from backend._common.unwatched import start_run
+from backend._system.memory import available_bytes
+from backend._system.outputs import FILE, is_stream, output_file
+from backend._system.terminal import clear_progress, gigabytes, seconds, show_progress
 from backend.cli.commands import add_command
 from backend.cli.deprecated import Source as ReleasedSource
 from backend.cli.documents import list_formats, print_notes, print_reading
-from backend.memory import available_bytes
-from backend.outputs import FILE, is_stream, output_file
-from backend.terminal import clear_progress, gigabytes, seconds, show_progress
 from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json

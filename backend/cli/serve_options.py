@@ -4,7 +4,7 @@ import argparse
 import os
 from typing import Any
 
-from backend.address import add_address
+from backend._server.address import add_address
 from backend.cli.commands import add_command
 from backend.http.players import fork_server
 

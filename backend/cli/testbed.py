@@ -11,14 +11,14 @@ from typing import Any
 from backend._common.files import open_output
 from backend._common.switching import EVENTS_PER_SLICE
 from backend._common.unwatched import needs_layout, start_run
-from backend.address import add_host_and_port
+from backend._server.address import add_host_and_port
+from backend._system.outputs import output_file
+from backend._system.terminal import clear_progress, seconds, show_progress
 from backend.cli.commands import add_command
 from backend.cli.documents import print_notes
 from backend.cli.interruption import Interruption, stop_as_with_ctrl_c
 from backend.cli.node import survive_closed_pipes
 from backend.cli.play import read_scenario
-from backend.outputs import output_file
-from backend.terminal import clear_progress, seconds, show_progress
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario

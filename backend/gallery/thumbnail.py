@@ -6,7 +6,7 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from backend.picture import role_of
+from backend._export.picture import role_of
 from engine.core.declare import NONE
 from engine.run import views
 from engine.run._records.deliveries import Publication

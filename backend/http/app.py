@@ -7,6 +7,7 @@ from contextlib import asynccontextmanager
 from fastapi import FastAPI
 from starlette.types import ASGIApp
 
+from backend._storage.store import Store
 from backend.http import errors
 from backend.http.browser_cookies import BrowserCookies
 from backend.http.guard import WASM, Guard, policy
@@ -19,7 +20,6 @@ from backend.http.sweep_key import GUESS_BURST, GUESS_RATE
 from backend.jobs.jobs import Jobs
 from backend.live.sessions import Sessions
 from backend.settings import Settings
-from backend.store import Store
 from engine import ENGINE_VERSION
 
 ABOUT = (

@@ -9,8 +9,8 @@ from fastapi.exceptions import RequestValidationError
 from fastapi.responses import JSONResponse
 from starlette.exceptions import HTTPException
 
+from backend._catalogue.file_formats import RefusedFile
 from backend.errors import ErrorBody, Problem, Refusal
-from backend.file_formats import RefusedFile
 from engine.core.errors import ScenarioError, shown
 from engine.documents import code
 from engine.documents.wording import path_of

@@ -2,10 +2,10 @@
 
 from pathlib import Path
 
+from backend.http._inside import MessageServer, Reply
 from backend.http.app import create_app, state_of
 from backend.http.policy import Router
 from backend.http.services import State
-from backend.inside import MessageServer, Reply
 from backend.settings import Settings
 
 FOLDER = Path("/data")

@@ -6,8 +6,8 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
+from backend._catalogue.protocols import Protocol
 from backend.errors import Refusal
-from backend.protocols import Protocol
 from engine.documents.wording import one_of
 from engine.run._measure.report_types import Report
 from engine.scenario import schemas as world

@@ -16,9 +16,9 @@ import time
 from collections import Counter
 from typing import Any, NoReturn
 
+from backend.http._inside import MessageServer
 from backend.http.app import create_app, state_of
 from backend.http.players.pipe import EXIT_NO_MEMORY, Pipe
-from backend.inside import MessageServer
 from backend.settings import Settings
 
 if sys.platform == "linux":

@@ -9,15 +9,15 @@ from typing import Annotated, Any
 from fastapi import Depends
 from starlette.requests import HTTPConnection
 
+from backend._catalogue.networks import BuiltinNetwork
+from backend._storage.store import Store
 from backend.http.preview import Card
 from backend.http.rate_limits import Rates
 from backend.http.static_files import StaticFiles
 from backend.jobs.jobs import Jobs
 from backend.live.host import SessionHost
 from backend.live.sessions import Sessions
-from backend.networks import BuiltinNetwork
 from backend.settings import Settings
-from backend.store import Store
 
 
 @dataclass

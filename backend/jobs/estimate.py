@@ -12,8 +12,8 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from typing import Any
 
+from backend._system.platforms import cores
 from backend.jobs.schemas import SweepEstimate
-from backend.platforms import cores
 from engine.core.errors import OutsideSubset, ProtocolBug, ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

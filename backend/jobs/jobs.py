@@ -16,6 +16,7 @@ from datetime import UTC, datetime
 from importlib import import_module
 from typing import Any, TypeVar
 
+from backend._storage.store import Store
 from backend.errors import Refusal
 from backend.jobs import folders
 from backend.jobs.job import SweepJob
@@ -24,7 +25,6 @@ from backend.jobs.scheduler import Scheduler
 from backend.jobs.schemas import Job
 from backend.jobs.table import Entry, Table
 from backend.settings import Settings
-from backend.store import Store
 from engine.sweeps import Sweep, sweep_id
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import other_engine

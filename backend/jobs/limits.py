@@ -5,10 +5,10 @@ from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
+from backend._catalogue.networks import node_count
+from backend._system.extras import missing
+from backend._system.platforms import spark_problem
 from backend.errors import Refusal
-from backend.extras import missing
-from backend.networks import node_count
-from backend.platforms import spark_problem
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.sweeps import Sweep, load_sweep

@@ -3,9 +3,9 @@
 from pathlib import Path
 from typing import Any
 
+from backend._catalogue.networks import facts
 from backend.jobs import folders
 from backend.jobs.schemas import SweepNetwork, SweepPicture
-from backend.networks import facts
 from engine.core.declare import NONE
 from engine.run.run import Run
 from engine.scenario.migrations import document_of_row

@@ -4,7 +4,7 @@ from typing import Annotated, Any, Literal, TypeAlias
 
 from pydantic import BaseModel, Field
 
-from backend.networks import NetworkFacts
+from backend._catalogue.networks import NetworkFacts
 from engine import ENGINE_VERSION
 
 SweepDocument = Annotated[

@@ -13,6 +13,7 @@ from typing import Any
 
 from pydantic import BaseModel
 
+from backend._catalogue.protocols import Protocol
 from backend.live import event_log, messages, run_messages
 from backend.live.branches import Branches
 from backend.live.explanations import flooded, outlook_of
@@ -25,7 +26,6 @@ from backend.live.start import ExpectedDigest
 from backend.live.state_machine import Playback, State
 from backend.live.trace_reader import TraceBatch, TraceReader
 from backend.live.viewer import Viewer
-from backend.protocols import Protocol
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.registry import describe

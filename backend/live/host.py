@@ -13,11 +13,11 @@ from contextlib import asynccontextmanager
 from typing import Generic, TypeVar
 from weakref import WeakKeyDictionary, WeakValueDictionary
 
+from backend._storage.store import Store
 from backend.errors import Refusal
 from backend.live.places import VISITOR, Shares, Visitor
 from backend.live.saving import Saving
 from backend.settings import Settings
-from backend.store import Store
 
 log = logging.getLogger("ringcast")
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from backend.networks import node_count
+from backend._catalogue.networks import node_count
 from backend.settings import Settings
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError

@@ -8,7 +8,7 @@ from typing import Annotated, Any, Literal, TypeAlias, get_args
 
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
-from backend.protocols import Protocol
+from backend._catalogue.protocols import Protocol
 from engine.run._measure import outlook as outlooks
 
 VERSION = 1

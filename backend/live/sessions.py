@@ -13,6 +13,7 @@ from functools import partial
 from typing import TypeVar
 
 from backend import examples
+from backend._storage.store import Parked, Store, unpack
 from backend.errors import Refusal
 from backend.live import changed_program, limits
 from backend.live.actor import Stopped
@@ -25,7 +26,6 @@ from backend.live.start import Start, from_stored, usual_speed
 from backend.live.track import Track
 from backend.live.why import Answers
 from backend.settings import Settings
-from backend.store import Parked, Store, unpack
 from engine.core.deprecation import keep_constants
 from engine.run.run import Run
 from engine.scenario.migrations import as_simulated_by

@@ -6,10 +6,10 @@ from os import PathLike
 from typing import Any
 
 from backend._common import PAGE
-from backend.check_pool import MAX_PROCESSES, Pool
+from backend._common.check_pool import MAX_PROCESSES, Pool
+from backend._system.terminal import MAX_COUNT, progress_bar
 from backend.python.labels import builtin
 from backend.python.plain import Converter
-from backend.terminal import MAX_COUNT, progress_bar
 from engine.check.answer import under_check
 from engine.check.exhaustive import MOST_NODES
 from engine.check.report import CheckProgress, finished

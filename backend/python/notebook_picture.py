@@ -2,7 +2,7 @@
 
 from html import escape
 
-from backend import picture
+from backend._export import picture
 from backend.python.played import Played
 from engine.documents.field_types import is_printable
 

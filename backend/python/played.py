@@ -11,12 +11,12 @@ from typing import Any
 from backend._common import PAGE
 from backend._common.switching import EVENTS_PER_SLICE, play_to_end
 from backend._common.unwatched import needs_layout, start_run
-from backend.memory import available_bytes
+from backend._system.memory import available_bytes
+from backend._system.terminal import progress_bar
 from backend.python import _series
 from backend.python._node_state import declared_states
 from backend.python.documents import Request
 from backend.python.labels import _ByLabel
-from backend.terminal import progress_bar
 from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
 from engine.run._measure.books import books_of

@@ -17,7 +17,7 @@ from multiprocessing.connection import Connection
 from types import MappingProxyType
 from typing import Any, NamedTuple
 
-from backend.lifeline import end_with_parent
+from backend._system.lifeline import end_with_parent
 from backend.real.context import Context
 from backend.real.host import Host, Program
 from backend.real.link import Address, Link

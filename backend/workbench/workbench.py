@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+from backend._catalogue.protocols import Protocol
 from backend.errors import Refusal
 from backend.live.sessions import Sessions
-from backend.protocols import Protocol
 from backend.workbench.answers import Code, Loaded, Mistake, Output
 from backend.workbench.checking import Checking
 from backend.workbench.edited import Edited

@@ -8,10 +8,10 @@ from dataclasses import replace
 
 import pytest
 
-from backend import database
-from backend.database_pages import readable_rows
+from backend._storage import database
+from backend._storage.database_pages import readable_rows
+from backend._storage.store import DAMAGED, Parked, Progress, Store
 from backend.jobs.table import Entry, Table
-from backend.store import DAMAGED, Parked, Progress, Store
 
 PAGE = 4_096
 SESSIONS = [

@@ -5,7 +5,7 @@ from unittest.mock import Mock
 
 from packaging.requirements import Requirement
 
-from backend import extras
+from backend._system import extras
 
 
 def test_the_pip_install_advice_keeps_the_environment_marker_of_a_requirement(monkeypatch):

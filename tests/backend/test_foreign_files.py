@@ -7,8 +7,8 @@ import subprocess
 
 import pytest
 
-from backend import static_page
 from backend._common.files import open_output
+from backend._export import static_page
 from backend._server import certificate
 from backend.jobs import folders
 from backend.live.history import Curves

@@ -5,7 +5,7 @@ import sys
 import pytest
 
 import ringcast
-from backend import terminal
+from backend._system import terminal
 from backend.python import played
 from spark_batch.progress import Progress
 from spark_batch.progress_bar import ProgressBar

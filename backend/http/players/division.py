@@ -10,6 +10,7 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Receive, Scope, Send
 
+from backend._storage.store import Store
 from backend.errors import Problem, Refusal
 from backend.http.errors import answer
 from backend.http.players.process import Ended, PlayerProcess, TookTooLong, say_bye
@@ -17,7 +18,6 @@ from backend.http.policy import Where
 from backend.live.host import SessionHost, unknown
 from backend.live.messages import Close
 from backend.settings import Settings
-from backend.store import Store
 
 MOST_FAULTS = 2
 """After its process has failed this often, a session is not loaded again for `FORGIVE_S`."""

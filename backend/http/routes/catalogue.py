@@ -7,7 +7,10 @@ from typing import Annotated, Any
 
 from fastapi import Path, Query, Request
 
-from backend import demos, examples, file_formats, networks, originals
+from backend import demos, examples, originals
+from backend._catalogue import file_formats, networks
+from backend._catalogue.protocols import Protocol
+from backend._export.static_page import docs
 from backend.choices.answers import Proposal, Unavailable
 from backend.choices.proposal import propose
 from backend.choices.unavailable import unavailable
@@ -30,8 +33,6 @@ from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.live.limits import build
-from backend.protocols import Protocol
-from backend.static_page import docs
 from backend.workbench.answers import Code
 from engine import ENGINE_VERSION
 from engine.core.declare import ProtocolSpec

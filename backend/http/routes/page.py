@@ -10,6 +10,8 @@ from typing import Annotated
 from fastapi import Path, Query, Request
 from fastapi.responses import HTMLResponse, RedirectResponse, Response
 
+from backend._export.static_page import docs, publish, with_values
+from backend._storage.store import Store
 from backend.errors import Refusal
 from backend.http import preview, static_files
 from backend.http.bodies import FragmentBody
@@ -19,8 +21,6 @@ from backend.http.root_path import with_root_path
 from backend.http.services import Server, State
 from backend.http.static_files import accepts_gzip, compress, in_chunks
 from backend.settings import Settings
-from backend.static_page import docs, publish, with_values
-from backend.store import Store
 from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.scenario import share_link

@@ -30,7 +30,7 @@ from typing import Any, TypeAlias
 from websockets.asyncio.client import ClientConnection
 from websockets.exceptions import WebSocketException
 
-from backend.open_files import allow_many_files
+from backend._system.open_files import allow_many_files
 from backend.research.bench.browser import PATIENCE_S, Browser
 from backend.research.bench.report import machine, table
 from engine.core.errors import ScenarioError

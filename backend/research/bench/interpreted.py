@@ -9,10 +9,10 @@ import time
 from concurrent.futures import ProcessPoolExecutor
 from multiprocessing import get_context
 
+from backend._system.terminal import clear_progress, count, show_progress
 from backend.research.bench.contender import make
 from backend.research.bench.report import peak_mb
 from backend.research.bench.workload import DEGREE, SEED, network
-from backend.terminal import clear_progress, count, show_progress
 from engine.core.errors import ScenarioError
 
 FLAGS = ("--nodes", "--repeat", "--memory-nodes")

@@ -11,6 +11,7 @@ from collections.abc import Awaitable, Callable
 from math import isqrt
 from typing import Any
 
+from backend._system.terminal import clear_progress, count, show_progress
 from backend.live import control, messages
 from backend.live.limits import build
 from backend.live.session import Session
@@ -21,7 +22,6 @@ from backend.research.bench._harness import add_write_option, machine_and_table
 from backend.research.bench.report import peak_mb, publish
 from backend.research.bench.steps import Sink, without_waiting
 from backend.settings import Settings
-from backend.terminal import clear_progress, count, show_progress
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
 

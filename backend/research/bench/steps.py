@@ -15,13 +15,13 @@ from collections import defaultdict
 from collections.abc import Callable, Coroutine
 from typing import Any, TypeVar
 
+from backend._system.terminal import clear_progress, count, show_progress
 from backend.live import control, messages
 from backend.live.limits import build
 from backend.live.session import Session
 from backend.live.start import Start
 from backend.live.viewer import Viewer
 from backend.settings import Settings
-from backend.terminal import clear_progress, count, show_progress
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
 from engine.run.run import Run

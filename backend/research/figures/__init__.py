@@ -4,7 +4,7 @@ from collections.abc import Callable
 from importlib import import_module
 from pathlib import Path
 
-from backend.outputs import examine_folder
+from backend._system.outputs import examine_folder
 from backend.research.figures.result import FigureResult
 
 FIGURES = {  # name: module, whose `measure` gives the result

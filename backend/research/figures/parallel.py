@@ -13,7 +13,7 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Any, TypeVar
 
-from backend.platforms import spark_problem
+from backend._system.platforms import spark_problem
 from backend.research._line_process import LineProcess
 from engine.core.errors import ScenarioError
 from engine.run.batch import columns, run_batch

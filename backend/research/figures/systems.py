@@ -9,7 +9,7 @@ import argparse
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from backend.outputs import output_folder
+from backend._system.outputs import output_folder
 from backend.research.figures import systems_claims, systems_plot
 from backend.research.figures.parallel import map_calls
 from backend.research.figures.result import Cell, FigureResult, cell

@@ -25,7 +25,7 @@ export type ToWorker =
 export type FromWorker =
   { what: 'loaded'; bytes: number } | { what: 'started' } | { what: 'failed'; reason: string } | Reply
 
-/** See `Reply` in backend/inside.py. */
+/** See `Reply` in backend/http/_inside.py. */
 export interface Reply {
   what: 'reply'
   id: number

@@ -16,7 +16,7 @@ from unittest.mock import Mock
 import pytest
 from pydantic import TypeAdapter
 
-from backend import extras, terminal
+from backend._system import extras, terminal
 from backend.cli import main, parser, play
 from backend.cli.commands import COMMANDS
 from engine.core.errors import ScenarioError

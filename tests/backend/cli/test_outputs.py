@@ -9,8 +9,8 @@ import sys
 import pytest
 
 from backend._common.files import open_output
+from backend._system.outputs import output_file, output_folder
 from backend.cli import main, parser
-from backend.outputs import output_file, output_folder
 from backend.research import bench
 from backend.research.figures import make
 from engine.core.errors import ScenarioError

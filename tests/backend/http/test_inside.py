@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 import pytest
 from starlette.types import ASGIApp, Receive, Scope, Send
 
+from backend.http._inside import ABNORMAL, MessageServer, ReplyKind
 from backend.http.app import create_app
-from backend.inside import ABNORMAL, MessageServer, ReplyKind
 from backend.live import snapshots
 from backend.live.messages import Close
 from tests.backend.support import settings_for

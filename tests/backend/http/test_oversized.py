@@ -7,7 +7,8 @@ from typing import Any
 
 import pytest
 
-from backend import lessons, memory
+from backend import lessons
+from backend._system import memory
 from backend.cli import main
 from engine import ENGINE_VERSION
 from engine.documents import limits

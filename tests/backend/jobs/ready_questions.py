@@ -10,7 +10,8 @@ import sys
 from itertools import combinations
 from statistics import fmean, stdev
 
-from backend import demos, examples, networks
+from backend import demos, examples
+from backend._catalogue import networks
 from backend.http.json_schemas import schema
 from backend.jobs.limits import load_within_limits
 from backend.settings import Settings

@@ -10,9 +10,9 @@ from pathlib import Path
 import pyarrow.parquet as pq
 import pytest
 
+from backend._storage.store import Store
 from backend.jobs import folders, parquet, results, worker_process
 from backend.jobs.table import Entry, Table
-from backend.store import Store
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder

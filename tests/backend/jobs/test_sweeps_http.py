@@ -12,9 +12,9 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
-from backend import extras
+from backend._catalogue.networks import node_count
+from backend._system import extras
 from backend.jobs import estimate, networks, results, schemas, worker_process
-from backend.networks import node_count
 from engine.core.errors import ScenarioError
 from engine.run import views
 from engine.run.batch import play_one

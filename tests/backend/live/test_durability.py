@@ -15,8 +15,8 @@ from typing import Any
 import httpx2
 import pytest
 
+from backend._storage.store import Progress, Store
 from backend.live.saving import Saving
-from backend.store import Progress, Store
 from tests.backend.decode import Frame
 from tests.backend.support import Viewer, kind, scenario
 

@@ -6,8 +6,8 @@ from typing import get_args
 import pytest
 from pydantic import BaseModel
 
+from backend._catalogue.protocols import Protocol
 from backend.live import binary_frames, messages
-from backend.protocols import Protocol
 from docs_site import wire
 from engine.registry import describe, protocols
 from tools import gen_wire

@@ -10,8 +10,8 @@ import time
 import psutil
 import pytest
 
-from backend import check_pool
-from backend.check_pool import Pool
+from backend._common import check_pool
+from backend._common.check_pool import Pool
 from engine import registry
 from engine.check.jobs import Worker
 from engine.check.report import check, finished

@@ -5,7 +5,8 @@ from argparse import ArgumentTypeError
 
 import pytest
 
-from backend import examples, terminal
+from backend import examples
+from backend._system import terminal
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import canonical, load_scenario

@@ -10,7 +10,7 @@ import networkx as nx
 import pytest
 
 import ringcast
-from backend.protocols import Protocol as Described
+from backend._catalogue.protocols import Protocol as Described
 from backend.real.program import configure, node_id
 from engine import registry
 from engine.check._stand_ins import document_of

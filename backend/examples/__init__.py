@@ -16,7 +16,7 @@ from backend.errors import Refusal
 from backend.settings import ROOT, built
 from engine.documents.wording import one_of
 
-FOLDER = Path(__file__).parent / "examples"
+FOLDER = Path(__file__).parent
 ORDER = (
     "first-visit",
     "psvr-fig5",

@@ -10,7 +10,7 @@ from itertools import count
 from pathlib import Path
 from typing import Any
 
-from backend.database_pages import LOST, readable_rows
+from backend._storage.database_pages import LOST, readable_rows
 from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 
@@ -244,4 +244,6 @@ def _fits(values: dict[str, object], column: str, kind: str, is_required: bool, 
     return not is_required if values[column] is None else isinstance(values[column], _TYPES.get(kind, ()))
 
 
-keep_constants(__name__, "backend.database_pages, which needs no such limit", MOST_ROWS_SKIPPED=2**20)
+keep_constants(
+    __name__, "backend._storage.database_pages, which needs no such limit", MOST_ROWS_SKIPPED=2**20
+)

@@ -5,8 +5,8 @@ from typing import Any
 
 from pydantic import BaseModel, Field
 
+from backend._catalogue.file_formats import RefusedFile, preview
 from backend.errors import FilePreview, Refusal
-from backend.file_formats import RefusedFile, preview
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS

@@ -9,8 +9,8 @@ has it. That one rule covers a short check, which ends before any worker has sta
 a worker cannot load the protocol, raises an exception or dies, its job is run here, with the effect that it would have
 had without workers.
 
-The workers are killed when the check ends. If this process is killed first, they end with it (`backend.lifeline`). Where
-the system cannot interrupt a rule that never returns, a worker ends after `STUCK_S`.
+The workers are killed when the check ends. If this process is killed first, they end with it
+(`backend._system.lifeline`). Where the system cannot interrupt a rule that never returns, a worker ends after `STUCK_S`.
 """
 
 import faulthandler
@@ -29,8 +29,8 @@ from multiprocessing.connection import Connection, Pipe
 from types import FunctionType
 from typing import IO, Any
 
-from backend.lifeline import end_with_parent
-from backend.platforms import cores
+from backend._system.lifeline import end_with_parent
+from backend._system.platforms import cores
 from engine import plugin_transfer, registry
 from engine.check.jobs import Job, Result, Results, Worker, in_this_process
 from engine.core.errors import ScenarioError
@@ -44,9 +44,7 @@ PAUSE_S = 0.2
 STUCK_S = 60
 NO_LIFELINE = -1
 """Windows cannot pass a file descriptor to a worker."""
-PROGRAM = (
-    "import sys; sys.path[:] = sys.argv[2:]; from backend.check_pool import work; work(int(sys.argv[1]))"
-)
+PROGRAM = "import sys; sys.path[:] = sys.argv[2:]; from backend._common.check_pool import work; work(int(sys.argv[1]))"
 
 
 class Pool:

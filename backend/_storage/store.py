@@ -22,7 +22,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from backend.database import open_database, open_on_full_disk
+from backend._storage.database import open_database, open_on_full_disk
 from backend.errors import Refusal
 from engine.core.errors import ScenarioError
 from engine.scenario import share_link

@@ -1,0 +1,1 @@
+"""This package deals with the operating system: processes, memory, files, the terminal and installed extras."""
