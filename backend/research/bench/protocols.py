@@ -20,7 +20,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
 MARK = "ringcast bench protocols --write docs"
-PROTOCOLS = [name for name, spec in BUILT_IN.items() if spec.services]
+PROTOCOLS = [name for name, spec in BUILT_IN.items() if spec.services and spec.nodes.can_compile]
 REFERENCE = "psvr"
 HEAD = ("protocol", "nodes", "events", "simulation, s", "ns/event", "× PSVR", "peak MB")
 DURATION_S, PUBLISH_FROM_S = 60.0, 40.0

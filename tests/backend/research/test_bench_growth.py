@@ -19,3 +19,9 @@ def test_the_growth_benchmark_refuses_fewer_than_ten_nodes(capsys):
     with pytest.raises(SystemExit):
         main(["growth", "--nodes", "5"])
     assert "take at least 10" in capsys.readouterr().err
+
+
+def test_the_benchmark_of_the_compiled_engine_refuses_a_protocol_that_cannot_be_compiled(capsys):
+    with pytest.raises(SystemExit):
+        main(["protocols", "--protocols", "managed-flooding"])
+    assert "invalid choice: 'managed-flooding'" in capsys.readouterr().err
