@@ -18,6 +18,7 @@ from importlib import import_module
 from typing import NoReturn
 
 from backend._system.platforms import spark_problem, use_utf8_output
+from backend.cli._abbreviations import expanded
 from backend.cli.commands import COMMANDS
 from engine import ENGINE_VERSION
 from engine.core.errors import OutsideSubset, PluginError, ScenarioError
@@ -93,7 +94,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     argv = list(argv)
     use_utf8_output()
     try:
-        return _run(argv)
+        return _run(expanded(argv))
     except KeyboardInterrupt:
         _say("stopped")
         # Shells report a process that Ctrl-C has ended as 128 + SIGINT.

@@ -49,8 +49,9 @@ def parser(part: str | None) -> argparse.ArgumentParser:
 
 def main(argv: list[str]) -> int:
     """Run the benchmark that the first argument names, or else the default benchmark, and return its exit code."""
-    # An option of the deprecated benchmark `interpreted`, such as --nodes=100, selects that benchmark.
-    if argv and argv[0].partition("=")[0] in import_module(FORMER_DEFAULT).FLAGS:
+    # An option of the deprecated benchmark `interpreted`, such as --nodes=100 or its abbreviation, selects that benchmark.
+    first = argv[0].partition("=")[0] if argv else ""
+    if first.strip("-") and any(flag.startswith(first) for flag in import_module(FORMER_DEFAULT).FLAGS):
         argv = ["interpreted", *argv]
     part = argv[0] if argv and argv[0] in PARTS else None
     # Without a name, `part` stays None only for --help, which then describes all benchmarks.
