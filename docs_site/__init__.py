@@ -1,1 +1,3 @@
 """Generates parts of the documentation. `make docs` builds the site, and MkDocs calls the functions in `hooks.py`."""
+
+from docs_site import _compat as _compat  # installs the forwards

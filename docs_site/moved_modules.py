@@ -1,20 +1,28 @@
 """Generates the table of deprecated modules from the forwards that keep them working."""
 
+from collections import defaultdict
+
 import backend
-from docs_site.markup import table
+from docs_site.markup import blocks, table
 from engine import compat
 from engine.core.deprecation import Moved, _is_private
 
 
 def reference() -> str:
-    """Return a table with a row for each module that has moved."""
-    modules = sorted((compat.MODULES | backend.MODULES).items())
-    rows = [(f"`{old}`", _replacement(moved), _renamed(moved)) for old, moved in modules]
-    return table(("deprecated module", "replacement", "renamed names and arguments"), rows)
-
-
-def _replacement(moved: Moved) -> str:
-    return ", ".join(f"`{new}`" for new in moved.modules if not _is_private(new)) or "None that is public"
+    """Return a table of the moved modules that have a public replacement, and a summary of the others by package."""
+    rows, internal = [], defaultdict(list)
+    for old, moved in sorted((compat.MODULES | backend.MODULES).items()):
+        if replacement := ", ".join(f"`{new}`" for new in moved.modules if not _is_private(new)):
+            rows.append((f"`{old}`", replacement, _renamed(moved)))
+        elif not _is_private(old):
+            package, _, name = old.rpartition(".")
+            internal[f"`{package}`"].append(f"`{name}`")
+    summary = [(package, ", ".join(names)) for package, names in sorted(internal.items())]
+    return blocks(
+        table(("deprecated module", "replacement", "renamed names and arguments"), rows),
+        "The following modules can still be imported too, but have no public replacement.",
+        table(("package", "deprecated modules"), summary),
+    )
 
 
 def _renamed(moved: Moved) -> str:

@@ -10,12 +10,10 @@ from html import escape
 from backend.demos import counterexamples, passed_searches
 from backend.demos.counterexamples import Limit
 from backend.demos.passed_searches import PassedSearch
-from docs_site import promise_records
 from docs_site.markup import PROGRAM, blocks, plain, section, table
-from docs_site.promise_records import main, replayed, smallest_run
+from docs_site.promise_records import main, replayed
 from engine.check.counterexample import Counterexample
 from engine.core.declare import ProtocolSpec
-from engine.core.deprecation import keep_constants, renamed_argument
 from engine.core.promises import ASSUMED, MEANINGS, Promise
 from engine.registry import BUILT_IN
 
@@ -65,7 +63,6 @@ def weaknesses() -> str:
     )
 
 
-@renamed_argument("promise", "limit")
 def stored(spec: ProtocolSpec, limit: Limit) -> Counterexample:
     """The stored case, simulated again. Raises LookupError if there is none, or if it does not fail as stored."""
     found = replayed(spec, limit)
@@ -130,15 +127,6 @@ def _run(spec: ProtocolSpec, limit: Limit) -> str:
 def _link(text: str, found: Counterexample) -> str:
     return f'<a href="{PROGRAM}#{found.link()}" title="{escape(found.sentence())}">{text}</a>'
 
-
-keep_constants(
-    __name__,
-    "docs_site.promise_records",
-    WRONG_DELIVERIES=promise_records.WRONG_DELIVERIES,
-    SEARCHED=promise_records.SEARCHED,
-    SHRUNK=promise_records.SHRUNK,
-    search=renamed_argument("promise", "limit")(smallest_run),
-)
 
 if __name__ == "__main__":
     sys.exit(main())

@@ -4,7 +4,7 @@ from inspect import cleandoc
 from types import NoneType
 from typing import get_args, get_origin
 
-from backend.http._released_models import as_model
+from backend._compat.http_models import as_model
 from docs_site.field_table import Links, Model, default, fields, meaning, models
 from docs_site.markup import blocks, plain, table
 from engine.commands.node_command import NodesByRole

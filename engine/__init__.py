@@ -4,11 +4,6 @@ It reads no clock, opens no socket, and draws random numbers only from its own s
 reads networks, plug-ins and the source of protocols, and it writes compiled code and the folders of sweeps.
 """
 
-import sys
-
-from engine.compat import MODULES
-from engine.core.deprecation import MovedModules
+from engine import compat as compat  # installs the forwards
 
 ENGINE_VERSION = "2.4.0"
-
-sys.meta_path.append(MovedModules(MODULES))

@@ -10,7 +10,7 @@ from collections.abc import Callable, Mapping, Sequence
 from functools import cache, partial
 from typing import Any
 
-from spark_batch import shipping, tasks
+from spark_batch import tasks
 from spark_batch._json_lines import reserve_stdout, write_line
 from spark_batch.broadcast import broadcast
 from spark_batch.errors import reason
@@ -19,13 +19,6 @@ from spark_batch.worker_check import check_workers
 
 TASKS_PER_SLOT = 8
 """Short tasks keep all slots busy until the end."""
-
-
-def call_on_spark(
-    session: Session, program: shipping.Program | None, function: str, arguments: Sequence[Any]
-) -> list[Any]:
-    """Call `function` (module:name) on Spark with each dict of keyword arguments, and return the results in order."""
-    return _call(session, partial(tasks.call_task, program=program), function, arguments)
 
 
 def _call(

@@ -11,7 +11,6 @@ from typing import Any
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from engine.core.deprecation import deprecated
 from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps.damage import CHECKSUM_KEY, PLACEHOLDER, matches_checksum, with_checksum
 from engine.sweeps.files import LocalFiles
@@ -105,16 +104,6 @@ def failed_runs(path: Path) -> int | None:
         sys.stderr.write(f"{path} is damaged and will be simulated again\n")
         path.unlink(missing_ok=True)
     return failed
-
-
-def play_chunk(sweep: Sweep, folder: Folder, number: int, first: int, end: int) -> int:
-    """Deprecated: simulate and write the runs of a chunk, unless it exists. Return the number of failed runs."""
-    deprecated("play_chunk", "play_runs and Folder.write_chunk")
-    if (failed := failed_runs(folder.chunk(number))) is not None:
-        return failed
-    table = play_runs(sweep, first, end)
-    write(table, folder.chunk(number))
-    return int(table.schema.metadata[FAILED])
 
 
 def write(table: pa.Table, path: Path) -> None:

@@ -8,12 +8,10 @@ import sys
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-from engine.core.deprecation import deprecated
 from spark_batch.plugins import pack
 from spark_batch.shipping import Program, install, program_for
 
 ROWS_SCHEMA = "chunk long, parquet binary"
-TASK_SCHEMA = "chunk long, runs long, failed long"
 Task = Callable[[Iterator[Any]], Iterator[Any]]
 """A function for mapInArrow."""
 
@@ -62,30 +60,6 @@ def rows_task(document: str, program: Program | None, origin: str = "") -> Calla
         return run
 
     return task
-
-
-def chunk_task(
-    document: str, out: str, chunks: tuple[tuple[int, int, int], ...], program: Program | None
-) -> Task:
-    """Deprecated: as `rows_task`, but workers write the chunks into the folder `out`. Output: TASK_SCHEMA."""
-    deprecated("chunk_task", "rows_task")
-    play = rows_task(document, program)(chunks)
-    run_counts = {number: end - first for number, first, end in chunks}
-
-    def run(batches: Iterator[Any]) -> Iterator[Any]:
-        """Simulate the chunks, write them into the folder, and yield their numbers of runs and failed runs."""
-        for batch in play(batches):
-            # These imports work on another machine only after `play` has installed Ringcast's code.
-            from engine.sweeps import Folder
-            from spark_batch.chunks import count_failed
-
-            number, data = batch["chunk"][0].as_py(), batch["parquet"][0].as_py()
-            Folder(out).write_chunk(number, data)
-            yield batch.from_pydict(
-                {"chunk": [number], "runs": [run_counts[number]], "failed": [count_failed(data)]}
-            )
-
-    return run
 
 
 def warm_up_task(document: str) -> Task:

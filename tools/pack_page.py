@@ -24,6 +24,7 @@ STDLIB = Path("/stdlib")
 LEFT_OUT = (
     "anyio/_backends/_trio", "anyio/pytest_plugin", "backend/cli/", "backend/real/", "backend/research/",
     "backend/_common/", "backend/_server/", "backend/python/",
+    "backend/_compat/cli", "backend/_compat/figures", "backend/_compat/real_records", "backend/_compat/streams",
     "backend/live/real_session", "engine/compiled/", "engine/kernels/",
     "engine/networks/data/bake", "idna", "numpy/__init__.cython", "numpy/_core/include/",
     "numpy/_core/lib/", "numpy/_pyinstaller/", "numpy/conftest", "numpy/ctypeslib/", "numpy/distutils/", "numpy/f2py/",

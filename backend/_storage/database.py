@@ -11,7 +11,6 @@ from pathlib import Path
 from typing import Any
 
 from backend._storage.database_pages import LOST, readable_rows
-from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 
 log = logging.getLogger("ringcast")
@@ -242,8 +241,3 @@ def _fits(values: dict[str, object], column: str, kind: str, is_required: bool, 
     if column not in values:
         return has_default
     return not is_required if values[column] is None else isinstance(values[column], _TYPES.get(kind, ()))
-
-
-keep_constants(
-    __name__, "backend._storage.database_pages, which needs no such limit", MOST_ROWS_SKIPPED=2**20
-)

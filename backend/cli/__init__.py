@@ -23,7 +23,6 @@ from backend.cli.commands import COMMANDS
 from engine import ENGINE_VERSION
 from engine.core.errors import OutsideSubset, PluginError, ScenarioError
 
-SERVE_HELP, BENCH_HELP = COMMANDS["serve"].help, COMMANDS["bench"].help
 WITH_PLUGINS = ("serve", "run", "link", "check", "protocols", "compile", "node", "testbed")
 """The commands that take --plugin. `sweep` does too, but spark_batch parses its arguments."""
 SPARK_COMMANDS = {name: COMMANDS[name].help for name in ("sweep", "cluster")}

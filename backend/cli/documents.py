@@ -7,9 +7,8 @@ from collections.abc import Iterable
 from typing import Any
 
 from backend._common.files import read_file
-from backend._common.input_options import OPTIONS, add_options, by_file, lists_formats
+from backend._common.input_options import add_options, by_file, lists_formats
 from backend.cli.commands import add_command
-from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import text_of
 from engine.documents.limits import MAX_DOCUMENT
@@ -155,11 +154,3 @@ def _schema(args: argparse.Namespace) -> int:
 
     _dump(json_schemas.schema(args.name))
     return 0
-
-
-keep_constants(
-    __name__,
-    "backend._common.input_options",
-    COLUMNS_HELP=OPTIONS["columns"].help,
-    column_names=OPTIONS["columns"].parse,
-)

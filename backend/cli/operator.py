@@ -9,11 +9,10 @@ from typing import Any
 from urllib.parse import quote, urlsplit
 
 from backend._server.data_folder import CERTIFICATE, noted
-from backend.cli.commands import COMMANDS, add_command
+from backend.cli.commands import add_command
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 
-LIST = COMMANDS["list"].help
 TIMEOUT_S = 60
 
 

@@ -24,9 +24,7 @@ from backend._system.memory import available_bytes
 from backend._system.outputs import FILE, is_stream, output_file
 from backend._system.terminal import clear_progress, gigabytes, seconds, show_progress
 from backend.cli.commands import add_command
-from backend.cli.deprecated import Source as ReleasedSource
 from backend.cli.documents import list_formats, print_notes, print_reading
-from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.json_reader import parse_json
@@ -313,6 +311,3 @@ def _play(
     write_trace(run, run.drain())
     clear_progress()
     return run
-
-
-keep_constants(__name__, "backend._common.inputs.Input", Source=ReleasedSource)

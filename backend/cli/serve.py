@@ -8,7 +8,6 @@ from backend import lessons
 from backend._server.data_folder import claimed
 from backend._server.server import listening, make_server, own_url
 from backend.settings import PREFIX, Settings
-from engine.core.deprecation import keep_names
 
 
 def serve(host: str, port: int, https: bool) -> int:
@@ -23,6 +22,3 @@ def serve(host: str, port: int, https: bool) -> int:
         with suppress(KeyboardInterrupt):  # uvicorn raises it again after its clean stop
             server.run(sockets=[sock])
         return 0 if server.started else 1
-
-
-keep_names(__name__, "backend._server.server", "BACKLOG", "GRACE_S", "PORT_TAKEN", "Server", "where")

@@ -16,7 +16,6 @@ from engine.check.case import Case
 from engine.check.counterexample import LEAD_S, Counterexample
 from engine.check.failure import Failure, Kind
 from engine.core.declare import ProtocolSpec
-from engine.core.deprecation import renamed_argument
 from engine.core.promises import Assumption, Promise
 from engine.registry import BUILT_IN
 
@@ -34,7 +33,6 @@ def _all() -> dict[str, dict[str, Any]]:
     return found
 
 
-@renamed_argument("promise", "limit")
 def stored(spec: ProtocolSpec, limit: Limit) -> Counterexample | None:
     """Return the stored run in which a built-in protocol fails this promise or needs this assumption, or None."""
     data = _all().get(f"{spec.name} {limit}")
@@ -49,7 +47,6 @@ def stored(spec: ProtocolSpec, limit: Limit) -> Counterexample | None:
     return Counterexample({"name": spec.name, **params}, Case(**fields), failure)
 
 
-@renamed_argument("promise", "limit")
 def demo(spec: ProtocolSpec, limit: Limit) -> Demo | None:
     """Return the stored counterexample for this promise or assumption as a demo.
 

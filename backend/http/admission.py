@@ -13,7 +13,6 @@ from backend.errors import Problem
 from backend.http.errors import answer
 from backend.http.rate_limits import networks_of
 from backend.live.messages import Bye, Close
-from engine.core.deprecation import keep_constants
 
 RETRY_S = 5
 SESSION_SOCKET = re.compile(r"/ws/[^/]+$")
@@ -75,6 +74,3 @@ async def _close_socket(socket: WebSocket, reason: str) -> None:
         if SESSION_SOCKET.search(socket.scope["path"]):  # the socket of a sweep carries only jobs
             await socket.send_text(Bye(message=reason, code=Close.FULL).model_dump_json())
         await socket.close(Close.FULL, reason)
-
-
-keep_constants(__name__, "backend.live.messages.Close.FULL", TRY_AGAIN_LATER=int(Close.FULL))

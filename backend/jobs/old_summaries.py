@@ -15,7 +15,6 @@ from typing import Any
 
 from backend.jobs.row_statistics import StoredRows
 from engine import ENGINE_VERSION
-from engine.core.deprecation import keep_constants
 from engine.sweeps import Folder, _extension
 from engine.sweeps.metrics import declaration
 from engine.sweeps.problems import Problems
@@ -94,6 +93,3 @@ def current_summary(folder: Folder) -> dict[str, Any] | None:
                 statistics.update(corrections(folder.path).of(point["point"], metric))
     # The defaults supply the fields about failed and warned runs that an older summary lacks.
     return asdict(Problems()) | summary
-
-
-keep_constants(__name__, "Corrections.of", UNJUDGED=("aodv",))

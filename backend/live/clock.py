@@ -6,8 +6,6 @@ from collections import deque
 from collections.abc import Callable
 from typing import TypeVar
 
-from engine.core.deprecation import keep_constants
-
 MAX_LAG_S = 0.25
 """The wall time by which a run may fall behind. The run does not catch up on any longer delay."""
 
@@ -116,6 +114,3 @@ class Slices:
         else:
             # This is an exponential moving average, limited to twice the previous estimate.
             self._rate = min(0.8 * self._rate + 0.2 * rate, 2.0 * self._rate)
-
-
-keep_constants(__name__, "Settings.slice_s", SLICE_S=0.008)

@@ -31,7 +31,6 @@ from backend.live.state_machine import Playback, State, Trigger
 from backend.live.track import Shared, Track
 from backend.live.viewer import Viewer
 from backend.settings import Settings
-from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.registry import plugin_mistake
 from engine.run.run import Run
@@ -442,6 +441,3 @@ class Session(Actor):
     def notice(self) -> None:
         """Reset the idle timer because a request needs the run, so that a replay continues even without viewers."""
         self.playback.left_at = self.clock()
-
-
-keep_constants(__name__, "Settings.frame_s", FRAME_S=0.05)

@@ -26,7 +26,6 @@ from backend.live.start import Start, from_stored, usual_speed
 from backend.live.track import Track
 from backend.live.why import Answers
 from backend.settings import Settings
-from engine.core.deprecation import keep_constants
 from engine.run.run import Run
 from engine.scenario.migrations import as_simulated_by
 from engine.scenario.scenario import Scenario, load_scenario
@@ -304,6 +303,3 @@ class Sessions(SessionHost[Session]):
         await asyncio.gather(*(session.stop(message, Close.RESTARTING) for session in sessions))
         for session in sessions:
             await self.saving.park(session.record, snapshot=time.monotonic() < deadline)
-
-
-keep_constants(__name__, "Settings.stop_s", STOP_S=4.0)

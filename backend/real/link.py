@@ -20,7 +20,6 @@ from cryptography.exceptions import InvalidTag
 from msgspec import DecodeError, Raw, msgpack
 
 from backend.real._queue import BUSY_ITEMS, Backlogs, Queue
-from backend.real._released import keep_released_names
 from backend.real.context import Context, log, printable, put_bounded
 from backend.real.frames import HEADER, OVERHEAD, Cipher, What, decode_body, encode
 
@@ -439,6 +438,3 @@ def _differences(theirs: Settings, ours: Settings) -> str:
     return "; ".join(
         f"it has {x} = {theirs.get(x, default)}, and this node has {ours.get(x, default)}" for x in differing
     )
-
-
-keep_released_names(__name__)

@@ -19,7 +19,6 @@ from backend.real._mqtt_export import Exporter, Receipt
 from backend.real._mqtt_import import Importer
 from backend.real._mqtt_packets import Delivery
 from backend.real._mqtt_retained import RetainedCopies, Verdict
-from backend.real._released import keep_released_names
 from backend.real._retained import warn_of_conflict
 from backend.real._session_memory import Memory
 from backend.real.context import log
@@ -279,6 +278,3 @@ class Bridge:
             text = "the MQTT broker has dropped messages for this node that expired or exceeded its max_queued_messages"
             self._node.context.lose("dropped by the broker", text, self._skipped_ids)
             self._skipped_ids = 0
-
-
-keep_released_names(__name__)

@@ -10,7 +10,6 @@ from math import isfinite
 from typing import Any, Self
 
 from backend.real._inbox import Delivery, Inbox
-from backend.real._released import keep_released_names
 from backend.real._store import KEEP_S
 from backend.real._streams import PERIOD_S, Streams
 from backend.real.context import Context
@@ -275,6 +274,3 @@ def _coordinates(position: Any) -> tuple[float, float]:
 
 def _has_names(params: object) -> bool:
     return isinstance(params, Mapping) and all(isinstance(name, str) for name in params)
-
-
-keep_released_names(__name__)

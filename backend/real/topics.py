@@ -15,7 +15,6 @@ from backend.real._inbox import Message as Message
 from backend.real._parts import Assembler, ends_message, split
 from backend.real._publisher import Ticket
 from backend.real._records import EVERYBODY, Part, Plain, Record, Whole, decode_record, has_application_data
-from backend.real._released import keep_released_names
 from backend.real._retained import CORRECT_S, Retained, Value, warn_of_conflict
 from backend.real._streams import Streams
 from backend.real._topic_checks import LONGEST_TOPIC as LONGEST_TOPIC
@@ -349,6 +348,3 @@ class Topics:
             return Delivery(message._replace(payload=b""), position=delivery.position)
         self.settle(delivery)
         return None
-
-
-keep_released_names(__name__)

@@ -10,7 +10,6 @@ from typing import Any, NamedTuple
 
 from backend.examples import SWEEPS_FOLDER
 from backend.research.tuning import SCENARIO, SYSTEMS, TUNED, routing
-from engine.core.deprecation import keep_constants
 from engine.registry import PROTOCOLS
 from engine.run.batch import varied
 
@@ -184,12 +183,6 @@ def document(file: str) -> Document:
         "timeout_s": 600,
     }
 
-
-keep_constants(
-    __name__,
-    "the scenario's link_selection",
-    LINK_FILTER={"hello_timeout_s": 19.2, "quality_in": 0.7, "quality_out": 0.2},
-)
 
 if __name__ == "__main__":
     for file in SETTINGS:

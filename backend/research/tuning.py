@@ -13,8 +13,6 @@ from typing import Any, NamedTuple
 
 from backend.research.common_scenario import BASE
 from engine.core.declare import Param
-from engine.core.deprecation import keep_constants
-from engine.layers import mpl_params
 from engine.layers.routing import DSDV_PERIOD_S, ROUTE_TABLE_S
 from engine.registry import PROTOCOLS
 from engine.run.batch import varied
@@ -197,10 +195,3 @@ CHOSEN = {
 """What `choose` gives on the tuning seeds. A test compares it with docs/figures/tuning.csv."""
 TUNED = {system: candidates(system)[CHOSEN.get(system, PUBLISHED)] for system in SYSTEMS}
 """By system: the tuned parameters that differ from the defaults."""
-
-keep_constants(
-    __name__,
-    "ProtocolSpec.tuning_candidates",
-    MPL_CONTROL_S=mpl_params.TUNING_CONTROL_S,
-    MPL_REPETITIONS=mpl_params.TUNING_REPETITIONS,
-)

@@ -9,7 +9,7 @@ from typing import Any
 
 from backend.live.why import ANSWERING
 from backend.workbench.answers import Code, Mistake, Output, Printed
-from backend.workbench.printout import MOST_SHOWN, Printout
+from backend.workbench.printout import Printout
 from engine.core.declare import ProtocolSpec, fields
 from engine.core.errors import PluginError
 from engine.core.loop_fusion import fuse
@@ -19,7 +19,6 @@ from engine.plugins.editor_advice import for_editor
 from engine.registry import BUILT_IN
 from engine.run.run import Run
 
-MOST_PRINTED = MOST_SHOWN
 MOST_CHARACTERS = 500
 _versions = count(1)
 

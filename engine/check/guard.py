@@ -298,10 +298,6 @@ class Guard(Port):
         sim.fused = dict.fromkeys(sim.handlers)
 
 
-PluginGuard = Guard
-"""The name in 2.1.0 of the guard for plug-ins."""
-
-
 def _runs_plugin(rule: Rule) -> bool:
     """Whether a rule is a plug-in's code, or one of the rules that call the methods of a protocol's class."""
     return not is_built_in(rule) or rule.__module__.startswith("engine.plain.")

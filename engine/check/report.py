@@ -21,7 +21,6 @@ from engine.check.model import Model
 from engine.check.search import Checker
 from engine.check.task import Task
 from engine.core.declare import ProtocolSpec
-from engine.core.deprecation import keep_names
 from engine.core.promises import TITLES, Promise
 
 S = TypeVar("S")
@@ -442,6 +441,3 @@ def _untested() -> list[PromiseResult]:
         PromiseResult(promise=p, title=TITLES[p], state="not tested", cases=0, deliveries=0, reason="")
         for p in Promise
     ]
-
-
-keep_names(__name__, "engine.compat.sentences", "DECLARE_FIFO", "DECLARE_FIFO_IN_CLASS")

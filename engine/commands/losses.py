@@ -6,14 +6,13 @@ Loss bursts may overlap with each other and with the loss that was set. The high
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import Any, Literal, TypeVar
+from typing import Literal, TypeVar
 
 from pydantic import Field, model_validator
 
 from engine.commands.command import Command, Wording
 from engine.commands.node_registry import NodeRegistry
 from engine.commands.world import Burst, Pair, World, directions
-from engine.core.deprecation import deprecated
 from engine.documents.field_types import Boolean, Duration, Fraction, Link, invalid
 from engine.documents.limits import MAX_TIME_S
 from engine.networks.node_choice import NodeChoice
@@ -128,15 +127,3 @@ def _directed(simulation: World, link: Link, oneway: bool) -> set[Pair]:
     """Return the affected directions of a link, as pairs of node indices."""
     a, b = map(simulation.network.index, link)
     return directions((a, b), oneway)
-
-
-def link_loss(simulation: Any, v: int, w: int) -> Any:
-    """Return the loss probability from node v to node w. This function is deprecated."""
-    deprecated("link_loss()", "simulation.losses.of(v, w)")
-    return simulation.losses.of(v, w)
-
-
-def set_losses(simulation: Any) -> None:
-    """Apply the current loss probabilities to all links. This function is deprecated."""
-    deprecated("set_losses()", "simulation.set_loss(…)")
-    simulation.losses.apply(simulation.sim, simulation.network.links)

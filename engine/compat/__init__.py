@@ -1,13 +1,18 @@
 """This package keeps the API of earlier versions working. See docs/compatibility.md.
 
-`MODULES` maps each module of an earlier version to the current location of its names.
+`MODULES` maps each module that no longer exists to the current location of its names. `_CHANGED` lists what existing
+modules no longer define, with the entries that `_forwards` describes. The adapters in this package are imported on first
+use. `backend`, `spark_batch` and `docs_site` have such tables in their `_compat`.
 """
 
-from engine.core.deprecation import Moved
+from engine.compat._forwards import Entry, constants, decorated, install, names
+from engine.core.deprecation import Moved, keep_old_constants, renamed_argument, takes_old_arguments
 
 _CALLS = "engine.compat.calls"
 _DIAGNOSES = "engine.compat.diagnoses"
+_SENTENCES = "engine.compat.sentences"
 _TABLES = "engine.compat.tables"
+_UNUSED = "engine.compat._unused"
 _EVIDENCE = "engine.networks.formats.tables.evidence"
 _PROGRESS = {"told": "on_progress"}
 _GROUPED = {
@@ -27,8 +32,8 @@ _GROUPED = {
 MODULES = {
     **{
         f"{package.rpartition('.')[0]}.{name}": Moved(f"{package}.{name}")
-        for package, names in _GROUPED.items()
-        for name in names.split()
+        for package, modules in _GROUPED.items()
+        for name in modules.split()
     },
     "engine.api": Moved("engine.run.run"),
     "engine.batch": Moved(
@@ -38,6 +43,9 @@ MODULES = {
     "engine.core.agenda": Moved("engine.core.event_queue", Agenda="engine.core.event_queue:EventQueue"),
     "engine.core.exact": Moved("engine.core.portable_math"),
     "engine.core.fuse": Moved("engine.core.loop_fusion"),
+    "engine.mobility.formats.times": Moved(
+        "engine.networks.formats.times", SECONDS="engine.networks.formats.unit_names:SECONDS"
+    ),
     "engine.networks.formats.edge_list": Moved("engine.networks.formats.tables.links"),
     "engine.networks.formats.positions": Moved("engine.networks.formats.tables.positions"),
     "engine.networks.formats.table": Moved("engine.networks.formats.tables.table"),
@@ -103,3 +111,76 @@ MODULES = {
     "engine.world.workload": Moved("engine.scenario.workload", "engine.networks.node_choice"),
     "engine.world.writers": Moved("engine.networks.formats.registry", keywords={"form": "name"}),
 }
+
+_CHANGED: dict[str, list[Entry]] = {
+    "engine.check.exhaustive.orders": [names(_SENTENCES, "OWN_TIMERS")],
+    "engine.check.guard": [names("engine.check.guard", PluginGuard="Guard")],
+    "engine.check.report": [names(_SENTENCES, "DECLARE_FIFO DECLARE_FIFO_IN_CLASS")],
+    "engine.commands.losses": [
+        names(_UNUSED, "link_loss", instead="simulation.losses.of(v, w)"),
+        names(_UNUSED, "set_losses", instead="simulation.set_loss(…)"),
+    ],
+    "engine.core._medium.medium": [names(_CALLS, "bits_of", instead="engine.core._medium.meter.frame_sizes")],
+    "engine.core.checked_port": [names(_SENTENCES, "ONCE")],
+    "engine.core.declare": [decorated(takes_old_arguments, "Param Layer ProtocolSpec")],
+    "engine.layers.application": [keep_old_constants],
+    "engine.layers.broker_routes": [
+        names(_UNUSED, "WANTS FILTERS", instead="OWN and broker_filters.FILTERS")
+    ],
+    "engine.layers.mpl_sets": [
+        names(
+            "engine.compat.mpl_scans",
+            "bitmap clear_entry find_entry forget_if_expired lowest_entry make_room offers_news summarise",
+            instead="engine.layers.mpl_buffer",
+        )
+    ],
+    "engine.layers.neighbourhood": [names("engine.compat.greedy_links", "narrow", instead="hello")],
+    "engine.layers.on_ring": [keep_old_constants, decorated(takes_old_arguments, "on_the_ring")],
+    "engine.layers.on_tree": [keep_old_constants],
+    _EVIDENCE: [names(_TABLES, "Evidence fits weigh", instead="readings_of")],
+    "engine.networks.formats.tables.positions": [
+        names("engine.networks.formats.coordinates", "is_in_metres")
+    ],
+    "engine.networks.formats.tables.table": [names("engine.networks.formats.tables.header", "MOST_CAPTIONS")],
+    "engine.networks.formats.workbook": [
+        names("engine.networks.formats.workbook_parts", "MOST_PARTS XML_PER_BYTE")
+    ],
+    "engine.plugins.class_hash": [names(_UNUSED, "describe_classes")],
+    "engine.plugins.load": [names("engine.registry", "REPLACEABLE")],
+    "engine.run._measure.delivery_states": [
+        names("engine.run._measure.books", "delivery_counts", instead="engine.run.report.delivery")
+    ],
+    "engine.run._measure.outlook": [names(_UNUSED, "commands_since_correct")],
+    "engine.run._setup.link_selection": [
+        constants("Scenario.mobility.moves, which turns the selection off", MOST_MOBILE=0.25)
+    ],
+    "engine.run._simulation.energy": [
+        names("engine.radios._currents", RECEIVE_MA="CC2420.receive_ma", SEND_MA="CC2420.send_table")
+    ],
+    "engine.run._warnings.weak_links": [
+        constants("engine.run._setup.link_selection", MOST_CUT_OFF=0.25, MOST_TIMEOUTS=0.02),
+        names(_UNUSED, "suited_params"),
+    ],
+    "engine.run.run": [
+        names(
+            "engine.run._setup.setup",
+            "CHANNELS HAS_NUMBA LARGE_NODES NODES_PER_SAMPLE RAREST_SAMPLES WORTH_COMPILING",
+        ),
+        decorated(renamed_argument("snapshot", "saved"), "Run.can_resume Run.resume"),
+    ],
+    "engine.run.why.answer": [
+        names(_DIAGNOSES, "BY_CHANCE LOOK_BACK_S", instead="engine.run.why.answer.why")
+    ],
+    "engine.run.why.case": [names(_UNUSED, "positions_of_receiver")],
+    "engine.run.why.reasons": [
+        names(
+            _DIAGNOSES,
+            "NOTHING_CAME addressed_to_it apart circle flooded lost_to_it no_route not_passed_on publisher_circle "
+            "suppressed",
+            instead="engine.run.why.answer.why",
+        )
+    ],
+    "engine.sweeps.rows": [constants("engine.sweeps.rows.COUNTS", LEFT_OUT=("unfinished", "kept"))],
+}
+
+install(MODULES, _CHANGED)

@@ -1,18 +1,16 @@
-"""Converts protocol declarations of version 1.0.0. Each converter maps that version's arguments to the current arguments.
-
-The built-in layers are declared through this module, so it imports them only where it needs them.
-"""
+"""Converts protocol declarations of version 1.0.0. Each converter maps the old arguments to the current arguments."""
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from pkgutil import resolve_name
 from typing import Any
 
-from engine.core.declare import NONE, Judge, Layer, Message, Param, ProtocolSpec, Role, fields
+from engine.compat._old_forms import IS_OLD
+from engine.compat._old_forms import KINDS as KINDS
+from engine.core.declare import NONE, Judge, Layer, Message, ProtocolSpec, Role, fields
 from engine.layers.truth import parts
 
 Arguments = dict[str, Any]
-KINDS = ("int", "float", "choice", "node")
 ROLES = {
     "root": Role.ROOT,
     "leader": Role.LEADER,
@@ -71,18 +69,6 @@ def _named(names: str, args: Sequence[Any], given: Arguments) -> Arguments:
     return dict(**dict(zip(names.split()[: len(args)], args, strict=True)), **given)
 
 
-def _is_old_param(args: Sequence[Any], given: Arguments) -> bool:
-    """Return whether these arguments of `Param` have the form of version 1.0.0, which included the kind."""
-    # The old order is (name, kind, default, title, help), so it has five leading arguments instead of four.
-    # The second argument alone does not decide: a choice may have the default "node", and a number then follows the help.
-    has_extra_argument = (
-        isinstance(args[4], str)
-        if len(args) > 4
-        else len(args) + len(given.keys() & {"default", "title", "help"}) == 5
-    )
-    return "kind" in given or (has_extra_argument and args[1] in KINDS)
-
-
 def _param(*args: Any, **given: Any) -> Arguments:
     """Convert the version 1.0.0 arguments of `Param`."""
     named = _named("name kind default title help lo hi unit choices symbol", args, given)
@@ -92,27 +78,12 @@ def _param(*args: Any, **given: Any) -> Arguments:
     return {**named, "default": default, "role": ROLES.get(named["name"])}
 
 
-def _is_old_layer(args: Sequence[Any], given: Arguments) -> bool:
-    """Return whether these arguments of `Layer` have the form of version 1.0.0.
-
-    In that version, the judge was a function, and the 8th and 9th positional arguments were the parameters and the gate.
-    """
-    has_params = len(args) > 7 and any(isinstance(x, Param) for x in args[7])
-    has_gate = len(args) > 8 and isinstance(args[8], str)
-    return callable(given.get("judge")) or has_params or has_gate
-
-
 def _layer(*args: Any, **given: Any) -> Arguments:
     """Convert the version 1.0.0 arguments of `Layer`."""
     named = _named("name key title summary state every on params gate facts table judge check", args, given)
     if callable(named.get("judge")):
         named["judge"] = _judge(named["judge"], named["key"])
     return named
-
-
-def _is_old_spec(args: Sequence[Any], given: Arguments) -> bool:
-    """Return whether these arguments of `ProtocolSpec` have the form of version 1.0.0, whose 5th argument was `state`."""
-    return "state" in given or (len(args) > 4 and isinstance(args[4], type))
 
 
 def _spec(*args: Any, **given: Any) -> Arguments:
@@ -178,9 +149,9 @@ def constants(module: Mapping[str, Any]) -> dict[str, Any]:
 
 
 CALLS: dict[str, tuple[Callable[[Sequence[Any], Arguments], bool], Callable[..., Arguments]]] = {
-    "Param": (_is_old_param, _param),
-    "Layer": (_is_old_layer, _layer),
-    "ProtocolSpec": (_is_old_spec, _spec),
-    "on_the_ring": (lambda args, given: any(isinstance(x, Message) for x in args), _on_the_ring),
+    "Param": (IS_OLD["Param"], _param),
+    "Layer": (IS_OLD["Layer"], _layer),
+    "ProtocolSpec": (IS_OLD["ProtocolSpec"], _spec),
+    "on_the_ring": (IS_OLD["on_the_ring"], _on_the_ring),
 }
 """For each constructor or function: a test for the arguments of version 1.0.0, and the converter of such arguments."""

@@ -6,7 +6,6 @@ from typing import Any
 
 from engine.core._wording import SENT_BACK
 from engine.core.contents import Packed, without_hops
-from engine.core.deprecation import keep_names
 from engine.core.errors import ProtocolBug
 from engine.core.port import Port
 from engine.core.simulator_state import SimulatorState
@@ -272,6 +271,3 @@ def _no_message(m: Any) -> ProtocolBug:
     if hasattr(m, "_fields"):
         remedy = f"Give its class a rule in the Layer: on={{{type(m).__name__}: rule}}"
     return ProtocolBug(f"{m!r:.60} is not a message of this protocol", remedy=remedy)
-
-
-keep_names(__name__, "engine.compat.sentences", "ONCE")

@@ -38,7 +38,6 @@ from typing import (
 from engine.core._nodes import DECLARED_NODES, DeclaredNodes
 from engine.core.contents import NodeObjects
 from engine.core.demand import Size
-from engine.core.deprecation import takes_old_arguments
 from engine.core.errors import ProtocolBug
 from engine.core.origin import Origin
 from engine.core.profile import Profile
@@ -322,7 +321,6 @@ class Voids(NamedTuple):
     reason: str
 
 
-@takes_old_arguments
 class Param(NamedTuple):
     """One parameter of a protocol, with the default, range and help text that forms and validation need.
 
@@ -495,7 +493,6 @@ class NoState(NamedTuple):
     """The nodes keep nothing."""
 
 
-@takes_old_arguments
 @dataclass(frozen=True)
 class Layer:
     """One layer of a protocol, with its state and rules. `every` maps a timer to the parameter that holds its period.
@@ -570,7 +567,6 @@ def with_defaults(layers: Sequence[Layer], **defaults: Any) -> tuple[Layer, ...]
     )
 
 
-@takes_old_arguments
 @dataclass(frozen=True)
 class ProtocolSpec:
     """The complete declaration of a protocol: its layers, parameters, requests and promises.

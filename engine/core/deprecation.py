@@ -1,4 +1,4 @@
-"""Forwards deprecated names to their new targets, which `engine.compat` defines and docs/compatibility.md lists.
+"""Forwards deprecated names to their new targets, which the compatibility tables define (see `engine.compat`).
 
 Targets are given by name and imported on first use, because an old name of a low layer may lead to any other layer.
 """
@@ -7,7 +7,7 @@ import sys
 import warnings
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from functools import wraps
+from functools import partial, wraps
 from importlib import import_module
 from importlib.machinery import ModuleSpec
 from inspect import signature
@@ -17,6 +17,7 @@ from typing import Any, TypeVar, cast
 
 T = TypeVar("T", bound=Callable[..., Any])
 DECLARATIONS = "engine.compat.declarations"
+_OLD_FORMS = "engine.compat._old_forms"
 
 
 def deprecated(old: str, new: str, depth: int = 1) -> None:
@@ -37,18 +38,24 @@ class Moved:
     """An import loader for a module that has moved. It exposes the public names of `modules`, and the given `names`.
 
     Each value of `names` has the form "module:name". `keywords` maps old names of function arguments to their new names.
+    With a single module and nothing renamed, the old name is an alias: importing it gives the new module itself.
     """
 
     def __init__(self, *modules: str, keywords: Mapping[str, str] | None = None, **names: str) -> None:
         self.modules, self.keywords, self.names = modules, keywords or {}, names
+        self._is_alias = len(modules) == 1 and not keywords and not names
 
     def create_module(self, spec: ModuleSpec) -> None:
         """Return None, so that Python creates an empty module."""
 
     def exec_module(self, module: ModuleType) -> None:
-        """Warn of the deprecation, and copy the names from their new modules into the old module."""
+        """Warn of the deprecation, and replace the old module with the new module, or copy the names into it."""
         if self.modules:
             deprecated(module.__name__, ", ".join(self.modules))
+        if self._is_alias:
+            # Python's import returns whatever `sys.modules` holds afterwards, and leaves that module's attributes alone.
+            sys.modules[module.__name__] = import_module(self.modules[0])
+            return
         found: dict[str, Any] = {}
         # If several modules define a name, the first module wins. Modules that they merely import are not copied.
         for target in reversed(self.modules):
@@ -139,12 +146,12 @@ def takes_old_arguments(declare: T) -> T:
     @wraps(current)
     def either(*args: Any, **given: Any) -> Any:
         """Call the decorated function. If the arguments have the form of version 1.0.0, warn and convert them first."""
-        is_old, convert = import_module(DECLARATIONS).CALLS[name]
-        if not is_old(args[own:], given):
+        if not import_module(_OLD_FORMS).IS_OLD[name](args[own:], given):
             return current(*args, **given)
         deprecated(
             f"{name} with the arguments of 1.0.0", "the arguments described in docs/declared-protocols.md"
         )
+        _, convert = import_module(DECLARATIONS).CALLS[name]
         return current(*args[:own], **convert(*args[own:], **given))
 
     # A class is patched in place, whereas a function is replaced by the wrapper.
@@ -153,38 +160,49 @@ def takes_old_arguments(declare: T) -> T:
     return declare if own else cast(T, either)
 
 
+class _OldNames:
+    """A module's `__getattr__`, which serves its deprecated names. Other names go to the module's own `__getattr__`."""
+
+    def __init__(self, module: str, own: Callable[[str], Any] | None) -> None:
+        self._module, self._own = module, own
+        self.kept: dict[str, tuple[str, Callable[[], Any]]] = {}
+
+    def __call__(self, name: str) -> Any:
+        if name in self.kept:
+            instead, value = self.kept[name]
+            deprecated(f"{self._module}.{name}", instead)
+            return value()
+        if self._own is None:
+            raise AttributeError(f"module {self._module!r} has no attribute {name!r}")
+        return self._own(name)
+
+
+def _keep(module: str, name: str, instead: str, value: Callable[[], Any]) -> None:
+    """Keep a name readable in a module. Reading it calls `value`, and gives a warning that recommends `instead`."""
+    scope = vars(sys.modules[module])
+    if not isinstance(own := scope.get("__getattr__"), _OldNames):
+        scope["__getattr__"] = _OldNames(module, own)
+    scope["__getattr__"].kept[name] = instead, value
+
+
 def keep_constants(module: str, instead: str, **values: Any) -> None:
     """Keep removed constants readable in a module. Reading one gives a warning that recommends `instead`."""
-
-    def constant(name: str) -> Any:
-        if name not in values:
-            raise AttributeError(f"module {module!r} has no attribute {name!r}")
-        deprecated(f"{module}.{name}", instead)
-        return values[name]
-
-    vars(sys.modules[module])["__getattr__"] = constant
+    for name in values:
+        _keep(module, name, instead, partial(values.get, name))
 
 
 def keep_names(module: str, source: str, *names: str, instead: str = "") -> None:
     """Keep names that have moved to `source` readable in `module`, with a warning that recommends `instead` or `source`."""
-
-    def forward(name: str) -> Any:
-        if name not in names:
-            raise AttributeError(f"module {module!r} has no attribute {name!r}")
-        deprecated(f"{module}.{name}", instead or source)
-        return getattr(import_module(source), name)
-
-    vars(sys.modules[module])["__getattr__"] = forward
+    for name in names:
+        _keep(module, name, instead or source, partial(resolve_name, f"{source}:{name}"))
 
 
 def keep_old_constants(module: str) -> None:
     """Keep the constants MESSAGES and OVERLAYS of version 1.0.0 readable in a layer's module, with a warning."""
-    scope = vars(sys.modules[module])
 
     def constant(name: str) -> Any:
-        if name not in ("MESSAGES", "OVERLAYS"):
-            raise AttributeError(f"module {module!r} has no attribute {name!r}")
-        deprecated(f"{module}.{name}", "Layer.messages, Layer.overlays and ProtocolSpec.requests")
-        return import_module(DECLARATIONS).constants(scope)[name]
+        return import_module(DECLARATIONS).constants(vars(sys.modules[module]))[name]
 
-    scope["__getattr__"] = constant
+    instead = "Layer.messages, Layer.overlays and ProtocolSpec.requests"
+    for name in ("MESSAGES", "OVERLAYS"):
+        _keep(module, name, instead, partial(constant, name))

@@ -4,7 +4,6 @@ from collections.abc import Mapping
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import Column, Int, Message, Param, Period, Role
-from engine.core.deprecation import keep_old_constants
 from engine.core.errors import ScenarioError
 
 
@@ -89,6 +88,3 @@ def check_leases(par: Mapping[str, Any]) -> list[str]:
 def renewed(age: float, lease: float) -> str:
     """Format the age of an entry in seconds for the inspector, and mark it as stale if it exceeds the lease."""
     return f"{max(0.0, age):.1f} s ago" + (", stale" if age > lease else "")
-
-
-keep_old_constants(__name__)

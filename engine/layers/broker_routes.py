@@ -21,7 +21,6 @@ from typing import Annotated, Any, NamedTuple, Protocol
 
 from engine.core.declare import NONE, Input, Int, Judge, Message, Net, Param, Slot
 from engine.core.demand import Demand, Size
-from engine.core.deprecation import keep_constants
 from engine.layers import application
 from engine.layers._slices import end_of_run
 from engine.layers.broker_filters import has_filter, has_same_records, own_in_order, places_of
@@ -305,11 +304,3 @@ def subscriber_table(st: RoutesState, v: int, *more: tuple[str, str, Callable[[i
         "rows": rows,
         "note": "Brokers alone know them." if not is_broker(st, v) else "",
     }
-
-
-keep_constants(
-    __name__,
-    "OWN and broker_filters.FILTERS",
-    WANTS=Input("subscribed channels", 0, "channels"),
-    FILTERS=Int("Channels of a subscriber", 0, "channels"),
-)

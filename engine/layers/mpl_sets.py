@@ -25,7 +25,6 @@ from engine.core.declare import (
     Stopwatch,
     Table,
 )
-from engine.core.deprecation import keep_names
 from engine.layers import trickle
 from engine.layers.subscriptions import Subscriptions
 
@@ -108,12 +107,3 @@ def lacks(summary: Ints, size: int, seed: int, sequence: int) -> bool:
                 return False
             is_listed, is_wanted = True, is_wanted or bit >= 0
     return is_wanted or not is_listed
-
-
-keep_names(
-    __name__,
-    "engine.compat.mpl_scans",
-    *("bitmap", "clear_entry", "find_entry", "forget_if_expired"),
-    *("lowest_entry", "make_room", "offers_news", "summarise"),
-    instead="engine.layers.mpl_buffer",
-)

@@ -35,7 +35,6 @@ from engine.core.declare import (
     Slot,
     Table,
 )
-from engine.core.deprecation import keep_names
 from engine.core.errors import ScenarioError
 from engine.layers.groups import FROZEN, LONG_PATIENCE, OPEN, is_settled
 from engine.layers.link_choice import GROUPED, choose, note_group
@@ -46,8 +45,6 @@ NEVER = -1000.0
 WHOLE = 1000  # the quality of a link over which a hello is heard in every period
 STEP = 8  # the approximate number of periods that the moving average covers
 LATE = 1.15  # own periods within which the next hello comes, if it is not lost: periods jitter by a tenth, radios wait
-
-keep_names(__name__, "engine.compat.greedy_links", "narrow", instead="hello")
 
 
 class Hood(NamedTuple):

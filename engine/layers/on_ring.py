@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 from engine.core.declare import NONE, Layer, Param, ProtocolSpec, Role
-from engine.core.deprecation import keep_old_constants, takes_old_arguments
 from engine.core.profile import Profile
 from engine.core.promises import Assumption, undeclared
 from engine.layers import on_tree
@@ -26,7 +25,6 @@ SHORTCUTS = Param(
 )
 
 
-@takes_old_arguments
 def on_the_ring(
     name: str, layer: Layer, source: str, profile: Profile | None = None, *, needs_fifo: str = ""
 ) -> ProtocolSpec:
@@ -69,6 +67,3 @@ def closest(st: RingState, v: int, p: int, goal: int, length: int) -> tuple[int,
                 if best < d <= limit and (d == 1 or not only_next):
                     slot, farthest, best = j, near[i], d
     return slot, farthest
-
-
-keep_old_constants(__name__)

@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from typing import Any
 
 from engine.core.declare import Param, Role
-from engine.core.deprecation import keep_old_constants
 from engine.layers.neighbourhood import NEIGHBOURHOOD, slots
 from engine.layers.spanning_tree import SPANNING_TREE, TreeState, is_child, is_tree
 
@@ -41,6 +40,3 @@ def branch_table(st: TreeState, v: int, c: int, behind: Sequence[int], note: str
             rows.append((j, w, (w, "yes" if behind[j] >> c & 1 else "no")))
     columns = (("Neighbour", "node"), ("Subscribers behind", ""))
     return {"title": "Branches of the tree", "columns": columns, "rows": rows, "note": note}
-
-
-keep_old_constants(__name__)

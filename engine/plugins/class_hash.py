@@ -8,7 +8,7 @@ import inspect
 import re
 import sys
 from collections import deque
-from collections.abc import Callable, Iterator, Mapping, Sequence, Set
+from collections.abc import Iterator, Mapping, Sequence, Set
 from contextlib import suppress
 from copy import copy
 from dataclasses import fields, is_dataclass
@@ -17,7 +17,6 @@ from functools import cached_property
 from types import CodeType, FunctionType, ModuleType, SimpleNamespace
 from typing import Any, NewType, get_args, get_origin, get_type_hints
 
-from engine.core.contents import NodeObjects
 from engine.core.source import global_names
 from engine.plain import _own_modules
 from engine.plain.own_code import nested_codes
@@ -26,11 +25,6 @@ from engine.plain.sets import in_order
 from engine.plugins._loaded_source import source_of
 
 _WRAPPED = ("__wrapped__", "__func__", "fget", "fset", "func", "args", "keywords")
-
-
-def describe_classes(objects: NodeObjects, is_foreign: Callable[[Any], bool]) -> list[str]:
-    """Return lines of text that change whenever the behaviour of the protocol's classes can change."""
-    return list(_Description(objects.functions, objects.classes).of(objects.classes))
 
 
 class _Annotations:

@@ -11,7 +11,6 @@ from traceback import walk_tb
 from types import ModuleType
 
 from engine.core.declare import ProtocolSpec
-from engine.core.deprecation import keep_names
 from engine.core.errors import PluginError
 from engine.core.origin import Origin
 from engine.layers.routing import routed
@@ -176,6 +175,3 @@ def with_origin(spec: ProtocolSpec, origin: Origin) -> ProtocolSpec:
     check_determinism(spec)
     digest = digest_of(spec, origin.text, modules=origin.modules)
     return replace(routed(completed(spec)), origin=replace(origin, digest=digest))
-
-
-keep_names(__name__, "engine.registry", "REPLACEABLE")

@@ -21,7 +21,6 @@ from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
 from engine.commands.registry import AnyCommand
 from engine.commands.request import Request
-from engine.core.deprecation import keep_constants, renamed_argument
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import COMMAND, Record
 from engine.registry import digest_of, protocol
@@ -45,9 +44,6 @@ CHECK_S = 1.0  # between two checks of tables and depth: fixed times, whatever t
 IDLE_S = 60.0  # how far a step goes at most while no engine event is pending
 BRIEF = 4_000  # records between two calls of `drain`: see `watch`
 T = TypeVar("T")
-
-_MOVED = ("CHANNELS", "HAS_NUMBA", "LARGE_NODES", "NODES_PER_SAMPLE", "RAREST_SAMPLES", "WORTH_COMPILING")
-keep_constants(__name__, "engine.run._setup.setup", **{name: vars(setup)[name] for name in _MOVED})
 
 
 class Progress(NamedTuple):
@@ -464,7 +460,6 @@ class Run(DeprecatedMembers):
             self._trace(self._keep)
 
     @staticmethod
-    @renamed_argument("snapshot", "saved")
     def can_resume(saved: dict[str, Any]) -> bool:
         """Return whether a snapshot is complete, and is from this engine version and the same source of its plug-in."""
         if saved.get("plugin") != digest_of(saved["scenario"]["protocol"]["name"]):
@@ -473,7 +468,6 @@ class Run(DeprecatedMembers):
         return saved.get("engine") == ENGINE_VERSION and "meter" in saved["simulation"]["sim"]
 
     @classmethod
-    @renamed_argument("snapshot", "saved")
     def resume(cls, saved: dict[str, Any], *, trace: str = "publications") -> Run:
         """Create a run that continues from a snapshot."""
         return cls(load_scenario(saved["scenario"]), trace=trace, saved=saved)

@@ -4,14 +4,11 @@ from collections.abc import Mapping
 from typing import Any
 
 from engine import ENGINE_VERSION
-from engine.core.deprecation import keep_constants
 from engine.sweeps._columns import COUNTS as COUNTS
 from engine.sweeps._columns import NUMBERING, axis_columns, result_columns
 from engine.sweeps.axes import RowType
 from engine.sweeps.document import Sweep
 from engine.sweeps.metrics import with_ratios
-
-keep_constants(__name__, "engine.sweeps.rows.COUNTS", LEFT_OUT=("unfinished", "kept"))
 
 
 def row_columns(sweep: Sweep) -> dict[str, RowType]:

@@ -9,7 +9,7 @@ import pytest
 from pydantic import BaseModel, TypeAdapter, ValidationError
 from typing_extensions import is_typeddict
 
-from backend.http._released_models import as_model
+from backend._compat.http_models import as_model
 from engine.run._measure import figure_types, report_types
 from engine.run.code import _types as _code_types
 from engine.run.report import run_report

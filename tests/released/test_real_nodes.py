@@ -7,6 +7,7 @@ import json
 import runpy
 import socket
 import subprocess
+import sys
 from contextlib import ExitStack
 from itertools import count
 from pkgutil import resolve_name
@@ -183,9 +184,15 @@ def test_a_deprecated_real_node_constant_of_version_2_2_0_keeps_its_value_and_wa
         assert resolve_name(f"backend.real.{name}") == value
 
 
-def test_the_deprecated_streams_class_of_2_2_0_still_retransmits_a_lost_record():
+def old_streams(*names):
+    """Return these names of the deprecated module `backend.real.streams`, whose first import warns."""
+    sys.modules.pop("backend.real.streams", None)
     with pytest.deprecated_call():
-        streams, part = (resolve_name(f"backend.real.streams:{name}") for name in ("Streams", "Part"))
+        return [resolve_name(f"backend.real.streams:{name}") for name in names]
+
+
+def test_the_deprecated_streams_class_of_2_2_0_still_retransmits_a_lost_record():
+    streams, part = old_streams("Streams", "Part")
     loop, taken, lost, ends, closing = VirtualLoop(), [], [b"b"], [], []
 
     def send(channel, record):
@@ -212,10 +219,7 @@ def test_the_deprecated_streams_class_of_2_2_0_still_retransmits_a_lost_record()
 
 
 def test_the_deprecated_stream_records_of_2_2_0_keep_their_fields_and_their_encoding():
-    with pytest.deprecated_call():
-        part, kept, outgoing = (
-            resolve_name(f"backend.real.streams:{x}") for x in ("Part", "Kept", "Outgoing")
-        )
+    part, kept, outgoing = old_streams("Part", "Kept", "Outgoing")
     released = msgpack.encode([1, 7, 0, 2, None, [1.0, 2.0, 3.0], "a", True])
     closing = part(7, 0, 2, None, (1.0, 2.0, 3.0), "a", is_closing=True)
     assert msgpack.decode(released, type=part) == closing

@@ -61,7 +61,9 @@ def test_the_deprecated_chunk_task_still_writes_its_chunks(session, tmp_path):
     out = folder(tmp_path, SWEEP)
     with pytest.warns(DeprecationWarning, match="rows_task"):
         task = tasks.chunk_task(json.dumps(SWEEP.plain), str(tmp_path), ((0, 0, 7),), None)
-    counts = session.spark.range(0, 1, 1, 1).mapInArrow(task, tasks.TASK_SCHEMA).collect()
+    with pytest.warns(DeprecationWarning, match="ROWS_SCHEMA"):
+        schema = tasks.TASK_SCHEMA
+    counts = session.spark.range(0, 1, 1, 1).mapInArrow(task, schema).collect()
     assert [tuple(row) for row in counts] == [(0, 7, 0)]
     assert rows(out) == plain_loop(SWEEP)
 

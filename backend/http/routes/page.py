@@ -13,7 +13,7 @@ from fastapi.responses import HTMLResponse, RedirectResponse, Response
 from backend._export.static_page import docs, publish, with_values
 from backend._storage.store import Store
 from backend.errors import Refusal
-from backend.http import preview, static_files
+from backend.http import preview
 from backend.http.bodies import FragmentBody
 from backend.http.guard import WASM, policy
 from backend.http.policy import Cost, Router, Where
@@ -21,7 +21,6 @@ from backend.http.root_path import with_root_path
 from backend.http.services import Server, State
 from backend.http.static_files import accepts_gzip, compress, in_chunks
 from backend.settings import Settings
-from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.scenario import share_link
 from engine.scenario.share_link import Shared
@@ -267,6 +266,3 @@ async def _file(
     never_changes = target.is_relative_to(folder / immutable)
     headers = {"Cache-Control": "public, max-age=31536000, immutable" if never_changes else "no-cache"}
     return await server.files.response(request, target, headers, root_path)
-
-
-keep_constants(__name__, "backend.http.static_files", MEDIA_TYPES=static_files.MEDIA_TYPES)

@@ -10,7 +10,6 @@ from collections.abc import Iterator
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import GAP_S, HASH, SPINE, Case, lattice, messages, play
 from backend.research.figures.result import Verdict, agreement_over
-from engine.core.deprecation import keep_constants
 from engine.core.rng import Stream
 from engine.layers.zone_state import HANDOVER, needs_handover
 
@@ -138,5 +137,3 @@ measure = Curves(
     metric="messages",
     unit="subscription messages",
 ).measure
-
-keep_constants(__name__, "the data in hash-8.csv", RESUBSCRIPTION={"hash": 1, "spine": 2})

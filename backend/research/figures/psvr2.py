@@ -27,7 +27,6 @@ from backend.research.figures.radio_runs import (
 from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell, finding
 from backend.research.plots import GREY, style_axes
 from backend.research.tuning import QUIET_TREE, candidates
-from engine.core.deprecation import keep_names
 from engine.networks.network import Network, central_node
 from engine.registry import protocol
 from engine.run.batch import varied
@@ -275,8 +274,3 @@ def _panel(axes: Axes, cells: list[Cell], metric: str, scale: float) -> None:
             points = line(cells, title + suffix, metric)
             plot_line(axes, points, scale, colour, dashes, None if suffix else title)
     style_axes(axes)
-
-
-keep_names(
-    __name__, "backend.research.figures._released", "SHENS", "NO_FLOODS", instead="PROTOCOLS and VARIANTS"
-)

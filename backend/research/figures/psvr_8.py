@@ -16,7 +16,6 @@ from backend.research.figures import psvr_8_claims as claims
 from backend.research.figures.psvr_8_plot import draw
 from backend.research.figures.radio_runs import SETTLED, connected_networks, delivery_columns, network_of
 from backend.research.figures.result import FigureResult, cell
-from engine.core.deprecation import keep_names
 from engine.networks.network import Network, central_node, hops_from
 from engine.radios.propagation import LEAST_QUALITY
 from engine.run.batch import varied
@@ -163,11 +162,3 @@ def _samples(columns: dict[str, list[Any]]) -> dict[str, list[float]]:
         if f"wrong.{layer}" in columns:
             samples[f"wrong_{layer}"] = columns[f"wrong.{layer}"]
     return samples
-
-
-keep_names(
-    __name__, "backend.research.figures._released",
-    "line", "means", "plot_line", "CLOSE", "FADING", "IEEE", "LAYERS", "ON_STANDARD", "PAIRS", "PATIENT", "PSVR_2",
-    "SHEN", "STYLES",
-    instead="SETTINGS, or the modules by_density and psvr_8_claims",
-)  # fmt: skip

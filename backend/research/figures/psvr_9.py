@@ -22,7 +22,6 @@ from backend.research.figures.result import (
 )
 from backend.research.figures.routes import COLOURS, NODES, WAYS, hops_by_degree, share
 from backend.research.plots import GREY, style_axes
-from engine.core.deprecation import keep_names
 
 DEGREES = (8, 16, 30)
 NETWORKS = {"quick": 150, "full": 1000}
@@ -226,6 +225,3 @@ def _panel(axes: Axes, cells: list[Cell]) -> None:
     ticks = range(1, LONGEST + 1, 3)
     axes.set_xticks(ticks, [f"{h}+" if h == LONGEST else str(h) for h in ticks])
     style_axes(axes)
-
-
-keep_names(__name__, "backend.research.figures._released", "NOMINAL", instead="DEGREES")

@@ -5,7 +5,6 @@ from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
 from backend.research.figures.parallel import play_runs
-from backend.research.figures.result import Cell, cell
 from engine.networks.network import Network, components
 from engine.run.batch import varied
 from engine.scenario.scenario import load_scenario
@@ -19,9 +18,6 @@ SETTLED = {
     "beacon_s": 2.0,
 }
 """Parameters of the lower layers in all of these runs: a link is used once its quality is good, and given up late."""
-
-
-SmallSampleCell, small_cell = Cell, cell  # released names
 
 
 def network_of(document: Mapping[str, Any]) -> Network:

@@ -12,21 +12,18 @@ from typing import TYPE_CHECKING, Any, Literal
 
 from backend.research.plots import save
 from engine import ENGINE_VERSION
-from engine.core.deprecation import keep_names
 from engine.run._measure.percentiles import percentile
 from engine.sweeps._statistics import interval
-from engine.sweeps.student_t import NORMAL, half_width
+from engine.sweeps.student_t import half_width
 
 if TYPE_CHECKING:
     from matplotlib.figure import Figure
 
 QUANTILES = (0.05, 0.25, 0.5, 0.75, 0.95)
-NORMAL_95 = NORMAL  # a released name
 UNDETERMINED = "undetermined"
 """The verdict on a claim whose truth depends on a setting that the paper leaves open."""
 OPEN = "The cause is open."
 """The cause of a difference that no run or calculation explains."""
-keep_names(__name__, "engine.compat.calls", "quantile", instead="numpy.quantile")
 
 
 @dataclass(frozen=True)

@@ -16,7 +16,6 @@ from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import GAP_S
 from backend.research.figures.result import Verdict, agreement_over
 from backend.research.figures.scattered import SCATTERED, SIDE_M, several
-from engine.core.deprecation import keep_names
 from engine.core.rng import Stream
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -169,5 +168,3 @@ measure = Curves(
     metric="ratio",
     unit="share of subscribers that receive a publication",
 ).measure
-
-keep_names(__name__, "backend.research.figures._released", "Outcome", "outcome", instead="delivered")

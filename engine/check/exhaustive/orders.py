@@ -10,7 +10,6 @@ from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Scrip
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
 from engine.core._wording import DECLARED
-from engine.core.deprecation import keep_names
 from engine.core.promises import Promise
 
 MOST_CASES = 600
@@ -213,6 +212,3 @@ def _delay_each(referee: Referee, script: Script, case: Case, begin: float) -> I
             nth = sum(other[2:5] == copy[2:5] for other in copies[: position + 1])
             delay = {"t": t, "do": "delay-message", **bench.about(copy, nth), "by_s": by_s}
             yield from referee.examine(setting.tested(extended(case, [delay]), script.contents))
-
-
-keep_names(__name__, "engine.compat.sentences", "OWN_TIMERS")

@@ -34,7 +34,6 @@ from engine.core._medium.transmissions import (
     search_all,
 )
 from engine.core.declare import NONE
-from engine.core.deprecation import keep_names
 from engine.core.portable_math import exp
 from engine.core.trace import BUSY, COLLISION, FADING, TOO_LONG
 
@@ -463,6 +462,3 @@ def scheduler_delay_s(net: Any, v: int, e: int, t: float) -> float:
     # STALE: there is no fading, so `link_period` is reused as a flag that alternates between 1 and 0 with each frame.
     net.link_period[e] = 1 - max(0, net.link_period[e])
     return longest if net.link_period[e] == 1 else shortest
-
-
-keep_names(__name__, "engine.compat.calls", "bits_of", instead="engine.core._medium.meter.frame_sizes")

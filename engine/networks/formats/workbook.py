@@ -7,11 +7,9 @@ import io
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 
-from engine.core.deprecation import keep_constants
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.networks.formats import cells as cell_texts
-from engine.networks.formats import workbook_parts
 from engine.networks.formats.cells import TOTAL
 from engine.networks.formats.titles import columns_of
 from engine.networks.formats.workbook_parts import WAY_OUT, Parts
@@ -183,11 +181,3 @@ def _unusable_cell(
                     problem = f"a {NO_VALUE[1:]}"
                 return ScenarioError(f"{where}, row {number}", f"column {column + 1}", allowed, problem)
     return None
-
-
-keep_constants(
-    __name__,
-    "engine.networks.formats.workbook_parts",
-    MOST_PARTS=workbook_parts.MOST_PARTS,
-    XML_PER_BYTE=workbook_parts.XML_PER_BYTE,
-)

@@ -11,13 +11,10 @@ publication counts as on its way until it has been quiet for longer than the pro
 from collections.abc import Sequence
 from enum import StrEnum
 
-from engine.core.deprecation import keep_names
 from engine.registry import is_built_in
 from engine.run._records.deliveries import Publication
 from engine.run._simulation.copies import ANYBODY, Copies
 from engine.run.state import RunState
-
-keep_names(__name__, "engine.run._measure.books", "delivery_counts", instead="engine.run.report.delivery")
 
 _NOWHERE = Copies()
 

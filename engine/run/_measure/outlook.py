@@ -104,15 +104,6 @@ def weaknesses(run: RunState) -> dict[Promise, str]:
     return {**voided, **run.protocol.promised.weaknesses}
 
 
-def commands_since_correct(run: RunState, until: float) -> list[Command]:
-    """The commands up to `until` that came after the last time that all layers were correct for a whole round.
-
-    A shorter time does not count, because a fault may take a moment to show. The latest fault is always among them.
-    """
-    begin, end = _since_correct(run, until)
-    return run.disturbances()[begin:end]
-
-
 def _decisive_commands(run: RunState, until: float) -> list[Command]:
     """Return the commands since the run was last legitimate, up to time `until`, without redundant link changes.
 

@@ -25,7 +25,6 @@ from statistics import fmean
 from typing import Any, TypeAlias
 
 from engine.core.declare import ProtocolSpec, Role
-from engine.core.deprecation import keep_constants
 from engine.networks.network import Network
 from engine.radios.measured import Measured
 from engine.radios.radio import Radio
@@ -49,8 +48,6 @@ STEPS = 20  # a threshold is a multiple of 1 / STEPS
 Link: TypeAlias = tuple[int, int]
 History: TypeAlias = list[tuple[float, float]]
 """(time, ratio) for each change of a link."""
-
-keep_constants(__name__, "Scenario.mobility.moves, which turns the selection off", MOST_MOBILE=0.25)
 
 
 def selected_params(

@@ -9,7 +9,6 @@ from engine.radios.radio import Radio
 from engine.run._simulation.simulation import Simulation
 
 SUPPLY_V = 3.3
-RECEIVE_MA, SEND_MA = CC2420.receive_ma, CC2420.send_table
 
 
 class RadioUse(NamedTuple):

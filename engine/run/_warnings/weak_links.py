@@ -1,14 +1,12 @@
 """Builds the notes and warnings about weak links: what link selection chose, and which deliveries it prevents."""
 
 from dataclasses import replace
-from math import ceil, inf, log
+from math import ceil, log
 
 from engine.commands.publish import Publish
-from engine.core.declare import ProtocolSpec, Role
-from engine.core.deprecation import keep_constants
+from engine.core.declare import Role
 from engine.layers.neighbourhood import STEP
 from engine.networks.network import Network
-from engine.radios.radio import ProtocolHints
 from engine.run._setup.link_selection import (
     HOPELESS,
     STEPS,
@@ -26,25 +24,6 @@ USABLE = 0.5
 """A link that a radio makes from positions counts if it delivers this share of frames."""
 ROUTES_FACTOR = 2.5
 """Imperfect links take longer to be accepted than perfect links, and then routes form and subscriptions spread."""
-
-keep_constants(__name__, "engine.run._setup.link_selection", MOST_CUT_OFF=0.25, MOST_TIMEOUTS=0.02)
-
-
-def suited_params(spec: ProtocolSpec, hints: ProtocolHints) -> dict[str, float]:
-    """Return the protocol parameters whose defaults do not suit a radio model, with the values that its `hints` suggest.
-
-    A hint gives a value directly, or a factor for periods and timeouts.
-    """
-    suited = {}
-    for p in spec.all_params():
-        value = hints.values.get(p.role) if p.role else None
-        if value is None and p.unit == "s" and p.kind == "float" and p.default not in (None, inf, -inf):
-            # A duration without a hinted value is scaled, rounded to six digits, and kept within the parameter's bounds.
-            factor = hints.timeout_factor if p.role is Role.TIMEOUT else hints.period_factor
-            value = min(p.hi, max(p.lo, float(f"{p.default * factor:.6g}")))
-        if value is not None and value != p.default:
-            suited[p.name] = value
-    return suited
 
 
 def usable(made: Setup, quality_in: float | None = None) -> Network:

@@ -15,7 +15,6 @@ from math import nextafter
 
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
-from engine.core.deprecation import keep_names
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import Record
 from engine.run._measure.delivery_states import DeliveryState, is_final, pending
@@ -40,10 +39,6 @@ from engine.run.why.table_watch import Look, TableWatch
 SETTLE_S = 0.1
 MOST_EVENTS = 300_000
 """The largest number of engine events that a replay simulates. Later events are not reported."""
-
-keep_names(
-    __name__, "engine.compat.diagnoses", "BY_CHANCE", "LOOK_BACK_S", instead="engine.run.why.answer.why"
-)
 
 
 @dataclass

@@ -114,12 +114,6 @@ def decided_by(case: Case, hop: Hop) -> tuple[Look, int] | None:
     return (snapshot, matching_keys[0]) if len(matching_keys) == 1 else None
 
 
-def positions_of_receiver(case: Case, hop: Hop) -> list[int]:
-    """Return the ring positions that the hop's receiver had after it handled the message."""
-    look = case.looks.get((hop.seq, hop.to))
-    return [] if look is None else look.positions
-
-
 def lost(case: Case, v: int, k: int, entry: tuple[Look, int] | None = None) -> Reason:
     """Return the explanation that subscriber v missed the publication because hop k was lost."""
     hop = case.story.hops[k]

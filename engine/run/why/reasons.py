@@ -8,7 +8,6 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from engine.core.declare import NONE
-from engine.core.deprecation import keep_names
 from engine.run._measure.delivery_states import DeliveryState
 from engine.run.why.case import Case, Reason, addressee, lost
 from engine.run.why.departures import Departure
@@ -16,14 +15,6 @@ from engine.run.why.node_names import capitalised
 from engine.run.why.story import PASSED_ON, Hop
 
 Rule = Callable[[Case, int], Reason | None]
-
-keep_names(
-    __name__,
-    "engine.compat.diagnoses",
-    *("NOTHING_CAME", "addressed_to_it", "apart", "circle", "flooded", "lost_to_it", "no_route"),
-    *("not_passed_on", "publisher_circle", "suppressed"),
-    instead="engine.run.why.answer.why",
-)
 
 
 def reason(case: Case, v: int) -> Reason:

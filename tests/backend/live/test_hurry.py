@@ -5,10 +5,10 @@ from typing import Any
 import pytest
 
 from backend.live.hurry import Hurry, hurrying_speed
+from engine.compat._unused import suited_params
 from engine.radios.registry import load_radio
 from engine.registry import BUILT_IN, protocol
 from engine.run._measure.link_measurement import measured_at
-from engine.run._warnings.weak_links import suited_params
 from engine.run.run import Run
 from engine.scenario import share_link
 from engine.scenario.scenario import load_scenario

@@ -5,7 +5,7 @@ from typing import Any, Literal
 import pytest
 
 from engine.commands.command import Command
-from engine.commands.losses import SetLoss, link_loss, set_losses
+from engine.commands.losses import SetLoss
 from engine.core.errors import ScenarioError
 from engine.run import views
 from engine.run.report import run_report
@@ -351,7 +351,8 @@ def test_the_deprecated_loss_functions_give_the_same_run_as_set_loss():
         own.simulation.base_loss = 0.4
     assert warned[0].filename == __file__
     with pytest.deprecated_call():
-        set_losses(own.simulation)
+        from engine.commands.losses import link_loss, set_losses
+    set_losses(own.simulation)
     for run in (own, ours):
         run.advance(10)
     with pytest.deprecated_call():

@@ -4,7 +4,6 @@ import re
 from collections import Counter
 from collections.abc import Iterable
 
-from engine.core.deprecation import keep_names
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import FAILED, MOMENT, is_name, number_in, quantity_in
 from engine.networks.formats.parsed_table import DATA, Table
@@ -26,7 +25,6 @@ _KEYWORD = re.compile(
 _REMARK = re.compile(
     r"(?i)^(links|edges|rows|notes?|source|date|version|author)\b|ed (by|on)\b|: |©|( \S+){3}"
 )
-keep_names(__name__, "engine.compat.tables", "Evidence", "fits", "weigh", instead="readings_of")
 
 
 def first_end(table: Table) -> int:

@@ -7,7 +7,6 @@ Such a table has no links, so the reader suggests a radio range.
 from dataclasses import replace
 from itertools import chain
 
-from engine.core.deprecation import keep_names
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import as_cell, degrees_in, listed_in
 from engine.networks.formats.choice import Fit, Reading
@@ -27,7 +26,6 @@ from engine.networks.formats.tables.table import table_of
 from engine.networks.network import Network
 
 NO_IDS = "no column of ids: the nodes count from 0"
-keep_names(__name__, "engine.networks.formats.coordinates", "is_in_metres")
 
 
 def untitled_columns(table: Table) -> tuple[str, ...] | None:

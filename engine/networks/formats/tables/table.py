@@ -4,7 +4,6 @@ import re
 from dataclasses import replace
 from itertools import pairwise
 
-from engine.core.deprecation import keep_names
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import number_in
 from engine.networks.formats.choice import SeveralTables
@@ -21,8 +20,6 @@ from engine.networks.formats.tables._extra_rows import (
 from engine.networks.formats.tables.header import first_header, header_in, joined, later_headers, levels_of
 from engine.networks.formats.tables.rows import OUR_EDGE_LIST, rows_in
 from engine.networks.formats.titles import columns_of
-
-keep_names(__name__, "engine.networks.formats.tables.header", "MOST_CAPTIONS")
 
 
 def table_of(content: Content) -> Table:

@@ -1,17 +1,25 @@
-"""Keeps the names of this module in Ringcast 2.2.0 working. `_streams` implements the streams."""
+"""Keeps the module `backend.real.streams` of Ringcast 2.2.0 working. `backend.real._streams` implements the streams."""
 
 from collections.abc import Callable
 from typing import Any, cast
 
 from msgspec import defstruct, structs
 
-from backend.real import _publisher, _records, _released, _store, _streams, _subscriber
+from backend._compat.real_records import Incoming as Incoming
+from backend._compat.real_records import Kept as Kept
+from backend._compat.real_records import Outgoing as Outgoing
+from backend.real import _publisher, _records, _store, _streams, _subscriber
 from backend.real._inbox import Position
 from backend.real.context import Context
 from backend.real.link import Link
-from engine.core.deprecation import keep_constants
 
-_Part = defstruct(
+KEEP_S, PERIOD_S = _store.KEEP_S, _streams.PERIOD_S
+MOST_KEPT, IDLE_PERIOD_S = _publisher.OLD_WINDOW, _publisher.IDLE_PERIOD_S
+ASKED_AT_ONCE, MOST_STREAMS = _subscriber.ASKED_AT_ONCE, _subscriber.MOST_STREAMS
+EVERYBODY, Ask, Skip = _records.EVERYBODY, _records.Ask, _records.Skip
+Number, Origin, Seconds = _records.Number, _records.Origin, _records.Seconds
+
+Part = defstruct(
     "Part",
     [
         ("is_closing" if x.name == "wants_answer" else x.name, x.type, x.default)
@@ -38,7 +46,7 @@ class _BusyLink:
         return self._is_busy()
 
 
-class _Streams(_streams.Streams):
+class Streams(_streams.Streams):
     """The streams of one node. `send(channel, record)` publishes; `take(origin, channel, data)` gets parts in order."""
 
     def __init__(
@@ -57,7 +65,7 @@ class _Streams(_streams.Streams):
             return True
 
         def send_released(channel: int, record: Any) -> None:
-            send(channel, _Part(*structs.astuple(record)) if isinstance(record, _records.Part) else record)
+            send(channel, Part(*structs.astuple(record)) if isinstance(record, _records.Part) else record)
 
         link = cast(Link, _BusyLink(name, is_busy))
         super().__init__(context, origin, link, send=send_released, take=take_part, has_room=has_room)
@@ -65,7 +73,7 @@ class _Streams(_streams.Streams):
     def receive(self, channel: int, record: Any) -> None:
         """Handle a record that another node has sent."""
         super().receive(
-            channel, _records.Part(*structs.astuple(record)) if isinstance(record, _Part) else record
+            channel, _records.Part(*structs.astuple(record)) if isinstance(record, Part) else record
         )
 
     def subscribe(self, channel: int, on: bool) -> None:
@@ -81,21 +89,3 @@ class _Streams(_streams.Streams):
     def kept(self) -> int:
         """The number of stored parts."""
         return sum(len(stream.kept) for stream in self.publisher.store.streams.values())
-
-
-keep_constants(
-    __name__,
-    "ringcast.Node",
-    Streams=_Streams,
-    Part=_Part,
-    Kept=_released.Kept,
-    Outgoing=_released.Outgoing,
-    Incoming=_released.Incoming,
-    KEEP_S=_store.KEEP_S,
-    MOST_KEPT=_publisher.OLD_WINDOW,
-    PERIOD_S=_streams.PERIOD_S,
-    IDLE_PERIOD_S=_publisher.IDLE_PERIOD_S,
-    ASKED_AT_ONCE=_subscriber.ASKED_AT_ONCE,
-    MOST_STREAMS=_subscriber.MOST_STREAMS,
-    **{name: getattr(_records, name) for name in ("EVERYBODY", "Number", "Origin", "Seconds", "Ask", "Skip")},
-)

@@ -1,11 +1,16 @@
-"""Keeps the network-reading API of version 2.1.0 working. `backend._common.inputs` has replaced it."""
+"""Keeps old names of the command line: help texts, and the network-reading API that `backend._common.inputs` replaced."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from backend._common.input_options import OPTIONS
 from backend._common.inputs import Input, load_network
+from backend.cli.commands import COMMANDS
 from engine.mobility.trace import Trace
 from engine.networks.topology import Topology
+
+BENCH_HELP, LIST, SERVE_HELP = (COMMANDS[name].help for name in ("bench", "list", "serve"))
+COLUMNS_HELP, column_names = OPTIONS["columns"].help, OPTIONS["columns"].parse
 
 
 class Source(NamedTuple):

@@ -1,6 +1,6 @@
 """Derives pydantic models from the engine's typed dictionaries, for programs that import the models of version 2.2.0.
 
-`backend.MODULES` forwards the modules that declared these models to this module.
+`MODULES` forwards the modules that declared these models to this module.
 """
 
 from functools import cache, reduce

@@ -1,0 +1,110 @@
+"""Installs a compatibility table, and defines the entries that keep old names in modules that still exist.
+
+An entry is a function that takes a module's name. An import hook calls it as soon as that module has been executed, so
+the module's own source needs no trace of its old names.
+"""
+
+import sys
+from collections.abc import Callable, Mapping, Sequence
+from functools import partial, reduce
+from importlib import import_module
+from importlib.machinery import ModuleSpec
+from pkgutil import resolve_name
+from types import ModuleType
+from typing import Any, cast
+
+from engine.core.deprecation import Moved, MovedModules, _keep, keep_constants, keep_names
+
+Entry = Callable[[str], None]
+
+
+def names(source: str, same: str = "", /, *, instead: str = "", **renamed: str) -> Entry:
+    """Return an entry for names that are now in the module `source`. The warning recommends `instead` or the new place.
+
+    `same` lists the unchanged names, separated by spaces. `renamed` maps the other old names to their new names.
+    """
+
+    def entry(module: str) -> None:
+        keep_names(module, source, *same.split(), instead=instead)
+        for old, new in renamed.items():
+            _keep(module, old, instead or f"{source}.{new}", partial(resolve_name, f"{source}:{new}"))
+
+    return entry
+
+
+def constants(instead: str, /, **values: Any) -> Entry:
+    """Return an entry for removed constants with literal values. The warning recommends `instead`."""
+    return lambda module: keep_constants(module, instead, **values)
+
+
+def decorated(decorator: Callable[[Any], Any], paths: str) -> Entry:
+    """Return an entry that applies a decorator for old arguments to functions, classes or methods.
+
+    `paths` lists their names, such as `Run.resume`, separated by spaces.
+    """
+
+    def entry(module: str) -> None:
+        for path in paths.split():
+            *classes, name = path.split(".")
+            owner = reduce(getattr, classes, sys.modules[module])
+            found = vars(owner)[name]
+            if isinstance(found, staticmethod | classmethod):
+                setattr(owner, name, type(found)(decorator(found.__func__)))
+            else:
+                setattr(owner, name, decorator(found))
+
+    return entry
+
+
+def install(moved: Mapping[str, Moved], changed: Mapping[str, Sequence[Entry]]) -> None:
+    """Make the `moved` modules importable, and apply the entries of each `changed` module when it is imported."""
+    entries = {module: list(its_entries) for module, its_entries in changed.items()}
+    # Programs reach a module as an attribute of its package without importing it, if Ringcast has imported it.
+    for old, new in moved.items():
+        if new._is_alias:
+            package, _, name = old.rpartition(".")
+            value = partial(import_module, new.modules[0])
+            entries.setdefault(package, []).append(
+                partial(_keep, name=name, instead=new.modules[0], value=value)
+            )
+    # A real package takes precedence over a stand-in, so the finder of moved modules comes last.
+    sys.meta_path[:] = [_Finder(entries), *sys.meta_path, MovedModules(moved)]
+    for module in entries.keys() & sys.modules.keys():
+        for entry in entries[module]:
+            entry(module)
+
+
+class _Finder:
+    """An entry of `sys.meta_path` that lets the following finders find a listed module, and wraps its loader."""
+
+    def __init__(self, entries: Mapping[str, Sequence[Entry]]) -> None:
+        self._entries = entries
+
+    def find_spec(
+        self, name: str, path: Sequence[str] | None = None, target: ModuleType | None = None
+    ) -> ModuleSpec | None:
+        if name not in self._entries:
+            return None
+        for finder in sys.meta_path[sys.meta_path.index(self) + 1 :]:
+            if spec := finder.find_spec(name, path, target):
+                if spec.loader:  # a folder without `__init__.py` has no loader
+                    spec.loader = cast(Any, _Loader(spec, self._entries[name]))
+                return spec
+        return None
+
+
+class _Loader:
+    """Stands in for a module's loader until the module is executed, and then applies the module's entries."""
+
+    def __init__(self, spec: ModuleSpec, entries: Sequence[Entry]) -> None:
+        self._spec, self._entries = spec, entries
+        self._loader: Any = spec.loader
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._loader, name)
+
+    def exec_module(self, module: ModuleType) -> None:
+        module.__loader__ = self._spec.loader = self._loader
+        self._loader.exec_module(module)
+        for entry in self._entries:
+            entry(self._spec.name)

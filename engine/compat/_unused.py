@@ -1,0 +1,65 @@
+"""Keeps released functions and constants that Ringcast itself no longer uses."""
+
+from collections.abc import Callable
+from math import inf
+from typing import Any
+
+from engine.commands.command import Command
+from engine.core.contents import NodeObjects
+from engine.core.declare import Input, Int, ProtocolSpec, Role
+from engine.plugins.class_hash import _Description
+from engine.radios.radio import ProtocolHints
+from engine.run._measure.outlook import _since_correct
+from engine.run.state import RunState
+from engine.run.why.case import Case
+from engine.run.why.story import Hop
+
+WANTS = Input("subscribed channels", 0, "channels")
+FILTERS = Int("Channels of a subscriber", 0, "channels")
+
+
+def link_loss(simulation: Any, v: int, w: int) -> Any:
+    """Return the loss probability from node v to node w."""
+    return simulation.losses.of(v, w)
+
+
+def set_losses(simulation: Any) -> None:
+    """Apply the current loss probabilities to all links."""
+    simulation.losses.apply(simulation.sim, simulation.network.links)
+
+
+def describe_classes(objects: NodeObjects, is_foreign: Callable[[Any], bool]) -> list[str]:
+    """Return lines of text that change whenever the behaviour of the protocol's classes can change."""
+    return list(_Description(objects.functions, objects.classes).of(objects.classes))
+
+
+def commands_since_correct(run: RunState, until: float) -> list[Command]:
+    """The commands up to `until` that came after the last time that all layers were correct for a whole round.
+
+    A shorter time does not count, because a fault may take a moment to show. The latest fault is always among them.
+    """
+    begin, end = _since_correct(run, until)
+    return run.disturbances()[begin:end]
+
+
+def suited_params(spec: ProtocolSpec, hints: ProtocolHints) -> dict[str, float]:
+    """Return the protocol parameters whose defaults do not suit a radio model, with the values that its `hints` suggest.
+
+    A hint gives a value directly, or a factor for periods and timeouts.
+    """
+    suited = {}
+    for p in spec.all_params():
+        value = hints.values.get(p.role) if p.role else None
+        if value is None and p.unit == "s" and p.kind == "float" and p.default not in (None, inf, -inf):
+            # A duration without a hinted value is scaled, rounded to six digits, and kept within the parameter's bounds.
+            factor = hints.timeout_factor if p.role is Role.TIMEOUT else hints.period_factor
+            value = min(p.hi, max(p.lo, float(f"{p.default * factor:.6g}")))
+        if value is not None and value != p.default:
+            suited[p.name] = value
+    return suited
+
+
+def positions_of_receiver(case: Case, hop: Hop) -> list[int]:
+    """Return the ring positions that the hop's receiver had after it handled the message."""
+    look = case.looks.get((hop.seq, hop.to))
+    return [] if look is None else look.positions
