@@ -29,6 +29,13 @@ LAYER = Layer("quiet", state=Quiet, on={Publish: on_publish})
 PROTOCOL = ProtocolSpec("quiet", title="${MARKUP}", layers=(SUBSCRIPTIONS, LAYER))
 `
 
+/** Imports from a moved module, and names that have left their modules, of which the last has only bytecode. */
+const OLD_NAMES = `
+from engine.core.medium import FIELD_BITS
+from engine.layers.on_tree import MESSAGES
+from engine.run.run import CHANNELS
+`
+
 /** Returns code that tries each network and storage API in a new worker, where only the browser restricts it. */
 const prying = (url: string): string => `
 import js
@@ -297,7 +304,7 @@ test('the standalone HTML file runs a released patch, confines code, and stops a
   const original = await sessionOf(page)
   await openEditor(page)
   await fromFileMenu(page, 'Hide the difference') // the draft is still the patch
-  await play(page, prying(server.url))
+  await play(page, OLD_NAMES + prying(server.url))
   await expectConfined(page)
 
   await submit(page, 'import itertools\nsum(itertools.repeat(0))')

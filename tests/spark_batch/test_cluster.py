@@ -2,7 +2,6 @@
 
 import json
 import os
-import pickle
 import signal
 import subprocess
 import sys
@@ -13,10 +12,11 @@ from pathlib import Path
 
 import psutil
 import pytest
+from pyspark import cloudpickle
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Plan
-from spark_batch import shipping
+from spark_batch import shipping, tasks
 from spark_batch.cluster import Cluster
 from tests.spark_batch.gate import Gate
 from tests.spark_batch.support import check_summary, command, folder, plain_loop, rows, sweep
@@ -42,9 +42,10 @@ exec '{python}' "$@"
 """
 ON_A_WORKER = """
 import pickle, sys
-from spark_batch.shipping import install
-program, document = pickle.load(sys.stdin.buffer)
+install, program, document = pickle.load(sys.stdin.buffer)
 install(program)
+from engine.core.medium import bits_of, __file__ as file  # an old name in an old module
+assert file.startswith(sys.path[0]), file
 from numba.core.event import install_recorder
 from spark_batch.worker_state import load_code, parse_sweep
 with install_recorder("numba:compile") as compiled:
@@ -161,11 +162,11 @@ def _twins(driver: Path) -> list[dict]:
 
 
 def test_a_worker_uses_the_shipped_compiled_code_without_recompiling(tmp_path: Path) -> None:
-    program = shipping.program_for(json.dumps(sweep().plain))
+    program = tasks.ship(json.dumps(sweep().plain))
     assert program.compiled
     done = subprocess.run(
         [sys.executable, "-P", "-c", ON_A_WORKER],
-        input=pickle.dumps((program, json.dumps(sweep().plain))),
+        input=cloudpickle.dumps((shipping.install, program, json.dumps(sweep().plain))),
         env=os.environ | {"TMPDIR": str(tmp_path)},
         capture_output=True,
         check=False,

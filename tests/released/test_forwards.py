@@ -1,0 +1,187 @@
+"""Tests the mechanism that installs the compatibility tables, in the ways in which Ringcast is imported."""
+
+import inspect
+import os
+import pickle
+import py_compile
+import runpy
+import subprocess
+import sys
+from importlib import import_module, reload
+from importlib.machinery import SourceFileLoader
+from unittest import mock
+
+import pytest
+
+import backend
+import engine.run.run
+from backend.settings import ROOT
+from engine.compat._forwards import constants, decorated, install, names
+from engine.core.deprecation import Moved, renamed_argument
+from spark_batch import shipping
+
+SAMPLE = """
+LIMIT = 1
+
+class Box:
+    @classmethod
+    def of(cls, size):
+        return cls, size
+
+def __getattr__(name):
+    if name == "computed":
+        return 2
+    raise AttributeError(name)
+
+if __name__ == "__main__":
+    print("ran")
+"""
+MOVED = {"sample.old": Moved("sample.new")}
+CHANGED = {
+    "sample.new": [
+        constants("LIMIT", MOST=3),
+        names("textwrap", "dedent", shift="indent"),
+        decorated(renamed_argument("length", "size"), "Box.of"),
+    ]
+}
+
+
+@pytest.fixture
+def sample(tmp_path, monkeypatch):
+    """Provide the package `sample` with the module `new`. Its tables are not yet installed."""
+    (tmp_path / "sample").mkdir()
+    (tmp_path / "sample/__init__.py").touch()
+    (tmp_path / "sample/new.py").write_text(SAMPLE, "utf-8")
+    monkeypatch.syspath_prepend(tmp_path)
+    monkeypatch.setattr(sys, "meta_path", list(sys.meta_path))
+    yield
+    for name in ("sample", "sample.new", "sample.old"):
+        sys.modules.pop(name, None)
+
+
+@pytest.mark.usefixtures("sample")
+@pytest.mark.parametrize(
+    "steps", ["install import", "import install", "install import reload", "install install import"]
+)
+def test_a_module_gets_its_old_names_and_keeps_its_own_loader_and_getattr(steps):
+    actions = {
+        "install": lambda: install(MOVED, CHANGED),
+        "import": lambda: import_module("sample.new"),
+        "reload": lambda: reload(sys.modules["sample.new"]),
+    }
+    for step in steps.split():
+        actions[step]()
+    new = sys.modules["sample.new"]
+    with pytest.deprecated_call() as caught:
+        found = new.MOST, new.dedent(" a"), new.shift("a", " "), new.Box.of(length=4)
+    assert found == (3, "a", " a", (new.Box, 4))
+    assert [str(x.message).rpartition("use ")[2] for x in caught] == [
+        "LIMIT",
+        "textwrap",
+        "textwrap.indent",
+        "size=…",
+    ]
+    assert {x.filename for x in caught} == {__file__}
+    assert (new.computed, hasattr(new, "missing")) == (2, False)
+    assert type(new.__loader__) is type(new.__spec__.loader) is SourceFileLoader
+    assert inspect.getsource(new) == SAMPLE
+
+
+@pytest.mark.usefixtures("sample")
+def test_the_old_name_of_a_moved_module_gives_the_new_module_itself():
+    install(MOVED, CHANGED)
+    with pytest.deprecated_call(match="sample.old is deprecated; use sample.new") as caught:
+        import sample.old
+    new = sys.modules["sample.new"]
+    assert [x.filename for x in caught] == [__file__]
+    assert sample.old is new
+    assert new.__name__ == new.__spec__.name == "sample.new"
+    assert pickle.loads(b"csample.old\nBox\n.") is new.Box  # noqa: S301
+    with mock.patch("sample.old.LIMIT", 5):
+        assert new.LIMIT == 5
+
+
+@pytest.mark.usefixtures("sample")
+@pytest.mark.parametrize("name", ["sample.old", "sample.new"])
+def test_a_listed_module_runs_as_a_script(name, capsys):
+    install(MOVED, CHANGED)
+    runpy.run_module(name, run_name="__main__")
+    assert capsys.readouterr().out == "ran\n"
+
+
+@pytest.mark.parametrize(
+    ("package", "name", "new"),
+    [
+        (engine.run, "metrics", "engine.run._measure.metrics"),
+        (engine.core, "medium", "engine.core._medium.medium"),
+        (backend, "store", "backend._storage.store"),
+    ],
+    ids=["run", "core", "backend"],
+)
+def test_a_moved_module_is_still_an_attribute_of_its_package(package, name, new, monkeypatch):
+    monkeypatch.delitem(vars(package), name, raising=False)  # an earlier import of the old name has set it
+    with pytest.deprecated_call():
+        assert getattr(package, name) is import_module(new)
+
+
+@pytest.mark.slow
+@pytest.mark.filterwarnings("ignore:.* is deprecated; :DeprecationWarning")
+@pytest.mark.parametrize(
+    "table", ["engine.compat", "backend._compat", "spark_batch._compat", "docs_site._compat"]
+)
+def test_each_entry_of_a_table_names_a_real_module_and_resolves(table):
+    for name in import_module(table)._CHANGED:
+        module = import_module(name)
+        assert module.__name__ == name, "an entry must use the module's current name"
+        for old in getattr(vars(module).get("__getattr__"), "kept", ()):
+            assert old not in vars(module) or inspect.ismodule(vars(module)[old]), f"{name} defines {old}"
+            if old != "windows_loop":  # it asserts its operating system
+                getattr(module, old)
+
+
+def printed(program, path):
+    """Run a program in a new process that imports Ringcast from this path, and return what it prints."""
+    done = subprocess.run(
+        [sys.executable, "-P", "-c", program],
+        env=os.environ | {"PYTHONPATH": str(path)},
+        capture_output=True,
+        text=True,
+        check=False,
+    )
+    assert done.returncode == 0, done.stderr
+    return done.stdout.split()
+
+
+@pytest.mark.slow
+def test_the_start_imports_no_adapter():
+    program = """
+import sys, backend.cli.play, backend.real.node, engine.run.run, spark_batch.tasks
+print(*sorted(name for name in sys.modules if "compat." in name and name.startswith(("engine", "backend", "spark_batch"))))
+"""
+    assert printed(program, ROOT) == ["engine.compat._forwards", "engine.compat._old_forms"]
+
+
+OLD_PROGRAM = """
+import engine.core.errors, engine.world.limits
+from engine.core.declare import Param
+from engine.layers.on_tree import MESSAGES
+from engine.core.medium import FIELD_BITS
+print(engine.core.errors.__file__, Param("p", "float", 2, "Title", "Help").default)
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("form", ["worker", "bytecode", "zip"])
+def test_the_forwards_work_in_the_code_that_is_shipped(form, tmp_path, monkeypatch):
+    """Spark's workers get the unpacked sources. The browser has most modules only as bytecode."""
+    monkeypatch.setattr("tempfile.tempdir", str(tmp_path))
+    path = shipping.unpack(sources := shipping.pack_sources())
+    if form == "zip":
+        (path := tmp_path / "sources.zip").write_bytes(sources)
+    if form == "bytecode":
+        for file in [*path.glob("engine/compat/*.py"), path / "engine/core/declare.py"]:
+            py_compile.compile(file, file.with_suffix(".pyc"), doraise=True)
+            file.unlink()
+    *file, default = printed(OLD_PROGRAM, path)
+    assert " ".join(file).startswith(str(path))
+    assert default == "2.0"
