@@ -41,6 +41,9 @@ nav:
       - traces.md
       - traffic.md
       - faults.md
+      - class-reference.md
+      - sweep-reference.md
+      - node-reference.md
       - settings.md
       - api.md
       - WebSocket API: wire.md
@@ -107,6 +110,7 @@ extra:
     embedding.md: share.md#embed-a-run
     embedding.md#a-run-in-your-slides-or-course-page: share.md#embed-a-run
     engine.md#moving-nodes: engine.md#mobile-nodes
+    engine.md#what-ran-in-a-step: api.md#the-latest-step
     engine.md#why-somebody-missed-a-publication: engine.md#why-a-subscriber-missed-a-publication
     extending.md#a-panel-of-the-page: extending.md#a-panel-of-the-web-ui
     extending.md#a-picture-of-what-a-protocol-builds: extending.md#an-overlay-view
@@ -138,6 +142,7 @@ extra:
     psvr2.md#walking-nodes-many-channels-and-upkeep: psvr2.md#mobile-nodes-and-many-channels
     psvr2.md#what-psvr-loses-and-where: psvr2.md#why-psvr-loses-publications
     python.md#names-that-are-taken: python.md#reserved-module-names
+    real-network.md#conflicting-retained-values: node-reference.md#conflicting-retained-values
     reference.md#spelling: reference.md#accepted-spellings
     reference.md#which-nodes: reference.md#selecting-nodes
     side-by-side.md#compare-runs-side-by-side: side-by-side.md#compare-protocols-side-by-side

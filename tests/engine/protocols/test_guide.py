@@ -1,5 +1,6 @@
 """Tests that the code and the results in docs/declared-protocols.md match the files that run."""
 
+import inspect
 import re
 from pathlib import Path
 
@@ -24,7 +25,8 @@ def block(language: str) -> str:
 
 
 def test_the_guide_quotes_the_template_and_the_token_ring_word_for_word() -> None:
-    assert re.findall(r"```python\n(.*?)```", GUIDE, re.DOTALL) == [TEMPLATE.read_text("utf-8"), SOURCE]
+    quoted = re.findall(r"```python\n(.*?)```", GUIDE, re.DOTALL)
+    assert quoted == [TEMPLATE.read_text("utf-8"), inspect.getsource(token_ring.take)]
 
 
 def test_the_token_ring_source_has_fewer_than_80_lines() -> None:

@@ -1,0 +1,51 @@
+"""Tests that the manual names every column of the Python API's tables, and every field of a session's metrics.
+
+Only documented names are promised to users, so a shortened page must not lose any of them.
+"""
+
+import re
+
+import pandas as pd
+import pytest
+
+import ringcast
+from engine.run._measure import figure_types
+from engine.sweeps._columns import axis_columns
+from engine.sweeps.document import load_sweep
+from engine.sweeps.rows import row_columns
+from ringcast import _statistics
+from tests.tools.test_reference import PAGE as REFERENCE
+from tools.console import ROOT
+
+
+def page(name):
+    return (ROOT / "docs" / name).read_text("utf-8")
+
+
+def missing(names, text):
+    """The names that are no code span of the text. A span such as `wrong.LAYER` covers every layer."""
+    spans = re.findall(r"`([a-z][\w.]*)`", text)
+    documented = re.compile("|".join(re.sub(r"(?<=\.)[A-Z]+$", ".+", re.escape(span)) for span in spans))
+    return [name for name in names if not documented.fullmatch(name)]
+
+
+def test_the_manual_names_every_column_of_the_tables_of_a_run():
+    run = ringcast.run(topology={"kind": "line", "n": 2}, protocol="psvr", duration_s=1)
+    assert missing(run.deliveries, page("python.md")) == []
+    assert missing(run.radio_use, REFERENCE) == []
+    assert missing(run.over_time(), page("sweeps.md") + page("python.md")) == []
+
+
+def test_the_manual_names_every_column_of_the_tables_of_a_sweep():
+    sweep = load_sweep((ROOT / "examples" / "sweeps" / "density.json").read_bytes())
+    columns, axes = row_columns(sweep), set(axis_columns(sweep).values())
+    rows = pd.DataFrame({name: [0] for name in columns})
+    summary = _statistics.summary(sweep, rows, ["delivery_ratio"], lambda *_: None)
+    differences = _statistics.differences(sweep, rows, ["delivery_ratio"])
+    assert missing({*columns, *summary, *differences} - axes, page("sweeps.md") + page("python.md")) == []
+
+
+@pytest.mark.parametrize("name", ["ComparisonFigures", "Figures", "HealingFigures", "OwnMetricFigure"])
+def test_the_manual_names_every_field_of_the_metrics_of_a_session(name):
+    section = page("api.md").split("### Metrics of a session")[1].split("\n#")[0]
+    assert missing(getattr(figure_types, name).__annotations__, section) == []
