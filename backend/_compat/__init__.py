@@ -57,7 +57,7 @@ _CHANGED: dict[str, list[Entry]] = {
     ],
     "backend.cli": [names(_CLI, "BENCH_HELP SERVE_HELP", instead="backend.cli.commands.COMMANDS")],
     "backend.cli.documents": [names(_CLI, "COLUMNS_HELP column_names")],
-    "backend.cli.operator": [names(_CLI, "LIST", instead="backend.cli.commands.COMMANDS")],
+    "backend.cli.operator": [names(_CLI, "END LIST", instead="backend.cli.commands.COMMANDS")],
     "backend.cli.play": [names(_CLI, "Source")],
     "backend.cli.serve": [names("backend._server.server", "BACKLOG GRACE_S PORT_TAKEN Server where")],
     "backend.demos.counterexamples": [decorated(renamed_argument("promise", "limit"), "demo stored")],

@@ -9,7 +9,7 @@ from backend.cli.commands import COMMANDS
 from engine.mobility.trace import Trace
 from engine.networks.topology import Topology
 
-BENCH_HELP, LIST, SERVE_HELP = (COMMANDS[name].help for name in ("bench", "list", "serve"))
+BENCH_HELP, END, LIST, SERVE_HELP = (COMMANDS[name].help for name in ("bench", "end", "list", "serve"))
 COLUMNS_HELP, column_names = OPTIONS["columns"].help, OPTIONS["columns"].parse
 
 

@@ -5,10 +5,13 @@ modules no longer define, with the entries that `_forwards` describes. The adapt
 use. `backend`, `spark_batch` and `docs_site` have such tables in their `_compat`.
 """
 
+from pkgutil import resolve_name
+
 from engine.compat._forwards import Entry, constants, decorated, install, names
 from engine.core.deprecation import Moved, keep_old_constants, renamed_argument, takes_old_arguments
 
 _CALLS = "engine.compat.calls"
+_COMPILED = "engine.compat._compiled"
 _DIAGNOSES = "engine.compat.diagnoses"
 _SENTENCES = "engine.compat.sentences"
 _TABLES = "engine.compat.tables"
@@ -120,6 +123,12 @@ _CHANGED: dict[str, list[Entry]] = {
         names(_UNUSED, "link_loss", instead="simulation.losses.of(v, w)"),
         names(_UNUSED, "set_losses", instead="simulation.set_loss(…)"),
     ],
+    "engine.compiled.storage": [
+        names(_COMPILED, "longest", instead="Column.longest"),
+        # The lambda postpones the import of the adapter.
+        decorated(lambda cls: resolve_name(f"{_COMPILED}:with_old_methods")(cls), "Column"),  # noqa: PLW0108
+    ],
+    "engine.compiled.underlay": [names(_COMPILED, "report_no_route", instead="start_hop")],
     "engine.core._medium.medium": [names(_CALLS, "bits_of", instead="engine.core._medium.meter.frame_sizes")],
     "engine.core.checked_port": [names(_SENTENCES, "ONCE")],
     "engine.core.declare": [decorated(takes_old_arguments, "Param Layer ProtocolSpec")],

@@ -1,7 +1,7 @@
 """Lists the public Python names of a release with their arguments, and compares such a listing with the current code.
 
 `python -m tests.released.interface CHECKOUT` writes `VERSION/interface.txt` for the release in that folder.
-A listing leaves out the lines that an earlier listing has. Each module's name is followed by its indented entries:
+A listing leaves out the lines that another listing has. Each module's name is followed by its indented entries:
 
     engine.run.run
      LIMIT
@@ -20,8 +20,8 @@ from enum import Enum
 from importlib import import_module
 from inspect import Parameter
 from pathlib import Path
+from textwrap import dedent
 
-from packaging.version import Version
 from pydantic import BaseModel
 from typing_extensions import is_protocol, is_typeddict
 
@@ -136,7 +136,8 @@ def entries_of(module, packages=PACKAGES):
     return entries
 
 
-def _public_modules(checkout):
+def public_modules(checkout):
+    """Yield the names of the modules in this folder whose paths have no part that begins with an underscore."""
     for file in sorted(file for package in PACKAGES for file in (checkout / package).rglob("*.py")):
         parts = file.relative_to(checkout).with_suffix("").parts
         parts = parts[:-1] if parts[-1] == "__init__" else parts
@@ -161,14 +162,14 @@ def write_listing(checkout):
         raise SystemExit(f"{checkout} is not a checkout of Ringcast.")
     sys.path.insert(0, str(checkout))
     version, lines = import_module("engine").ENGINE_VERSION, []
-    earlier = [read(x) for x in HERE.glob("*/interface.txt") if Version(x.parent.name) < Version(version)]
-    for name in _public_modules(checkout):
+    others = [read(x) for x in HERE.glob("*/interface.txt") if x.parent.name != version]
+    for name in public_modules(checkout):
         try:
             entries = entries_of(import_module(name))
         except AssertionError:  # the module asserts another operating system
             sys.stderr.write(f"Left out {name}, which cannot be imported on this system.\n")
             continue
-        known = [listing[name] for listing in earlier if name in listing]
+        known = [listing[name] for listing in others if name in listing]
         new = [f" {entry}" for entry in entries if not any(entry in each for each in known)]
         lines += [name, *new] if new or not known else []
     (file := HERE / version / "interface.txt").parent.mkdir(exist_ok=True)
@@ -204,6 +205,18 @@ def _argument_problems(then, thing):
     yield from (f"{name} is now required" for name, _, needs in now if needs and name not in required)
 
 
+def _is_attribute(cls, name, packages):
+    """Return whether the instances of a class have this attribute, because it is annotated or `__init__` assigns it."""
+    if name in _members(cls, packages):
+        return True
+    try:
+        nodes = ast.walk(ast.parse(dedent(inspect.getsource(cls.__init__))))
+    except (OSError, TypeError):  # a generated or built-in constructor has no source
+        return False
+    stored = (x for x in nodes if isinstance(x, ast.Attribute) and isinstance(x.ctx, ast.Store))
+    return f"self.{name}" in map(ast.unparse, stored)
+
+
 def _problems(module, entry):
     """Yield the reasons why a module no longer offers this entry."""
     path, is_called, parameters = entry.removesuffix(")").partition("(")
@@ -211,8 +224,7 @@ def _problems(module, entry):
     for name in path.split("."):
         owner, thing = thing, getattr(thing, name, Parameter.empty)
         if thing is Parameter.empty:
-            # A field without a default exists only as an annotation.
-            if is_called or not inspect.isclass(owner) or name not in _members(owner, packages):
+            if is_called or not inspect.isclass(owner) or not _is_attribute(owner, name, packages):
                 yield f"{name} is gone"
             return
     if is_called and callable(thing):

@@ -1,5 +1,6 @@
 """Every public Python name of a release still exists, and accepts its released arguments. Additions are no break."""
 
+import re
 import sys
 from importlib import import_module, invalidate_caches
 from inspect import Parameter
@@ -7,16 +8,38 @@ from pathlib import Path
 
 import pytest
 
+from backend.settings import ROOT
 from tests.released import interface
 from tests.released.support import HERE, each_version, frozen
 
 pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; :DeprecationWarning")
 
 ADVICE = (
-    "Released names must keep working. Add a thin adapter in the compatibility package: engine/compat, or the "
-    "`_released` module of the package. engine/core/deprecation.py has the forwards.\n"
+    "Released names must keep working. Add an entry to the table in engine/compat, or in the `_compat` of the name's "
+    "package, and a thin adapter if necessary. engine/compat/_forwards.py describes the entries.\n"
 )
-CHANGED_RECORDS = {
+GONE = {
+    "2.1.0": [
+        "engine.compiled.cache.Locator",
+        "engine.core.transmissions.NEXT_ENTRY",
+        "engine.core.transmissions.PLACE_BITS",
+    ]
+}
+"""The names that have no successor. docs/compatibility.md names them too."""
+CHANGED_ARGUMENTS = {
+    "2.1.0": """
+        backend.demos.Demos backend.demos.PromiseCase backend.errors.FilePreview backend.http.code_answer.ProtocolSource
+        backend.http.code_answer.RuleCall backend.http.routes.catalogue.network backend.http.routes.page.documentation
+        backend.http.routes.page.index backend.http.routes.page.own_page backend.http.routes.page.page_file
+        backend.http.run_report.Report backend.http.run_report.ReportedFault backend.http.run_report.ReportedPublication
+        backend.http.why_answer.Why backend.live.messages.Welcome backend.live.start.Start
+        backend.networks.UploadedNetwork backend.protocols.Protocol engine.compiled.arrays.create
+        engine.compiled.kernel.sift_down engine.compiled.storage.Column engine.layers.filters.Filters
+        engine.protocols.brokers.Leases engine.protocols.flooding.Flood engine.protocols.hash.Broker
+        engine.protocols.mft.Routes engine.protocols.phoenix.Routes engine.protocols.psvr.PubSub
+        engine.protocols.psvr2.PubSub engine.protocols.rb.Rendezvous engine.protocols.shen.PubSub
+        engine.protocols.simple_routing.Routes engine.protocols.single_tree.Branches engine.protocols.spine.Paths
+    """.split(),  # noqa: SIM905
     "2.2.0": """
         backend.http.bodies.Unlinked backend.lessons.document.Step backend.live.messages.Welcome
         backend.live.start.Start backend.protocols.Protocol backend.real.link.Neighbour engine.layers.aodv_state.Aodv
@@ -28,16 +51,30 @@ CHANGED_RECORDS = {
         engine.protocols.spine.Paths
     """.split(),  # noqa: SIM905
 }
-"""Records into which version 2.3.0 inserted fields. Their constructors keep the arguments of 2.3.0 instead."""
+"""The records and functions whose arguments a later release changed. They keep the arguments of 2.3.0 instead.
+
+A line that two releases share is in only one listing, so the exceptions for 2.2.0 also cover such lines of 2.1.0.
+"""
 
 
 @each_version("interface.txt")
 def test_all_public_names_of_a_release_exist_and_accept_their_released_arguments(version):
     found = interface.breaks(interface.read(HERE / version / "interface.txt"))
-    changed = tuple(f"{name}(" for name in CHANGED_RECORDS.get(version, ()))
-    unexpected = [line for line in found if not line.startswith(changed)]
+    exceptions = [rf"{re.escape(x)}\b.*: {x.rpartition('.')[2]} is gone" for x in GONE.get(version, ())]
+    # A name with other arguments must still exist.
+    exceptions += [
+        rf"{re.escape(x)}\(.*: (?!{x.rpartition('.')[2]} is gone).*"
+        for x in CHANGED_ARGUMENTS.get(version, ())
+    ]
+    unexpected = [line for line in found if not any(re.fullmatch(x, line) for x in exceptions)]
     assert not unexpected, ADVICE + "\n".join(unexpected)
-    assert all(any(line.startswith(name) for line in found) for name in changed), "an exception is obsolete"
+    obsolete = [x for x in exceptions if not any(re.fullmatch(x, line) for line in found)]
+    assert not obsolete, "Remove these exceptions."
+
+
+def test_the_compatibility_page_names_what_is_gone():
+    page = (ROOT / "docs" / "compatibility.md").read_text("utf-8")
+    assert [name for names in GONE.values() for name in names if f"`{name}`" not in page] == []
 
 
 @each_version("python.json")
@@ -152,6 +189,8 @@ METHOD = "class C:\n def a(self): ..."
         (METHOD, "class C: ...", ["a is gone"]),
         (METHOD, PROPERTY, ["it can no longer be called"]),
         (PROPERTY, "class C: ...", ["a is gone"]),
+        (PROPERTY, "class C:\n def __init__(self): self.a = 1", []),
+        (PROPERTY, "class C:\n def __init__(self): self.b.a = self.a", ["a is gone"]),
         (PROPERTY, METHOD, ["it has become a method"]),
         ("class C(TypedDict):\n a: int", "class C(TypedDict):\n b: int", ["a is gone"]),
         ("class _B:\n def a(self): ...\nclass C(_B): ...", "class C: ...", ["a is gone"]),
