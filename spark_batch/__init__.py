@@ -1,3 +1,1 @@
 """Runs sweeps on Spark, locally or on a cluster, and writes a row for each run and statistics for each point."""
-
-from spark_batch import _compat as _compat  # installs the forwards

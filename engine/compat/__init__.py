@@ -2,7 +2,7 @@
 
 `MODULES` maps each module that no longer exists to the current location of its names. `_CHANGED` lists what existing
 modules no longer define, with the entries that `_forwards` describes. The adapters in this package are imported on first
-use. `backend`, `spark_batch` and `docs_site` have such tables in their `_compat`.
+use. `backend` and `docs_site` have such tables in their `_compat`.
 """
 
 from pkgutil import resolve_name
@@ -14,6 +14,7 @@ _CALLS = "engine.compat.calls"
 _COMPILED = "engine.compat._compiled"
 _DIAGNOSES = "engine.compat.diagnoses"
 _SENTENCES = "engine.compat.sentences"
+_SPARK = "spark_batch._compat"
 _TABLES = "engine.compat.tables"
 _UNUSED = "engine.compat._unused"
 _EVIDENCE = "engine.networks.formats.tables.evidence"
@@ -157,7 +158,7 @@ _CHANGED: dict[str, list[Entry]] = {
     "engine.plugins.class_hash": [names(_UNUSED, "describe_classes")],
     "engine.plugins.load": [names("engine.registry", "REPLACEABLE")],
     "engine.run._measure.delivery_states": [
-        names("engine.run._measure.books", "delivery_counts", instead="engine.run.report.delivery")
+        names(_UNUSED, "delivery_counts", instead="engine.run.report.delivery")
     ],
     "engine.run._measure.outlook": [names(_UNUSED, "commands_since_correct")],
     "engine.run._setup.link_selection": [
@@ -190,6 +191,13 @@ _CHANGED: dict[str, list[Entry]] = {
         )
     ],
     "engine.sweeps.rows": [constants("engine.sweeps.rows.COUNTS", LEFT_OUT=("unfinished", "kept"))],
+    # `spark_batch` has no table, because importing it must not import the engine: its daemon corrects `sys.path` first.
+    "spark_batch.calls": [names(_SPARK, "call_on_spark")],
+    "spark_batch.chunks": [names(_SPARK, "play_chunk", instead="play_runs and Folder.write_chunk")],
+    "spark_batch.tasks": [
+        names(_SPARK, "chunk_task", instead="rows_task"),
+        constants("ROWS_SCHEMA", TASK_SCHEMA="chunk long, runs long, failed long"),
+    ],
 }
 
 install(MODULES, _CHANGED)

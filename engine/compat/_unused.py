@@ -1,6 +1,6 @@
 """Keeps released functions and constants that Ringcast itself no longer uses."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from math import inf
 from typing import Any
 
@@ -9,7 +9,9 @@ from engine.core.contents import NodeObjects
 from engine.core.declare import Input, Int, ProtocolSpec, Role
 from engine.plugins.class_hash import _Description
 from engine.radios.radio import ProtocolHints
+from engine.run._measure.books import books_of
 from engine.run._measure.outlook import _since_correct
+from engine.run._records.deliveries import Publication
 from engine.run.state import RunState
 from engine.run.why.case import Case
 from engine.run.why.story import Hop
@@ -63,3 +65,8 @@ def positions_of_receiver(case: Case, hop: Hop) -> list[int]:
     """Return the ring positions that the hop's receiver had after it handled the message."""
     look = case.looks.get((hop.seq, hop.to))
     return [] if look is None else look.positions
+
+
+def delivery_counts(run: RunState, publications: Sequence[Publication]) -> dict[str, Any]:
+    """Return the final totals of deliveries, hops, duplicates and transmissions of these publications, by name."""
+    return books_of(run).sums(publications)

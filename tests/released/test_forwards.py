@@ -126,9 +126,7 @@ def test_a_moved_module_is_still_an_attribute_of_its_package(package, name, new,
 
 @pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.* is deprecated; :DeprecationWarning")
-@pytest.mark.parametrize(
-    "table", ["engine.compat", "backend._compat", "spark_batch._compat", "docs_site._compat"]
-)
+@pytest.mark.parametrize("table", ["engine.compat", "backend._compat", "docs_site._compat"])
 def test_each_entry_of_a_table_names_a_real_module_and_resolves(table):
     for name in import_module(table)._CHANGED:
         module = import_module(name)
@@ -156,9 +154,17 @@ def printed(program, path):
 def test_the_start_imports_no_adapter():
     program = """
 import sys, backend.cli.play, backend.real.node, engine.run.run, spark_batch.tasks
-print(*sorted(name for name in sys.modules if "compat." in name and name.startswith(("engine", "backend", "spark_batch"))))
+adapters = ("engine.compat.", "backend._compat.", "spark_batch._compat")
+print(*sorted(name for name in sys.modules if name.startswith(adapters)))
 """
     assert printed(program, ROOT) == ["engine.compat._forwards", "engine.compat._old_forms"]
+
+
+@pytest.mark.slow
+def test_a_module_has_its_old_names_if_its_own_import_installs_the_table():
+    assert printed("from spark_batch.tasks import chunk_task; print(chunk_task.__name__)", ROOT) == [
+        "chunk_task"
+    ]
 
 
 OLD_PROGRAM = """

@@ -1,4 +1,4 @@
-"""Keeps released functions that Ringcast itself no longer uses."""
+"""Keeps released functions that Ringcast itself no longer uses. The table in `engine.compat` forwards to them."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
