@@ -91,7 +91,7 @@ def test_checker_uses_no_worker_processes_if_protocol_code_was_monkeypatched(her
 
 IN_A_SCRIPT = """
 import ringcast
-from backend import check_pool
+from backend._common import check_pool
 
 print("the script starts")
 exchange, from_workers = check_pool._Team._exchange, []
