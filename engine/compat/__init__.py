@@ -13,7 +13,7 @@ from engine.core.deprecation import Moved, keep_old_constants, renamed_argument,
 _CALLS = "engine.compat.calls"
 _COMPILED = "engine.compat._compiled"
 _DIAGNOSES = "engine.compat.diagnoses"
-_SENTENCES = "engine.compat.sentences"
+_SENTENCES = "engine.compat._sentences"
 _SPARK = "spark_batch._compat"
 _TABLES = "engine.compat.tables"
 _UNUSED = "engine.compat._unused"
@@ -139,7 +139,7 @@ _CHANGED: dict[str, list[Entry]] = {
     ],
     "engine.layers.mpl_sets": [
         names(
-            "engine.compat.mpl_scans",
+            "engine.compat._mpl_scans",
             "bitmap clear_entry find_entry forget_if_expired lowest_entry make_room offers_news summarise",
             instead="engine.layers.mpl_buffer",
         )

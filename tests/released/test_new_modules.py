@@ -7,8 +7,6 @@ from tests.released.support import HERE, versions
 DELIBERATELY_PUBLIC = {
     "backend.research.bench.plugins": "`ringcast bench NAME` imports the module of that name.",
     "engine.compat.diagnoses": "The warnings of three moved modules recommend it.",
-    "engine.compat.mpl_scans": "It is an adapter beside the released adapters of its package.",
-    "engine.compat.sentences": "It is an adapter beside the released adapters of its package.",
     "engine.layers.mpl_buffer": "Edited copies of MPL import it, like the other layers.",
     "engine.protocols.managed_flooding": "Each protocol has a module, which users copy and import rules from.",
     "engine.radios.lora": "Each radio model has a module.",
