@@ -92,6 +92,7 @@ extra:
     api.md#settings: settings.md
     api.md#sweep-limits: settings.md
     api.md#http-api-and-settings: api.md#http-api
+    api.md#the-verdict: api.md#source-files-and-debugging
     api.md#where-a-value-came-from: api.md#sessions-and-their-results
     architecture.md#from-a-scenario-to-an-event: architecture.md#the-main-classes-of-the-engine
     architecture.md#the-way-of-a-click: architecture.md#from-a-click-to-the-screen

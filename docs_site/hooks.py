@@ -19,6 +19,7 @@ from docs_site import (
     command_line,
     comparison,
     demo,
+    endpoints,
     figures,
     lessons,
     links,
@@ -27,6 +28,7 @@ from docs_site import (
     promises,
     redirects,
     reference,
+    settings,
     systems,
     wire,
 )
@@ -36,6 +38,7 @@ MARKER = re.compile(r"^<!-- generated: (.+) -->$", re.MULTILINE)
 PARTS: dict[str, Callable[..., str]] = {
     "commands": command_line.reference,
     "comparison": comparison.tables,
+    "endpoints": endpoints.reference,
     "example": demo.example,
     "lessons": lessons.overview,
     "exercises": lessons.exercises,
@@ -47,6 +50,7 @@ PARTS: dict[str, Callable[..., str]] = {
     "report": reference.report,
     "role": reference.role,
     "scenario": reference.scenario,
+    "settings": settings.reference,
     "sources": systems.sources,
     "systems": systems.overview,
     "weaknesses": promises.weaknesses,

@@ -1,4 +1,9 @@
-"""Predicts what would happen if a scenario were started. One proposal checks at most `MOST_REMEDIES` + 1 scenarios."""
+"""Predicts what would happen if a scenario were started. One proposal checks at most `MOST_REMEDIES` + 1 scenarios.
+
+With `fit_power`, the proposal changes the transmit power if good links would not connect the network, or if a node would
+have more than about 40 neighbours. After a choice of the network or the radio, it postpones a workload that begins at the
+default 30 s, if nodes measure their links for longer than that.
+"""
 
 from dataclasses import replace
 from math import inf

@@ -226,7 +226,7 @@ async def check_radio(body: RadioAsked) -> RadioSummary:
 
 @router.get("/examples", Where.SERVER, Cost.FREE)
 async def all_examples(server: Server) -> list[examples.Example]:
-    """The example scenarios, beginning with the default for a first visit, and example sweeps if sweeps are allowed."""
+    """The example scenarios, beginning with `first-visit`, and example sweeps if sweeps are allowed."""
     return examples.listed(sweeps=server.settings.max_sweeps > 0)
 
 
@@ -238,7 +238,7 @@ async def example(name: Name) -> Document:
 
 @router.get("/schemas/{name}", Where.SERVER, Cost.FREE, responses=refusals(404))
 async def schema(name: Name) -> dict[str, Any]:
-    """The JSON schema of a document: scenario, topology, event, run-report or protocols."""
+    """The JSON schema of a document: scenario, topology, event, sweep, run-report or protocols."""
     return json_schemas.schema(name)
 
 

@@ -54,7 +54,7 @@ async def restart(server: Server, id: Id, body: RestartAsked) -> Created:
 async def delete(
     server: Server, id: Id, ringcast_token: Annotated[str, Header(description="the session's token")] = ""
 ) -> None:
-    """End a session and delete it, which frees its slot at once."""
+    """End a session and delete it, which frees its slot. The header `Ringcast-Token` must have its token."""
     if (stored := await asyncio.to_thread(server.store.load, id, False)) is None:
         raise unknown(id)
     _check_token(ringcast_token, stored.token)
@@ -168,7 +168,10 @@ async def comparison(server: Server, id: Id) -> ComparisonFigures:
 async def moment(
     server: Server, id: Id, metric: Annotated[str, Query(max_length=100, description="a metric of sweeps")]
 ) -> MetricMoment:
-    """The moment that a metric is about, from a replay until the end of the scenario. The session does not move."""
+    """The moment that a metric is about, from a replay until the end of the scenario. The session does not move.
+
+    The status is 422 if the replay takes more than five seconds.
+    """
     # Searches wait for each other, and a session process that takes `answer_s` to answer is killed.
     give_up_at = time.monotonic() + server.settings.answer_s / 3
     session = await server.sessions.replayable(id)

@@ -70,7 +70,11 @@ def _note(spec: ProtocolSpec, show_plugins: bool) -> str:
 # Free, because only the owner's steps cause a replay, and the socket limits those.
 @router.get("/sessions/{id}/step", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def step(server: Server, id: Id) -> StepTrace:
-    """The rules that ran in the latest step of a paused run: their lines, messages and changed variables."""
+    """The rules that ran in the latest step of a paused run: their lines, messages and changed variables.
+
+    It lists up to 64 calls, each with up to 32 outputs, 32 changes and the values of 2,000 statements, and counts the
+    remainder. The status is 422 if the step lies more than 300,000 events after a snapshot.
+    """
     question = await server.sessions.on(id, step_question)
     # If the trace is known already, it is returned at once. Otherwise `question.find` replays the step to record it.
     if isinstance(question.answer, dict):
@@ -96,6 +100,10 @@ async def messages_in_flight(
 # Free, because each session is tested only once.
 @router.get("/sessions/{id}/verdict", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def verdict(server: Server, id: Id) -> VerdictAnswer:
-    """Whether the protocol does what the scenario's `expect` says. The owner's commands are left out."""
+    """Whether the protocol does what the scenario's `expect` says. The owner's commands are left out.
+
+    `verdict` is null without `expect`, above 64 nodes, above 5,000 events or 2,000 events within one virtual second, and
+    if the test takes more than 8 s of CPU time (25 s in the browser).
+    """
     question = await server.sessions.on(id, verdict_question)
     return question.answer or await server.sessions.answers.find(question.find)

@@ -199,7 +199,10 @@ async def dots(
     metric: Annotated[str, Query(max_length=100)],
     limit: Annotated[int, Query(ge=1, le=50_000)] = 5_000,
 ) -> Response:
-    """The values of single runs for one metric, to draw them as dots."""
+    """The values of single runs for one metric, to draw them as dots.
+
+    A sample beyond `limit` always includes each point's median and worst run.
+    """
     return _json(await server.jobs.read(id, _as_json(results.dots), metric, limit))
 
 

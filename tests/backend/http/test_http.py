@@ -11,7 +11,7 @@ from pydantic import TypeAdapter
 
 from backend.errors import ErrorBody
 from backend.live.limits import build
-from backend.settings import ROOT, Settings
+from backend.settings import Settings
 from engine.registry import protocols
 from engine.run._measure.report_types import Report
 from engine.scenario.scenario import load_scenario
@@ -443,12 +443,3 @@ def _conforms(value: Any, schema: dict[str, Any], spec: dict[str, Any], where: s
             assert isinstance(value, int | float), where
         case "boolean":
             assert isinstance(value, bool), where
-
-
-def test_the_api_documentation_lists_every_route(server: Serving) -> None:
-    doc = (ROOT / "docs" / "api.md").read_text("utf-8")
-    spec = server.http.get("/api/openapi.json").json()
-    listed = set(re.findall(r"^\| `(\w+ /api/[^`]*)`", doc, re.MULTILINE))
-    assert listed == {
-        f"{method.upper()} {path}" for path, methods in spec["paths"].items() for method in methods
-    }
