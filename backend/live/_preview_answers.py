@@ -1,4 +1,11 @@
-"""Decides whether a moment can be previewed, and turns the simulated copies of a run into the answer to `preview`."""
+"""Decides whether a moment can be previewed, and turns the simulated copies of a run into the answer to `preview`.
+
+Above 100 nodes, previews need a paused run and try only one publisher, and above 500 nodes there are none. For both
+limits, a run also has at least one node for every 10 links, and for every 200 recorded commands, transmissions and
+receptions. The copy stops after 30,000 events or 60 s. After 30,000 events, there is no preview if a reachable subscriber
+is still waiting. A watcher may use 5 % of a processor on average, and all watchers of a session together 15 %; further
+requests get the reason `busy`. Watchers get no preview until the presenter's lesson step has run.
+"""
 
 from dataclasses import dataclass, field
 

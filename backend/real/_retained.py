@@ -8,6 +8,12 @@
    or lost that part of its stream, so an idle network carries no repetitions.
 4. A node repeats a message that it knows, and so becomes a keeper, if it hears a conflicting message or if the keeper
    is silent. It leaves this to any node that is quicker. Of two keepers, the node with the higher origin remains.
+
+A stored value is established once the network has had it for 30 s. A message that waited at a broker for an absent node
+counts as published when the node left, or when its machine started. It can still win against a change in the first 2 s of
+the absence, and a node then warns. If an ACL forbids `$ringcast/node`, it loses against every known publication. A
+restarted node remembers the times of up to 256 unconfirmed retained messages, and gives any further messages the oldest
+of these times.
 """
 
 import time

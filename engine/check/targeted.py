@@ -6,6 +6,8 @@ delivery, but a message storm, an exception and a delivery without a subscriptio
 A settled case is examined like any other case. It has a single fault, corrupts variables to plausible values, publishes
 more than a table holds, uses every channel, repeats requests, lets a single subscriber leave, or publishes for a
 disconnected subscriber.
+
+Each case runs only if the protocol makes the promise that it needs.
 """
 
 from collections.abc import Iterator, Sequence

@@ -3,7 +3,7 @@
 Theory of operation. Classes written for 2.3.0 may use these names for their own purposes, and may test whether they exist.
 So `Protocol` does not have them. Instead, the code of each class is read once. If it uses any of these names without giving
 it a meaning of its own, its nodes are objects of a generated subclass that has just those names. All other classes run
-exactly as they are written.
+exactly as they are written. `hasattr` and `getattr` find only a class's own attributes.
 """
 
 import dis

@@ -8,6 +8,8 @@ Otherwise the code runs as it was written, after the test of one attribute.
 
 An expression nearly always sees the same types. So a run examines only its first evaluations, and the cost does not grow
 with the length of the run. The budgets belong to the run, so other runs in the process do not change its warnings.
+
+The budget is 50 evaluations of each expression, or 10 if names equal indices. The watch stops after a memory fault.
 """
 
 from array import array

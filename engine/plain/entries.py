@@ -3,6 +3,11 @@
 An entry is one cell of a declared table: a number of up to 64 bits. A value that can hold more is counted by its contents,
 so a growing history cannot hide in a long integer, a string, a closure or a timer. A variable that the code names and that
 holds a single value is free, as it is in the declared style.
+
+Within a container, a number, a node, `None` or an empty container counts 1, and a publication 3. A string, bytes, an
+array or a longer integer counts 1 for each character, byte, item or bit. A container or another object counts the sum of
+its contents, and a dictionary its keys and values. A timer counts 1 and its arguments, and a function the values that it
+has captured. An attribute whose name the code computes also counts the characters of its name.
 """
 
 import gc

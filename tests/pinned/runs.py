@@ -3,6 +3,8 @@
     python -m tests.pinned.runs psvr mft      rewrites the pins of these protocols
 
 A changed digest changes what shared links and stored sessions show. Rewrite a pin only where the result was wrong.
+
+The comparison of the two engines cannot detect an error in code that they share, whereas these digests can.
 """
 
 import argparse

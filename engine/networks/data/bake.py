@@ -4,6 +4,10 @@ SOURCES is a folder with `freifunk-leipzig.json`, `freifunk-bremen.json`, `freif
 mwarning/meshnet-lab, data/freifunk), `meshnet-17.json` (the same, data/basics/17_node_mesh_network.json),
 `iotlab-grenoble-m3.csv` and `iotlab-lille-m3.csv` (id, x_m, y_m, z_m of the motes, from
 openwsn-berkeley/mercator). Run by hand; the result is committed.
+
+The cities omit meshnet-lab's artificial node `ic-0`, and the routers' real names and coordinates. Their drawings spread
+the routers out, with north at the top. Link qualities are rounded to three digits. The links of `mesh-17` are renumbered,
+and its nodes named A to Q, to match the source's drawing. IoT-LAB nodes directly above one another are drawn 0.3 m apart.
 """
 
 import csv

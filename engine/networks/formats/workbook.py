@@ -1,4 +1,8 @@
-"""Converts each sheet of an Excel workbook (.xlsx) to tab-separated text, which the reader for tables then parses."""
+"""Converts each sheet of an Excel workbook (.xlsx) to tab-separated text, which the reader for tables then parses.
+
+A workbook may have 20 sheets, 40 MB of uncompressed data, 5 million characters and 3 million XML elements, of which
+500,000 may be other than cell data.
+"""
 
 from __future__ import annotations
 

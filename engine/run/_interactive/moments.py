@@ -1,4 +1,10 @@
-"""Finds the moment of a finished run that a metric is about. `Metric.moment` names the search."""
+"""Finds the moment of a finished run that a metric is about. `Metric.moment` names the search.
+
+For healing times, it is the last wrong state after the last fault, or the end of a run that has not healed. For delivery
+ratios and counts of pairs, it is the first publication that a subscriber did not receive, or that the metric counts. For
+delays, hops and transmissions, it is the slowest delivery, the longest route and the costliest publication. For other
+metrics, it is the beginning of the measured period, or the end of the run for a metric of the final state.
+"""
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Sequence

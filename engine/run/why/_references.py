@@ -1,4 +1,8 @@
-"""Makes reference runs, in which the same publication should reach the subscriber. They supply routes and right values."""
+"""Makes reference runs, in which the same publication should reach the subscriber. They supply routes and right values.
+
+The reference is the run after 60 s of healing, then the run without faults, and then the run 2 s and 8 s later. The
+search also tries single losses and nodes, and leaves out single commands.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Tests how a node's memory is counted in entries. The expected counts follow from the rules in docs/write-a-lesson.md."""
+"""Tests how a node's memory is counted in entries. The expected counts follow from the rules in `engine.plain.entries`."""
 
 from array import array
 from collections import OrderedDict, deque
