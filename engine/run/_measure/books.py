@@ -4,6 +4,10 @@ The delivery ratio is `delivered` ÷ `expected` over all publications after the 
 its outcome or its age. Counting pairs that are still on their way as lost would lower the ratio, and leaving them out
 would raise it, because failures usually take longer than successes. A copy of the run therefore continues until no
 publication travels any more, which also completes the counts of transmissions and duplicates.
+
+The continuation does not wait for a stored event that its subscriber already has, so a longer run can have a few more
+transmissions and duplicates. In a declared protocol, a copy that has waited at a node continues with the hops of the
+latest copy for the same subscriber, or else of the first copy that reached the node.
 """
 
 from __future__ import annotations
