@@ -19,6 +19,7 @@ _TABLES = "engine.compat.tables"
 _UNUSED = "engine.compat._unused"
 _EVIDENCE = "engine.networks.formats.tables.evidence"
 _PROGRESS = {"told": "on_progress"}
+_WORTH_COMPILING = constants('engine="auto"', WORTH_COMPILING=300_000)
 _GROUPED = {
     "engine.core._medium": "ieee802154 medium meter reach signals transmissions",
     "engine.run._environment": "chosen_nodes environment inputs interventions live_network losses movement "
@@ -164,6 +165,7 @@ _CHANGED: dict[str, list[Entry]] = {
     "engine.run._setup.link_selection": [
         constants("Scenario.mobility.moves, which turns the selection off", MOST_MOBILE=0.25)
     ],
+    "engine.run._setup.setup": [_WORTH_COMPILING],
     "engine.run._simulation.energy": [
         names("engine.radios._currents", RECEIVE_MA="CC2420.receive_ma", SEND_MA="CC2420.send_table")
     ],
@@ -174,8 +176,9 @@ _CHANGED: dict[str, list[Entry]] = {
     "engine.run.run": [
         names(
             "engine.run._setup.setup",
-            "CHANNELS HAS_NUMBA LARGE_NODES NODES_PER_SAMPLE RAREST_SAMPLES WORTH_COMPILING",
+            "CHANNELS HAS_NUMBA LARGE_NODES NODES_PER_SAMPLE RAREST_SAMPLES",
         ),
+        _WORTH_COMPILING,
         decorated(renamed_argument("snapshot", "saved"), "Run.can_resume Run.resume"),
     ],
     "engine.run.why.answer": [

@@ -301,9 +301,7 @@ class Role(StrEnum):
     RECORDS = "records"  # the capacity for subscriptions; 0 becomes the scenario's peak number plus a margin
     FORGET = "forget"  # how long nodes remember a subscription that is not renewed
     MOST_NEIGHBOURS = "most_neighbours"  # links that a node may use
-    MAX_DEPTH = (
-        "max_depth"  # how deep a tree may get; 0: it follows the network (engine.run._setup.depth_limit)
-    )
+    MAX_DEPTH = "max_depth"  # how deep a tree may get; 0: it follows the network (see `depth_limit`)
     QUALITY_IN = "quality_in"  # the least delivery ratio at which a link is used; 0: quality does not matter
     QUALITY_OUT = "quality_out"  # the delivery ratio below which a link is given up
     TIMEOUT = "timeout"  # how long to wait for a neighbour: longer on a slow radio
@@ -542,9 +540,7 @@ class Layer:
     judge: Judge | None = None
     check: Check | None = None
     counts_routed: bool = False
-    waits_for_tree: str = (
-        ""  # an input that is 1 until the tree is first complete: see engine.run._setup.tree_setup
-    )
+    waits_for_tree: str = ""  # an input that is 1 until the tree is first complete: see `tree_setup`
     requests: tuple[Message, ...] = ()
     objects: NodeObjects | None = None
 

@@ -54,7 +54,9 @@ class Moved:
             deprecated(module.__name__, ", ".join(self.modules))
         if self._is_alias:
             # Python's import returns whatever `sys.modules` holds afterwards, and leaves that module's attributes alone.
-            sys.modules[module.__name__] = import_module(self.modules[0])
+            new = sys.modules[module.__name__] = import_module(self.modules[0])
+            # A thread that has waited for this import still gets the empty module.
+            vars(module)["__getattr__"] = partial(getattr, new)
             return
         found: dict[str, Any] = {}
         # If several modules define a name, the first module wins. Modules that they merely import are not copied.
@@ -170,8 +172,13 @@ class _OldNames:
     def __call__(self, name: str) -> Any:
         if name in self.kept:
             instead, value = self.kept[name]
-            deprecated(f"{self._module}.{name}", instead)
+            # The program has reached a private module by its old name, so the module's name would mean nothing to it.
+            deprecated(name if _is_private(self._module) else f"{self._module}.{name}", instead)
             return value()
+        scope = vars(sys.modules[self._module])
+        if name == "__all__" and "__path__" not in scope:
+            # `import *` asks for this name, and then copies the globals. It gets no warning for names that it may not use.
+            scope.update({old: value() for old, (_, value) in self.kept.items()})
         if self._own is None:
             raise AttributeError(f"module {self._module!r} has no attribute {name!r}")
         return self._own(name)

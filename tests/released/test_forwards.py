@@ -18,6 +18,7 @@ import engine.run.run
 from backend.settings import ROOT
 from engine.compat._forwards import constants, decorated, install, names
 from engine.core.deprecation import Moved, renamed_argument
+from engine.run._setup import link_selection
 from spark_batch import shipping
 
 SAMPLE = """
@@ -99,6 +100,29 @@ def test_the_old_name_of_a_moved_module_gives_the_new_module_itself():
     assert pickle.loads(b"csample.old\nBox\n.") is new.Box  # noqa: S301
     with mock.patch("sample.old.LIMIT", 5):
         assert new.LIMIT == 5
+
+
+@pytest.mark.usefixtures("sample")
+def test_importing_all_names_of_a_module_includes_its_old_names_without_a_warning():
+    install(MOVED, CHANGED)
+    scope = {}
+    exec("from sample.new import *", scope)
+    assert (scope["LIMIT"], scope["MOST"], scope["dedent"](" a")) == (1, 3, "a")
+
+
+@pytest.mark.usefixtures("sample")
+def test_a_thread_that_waits_for_the_import_of_an_old_name_gets_the_new_names():
+    """Python gives such a thread the module that was in `sys.modules` when it began to wait."""
+    seen = []
+    install(MOVED, {"sample.new": [lambda _: seen.append(sys.modules["sample.old"])]})
+    with pytest.deprecated_call():
+        new = import_module("sample.old")
+    assert seen[0].Box is new.Box
+
+
+def test_a_warning_names_no_private_module():
+    with pytest.deprecated_call(match="^MOST_MOBILE is deprecated; use Scenario"):
+        assert link_selection.MOST_MOBILE == 0.25
 
 
 @pytest.mark.usefixtures("sample")

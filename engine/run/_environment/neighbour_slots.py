@@ -26,9 +26,7 @@ class NeighbourSlots:
         self.peers = np.array(peers, np.int64)
         n = len(peers)
         self._nodes = np.arange(n)[:, None]
-        self._known = np.zeros(
-            n * (n - 1), bool
-        )  # by pair, as `engine.core._medium.signals.hear` orders them
+        self._known = np.zeros(n * (n - 1), bool)  # by pair, as the medium's `signals.hear` orders them
         self._find_pairs()
         self._known[self.pairs[self.used]] = True
 

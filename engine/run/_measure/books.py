@@ -59,14 +59,6 @@ def books_of(run: RunState, most_events: int | None = None) -> Books:
     return _latest[run][1]
 
 
-def delivery_counts(run: RunState, publications: Sequence[Publication]) -> dict[str, Any]:
-    """Return the final totals of deliveries, hops, duplicates and transmissions of these publications, by name.
-
-    This was released as `engine.run._measure.delivery_states.delivery_counts`.
-    """
-    return books_of(run).sums(publications)
-
-
 class Books:
     """The final delivery results of a run, found by continuing a copy of the run until no publication is in transit.
 

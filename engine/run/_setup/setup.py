@@ -34,7 +34,6 @@ from engine.scenario.schedule import Schedule
 
 NODES_PER_SAMPLE = 400  # larger networks are judged less often than the radio's `sample_s`, in proportion
 RAREST_SAMPLES = 50  # times `sample_s`; else the largest networks would not be judged for minutes
-WORTH_COMPILING = 300_000  # only for programs that import it: `engine_choice` has the thresholds in use
 LARGE_NODES = 2_000  # with more, the interpreted engine does not keep up with the clock for long
 HAS_NUMBA = find_spec("numba") is not None  # else there is no compiled engine, as in a browser
 CHANNELS = 8  # the largest number of channels, if the protocol has no parameter for that
@@ -72,9 +71,8 @@ class Setup:
         quality = scenario.radio.link_quality(scenario.seed)
         movement, initial_network = None, network
         if scenario.mobility.moves:
-            from engine.run._environment.movement import (
-                Movement,  # imports numpy, which only mobile networks need
-            )
+            # This imports numpy, which only mobile networks need.
+            from engine.run._environment.movement import Movement
 
             movement = Movement(
                 ways, network, scenario.radio, scenario.seed, has_brokers="brokers" in spec.overlays
