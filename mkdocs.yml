@@ -151,9 +151,10 @@ extra:
     side-by-side.md#look-into-one-track: side-by-side.md#inspect-one-track
     sources.md: systems/README.md#papers
     sources.md#sources: systems/README.md#papers
-    source/engine/run/inputs.py.html: source/engine/run/_environment/inputs.py.html
-    source/engine/run/link_selection.py.html: source/engine/run/_setup/link_selection.py.html
-    source/engine/run/outlook.py.html: source/engine/run/_measure/outlook.py.html
+    source/engine/check/exhaustive/__init__.py.html: source/engine/check/exhaustive/private__init__.py.html
+    source/engine/run/inputs.py.html: source/engine/run/private_environment/inputs.py.html
+    source/engine/run/link_selection.py.html: source/engine/run/private_setup/link_selection.py.html
+    source/engine/run/outlook.py.html: source/engine/run/private_measure/outlook.py.html
     systems/README.md#moving-nodes: systems/README.md#mobile-nodes
     trust.md#how-far-to-trust-it: trust.md#how-far-to-trust-the-results
     wire.md#messages-of-the-browser: wire.md#messages-from-the-client

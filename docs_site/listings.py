@@ -46,7 +46,7 @@ def _image(form: str, base64: str) -> str:
 def sources(markdown: str) -> dict[str, str]:
     """A page for each source file that this text links to, by path. MkDocs reports the links to missing ones."""
     return {
-        f"source/{name}.md": blocks(FRONT_MATTER, f"# {name}", _python((ROOT / name).read_text("utf-8")))
+        _page_of(name): blocks(FRONT_MATTER, f"# {name}", _python((ROOT / name).read_text("utf-8")))
         for _, name in SOURCE_LINK.findall(markdown)
         if (ROOT / name).is_file()
     }
@@ -54,7 +54,12 @@ def sources(markdown: str) -> dict[str, str]:
 
 def link_sources(markdown: str) -> str:
     """The text with links to those pages instead of the files."""
-    return SOURCE_LINK.sub(r"](\1source/\2.md)", markdown)
+    return SOURCE_LINK.sub(lambda link: f"]({link[1]}{_page_of(link[2])})", markdown)
+
+
+def _page_of(name: str) -> str:
+    """Return the path of a source file's page. GitHub Pages serves no path with a part that begins with an underscore."""
+    return f"source/{name}.md".replace("/_", "/private_")
 
 
 def _python(code: str) -> str:

@@ -167,6 +167,12 @@ def test_every_page_of_release_2_1_0_still_opens(site):
     assert [page for page in released if not (site / page).is_file()] == []
 
 
+@pytest.mark.slow
+def test_no_page_has_a_path_that_github_pages_would_hide(site):
+    hidden = [path.name for path in site.rglob("_*")]
+    assert hidden == ["__init__.py.html"], "only the redirect of an old URL may begin with an underscore"
+
+
 def test_a_redirect_to_a_missing_page_or_anchor_is_a_broken_link(tmp_path):
     table = {
         "a/README.md": "new.md#top",
