@@ -7,7 +7,6 @@ ABBREVIATIONS = {
         "--h": "--help",
         "--he": "--help",
         "--p": "--plugin",
-        "--r": "--report",
         "--ra": "--range",
     },
     "serve": {"--p": "--port"},

@@ -25,18 +25,19 @@ _GROUPED = {
     "engine.run._environment": "chosen_nodes environment inputs interventions live_network losses movement "
     "neighbour_slots topics",
     "engine.run._interactive": "hunt in_flight",
-    "engine.run._measure": "delivery_states figures link_measurement metrics outlook",
-    "engine.run._records": "deliveries legitimacy recoveries",
+    "engine.run._measure": "delivery_states figures link_measurement metrics outlook _books _figure_types _held "
+    "_percentiles _report_types _window",
+    "engine.run._records": "deliveries legitimacy recoveries _by_filter _untraced",
     "engine.run._setup": "checks depth_limit engine_choice link_selection setup sizes tree_setup",
     "engine.run._simulation": "compiled_simulation copies deprecated_simulation energy plugin_mistakes simulation "
     "snapshot",
     "engine.run._warnings": "link_limit weak_links",
 }
-"""The modules that were beside each of these packages before they moved into it."""
+"""The modules that were beside each of these packages before they moved into it. Pickles may name the private modules."""
 
 MODULES = {
     **{
-        f"{package.rpartition('.')[0]}.{name}": Moved(f"{package}.{name}")
+        f"{package.rpartition('.')[0]}.{name}": Moved(f"{package}.{name.lstrip('_')}")
         for package, modules in _GROUPED.items()
         for name in modules.split()
     },

@@ -25,7 +25,8 @@ def deprecated(old: str, new: str, depth: int = 1) -> None:
 
     The warning recommends `new`, unless `new` is in a private module, which may change without a forward.
     """
-    advice = "it has no public replacement" if _is_private(new) else f"use {new}"
+    internal = "it keeps working, but has no public replacement (see docs/compatibility.md)"
+    advice = internal if _is_private(new) else f"use {new}"
     warnings.warn(f"{old} is deprecated; {advice}", DeprecationWarning, stacklevel=2 + depth)
 
 

@@ -10,8 +10,8 @@ from backend import cli
 from backend.cli._abbreviations import ABBREVIATIONS, expanded
 from tests.released.support import case, frozen, versions
 
-AMBIGUOUS = {("run", "--t")}
-"""`--t` meant `--trace` only in 1.0.0. If a user meant `--topology`, the trace would overwrite the network's file."""
+AMBIGUOUS = {("run", "--t"), ("run", "--r")}
+"""These meant `--trace` and `--report`, but 2.3.0 refused them. A user who meant another flag would overwrite a file."""
 
 
 def released_prefixes():

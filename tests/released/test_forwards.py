@@ -18,6 +18,7 @@ import engine.run.run
 from backend.settings import ROOT
 from engine.compat._forwards import constants, decorated, install, names
 from engine.core.deprecation import Moved, renamed_argument
+from engine.run._measure.window import Window
 from engine.run._setup import link_selection
 from spark_batch import shipping
 
@@ -118,6 +119,11 @@ def test_a_thread_that_waits_for_the_import_of_an_old_name_gets_the_new_names():
     with pytest.deprecated_call():
         new = import_module("sample.old")
     assert seen[0].Box is new.Box
+
+
+@pytest.mark.filterwarnings("ignore:.* is deprecated; :DeprecationWarning")
+def test_a_pickle_that_names_a_moved_private_module_loads():
+    assert pickle.loads(b"cengine.run._window\nWindow\n.") is Window  # noqa: S301
 
 
 def test_a_warning_names_no_private_module():
