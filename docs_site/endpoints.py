@@ -1,5 +1,6 @@
 """Generates the tables of the HTTP endpoints from the docstrings of the routes."""
 
+import re
 from collections import defaultdict
 
 from fastapi.routing import APIRoute
@@ -26,7 +27,13 @@ def reference() -> str:
         if isinstance(route, APIRoute) and route.include_in_schema:
             heading = HEADINGS[route.endpoint.__module__.rpartition(".")[2]]
             request = f"`{' '.join(sorted(route.methods or ()))} {route.path_format}`"
-            query = ", ".join(f"`?{field.alias}=`" for field in route.dependant.query_params)
-            rows[heading].append((request, plain(route.description) + (query and f" Parameters: {query}.")))
+            rows[heading].append((request, _description(route)))
     columns = ("request", "what it returns or does")
     return blocks(*(section(f"### {heading}", table(columns, rows[heading])) for heading in rows))
+
+
+def _description(route: APIRoute) -> str:
+    """Return the route's docstring and its query parameters, as Markdown."""
+    text = plain(re.sub(r"(?<!`)\b(GET|POST) /api/[\w/-]+", r"`\g<0>`", route.description))
+    query = ", ".join(f"`{field.alias}`" for field in route.dependant.query_params)
+    return f"{text} Query parameters: {query}." if query else text

@@ -2,9 +2,6 @@
 
 Ranges are not expanded: value j follows from j, so an axis may have millions of values. Computed values are rounded to 12
 digits: 0.15, not 0.15000000000000002, and the same on every machine.
-
-In the column of a protocol parameter, `null` is a missing value, "inf" is infinity, numbers beside either are floats, and
-an `Enum` gives the member's name. `summary.json` and the server's JSON use text for an axis with `null` or "inf".
 """
 
 from __future__ import annotations

@@ -52,7 +52,7 @@ async def judge(server: Server, id: Annotated[str, Path(max_length=64)], name: N
 
 @router.post("/lessons/{name}/results", Where.SHARED, Cost.COUNTED, responses=refusals(404, 413))
 async def judge_link(server: Server, name: Name, body: FragmentBody) -> Result:
-    """Whether the run in a share link has solved the challenge of a lesson, and how well."""
+    """Whether the run in a share link, sent as `{"fragment": …}`, has solved the challenge of a lesson, and how well."""
 
     def judge() -> Result:
         shared = share_link.decode(body.fragment)

@@ -37,14 +37,17 @@ Id = Annotated[str, Path(max_length=64, description="the session's id")]
 
 @router.post("", Where.NEW_SESSION, Cost.COUNTED, status_code=201, responses=refusals(413, 503))
 async def create(server: Server, body: NewSession) -> Created:
-    """Make a session from a scenario, a share link or an example."""
+    """Create a session from a scenario, a share link or an example, and return its id and the token that controls it."""
     session = await server.sessions.create(*await _beginning(server, body))
     return Created(id=session.id, token=session.token, ws=f"/ws/{session.id}", note=session.note)
 
 
 @router.post("/{id}/restart", Where.SESSION, Cost.COUNTED, responses=refusals(404, 503))
 async def restart(server: Server, id: Id, body: RestartAsked) -> Created:
-    """Replace the run of a session, which keeps its id, its token and its slot. Its viewers must reconnect."""
+    """Replace the run of a session, which keeps its id, its token and its slot. Its viewers must reconnect.
+
+    The body is that of a new session, plus the `token`.
+    """
     _check_token(body.token, (await server.sessions.visit(id)).token)
     session = await server.sessions.restart(id, *await _beginning(server, body))
     return Created(id=session.id, token=session.token, ws=f"/ws/{session.id}", note=session.note)

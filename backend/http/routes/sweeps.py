@@ -208,7 +208,7 @@ async def dots(
 
 @router.get("/{id}/runs/{run}", Where.SERVER, Cost.FREE, **_answers(SweepRun))
 async def run(server: Server, id: Id, run: int) -> Response:
-    """One run, and the document that replays it."""
+    """The results of a run, the time of its worst moment, and the document that replays it."""
     return _json(await server.jobs.read(id, _as_json(results.run), run))
 
 

@@ -3,9 +3,9 @@
 A command without effect begins no recovery, and a subscription joins a recovery while an effect is pending.
 
 A command has no effect if it acts only on failed nodes or their links, if it leaves the nodes, working links, losses,
-positions and movement as they were, or if it finds no message to reschedule or corrupt. `corrupt`, `inject` and `set-
-timer` on a working node, and changes of a link trace between working nodes, always count as faults. If errors of the top
-layer begin when no effect is pending any more, for example under a lasting loss, and a subscription is spreading, they
+positions and movement as they were, or if it finds no message to reschedule or corrupt. `corrupt`, `inject` and
+`set-timer` on a working node, and changes of a link trace between working nodes, always count as faults. If errors of the
+top layer begin when no effect is pending any more, for example under a lasting loss, and a subscription is spreading, they
 count for that subscription.
 """
 

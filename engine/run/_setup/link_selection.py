@@ -10,8 +10,6 @@ and publications are lost. If the scenario sets no threshold itself, this module
 - A hello timeout that is so long that the links in use rarely time out. If all links are equally weak, as with a uniform
   loss, only the timeout changes.
 
-The very poor links are those below 20 %, and those below 50 % that at most an eighth of the nodes need.
-
 Nothing is chosen if any node is mobile. Its links would be accepted and dropped so late that many publications are lost.
 
 The choice depends on the network and the radio at the start, and on the network's trace. It must not depend on the

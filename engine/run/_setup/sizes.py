@@ -3,8 +3,8 @@
 Tables are allocated once. A live command could change the sizes that the document needs, and with them its replay. So the
 first live command writes the sizes into the document.
 
-Outages that mobility or a trace causes are not known in advance, so they do not enlarge the `store` of Phoenix and MFT-
-PubSub. If a scenario corrupts memory or messages, or injects messages, `recent` does not grow, and the `memory` and
+Outages that mobility or a trace causes are not known in advance, so they do not enlarge the `store` of Phoenix and
+MFT-PubSub. If a scenario corrupts memory or messages, or injects messages, `recent` does not grow, and the `memory` and
 `store` of these two protocols do not grow for outages and late copies, because a larger table would change the random
 values of the fault. The stores of the whole network hold at most 2^21 events in these protocols, and 2^20 in AODV.
 """
