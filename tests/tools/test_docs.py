@@ -6,9 +6,12 @@ import re
 from pathlib import Path
 
 import pytest
+from fastapi.testclient import TestClient
 
 from backend import cli, lessons
+from backend.http.app import create_app
 from backend.research.figures import FIGURES
+from backend.settings import PREFIX, Settings
 from docs_site import docstring, figures, links, promises, redirects
 from docs_site.markup import plain
 from engine.core.declare import Derived, fields
@@ -165,6 +168,16 @@ def test_every_page_of_release_2_1_0_still_opens(site):
     released = (Path(__file__).parent / "pages-2.1.0.txt").read_text("utf-8").split()
     assert "platforms.html" in released
     assert [page for page in released if not (site / page).is_file()] == []
+
+
+@pytest.mark.slow
+def test_the_built_manual_lists_every_route_and_every_setting(site, tmp_path):
+    client = TestClient(create_app(Settings(data=tmp_path)), base_url="http://127.0.0.1")
+    paths = client.get("/api/openapi.json").json()["paths"]
+    listed = re.findall(r"<td><code>(\w+ /api/[^<]*)</code></td>", (site / "api.html").read_text("utf-8"))
+    assert set(listed) == {f"{method.upper()} {path}" for path in paths for method in paths[path]}
+    page = (site / "settings.html").read_text("utf-8")
+    assert [name for name in Settings.model_fields if f"{PREFIX}{name.upper()}<" not in page] == []
 
 
 @pytest.mark.slow
