@@ -1,5 +1,6 @@
 """This package keeps the backend's API of earlier versions working. `engine.compat` explains the two tables."""
 
+import engine  # noqa: F401  # waits if another thread is importing the engine, whose table needs the following modules
 from engine.compat._forwards import Entry, constants, decorated, install, names
 from engine.core.deprecation import Moved, renamed_argument
 

@@ -10,6 +10,7 @@ from functools import partial, reduce
 from importlib import import_module
 from importlib.machinery import ModuleSpec
 from pkgutil import resolve_name
+from threading import Thread
 from types import ModuleType
 from typing import Any, cast
 
@@ -63,15 +64,26 @@ def install(moved: Mapping[str, Moved], changed: Mapping[str, Sequence[Entry]]) 
     for old, new in moved.items():
         if new._is_alias:
             package, _, name = old.rpartition(".")
-            value = partial(import_module, new.modules[0])
-            entries.setdefault(package, []).append(
-                partial(_keep, name=name, instead=new.modules[0], value=value)
-            )
+            entries.setdefault(package, []).append(partial(_keep_submodule, name, new.modules[0]))
     # A real package takes precedence over a stand-in, so the finder of moved modules comes last.
     sys.meta_path[:] = [_Finder(entries), *sys.meta_path, MovedModules(moved)]
     for module in entries.keys() & sys.modules.keys():
         for entry in entries[module]:
-            entry(module)
+            try:
+                entry(module)
+            except (AttributeError, KeyError):
+                # Another thread is still executing the module, and may need this import's locks. So a new thread waits.
+                Thread(target=_apply_after_import, args=(entry, module), name=f"forwards of {module}").start()
+
+
+def _apply_after_import(entry: Entry, module: str) -> None:
+    import_module(module)
+    entry(module)
+
+
+def _keep_submodule(name: str, new: str, package: str) -> None:
+    _keep(package, name, new, partial(import_module, new))
+    vars(sys.modules[package])["__getattr__"].submodules.add(name)
 
 
 class _Finder:

@@ -12,7 +12,8 @@ from importlib import import_module
 from importlib.machinery import ModuleSpec
 from inspect import signature
 from pkgutil import resolve_name
-from types import ModuleType
+from traceback import walk_stack
+from types import FrameType, ModuleType
 from typing import Any, TypeVar, cast
 
 T = TypeVar("T", bound=Callable[..., Any])
@@ -27,7 +28,21 @@ def deprecated(old: str, new: str, depth: int = 1) -> None:
     """
     internal = "it keeps working, but has no public replacement (see docs/compatibility.md)"
     advice = internal if _is_private(new) else f"use {new}"
-    warnings.warn(f"{old} is deprecated; {advice}", DeprecationWarning, stacklevel=2 + depth)
+    frames = [(frame, line) for frame, line in walk_stack(sys._getframe(1)) if not _only_imports(frame)]
+    frame, line = frames[min(depth, len(frames) - 1)]
+    warnings.warn_explicit(
+        f"{old} is deprecated; {advice}",
+        DeprecationWarning,
+        frame.f_code.co_filename,
+        line,
+        frame.f_globals.get("__name__", "<string>"),
+        frame.f_globals.setdefault("__warningregistry__", {}),
+    )
+
+
+def _only_imports(frame: FrameType) -> bool:
+    """Return whether a frame belongs to the import system, or to the function with which plug-ins import."""
+    return str(frame.f_globals.get("__name__")).startswith(("importlib", "engine.plain._own_modules"))
 
 
 def _is_private(name: str) -> bool:
@@ -50,15 +65,13 @@ class Moved:
         """Return None, so that Python creates an empty module."""
 
     def exec_module(self, module: ModuleType) -> None:
-        """Warn of the deprecation, and replace the old module with the new module, or copy the names into it."""
+        """Warn of the deprecation, and copy the names into the old module. An alias is replaced with the new module."""
         if self.modules:
             deprecated(module.__name__, ", ".join(self.modules))
         if self._is_alias:
             # Python's import returns whatever `sys.modules` holds afterwards, and leaves that module's attributes alone.
-            new = sys.modules[module.__name__] = import_module(self.modules[0])
-            # A thread that has waited for this import still gets the empty module.
-            vars(module)["__getattr__"] = partial(getattr, new)
-            return
+            # A thread that has waited for this import still gets `module`, so the names are copied all the same.
+            sys.modules[module.__name__] = import_module(self.modules[0])
         found: dict[str, Any] = {}
         # If several modules define a name, the first module wins. Modules that they merely import are not copied.
         for target in reversed(self.modules):
@@ -169,6 +182,9 @@ class _OldNames:
     def __init__(self, module: str, own: Callable[[str], Any] | None) -> None:
         self._module, self._own = module, own
         self.kept: dict[str, tuple[str, Callable[[], Any]]] = {}
+        self.submodules: set[str] = (
+            set()
+        )  # among the kept names; `import *` does not import a package's modules
 
     def __call__(self, name: str) -> Any:
         if name in self.kept:
@@ -176,10 +192,10 @@ class _OldNames:
             # The program has reached a private module by its old name, so the module's name would mean nothing to it.
             deprecated(name if _is_private(self._module) else f"{self._module}.{name}", instead)
             return value()
-        scope = vars(sys.modules[self._module])
-        if name == "__all__" and "__path__" not in scope:
+        if name == "__all__":
             # `import *` asks for this name, and then copies the globals. It gets no warning for names that it may not use.
-            scope.update({old: value() for old, (_, value) in self.kept.items()})
+            names = {old: value() for old, (_, value) in self.kept.items() if old not in self.submodules}
+            vars(sys.modules[self._module]).update(names)
         if self._own is None:
             raise AttributeError(f"module {self._module!r} has no attribute {name!r}")
         return self._own(name)

@@ -7,6 +7,7 @@ import py_compile
 import runpy
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from importlib import import_module, reload
 from importlib.machinery import SourceFileLoader
 from unittest import mock
@@ -18,9 +19,11 @@ import engine.run.run
 from backend.settings import ROOT
 from engine.compat._forwards import constants, decorated, install, names
 from engine.core.deprecation import Moved, renamed_argument
+from engine.registry import register
 from engine.run._measure.window import Window
 from engine.run._setup import link_selection
 from spark_batch import shipping
+from tests.backend.support import wait_for
 
 SAMPLE = """
 LIMIT = 1
@@ -37,6 +40,18 @@ def __getattr__(name):
 
 if __name__ == "__main__":
     print("ran")
+"""
+PLUGIN = """
+from ringcast import Protocol
+
+class Idle(Protocol):
+    def publish(self, p): ...
+"""
+WAITING = """
+from tests.backend.support import wait_for
+
+is_waiting = True
+wait_for(lambda: "may_continue" in globals(), "the test")
 """
 MOVED = {"sample.old": Moved("sample.new")}
 CHANGED = {
@@ -112,13 +127,46 @@ def test_importing_all_names_of_a_module_includes_its_old_names_without_a_warnin
 
 
 @pytest.mark.usefixtures("sample")
+def test_importing_all_names_of_a_package_includes_its_old_names_but_no_moved_module():
+    install(MOVED, {"sample": [constants("LIMIT", MOST=3)]})
+    scope = {}
+    exec("from sample import *", scope)
+    assert scope.keys() == {"__builtins__", "MOST"}
+
+
+@pytest.mark.usefixtures("sample", "own_registry")
+@pytest.mark.parametrize("how", ["import_module('sample.old')", "import sample.old"])
+def test_a_warning_names_the_line_of_the_plugin_that_imports_an_old_name(how, tmp_path):
+    install(MOVED, CHANGED)
+    (tmp_path / "own").mkdir()  # beside the plug-in, `sample` would count as its own package
+    file = tmp_path / "own/plugin.py"
+    file.write_text(f"from importlib import import_module\n{how}\n{PLUGIN}", "utf-8")
+    with pytest.deprecated_call() as caught:
+        register(file)
+    assert [(x.filename, x.lineno) for x in caught] == [(str(file), 2)]
+
+
+@pytest.mark.usefixtures("sample")
+def test_a_module_that_another_thread_is_executing_gets_its_entries_without_blocking_the_table(tmp_path):
+    (tmp_path / "sample/new.py").write_text(WAITING + SAMPLE, "utf-8")
+    with ThreadPoolExecutor(1) as pool:
+        new = pool.submit(import_module, "sample.new")
+        wait_for(lambda: hasattr(sys.modules.get("sample.new"), "is_waiting"), "the import to begin")
+        install(MOVED, CHANGED)
+        sys.modules["sample.new"].may_continue = True
+    wait_for(lambda: hasattr(new.result().Box.of, "renamed_arguments"), "the decorator")
+    with pytest.deprecated_call():
+        assert new.result().Box.of(length=4)[1] == 4
+
+
+@pytest.mark.usefixtures("sample")
 def test_a_thread_that_waits_for_the_import_of_an_old_name_gets_the_new_names():
     """Python gives such a thread the module that was in `sys.modules` when it began to wait."""
     seen = []
     install(MOVED, {"sample.new": [lambda _: seen.append(sys.modules["sample.old"])]})
     with pytest.deprecated_call():
         new = import_module("sample.old")
-    assert seen[0].Box is new.Box
+    assert vars(seen[0])["Box"] is new.Box
 
 
 @pytest.mark.filterwarnings("ignore:.* is deprecated; :DeprecationWarning")
