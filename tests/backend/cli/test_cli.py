@@ -509,7 +509,10 @@ def test_help_and_version_import_neither_a_command_module_nor_the_engine(words):
     script = "import atexit, sys; atexit.register(lambda: print(*sys.modules)); import backend.cli; backend.cli.main()"
     done = subprocess.run([sys.executable, "-c", script, *words], capture_output=True, text=True, check=False)
     loaded = set(done.stdout.splitlines()[-1].split())
-    assert {name for name in loaded if name.startswith("backend.cli.")} == {"backend.cli.commands"}
+    assert {name for name in loaded if name.startswith("backend.cli.")} == {
+        "backend.cli._abbreviations",
+        "backend.cli.commands",
+    }
     assert not loaded & {"pydantic", "engine.registry"}
 
 
