@@ -181,9 +181,17 @@ test.describe('with Python', () => {
     await openEditor(page)
     await expect(line(page, 'def on_pub(')).toBeInViewport()
     await pythonReady(page)
+    const lineOfCaret = (): Promise<string | null | undefined> =>
+      page.evaluate(() => getSelection()?.anchorNode?.parentElement?.closest('.cm-line')?.textContent)
+    // The editor scrolls when the run pauses, so a click at that moment may hit another line.
+    const goToEndOfLine = (): Promise<void> =>
+      expect(async () => {
+        await line(page, 'net.deliver(').click({ position: { x: 20, y: 8 } })
+        await page.keyboard.press('End')
+        expect(await lineOfCaret()).toContain('net.deliver(')
+      }).toPass()
     const append = async (text: string): Promise<void> => {
-      await line(page, 'net.deliver(').click({ position: { x: 20, y: 8 } })
-      await page.keyboard.press('End')
+      await goToEndOfLine()
       await page.keyboard.insertText(text)
       await expect(page.getByTestId('other-code')).toBeVisible()
     }
@@ -211,8 +219,7 @@ test.describe('with Python', () => {
     await expect(page.getByRole('button', { name: /^Error in line/ })).toBeVisible()
     await expect(page.getByTestId('other-code')).toContainText('an earlier run')
     await until(page, () => !window.ringcast.playing)
-    await line(page, 'net.deliver(').click({ position: { x: 20, y: 8 } })
-    await page.keyboard.press('End')
+    await goToEndOfLine()
     for (const _ of '; (') await page.keyboard.press('Backspace')
     await newRun(page, () => play(page))
     await expect(page.getByRole('button', { name: /^Error in line/ })).toBeHidden()

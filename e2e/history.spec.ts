@@ -6,7 +6,7 @@ import { isRecorded } from './address.ts'
 import { test } from './fixtures.ts'
 import { card, clickNode, expect, live, newRun, openMesh, openNetworks, switchOff } from './page.ts'
 import { openScenario, openSession, until, watcherOf } from './page.ts'
-import { goTo, goToStep, openLearn, openSweepPage } from './setup.ts'
+import { goTo, goToStep, measureBy, openLearn, openSweepPage } from './setup.ts'
 import { sentence, story, undo, whyLink } from './story.ts'
 import { clickMark, pause, play } from './time.ts'
 
@@ -287,8 +287,12 @@ test.describe('a newcomer', () => {
     await openSweepPage(page)
     await arrive(/^New sweep/, ['sweep'], isAsLeft)
     await marks.sweep.getByRole('button', { name: /^tiny/ }).click()
-    await page.getByRole('combobox', { name: 'Measure' }).selectOption('stabilised_s.pubsub')
+    await expect(marks.chart).toBeVisible() // the form of a new sweep has such a sentence too
+    await measureBy(page, 'delivery ratio', /^Time until the pub/)
+    await expect(page.getByTestId('finding')).toContainText('3 of 6 runs did not heal')
+    await button(page, 'Table').click()
     await page.getByRole('button', { name: '3 did not heal' }).click()
+    await button(page, 'Dots').click()
     await arrive(/^(?!New sweep|A line)/, ['sweep', 'chart'], () =>
       expect(page.getByTestId('sweep-run')).toHaveAttribute('data-run', '0'),
     )
