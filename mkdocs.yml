@@ -128,9 +128,12 @@ extra:
     performance.md#a-realistic-radio: performance.md#comparison-with-ns-3
     performance.md#a-whole-protocol: performance.md#a-complete-protocol-on-a-realistic-radio
     performance.md#how-to-read-them: performance.md#how-to-read-the-tables
-    performance.md#moments-of-the-past: performance.md#seeking-in-the-timeline
-    performance.md#moving-nodes: performance.md#mobile-nodes
-    performance.md#python-in-the-page: performance.md#python-in-the-browser
+    performance.md#moments-of-the-past: performance.md#10000-nodes-live
+    performance.md#mobile-nodes: traffic.md
+    performance.md#moving-nodes: traffic.md
+    performance.md#python-in-the-browser: no-server.md
+    performance.md#python-in-the-page: no-server.md
+    performance.md#seeking-in-the-timeline: performance.md#10000-nodes-live
     performance.md#ten-times-the-nodes: performance.md#how-each-protocol-scales
     platforms.md: install.md#windows-and-macos
     platforms.md#firefox: install.md#firefox
