@@ -28,7 +28,6 @@ from docs_site import (
     promises,
     redirects,
     reference,
-    settings,
     systems,
     wire,
 )
@@ -50,7 +49,6 @@ PARTS: dict[str, Callable[..., str]] = {
     "report": reference.report,
     "role": reference.role,
     "scenario": reference.scenario,
-    "settings": settings.reference,
     "sources": systems.sources,
     "systems": systems.overview,
     "weaknesses": promises.weaknesses,

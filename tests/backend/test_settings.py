@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from backend.settings import PREFIX, Settings, default_data
+from backend.settings import PREFIX, ROOT, Settings, default_data
 from docs_site.settings import reference
 from engine.core.errors import ScenarioError
 
@@ -50,7 +50,8 @@ def test_the_default_data_folder_follows_xdg_data_home_if_that_is_absolute(
 
 
 def test_the_manual_lists_every_setting_with_its_default() -> None:
-    doc = reference()
+    doc = (ROOT / "docs" / "settings.md").read_text("utf-8")
+    assert reference() in doc, "run `python -m docs_site.settings`"
     for name, field in Settings.model_fields.items():
         row = next(
             (

@@ -8,7 +8,6 @@ import pytest
 
 from backend.live import messages
 from backend.settings import ROOT, Settings
-from docs_site import settings
 from engine.registry import BUILT_IN, protocol
 from tests.backend.support import kind
 from tests.released.support import HERE, SLOW_SERVERS, each, each_version, frozen, get, paths, versions
@@ -122,7 +121,7 @@ def test_the_released_debugging_requests_give_the_same_results(server_of, versio
 def test_released_settings_environment_variables_and_lesson_measures_still_exist(printed, version):
     then = frozen(version, "names.json")
     assert set(then["settings"]) <= set(Settings.model_fields)
-    manual = settings.reference() + "".join(file.read_text("utf-8") for file in (ROOT / "docs").glob("*.md"))
+    manual = "".join(file.read_text("utf-8") for file in (ROOT / "docs").glob("*.md"))
     assert set(then["variables"]) <= set(re.findall(r"RINGCAST_[A-Z_]*[A-Z]", manual))
     assert set(then["measures"]) <= set(re.findall(r"^\s*(\S+)", printed("lesson"), re.MULTILINE))
 
