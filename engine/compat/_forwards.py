@@ -72,7 +72,7 @@ def install(moved: Mapping[str, Moved], changed: Mapping[str, Sequence[Entry]]) 
             try:
                 entry(module)
             except (AttributeError, KeyError):
-                # Another thread is still executing the module, and may need this import's locks. So a new thread waits.
+                # Another thread is still executing the module. Waiting here could deadlock, so a new thread waits.
                 Thread(target=_apply_after_import, args=(entry, module), name=f"forwards of {module}").start()
 
 

@@ -182,9 +182,8 @@ class _OldNames:
     def __init__(self, module: str, own: Callable[[str], Any] | None) -> None:
         self._module, self._own = module, own
         self.kept: dict[str, tuple[str, Callable[[], Any]]] = {}
-        self.submodules: set[str] = (
-            set()
-        )  # among the kept names; `import *` does not import a package's modules
+        # The kept names that are modules of a package. `import *` does not import them.
+        self.submodules: set[str] = set()
 
     def __call__(self, name: str) -> Any:
         if name in self.kept:
