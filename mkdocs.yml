@@ -107,6 +107,7 @@ extra:
     comparison.md#everybody-walks: comparison.md#all-nodes-mobile
     comparison.md#play-it-again: comparison.md#reproduce-the-results
     comparison.md#what-is-played: comparison.md#the-simulated-settings
+    data.md#mit-licence-of-meshnet-lab: data.md#built-in-networks
     data.md#which-readings-fit-a-table: tables.md#which-readings-fit-a-table
     embedding.md: share.md#embed-a-run
     embedding.md#a-run-in-your-slides-or-course-page: share.md#embed-a-run

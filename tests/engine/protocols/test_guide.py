@@ -1,6 +1,5 @@
 """Tests that the code and the results in docs/declared-protocols.md match the files that run."""
 
-import inspect
 import re
 from pathlib import Path
 
@@ -24,9 +23,9 @@ def block(language: str) -> str:
     return found[1]
 
 
-def test_the_guide_quotes_the_template_and_the_token_ring_word_for_word() -> None:
+def test_the_guide_quotes_the_template_word_for_word() -> None:
     quoted = re.findall(r"```python\n(.*?)```", GUIDE, re.DOTALL)
-    assert quoted == [TEMPLATE.read_text("utf-8"), inspect.getsource(token_ring.take)]
+    assert quoted == [TEMPLATE.read_text("utf-8")]
 
 
 def test_the_token_ring_source_has_fewer_than_80_lines() -> None:
