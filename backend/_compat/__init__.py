@@ -1,12 +1,13 @@
 """This package keeps the backend's API of earlier versions working. `engine.compat` explains the two tables."""
 
 import engine  # noqa: F401  # waits if another thread is importing the engine, whose table needs the following modules
-from engine.compat._forwards import Entry, constants, decorated, install, names
+from engine.compat._forwards import Entry, constants, decorated, exported, install, names
 from engine.core.deprecation import Moved, renamed_argument
 
 _CLI = "backend._compat.cli"
 _OLD_FIGURES = "backend._compat.figures"
 _NODE = "ringcast.Node"
+_COMMANDS = "backend.cli.commands.COMMANDS"
 _FIGURES = "backend.research.figures"
 _PROGRESS = {"told": "on_progress"}
 _MODELS = ("code_answer", "run_figures", "run_report", "why_answer", "_released_models")
@@ -56,9 +57,13 @@ _CHANGED: dict[str, list[Entry]] = {
     "backend._storage.database": [
         constants("backend._storage.database_pages, which needs no such limit", MOST_ROWS_SKIPPED=2**20)
     ],
-    "backend.cli": [names(_CLI, "BENCH_HELP SERVE_HELP", instead="backend.cli.commands.COMMANDS")],
+    "backend.cli": [names(_CLI, "BENCH_HELP SERVE_HELP", instead=_COMMANDS), exported],
     "backend.cli.documents": [names(_CLI, "COLUMNS_HELP column_names")],
-    "backend.cli.operator": [names(_CLI, "END LIST", instead="backend.cli.commands.COMMANDS")],
+    "backend.cli.operator": [
+        names(_CLI, "LIST", instead=_COMMANDS),
+        exported,
+        names(_CLI, "END", instead=_COMMANDS),
+    ],
     "backend.cli.play": [names(_CLI, "Source")],
     "backend.cli.serve": [names("backend._server.server", "BACKLOG GRACE_S PORT_TAKEN Server where")],
     "backend.demos.counterexamples": [decorated(renamed_argument("promise", "limit"), "demo stored")],
@@ -81,7 +86,10 @@ _CHANGED: dict[str, list[Entry]] = {
         constants(_NODE, ORIGIN_BITS=16, STORED=1, LAST_TIME=(1 << 46) - 1),
         names("backend._compat.real_records", "Latest", instead=_NODE),
     ],
-    f"{_FIGURES}.hash_8": [constants("the data in hash-8.csv", RESUBSCRIPTION={"hash": 1, "spine": 2})],
+    f"{_FIGURES}.hash_8": [
+        constants("the data in hash-8.csv", RESUBSCRIPTION={"hash": 1, "spine": 2}),
+        exported,
+    ],
     f"{_FIGURES}.psvr2": [names(_OLD_FIGURES, "SHENS NO_FLOODS", instead="PROTOCOLS and VARIANTS")],
     f"{_FIGURES}.psvr_8": [
         names(
@@ -91,10 +99,14 @@ _CHANGED: dict[str, list[Entry]] = {
         )
     ],
     f"{_FIGURES}.psvr_9": [names(_OLD_FIGURES, "NOMINAL", instead="DEGREES")],
-    f"{_FIGURES}.radio_runs": [names(f"{_FIGURES}.result", SmallSampleCell="Cell", small_cell="cell")],
+    f"{_FIGURES}.radio_runs": [
+        names(f"{_FIGURES}.result", SmallSampleCell="Cell", small_cell="cell"),
+        exported,
+    ],
     f"{_FIGURES}.result": [
         names("engine.compat.calls", "quantile", instead="numpy.quantile"),
         names("engine.sweeps.student_t", NORMAL_95="NORMAL"),
+        exported,
     ],
     f"{_FIGURES}.spine_16": [names(_OLD_FIGURES, "Outcome outcome", instead="delivered")],
     "backend.research.system_sweeps": [
@@ -109,9 +121,10 @@ _CHANGED: dict[str, list[Entry]] = {
             MPL_CONTROL_S="TUNING_CONTROL_S",
             MPL_REPETITIONS="TUNING_REPETITIONS",
             instead="ProtocolSpec.tuning_candidates",
-        )
+        ),
+        exported,
     ],
-    "backend.workbench.edited": [names("backend.workbench.printout", MOST_PRINTED="MOST_SHOWN")],
+    "backend.workbench.edited": [names("backend.workbench.printout", MOST_PRINTED="MOST_SHOWN"), exported],
 }
 
 install(MODULES, _CHANGED)

@@ -7,7 +7,7 @@ use. `backend` and `docs_site` have such tables in their `_compat`.
 
 from pkgutil import resolve_name
 
-from engine.compat._forwards import Entry, constants, decorated, install, names
+from engine.compat._forwards import Entry, constants, decorated, exported, install, names
 from engine.core.deprecation import Moved, keep_old_constants, renamed_argument, takes_old_arguments
 
 _CALLS = "engine.compat.calls"
@@ -119,12 +119,13 @@ MODULES = {
 }
 
 _CHANGED: dict[str, list[Entry]] = {
-    "engine.check.exhaustive.orders": [names(_SENTENCES, "OWN_TIMERS")],
-    "engine.check.guard": [names("engine.check.guard", PluginGuard="Guard")],
-    "engine.check.report": [names(_SENTENCES, "DECLARE_FIFO DECLARE_FIFO_IN_CLASS")],
+    "engine.check.exhaustive.orders": [names(_SENTENCES, "OWN_TIMERS"), exported],
+    "engine.check.guard": [names("engine.check.guard", PluginGuard="Guard"), exported],
+    "engine.check.report": [names(_SENTENCES, "DECLARE_FIFO DECLARE_FIFO_IN_CLASS"), exported],
     "engine.commands.losses": [
         names(_UNUSED, "link_loss", instead="simulation.losses.of(v, w)"),
         names(_UNUSED, "set_losses", instead="simulation.set_loss(…)"),
+        exported,
     ],
     "engine.compiled.storage": [
         names(_COMPILED, "longest", instead="Column.longest"),
@@ -133,7 +134,7 @@ _CHANGED: dict[str, list[Entry]] = {
     ],
     "engine.compiled.underlay": [names(_COMPILED, "report_no_route", instead="start_hop")],
     "engine.core._medium.medium": [names(_CALLS, "bits_of", instead="engine.core._medium.meter.frame_sizes")],
-    "engine.core.checked_port": [names(_SENTENCES, "ONCE")],
+    "engine.core.checked_port": [names(_SENTENCES, "ONCE"), exported],
     "engine.core.declare": [decorated(takes_old_arguments, "Param Layer ProtocolSpec")],
     "engine.layers.application": [keep_old_constants],
     "engine.layers.broker_routes": [
@@ -144,7 +145,8 @@ _CHANGED: dict[str, list[Entry]] = {
             "engine.compat._mpl_scans",
             "bitmap clear_entry find_entry forget_if_expired lowest_entry make_room offers_news summarise",
             instead="engine.layers.mpl_buffer",
-        )
+        ),
+        exported,
     ],
     "engine.layers.neighbourhood": [names("engine.compat.greedy_links", "narrow", instead="hello")],
     "engine.layers.on_ring": [keep_old_constants, decorated(takes_old_arguments, "on_the_ring")],
@@ -157,22 +159,25 @@ _CHANGED: dict[str, list[Entry]] = {
     "engine.networks.formats.workbook": [
         names("engine.networks.formats.workbook_parts", "MOST_PARTS XML_PER_BYTE")
     ],
-    "engine.plugins.class_hash": [names(_UNUSED, "describe_classes")],
-    "engine.plugins.load": [names("engine.registry", "REPLACEABLE")],
+    "engine.plugins.class_hash": [names(_UNUSED, "describe_classes"), exported],
+    "engine.plugins.load": [names("engine.registry", "REPLACEABLE"), exported],
     "engine.run._measure.delivery_states": [
         names(_UNUSED, "delivery_counts", instead="engine.run.report.delivery")
     ],
-    "engine.run._measure.outlook": [names(_UNUSED, "commands_since_correct")],
+    "engine.run._measure.outlook": [names(_UNUSED, "commands_since_correct"), exported],
     "engine.run._setup.link_selection": [
-        constants("Scenario.mobility.moves, which turns the selection off", MOST_MOBILE=0.25)
+        constants("Scenario.mobility.moves, which turns the selection off", MOST_MOBILE=0.25),
+        exported,
     ],
-    "engine.run._setup.setup": [_WORTH_COMPILING],
+    "engine.run._setup.setup": [_WORTH_COMPILING, exported],
     "engine.run._simulation.energy": [
-        names("engine.radios._currents", RECEIVE_MA="CC2420.receive_ma", SEND_MA="CC2420.send_table")
+        names("engine.radios._currents", RECEIVE_MA="CC2420.receive_ma", SEND_MA="CC2420.send_table"),
+        exported,
     ],
     "engine.run._warnings.weak_links": [
-        constants("engine.run._setup.link_selection", MOST_CUT_OFF=0.25, MOST_TIMEOUTS=0.02),
         names(_UNUSED, "suited_params"),
+        exported,
+        constants("engine.run._setup.link_selection", MOST_CUT_OFF=0.25, MOST_TIMEOUTS=0.02),
     ],
     "engine.run.run": [
         names(
@@ -183,24 +188,27 @@ _CHANGED: dict[str, list[Entry]] = {
         decorated(renamed_argument("snapshot", "saved"), "Run.can_resume Run.resume"),
     ],
     "engine.run.why.answer": [
-        names(_DIAGNOSES, "BY_CHANCE LOOK_BACK_S", instead="engine.run.why.answer.why")
+        names(_DIAGNOSES, "BY_CHANCE LOOK_BACK_S", instead="engine.run.why.answer.why"),
+        exported,
     ],
-    "engine.run.why.case": [names(_UNUSED, "positions_of_receiver")],
+    "engine.run.why.case": [names(_UNUSED, "positions_of_receiver"), exported],
     "engine.run.why.reasons": [
         names(
             _DIAGNOSES,
             "NOTHING_CAME addressed_to_it apart circle flooded lost_to_it no_route not_passed_on publisher_circle "
             "suppressed",
             instead="engine.run.why.answer.why",
-        )
+        ),
+        exported,
     ],
     "engine.sweeps.rows": [constants("engine.sweeps.rows.COUNTS", LEFT_OUT=("unfinished", "kept"))],
     # `spark_batch` has no table, because importing it must not import the engine: its daemon corrects `sys.path` first.
-    "spark_batch.calls": [names(_SPARK, "call_on_spark")],
-    "spark_batch.chunks": [names(_SPARK, "play_chunk", instead="play_runs and Folder.write_chunk")],
+    "spark_batch.calls": [names(_SPARK, "call_on_spark"), exported],
+    "spark_batch.chunks": [names(_SPARK, "play_chunk", instead="play_runs and Folder.write_chunk"), exported],
     "spark_batch.tasks": [
         names(_SPARK, "chunk_task", instead="rows_task"),
         constants("ROWS_SCHEMA", TASK_SCHEMA="chunk long, runs long, failed long"),
+        exported,
     ],
 }
 

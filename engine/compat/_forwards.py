@@ -1,7 +1,8 @@
 """Installs a compatibility table, and defines the entries that keep old names in modules that still exist.
 
 An entry is a function that takes a module's name. An import hook calls it as soon as that module has been executed, so
-the module's own source needs no trace of its old names.
+the module's own source needs no trace of its old names. The entries are not applied to a module that another import hook
+finds first.
 """
 
 import sys
@@ -38,6 +39,15 @@ def constants(instead: str, /, **values: Any) -> Entry:
     return lambda module: keep_constants(module, instead, **values)
 
 
+def exported(module: str) -> None:
+    """The entry that lets `import *` get the names of the preceding entries.
+
+    It is meant for names that the module still defined in 2.3.0 or later. Any older name has not been exported since
+    2.3.0, and could replace a name of the importing program.
+    """
+    vars(sys.modules[module])["__getattr__"].export()
+
+
 def decorated(decorator: Callable[[Any], Any], paths: str) -> Entry:
     """Return an entry that applies a decorator for old arguments to functions, classes or methods.
 
@@ -64,7 +74,10 @@ def install(moved: Mapping[str, Moved], changed: Mapping[str, Sequence[Entry]]) 
     for old, new in moved.items():
         if new._is_alias:
             package, _, name = old.rpartition(".")
-            entries.setdefault(package, []).append(partial(_keep_submodule, name, new.modules[0]))
+            load = partial(import_module, new.modules[0])
+            entries.setdefault(package, []).append(
+                partial(_keep, name=name, instead=new.modules[0], value=load)
+            )
     # A real package takes precedence over a stand-in, so the finder of moved modules comes last.
     sys.meta_path[:] = [_Finder(entries), *sys.meta_path, MovedModules(moved)]
     for module in entries.keys() & sys.modules.keys():
@@ -81,11 +94,6 @@ def _apply_after_import(entry: Entry, module: str) -> None:
     entry(module)
 
 
-def _keep_submodule(name: str, new: str, package: str) -> None:
-    _keep(package, name, new, partial(import_module, new))
-    vars(sys.modules[package])["__getattr__"].submodules.add(name)
-
-
 class _Finder:
     """An entry of `sys.meta_path` that lets the following finders find a listed module, and wraps its loader."""
 
@@ -98,7 +106,8 @@ class _Finder:
         if name not in self._entries:
             return None
         for finder in sys.meta_path[sys.meta_path.index(self) + 1 :]:
-            if spec := finder.find_spec(name, path, target):
+            # Python 3.11 still accepts finders that have only `find_module`.
+            if hasattr(finder, "find_spec") and (spec := finder.find_spec(name, path, target)):
                 if spec.loader:  # a folder without `__init__.py` has no loader
                     spec.loader = cast(Any, _Loader(spec, self._entries[name]))
                 return spec

@@ -11,6 +11,7 @@ from functools import partial, wraps
 from importlib import import_module
 from importlib.machinery import ModuleSpec
 from inspect import signature
+from itertools import islice
 from pkgutil import resolve_name
 from traceback import walk_stack
 from types import FrameType, ModuleType
@@ -28,8 +29,8 @@ def deprecated(old: str, new: str, depth: int = 1) -> None:
     """
     internal = "it keeps working, but has no public replacement (see docs/compatibility.md)"
     advice = internal if _is_private(new) else f"use {new}"
-    frames = [(frame, line) for frame, line in walk_stack(sys._getframe(1)) if not _only_imports(frame)]
-    frame, line = frames[min(depth, len(frames) - 1)]
+    callers = ((frame, line) for frame, line in walk_stack(sys._getframe(1)) if not _only_imports(frame))
+    *_, (frame, line) = islice(callers, depth + 1)
     warnings.warn_explicit(
         f"{old} is deprecated; {advice}",
         DeprecationWarning,
@@ -182,8 +183,11 @@ class _OldNames:
     def __init__(self, module: str, own: Callable[[str], Any] | None) -> None:
         self._module, self._own = module, own
         self.kept: dict[str, tuple[str, Callable[[], Any]]] = {}
-        # The kept names that are modules of a package. `import *` does not import them.
-        self.submodules: set[str] = set()
+        self._exported: tuple[str, ...] = ()
+
+    def export(self) -> None:
+        """Let `import *` get the names that are kept so far."""
+        self._exported = tuple(self.kept)
 
     def __call__(self, name: str) -> Any:
         if name in self.kept:
@@ -192,9 +196,8 @@ class _OldNames:
             deprecated(name if _is_private(self._module) else f"{self._module}.{name}", instead)
             return value()
         if name == "__all__":
-            # `import *` asks for this name, and then copies the globals. It gets no warning for names that it may not use.
-            names = {old: value() for old, (_, value) in self.kept.items() if old not in self.submodules}
-            vars(sys.modules[self._module]).update(names)
+            # `import *` asks for this name, and then copies the globals. The exported names no longer warn from then on.
+            vars(sys.modules[self._module]).update({old: self.kept[old][1]() for old in self._exported})
         if self._own is None:
             raise AttributeError(f"module {self._module!r} has no attribute {name!r}")
         return self._own(name)

@@ -17,7 +17,7 @@ import pytest
 import backend
 import engine.run.run
 from backend.settings import ROOT
-from engine.compat._forwards import constants, decorated, install, names
+from engine.compat._forwards import constants, decorated, exported, install, names
 from engine.core.deprecation import Moved, renamed_argument
 from engine.registry import register
 from engine.run._measure.window import Window
@@ -58,6 +58,8 @@ CHANGED = {
     "sample.new": [
         constants("LIMIT", MOST=3),
         names("textwrap", "dedent", shift="indent"),
+        exported,
+        constants("LIMIT", OLDER=4),
         decorated(renamed_argument("length", "size"), "Box.of"),
     ]
 }
@@ -127,8 +129,27 @@ def test_importing_all_names_of_a_module_includes_its_old_names_without_a_warnin
 
 
 @pytest.mark.usefixtures("sample")
+def test_importing_all_names_leaves_out_an_old_name_that_is_not_exported():
+    install(MOVED, CHANGED)
+    scope = {"OLDER": "the program's own"}
+    exec("from sample.new import *", scope)
+    assert scope["OLDER"] == "the program's own"
+    with pytest.deprecated_call():
+        assert sys.modules["sample.new"].OLDER == 4
+
+
+@pytest.mark.usefixtures("sample")
+@pytest.mark.filterwarnings("ignore::ImportWarning")
+def test_a_listed_module_is_imported_past_a_finder_without_find_spec():
+    sys.meta_path.insert(0, mock.Mock(spec=["find_module"], **{"find_module.return_value": None}))
+    install(MOVED, CHANGED)
+    with pytest.deprecated_call():
+        assert import_module("sample.new").MOST == 3
+
+
+@pytest.mark.usefixtures("sample")
 def test_importing_all_names_of_a_package_includes_its_old_names_but_no_moved_module():
-    install(MOVED, {"sample": [constants("LIMIT", MOST=3)]})
+    install(MOVED, {"sample": [constants("LIMIT", MOST=3), exported]})
     scope = {}
     exec("from sample import *", scope)
     assert scope.keys() == {"__builtins__", "MOST"}
