@@ -96,6 +96,7 @@ const others: [string, string][] = [
   ['Python', join(LICENCES, 'python.txt')],
   ['Svelte', join(ROOT, 'node_modules', 'svelte', 'LICENSE.md')],
   ['CodeMirror, with Lezer and their helpers', join(ROOT, 'node_modules', '@codemirror', 'view', 'LICENSE')],
+  ['meshnet-lab', join(ROOT, 'engine', 'networks', 'data', 'meshnet-lab-licence.txt')],
 ]
 const text = (name: string): string => String(page[name])
 sizes.push(['page.js', gzipSync(text('page.js')).length])
