@@ -181,6 +181,14 @@ def test_the_built_manual_lists_every_route_and_every_setting(site, tmp_path):
 
 
 @pytest.mark.slow
+def test_the_manual_defines_every_custom_property_that_its_style_sheets_use(site):
+    styles = "".join(file.read_text("utf-8") for file in (site / "assets").glob("*.css"))
+    used, defined = (set(re.findall(pattern, styles)) for pattern in (r"var\((--[\w-]+)", r"(--[\w-]+):"))
+    assert "--ink" in used
+    assert used - defined == set()
+
+
+@pytest.mark.slow
 def test_no_page_has_a_path_that_github_pages_would_hide(site):
     hidden = [path.name for path in site.rglob("_*")]
     assert hidden == ["__init__.py.html"], "only the redirect of an old URL may begin with an underscore"
