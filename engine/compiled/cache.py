@@ -162,6 +162,7 @@ def compiled(
                 # Without locks, two processes may do the same work.
                 with suppress(OSError, NotImplementedError):
                     cleanup.enter_context(FileLock(place / LOCK))
+            machine_code.use_unique_names()
             # The code generators of `memory` read this flag. It is set here and reset when compiling ends.
             cleanup.callback(checks_indices.reset, checks_indices.set(checked))
             return compile_unlocked(signature)

@@ -12,10 +12,12 @@ import warnings
 from collections.abc import Callable
 from contextlib import suppress
 from hashlib import blake2b
+from itertools import count
 from pathlib import Path
 from typing import Any
 
 from llvmlite.binding import address_of_symbol
+from numba.core.bytecode import FunctionIdentity
 from numba.core.caching import NullCache
 from numba.core.compiler import CompileResult
 from numba.core.serialize import dumps
@@ -75,6 +77,15 @@ class MachineCode(NullCache):
             self.place
             / f"{code.co_name.strip('<>')}.{blake2b(key.encode(), digest_size=8).hexdigest()}{SUFFIX}"
         )
+
+
+def use_unique_names() -> None:
+    """Give the functions that numba compiles next names that no other file of the cache has.
+
+    Loaded files share all functions of the same name. A name omits the layout of the arguments, and numba tells such
+    functions apart by a number that each process counts from 1. One protocol could then call another protocol's code.
+    """
+    FunctionIdentity._unique_ids = count(uuid.uuid4().int >> 64)
 
 
 def _external_symbols(result: Any) -> list[str]:

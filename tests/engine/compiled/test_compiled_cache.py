@@ -180,3 +180,30 @@ def _made(name: str, plus: int, place: Path) -> Any:
     """Return a function that adds `plus`, and that is compiled into the cache folder `place` at its first call."""
     module = cache.load(f"made_{name}", f"def {name}(x):\n    return x + {plus}\n", place, {})
     return cache.compiled(getattr(module, name), place, _nrt=False)
+
+
+SHARED_HELPER = r"""
+import sys
+from collections import namedtuple
+from engine.compiled import cache
+
+# The helper is too long to be inlined.
+exec("def helper(pair, n):\n" + "    n = n * pair.a % 1009 if n % 3 else n + pair.b\n" * 60 + "    return n")
+cache.let_compile([helper])
+for fields in sys.argv[1:]:
+    text = f"Pair = namedtuple('Pair', {fields!r})\ndef entry(pair, n): return helper(pair, helper(pair, n))"
+    module = cache.load("entry", text, place := cache.folder(text), {"helper": helper, "namedtuple": namedtuple})
+    pair = module.Pair(a=5, b=100)
+    print(cache.compiled(module.entry, place)(pair, 1) == module.entry(pair, 1))
+"""
+
+
+@pytest.mark.slow
+def test_code_that_different_processes_have_compiled_keeps_its_own_version_of_a_shared_function(tmp_path):
+    def equals_python(*layouts):
+        command = [sys.executable, "-c", SHARED_HELPER, *layouts]
+        env = os.environ | {"RINGCAST_CACHE": str(tmp_path)}
+        return subprocess.check_output(command, env=env, cwd=ROOT, text=True).split()
+
+    assert equals_python("a b") == equals_python("b a") == ["True"]
+    assert equals_python("a b", "b a") == ["True", "True"]
