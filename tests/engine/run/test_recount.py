@@ -81,7 +81,13 @@ def scenario_of(name, radio, load, faults, seed=1):
     links = {"links": LINKS, "quality": [[0.9, 0.8]] * len(LINKS)} if radio == "measured" else {"range_m": 25}
     topology = {"kind": "explicit", "nodes": NODES, **links}
     more = {"radio": RADIOS[radio], "clients": clients, "seed": seed, "link_selection": "off"}
-    return document_of(name, topology, events, END_S, **more)
+    document = document_of(name, topology, events, END_S, **more)
+    if (name, radio) == (
+        "managed-flooding",
+        "unfair",
+    ):  # with this radio's long slot, queues outlast the recount
+        document["protocol"]["params"] = {"slot_s": 0.01}
+    return document
 
 
 def links_of(network):
