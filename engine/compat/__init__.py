@@ -13,6 +13,7 @@ from engine.core.deprecation import Moved, keep_old_constants, renamed_argument,
 _CALLS = "engine.compat.calls"
 _COMPILED = "engine.compat._compiled"
 _DIAGNOSES = "engine.compat.diagnoses"
+_MPL = "engine.compat._mpl_scans"
 _SENTENCES = "engine.compat._sentences"
 _SPARK = "spark_batch._compat"
 _TABLES = "engine.compat.tables"
@@ -141,11 +142,8 @@ _CHANGED: dict[str, list[Entry]] = {
         names(_UNUSED, "WANTS FILTERS", instead="OWN and broker_filters.FILTERS")
     ],
     "engine.layers.mpl_sets": [
-        names(
-            "engine.compat._mpl_scans",
-            "bitmap clear_entry find_entry forget_if_expired lowest_entry make_room offers_news summarise",
-            instead="engine.layers.mpl_buffer",
-        ),
+        names(_MPL, "find_entry forget_if_expired make_room summarise", instead="engine.layers.mpl_buffer"),
+        names(_MPL, "bitmap clear_entry lowest_entry offers_news"),
         exported,
     ],
     "engine.layers.neighbourhood": [names("engine.compat.greedy_links", "narrow", instead="hello")],

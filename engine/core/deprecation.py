@@ -186,8 +186,8 @@ class _OldNames:
         self._exported: tuple[str, ...] = ()
 
     def export(self) -> None:
-        """Let `import *` get the names that are kept so far."""
-        self._exported = tuple(self.kept)
+        """Let `import *` get the names that are kept so far. A reload of the module adds no further names."""
+        self._exported = self._exported or tuple(self.kept)
 
     def __call__(self, name: str) -> Any:
         if name in self.kept:

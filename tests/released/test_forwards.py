@@ -129,8 +129,11 @@ def test_importing_all_names_of_a_module_includes_its_old_names_without_a_warnin
 
 
 @pytest.mark.usefixtures("sample")
-def test_importing_all_names_leaves_out_an_old_name_that_is_not_exported():
+@pytest.mark.parametrize("is_reloaded", [False, True])
+def test_importing_all_names_leaves_out_an_old_name_that_is_not_exported(is_reloaded):
     install(MOVED, CHANGED)
+    if is_reloaded:
+        reload(import_module("sample.new"))
     scope = {"OLDER": "the program's own"}
     exec("from sample.new import *", scope)
     assert scope["OLDER"] == "the program's own"
@@ -264,6 +267,20 @@ def test_a_module_has_its_old_names_if_its_own_import_installs_the_table():
     assert printed("from spark_batch.tasks import chunk_task; print(chunk_task.__name__)", ROOT) == [
         "chunk_task"
     ]
+
+
+@pytest.mark.slow
+def test_importing_all_names_gives_what_it_gave_in_2_3_0():
+    program = """
+FILTERS = MESSAGES = END = LIST = "own"
+from backend.cli.operator import *
+from engine.layers.broker_routes import *
+from engine.layers.mpl_sets import *
+from engine.layers.on_ring import *
+from engine.run.link_selection import *
+print(FILTERS, MESSAGES, END, LIST != "own", find_entry.__name__, MOST_MOBILE)
+"""
+    assert printed(program, ROOT) == ["own", "own", "own", "True", "find_entry", "0.25"]
 
 
 OLD_PROGRAM = """
