@@ -7,9 +7,9 @@ The command adds its verdicts to the file as it goes, and continues where an ear
 A mutant replaces an operator or a constant, drops a condition, or deletes a statement. It counts as wrong if the check
 fails it, or if an argument in surviving_mutants.toml shows that it can break a promise with the default parameters.
 
-The sample in docs/checker.md has 34 mutants from each of six groups. At most 16 of them are caught only because of a judge,
-and a few fail in only one or two cases. Only 10 of the survivors were measured with all 100 cases. The others had at least
-24 cases, and some lacked targeted cases.
+The sample in docs/checker.md has 34 mutants each of PSVR, PSVR 2, Shen, MFT, the tree layer and the ring layer. At most 16
+of the caught mutants are caught only because of a judge, and a few fail in only one or two cases. Only 10 of the survivors
+were measured with all 100 cases. The others had at least 24 cases, and some lacked targeted cases.
 """
 
 import argparse
