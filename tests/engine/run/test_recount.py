@@ -82,10 +82,8 @@ def scenario_of(name, radio, load, faults, seed=1):
     topology = {"kind": "explicit", "nodes": NODES, **links}
     more = {"radio": RADIOS[radio], "clients": clients, "seed": seed, "link_selection": "off"}
     document = document_of(name, topology, events, END_S, **more)
-    if (name, radio) == (
-        "managed-flooding",
-        "unfair",
-    ):  # with this radio's long slot, queues outlast the recount
+    # With this radio's long slot, the queues of a heavy load outlast the limit of the report's continuation.
+    if (name, radio, load) == ("managed-flooding", "unfair", "heavy"):
         document["protocol"]["params"] = {"slot_s": 0.01}
     return document
 
@@ -193,7 +191,8 @@ def compare(document, engine="interpreted"):
         not is_final(run, p) and not is_travelling(run, p) for p in run.publications
     )
     holds_copies = run.protocol.overlays.keys() & {"queue", "store"} or run.protocol.objects
-    counted.read(trace_until(run, end_s + (60 if holds_copies else 5)))
+    wait_s = 960 if run.protocol.name == "managed-flooding" else 60 if holds_copies else 5
+    counted.read(trace_until(run, end_s + wait_s))
     check_sums(report["delivery"], row, at_end, counted.publications, has_stored=has_stored)
     assert row["delivered"] > 0
     return Counter(
