@@ -83,7 +83,7 @@ def use_unique_names() -> None:
     """Give the functions that numba compiles next names that no other file of the cache has.
 
     Loaded files share all functions of the same name. A name omits the layout of the arguments, and numba tells such
-    functions apart by a number that each process counts from 1. One protocol could then call another protocol's code.
+    functions apart by a number that each process counts from 1. Code could then call a function for another layout.
     """
     FunctionIdentity._unique_ids = count(uuid.uuid4().int >> 64)
 

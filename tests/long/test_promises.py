@@ -19,7 +19,7 @@ def test_a_protocol_keeps_its_promises_in_1000_cases_with_default_parameters(nam
     check_defaults(name, range(1000))
 
 
-def test_managed_flooding_delivers_twice_once_a_burst_exceeds_its_history():
+def test_in_1000_cases_managed_flooding_delivers_twice_once_a_burst_exceeds_its_history():
     checker = Checker("managed-flooding")
     smallest = checker.shrink(checker.search(range(1000)))
     assert smallest.failure.kind is Kind.TWICE
