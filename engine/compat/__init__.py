@@ -143,7 +143,11 @@ _CHANGED: dict[str, list[Entry]] = {
     ],
     "engine.layers.mpl_sets": [
         names(_MPL, "find_entry forget_if_expired make_room summarise", instead="engine.layers.mpl_buffer"),
-        names(_MPL, "bitmap clear_entry lowest_entry offers_news"),
+        names(
+            _MPL,
+            "bitmap clear_entry lowest_entry offers_news",
+            instead="compare, make_room and summarise in engine.layers.mpl_buffer, which do this work",
+        ),
         exported,
     ],
     "engine.layers.neighbourhood": [names("engine.compat.greedy_links", "narrow", instead="hello")],
