@@ -62,11 +62,11 @@ def outermost(dispatcher: Any, *, vectorise: bool = True) -> Any:
 
     Returns the same dispatcher, which other compiled code then cannot call. `vectorise` is as for `only`.
     """
-    compile_plainly = dispatcher.compile
+    compile_plainly, checked = dispatcher.compile, bool(dispatcher.targetoptions.get("boundscheck"))
 
     def compile_(signature: Any) -> Any:
         """Compile for this signature while numba is patched."""
-        with only(dispatcher.py_func.__qualname__, vectorise=vectorise):
+        with only(dispatcher.py_func.__qualname__, vectorise=vectorise, checked=checked):
             return on_large_stack(compile_plainly, signature)
 
     dispatcher.compile = compile_
@@ -87,13 +87,14 @@ on_large_stack.__code__ = on_large_stack.__code__.replace(co_stacksize=1 << 17)
 
 
 @contextmanager
-def only(name: str, *, vectorise: bool = True) -> Iterator[None]:
+def only(name: str, *, vectorise: bool = True, checked: bool = False) -> Iterator[None]:
     """Patch numba's internals within this context, so that it compiles faster and emits only functions of this name.
 
     The nested functions below are the patches. numba's global lock is held, so other threads wait, and garbage collection
     is paused.
 
     vectorise: whether to vectorise and unroll loops. That takes long, and the short loops of rules gain nothing from it.
+    checked: whether the code checks its indices. Checked and unchecked code share no compiled helpers.
     The context changes nothing where numba's internals may differ.
     """
     if not _ORIGINALS:
@@ -126,8 +127,8 @@ def only(name: str, *, vectorise: bool = True) -> Iterator[None]:
             _ORIGINALS["set_env"](codegen, place, env)
 
     def find_once(template: Any, args: Any, kws: Any) -> Any:
-        """Cache each overload regardless of the caller's options, which differ here only in what is inlined."""
-        key = template.context, tuple(args), tuple(kws.items())
+        """Cache each overload regardless of the caller's options, which differ within a context only in what is inlined."""
+        key = template.context, tuple(args), tuple(kws.items()), checked
         if key not in template._impl_cache:
             return template._build_impl(key, args, kws)
         return template._impl_cache[key]
