@@ -13,9 +13,8 @@ from tests.engine.check.promises import check_choices, check_defaults
 
 @pytest.mark.parametrize("name", PROTOCOLS)
 def test_a_protocol_keeps_its_promises_in_1000_cases_with_default_parameters(name, monkeypatch):
-    monkeypatch.setattr(
-        managed_flooding, "HISTORY", 100_000
-    )  # the next test shows what its true history causes
+    if name == "managed-flooding":  # the next test shows what its true history causes
+        monkeypatch.setattr(managed_flooding, "HISTORY", 100_000)
     check_defaults(name, range(1000))
 
 
