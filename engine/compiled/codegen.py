@@ -143,8 +143,10 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
     # `net` has the arrays of the shared medium and of routing only if they are needed (a tuple times False is empty).
     more_fields = shared * frames_in_flight.FIELDS + spec.has_far_messages * underlay.FIELDS
     stack = Stack(spec, kinds, field_names, lists, gates, width, judged, truths, sending, shared)
-    cache.let_compile(reachable(subset.rules(spec)), forceinline=False)
-    cache.let_compile(subset.functions(spec), forceinline=True)  # judges: run for every node at every sample
+    # `boundscheck` affects only the NumPy arrays that a plug-in has as constants. Callees do not inherit that option.
+    cache.let_compile(reachable(subset.rules(spec)), forceinline=False, boundscheck=True)
+    # Judges are inlined, because they run for every node at every sample.
+    cache.let_compile(subset.functions(spec), forceinline=True, boundscheck=True)
     # These are the globals of the generated module. The generators below add the protocol's rules to them.
     scope: dict[str, Any] = {
         "Any": Any,
@@ -560,8 +562,8 @@ def _sender(
 ) -> Callable[..., Any] | None:
     """Generate the compiled body of `net.unicast`, `net.broadcast` or `net.send` for one type of message.
 
-    `net` and `m` are numba types. `args` is the parameter list, and `choose_slot` is code that sets the neighbour slot j
-    if j is not a parameter. `far` is as for `_sending`. Returns None if `net` does not belong to a compiled protocol.
+    `net` and `m` are numba types. `args` is the parameter list, and `choose_slot` is code that sets or checks the
+    neighbour slot j. `far` is as for `_sending`. Returns None if `net` does not belong to a compiled protocol.
     """
     stack_and_kind = _kind_of(net, m)
     if stack_and_kind is None:
@@ -600,7 +602,11 @@ def _after(net: Any, m: Any) -> Callable[..., Any] | None:
 @overload_method(Reference, "unicast", jit_options=INLINE, strict=False)
 def _unicast(net: Any, v: Any, j: Any, m: Any) -> Any:
     """Implement `net.unicast`, which sends message m from node v to its neighbour slot j, in compiled code."""
-    return _sender(net, m, "net, v, j, m")
+    stack = _by_net.get(net.instance_class)
+    # Slots below NONE exist only with multi-hop messages. As in the interpreted engine, only plug-ins are checked.
+    is_checked = stack is not None and stack.spec.origin is not None and not stack.spec.has_far_messages
+    check = "if j < NONE:\n    fault(net, NO_SLOT, kind, j, net.offset[v + 1] - net.offset[v])"
+    return _sender(net, m, "net, v, j, m", check if is_checked else "")
 
 
 @overload_method(Reference, "broadcast", jit_options=INLINE, strict=False)

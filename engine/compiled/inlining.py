@@ -94,7 +94,7 @@ def only(name: str, *, vectorise: bool = True, checked: bool = False) -> Iterato
     is paused.
 
     vectorise: whether to vectorise and unroll loops. That takes long, and the short loops of rules gain nothing from it.
-    checked: whether the code checks its indices. Checked and unchecked code share no compiled helpers.
+    checked: whether the code checks its indices. Checked and unchecked code share no overloads.
     The context changes nothing where numba's internals may differ.
     """
     if not _ORIGINALS:

@@ -134,7 +134,7 @@ class _Parts:
         return self.builder.load(self.builder.gep(counters, [WORD(which)]))
 
     def call(self, function: Any, i: Any) -> Any:
-        """Generate the call `function(index, v, i)`."""
+        """Generate the call `function(index, v, i)`. Check v and i first: plug-ins may get its unchecked version."""
         signature = types.intp(INDEX, types.intp, types.intp)
         return self.context.compile_internal(
             self.builder, function, signature, (self.index, self.struct.v, i)
@@ -245,6 +245,7 @@ def _provide(loop: type[where], equal: bool) -> None:
         # Bounds that the caller has omitted default to 0 and the size of the row.
         begin, end = *bounds, *(WORD(0), size)[len(bounds) :]
         begin = builder.select(builder.icmp_signed("<", begin, WORD(0)), WORD(0), begin)
+        begin = builder.select(builder.icmp_signed("<", begin, size), begin, size)
         search.row, search.begin = args[0], cgutils.alloca_once_value(builder, begin)
         search.end = builder.select(builder.icmp_signed("<", end, size), end, size)
         search.value = context.cast(builder, args[1], sig.args[1], sig.return_type.value)

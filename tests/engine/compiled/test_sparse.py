@@ -64,6 +64,8 @@ def scribble(st, net, v):
         note(st, v, i + notes.mark[v][i])
     for i in where(notes.plain[v], value, 2, 2 * w):
         note(st, v, i)
+    for i in where(notes.mark[v], value, 1 << 32):  # far beyond the row
+        note(st, v, i)
     for i in where_not(notes.way[v], NONE):
         note(st, v, i)
     for i in where_not(notes.at[v], -5.0):
