@@ -8,6 +8,7 @@ use. `backend` and `docs_site` have such tables in their `_compat`.
 from pkgutil import resolve_name
 
 from engine.compat._forwards import Entry, constants, decorated, exported, install, names
+from engine.compat._old_pickles import dataclass_with_new_fields, model_with_new_fields
 from engine.core.deprecation import Moved, keep_old_constants, renamed_argument, takes_old_arguments
 
 _CALLS = "engine.compat.calls"
@@ -122,7 +123,11 @@ MODULES = {
 _CHANGED: dict[str, list[Entry]] = {
     "engine.check.exhaustive.orders": [names(_SENTENCES, "OWN_TIMERS"), exported],
     "engine.check.guard": [names("engine.check.guard", PluginGuard="Guard"), exported],
-    "engine.check.report": [names(_SENTENCES, "DECLARE_FIFO DECLARE_FIFO_IN_CLASS"), exported],
+    "engine.check.report": [
+        names(_SENTENCES, "DECLARE_FIFO DECLARE_FIFO_IN_CLASS"),
+        exported,
+        decorated(model_with_new_fields, "CheckReport"),
+    ],
     "engine.commands.losses": [
         names(_UNUSED, "link_loss", instead="simulation.losses.of(v, w)"),
         names(_UNUSED, "set_losses", instead="simulation.set_loss(…)"),
@@ -136,7 +141,10 @@ _CHANGED: dict[str, list[Entry]] = {
     "engine.compiled.underlay": [names(_COMPILED, "report_no_route", instead="start_hop")],
     "engine.core._medium.medium": [names(_CALLS, "bits_of", instead="engine.core._medium.meter.frame_sizes")],
     "engine.core.checked_port": [names(_SENTENCES, "ONCE"), exported],
-    "engine.core.declare": [decorated(takes_old_arguments, "Param Layer ProtocolSpec")],
+    "engine.core.declare": [
+        decorated(takes_old_arguments, "Param Layer ProtocolSpec"),
+        decorated(dataclass_with_new_fields, "ProtocolSpec"),
+    ],
     "engine.layers.application": [keep_old_constants],
     "engine.layers.broker_routes": [
         names(_UNUSED, "WANTS FILTERS", instead="OWN and broker_filters.FILTERS")
@@ -163,6 +171,7 @@ _CHANGED: dict[str, list[Entry]] = {
     ],
     "engine.plugins.class_hash": [names(_UNUSED, "describe_classes"), exported],
     "engine.plugins.load": [names("engine.registry", "REPLACEABLE"), exported],
+    "engine.radios.shared_medium": [decorated(model_with_new_fields, "SharedMedium")],
     "engine.run._measure.delivery_states": [
         names(_UNUSED, "delivery_counts", instead="engine.run.report.delivery")
     ],

@@ -83,7 +83,7 @@ def test_sweep_statistics_recomputed_from_stored_rows_equal_those_that_spark_com
 ):
     for file in files_of(path.relative_to(HERE).parts[0]).glob("plugins/*.py"):
         register(file)
-    if path.name == "modules-sweep":  # its protocol exists only as the stored pickle
+    if path.name in ("declared-sweep", "modules-sweep"):  # its protocol exists only as the stored pickle
         if sys.version_info[:2] != (3, 11):
             pytest.skip("the pickle contains bytecode of Python 3.11")
         unpack(*json.loads((path / "plugins.json").read_bytes()))

@@ -5,12 +5,15 @@ import json
 import pickletools
 import shutil
 import sys
+from dataclasses import replace
 from pkgutil import resolve_name
 
 import pyarrow.parquet as pq
 import pytest
 
 from backend.jobs import folders
+from engine.plugin_transfer import unpack
+from engine.registry import protocol
 from ringcast import read_sweep
 from tests.released.support import HERE, each_version, frozen
 
@@ -51,6 +54,17 @@ def test_a_pickled_class_with_parameters_records_and_a_second_module_reproduces_
     results = read_sweep(HERE / version / "modules-sweep")
     again = [results.reproduce(run, trust_plugins=True) for run in (0, 1)]
     assert [run.digest for run in again] == results.rows["digest"].tolist()
+
+
+@pytest.mark.slow
+@pytest.mark.skipif(sys.version_info[:2] != (3, 11), reason="the pickle contains bytecode of Python 3.11")
+@each_version("declared-sweep")
+def test_a_pickled_declaration_reproduces_its_rows_and_gets_the_defaults_of_new_fields(own_registry, version):
+    results = read_sweep(HERE / version / "declared-sweep")
+    again = [results.reproduce(run, trust_plugins=True) for run in (0, 1)]
+    assert [run.digest for run in again] == results.rows["digest"].tolist()
+    unpack(*frozen(version, "declared-sweep/plugins.json"))
+    assert replace(protocol("newest")).tuning_candidates == {}
 
 
 @pytest.mark.parametrize("has_chunk", [False, True])
