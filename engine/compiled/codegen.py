@@ -497,6 +497,31 @@ def _generate(name: str, args: str, body: list[str]) -> Callable[..., Any]:
     return function
 
 
+def _checks(stack: Stack, *, slot: bool = False, channel: bool = False) -> list[str]:
+    """Generate the lines that refuse an unknown node v, and optionally a slot j below NONE or an unknown channel.
+
+    As with `engine.core.checked_port`, only plug-ins get these checks.
+    """
+    spec = stack.spec
+    if spec.origin is None:
+        return []
+    lines = ["if not 0 <= v < len(net.alive): fault(net, NO_NODE, 0, v, 0)"]
+    if slot and not spec.has_far_messages:  # the underlay has such slots for clients
+        lines.append("if j < NONE: fault(net, NO_SLOT, kind, j, net.offset[v + 1] - net.offset[v])")
+    if channel and not spec.by_content:
+        lines.append("if not 0 <= channel < net.k[CHANNELS]: fault(net, NO_CHANNEL, 0, channel, 0)")
+    return lines
+
+
+def _checked_call(net: Any, function: str, args: str, *, channel: bool = False) -> Callable[..., Any] | None:
+    """Generate a method of `net` that calls a function of `_NET_SCOPE` after `_checks`, or None for a foreign `net`."""
+    if (stack := _by_net.get(net.instance_class)) is None:
+        return None
+    return _generate(
+        f"call_{function}", args, [*_checks(stack, channel=channel), f"return {function}({args})"]
+    )
+
+
 def _kind_of(net: Any, m: Any) -> tuple[Stack, int] | None:
     """Return the stack and the message kind for the numba types of `net` and a message, or None for a foreign `net`."""
     stack = _by_net.get(getattr(net, "instance_class", None))  # type: ignore[arg-type]
@@ -562,8 +587,8 @@ def _sender(
 ) -> Callable[..., Any] | None:
     """Generate the compiled body of `net.unicast`, `net.broadcast` or `net.send` for one type of message.
 
-    `net` and `m` are numba types. `args` is the parameter list, and `choose_slot` is code that sets or checks the
-    neighbour slot j. `far` is as for `_sending`. Returns None if `net` does not belong to a compiled protocol.
+    `net` and `m` are numba types. `args` is the parameter list, and `choose_slot` is code that sets the neighbour slot j
+    if j is not a parameter. `far` is as for `_sending`. Returns None if `net` does not belong to a compiled protocol.
     """
     stack_and_kind = _kind_of(net, m)
     if stack_and_kind is None:
@@ -574,7 +599,8 @@ def _sender(
     if list_field := stack.lists[kind]:
         fill.append(f"copy_list(net, row, m.{list_field})")
     sending = _sending(stack, fill, _details(stack, kind, "m"), far=far)
-    return _generate("send", args, [f"kind = {kind}", choose_slot, _size(kind, list_field), *sending])
+    before = [f"kind = {kind}", *_checks(stack, slot=not choose_slot), choose_slot]
+    return _generate("send", args, [*before, _size(kind, list_field), *sending])
 
 
 def _after(net: Any, m: Any) -> Callable[..., Any] | None:
@@ -592,7 +618,7 @@ def _after(net: Any, m: Any) -> Callable[..., Any] | None:
         x = new_entry(net, v, ‹kind›, delay, size)
         place = x - net.k[TIMERS]
         """
-    body = [_size(kind, list_field), _lines(text, kind=kind)]
+    body = [*_checks(stack), _size(kind, list_field), _lines(text, kind=kind)]
     body += [f"net.local[place][E_SIZE + 1 + {a}] = m.{name}" for a, name in enumerate(field_names)]
     if list_field:
         body.append(f"for i in range(size):\n    net.local_list[place][i] = m.{list_field}[i]")
@@ -602,11 +628,7 @@ def _after(net: Any, m: Any) -> Callable[..., Any] | None:
 @overload_method(Reference, "unicast", jit_options=INLINE, strict=False)
 def _unicast(net: Any, v: Any, j: Any, m: Any) -> Any:
     """Implement `net.unicast`, which sends message m from node v to its neighbour slot j, in compiled code."""
-    stack = _by_net.get(net.instance_class)
-    # Slots below NONE exist only with multi-hop messages. As in the interpreted engine, only plug-ins are checked.
-    is_checked = stack is not None and stack.spec.origin is not None and not stack.spec.has_far_messages
-    check = "if j < NONE:\n    fault(net, NO_SLOT, kind, j, net.offset[v + 1] - net.offset[v])"
-    return _sender(net, m, "net, v, j, m", check if is_checked else "")
+    return _sender(net, m, "net, v, j, m")
 
 
 @overload_method(Reference, "broadcast", jit_options=INLINE, strict=False)
@@ -655,13 +677,13 @@ def _forward(net: Any, v: Any, received: Any, to: Any, size: Any, details: Any) 
 @overload_method(Reference, "sender", jit_options=INLINE, strict=False)
 def _neighbour(net: Any, v: Any, j: Any) -> Any:
     """Implement `net.sender`, which returns the node in a neighbour slot, in compiled code."""
-    return underlay.neighbour if net.instance_class in _by_net else None
+    return _checked_call(net, "neighbour", "net, v, j")
 
 
 @overload_method(Reference, "distance", jit_options=INLINE, strict=False)
 def _distance(net: Any, v: Any, w: Any) -> Any:
     """Implement `net.distance`, which returns the number of hops between two nodes' routers, in compiled code."""
-    return underlay.distance if net.instance_class in _by_net else None
+    return _checked_call(net, "distance", "net, v, w")
 
 
 @overload_method(Reference, "after", jit_options=INLINE, strict=False)
@@ -673,19 +695,13 @@ def _later(net: Any, v: Any, delay: Any, m: Any) -> Any:
 @overload_method(Reference, "deliver", jit_options=INLINE, strict=False)
 def _deliver(net: Any, v: Any, channel: Any, publication: Any) -> Any:
     """Implement `net.deliver`, which hands a publication to the application of node v, in compiled code."""
-    if net.instance_class not in _by_net:
-        return None
-
-    def build(net: Any, v: Any, channel: Any, publication: Any) -> None:
-        kernel.deliver(net, v, channel, publication)
-
-    return build
+    return _checked_call(net, "deliver", "net, v, channel, publication", channel=True)
 
 
 @overload_method(Reference, "count_routed", jit_options=INLINE, strict=False)
 def _count_routed(net: Any, v: Any, publication: Any) -> Any:
     """Implement `net.count_routed`, which records that a publication has a route to subscriber v, in compiled code."""
-    return kernel.count_routed if net.instance_class in _by_net else None
+    return _checked_call(net, "count_routed", "net, v, publication")
 
 
 @overload_method(Reference, "uniform", jit_options=INLINE, strict=False)

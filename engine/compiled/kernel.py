@@ -54,7 +54,8 @@ TRIES = 40  # how often a frame to a single receiver is sent until it is lost
 TRACING, TRACE_END = range(41, 43)
 EVENTS_BEFORE = 43  # the value of EVENTS before the latest frame or entry
 EMPTY_FRAMES = 44  # see `Engine.empty_frames`
-NUMBERS = 45
+CHANNELS = 45
+NUMBERS = 46
 
 OFF, BRIEF, COMPLETE = range(3)  # values of TRACING
 RECORD = 8  # numbers of a record in `trace`, without its message
@@ -78,7 +79,7 @@ COPY_FOR, COPY_HOPS, COPY_BEFORE = range(2, 5)  # of `copies`, whose rows begin 
 FOR_ONE = 1 << 32
 
 (TOO_MANY_FRAMES, TOO_LONG_LISTS, TOO_MANY_WORDS, TOO_MANY_LOCAL, LIST_SIZE, NO_SLOT) = range(1, 7)
-(TOO_MANY_DELIVERIES, NEGATIVE_DELAY) = range(7, 9)
+(TOO_MANY_DELIVERIES, NEGATIVE_DELAY, NO_NODE, NO_CHANNEL) = range(7, 11)
 
 Int: TypeAlias = Any  # an int, or a 64-bit integer of numpy
 

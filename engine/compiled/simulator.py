@@ -136,7 +136,7 @@ class CompiledSimulator:
             timer_rows=max((int(getattr(par, axis, 0)) for axis in outer_axes), default=0),
             etx=self._etx,
         )
-        self.k[kernel.TRIES] = self.tries
+        self.k[kernel.TRIES], self.k[kernel.CHANNELS] = self.tries, env.channels
         self.watch(*self.watching)
 
     def watch(self, kinds: list[bool] | None, nodes: Collection[int] | None) -> None:
@@ -426,6 +426,8 @@ class CompiledSimulator:
             kernel.LIST_SIZE: f"{name}.size is {value}, but {name}.{listed} has {bound} entries",
             kernel.NO_SLOT: f"{name} is sent to slot {value} of a node with {bound} neighbours",
             kernel.NEGATIVE_DELAY: f"{name} is sent to the past",
+            kernel.NO_NODE: f"there is no node {value}",
+            kernel.NO_CHANNEL: f"there is no channel {value}",
         }
         return messages[fault]
 

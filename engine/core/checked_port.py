@@ -210,16 +210,26 @@ class CheckedPort(Port):
         return super().addressee(v, j)
 
     def deliver(self, v: int, channel: int, publication: int) -> None:
-        """Deliver a publication to node v's application. Raises ProtocolBug for a non-integer or an unknown channel."""
+        """Deliver a publication to node v's application. Raises ProtocolBug for an invalid argument."""
         self._check_numbers("net.deliver", {"v": v, "channel": channel, "publication": publication})
+        self._check_node(v)
         if not (self._sim.spec.by_content or 0 <= channel < self._sim.st.env.channels):
             raise ProtocolBug(
                 f"there is no channel {channel}", remedy="Write net.deliver(v, channel, publication)"
             )
         super().deliver(v, channel, publication)
 
+    def count_routed(self, v: int, publication: int) -> None:
+        """Record that the nodes know a route to subscriber v. Raises ProtocolBug for an unknown node."""
+        self._check_node(v)
+        super().count_routed(v, publication)
+
+    def _check_node(self, v: int) -> None:
+        if not 0 <= v < self._sim.n:
+            raise ProtocolBug(f"there is no node {v}", remedy="Pass the node v that runs the rule first")
+
     def _check_message(self, v: int, m: Any) -> None:
-        """Raise ProtocolBug unless m is a message of this protocol, and v and all fields of m are valid integers."""
+        """Raise ProtocolBug unless m is a message of this protocol, v is a node, and all fields of m are valid integers."""
         kind = self._sim.kinds.get(type(m))
         if kind is None:
             raise _no_message(m)
@@ -232,7 +242,8 @@ class CheckedPort(Port):
                 names = [*m._fields[:-1], *[m._fields[-1]] * len(numbers)] if m._fields else []
                 for name, value in (("v", v), *zip(names, numbers, strict=False)):
                     self._check_numbers(type(m).__name__, {name: value})
-                return
+                break
+        self._check_node(v)
 
     def _check_numbers(self, what: str, values: dict[str, Any]) -> None:
         """Raise ProtocolBug unless all values are integers of up to 63 bits. `what` names the call or message."""

@@ -1,4 +1,4 @@
-"""Tests that both engines report a plug-in's invalid index or slot."""
+"""Tests that both engines report a plug-in's invalid index, node, slot or channel."""
 
 import pytest
 
@@ -6,13 +6,32 @@ from engine.core.errors import PluginError
 from engine.registry import register
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from tests.engine.support import subscribe
 
-PLUGIN = """
+INDEX = "index .*out of (bounds|range)"
+NODE, SLOT = f"there is no node|{INDEX}", "slot -?99"
+STATEMENTS = {
+    "st.s.dense[v] = ARRAY[i]": INDEX,
+    "st.s.dense[v] = TUPLE[i]": INDEX,
+    "st.s.dense[i] = 1": INDEX,
+    "st.s.sparse[v][i] = 1": INDEX,
+    "net.unicast(v, i, Beat(1))": SLOT,
+    "net.deliver(v, i, 0)": "there is no channel",
+    "net.unicast(i, 0, Beat(1))": NODE,
+    "net.broadcast(i, Beat(1))": NODE,
+    "net.after(i, 1.0, Beat(1))": NODE,
+    "net.deliver(i, 0, 0)": NODE,
+    "net.count_routed(i, 0)": NODE,
+    "net.sender(i, 0)": NODE,
+    "net.uniform(i)": NODE,
+}
+BRANCHES = "".join(f"    if st.par.statement == {k}:\n        {x}\n" for k, x in enumerate(STATEMENTS))
+PLUGIN = f"""
 from typing import Annotated, NamedTuple
 
 import numpy as np
 
-from ringcast.declare import Column, Layer, Param, Period, ProtocolSpec, Sparse
+from ringcast.declare import SUBSCRIPTIONS, Column, Layer, Param, Period, ProtocolSpec, Publish, Sparse
 
 ARRAY, TUPLE = np.array([1, 2, 3]), (1, 2, 3)
 
@@ -24,26 +43,15 @@ class Beat(NamedTuple):
     value: int
 
 def beat(st, net, v):
-    target, i = st.par.target, st.par.index
-    if target == 0:
-        st.s.dense[v] = ARRAY[i]
-    elif target == 1:
-        st.s.dense[v] = TUPLE[i]
-    elif target == 2:
-        st.s.dense[i] = 1
-    elif target == 3:
-        st.s.sparse[v][i] = 1
-    else:
-        net.unicast(v, i, Beat(1))
+    i = st.par.index
+{BRANCHES}
+def receive(st, net, v, j, m):
+    st.s.dense[v] = 1
 
-def on_beat(st, net, v, j, m):
-    st.s.dense[v] = m.value
-
-PARAMS = (Period("beat_s", 1.0), Param("target", 0, lo=0, hi=4), Param("index", 0, lo=-9, hi=9))
-LAYER = Layer("s", state=State, every={beat: "beat_s"}, on={Beat: on_beat}, params=PARAMS)
-PROTOCOL = ProtocolSpec("indexing", layers=(LAYER,))
+PARAMS = (Period("beat_s", 1.0), Param("statement", 0, lo=0, hi=99), Param("index", 0, lo=-99, hi=99))
+LAYER = Layer("s", state=State, every={{beat: "beat_s"}}, on={{Beat: receive, Publish: receive}}, params=PARAMS)
+PROTOCOL = ProtocolSpec("indexing", layers=(SUBSCRIPTIONS, LAYER))
 """
-TARGETS = ["array", "tuple", "column", "sparse row", "slot"]
 
 
 @pytest.mark.slow
@@ -53,15 +61,15 @@ def test_an_index_beyond_either_end_is_reported_as_the_plugins_error(engine, tmp
     (tmp_path / "indexing.py").write_text(PLUGIN, "utf-8")
     register(tmp_path / "indexing.py")
 
-    def simulate(target, index):
-        protocol = {"name": "indexing", "params": {"target": target, "index": index}}
+    def simulate(statement, index):
+        protocol = {"name": "indexing", "params": {"statement": statement, "index": index}}
         document = {"version": 1, "topology": {"kind": "ring", "n": 3}, "protocol": protocol}
-        Run(load_scenario(document | {"duration_s": 2}), engine=engine).advance(2.0)
+        Run(
+            load_scenario(document | {"events": [subscribe("0", "a", 0)], "duration_s": 2}), engine=engine
+        ).advance(2.0)
 
-    for target, name in enumerate(TARGETS):
-        simulate(target, 1)
-        for index in (3, -4):
-            with pytest.raises(
-                PluginError, match=f"slot {index}" if name == "slot" else "index .*out of (bounds|range)"
-            ):
-                simulate(target, index)
+    for statement, problem in enumerate(STATEMENTS.values()):
+        simulate(statement, 0)
+        for index in (99, -99):
+            with pytest.raises(PluginError, match=problem):
+                simulate(statement, index)
