@@ -707,9 +707,9 @@ def _count_routed(net: Any, v: Any, publication: Any) -> Any:
 @overload_method(Reference, "uniform", jit_options=INLINE, strict=False)
 def _uniform(net: Any, v: Any) -> Any:
     """Implement `net.uniform`, which returns node v's next random number in [0, 1), in compiled code."""
-    if net.instance_class not in _by_net:
+    if (stack := _by_net.get(net.instance_class)) is None:
         return None
-    return lambda net, v: kernel.uniform(net, P_PROTOCOL, v)
+    return _generate("draw", "net, v", [*_checks(stack), "return uniform(net, P_PROTOCOL, v)"])
 
 
 @overload_method(Reference, "now", jit_options=INLINE, strict=False)

@@ -224,9 +224,25 @@ class CheckedPort(Port):
         self._check_node(v)
         super().count_routed(v, publication)
 
+    def sender(self, v: int, j: int) -> int:
+        """Return the neighbour in slot j of node v, or -1. Raises ProtocolBug for an unknown node v."""
+        self._check_node(v)
+        return Port.sender(self, v, j)  # faster than super()
+
+    def distance(self, v: int, w: int) -> int:
+        """Return the hops between the routers of two nodes, or -1. Raises ProtocolBug for an unknown node v."""
+        self._check_node(v)
+        return super().distance(v, w)
+
+    def uniform(self, v: int) -> float:
+        """Return the next random number of node v. Raises ProtocolBug for an unknown node."""
+        self._check_node(v)
+        return super().uniform(v)
+
     def _check_node(self, v: int) -> None:
         if not 0 <= v < self._sim.n:
-            raise ProtocolBug(f"there is no node {v}", remedy="Pass the node v that runs the rule first")
+            remedy = "The first argument is usually v, the node that runs the rule"
+            raise ProtocolBug(f"there is no node {v}", remedy=remedy)
 
     def _check_message(self, v: int, m: Any) -> None:
         """Raise ProtocolBug unless m is a message of this protocol, v is a node, and all fields of m are valid integers."""

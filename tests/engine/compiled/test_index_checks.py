@@ -9,7 +9,7 @@ from engine.scenario.scenario import load_scenario
 from tests.engine.support import subscribe
 
 INDEX = "index .*out of (bounds|range)"
-NODE, SLOT = f"there is no node|{INDEX}", "slot -?99"
+NODE, SLOT = "there is no node", "slot -?99"
 STATEMENTS = {
     "st.s.dense[v] = ARRAY[i]": INDEX,
     "st.s.dense[v] = TUPLE[i]": INDEX,
@@ -25,8 +25,8 @@ STATEMENTS = {
     "net.sender(i, 0)": NODE,
     "net.uniform(i)": NODE,
 }
-BRANCHES = "".join(f"    if st.par.statement == {k}:\n        {x}\n" for k, x in enumerate(STATEMENTS))
-PLUGIN = f"""
+FAR_STATEMENTS = {"net.distance(i, v)": NODE, "net.send(i, Beat(v))": NODE}
+PLUGIN = """
 from typing import Annotated, NamedTuple
 
 import numpy as np
@@ -40,11 +40,11 @@ class State(NamedTuple):
     sparse: Annotated[Sparse[int], "node"]
 
 class Beat(NamedTuple):
-    value: int
+    {field}: int
 
 def beat(st, net, v):
     i = st.par.index
-{BRANCHES}
+{branches}
 def receive(st, net, v, j, m):
     st.s.dense[v] = 1
 
@@ -57,8 +57,12 @@ PROTOCOL = ProtocolSpec("indexing", layers=(SUBSCRIPTIONS, LAYER))
 @pytest.mark.slow
 @pytest.mark.usefixtures("own_registry")
 @pytest.mark.parametrize("engine", ["interpreted", "compiled"])
-def test_an_index_beyond_either_end_is_reported_as_the_plugins_error(engine, tmp_path):
-    (tmp_path / "indexing.py").write_text(PLUGIN, "utf-8")
+@pytest.mark.parametrize(
+    ("field", "statements"), [("value", STATEMENTS), ("to", FAR_STATEMENTS)], ids=["near", "far"]
+)
+def test_an_index_beyond_either_end_is_reported_as_the_plugins_error(engine, field, statements, tmp_path):
+    branches = "".join(f"    if st.par.statement == {k}:\n        {x}\n" for k, x in enumerate(statements))
+    (tmp_path / "indexing.py").write_text(PLUGIN.format(field=field, branches=branches), "utf-8")
     register(tmp_path / "indexing.py")
 
     def simulate(statement, index):
@@ -68,8 +72,8 @@ def test_an_index_beyond_either_end_is_reported_as_the_plugins_error(engine, tmp
             load_scenario(document | {"events": [subscribe("0", "a", 0)], "duration_s": 2}), engine=engine
         ).advance(2.0)
 
-    for statement, problem in enumerate(STATEMENTS.values()):
+    for statement, problem in enumerate(statements.values()):
         simulate(statement, 0)
-        for index in (99, -99):
+        for index in (3, -1) if problem == NODE else (99, -99):
             with pytest.raises(PluginError, match=problem):
                 simulate(statement, index)
