@@ -7,8 +7,7 @@ use. `backend` and `docs_site` have such tables in their `_compat`.
 
 from pkgutil import resolve_name
 
-from engine.compat._forwards import Entry, constants, decorated, exported, install, names
-from engine.compat._old_pickles import dataclass_with_new_fields, model_with_new_fields
+from engine.compat._forwards import Entry, constants, decorated, exported, install, names, new_fields
 from engine.core.deprecation import Moved, keep_old_constants, renamed_argument, takes_old_arguments
 
 _CALLS = "engine.compat.calls"
@@ -126,7 +125,7 @@ _CHANGED: dict[str, list[Entry]] = {
     "engine.check.report": [
         names(_SENTENCES, "DECLARE_FIFO DECLARE_FIFO_IN_CLASS"),
         exported,
-        decorated(model_with_new_fields, "CheckReport"),
+        new_fields("CheckReport"),
     ],
     "engine.commands.losses": [
         names(_UNUSED, "link_loss", instead="simulation.losses.of(v, w)"),
@@ -143,7 +142,7 @@ _CHANGED: dict[str, list[Entry]] = {
     "engine.core.checked_port": [names(_SENTENCES, "ONCE"), exported],
     "engine.core.declare": [
         decorated(takes_old_arguments, "Param Layer ProtocolSpec"),
-        decorated(dataclass_with_new_fields, "ProtocolSpec"),
+        new_fields("ProtocolSpec"),
     ],
     "engine.layers.application": [keep_old_constants],
     "engine.layers.broker_routes": [
@@ -171,7 +170,7 @@ _CHANGED: dict[str, list[Entry]] = {
     ],
     "engine.plugins.class_hash": [names(_UNUSED, "describe_classes"), exported],
     "engine.plugins.load": [names("engine.registry", "REPLACEABLE"), exported],
-    "engine.radios.shared_medium": [decorated(model_with_new_fields, "SharedMedium")],
+    "engine.radios.shared_medium": [new_fields("SharedMedium")],
     "engine.run._measure.delivery_states": [
         names(_UNUSED, "delivery_counts", instead="engine.run.report.delivery")
     ],

@@ -67,6 +67,15 @@ def decorated(decorator: Callable[[Any], Any], paths: str) -> Entry:
     return entry
 
 
+def new_fields(name: str) -> Entry:
+    """Return an entry for a dataclass or a Pydantic model that has gained fields, which its older pickles lack."""
+
+    def set_state(self: object, state: dict[str, Any]) -> None:
+        import_module("engine.compat._old_pickles").set_state(self, state)
+
+    return lambda module: setattr(getattr(sys.modules[module], name), "__setstate__", set_state)
+
+
 def install(moved: Mapping[str, Moved], changed: Mapping[str, Sequence[Entry]]) -> None:
     """Make the `moved` modules importable, and apply the entries of each `changed` module when it is imported."""
     entries = {module: list(its_entries) for module, its_entries in changed.items()}

@@ -1,29 +1,18 @@
-"""Decorates classes that have gained fields, so that an object from an older pickle gets the defaults of these fields."""
+"""Restores a pickled object, and gives it the defaults of the fields that its class has gained since."""
 
 from dataclasses import MISSING, fields
 from typing import Any
 
-
-def dataclass_with_new_fields(cls: Any) -> Any:
-    """Decorate a dataclass. Only fields with a default factory need this, because other defaults are class attributes."""
-
-    def set_state(self: Any, state: dict[str, Any]) -> None:
-        defaults = {x.name: x.default_factory() for x in fields(self) if x.default_factory is not MISSING}
-        vars(self).update(defaults | state)
-
-    cls.__setstate__ = set_state
-    return cls
+from pydantic import BaseModel
 
 
-def model_with_new_fields(cls: Any) -> Any:
-    """Decorate a Pydantic model, and thereby its subclasses."""
-    original = cls.__setstate__
-
-    def set_state(self: Any, state: dict[str, Any]) -> None:
-        defaults = {
-            name: x.get_default(call_default_factory=True) for name, x in type(self).model_fields.items()
-        }
-        original(self, state | {"__dict__": defaults | state["__dict__"]})
-
-    cls.__setstate__ = set_state
-    return cls
+def set_state(target: Any, state: dict[str, Any]) -> None:
+    """Do the work of `__setstate__` for a Pydantic model or a dataclass."""
+    if isinstance(target, BaseModel):
+        declared = type(target).model_fields
+        defaults = {name: x.get_default(call_default_factory=True) for name, x in declared.items()}
+        BaseModel.__setstate__(target, state | {"__dict__": defaults | state["__dict__"]})
+    else:
+        # The other defaults of a dataclass are class attributes.
+        defaults = {x.name: x.default_factory() for x in fields(target) if x.default_factory is not MISSING}
+        vars(target).update(defaults | state)
