@@ -66,7 +66,7 @@ MISTAKES = [
     (DELIVER, "net.deliver(v, m.publication + 50, m.channel)", "net.deliver(", "no channel 51"),
     (SEND, "net.broadcast(v, 'hello')", "net.broadcast(", "is not a message"),
     (SEND, "net.broadcast(v, Pub(m.channel, net.now()))", "net.broadcast(", "publication of Pub is 1.0"),
-    (SEND, "net.broadcast(v + 99, m)", "net.broadcast(", "IndexError"),
+    (SEND, "net.broadcast(v + 99, m)", "net.broadcast(", "there is no node 99"),
     (SEND, "net.unicast(v, 7, m)", "net.unicast(", "slot 7"),
     (SEND, "net.unicast(v, -2, m)", "net.unicast(", "no slot -2"),
     (SEND, "net.send(v, m)", "net.send(", "Give it a field `to`"),
