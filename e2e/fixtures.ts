@@ -117,9 +117,11 @@ export const test = base.extend<PerTest, PerWorker>({
     await use(context)
   },
 
-  ownServer: async ({}, use, info) => {
+  ownServer: async ({ context }, use, info) => {
     const server = await Server.create(WITHOUT_SPARK)
     await use(server)
+    // An open page would try to reconnect to the stopped server, and log an error.
+    await Promise.all(context.pages().map((page) => page.close()))
     await server.dispose()
     await info.attach('own server', { body: server.log, contentType: 'text/plain' })
     expect(server.died).toBe('')

@@ -82,5 +82,4 @@ test('the web UI asks for the sweep key, and remembers it after a reload @slow',
   await page.getByRole('button', { name: 'Resume' }).click()
   expect((await answer).status()).toBe(200)
   expect(`${addresses.join()} ${ownServer.log}`).not.toContain(key)
-  await page.close() // before its server stops
 })

@@ -85,5 +85,4 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
   await expect(page).toHaveURL(new RegExp(`/sweep/${ID}-`))
   await expect(page.getByTestId('sweep-done')).toHaveText('0 of 6 runs')
   await expect(note).toBeHidden()
-  await page.close() // before its server goes
 })

@@ -60,5 +60,4 @@ test('an error in a rule stops the run, and is shown with its source line @slow'
   await openSession(page, GRID, ownServer.url)
   await play(page)
   await expect(page.getByText(/mine\.py:30: NameError/).first()).toBeVisible()
-  await page.close() // before its server goes
 })

@@ -52,7 +52,7 @@ const test = base.extend<{ host: Host }>({
     await once(proxy.listen(0, '127.0.0.1'), 'listening')
     const { port } = proxy.address() as AddressInfo
     await use({ origin: `http://${LAN_HOST}:${port}`, mount: (...mount) => void mounts.push(mount) })
-    await Promise.all(context.pages().map((page) => page.close())) // before their servers go
+    await Promise.all(context.pages().map((page) => page.close())) // before the proxy stops
     proxy.close().closeAllConnections()
     expect(strays, 'no request leaves the root path').toEqual([])
   },

@@ -256,7 +256,6 @@ test('a server without Python for the browser says so, and runs code below a roo
   await page.reload()
   await shows(page, original)
   await expect(page.locator('iframe')).toHaveCount(0)
-  await page.goto('about:blank') // before its server stops
 })
 
 test.describe('on a static host', () => {
