@@ -513,13 +513,17 @@ def _checks(stack: Stack, *, slot: bool = False, channel: bool = False) -> list[
     return lines
 
 
-def _checked_call(net: Any, function: str, args: str, *, channel: bool = False) -> Callable[..., Any] | None:
-    """Generate a method of `net` that calls a function of `_NET_SCOPE` after `_checks`, or None for a foreign `net`."""
+def _checked_call(
+    net: Any, function: str, args: str, *, passed: str = "", channel: bool = False
+) -> Callable[..., Any] | None:
+    """Generate a method of `net` that calls a function of `_NET_SCOPE` after `_checks`, or None for a foreign `net`.
+
+    `args` is the method's parameter list. `passed` has the function's arguments, if they differ.
+    """
     if (stack := _by_net.get(net.instance_class)) is None:
         return None
-    return _generate(
-        f"call_{function}", args, [*_checks(stack, channel=channel), f"return {function}({args})"]
-    )
+    body = [*_checks(stack, channel=channel), f"return {function}({passed or args})"]
+    return _generate(f"call_{function}", args, body)
 
 
 def _kind_of(net: Any, m: Any) -> tuple[Stack, int] | None:
@@ -599,7 +603,8 @@ def _sender(
     if list_field := stack.lists[kind]:
         fill.append(f"copy_list(net, row, m.{list_field})")
     sending = _sending(stack, fill, _details(stack, kind, "m"), far=far)
-    before = [f"kind = {kind}", *_checks(stack, slot=not choose_slot), choose_slot]
+    is_slot_given = not choose_slot
+    before = [f"kind = {kind}", *_checks(stack, slot=is_slot_given), choose_slot]
     return _generate("send", args, [*before, _size(kind, list_field), *sending])
 
 
@@ -707,9 +712,7 @@ def _count_routed(net: Any, v: Any, publication: Any) -> Any:
 @overload_method(Reference, "uniform", jit_options=INLINE, strict=False)
 def _uniform(net: Any, v: Any) -> Any:
     """Implement `net.uniform`, which returns node v's next random number in [0, 1), in compiled code."""
-    if (stack := _by_net.get(net.instance_class)) is None:
-        return None
-    return _generate("draw", "net, v", [*_checks(stack), "return uniform(net, P_PROTOCOL, v)"])
+    return _checked_call(net, "uniform", "net, v", passed="net, P_PROTOCOL, v")
 
 
 @overload_method(Reference, "now", jit_options=INLINE, strict=False)

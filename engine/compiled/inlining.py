@@ -127,7 +127,7 @@ def only(name: str, *, vectorise: bool = True, checked: bool = False) -> Iterato
             _ORIGINALS["set_env"](codegen, place, env)
 
     def find_once(template: Any, args: Any, kws: Any) -> Any:
-        """Cache each overload regardless of the caller's options, which differ within a context only in what is inlined."""
+        """Cache each overload for checked and for unchecked code. Other options differ only in what is inlined."""
         key = template.context, tuple(args), tuple(kws.items()), checked
         if key not in template._impl_cache:
             return template._build_impl(key, args, kws)

@@ -54,7 +54,7 @@ TRIES = 40  # how often a frame to a single receiver is sent until it is lost
 TRACING, TRACE_END = range(41, 43)
 EVENTS_BEFORE = 43  # the value of EVENTS before the latest frame or entry
 EMPTY_FRAMES = 44  # see `Engine.empty_frames`
-CHANNELS = 45
+CHANNELS = 45  # how many channels the state has room for
 NUMBERS = 46
 
 OFF, BRIEF, COMPLETE = range(3)  # values of TRACING

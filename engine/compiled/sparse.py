@@ -134,7 +134,7 @@ class _Parts:
         return self.builder.load(self.builder.gep(counters, [WORD(which)]))
 
     def call(self, function: Any, i: Any) -> Any:
-        """Generate the call `function(index, v, i)`. Check v and i first: plug-ins may get its unchecked version."""
+        """Generate the call `function(index, v, i)`. Check v and i first, because `function` may lack index checks."""
         signature = types.intp(INDEX, types.intp, types.intp)
         return self.context.compile_internal(
             self.builder, function, signature, (self.index, self.struct.v, i)
