@@ -22,6 +22,7 @@ from backend.real.frames import encode
 from backend.real.link import ACK_WAITS_S, Link
 from engine.core import storage
 from engine.core._medium.meter import default_air_time_s, publication_bytes
+from engine.core._numpy_rules import with_python_numbers
 from engine.core._own_metrics import add_to_total, new_totals, own_columns, totals_in_state
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import (
@@ -216,7 +217,7 @@ class Host:
     def _guarded(self, rule: Callable[..., None], *args: Any) -> None:
         """Run a rule, and only warn if it raises. The protocol then repairs the state as after a memory fault."""
         try:
-            rule(self.st, self, self.v, *args)
+            with_python_numbers(self._spec, rule)(self.st, self, self.v, *args)
         except Exception as error:
             self._context.warn(
                 "rule failed", f"the rule {rule.__name__} failed: {_explained(error, self._spec)}"

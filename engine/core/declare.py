@@ -554,6 +554,11 @@ class Layer:
         """What the nodes can do and what they hold in this layer."""
         return self.objects or DECLARED_NODES
 
+    @property
+    def rules(self) -> list[Callable[..., Any]]:
+        """The layer's timers and handlers."""
+        return [*self.every, *self.on.values(), *self.back.values()]
+
 
 def with_defaults(layers: Sequence[Layer], **defaults: Any) -> tuple[Layer, ...]:
     """Return copies of the layers in which the named parameters have these defaults."""
@@ -675,10 +680,7 @@ class ProtocolSpec:
     @property
     def rules(self) -> list[Callable[..., Any]]:
         """All timers and handlers, bottom up."""
-        found: list[Callable[..., Any]] = []
-        for layer in self.layers:
-            found += [*layer.every, *layer.on.values(), *layer.back.values()]
-        return found
+        return [rule for layer in self.layers for rule in layer.rules]
 
     def handler(self, kind: int) -> Handler:
         """Return the function that handles the message kind with this index in `message_types`.

@@ -34,6 +34,7 @@ from engine.core._medium.meter import (
     switch,
 )
 from engine.core._medium.reach import Reach, SlotChange
+from engine.core._numpy_rules import with_python_numbers
 from engine.core.checked_port import CheckedPort
 from engine.core.contents import Packed
 from engine.core.declare import NONE, Content, Env, ProtocolSpec, fields
@@ -136,7 +137,8 @@ class Simulator(SimulatorState):
         return [handlers[k] for k in order], [gates[k] for k in order]
 
     def _guarded_rule(self, rule: Callable[..., None]) -> Callable[..., None]:
-        """If the state has a write guard, wrap the rule so that it sets `acting_node`. Otherwise return the rule itself."""
+        """Return the rule as it runs: with NumPy's numbers converted, and setting `acting_node` for a write guard."""
+        rule = with_python_numbers(self.spec, rule)
         if not self.guarded:
             return rule
 

@@ -49,7 +49,7 @@ def layer_of(code: CodeType, spec: ProtocolSpec) -> Layer:
     layer_codes = [
         (layer, f.__code__)
         for layer in reversed(spec.layers)
-        for f in reachable([*layer.every, *layer.on.values(), *layer.back.values()])
+        for f in reachable(layer.rules)
         if is_foreign(f)
     ]
     layers_with_code = [layer for layer, other in layer_codes if other is code]

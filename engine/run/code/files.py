@@ -78,7 +78,7 @@ class Files:
 
     def of_layer(self, layer: Layer) -> list[str]:
         """Return the names of the source files that define a layer's state, timer rules or message handlers."""
-        rule_places = map(self.place_of_rule, (*layer.every, *layer.on.values(), *layer.back.values()))
+        rule_places = map(self.place_of_rule, layer.rules)
         layer_files = {place.file for place in rule_places if place} | {
             self._modules.get(layer.state.__module__)
         }

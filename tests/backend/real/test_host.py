@@ -201,6 +201,20 @@ def test_an_error_in_a_plugin_has_its_file_and_line(mistake, problem, tmp_path, 
     )
 
 
+def test_numpys_numbers_reach_neither_the_state_nor_the_wire(tmp_path, caplog, monkeypatch):
+    from engine.plugins.starting_point import template
+
+    monkeypatch.setitem(PROTOCOLS, "mine", None)
+    as_numpy = "node v publishes\n    import numpy as np\n    m = type(m)(*np.array(m))\n"
+    (tmp_path / "mine.py").write_text(template("mine").text.replace("node v publishes\n", as_numpy))
+    register(tmp_path / "mine.py")
+    mesh = Mesh(line(3), "mine")
+    mesh[2].topics.subscribe("news")
+    assert reaches(mesh.run(10), 0, 2)
+    assert {type(x) for x in mesh[0].host.st.flood.seen[mesh[0].v]} == {int}
+    assert caplog.messages == []
+
+
 def test_the_node_that_the_parameter_root_names_becomes_the_root():
     mesh = Mesh(line(4), "psvr2", {"root": "host 2"}).run(10)
     assert {s.host.st.tree.root[s.v] for s in mesh.stations.values()} == {mesh[2].v}
