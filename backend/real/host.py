@@ -22,7 +22,7 @@ from backend.real.frames import encode
 from backend.real.link import ACK_WAITS_S, Link
 from engine.core import storage
 from engine.core._medium.meter import default_air_time_s, publication_bytes
-from engine.core._numpy_rules import with_python_numbers
+from engine.core._numpy_rules import converting_rules
 from engine.core._own_metrics import add_to_total, new_totals, own_columns, totals_in_state
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import (
@@ -142,6 +142,7 @@ class Host:
         pairs = list(zip(spec.messages, self._wires, strict=True))
         self._wire_of = {message.type: wire for message, wire in pairs}
         self._rules = {message.type: spec.handler(wire.kind) for message, wire in pairs}
+        self._converting = converting_rules(spec)
         self._payloads: dict[int, bytes] = {}
         self._older_payloads: dict[int, bytes] = {}
         self._broadcasts: dict[int, int] = {}  # how often each publication was broadcast
@@ -217,7 +218,7 @@ class Host:
     def _guarded(self, rule: Callable[..., None], *args: Any) -> None:
         """Run a rule, and only warn if it raises. The protocol then repairs the state as after a memory fault."""
         try:
-            with_python_numbers(self._spec, rule)(self.st, self, self.v, *args)
+            self._converting.get(rule, rule)(self.st, self, self.v, *args)
         except Exception as error:
             self._context.warn(
                 "rule failed", f"the rule {rule.__name__} failed: {_explained(error, self._spec)}"

@@ -518,7 +518,7 @@ def _checked_call(
 ) -> Callable[..., Any] | None:
     """Generate a method of `net` that calls a function of `_NET_SCOPE` after `_checks`, or None for a foreign `net`.
 
-    `args` is the method's parameter list. `passed` has the function's arguments, if they differ.
+    `args` is the method's parameter list. `passed` is the argument list of the call, and by default `args`.
     """
     if (stack := _by_net.get(net.instance_class)) is None:
         return None

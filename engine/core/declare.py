@@ -36,6 +36,7 @@ from typing import (
 )
 
 from engine.core._nodes import DECLARED_NODES, DeclaredNodes
+from engine.core._numbers import python_value
 from engine.core.contents import NodeObjects
 from engine.core.demand import Size
 from engine.core.errors import ProtocolBug
@@ -122,6 +123,11 @@ class Kind:
     name: str = "int"
     needs: str = ""
     sparse: bool = field(default=False, kw_only=True)  # set for a field that is declared as `Sparse`
+
+    def __post_init__(self) -> None:
+        """Convert NumPy's numbers, which would reach the state at power-on or through a fault."""
+        for name, value in vars(self).items():
+            object.__setattr__(self, name, python_value(value))
 
     def is_dormant(self, env: Env) -> bool:
         """Whether the field is for crowded networks, but this network is not crowded. Faults and displays then skip it."""

@@ -11,7 +11,6 @@ class Origin:
     text: the source of a plug-in file as it was loaded. Empty for a protocol that Python code has registered.
     in_editor: whether it runs in the editor of the web UI, which stops message storms early and gives its own advice.
     modules: the other files that a plug-in file imports from its folder, each as its relative path and its source.
-    numpy_layers: the keys of the layers whose rules may compute with NumPy's numbers.
     """
 
     path: str
@@ -20,7 +19,6 @@ class Origin:
     text: str = ""
     in_editor: bool = False
     modules: tuple[tuple[str, str], ...] = ()
-    numpy_layers: tuple[str, ...] = ()
 
     @property
     def file(self) -> str:

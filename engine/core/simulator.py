@@ -34,7 +34,7 @@ from engine.core._medium.meter import (
     switch,
 )
 from engine.core._medium.reach import Reach, SlotChange
-from engine.core._numpy_rules import with_python_numbers
+from engine.core._numpy_rules import converting_rules
 from engine.core.checked_port import CheckedPort
 from engine.core.contents import Packed
 from engine.core.declare import NONE, Content, Env, ProtocolSpec, fields
@@ -97,6 +97,7 @@ class Simulator(SimulatorState):
         # `guard` wraps each column of the state. Tests pass a list type that checks which node writes to it.
         self.guarded = guard is not list
         self.acting_node = NONE  # the node whose handler runs, for guards
+        self._converting = converting_rules(spec)
         self.timers = [self._guarded_rule(rule) for layer in spec.layers for rule in layer.every]
         self.handlers, self.gates = self._dispatch()
         # A fused handler serves all receivers of a broadcast in one call (see engine.core.loop_fusion).
@@ -138,7 +139,7 @@ class Simulator(SimulatorState):
 
     def _guarded_rule(self, rule: Callable[..., None]) -> Callable[..., None]:
         """Return the rule as it runs: with NumPy's numbers converted, and setting `acting_node` for a write guard."""
-        rule = with_python_numbers(self.spec, rule)
+        rule = self._converting.get(rule, rule)
         if not self.guarded:
             return rule
 

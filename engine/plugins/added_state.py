@@ -7,21 +7,22 @@ themselves, so they are added without a warning. The same holds for the index of
 """
 
 import sys
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
 from dataclasses import replace
-from functools import cache
+from functools import cache, partial
 from types import FunctionType, ModuleType
 from typing import Annotated, Any, NamedTuple, get_type_hints
 
 from engine.core.declare import CROWDED, LARGEST, Column, Derived, Input, Kind, Layer, ProtocolSpec, Table
 from engine.core.declare import fields as fields_of
 from engine.core.deprecation import deprecated
-from engine.core.source import names, names_read
+from engine.core.source import names, names_read, reachable
 from engine.layers import broker_filters, duplicates, event_store, fallback_flood, overflows, storm_limits
 from engine.layers.early_renewal import EARLY_RENEWALS, RENEWALS_LEFT, RING_CHECKSUM
 from engine.layers.mpl_sets import Mpl
 from engine.layers.neighbourhood import NEIGHBOURHOOD, Hood
 from engine.layers.storm_limits import RECENT
-from engine.plugins._used_values import functions_of
 from engine.plugins.parts import is_built_in
 from engine.protocols import brokers, flooding, mft, mpl, psvr, psvr2, rb, sb, shen, single_tree, spine
 from engine.protocols import hash as hashing
@@ -72,7 +73,7 @@ def completed(spec: ProtocolSpec) -> ProtocolSpec:
 
     A plug-in for an earlier version declares its own state, and lacks what these functions have started to use since.
     """
-    spec, functions = _with_mpl_index(_with_variables(spec)), functions_of(spec.rules)
+    spec, functions = _with_mpl_index(_with_variables(spec)), _functions(spec.rules)
     names_used = {name for f in functions if is_built_in(f) for name in names(f.__code__)}
     layers, declared = [], {p.name for p in spec.all_params()}
     for layer in spec.layers:
@@ -108,8 +109,8 @@ def _with_variables(spec: ProtocolSpec) -> ProtocolSpec:
     `ADDED` lists them for each built-in module. A DeprecationWarning names whatever the plug-in had not declared.
     """
     functions, timer_functions = (
-        functions_of(spec.rules),
-        functions_of(timer for x in spec.layers for timer in x.every),
+        _functions(spec.rules),
+        _functions(timer for x in spec.layers for timer in x.every),
     )
     own_names = {name for f in functions if not is_built_in(f) for name in names(f.__code__)}
     for module, (built_in_layer, gained_names) in ADDED.items():
@@ -149,7 +150,7 @@ def _with_mpl_index(spec: ProtocolSpec) -> ProtocolSpec:
     Code for version 2.3.0 may write the buffer without updating the index. `indexed` then starts so low that it never
     becomes positive, and the imported rules rebuild the index whenever they need it.
     """
-    functions = functions_of(spec.rules)
+    functions = _functions(spec.rules)
     layer = next((x for x in spec.layers if x.key == mpl.FORWARDING.key), None)
     if layer is None or not any(is_built_in(f) and "indexed" in names(f.__code__) for f in functions):
         return spec
@@ -176,6 +177,28 @@ def _home(layer: Layer, used: set[FunctionType]) -> str:
     plugin_modules = sorted({thing.__module__ for thing in used if not is_built_in(thing)})
     home = layer.state.__module__
     return plugin_modules[0] if plugin_modules and home.startswith("engine.") else home
+
+
+def _functions(rules: Iterable[Any]) -> set[FunctionType]:
+    """Return the rules and all functions that they call, also through a module attribute or a closure."""
+    functions: set[FunctionType] = set()
+    unvisited = list(rules)
+    while unvisited:
+        discovered = set(reachable(f.func if isinstance(f, partial) else f for f in unvisited)) - functions
+        functions |= discovered
+        unvisited = [thing for f in discovered if not is_built_in(f) for thing in _held_by(f)]
+    return functions
+
+
+def _held_by(f: FunctionType) -> Iterator[object]:
+    """Yield the values that a function may use: its globals, defaults, closure, and attributes of modules among these."""
+    names_used = names(f.__code__)
+    values = [*(f.__globals__.get(name) for name in names_used), *(f.__defaults__ or ())]
+    for cell in f.__closure__ or ():
+        with suppress(ValueError):  # the variable has no value yet
+            values.append(cell.cell_contents)
+    for thing in values:
+        yield from map(vars(thing).get, names_used) if isinstance(thing, ModuleType) else (thing,)
 
 
 def _hints(state: type) -> dict[str, Any]:

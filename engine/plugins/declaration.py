@@ -151,7 +151,7 @@ def _parameters(spec: ProtocolSpec) -> Iterator[Mistake]:
         if p.optional and p.default is None:
             continue
         if p.kind not in ("choice", "node", "int", "float", "text"):
-            remedy = 'Use a number, 0 or 1 for a switch, or choices=(("value", "its meaning"), …)'
+            remedy = 'Use an int or a float, 0 or 1 for a switch, or choices=(("value", "its meaning"), …)'
             yield Mistake(f"the default of {p.name} is {p.default!r}", remedy, p.name)
         if p.kind == "choice" and not all(type(c) is tuple and len(c) == 2 for c in p.choices):
             remedy = 'Write choices=(("value", "its meaning"), …)'

@@ -22,7 +22,6 @@ from engine.plugins._folder import Folder
 from engine.plugins._folder import decoded as decoded
 from engine.plugins._folder import read as read
 from engine.plugins._folder import remember_source as remember_source
-from engine.plugins._used_values import numpy_layers
 from engine.plugins.added_state import completed
 from engine.plugins.declaration import check_declaration
 from engine.plugins.determinism import check_determinism
@@ -175,6 +174,4 @@ def with_origin(spec: ProtocolSpec, origin: Origin) -> ProtocolSpec:
     check_declaration(spec, origin)
     check_determinism(spec)
     digest = digest_of(spec, origin.text, modules=origin.modules)
-    return replace(
-        routed(completed(spec)), origin=replace(origin, digest=digest, numpy_layers=numpy_layers(spec))
-    )
+    return replace(routed(completed(spec)), origin=replace(origin, digest=digest))

@@ -74,7 +74,7 @@ OTHER_LANGUAGES = {"&&": "and", "||": "or", "++": "+= 1", "else if": "elif", "!"
 WRONG_CALL = re.compile(
     r"([\w.]+?)(?:\.__new__|\.__init__)?\(\) (missing|takes|got an unexpected|got multiple)"
 )
-NET_CLASS = "(?:Port|CheckedPort|Guard)"
+NET_CLASS = "(?:Port|CheckedPort|ConvertingNet|Guard)"
 TO_A_NEIGHBOUR = "To send to the neighbour in slot j, write net.unicast(v, j, m)"
 SENDER = "The node that has sent the message is net.sender(v, j), and j is its slot"
 NEIGHBOURS = "Loop over the neighbours with `for k in slots(st, v)`. The node in slot k is net.sender(v, k)"

@@ -152,7 +152,8 @@ def facts(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, 
     """Return (label, value, help) for each fact that the inspector shows about a layer at node v."""
     if layer.facts is None:
         return _declared(simulation, layer, v)
-    found = layer.facts(simulation.state(), v, lambda w: node_name(simulation, w))
+    rows = layer.facts(simulation.state(), v, lambda w: node_name(simulation, w))
+    found = [(label, str(value), help_) for label, value, help_ in rows]  # a plug-in may return numbers
     return found if layer.nodes.declares_timers else found + _timer_facts(simulation, v)
 
 

@@ -48,7 +48,6 @@ def _start(spec: ProtocolSpec, files: Files) -> CodePlace | None:
 
 def _files_of(layer: Layer, files: Files) -> set[str]:
     """Return the names of the shown files in which the layer's rules are defined."""
-    # A layer's rules are its periodic timers, its message handlers, and its handlers for messages that were returned.
     places = map(files.place_of_rule, layer.rules)
     return {place.file for place in places if place is not None}
 

@@ -11,6 +11,7 @@ from operator import add
 from typing import Any
 
 from engine.core import storage
+from engine.core._numbers import python_number
 from engine.core.declare import Judge, Layer, ProtocolSpec, Role, fields
 from engine.core.long_row import LongRows
 from engine.core.source import names_read
@@ -100,7 +101,7 @@ class Legitimacy:
                 counts[:] = self._count_again(k, st, changed)
                 changed = range(st.env.n)
             for v in changed:
-                counts[v] *= alive[v]
+                counts[v] = python_number(counts[v]) * alive[v]
                 # Bit k says whether node v has a wrong variable in layer k.
                 self.bits[v] = self.bits[v] & ~(1 << k) | (counts[v] > 0) << k
             self.wrong[k] = sum(counts)
@@ -144,7 +145,9 @@ class Legitimacy:
             return dict.fromkeys(self.layers, 0)
         self._update(st)
         return {
-            layer.name: judge.at_node(st, self.truth, v) if judge.at_node else self._everywhere(judge, st)[v]
+            layer.name: python_number(
+                judge.at_node(st, self.truth, v) if judge.at_node else self._everywhere(judge, st)[v]
+            )
             for layer, judge in self._judged
         }
 
@@ -153,7 +156,7 @@ class Legitimacy:
         if layer.judge is None or layer.judge.entry is None:
             return [False for _ in entries]
         self._update(st)
-        return [layer.judge.entry(st, self.truth, v, c, i) for i in entries]
+        return [bool(layer.judge.entry(st, self.truth, v, c, i)) for i in entries]
 
 
 @cache

@@ -13,6 +13,7 @@ from itertools import islice
 from types import FunctionType, GetSetDescriptorType, MemberDescriptorType
 from typing import Any
 
+from engine.core._numbers import python_type
 from engine.core.contents import Given, given_as, is_node_object
 from engine.core.long_row import LongRow
 
@@ -39,6 +40,8 @@ def look_up(path: ast.expr, variables: Mapping[str, Any], keys: list[Any]) -> An
             return _attributes(look_up(owner, variables, keys)).get(name, MISSING)
         case ast.Subscript(owner, index):
             container, key = look_up(owner, variables, keys), look_up(index, variables, keys)
+            kind: Any = type(key)
+            key = int(key) if python_type(kind) is int else key  # an integer of NumPy
             if _is_plain(key):
                 keys.append(key)
                 return _entry(container, key)

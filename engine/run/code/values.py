@@ -12,6 +12,7 @@ from dataclasses import dataclass, field
 from types import FrameType
 from typing import Any
 
+from engine.core._numpy_rules import ConvertingNet
 from engine.core.contents import Packed, is_node_object
 from engine.run._simulation.simulation import Simulation
 from engine.run.code import words
@@ -69,6 +70,7 @@ class LineValues:
         self._declared, self._messages = declared_meanings(spec, st), set(spec.message_types)
         self._hidden: tuple[type, ...] = (
             WatchedNet,
+            ConvertingNet,
             type(st),
             *(type(getattr(st, x.key)) for x in spec.layers),
         )

@@ -4,7 +4,11 @@ import json
 
 import pytest
 
-from engine.registry import protocol, register
+from engine.core._numpy_rules import converting_rules
+from engine.registry import register
+from engine.run import views
+from engine.run.code.files import Files
+from engine.run.code.step import Step, trace_step
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.plugins.support import GRID
@@ -26,6 +30,8 @@ class State(NamedTuple):
     waited_s: Column[float]
     heard: Annotated[Cube[int], "slot", "channel"]
     positions: Annotated[Cube[int], "slot", "near"]
+    marks: Annotated[Table[int], "2", Int("Marks", 0 * ONE[0], 9 * ONE[0], 2 * ONE[0])]
+    replaced: Annotated[Table[int], "1"]
 
 class Pub(NamedTuple):
     channel: int
@@ -36,6 +42,14 @@ class Pub(NamedTuple):
 class Wake(NamedTuple):
     channel: int
     number: int
+
+def tick(st, net, v):
+    k = ONE[0]
+    st.mine.marks[v][k] = 1
+    st.mine.replaced[v] = ONE * 1
+
+def wrong(st, truth, v):
+    return (st.mine.marks[v][1] != 1) * ONE[0]
 
 def on_publish(st, net, v, j, m):
     st.mine.waited_s[v] += HALF[0]
@@ -55,63 +69,104 @@ def on_pub(st, net, v, j, m):
             net.deliver(v * ONE[0], m.channel * ONE[0], m.publication * ONE[0])
         net.broadcast(v * ONE[0], Pub(m.channel * ONE[0], m.publication, ONE[0], ONE))
 
-MINE = Layer("mine", state=State, on={{Publish: on_publish, Wake: on_wake, Pub: on_pub}}, counts_routed=True)
+MINE = Layer(
+    "mine",
+    state=State,
+    every={{tick: "tick_s"}},
+    params=(Period("tick_s", 1.0),),
+    on={{Publish: on_publish, Wake: on_wake, Pub: on_pub}},
+    judge=Judge(at_node=wrong),
+    facts=lambda st, v, name_of: [("One", ONE[0], "")],
+    counts_routed=True,
+)
 PROTOCOL = ProtocolSpec("{name}", layers=(SUBSCRIPTIONS, MINE))
 """
 CONSTANTS = {
-    "python": "(1,), (0.5,)",
+    "python": "[1], [0.5]",
     "arrays": "np.array([1]), np.array([0.5])",
     "narrow": "np.array([1], np.int16), np.array([0.5], np.float32)",
-    "tuples": "(np.int64(1),), (np.float64(0.5),)",
+    "lists": "[np.int64(1)], [np.float64(0.5)]",
 }
 DENSE = {"kind": "gnp", "n": 66, "mean_degree": 65}  # its nodes store `positions` as `LongRows`
 
 
-def started(folder, name, topology=GRID["topology"], **options):
+def source_of(name):
+    return PLUGIN.format(name=name, constants=CONSTANTS[name])
+
+
+def started(folder, name, text=None, changes=None, **options):
     file = folder / f"{name}.py"
-    file.write_text(PLUGIN.format(name=name, constants=CONSTANTS[name]), "utf-8")
+    file.write_text(text or source_of(name), "utf-8")
     register(file)
-    return Run(load_scenario(GRID | {"protocol": {"name": name}, "topology": topology}), **options)
+    return Run(load_scenario(GRID | {"protocol": {"name": name}} | (changes or {})), **options)
 
 
 def stages(run):
-    """Return the engine's state and the trace as JSON: while the timer waits, with frames in flight, and at the end."""
-    for t in (1.2, 1.505, 1.515, 3.0):
+    """Return the engine's state, the trace and a node's inspector as JSON, also with a timer or frames pending."""
+    for t in (0.0, 1.2, 1.505, 1.515, 3.0):
         run.advance(t)
-        yield json.dumps([run.snapshot()["simulation"], run.drain()])
+        saved = run.snapshot()
+        yield json.dumps(
+            [saved["simulation"], saved["samples"], run.drain(), views.inspect(run.simulation, 0)]
+        )
 
 
 @pytest.mark.parametrize(
-    ("name", "topology"),
+    ("name", "changes"),
     [
-        *((name, GRID["topology"]) for name in ("arrays", "narrow", "tuples")),
-        pytest.param("arrays", DENSE, marks=pytest.mark.slow),
+        *((name, {}) for name in ("arrays", "narrow", "lists")),
+        ("arrays", {"events": [*GRID["events"], {"t": 2, "do": "corrupt", "node": "0", "layer": "mine"}]}),
+        pytest.param("arrays", {"topology": DENSE}, marks=pytest.mark.slow),
     ],
 )
-def test_numpys_numbers_reach_neither_snapshots_nor_traces(name, topology, tmp_path):
-    expected, run = (started(tmp_path, x, topology, trace="all") for x in ("python", name))
+def test_numpys_numbers_reach_neither_snapshots_nor_traces(name, changes, tmp_path):
+    expected, run = (started(tmp_path, x, changes=changes, trace="all") for x in ("python", name))
     assert list(stages(run)) == list(stages(expected))
     (publication,) = run.publications
     assert publication.delivered.keys() == {8}
+    assert views.facts(run.simulation, run.protocol.layers[-1], 0) == [("One", "1", "")]
+
+
+def test_the_debugger_shows_a_timer_with_its_rule_and_without_the_proxy_for_net(tmp_path):
+    run = started(tmp_path, "arrays", changes={"events": []})
+    run.step_event()
+    (call,) = trace_step(lambda t: Run(run.scenario), Step.latest(run), Files(run.protocol))["calls"]
+    assert call["rule"]["function"] == "tick"
+    values = {x["name"]: x["values"][-1]["value"] for x in call["values"]}
+    assert "net" not in values
+    assert values["marks[v][k]"] == "1"
+
+
+NP = "import numpy as np\n"
 
 
 @pytest.mark.parametrize(
     ("source", "value", "is_found"),
     [
-        ("import numpy as np", "np.sqrt(4)", True),
-        ("from numpy import sqrt", "sqrt(4)", True),
-        ("from numpy import int32", "int32(4)", True),
-        ("from numpy import ones", "ones(1)[0]", True),
-        ("import numpy as np; TABLE = {'a': [np.int64(4)]}", "TABLE['a'][0]", True),
-        ("import numpy as np\nclass Data:\n    A = np.ones(1)", "Data.A[0]", True),
-        ("import numpy as np\ndef helper(a=np.ones(1)):\n    return a[0]", "helper()", True),
-        ("def helper():\n    import numpy.linalg as la\n    return la.norm([4])", "helper()", True),
-        ("import numpy as np; FOUR = int(np.sqrt(16))", "FOUR", False),
-        ("import math; CYCLE = []; CYCLE.append(CYCLE)", "math.sqrt(len(CYCLE))", False),
+        (NP, "np.sqrt(4)", True),
+        *(
+            (f"from numpy import {name}", f"{name}(4).sum()", True)
+            for name in ("sqrt", "int32", "ones", "array")
+        ),
+        (NP + "TABLE = {'a': [np.int64(4)]}", "TABLE['a'][0]", True),
+        (NP + "class Data:\n    A = np.ones(1)", "Data.A[0]", True),
+        (NP + "class Data:\n    @staticmethod\n    def f():\n        return np.sqrt(4)", "Data.f()", True),
+        (NP + "def f(a=np.ones(1)):\n    return a[0]", "f()", True),
+        (NP + "def f(*, a=np.ones(1)):\n    return a[0]", "f()", True),
+        (NP + "import functools\n@functools.cache\ndef f():\n    return np.sqrt(4)", "f()", True),
+        (NP + "F = ((lambda a: lambda: a[0])(np.ones(1)),)", "F[0]()", True),
+        ("import package.tables", "package.tables.A[0]", True),
+        ("def f():\n    from package.tables import A\n    return A[0]", "f()", True),
+        (NP + "FOUR = int(np.sqrt(16))", "FOUR", False),
+        ("import math, ringcast; CYCLE = [ringcast]; CYCLE.append(CYCLE)", "math.sqrt(len(CYCLE))", False),
     ],
 )
 def test_only_a_layer_that_can_reach_numpy_is_converted(source, value, is_found, tmp_path):
-    text = PLUGIN.format(name="mine", constants=CONSTANTS["python"] + "\n" + source)
-    (tmp_path / "mine.py").write_text(text.replace("+= HALF[0]", f"+= {value}"), "utf-8")
-    register(tmp_path / "mine.py")
-    assert protocol("mine").origin.numpy_layers == (("mine",) if is_found else ())
+    (tmp_path / "package").mkdir()
+    (tmp_path / "package/__init__.py").touch()
+    (tmp_path / "package/tables.py").write_text(NP + "A = np.ones(1)", "utf-8")
+    text = source_of("python").replace("+= HALF[0]", f"+= {value}").replace("import numpy as np", source)
+    run = started(tmp_path, "python", text)
+    run.advance(1.2)
+    assert type(run.simulation.state().mine.waited_s[0]) is float
+    assert list(converting_rules(run.protocol)) == (run.protocol.layers[-1].rules if is_found else [])
