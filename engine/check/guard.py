@@ -201,9 +201,10 @@ class Guard(Port):
         Most events are hellos and beacons, whose built-in handlers only store values. These stay unwrapped, for speed.
         """
         sim, spec = self._sim, self._sim.spec
-        timers = [rule for layer in spec.layers for rule in layer.every]
         # Pair each timer of the simulator with the rule that the protocol has declared for it.
-        sim.timers = [self._acting(self._strict(*pair)) for pair in zip(sim.timers, timers, strict=True)]
+        sim.timers = [
+            self._acting(self._strict(*pair)) for pair in zip(sim.timers, spec.timer_rules, strict=True)
+        ]
         for kind, handler in enumerate(sim.handlers):
             if _runs_plugin(handler) or _may_act(handler.__code__):
                 sim.handlers[kind] = self._acting(self._strict(handler, spec.handler(kind)))

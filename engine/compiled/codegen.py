@@ -323,7 +323,7 @@ def _if_chain(test: str, cases: list[tuple[int, str]]) -> str:
 def _run_timer(spec: ProtocolSpec, scope: dict[str, Any]) -> str:
     """Generate `run_timer`, which calls the rule of a timer by its number, and add these rules to `scope`."""
     cases = []
-    for k, rule in enumerate(f for layer in spec.layers for f in layer.every):
+    for k, rule in enumerate(spec.timer_rules):
         scope[f"timer_{k}"] = rule
         cases.append((k, f"timer_{k}(st, net, v)"))
     return "@inlined\ndef run_timer(st, net, kind, v):\n" + _if_chain("kind", cases)

@@ -406,7 +406,7 @@ class CompiledSimulator:
             v = net.receivers[min(int(k[kernel.NEXT_RECEIVER]), len(net.receivers) - 1), 0]
         else:
             # A timer was running. Its queue entry has the sequence number k[CAUSE], and the entries are ordered by node.
-            rules = [f for layer in self.spec.layers for f in layer.every]
+            rules = self.spec.timer_rules
             x = int(np.flatnonzero(net.due[: k[kernel.TIMERS], kernel.D_SEQ] == k[kernel.CAUSE])[0])
             rule, v = rules[x % len(rules)], x // len(rules)
         return f"`{rule.__name__}` of node {v} at {self.now:g} s"

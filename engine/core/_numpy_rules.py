@@ -1,76 +1,29 @@
 """Keeps NumPy's numbers out of a run whose rules compute with them, because snapshots and traces cannot hold them."""
 
-import dis
-import gc
-import sys
 from collections.abc import Callable, Iterable
+from contextlib import suppress
 from functools import wraps
-from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
 from engine.core._numbers import python_number
+from engine.core._numpy_use import may_use_numpy
 from engine.core.declare import Layer, ProtocolSpec, fields
 from engine.core.long_row import LongRows
-from engine.core.source import names
 
 Rule = Callable[..., None]
 _PYTHON_NUMBERS = {int, float, bool}
-_STANDARD_LIBRARY = sys.stdlib_module_names - {"__main__"}
 
 
 def converting_rules(spec: ProtocolSpec) -> dict[Rule, Rule]:
     """Map a plug-in's rules to wrappers that pass only Python's numbers to `net` and to the state.
 
-    A wrapper reads all variables of its layer at the node, so only the layers that can reach NumPy get wrappers.
+    A wrapper reads all variables of its layer at the node, so only the layers that may use NumPy get wrappers.
     """
     wrappers: dict[Rule, Rule] = {}
     for layer in spec.layers if spec.origin else ():
-        if _reaches_numpy(layer.rules):
+        if may_use_numpy(layer.rules):
             wrappers |= {rule: _converting(wrappers.get(rule, rule), layer) for rule in layer.rules}
     return wrappers
-
-
-def _reaches_numpy(rules: list[Rule]) -> bool:
-    """Whether the rules may use NumPy, directly or through any function, module or object that they can read."""
-    seen: set[int] = set()
-    unvisited: list[Any] = [*rules]
-    while unvisited:
-        if id(value := unvisited.pop()) in seen:
-            continue
-        seen.add(id(value))
-        package = _package_of(value)
-        is_definition = isinstance(value, FunctionType | ModuleType | type)
-        if package in ("engine", "ringcast") or (is_definition and package in _STANDARD_LIBRARY):
-            continue
-        # An import inside a function may give anything.
-        if package == "numpy" or (isinstance(value, FunctionType) and _imports(value.__code__)):
-            return True
-        unvisited += _held_by(value)
-    return False
-
-
-def _package_of(value: Any) -> str:
-    """Return the top-level package of a module, a function or a class, or else that of the value's type."""
-    if isinstance(value, ModuleType):
-        return value.__name__.partition(".")[0]
-    definition = value if isinstance(value, FunctionType | type) else type(value)
-    return str(definition.__module__).partition(".")[0]
-
-
-def _imports(code: CodeType) -> bool:
-    """Whether the code, or code that is nested in it, has an import statement."""
-    inner = (x for x in code.co_consts if isinstance(x, CodeType))
-    return dis.opmap["IMPORT_NAME"] in code.co_code[::2] or any(map(_imports, inner))
-
-
-def _held_by(value: Any) -> list[Any]:
-    """Return the objects that a value refers to. Of a function's globals, only the names in its code count."""
-    if isinstance(value, ModuleType):
-        return [x for name, x in vars(value).items() if not name.startswith("__")]
-    if isinstance(value, FunctionType):
-        read = map(value.__globals__.get, names(value.__code__))
-        return [*read, value.__defaults__, value.__kwdefaults__, value.__closure__]
-    return gc.get_referents(value)
 
 
 def _converting(rule: Rule, layer: Layer) -> Rule:
@@ -82,8 +35,10 @@ def _converting(rule: Rule, layer: Layer) -> Rule:
         try:
             rule(st, ConvertingNet(net), v, *received)
         finally:
-            for name in variables:
-                _convert(getattr(getattr(st, layer.key), name), (v,))
+            # A rule may have replaced a whole variable by mistake. The line that next indexes it gets the blame.
+            with suppress(TypeError, IndexError):
+                for name in variables:
+                    _convert(getattr(getattr(st, layer.key), name), (v,))
 
     return converting
 
@@ -98,22 +53,29 @@ class ConvertingNet:
 
     def __getattr__(self, name: str) -> Callable[..., Any]:
         method = getattr(self._net, name)
-        return lambda *args, **named: method(
-            *map(_argument, args), **{key: _argument(x) for key, x in named.items()}
-        )
+
+        def call(*args: Any, **named: Any) -> Any:
+            try:
+                return method(*map(_argument, args), **{key: _argument(x) for key, x in named.items()})
+            except Exception as error:
+                # The explanation of an error reads the frame that the rule has called, so this frame is left out.
+                error.__traceback__ = error.__traceback__ and error.__traceback__.tb_next
+                raise
+
+        return call
 
 
 def _argument(value: Any) -> Any:
     """Return a number or a message with Python's numbers. Any other value is left for `net` to refuse."""
     if isinstance(value, tuple) and hasattr(value, "_fields"):
-        return tuple.__new__(type(value), map(_converted, value))
+        return tuple.__new__(type(value), map(_field, value))
     return python_number(value)
 
 
-def _converted(value: Any) -> Any:
-    """Return a number or a sequence of numbers with Python's numbers. An array becomes a list."""
+def _field(value: Any) -> Any:
+    """Return a message's number or list with Python's numbers."""
     if type(value) in (tuple, list):
-        return type(value)(map(_converted, value))
+        return type(value)(map(python_number, value))
     return value.tolist() if getattr(value, "ndim", 0) else python_number(value)
 
 
@@ -124,6 +86,6 @@ def _convert(entries: Any, indices: Iterable[int]) -> None:
         if isinstance(entry, LongRows):
             _convert(entry.stored, entry.stored)
         elif not isinstance(entry, list):
-            entries[i] = _converted(entry)
+            entries[i] = python_number(entry)
         elif not _PYTHON_NUMBERS.issuperset(map(type, entry)):
             _convert(entry, range(len(entry)))

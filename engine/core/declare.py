@@ -688,6 +688,11 @@ class ProtocolSpec:
         """All timers and handlers, bottom up."""
         return [rule for layer in self.layers for rule in layer.rules]
 
+    @property
+    def timer_rules(self) -> list[Timer]:
+        """The rules of the periodic timers, bottom up."""
+        return [rule for layer in self.layers for rule in layer.every]
+
     def handler(self, kind: int) -> Handler:
         """Return the function that handles the message kind with this index in `message_types`.
 

@@ -98,7 +98,7 @@ class Simulator(SimulatorState):
         self.guarded = guard is not list
         self.acting_node = NONE  # the node whose handler runs, for guards
         self._converting = converting_rules(spec)
-        self.timers = [self._guarded_rule(rule) for layer in spec.layers for rule in layer.every]
+        self.timers = [self._guarded_rule(rule) for rule in spec.timer_rules]
         self.handlers, self.gates = self._dispatch()
         # A fused handler serves all receivers of a broadcast in one call (see engine.core.loop_fusion).
         self.fused: dict[Any, Fused | None] = {h: None if self.guarded else fuse(h) for h in self.handlers}

@@ -108,10 +108,7 @@ def _with_variables(spec: ProtocolSpec) -> ProtocolSpec:
 
     `ADDED` lists them for each built-in module. A DeprecationWarning names whatever the plug-in had not declared.
     """
-    functions, timer_functions = (
-        _functions(spec.rules),
-        _functions(timer for x in spec.layers for timer in x.every),
-    )
+    functions, timer_functions = _functions(spec.rules), _functions(spec.timer_rules)
     own_names = {name for f in functions if not is_built_in(f) for name in names(f.__code__)}
     for module, (built_in_layer, gained_names) in ADDED.items():
         names_used = {name for f in functions if f.__module__ == module.__name__ for name in names_read(f)}

@@ -148,8 +148,9 @@ class _Calls:
         self._access_senders |= {copy.seq: copy.sender for copy in sim.delayed if copy.is_access}
         watch_outputs(sim, files, self._note)
         spec = run.protocol
-        declared = (rule for layer in spec.layers for rule in layer.every)
-        sim.timers[:] = [self._watched(*pair, "timer") for pair in zip(sim.timers, declared, strict=True)]
+        sim.timers[:] = [
+            self._watched(*pair, "timer") for pair in zip(sim.timers, spec.timer_rules, strict=True)
+        ]
         # A message type may also stand for a command, a node's start or a timer, and not for a received message.
         causes: dict[type, Cause] = {m.type: "command" for m in spec.requests}
         causes |= {type(spec.nodes.at_start): "start", type(spec.nodes.at_corruption): "command"}

@@ -4,7 +4,10 @@ import json
 
 import pytest
 
+from backend.workbench.answers import Code
+from backend.workbench.edited import Edited
 from engine.core._numpy_rules import converting_rules
+from engine.core.errors import PluginError
 from engine.registry import register
 from engine.run import views
 from engine.run.code.files import Files
@@ -31,7 +34,6 @@ class State(NamedTuple):
     heard: Annotated[Cube[int], "slot", "channel"]
     positions: Annotated[Cube[int], "slot", "near"]
     marks: Annotated[Table[int], "2", Int("Marks", 0 * ONE[0], 9 * ONE[0], 2 * ONE[0])]
-    replaced: Annotated[Table[int], "1"]
 
 class Pub(NamedTuple):
     channel: int
@@ -46,7 +48,6 @@ class Wake(NamedTuple):
 def tick(st, net, v):
     k = ONE[0]
     st.mine.marks[v][k] = 1
-    st.mine.replaced[v] = ONE * 1
 
 def wrong(st, truth, v):
     return (st.mine.marks[v][1] != 1) * ONE[0]
@@ -157,6 +158,9 @@ NP = "import numpy as np\n"
         (NP + "F = ((lambda a: lambda: a[0])(np.ones(1)),)", "F[0]()", True),
         ("import package.tables", "package.tables.A[0]", True),
         ("def f():\n    from package.tables import A\n    return A[0]", "f()", True),
+        (NP + "channel = np.ones(1)", "m.channel", False),
+        ("def f():\n    import math\n    return math.e", "f()", False),
+        ("import weakref; TABLE = {'a': 1, 'gone': weakref.proxy(lambda: 0)}", "TABLE['a']", False),
         (NP + "FOUR = int(np.sqrt(16))", "FOUR", False),
         ("import math, ringcast; CYCLE = [ringcast]; CYCLE.append(CYCLE)", "math.sqrt(len(CYCLE))", False),
     ],
@@ -170,3 +174,30 @@ def test_only_a_layer_that_can_reach_numpy_is_converted(source, value, is_found,
     run.advance(1.2)
     assert type(run.simulation.state().mine.waited_s[0]) is float
     assert list(converting_rules(run.protocol)) == (run.protocol.layers[-1].rules if is_found else [])
+
+
+def test_print_in_the_editor_is_no_use_of_numpy():
+    text = source_of("python").replace("    k = ONE[0]", "    k = ONE[0]\n    print(k)")
+    assert converting_rules(Edited(Code(file="mine.py", text=text)).spec) == {}
+
+
+@pytest.mark.parametrize(
+    "mistake",
+    [
+        "st.mine.waited_s = 1; st.mine.waited_s[v] = 2",
+        "net.unicast(v + 1, 7, Wake(0, 0))",
+        "net.broadcast(Wake(0, 0))",
+        "net.brodcast(v, Wake(0, 0))",
+        "net.broadcast(v, [1])",
+        "net.broadcast(v, Wake(0.5, 0))",
+        "net.limit = 1",
+    ],
+)
+def test_a_mistake_has_the_same_explanation_with_and_without_numpy(mistake, tmp_path):
+    explanations = []
+    for name in ("python", "arrays"):
+        run = started(tmp_path, name, source_of(name).replace("st.mine.marks[v][k] = 1", mistake))
+        with pytest.raises(PluginError) as raised:
+            run.advance(1.0)
+        explanations.append(str(raised.value).replace(name, "mine"))
+    assert explanations[0] == explanations[1]

@@ -1,0 +1,60 @@
+"""Finds out whether a plug-in's rules may use NumPy, without running any of its code."""
+
+import dis
+import gc
+import sys
+from collections.abc import Iterable
+from functools import lru_cache
+from types import CodeType, FunctionType, ModuleType
+from typing import Any
+
+from engine.core.source import global_names
+
+_RINGCAST = {"backend", "engine", "ringcast"}
+_STANDARD_LIBRARY = sys.stdlib_module_names - {"__main__"}
+_global_names = lru_cache(maxsize=1024)(global_names)
+
+
+def may_use_numpy(rules: Iterable[Any]) -> bool:
+    """Whether the rules may use NumPy, directly or through any function, module or object that they can read."""
+    seen: set[int] = set()
+    unvisited = list(rules)
+    while unvisited:
+        if id(value := unvisited.pop()) in seen:
+            continue
+        seen.add(id(value))
+        package, kind = _package_of(value), type(value)  # `isinstance` could run the plug-in's code
+        is_definition = issubclass(kind, FunctionType | ModuleType | type)
+        if package in _RINGCAST or (is_definition and package in _STANDARD_LIBRARY):
+            continue
+        if package == "numpy" or (kind is FunctionType and _imports_library(value.__code__)):
+            return True
+        unvisited += [x for x in _held_by(value) if type(x) is not int and type(x) is not float]
+    return False
+
+
+def _package_of(value: Any) -> str:
+    """Return the top-level package of a module, a function or a class, or else that of the value's type."""
+    if issubclass(kind := type(value), ModuleType):
+        name = vars(value).get("__name__")
+    else:
+        name = getattr(value if issubclass(kind, FunctionType | type) else kind, "__module__", "")
+    return str(name).partition(".")[0]
+
+
+@lru_cache(maxsize=1024)
+def _imports_library(code: CodeType) -> bool:
+    """Whether the code or nested code imports a module that is neither Python's nor Ringcast's."""
+    imports = (step.argval for step in dis.get_instructions(code) if step.opname == "IMPORT_NAME")
+    others = {name.partition(".")[0] for name in imports} - _RINGCAST - _STANDARD_LIBRARY
+    return bool(others) or any(_imports_library(x) for x in code.co_consts if isinstance(x, CodeType))
+
+
+def _held_by(value: Any) -> list[Any]:
+    """Return the objects that a value refers to. Of a function's globals, only those that its code reads count."""
+    if issubclass(type(value), ModuleType):
+        return [x for name, x in vars(value).items() if not name.startswith("__")]
+    if type(value) is FunctionType:
+        read = map(value.__globals__.get, _global_names(value.__code__))
+        return [*read, value.__defaults__, value.__kwdefaults__, value.__closure__]
+    return gc.get_referents(value)
