@@ -36,7 +36,7 @@ def _converting(rule: Rule, layer: Layer) -> Rule:
             rule(st, ConvertingNet(net), v, *received)
         finally:
             # A rule may have replaced a whole variable by mistake. The line that next indexes it gets the blame.
-            with suppress(TypeError, IndexError):
+            with suppress(TypeError, LookupError):
                 for name in variables:
                     _convert(getattr(getattr(st, layer.key), name), (v,))
 

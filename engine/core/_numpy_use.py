@@ -1,17 +1,15 @@
-"""Finds out whether a plug-in's rules may use NumPy, without running any of its code."""
+"""Finds out whether a plug-in's rules may use NumPy."""
 
 import dis
 import gc
-import sys
 from collections.abc import Iterable
 from functools import lru_cache
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
+from engine.core._packages import RINGCAST, STANDARD_LIBRARY
 from engine.core.source import global_names
 
-_RINGCAST = {"backend", "engine", "ringcast"}
-_STANDARD_LIBRARY = sys.stdlib_module_names - {"__main__"}
 _global_names = lru_cache(maxsize=1024)(global_names)
 
 
@@ -23,9 +21,9 @@ def may_use_numpy(rules: Iterable[Any]) -> bool:
         if id(value := unvisited.pop()) in seen:
             continue
         seen.add(id(value))
-        package, kind = _package_of(value), type(value)  # `isinstance` could run the plug-in's code
+        package, kind = _package_of(value), type(value)  # `isinstance` fails for a dead weak proxy
         is_definition = issubclass(kind, FunctionType | ModuleType | type)
-        if package in _RINGCAST or (is_definition and package in _STANDARD_LIBRARY):
+        if package in RINGCAST or (is_definition and package in STANDARD_LIBRARY):
             continue
         if package == "numpy" or (kind is FunctionType and _imports_library(value.__code__)):
             return True
@@ -46,7 +44,7 @@ def _package_of(value: Any) -> str:
 def _imports_library(code: CodeType) -> bool:
     """Whether the code or nested code imports a module that is neither Python's nor Ringcast's."""
     imports = (step.argval for step in dis.get_instructions(code) if step.opname == "IMPORT_NAME")
-    others = {name.partition(".")[0] for name in imports} - _RINGCAST - _STANDARD_LIBRARY
+    others = {name.partition(".")[0] for name in imports} - RINGCAST - STANDARD_LIBRARY
     return bool(others) or any(_imports_library(x) for x in code.co_consts if isinstance(x, CodeType))
 
 

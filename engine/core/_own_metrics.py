@@ -18,7 +18,7 @@ from engine.core.errors import ProtocolBug
 
 def observe(entry: Any, value: float) -> None:
     """Add a value to a metric of the kind `Mean`, as in `observe(st.mine.queue[v], length)`."""
-    entry[0] += value
+    entry[0] += float(value)  # with a float32 of NumPy, the sum would become a float32
     entry[1] += 1.0
 
 

@@ -13,8 +13,10 @@ from importlib.util import find_spec
 from types import CodeType, FunctionType, ModuleType
 from typing import Any, cast
 
+from engine.core._packages import RINGCAST, STANDARD_LIBRARY
+
 PRIVATE = "ringcast_plugin_"
-NOT_PLUGINS = {"backend", "engine", "ringcast", "numpy", *sys.stdlib_module_names} - {"__main__"}
+NOT_PLUGINS = {*RINGCAST, "numpy", *STANDARD_LIBRARY}
 Use = tuple[ModuleType, str]
 """A module of the author, and the name of one of its attributes."""
 

@@ -33,6 +33,7 @@ class State(NamedTuple):
     waited_s: Column[float]
     heard: Annotated[Cube[int], "slot", "channel"]
     positions: Annotated[Cube[int], "slot", "near"]
+    wait: Annotated[Table[float], Mean("Wait")]
     marks: Annotated[Table[int], "2", Int("Marks", 0 * ONE[0], 9 * ONE[0], 2 * ONE[0])]
 
 class Pub(NamedTuple):
@@ -48,6 +49,8 @@ class Wake(NamedTuple):
 def tick(st, net, v):
     k = ONE[0]
     st.mine.marks[v][k] = 1
+    observe(st.mine.wait[v], 2.0**30)
+    observe(st.mine.wait[v], HALF[0])  # a sum in float32 would lose it
 
 def wrong(st, truth, v):
     return (st.mine.marks[v][1] != 1) * ONE[0]
