@@ -2,11 +2,13 @@
 
 import json
 
+import numpy as np
 import pytest
 
 from backend.workbench.answers import Code
 from backend.workbench.edited import Edited
 from engine.core._numpy_rules import converting_rules
+from engine.core._own_metrics import observe
 from engine.core.errors import PluginError
 from engine.registry import register
 from engine.run import views
@@ -139,6 +141,17 @@ def test_the_debugger_shows_a_timer_with_its_rule_and_without_the_proxy_for_net(
     values = {x["name"]: x["values"][-1]["value"] for x in call["values"]}
     assert "net" not in values
     assert values["marks[v][k]"] == "1"
+
+
+@pytest.mark.slow
+def test_both_engines_observe_every_type_of_number_in_double_precision():
+    import numba
+
+    for function in (observe, numba.njit(observe)):
+        entry = np.array([2.0**30, 1.0])
+        for value in (True, 1, 1.0, np.True_, np.uint8(1), np.float32(1)):
+            function(entry, value)
+        assert entry.tolist() == [2.0**30 + 6, 7.0]
 
 
 NP = "import numpy as np\n"
