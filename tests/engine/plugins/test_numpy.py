@@ -157,6 +157,7 @@ def test_both_engines_observe_every_type_of_number_in_double_precision():
 NP = "import numpy as np\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("source", "value", "is_found"),
     [
@@ -197,6 +198,7 @@ def test_print_in_the_editor_is_no_use_of_numpy():
     assert converting_rules(Edited(Code(file="mine.py", text=text)).spec) == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "mistake",
     [
