@@ -35,7 +35,7 @@ def _converting(rule: Rule, layer: Layer) -> Rule:
         try:
             rule(st, ConvertingNet(net), v, *received)
         finally:
-            # A rule may have replaced a whole variable by mistake. The line that next indexes it gets the blame.
+            # A rule may have replaced a whole variable by mistake. The error is reported where a rule next indexes it.
             with suppress(TypeError, LookupError):
                 for name in variables:
                     _convert(getattr(getattr(st, layer.key), name), (v,))
@@ -58,7 +58,7 @@ class ConvertingNet:
             try:
                 return method(*map(_argument, args), **{key: _argument(x) for key, x in named.items()})
             except Exception as error:
-                # The explanation of an error reads the frame that the rule has called, so this frame is left out.
+                # Error messages inspect the stack frame below the rule, so remove this proxy's frame.
                 error.__traceback__ = error.__traceback__ and error.__traceback__.tb_next
                 raise
 

@@ -18,7 +18,7 @@ from engine.core.errors import ProtocolBug
 
 def observe(entry: Any, value: float) -> None:
     """Add a value to a metric of the kind `Mean`, as in `observe(st.mine.queue[v], length)`."""
-    # A float32 of NumPy would make the sum a float32. Adding 0 turns a bool into a number that numba's `float` accepts.
+    # `float` keeps the sum in double precision. numba's `float` does not accept a bool, so 0 is added first.
     entry[0] += float(value + 0)
     entry[1] += 1.0
 

@@ -138,7 +138,7 @@ class Simulator(SimulatorState):
         return [handlers[k] for k in order], [gates[k] for k in order]
 
     def _guarded_rule(self, rule: Callable[..., None]) -> Callable[..., None]:
-        """Return the rule as it runs: with NumPy's numbers converted, and setting `acting_node` for a write guard."""
+        """Wrap the rule, where needed, so that it converts NumPy's numbers and sets `acting_node` for a write guard."""
         rule = self._converting.get(rule, rule)
         if not self.guarded:
             return rule
