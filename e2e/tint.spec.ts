@@ -13,8 +13,9 @@ const STAR = {
   duration_s: 600,
 }
 
+// The integer is rounded before the division, because a float such as 4.465 is inexact and would round down.
 const kB = (bytes: number): string =>
-  bytes < 1000 ? `${bytes} B` : `${Number((bytes / 1000).toPrecision(3))} kB`
+  bytes < 1000 ? `${bytes} B` : `${Number(bytes.toPrecision(3)) / 1000} kB`
 
 /** The bytes of each node, as the report of a track has them. */
 async function reported(page: Page, track: string): Promise<number[]> {
