@@ -2,6 +2,10 @@
 
 pytest-timeout raises an exception in the test. That is not enough: `with Popen(…)` then waits for its process, the
 timer is off while a failed test is torn down, and compiled code does not notice signals.
+
+A single alarm can also go unnoticed. The main thread keeps waiting if the signal arrives just before a blocking call,
+or if another thread receives it, as faulthandler's thread can while it starts. The alarm therefore repeats until its
+handler runs.
 """
 
 import faulthandler
@@ -15,6 +19,7 @@ import pytest
 
 # Processes inherit this variable, so it also identifies a process whose parent has ended.
 OWNER = "STARTED_BY_TEST"
+REPEAT_ALARM_S = 0.5
 STDERR, SETTINGS = pytest.StashKey[int](), pytest.StashKey[object]()
 
 
@@ -39,6 +44,7 @@ def pytest_timeout_set_timer(item, settings):
 
     def kill_and_fail(signum, frame):
         __tracebackhide__ = True
+        signal.setitimer(signal.ITIMER_REAL, 0)
         for process in _started_since(earlier, owner):
             with suppress(psutil.Error):
                 process.kill()
@@ -46,6 +52,7 @@ def pytest_timeout_set_timer(item, settings):
 
     if callable(fail):  # otherwise --timeout-method=thread was chosen
         signal.signal(signal.SIGALRM, kill_and_fail)
+        signal.setitimer(signal.ITIMER_REAL, settings.timeout, REPEAT_ALARM_S)
     faulthandler.dump_traceback_later(settings.timeout + 60, exit=True, file=item.config.stash[STDERR])
     return result
 

@@ -22,7 +22,7 @@ def start(name, *shell, **options):
     return process
 
 def expire():
-    signal.setitimer(signal.ITIMER_REAL, 0.01)
+    signal.setitimer(signal.ITIMER_REAL, 0.01, signal.getitimer(signal.ITIMER_REAL)[1])
 
 @pytest.fixture(scope="module")
 def shared():
@@ -52,6 +52,17 @@ def test_waits_for_processes():
 def test_fails_and_hangs_in_its_teardown(stuck):
     assert False
 
+def test_misses_the_first_alarm():
+    handler = signal.signal(signal.SIGALRM, lambda *_: signal.signal(signal.SIGALRM, handler))
+    expire()
+    threading.Event().wait()
+
+def test_cleans_up_without_further_alarms():
+    with pytest.raises(pytest.fail.Exception, match="Timeout"):
+        expire()
+        threading.Event().wait()
+    assert signal.getitimer(signal.ITIMER_REAL) == (0, 0)
+
 def test_the_shared_process_lives(shared):
     assert shared.poll() is None
 
@@ -70,7 +81,7 @@ def outcome(tmp_path_factory):
     command = ["sh", "-c", f'trap "" {signal.SIGINT.value}; exec "$@"', "sh", *pytest_command]
     env = os.environ | {"PYTHONPATH": str(ROOT)}
     done = subprocess.run(command, cwd=folder, env=env, capture_output=True, text=True, check=False)
-    return folder, done.stdout
+    return folder, done.stdout + done.stderr
 
 
 @pytest.mark.slow
@@ -79,12 +90,14 @@ def outcome(tmp_path_factory):
     [
         "FAILED test_hanging.py::test_waits_for_processes - Failed: Timeout",
         "ERROR test_hanging.py::test_fails_and_hangs_in_its_teardown - Failed: Timeout",
+        "FAILED test_hanging.py::test_misses_the_first_alarm - Failed: Timeout",
+        "PASSED test_hanging.py::test_cleans_up_without_further_alarms",
         "PASSED test_hanging.py::test_the_shared_process_lives",
         "PASSED test_hanging.py::test_a_child_can_be_interrupted",
     ],
 )
 def test_hanging_tests_time_out_and_the_other_tests_pass(outcome, line):
-    assert line in outcome[1]
+    assert line in outcome[1], outcome[1]
 
 
 @pytest.mark.slow
