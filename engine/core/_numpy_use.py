@@ -8,7 +8,7 @@ from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
 from engine.core._packages import RINGCAST, STANDARD_LIBRARY
-from engine.core.source import global_names
+from engine.core.source import global_names, nested_codes
 
 _global_names = lru_cache(maxsize=1024)(global_names)
 
@@ -43,9 +43,9 @@ def _package_of(value: Any) -> str:
 @lru_cache(maxsize=1024)
 def _imports_library(code: CodeType) -> bool:
     """Whether the code or nested code imports a module that is neither Python's nor Ringcast's."""
-    imports = (step.argval for step in dis.get_instructions(code) if step.opname == "IMPORT_NAME")
-    others = {name.partition(".")[0] for name in imports} - RINGCAST - STANDARD_LIBRARY
-    return bool(others) or any(_imports_library(x) for x in code.co_consts if isinstance(x, CodeType))
+    steps = (step for nested in nested_codes(code) for step in dis.get_instructions(nested))
+    packages = {step.argval.partition(".")[0] for step in steps if step.opname == "IMPORT_NAME"}
+    return bool(packages - RINGCAST - STANDARD_LIBRARY)
 
 
 def _held_by(value: Any) -> list[Any]:

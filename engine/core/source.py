@@ -1,22 +1,28 @@
 """Inspects bytecode to find the names that a function reads and the functions that it calls."""
 
 import dis
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from types import CodeType, FunctionType
 from typing import Any
 
 
+def nested_codes(code: CodeType) -> Iterator[CodeType]:
+    """This code, and all code that is defined in it."""
+    yield code
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            yield from nested_codes(constant)
+
+
 def names(code: CodeType) -> set[str]:
     """All global names and attributes that this code reads."""
-    inner = [c for c in code.co_consts if isinstance(c, CodeType)]
-    return set(code.co_names).union(*map(names, inner))
+    return {name for nested in nested_codes(code) for name in nested.co_names}
 
 
 def global_names(code: CodeType) -> set[str]:
     """Return the global names that this code reads. Attribute names are left out: a notebook may have such variables."""
-    inner = [c for c in code.co_consts if isinstance(c, CodeType)]
-    own = {step.argval for step in dis.get_instructions(code) if step.opname in ("LOAD_GLOBAL", "LOAD_NAME")}
-    return own.union(*map(global_names, inner))
+    steps = (step for nested in nested_codes(code) for step in dis.get_instructions(nested))
+    return {step.argval for step in steps if step.opname in ("LOAD_GLOBAL", "LOAD_NAME")}
 
 
 def reachable(functions: Iterable[Callable[..., Any]]) -> list[FunctionType]:

@@ -7,13 +7,14 @@ script or a notebook, every Python module counts that is neither installed nor p
 import builtins
 import dis
 import sys
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from importlib.util import find_spec
-from types import CodeType, FunctionType, ModuleType
+from types import FunctionType, ModuleType
 from typing import Any, cast
 
 from engine.core._packages import RINGCAST, STANDARD_LIBRARY
+from engine.core.source import nested_codes
 
 PRIVATE = "ringcast_plugin_"
 NOT_PLUGINS = {*RINGCAST, "numpy", *STANDARD_LIBRARY}
@@ -89,14 +90,6 @@ def _absolute(name: str, namespace: Mapping[str, Any], level: int) -> str:
     if level - 1 > len(list(filter(None, packages))):
         raise ImportError("attempted relative import beyond the folder of the plug-in")
     return ".".join(filter(None, [*packages[: len(packages) - level + 1], name]))
-
-
-def nested_codes(code: CodeType) -> Iterator[CodeType]:
-    """This code, and all code that is defined in it."""
-    yield code
-    for constant in code.co_consts:
-        if isinstance(constant, CodeType):
-            yield from nested_codes(constant)
 
 
 def uses(function: FunctionType, *, is_file: bool = False) -> list[Use]:

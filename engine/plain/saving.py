@@ -14,7 +14,8 @@ from types import CellType, FunctionType, MethodType
 from typing import Any
 
 from engine.core.errors import ProtocolBug
-from engine.plain.own_code import OwnCode, nested_codes
+from engine.core.source import nested_codes
+from engine.plain.own_code import OwnCode
 from engine.plain.protocol import Protocol
 
 _SAVED_SLOTS = (

@@ -8,8 +8,7 @@ from types import CodeType, FunctionType
 from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
-from engine.core.source import names
-from engine.plain._own_modules import nested_codes
+from engine.core.source import names, nested_codes
 from engine.plugins._watched_sites import SEE, WATCHES
 from engine.plugins.rewriting import _REWRITTEN
 

@@ -17,9 +17,8 @@ from functools import cached_property
 from types import CodeType, FunctionType, ModuleType, SimpleNamespace
 from typing import Any, NewType, get_args, get_origin, get_type_hints
 
-from engine.core.source import global_names
+from engine.core.source import global_names, nested_codes
 from engine.plain import _own_modules
-from engine.plain.own_code import nested_codes
 from engine.plain.protocol import Protocol
 from engine.plain.sets import in_order
 from engine.plugins._loaded_source import source_of

@@ -12,7 +12,8 @@ from typing import Any
 from engine.core.declare import Count, Mean
 from engine.core.profile import Profile
 from engine.core.promises import Promises
-from engine.plain.own_code import OwnCode, nested_codes
+from engine.core.source import nested_codes
+from engine.plain.own_code import OwnCode
 from engine.plain.parameters import SETTINGS, is_set_of_nodes
 from engine.plain.protocol import GIVEN, HOOKS, Protocol
 from engine.plugins.class_source import assigned_attributes, statements_of

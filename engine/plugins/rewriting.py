@@ -14,8 +14,8 @@ from enum import Enum
 from types import CodeType, FunctionType
 from typing import Any
 
-from engine.core.source import global_names, names
-from engine.plain.own_code import OwnCode, nested_codes
+from engine.core.source import global_names, names, nested_codes
+from engine.plain.own_code import OwnCode
 from engine.plain.sets import SortedSet, sorted_kind
 from engine.plugins import loops, node_names
 from engine.plugins._watched_sites import WatchedSites
