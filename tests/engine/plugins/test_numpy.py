@@ -147,11 +147,11 @@ def test_the_debugger_shows_a_timer_with_its_rule_and_without_the_proxy_for_net(
 def test_both_engines_observe_every_type_of_number_in_double_precision():
     import numba
 
-    for function in (observe, numba.njit(observe)):
-        entry = np.array([2.0**30, 1.0])
+    for function, row in ((observe, list), (numba.njit(observe), np.array)):
         for value in (True, 1, 1.0, np.True_, np.uint8(1), np.float32(1)):
+            entry = row([2.0**30, 1.0])
             function(entry, value)
-        assert entry.tolist() == [2.0**30 + 6, 7.0]
+            assert list(map(float, entry)) == [2.0**30 + 1, 2.0]
 
 
 NP = "import numpy as np\n"
@@ -203,6 +203,7 @@ def test_print_in_the_editor_is_no_use_of_numpy():
     "mistake",
     [
         "st.mine.waited_s = 1; st.mine.waited_s[v] = 2",
+        "st.mine.waited_s = {}; st.mine.waited_s[v + 1] += 2",
         "net.unicast(v + 1, 7, Wake(0, 0))",
         "net.broadcast(Wake(0, 0))",
         "net.brodcast(v, Wake(0, 0))",
