@@ -12,7 +12,7 @@ import pytest
 from tools.console import ROOT
 
 HANGING = """
-import signal, subprocess, sys, threading
+import signal, subprocess, sys, time
 import pytest
 
 def start(name, *shell, **options):
@@ -35,16 +35,18 @@ def stuck():
     yield
     assert signal.getitimer(signal.ITIMER_REAL)[0], "no timer runs"
     expire()
-    threading.Event().wait()
+    time.sleep(900)
 
 def test_starts_a_shared_process(shared):
     pass
 
 def test_waits_for_processes():
+    # The orphan prints its own pid, because its environment cannot be read before its `exec` has finished.
+    orphan = "import os, time; print(os.getpid(), flush=True); time.sleep(900)"
     with (
         start("child", "echo $$; exec sleep 900", env={}) as child,
         start("grandchild", "sleep 900 & echo $!; wait", env={}),
-        start("orphan", "sleep 900 & echo $!", start_new_session=True),
+        start("orphan", '"$0" -c "$1" &', sys.executable, orphan, start_new_session=True),
     ):
         expire()
         child.stdout.read()
@@ -55,12 +57,12 @@ def test_fails_and_hangs_in_its_teardown(stuck):
 def test_misses_the_first_alarm():
     handler = signal.signal(signal.SIGALRM, lambda *_: signal.signal(signal.SIGALRM, handler))
     expire()
-    threading.Event().wait()
+    time.sleep(900)
 
 def test_cleans_up_without_further_alarms():
     with pytest.raises(pytest.fail.Exception, match="Timeout"):
         expire()
-        threading.Event().wait()
+        time.sleep(900)
     assert signal.getitimer(signal.ITIMER_REAL) == (0, 0)
 
 def test_the_shared_process_lives(shared):
