@@ -10,8 +10,7 @@ from itertools import pairwise
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
-from engine.core.source import global_names
-from engine.core.source import nested_codes as nested_codes
+from engine.core.source import global_names, nested_codes
 from engine.plain import _own_modules
 from engine.plain.protocol import Protocol
 
