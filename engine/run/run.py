@@ -15,6 +15,7 @@ from collections.abc import Callable, Collection
 from contextlib import nullcontext
 from math import inf
 from typing import Any, NamedTuple, TypeVar
+from warnings import warn
 
 from engine import ENGINE_VERSION
 from engine.commands.change_links import ChangeLinks
@@ -469,7 +470,13 @@ class Run(DeprecatedMembers):
 
     @classmethod
     def resume(cls, saved: dict[str, Any], *, trace: str = "publications") -> Run:
-        """Create a run that continues from a snapshot."""
+        """Create a run that continues from a snapshot, with a warning if `can_resume` rejects the snapshot."""
+        if not cls.can_resume(saved):
+            warn(
+                "The snapshot is from another version of Ringcast or of its plug-in, so the run may continue "
+                "incorrectly. Run the snapshot's scenario again instead.",
+                stacklevel=3,  # `engine.compat` wraps this method
+            )
         return cls(load_scenario(saved["scenario"]), trace=trace, saved=saved)
 
     def _load(self, saved: dict[str, Any]) -> None:

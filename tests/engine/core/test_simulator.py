@@ -80,6 +80,13 @@ def test_each_step_processes_exactly_one_event() -> None:
         assert run.events == before + done
 
 
+def test_resuming_a_snapshot_of_another_engine_version_warns_the_caller():
+    saved = Run(load_scenario(DOCUMENT)).snapshot() | {"engine": "2.3.0"}
+    with pytest.warns(UserWarning, match="another version") as caught:
+        Run.resume(saved)
+    assert [warning.filename for warning in caught] == [__file__]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("at", [0.0, 8.01, 11.3, 15.5])
 def test_a_run_resumed_from_a_snapshot_equals_the_uninterrupted_run(whole: Run, at: float) -> None:

@@ -106,12 +106,14 @@ def test_a_sweep_is_not_resumed_after_its_plug_in_changes_but_stays_readable(tmp
     assert (folder.sweep_id(), folder.sweep().metrics) == (sweep_id(sweep), sweep.metrics)
 
 
-def test_a_snapshot_is_not_resumed_after_its_plug_in_changes(tmp_path):
+def test_a_snapshot_is_outdated_after_its_plug_in_changes(tmp_path):
     register(written(tmp_path))
     saved = played().snapshot()
     assert Run.can_resume(saved)
     register(written(tmp_path, "% 256", "% 128"))
     assert not Run.can_resume(saved)
+    with pytest.warns(UserWarning, match="another version"):
+        Run.resume(saved)
 
 
 def test_a_share_link_records_the_file_and_hash_of_a_plug_in_used_only_for_comparison(tmp_path):

@@ -197,7 +197,8 @@ def test_a_snapshot_without_radio_counters_fails_can_resume_and_restarts_them_at
     assert Run.can_resume(saved)
     del saved["simulation"]["sim"]["meter"]
     assert not Run.can_resume(saved)
-    run = Run.resume(saved)
+    with pytest.warns(UserWarning, match="another version"):
+        run = Run.resume(saved)
     run.advance(8)
     assert run.digest == play(document).digest
     total = radio_use(run.simulation).total()
