@@ -97,7 +97,8 @@ def test_a_socket_that_sends_no_hello_in_time_is_closed(own_server: Callable[...
 def test_a_message_far_beyond_the_size_limit_closes_the_socket(stranger: Callable[..., Viewer]) -> None:
     """The message is too large to be read, so the WebSocket library itself closes the connection."""
     viewer = stranger()
-    viewer.ws.send("x" * 1_000_000)
+    # Only the frame's header is sent. An unread payload would cause a TCP reset, which can hide the close code.
+    viewer.ws.socket.sendall(bytes([0x81, 0x80 | 127]) + (1_000_000).to_bytes(8))
     _, code = viewer.until_closed()
     assert code == Close.TOO_BIG
 
