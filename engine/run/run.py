@@ -471,13 +471,16 @@ class Run(DeprecatedMembers):
     @classmethod
     def resume(cls, saved: dict[str, Any], *, trace: str = "publications") -> Run:
         """Create a run that continues from a snapshot, with a warning if `can_resume` rejects the snapshot."""
+        scenario = load_scenario(saved["scenario"])
         if not cls.can_resume(saved):
+            name = protocol(scenario.protocol.name).name  # raises for a plug-in that is not registered
             warn(
-                "The snapshot is from another version of Ringcast or of its plug-in, so the run may continue "
-                "incorrectly. Run the snapshot's scenario again instead.",
+                f"The snapshot is from another version of Ringcast or of the protocol {name!r}, "
+                "so the run may fail or continue incorrectly. Check that the same plug-ins are registered, "
+                "or run the snapshot's scenario again.",
                 stacklevel=3,  # `engine.compat` wraps this method
             )
-        return cls(load_scenario(saved["scenario"]), trace=trace, saved=saved)
+        return cls(scenario, trace=trace, saved=saved)
 
     def _load(self, saved: dict[str, Any]) -> None:
         """Restore the schedule, the simulation and the samples of this new run from a snapshot."""

@@ -106,6 +106,14 @@ def test_a_sweep_is_not_resumed_after_its_plug_in_changes_but_stays_readable(tmp
     assert (folder.sweep_id(), folder.sweep().metrics) == (sweep_id(sweep), sweep.metrics)
 
 
+def test_a_snapshot_of_a_missing_plug_in_gives_an_error_and_no_warning(tmp_path):
+    register(written(tmp_path))
+    saved = played().snapshot()
+    saved["scenario"]["protocol"]["name"] = "missing"
+    with pytest.raises(ScenarioError, match="unknown protocol"):
+        Run.resume(saved)
+
+
 def test_a_snapshot_is_outdated_after_its_plug_in_changes(tmp_path):
     register(written(tmp_path))
     saved = played().snapshot()
