@@ -472,7 +472,7 @@ class Run(DeprecatedMembers):
     def resume(cls, saved: dict[str, Any], *, trace: str = "publications") -> Run:
         """Create a run that continues from a snapshot, with a warning if `can_resume` rejects the snapshot."""
         scenario = load_scenario(saved["scenario"])
-        if not cls.can_resume(saved):
+        if not cls.can_resume(saved | {"scenario": as_document(scenario)}):  # the original may be JSON text
             name = protocol(scenario.protocol.name).name  # raises for a plug-in that is not registered
             warn(
                 f"The snapshot is from another version of Ringcast or of the protocol {name!r}, "

@@ -80,6 +80,12 @@ def test_each_step_processes_exactly_one_event() -> None:
         assert run.events == before + done
 
 
+def test_a_snapshot_resumes_with_its_scenario_as_json_text():
+    run = Run(load_scenario(DOCUMENT))
+    saved = run.snapshot() | {"scenario": json.dumps(DOCUMENT)}
+    assert Run.resume(saved).scenario == run.scenario
+
+
 def test_resuming_a_snapshot_of_another_engine_version_warns_the_caller():
     saved = Run(load_scenario(DOCUMENT)).snapshot() | {"engine": "2.3.0"}
     with pytest.warns(UserWarning, match="another version") as caught:
