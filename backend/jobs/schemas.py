@@ -6,6 +6,7 @@ from pydantic import BaseModel, Field
 
 from backend._catalogue.networks import NetworkFacts
 from engine import ENGINE_VERSION
+from engine.run._measure.reach import Standing
 
 SweepDocument = Annotated[
     dict[str, Any], Field(description="a sweep document; GET /api/schemas/sweep describes it")
@@ -103,6 +104,15 @@ class SweepPoint(BaseModel):
     point: int
     values: dict[str, Value] = Field(description="by the path of the axis; objects by their label")
     metrics: dict[str, SweepSpread]
+    reach: float | None = Field(
+        default=None,
+        description="the share of all subscribers that its runs reached; null: unknown, or no deliveries to make",
+    )
+    standings: dict[str, Standing] = Field(
+        default={},
+        description="by the first path of each axis: among the points that differ only on that axis; "
+        'without axes, under the key ""',
+    )
 
 
 class SweepDifference(BaseModel):

@@ -176,6 +176,8 @@ class Metric(NamedTuple):
     """
     says: str = ""
     """A sentence about one run, in which `{}` stands for the value. By default the value follows the title."""
+    is_reach: bool = False
+    """Whether the metric is the reach or one of its counts. The rule of `engine.run._measure.reach` covers all others."""
 
     def names(self, spec: ProtocolSpec) -> list[str]:
         """Return this metric's column names for a protocol: one per member of a family, and none if it does not apply."""
@@ -219,6 +221,7 @@ class Metric(NamedTuple):
             "of_delivered",
             "is_offered",
             "says",
+            "is_reach",
         )
         return {name: getattr(self, name) for name in shown} | {"is_ratio": self.ratio is not None}
 
@@ -359,7 +362,7 @@ METRICS = (
         "delivery_of_published", "delivery ratio of all subscribers", "Outcome", "more",
         ratio=("received", "subscribed"), unit="%", counted=False,
         help="The share of all subscribers that were reached, counting unreachable subscribers too.",
-        covers="publications", moment="unreceived",
+        covers="publications", moment="unreceived", is_reach=True,
     ),
     Metric(
         "delivery_of_routed", "delivery ratio of known subscribers", "Outcome", "more",
@@ -514,10 +517,11 @@ METRICS = (
     ),
     Metric(
         "subscribed", "publication–subscriber pairs", "Outcome", "", _tally("subscribed"), covers="publications",
+        is_reach=True,
     ),
     Metric(
         "received", "deliveries to all subscribers", "Outcome", "more", _tally("received"), covers="publications",
-        moment="unreceived",
+        moment="unreceived", is_reach=True,
     ),
     Metric(
         "routed", "publication–subscriber pairs that brokers knew", "Outcome", "", _tally("routed"), of_routed=True,

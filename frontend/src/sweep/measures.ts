@@ -18,6 +18,8 @@ export interface Measure {
   help: string
   /** It looks better the fewer subscribers are reached. */
   of_delivered: boolean
+  /** It is the reach or one of its counts, so the reach does not restrict its ranking. */
+  is_reach: boolean
   /** False for an older name of another metric. */
   is_offered: boolean
   /** A sentence about one run, in which {} stands for the value, or empty. */
@@ -37,6 +39,7 @@ const UNKNOWN: Declared = {
   help: '',
   family: 'other',
   of_delivered: false,
+  is_reach: false,
   is_offered: true,
   says: '',
 }
@@ -111,6 +114,8 @@ function memberTitle(family: string, member: string, protocol: Protocol | null):
 }
 
 export const DELIVERY_RATIO = 'delivery_ratio'
+/** The metric that counts unreachable subscribers too. */
+export const REACH = 'delivery_of_published'
 
 /** Adds the delivery ratio to the metrics if any of them depends on how many deliveries there were. */
 export const withDeliveryRatio = (names: readonly string[], protocol: Protocol | null = null): string[] =>

@@ -2043,6 +2043,24 @@ export interface Speed {
   value: number;
 }
 
+/** How the reach of a value compares with the reach of its rivals, and what follows for a ranking. */
+export interface Standing {
+  /** the share of all subscribers that were reached; null: unknown, or no deliveries to make */
+  reach: number | null;
+  /** the highest reach of the value and its rivals */
+  best_reach: number | null;
+  /** the deliveries to make, per run; null: unknown */
+  deliveries: number | null;
+  /** the most of the value and its rivals */
+  most_deliveries: number | null;
+  /** the reach is clearly below the best, so the value can lose, but cannot win */
+  is_starred: boolean;
+  /** what must be said if the value wins: its reach is behind the best, is low or is unknown, or it has fewer deliveries to make */
+  caveats: ('behind' | 'low' | 'fewer-deliveries' | 'unknown')[];
+  /** whether all subscribers of all rivals were reachable, equally many, or different shares; unknown: the results are old, and `reach` is the delivery ratio */
+  reachability: 'complete' | 'equal' | 'different' | 'unknown';
+}
+
 /** An entry of a variable. */
 export interface StateCell {
   value: string;
@@ -2199,6 +2217,10 @@ export interface SweepPoint {
   /** by the path of the axis; objects by their label */
   values: Record<string, string | number | boolean | null>;
   metrics: Record<string, SweepSpread>;
+  /** the share of all subscribers that its runs reached; null: unknown, or no deliveries to make */
+  reach: number | null;
+  /** by the first path of each axis: among the points that differ only on that axis; without axes, under the key "" */
+  standings: Record<string, Standing>;
 }
 
 /** One run, and the document that replays it. */

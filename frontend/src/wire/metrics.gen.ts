@@ -13,6 +13,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "The delivery ratio was {}.",
+    "is_reach": false,
     "is_ratio": true
   },
   "delivery_of_published": {
@@ -26,6 +27,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": true,
     "is_ratio": true
   },
   "delivery_of_routed": {
@@ -39,6 +41,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": true
   },
   "delay_s": {
@@ -52,6 +55,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "The average delivery took {}.",
+    "is_reach": false,
     "is_ratio": false
   },
   "last_delivery_s": {
@@ -65,6 +69,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "late_ratio": {
@@ -78,6 +83,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "hops_per_delivery": {
@@ -91,6 +97,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": true
   },
   "most_hops": {
@@ -104,6 +111,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "transmissions_per_publication": {
@@ -117,6 +125,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": true
   },
   "all_messages_per_publication": {
@@ -130,6 +139,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": true
   },
   "messages_per_publication": {
@@ -143,6 +153,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": false,
     "says": "",
+    "is_reach": false,
     "is_ratio": true
   },
   "transmissions_per_delivery": {
@@ -156,6 +167,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": true
   },
   "messages": {
@@ -169,6 +181,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "sent_by": {
@@ -182,6 +195,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "upkeep_per_s": {
@@ -195,6 +209,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "subscription_upkeep_per_s": {
@@ -208,6 +223,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "transmissions_per_subscription": {
@@ -221,6 +237,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "upkeep": {
@@ -234,6 +251,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "memory": {
@@ -247,6 +265,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "bytes": {
@@ -260,6 +279,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "bytes_for": {
@@ -273,6 +293,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "air_time_s": {
@@ -286,6 +307,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "energy_j": {
@@ -299,6 +321,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "listening_j": {
@@ -312,6 +335,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "most_bytes": {
@@ -325,6 +349,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "most_air_time_s": {
@@ -338,6 +363,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "most_energy_j": {
@@ -351,6 +377,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "most_air_time_share": {
@@ -364,6 +391,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "The busiest node sent for {} of the time.",
+    "is_reach": false,
     "is_ratio": false
   },
   "least_battery_days": {
@@ -377,6 +405,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "The first battery would be empty after {}.",
+    "is_reach": false,
     "is_ratio": false
   },
   "publications": {
@@ -390,6 +419,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "unfinished": {
@@ -403,6 +433,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "kept": {
@@ -416,6 +447,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "missed": {
@@ -429,6 +461,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "on_its_way": {
@@ -442,6 +475,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "out_of_reach": {
@@ -455,6 +489,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "expected": {
@@ -468,6 +503,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "delivered": {
@@ -481,6 +517,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "subscribed": {
@@ -494,6 +531,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": true,
     "is_ratio": false
   },
   "received": {
@@ -507,6 +545,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": true,
     "is_ratio": false
   },
   "routed": {
@@ -520,6 +559,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "duplicates": {
@@ -533,6 +573,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "overflows": {
@@ -546,6 +587,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "transmissions": {
@@ -559,6 +601,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "hops": {
@@ -572,6 +615,7 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "events": {
@@ -585,6 +629,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "end_s": {
@@ -598,6 +643,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "healed_s": {
@@ -611,6 +657,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "Healing took {}.",
+    "is_reach": false,
     "is_ratio": false
   },
   "delivery_while_healing": {
@@ -624,6 +671,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "The delivery ratio while healing was {}.",
+    "is_reach": false,
     "is_ratio": false
   },
   "stabilised_s": {
@@ -637,6 +685,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "stabilised_rounds": {
@@ -650,6 +699,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "legitimate_s": {
@@ -663,6 +713,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "wrong": {
@@ -676,6 +727,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "sent": {
@@ -689,6 +741,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "records": {
@@ -702,6 +755,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "count": {
@@ -715,6 +769,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "mean": {
@@ -728,6 +783,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "travel": {
@@ -741,6 +797,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   },
   "dropped": {
@@ -754,6 +811,7 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
+    "is_reach": false,
     "is_ratio": false
   }
 } as const;

@@ -336,6 +336,8 @@ export const SHAPES = {
 
   Speed: {"type": {"is": ["speed"]}, "value": "number"},
 
+  Standing: {"reach": {"any": ["number", "null"]}, "best_reach": {"any": ["number", "null"]}, "deliveries": {"any": ["number", "null"]}, "most_deliveries": {"any": ["number", "null"]}, "is_starred": "boolean", "caveats": {"list": {"is": ["behind", "low", "fewer-deliveries", "unknown"]}}, "reachability": {"is": ["complete", "equal", "different", "unknown"]}},
+
   StateCell: {"value": "string", "old": {"any": ["string", "null"]}},
 
   StateColumn: {"name": "string", "label": "string"},
@@ -366,7 +368,7 @@ export const SHAPES = {
 
   SweepPicture: {"x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}, "parent": {"any": [{"list": "number"}, "null"]}, "roots": {"list": "number"}},
 
-  SweepPoint: {"point": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": "SweepSpread"}},
+  SweepPoint: {"point": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": "SweepSpread"}, "reach": {"any": ["number", "null"]}, "standings": {"map": "Standing"}},
 
   SweepRun: {"run": "number", "point": "number", "seed": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": {"any": ["number", "null"]}}, "method": "string", "engine": "string", "digest": {"any": ["string", "null"]}, "error": {"any": ["string", "null"]}, "warnings": {"any": ["string", "null"]}, "worst_s": {"any": ["number", "null"]}, "worst_why": {"any": ["string", "null"]}, "document": {"map": "unknown"}},
 

@@ -1,0 +1,127 @@
+"""Decides which of several compared values may win a ranking, so that nothing wins by doing less.
+
+The *reach* of a value is the share of all subscribers that received a publication, `received` ÷ `subscribed`. Its
+*rivals* are the values that it is ranked against. Almost every cost and time improves when fewer subscribers are served,
+so the rule covers every metric except the reach and its counts (`Metric.is_reach`).
+
+The thresholds are relative to the best rival. An absolute threshold would stop all ranking once a few subscribers have
+failed, although that affects all rivals alike.
+"""
+
+from collections.abc import Sequence
+from typing import Annotated, Literal, NamedTuple
+
+from pydantic import Field
+from typing_extensions import TypedDict
+
+ENOUGH = 0.9
+"""Below this share of the best rival's reach, a value cannot win."""
+NOTICED = 0.01
+"""From this difference on, two shares of all subscribers count as different."""
+
+Caveat = Literal["behind", "low", "fewer-deliveries", "unknown"]
+Reachability = Literal["complete", "equal", "different", "unknown"]
+
+
+class Reach(NamedTuple):
+    """The deliveries of a compared value, per run. Old results of sweeps may lack any of these numbers.
+
+    `share` is the reach, or the delivery ratio if `reachable` is None. It is None if there were no deliveries to make.
+    `deliveries` are the pairs of a publication and a subscriber. `reachable` is the share of these pairs whose
+    subscriber was working and connected to the publisher.
+    """
+
+    share: float | None = None
+    deliveries: float | None = None
+    reachable: float | None = None
+
+    @staticmethod
+    def of(received: float, subscribed: float, expected: float) -> "Reach":
+        """Return the reach for the metrics of these names."""
+        if not subscribed:
+            return Reach(None, 0, 1)
+        return Reach(received / subscribed, subscribed, expected / subscribed)
+
+
+class Standing(TypedDict):
+    """How the reach of a value compares with the reach of its rivals, and what follows for a ranking."""
+
+    reach: Annotated[
+        float | None,
+        Field(
+            description="the share of all subscribers that were reached; null: unknown, or no deliveries to make"
+        ),
+    ]
+    best_reach: Annotated[float | None, Field(description="the highest reach of the value and its rivals")]
+    deliveries: Annotated[float | None, Field(description="the deliveries to make, per run; null: unknown")]
+    most_deliveries: Annotated[float | None, Field(description="the most of the value and its rivals")]
+    is_starred: Annotated[
+        bool, Field(description="the reach is clearly below the best, so the value can lose, but cannot win")
+    ]
+    caveats: Annotated[
+        list[Caveat],
+        Field(
+            description="what must be said if the value wins: its reach is behind the best, is low or is unknown, "
+            "or it has fewer deliveries to make"
+        ),
+    ]
+    reachability: Annotated[
+        Reachability,
+        Field(
+            description="whether all subscribers of all rivals were reachable, equally many, or different shares; "
+            "unknown: the results are old, and `reach` is the delivery ratio"
+        ),
+    ]
+
+
+def standings(rivals: Sequence[Reach]) -> list[Standing]:
+    """Return the standing of each of the values that are ranked against each other."""
+    best = max((rival.share for rival in rivals if rival.share is not None), default=None)
+    most = max((rival.deliveries for rival in rivals if rival.deliveries is not None), default=None)
+    reachability = _reachability(rivals)
+    return [
+        {
+            "reach": rival.share,
+            "best_reach": best,
+            "deliveries": rival.deliveries,
+            "most_deliveries": most,
+            # A value without any delivery to make has reached nobody.
+            "is_starred": _is_clearly_less(0 if rival.deliveries == 0 else rival.share, best),
+            "caveats": _caveats(rival, best, most),
+            "reachability": reachability,
+        }
+        for rival in rivals
+    ]
+
+
+def _caveats(own: Reach, best: float | None, most: float | None) -> list[Caveat]:
+    """Return what a statement that the value wins must add, given the best reach and the most deliveries to make."""
+    caveats: list[Caveat] = []
+    if own.share is None or best is None:
+        caveats += [] if own.deliveries == 0 else ["unknown"]
+    elif _differ(own.share, best):
+        caveats.append("behind")
+    elif _is_clearly_less(own.share, 1):
+        caveats.append("low")
+    if _is_clearly_less(own.deliveries, most):
+        caveats.append("fewer-deliveries")
+    return caveats
+
+
+def _reachability(rivals: Sequence[Reach]) -> Reachability:
+    """Return how the rivals' shares of reachable subscribers compare."""
+    if any(rival.reachable is None for rival in rivals):
+        return "unknown"
+    shares = [rival.reachable for rival in rivals if rival.deliveries and rival.reachable is not None]
+    if min(shares, default=1) == 1:
+        return "complete"
+    return "different" if _differ(min(shares), max(shares)) else "equal"
+
+
+# Rounding makes both thresholds exact for shares such as 99 of 100.
+def _is_clearly_less(value: float | None, best: float | None) -> bool:
+    return value is not None and best is not None and round(value - ENOUGH * best, 9) < 0
+
+
+def _differ(low: float, high: float) -> bool:
+    return round(high - low, 9) >= NOTICED

@@ -1,0 +1,55 @@
+/** Words a value's standing, which the engine derives from its reach, for the sweeps and the compared runs. */
+import { andList, count, percentOf } from '../util/format'
+import type { Standing } from '../wire/messages.gen'
+import { DELIVERY_RATIO, type Measure } from './measures'
+
+/** Explains the star. */
+export const STARRED = 'reaches clearly fewer subscribers than its best rival, so it can lose, but cannot win'
+
+/** Returns whether the value cannot win this metric. The delivery ratio is the reach if everybody was reachable. */
+export const isStarred = (
+  standing: Standing | undefined,
+  { name, is_reach }: Pick<Measure, 'name' | 'is_reach'>,
+): boolean =>
+  Boolean(standing?.is_starred) &&
+  !is_reach &&
+  !(name === DELIVERY_RATIO && standing?.reachability === 'complete')
+
+export const shareText = (share: number | null): string => percentOf(share ?? 0, 1)
+
+/** Says whom the reach counts. Old results know only the subscribers that were reachable. */
+export const ofWhom = ({ reachability }: Standing): string =>
+  reachability === 'unknown' ? 'of the reachable subscribers' : 'of all subscribers'
+
+/** Continues a sentence about the value, as in "reaches 93 % of all subscribers, against 100 %"; '' without a caveat. */
+export function caveatOf(standing: Standing | undefined): string {
+  if (!standing) return ''
+  const { reach, best_reach, deliveries, most_deliveries } = standing
+  const share = `${shareText(reach)} ${ofWhom(standing)}`
+  const texts: Record<Standing['caveats'][number], string> = {
+    behind: `reaches ${share}, against ${shareText(best_reach)}`,
+    low: `reaches only ${share}`,
+    'fewer-deliveries': `has ${count(deliveries ?? 0)} deliveries to make, against ${count(most_deliveries ?? 0)}`,
+    unknown: 'reaches an unknown share of the subscribers',
+  }
+  return standing.caveats.map((caveat) => texts[caveat]).join(', and ')
+}
+
+/**
+ * Returns what a sentence about these winners must add, such as ", but it reaches only 80 % of all subscribers", or ''.
+ * The winners are named unless the sentence is about a single winner (`isSole`).
+ */
+export function butOf(
+  winners: readonly { name: string; standing: Standing | undefined }[],
+  isSole = winners.length === 1,
+): string {
+  const caveats = winners.map(({ standing }) => caveatOf(standing))
+  const distinct = [...new Set(caveats)]
+  const clauses = distinct.filter(Boolean).map((caveat) => {
+    const names = winners.filter((_, i) => caveats[i] === caveat).map(({ name }) => name)
+    if (isSole) return caveat
+    if (names.length === 1) return `${names[0]} ${caveat}`
+    return `each${distinct.length === 1 ? '' : ` of ${andList(names)}`} ${caveat}`
+  })
+  return clauses.length ? `, but ${clauses.join(', and ')}` : ''
+}
