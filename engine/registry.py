@@ -329,6 +329,7 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
         "assumes": list(profile.assumes),
         "weaknesses": {str(promise): reason for promise, reason in spec.promised.weaknesses.items()},
         "stabilises": spec.stabilises,
+        "wholly_judged": spec.is_wholly_judged,
         "compiled": spec.compiled,
         "corruptible": spec.nodes.can_corrupt,
         "services": list(spec.services),

@@ -107,6 +107,9 @@ class Protocol(Declared):
         description="the promises that it does not make, such as link-fails, with the reason; it makes all others"
     )
     stabilises: bool
+    wholly_judged: bool = Field(
+        default=False, description="whether judges can tell when the whole protocol has recovered"
+    )
     compiled: bool = Field(description="whether the compiled engine can run it")
     corruptible: bool = Field(description="false for a class without the method `corrupt`")
     services: list[Literal["subscribe", "unsubscribe", "publish"]] = Field(

@@ -93,9 +93,10 @@ def _late(now: Moment) -> int:
 
 
 def _healing_s(now: Moment) -> float:
-    """Return the seconds from the latest change until all layers were legitimate, or until now."""
+    """Return the seconds from the latest change until the judges found the whole protocol correct, or until now."""
     last = now.run.recoveries.last
-    return max(0.0, (now.run.now if last.end is None else last.end) - last.changed_s)
+    end_s = last.end if last.is_judged(now.run.protocol) else None
+    return max(0.0, (now.run.now if end_s is None else end_s) - last.changed_s)
 
 
 def _early(now: Moment) -> int:

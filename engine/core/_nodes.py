@@ -43,8 +43,6 @@ class DeclaredNodes:
     can_corrupt = True
     declares_state = True
     """Whether every variable has a known range and size, so that a tool can list it, bound it and choose its values."""
-    sees_corruption = True
-    """Whether the judges can tell when the nodes have recovered from a memory fault."""
     knows_purposes = True
     """Whether each message declares if it is about subscriptions."""
     declares_timers = True

@@ -511,7 +511,8 @@ class Layer:
     positions), zones (peer, left, right, top, bottom), brokers (is_broker: all others are clients of their parent in the
     tree), subscriptions (wants), store and queue (publication, kept_for: see engine.run._simulation.copies). Any of them
     may have `contacts`, the nodes that a node sends to. `place(v)` is the position of node v on a circle, from 0 to 2^20.
-    A layer without a `judge` is not judged, so reports and the stopwatch leave it out.
+    A layer without a `judge` is not judged, so reports and the stopwatch leave it out. `needs_judge=False` declares that
+    such a layer keeps no routes or other state that a fault could outdate (see `ProtocolSpec.is_wholly_judged`).
 
     `counts_routed` means that the rules call `net.count_routed` for each subscriber to which the nodes know a route for a
     publication. Reports and sweeps then say how many of these subscribers received it.
@@ -549,6 +550,7 @@ class Layer:
     waits_for_tree: str = ""  # an input that is 1 until the tree is first complete: see `tree_setup`
     requests: tuple[Message, ...] = ()
     objects: NodeObjects | None = None
+    needs_judge: bool = True
 
     def __post_init__(self) -> None:
         """Fill in an empty `key` and `title` from the name, and an empty `summary` from the docstring of the state."""
@@ -764,6 +766,15 @@ class ProtocolSpec:
     def judged(self) -> tuple[Layer, ...]:
         """The layers that have a judge, which compares their variables with the correct values, from the bottom up."""
         return tuple(layer for layer in self.layers if layer.judge is not None)
+
+    @property
+    def is_wholly_judged(self) -> bool:
+        """Whether the judges can tell when the whole protocol has recovered, which a healing time requires.
+
+        The top layer must have a judge. If it declares that it needs none, the same applies to the layer below it.
+        """
+        top = next((x for x in reversed(self.layers) if x.judge is not None or x.needs_judge), None)
+        return top is not None and top.judge is not None
 
     def name_of(self, role: Role) -> str:
         """Return the name of this protocol's parameter with that role, or "" if there is no such parameter."""

@@ -51,7 +51,7 @@ class Objects(NodeObjects):
 
     cls: type[Protocol]
     wording, object_fields = IN_CLASS, ("own.node",)
-    can_compile = declares_state = sees_corruption = knows_purposes = declares_timers = sees_slots = False
+    can_compile = declares_state = knows_purposes = declares_timers = sees_slots = False
     packs_messages = takes_booleans = True
 
     def __init__(

@@ -118,6 +118,7 @@ FLOOD = Layer(
     ),
     overlays={"subscriptions": {"wants": "wants"}},
     facts=facts,
+    needs_judge=False,  # It keeps no routes. Remove this line if you add any, or the healing time will ignore them.
     params=(
         Param(
             "memory",

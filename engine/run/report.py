@@ -235,7 +235,8 @@ def _recoveries(
     for k, recovery in enumerate(all_recoveries):
         following = all_recoveries[k + 1] if k + 1 < len(all_recoveries) else None
         # The period ends when all layers are legitimate, or else at the next fault, or else at the end of the run.
-        counts_at_end = recovery.after or (simulation.sim.counts if following is None else following.before)
+        after = recovery.after if recovery.is_judged(simulation.spec) else None
+        counts_at_end = after or (simulation.sim.counts if following is None else following.before)
         sent = zip(simulation.spec.messages, recovery.before, counts_at_end, strict=True)
         next_fault_s = next((r.t for r in all_recoveries[k + 1 :] if r.kind != "subscription"), inf)
         published_during = recovery.publications(simulation.spec, published, next_fault_s)

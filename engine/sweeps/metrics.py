@@ -29,10 +29,11 @@ ROUTE_METRICS = (
 def null_is_unhealed(name: str, spec: ProtocolSpec) -> bool:
     """Return whether a missing value of this metric means that the run never became legitimate.
 
-    It does not if the protocol lacks the metric's layer, or has no judges.
+    It does not if the protocol lacks the judge of the metric's layer, or the judges that a time of all layers needs.
     """
     metric = declaration(name)
-    return metric.null_is_worst and bool(spec.judged) and name in metric.names(spec)
+    is_measured = name in metric.names(spec) if metric.family else spec.is_wholly_judged
+    return metric.null_is_worst and is_measured
 
 
 def metrics_of(specs: Iterable[ProtocolSpec]) -> list[str]:

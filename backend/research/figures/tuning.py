@@ -54,7 +54,9 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
     for done, system in enumerate(plan.systems):
         on_progress(done / len(plan.systems))
         # Recovery can be measured only if the protocol has a judge, which checks its variables.
-        metrics = [metric for metric in METRICS if PROTOCOLS[system].judged or metric not in HEALING]
+        metrics = [
+            metric for metric in METRICS if PROTOCOLS[system].is_wholly_judged or metric not in HEALING
+        ]
         scores = {}
         for label in tuning.candidates(system):
             samples = _samples(system, label, plan.tuning_seeds, [x for x in metrics if x in Score._fields])

@@ -99,7 +99,7 @@ def _draw_curve(axes: Axes, system: str, curve: Curve, metric: str, colour: str)
     A number beside a point counts the runs that did not recover. If recovery is not measured, a dotted line is drawn.
     """
     spec = PROTOCOLS[system]
-    if not spec.judged:
+    if not spec.is_wholly_judged:
         axes.axhline(curve.published[metric].mean, color=colour, linestyle=":", label=spec.title)
         return
     axes.plot(*_places(curve.front, metric), color=colour, marker=".", linewidth=1.2, label=spec.title)

@@ -41,10 +41,11 @@ def study(
 
     `names` selects the protocols; by default all self-stabilising protocols that can be judged. Raises ScenarioError.
     """
-    specs = select_protocols(names, (), lambda spec: spec.stabilises and spec.nodes.sees_corruption)
+    specs = select_protocols(names, (), lambda spec: spec.stabilises and spec.is_wholly_judged)
     for spec in specs:
-        if not spec.nodes.sees_corruption:
-            problem = "no judge tells when the attributes of its class are correct"
+        if not spec.is_wholly_judged:
+            state = "variables of its top layer" if spec.nodes.declares_state else "attributes of its class"
+            problem = f"no judge tells when the {state} are correct"
             raise ScenarioError("--protocol", spec.name, "a protocol with declared state and judges", problem)
     for protocols_done, spec in enumerate(specs):
         outcome = Outcome()

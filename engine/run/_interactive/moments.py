@@ -195,7 +195,7 @@ def _healing(results: Results, layer: str) -> MetricMoment | None:
     """Find the recovery of a layer, or of all layers, from the last fault. It is shown at its last wrong sample."""
     run = results.run
     recovery = run.recoveries.last_fault
-    if not run.layers or not (layer in run.layers if layer else recovery.is_judged(run.protocol)):
+    if not (layer in run.layers if layer else recovery.is_judged(run.protocol)):
         return None
     end_s = recovery.since[run.layers.index(layer)] if layer else recovery.end
     to_s = run.now if end_s is None else end_s
@@ -229,13 +229,10 @@ def _legitimate(results: Results, layer: str) -> MetricMoment | None:
 def _missed_while_healing(results: Results, _: str) -> MetricMoment | None:
     """Find the first publication that a subscriber missed during the recovery from the last fault."""
     run = results.run
+    if (healing := _healing(results, "")) is None:
+        return None
     meanwhile = run.recoveries.last_fault.publications(run.protocol, results._books.publications)
-    missed, healing = (
-        _first_undelivered(results, _pairs(meanwhile, Publication.missing)),
-        _healing(results, ""),
-    )
-    if healing is None:
-        return missed
+    missed = _first_undelivered(results, _pairs(meanwhile, Publication.missing))
     shown = missed or _at(run.recoveries.last_fault.t)
     return healing | {"t": shown["t"], "over_s": shown["over_s"], "healed": None}
 

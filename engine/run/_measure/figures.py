@@ -123,7 +123,7 @@ def _healings(run: RunState, pending: set[tuple[float, int]]) -> Iterator[Healin
     """
     recoveries = [r for r in run.recoveries.all if r.kind != "subscription"][-LATEST:]
     for recovery, next_fault_s in zip(recoveries, [*(r.t for r in recoveries[1:]), inf], strict=True):
-        t, is_judged = recovery.t, bool(run.layers) and recovery.is_judged(run.protocol)
+        t, is_judged = recovery.t, recovery.is_judged(run.protocol)
         healed_at = recovery.end if is_judged else None
         until = min(next_fault_s, run.now) if healed_at is None else healed_at
         published = recovery.publications(run.protocol, run.publications, next_fault_s)

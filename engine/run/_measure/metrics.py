@@ -120,7 +120,7 @@ class Results:
     @property
     def healed_s(self) -> float | None:
         """The seconds from the last fault until all layers were legitimate; None if they are not, or were not judged."""
-        return self.run.recoveries.last_fault.healed_s(self.run.protocol) if self.run.layers else None
+        return self.run.recoveries.last_fault.healed_s(self.run.protocol)
 
 
 class Metric(NamedTuple):
@@ -290,8 +290,10 @@ def _per_subscription(results: Results) -> float | None:
 
 def _while_healing(results: Results) -> float | None:
     """Return the delivery ratio of the publications that were made during the recovery from the last fault."""
-    run = results.run
-    counts = tally(run.recoveries.last_fault.publications(run.protocol, results._books.publications))
+    spec, recovery = results.run.protocol, results.run.recoveries.last_fault
+    if not recovery.is_judged(spec):
+        return None
+    counts = tally(recovery.publications(spec, results._books.publications))
     return counts["delivered"] / counts["expected"] if counts["expected"] else None
 
 
@@ -549,12 +551,13 @@ METRICS = (
     Metric("end_s", "virtual time simulated", "Cost", "", lambda r: r.run.now, unit="s", counted=False, covers="run"),
     Metric(
         "healed_s", "time to heal", "Healing", "less", lambda r: r.healed_s, unit="s", counted=False,
-        help="From the last fault until all layers are correct.", null_is_worst=True, covers="run",
-        moment="healing", says="Healing took {}.",
+        help="From the last fault until all layers are correct. It is not measured if the top layer lacks a judge.",
+        null_is_worst=True, covers="run", moment="healing", says="Healing took {}.",
     ),
     Metric(
         "delivery_while_healing", "delivery ratio while healing", "Healing", "more", _while_healing, unit="%",
-        counted=False, help="Of the publications from the last fault until all layers are correct.", covers="run",
+        help="Of the publications during the time to heal. It is not measured if the top layer lacks a judge.",
+        counted=False, covers="run",
         on_request=True, moment="missed while healing", says="The delivery ratio while healing was {}.",
     ),
     Metric(

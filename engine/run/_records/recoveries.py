@@ -68,13 +68,13 @@ class Recovery:
 
     @property
     def end(self) -> float | None:
-        """When all layers had become legitimate; None: they are not, or none is judged."""
+        """When all judged layers had become legitimate; None: they are not, or none is judged."""
         times = [t for t in self.since if t is not None]
         return max(times, default=None) if len(times) == len(self.since) else None
 
     def is_judged(self, spec: ProtocolSpec) -> bool:
-        """Return whether the judges can see the damage. They cannot see corrupted attributes of ordinary-Python nodes."""
-        return spec.nodes.sees_corruption or "corrupt" not in self.caused_by
+        """Return whether the judges are running and cover the whole protocol, so that `end` is the end of its recovery."""
+        return bool(self.since) and spec.is_wholly_judged
 
     def healed_s(self, spec: ProtocolSpec) -> float | None:
         """Return the seconds from the fault to `end`, or None if the run has not recovered or that is unknown."""

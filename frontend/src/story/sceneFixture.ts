@@ -74,7 +74,7 @@ export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity)
     measuredAt: moment.state.measured_at,
   })
   const model = { world: worldOf(ids, []), state, curves, flights: createFlights(1), columns: [], frame: 0 }
-  const summary = summarise(model, protocol.layers, [], watch)
+  const summary = summarise(model, protocol, [], watch)
   const shownRatio = new DeliveryRatio()
   if (moment.reached) shownRatio.restart(moment.reached)
   const measures = { shownRatio, delivery: shownRatio.at(t) ?? shownRatio.why(t) }

@@ -77,8 +77,7 @@ describe.each(cases)('$title', ({ title, lost, report }) => {
 })
 
 describe.each(['psvr', 'psvr2', 'flooding', 'shen'])('%s', (title) => {
-  // The top layer of flooding has no judge.
-  const calm = title === 'flooding' ? 'Neighbourhood correct' : 'All correct'
+  const calm = 'All correct'
   it('the headline follows the faults and repairs of the scenario', () => {
     expect(wordsOf(title, 44, 49)).toEqual([calm])
     expect(wordsOf(title, 90, 110)).toEqual(['Delivery missed'])

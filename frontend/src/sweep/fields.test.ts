@@ -68,6 +68,7 @@ const protocol = (name: string, title: string, rest: Partial<Protocol> = {}): Pr
   assumes: [],
   weaknesses: {},
   stabilises: true,
+  wholly_judged: true,
   compiled: true,
   services: ['publish'],
   by_content: false,

@@ -1537,6 +1537,8 @@ export interface Protocol {
   /** the promises that it does not make, such as link-fails, with the reason; it makes all others */
   weaknesses: Record<string, string>;
   stabilises: boolean;
+  /** whether judges can tell when the whole protocol has recovered */
+  wholly_judged: boolean;
   /** whether the compiled engine can run it */
   compiled: boolean;
   /** false for a class without the method `corrupt` */

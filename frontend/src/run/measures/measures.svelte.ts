@@ -162,7 +162,7 @@ export class Measures {
           since: wrong ? null : rightSince(model.curves, layer, t),
         }))
       : undefined
-    this.summary = summarise(model, protocol?.layers ?? [], this.partsSince, this.stopwatch, then)
+    this.summary = summarise(model, protocol, this.partsSince, this.stopwatch, then)
     if (this.newLines.length) {
       this.lines = withLines(this.lines, this.newLines)
       this.newLines = []

@@ -27,10 +27,19 @@ function model(): Model {
   }
 }
 
+const protocol = { layers: [{ name: 'tree', title: 'Tree', summary: '', fields: [] }], wholly_judged: true }
+
 describe('a summary', () => {
+  it('names the highest judged layer unless the protocol is wholly judged', () => {
+    const m = { ...model(), curves: createCurves(['tree']) }
+    const upTo = (wholly_judged: boolean): unknown =>
+      summarise(m, { ...protocol, wholly_judged }, [], STARTING).judgedUpTo
+    expect([upTo(true), upTo(false)]).toEqual([undefined, 'Tree'])
+  })
+
   it('counts the nodes, and the wrong nodes of each partition', () => {
     const since: (number | null)[] = []
-    const s = summarise(model(), [{ name: 'tree', title: 'Tree' }], since, STARTING)
+    const s = summarise(model(), protocol, since, STARTING)
     expect(s).toMatchObject({ alive: 3, joined: 3, subscribers: 1, wrong: 1 })
     expect(s.parts).toEqual([
       { size: 2, wrong: 0, since: null },
@@ -44,9 +53,9 @@ describe('a summary', () => {
 
   it('says whether the layers have been checked', () => {
     const m = model()
-    expect(summarise(m, [], [], STARTING).checked).toBe(true)
+    expect(summarise(m, null, [], STARTING).checked).toBe(true)
     m.curves.size = 0
-    expect(summarise(m, [], [], STARTING).checked).toBe(false)
+    expect(summarise(m, null, [], STARTING).checked).toBe(false)
   })
 
   it('remembers since when a partition is correct, and forgets partitions that are gone', () => {
@@ -54,13 +63,13 @@ describe('a summary', () => {
     const since: (number | null)[] = []
     const stopwatch = STARTING
     m.state.flags[0]! ^= FLAG.wrong(0)
-    summarise(m, [], since, stopwatch)
+    summarise(m, null, since, stopwatch)
     m.state.flags[0]! ^= FLAG.wrong(0)
-    summarise(m, [], since, stopwatch)
+    summarise(m, null, since, stopwatch)
     m.state.t = 7
-    expect(summarise(m, [], since, stopwatch).parts[0]?.since).toBe(1)
+    expect(summarise(m, null, since, stopwatch).parts[0]?.since).toBe(1)
     m.state.part.fill(0)
-    expect(summarise(m, [], since, stopwatch).parts).toEqual([{ size: 3, wrong: 1, since: null }])
+    expect(summarise(m, null, since, stopwatch).parts).toEqual([{ size: 3, wrong: 1, since: null }])
     expect(since).toEqual([null])
   })
 
@@ -71,7 +80,7 @@ describe('a summary', () => {
     const [m, since] = [model(), []]
     m.curves.since = [75.5, 83.2]
     m.state = createState(4, 0) // the history arrives before the first frame
-    const first = (): unknown => summarise(m, [], since, STARTING).parts[0]?.since
+    const first = (): unknown => summarise(m, null, since, STARTING).parts[0]?.since
     expect(first()).toBeNull()
     m.state.t = 108
     m.state.part.set(part)

@@ -1,4 +1,5 @@
 /** Summarises the model for the panels. */
+import type { Protocol } from '../../wire/messages.gen'
 import type { Model } from '../frames'
 import { FLAG, LINK } from '../model'
 import type { Curves } from '../model'
@@ -41,7 +42,7 @@ export interface Summary {
     /** Ticked only when all layers below are right, too. */
     sign: 'ok' | 'bad' | 'learning' | 'unchecked'
   } & LayerState)[]
-  /** Where the top layer has no judge: the title of the highest that has one. */
+  /** Unless the protocol is wholly judged: the title of the highest layer that has a judge. */
   judgedUpTo?: string | undefined
   /** The partitions, largest first. */
   parts: Part[]
@@ -54,7 +55,7 @@ export interface Summary {
  */
 export function summarise(
   { state, curves, world }: Model,
-  declared: readonly { name: string; title: string }[],
+  protocol: Pick<Protocol, 'layers' | 'wholly_judged'> | null,
   since: (number | null)[],
   stopwatch: Reading,
   layers: readonly LayerState[] = latest(curves),
@@ -97,7 +98,7 @@ export function summarise(
   }
   const joined = roots.reduce((sum, under) => sum + agreeing(under, world.root), 0)
   const wrongIn = (layer: number): number => layers[layer]?.wrong ?? 0
-  const titles = new Map(declared.map(({ name, title }) => [name, title]))
+  const titles = new Map(protocol?.layers.map(({ name, title }) => [name, title]))
   // After a jump back to the start, all samples lie in the future.
   const checked = curves.size > 0 && (state.t > 0 || (curves.t[0] ?? 0) <= 0)
   const top = curves.layers.at(-1) ?? ''
@@ -126,7 +127,7 @@ export function summarise(
             ? 'unchecked'
             : 'ok',
     })),
-    judgedUpTo: top === declared.at(-1)?.name ? undefined : titles.get(top),
+    judgedUpTo: protocol?.wholly_judged ? undefined : titles.get(top),
     parts,
     stopwatch,
   }

@@ -39,7 +39,7 @@
       protocol,
       protocols: draft.protocols,
       schema,
-      judged: run.model.curves.layers.length > 0,
+      judged: protocol.wholly_judged,
       now: run.present,
       timeScale: run.timeScale,
       network,
