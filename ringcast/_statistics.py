@@ -12,6 +12,7 @@ import pandas as pd
 
 from engine.sweeps import Sweep
 from engine.sweeps._columns import axis_columns
+from engine.sweeps._reach import REACH_COLUMNS, Reaches
 from engine.sweeps._statistics import Pairs, spread
 
 INTERVAL = {"n": "int64"} | dict.fromkeys(("mean", "sd", "ci95_low", "ci95_high"), "float64")
@@ -33,7 +34,8 @@ def summary(
             records.append({"point": point, "metric": metric, **spread(values), "unhealed": count})
     types = INTERVAL | {"min": "float64", "max": "float64", "unhealed": "Int64"}
     table = pd.DataFrame(records, columns=["point", "metric", *types]).astype(types | {"point": "int64"})
-    return table.join(axes := _axes(sweep, rows), on="point")[["point", *axes, "metric", *types]]
+    table["reach"] = table["point"].map(_reach(sweep, rows))
+    return table.join(axes := _axes(sweep, rows), on="point")[["point", *axes, "metric", *types, "reach"]]
 
 
 def differences(sweep: Sweep, rows: pd.DataFrame, metrics: Sequence[str]) -> pd.DataFrame:
@@ -43,13 +45,22 @@ def differences(sweep: Sweep, rows: pd.DataFrame, metrics: Sequence[str]) -> pd.
         pairs.add(point, columns)
     table = pd.DataFrame(pairs.differences(), columns=["point_a", "point_b", "metric", *INTERVAL])
     table = table.astype(INTERVAL | {"point_a": "int64", "point_b": "int64"})
+    reach = _reach(sweep, rows)
     for end in "ab":
+        table[f"reach_{end}"] = table[f"point_{end}"].map(reach)
         table[end] = table[f"point_{end}"].map(axes[names[str(sweep.compare)]])
     other_axes = [axis for axis in sweep.axes if all(c.path != sweep.compare for c in axis.columns)]
     others = [names[c.path] for axis in other_axes for c in axis.columns]
     return table.join(axes[others], on="point_a")[
-        ["point_a", "point_b", *others, "a", "b", "metric", *INTERVAL]
+        ["point_a", "point_b", *others, "a", "b", "metric", *INTERVAL, "reach_a", "reach_b"]
     ]
+
+
+def _reach(sweep: Sweep, rows: pd.DataFrame) -> "pd.Series[float]":
+    """Return the reach, indexed by point."""
+    reaches = Reaches(sweep)
+    reaches.add({name: rows[name].tolist() for name in ("point", *REACH_COLUMNS) if name in rows})
+    return pd.Series({point: reaches.of(point).share for point in rows["point"].unique()}, dtype="float64")
 
 
 def _by_point(rows: pd.DataFrame, metrics: Sequence[str]) -> Iterator[tuple[int, dict[str, list[Any]]]]:

@@ -118,8 +118,9 @@ class SweepResults:
     def summary(self) -> pd.DataFrame:
         """A row for each point and metric, with the mean over its runs and the 95 % confidence interval of that mean.
 
-        The columns are `point`, the axes, `metric`, `n`, `mean`, `sd`, `ci95_low`, `ci95_high`, `min`, `max` and
-        `unhealed`. Runs without a value are left out, so `n` may be below the number of repetitions.
+        The columns are `point`, the axes, `metric`, `n`, `mean`, `sd`, `ci95_low`, `ci95_high`, `min`, `max`,
+        `unhealed` and `reach`, the share of all subscribers that the point reached. Runs without a value are left out, so
+        `n` may be below the number of repetitions.
         """
         from ringcast import _statistics
 
@@ -148,8 +149,8 @@ class SweepResults:
     def differences(self) -> pd.DataFrame:
         """The paired differences b − a between the values `a` and `b` of the axis `compare`, seed by seed.
 
-        The columns are `point_a`, `point_b`, the other axes, `a`, `b`, `metric`, `n`, `mean`, `sd`, `ci95_low` and
-        `ci95_high`. Raises: ScenarioError if the sweep compares no axis.
+        The columns are `point_a`, `point_b`, the other axes, `a`, `b`, `metric`, `n`, `mean`, `sd`, `ci95_low`,
+        `ci95_high`, `reach_a` and `reach_b`. Raises: ScenarioError if the sweep compares no axis.
         """
         from ringcast import _statistics
 

@@ -19,6 +19,7 @@ import pyarrow.compute as pc
 from engine import ENGINE_VERSION
 from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps._columns import axis_columns
+from engine.sweeps._reach import REACH_COLUMNS, Reaches
 from engine.sweeps.folder import FORMAT, MAX_POINTS, MIN_FOR_QUANTILES
 from engine.sweeps.problems import Problems
 from engine.sweeps.rows import row_columns
@@ -90,6 +91,7 @@ class Summaries:
         self.session, self.sweep, self.folder, self.plan, self._tag = session, sweep, folder, plan, tag
         self.metrics, self._points = list(sweep.metrics), min(MAX_POINTS, sweep.points)
         self._problems = dict[int, Problems]()  # of the chunks that have been read, by their first run
+        self._reaches = Reaches(sweep)
 
     def _run(self, action: Callable[[], T]) -> T:
         """Run a Spark action in a separate scheduler pool, so that statistics do not wait for the simulation tasks."""
@@ -105,7 +107,7 @@ class Summaries:
     def _tables(self, finished: set[int], points: range) -> Iterator[pa.Table]:
         """Yield the rows of these points in the `finished` chunks, with the columns that statistics need.
 
-        Also record the errors and warnings of each chunk.
+        Also record the errors, the warnings and the reach of each chunk.
         """
         repetitions = self.sweep.repetitions
         first, end = points.start * repetitions, min(points.stop * repetitions, self.sweep.runs)
@@ -113,6 +115,9 @@ class Summaries:
         column_names = ["run", "point", "seed", *axis_columns(self.sweep).values(), *self.metrics]
         for table in read_runs(self.folder, filter(finished.__contains__, chunk_numbers), self.plan):
             problem_columns = table.select(["run", "error", "warnings"]).to_pydict()
+            if problem_columns["run"][0] not in self._problems:  # a chunk is read for each summary
+                counts = [name for name in ("point", *REACH_COLUMNS) if name in table.column_names]
+                self._reaches.add(table.select(counts).to_pydict())
             self._problems[problem_columns["run"][0]] = Problems.of_rows(problem_columns)
             # Statistics need to know only whether a run failed, so cut each error to "" and keep the nulls.
             error = pc.utf8_slice_codeunits(table["error"], 0, 0)
@@ -186,7 +191,11 @@ class Summaries:
                 finished_chunks, range(first_point, first_point + MAX_POINTS), done, pairs=first_point == 0
             )
             if table is not None:
-                self.folder.write(f"{TABLE}/part-{part:06d}.parquet", to_parquet(table))
+                reach = pa.array(
+                    [self._reaches.of(k).share for k in table["point"].to_pylist()], pa.float64()
+                )
+                data = to_parquet(table.append_column("reach", reach))
+                self.folder.write(f"{TABLE}/part-{part:06d}.parquet", data)
             if first_point == 0:
                 first_table, first_pairs = table, pairs
         self._write_json([] if first_table is None else first_table.to_pylist(), first_pairs, done, failed)
@@ -212,7 +221,8 @@ class Summaries:
             "runs_done": done,
             **asdict(problems),
             "runs_failed": failed,  # also of the points that a partial summary leaves out
-            "points": list(points.values()),
+            "reach_warning": self._reaches.warning(),
+            "points": self._reaches.added_to(list(points.values())),
             "differences": pairs,
             "truncated": self.sweep.points > MAX_POINTS,
         }

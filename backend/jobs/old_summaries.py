@@ -2,11 +2,12 @@
 
 Nobody continues such a sweep, so the summary of an unfinished sweep would lag behind its rows for ever. It is computed
 from the rows instead. Format 1 does not count unhealed runs, and names the wrong worst run for some metrics. Both also
-follow from the rows. Reading rows needs the extra `spark`.
+follow from the rows, and so does the reach, which formats 1 to 5 lack. Reading rows needs the extra `spark`.
 """
 
 import json
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import asdict
 from functools import lru_cache
 from importlib.util import find_spec
@@ -15,7 +16,9 @@ from typing import Any
 
 from backend.jobs.row_statistics import StoredRows
 from engine import ENGINE_VERSION
+from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, _extension
+from engine.sweeps._reach import REACH_COLUMNS, Reaches
 from engine.sweeps.metrics import declaration
 from engine.sweeps.problems import Problems
 
@@ -73,6 +76,28 @@ def _summary_of_rows(path: Path) -> str:
     return json.dumps(_stored_rows(Folder(path)).summary())
 
 
+@lru_cache(maxsize=16)
+def _reaches(path: Path) -> Reaches:
+    """Add up the reach of a folder's rows, which never change. If they cannot be read, use the means of the summary."""
+    folder = Folder(path)
+    with suppress(OSError, ScenarioError):  # an intact summary stays readable beside a damaged chunk
+        if _can_read_rows():
+            reaches = Reaches(folder.sweep())
+            for _, columns in StoredRows(folder, None).by_point(REACH_COLUMNS):
+                reaches.add(columns)
+            return reaches
+    reaches, points = Reaches(folder.sweep()), (folder.read_summary() or {}).get("points", [])
+    means = {name: [point["metrics"].get(name, {}).get("mean") for point in points] for name in REACH_COLUMNS}
+    reaches.add(means | {"point": [point["point"] for point in points]})
+    return reaches
+
+
+def _with_reach(folder: Folder, summary: dict[str, Any]) -> dict[str, Any]:
+    """Return a summary of the folder with the reach of its points."""
+    reaches = _reaches(folder.path)
+    return summary | {"reach_warning": reaches.warning(), "points": reaches.added_to(summary["points"])}
+
+
 def all_points(folder: Folder) -> Iterator[dict[str, Any]]:
     """Yield the statistics of every parameter combination of a sweep that another engine version left unfinished."""
     return _stored_rows(folder).points()
@@ -82,7 +107,7 @@ def current_summary(folder: Folder) -> dict[str, Any] | None:
     """Return the latest summary of a sweep in the current format, or None if there is none yet. Raises DamagedFile."""
     # If another engine version left the sweep unfinished, its summary file may lag behind the stored rows.
     if is_abandoned(folder):
-        return {"engine": folder.engine, **json.loads(_summary_of_rows(folder.path))}
+        return _with_reach(folder, {"engine": folder.engine, **json.loads(_summary_of_rows(folder.path))})
     if (summary := folder.read_summary()) is None:
         return None
     # Format 1 lacks the engine version and the counts of unhealed runs, and has some wrong worst runs.
@@ -91,5 +116,7 @@ def current_summary(folder: Folder) -> dict[str, Any] | None:
         for point in summary["points"]:
             for metric, statistics in point["metrics"].items():
                 statistics.update(corrections(folder.path).of(point["point"], metric))
+    if folder.versions().format <= 5 and folder.local:
+        summary = _with_reach(folder, summary)
     # The defaults supply the fields about failed and warned runs that an older summary lacks.
     return asdict(Problems()) | summary

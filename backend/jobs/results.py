@@ -20,6 +20,7 @@ from engine.scenario.migrations import document_of_row
 from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Plan, _sources
 from engine.sweeps._columns import axis_columns
+from engine.sweeps._reach import reach_of_row
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.metrics import CAVEATS
@@ -171,6 +172,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         values=sweep.shown(row["point"]),
         # The caveats, such as the number of unfinished publications, are included only if they are not zero.
         metrics={name: row[name] for name in (*sweep.metrics, *filter(row.get, CAVEATS))},
+        reach=reach_of_row(row),
         method=row["method"] or sweep.method,
         engine=row["engine"],
         digest=row["digest"],
@@ -233,7 +235,7 @@ def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any
     folder_format, engine = folder.versions()
     # Results that cannot be compared with current results get an extra column that says why.
     warning = {"warnings": text} if (text := folder.format_warning()) else {}
-    yield csv_line([*names, *(f"p{k}" for k in PERCENTILES), *RUNS, "unhealed", "engine", *warning])
+    yield csv_line([*names, *(f"p{k}" for k in PERCENTILES), *RUNS, "unhealed", "engine", *warning, "reach"])
     for row in rows:
         # Format 1 lacks the counts of unhealed runs and has some wrong worst runs, so these are computed again.
         if folder_format == 1:
@@ -248,6 +250,7 @@ def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any
                 row.get("unhealed"),
                 engine,
                 *warning.values(),
+                row.get("reach"),
             ]
         )
 
@@ -273,7 +276,7 @@ def _statistics(folder: Folder, axes: dict[str, str]) -> Iterator[dict[str, Any]
         return (row for name in part_files for row in parquet.rows(folder.path / name))
     return (
         {name: point["values"][path] for path, name in axes.items()}
-        | {"point": point["point"], "metric": metric, **statistics}
+        | {"point": point["point"], "metric": metric, "reach": point.get("reach"), **statistics}
         for point in points
         for metric, statistics in point["metrics"].items()
     )

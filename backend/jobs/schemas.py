@@ -136,6 +136,9 @@ class SweepSummary(BaseModel):
     first_error: str | None = Field(default=None, description="the first failed run and its error, if known")
     runs_warned: int = Field(default=0, description="runs whose results come with a warning")
     first_warning: str | None = Field(default=None, description="the first such run and its warnings")
+    reach_warning: str | None = Field(
+        default=None, description="the compared values that reach clearly fewer subscribers than their rivals"
+    )
     points: list[SweepPoint] = []
     differences: list[SweepDifference] = []
     truncated: bool = Field(False, description="there are more points; summary.csv has all")
@@ -162,6 +165,7 @@ class SweepRun(BaseModel):
         description="the metrics of the sweep, and `unfinished`, `kept`, `on_its_way`, `out_of_reach` and "
         "`overflows` if they are above 0"
     )
+    reach: float | None = Field(None, description="as for a point")
     method: str
     engine: str = Field(ENGINE_VERSION, description="the engine version that simulated it")
     digest: str | None = Field(description="at the end of the run; null: the method has none")

@@ -23,6 +23,8 @@ def result_columns(sweep: Sweep) -> dict[str, RowType]:
         "error": "string",
         "engine": "string",
         **dict.fromkeys(COUNTS, "int64"),
+        # If the sweep names these counts as metrics, they have their usual place and type.
+        **{name: "int64" for name in ("subscribed", "received") if name not in sweep.metrics},
         "warnings": "string",
     }
 

@@ -26,7 +26,7 @@ Reachability = Literal["complete", "equal", "different", "unknown"]
 class Reach(NamedTuple):
     """The deliveries of a compared value, per run. Old results of sweeps may lack any of these numbers.
 
-    `share` is the reach, or the delivery ratio if `reachable` is None. It is None if there were no deliveries to make.
+    `share` is the reach, for which old results may have only the delivery ratio. It is None without deliveries to make.
     `deliveries` are the pairs of a publication and a subscriber. `reachable` is the share of these pairs whose
     subscriber was working and connected to the publisher.
     """
@@ -69,7 +69,7 @@ class Standing(TypedDict):
         Reachability,
         Field(
             description="whether all subscribers of all rivals were reachable, equally many, or different shares; "
-            "unknown: the results are old, and `reach` is the delivery ratio"
+            "unknown: the results are old, and `reach` may be the delivery ratio"
         ),
     ]
 
@@ -110,7 +110,7 @@ def _caveats(own: Reach, best: float | None, most: float | None) -> list[Caveat]
 
 def _reachability(rivals: Sequence[Reach]) -> Reachability:
     """Return how the rivals' shares of reachable subscribers compare."""
-    if any(rival.reachable is None for rival in rivals):
+    if any(rival.reachable is None and rival.share is not None for rival in rivals):
         return "unknown"
     shares = [rival.reachable for rival in rivals if rival.deliveries and rival.reachable is not None]
     if min(shares, default=1) == 1:

@@ -17,9 +17,9 @@ export const isStarred = (
 
 export const shareText = (share: number | null): string => percentOf(share ?? 0, 1)
 
-/** Says whom the reach counts. Old results know only the subscribers that were reachable. */
+/** Says whom the reach counts. Old results may count only the subscribers that were reachable. */
 export const ofWhom = ({ reachability }: Standing): string =>
-  reachability === 'unknown' ? 'of the reachable subscribers' : 'of all subscribers'
+  reachability === 'unknown' ? 'of the subscribers' : 'of all subscribers'
 
 /** Continues a sentence about the value, as in "reaches 93 % of all subscribers, against 100 %"; '' without a caveat. */
 export function caveatOf(standing: Standing | undefined): string {

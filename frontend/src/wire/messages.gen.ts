@@ -2059,7 +2059,7 @@ export interface Standing {
   is_starred: boolean;
   /** what must be said if the value wins: its reach is behind the best, is low or is unknown, or it has fewer deliveries to make */
   caveats: ('behind' | 'low' | 'fewer-deliveries' | 'unknown')[];
-  /** whether all subscribers of all rivals were reachable, equally many, or different shares; unknown: the results are old, and `reach` is the delivery ratio */
+  /** whether all subscribers of all rivals were reachable, equally many, or different shares; unknown: the results are old, and `reach` may be the delivery ratio */
   reachability: 'complete' | 'equal' | 'different' | 'unknown';
 }
 
@@ -2234,6 +2234,8 @@ export interface SweepRun {
   values: Record<string, string | number | boolean | null>;
   /** the metrics of the sweep, and `unfinished`, `kept`, `on_its_way`, `out_of_reach` and `overflows` if they are above 0 */
   metrics: Record<string, number | null>;
+  /** as for a point */
+  reach: number | null;
   method: string;
   /** the engine version that simulated it */
   engine: string;
@@ -2282,6 +2284,8 @@ export interface SweepSummary {
   runs_warned: number;
   /** the first such run and its warnings */
   first_warning: string | null;
+  /** the compared values that reach clearly fewer subscribers than their rivals */
+  reach_warning: string | null;
   points: SweepPoint[];
   differences: SweepDifference[];
   /** there are more points; summary.csv has all */

@@ -370,11 +370,11 @@ export const SHAPES = {
 
   SweepPoint: {"point": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": "SweepSpread"}, "reach": {"any": ["number", "null"]}, "standings": {"map": "Standing"}},
 
-  SweepRun: {"run": "number", "point": "number", "seed": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": {"any": ["number", "null"]}}, "method": "string", "engine": "string", "digest": {"any": ["string", "null"]}, "error": {"any": ["string", "null"]}, "warnings": {"any": ["string", "null"]}, "worst_s": {"any": ["number", "null"]}, "worst_why": {"any": ["string", "null"]}, "document": {"map": "unknown"}},
+  SweepRun: {"run": "number", "point": "number", "seed": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": {"any": ["number", "null"]}}, "reach": {"any": ["number", "null"]}, "method": "string", "engine": "string", "digest": {"any": ["string", "null"]}, "error": {"any": ["string", "null"]}, "warnings": {"any": ["string", "null"]}, "worst_s": {"any": ["number", "null"]}, "worst_why": {"any": ["string", "null"]}, "document": {"map": "unknown"}},
 
   SweepSpread: {"n": "number", "mean": {"any": ["number", "null"]}, "sd": {"any": ["number", "null"]}, "ci95_low": {"any": ["number", "null"]}, "ci95_high": {"any": ["number", "null"]}, "min": {"any": ["number", "null"]}, "max": {"any": ["number", "null"]}, "q": {"any": [{"list": "number"}, "null"]}, "median_run": {"any": ["number", "null"]}, "worst_run": {"any": ["number", "null"]}, "unhealed": {"any": ["number", "null"]}},
 
-  SweepSummary: {"engine": "string", "runs_done": "number", "runs_failed": "number", "first_error": {"any": ["string", "null"]}, "runs_warned": "number", "first_warning": {"any": ["string", "null"]}, "points": {"list": "SweepPoint"}, "differences": {"list": "SweepDifference"}, "truncated": "boolean"},
+  SweepSummary: {"engine": "string", "runs_done": "number", "runs_failed": "number", "first_error": {"any": ["string", "null"]}, "runs_warned": "number", "first_warning": {"any": ["string", "null"]}, "reach_warning": {"any": ["string", "null"]}, "points": {"list": "SweepPoint"}, "differences": {"list": "SweepDifference"}, "truncated": "boolean"},
 
   SweepValues: {"problems": {"list": {"any": ["string", "null"]}}},
 

@@ -1,0 +1,145 @@
+"""Finds the reach of each point of a sweep from its rows, and ranks it by the rule of `engine.run._measure.reach`.
+
+Rows of format 6 have the counts `received` and `subscribed`. Older rows give the reach as far as their columns allow.
+"""
+
+from array import array
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import repeat
+from math import isnan, nan, prod
+from typing import Any
+
+from engine.documents.wording import plural
+from engine.run._measure.reach import Reach, Standing, standings
+from engine.sweeps.grid import Sweep
+from engine.sweeps.metrics import declaration
+
+REACH_COLUMNS = (
+    "received", "subscribed", "expected", "delivered", "out_of_reach", "delivery_of_published", "delivery_ratio",
+)  # fmt: skip
+"""The columns that can tell the reach."""
+_OF_EXPECTED = frozenset(("delivery_ratio", "expected", "delivered", "missed"))
+MOST_NAMED = 3
+"""A warning names so many values, and counts the rest."""
+
+
+class Reaches:
+    """Adds up the deliveries of a sweep's runs by point."""
+
+    def __init__(self, sweep: Sweep) -> None:
+        self._sweep = sweep
+        # For each point: the runs, and the sums of `_counts`. Arrays keep a sweep of millions of points small.
+        self._sums = [array("d") for _ in range(4)]
+
+    def add(self, columns: Mapping[str, Sequence[Any]]) -> None:
+        """Add rows that have not been added before, given as the column `point` and any of the REACH_COLUMNS."""
+        for sums in self._sums:
+            sums.extend(repeat(0, max(columns["point"], default=-1) + 1 - len(sums)))
+        values = (columns.get(name, repeat(None)) for name in REACH_COLUMNS)
+        for point, *row in zip(columns["point"], *values, strict=False):
+            if (counts := _counts(*row)) is not None:
+                for sums, count in zip(self._sums, (1, *counts), strict=True):
+                    sums[point] += count
+
+    def of(self, point: int) -> Reach:
+        """Return the reach of a point. A point without a successful run has no numbers."""
+        return _reach(*(sums[point] if point < len(sums) else 0 for sums in self._sums))
+
+    def added_to(self, points: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
+        """Return these points of summary.json, each with its `reach` and its `standings` by axis."""
+        end = max((point["point"] + 1 for point in points), default=0)
+        by_axis = {axis.columns[0].path: dict(self._along(k, end)) for k, axis in enumerate(self._sweep.axes)}
+        by_axis = by_axis or {"": {0: standings([self.of(0)])[0]}}
+        return [
+            {
+                **point,
+                "reach": self.of(point["point"]).share,
+                "standings": {path: found[point["point"]] for path, found in by_axis.items()},
+            }
+            for point in points
+        ]
+
+    def _along(self, axis: int, end: int) -> Iterator[tuple[int, Standing]]:
+        """Yield each point before `end`, and its rivals, with their standings along the axis with this index."""
+        stride = prod(later.size for later in self._sweep.axes[axis + 1 :])
+        span, known = stride * self._sweep.axes[axis].size, max(end, len(self._sums[0]))
+        for first in range(end):
+            if first % span < stride:
+                rivals = range(first, min(first + span, known), stride)
+                yield from zip(rivals, standings([self.of(point) for point in rivals]), strict=True)
+
+    def warning(self) -> str | None:
+        """Return a warning that names the values whose results look better than they are, or None if there are none."""
+        sweep, starred = self._sweep, dict[int, tuple[int, Standing]]()
+        # The delivery ratio shows a low reach by itself, unless the rivals differ in who is reachable.
+        has_costs = any(not declaration(name).is_reach and name not in _OF_EXPECTED for name in sweep.metrics)
+        for axis in _ranked_axes(sweep):
+            for point, standing in self._along(axis, len(self._sums[0])):
+                misleads = has_costs or (
+                    standing["reachability"] == "different" and not _OF_EXPECTED.isdisjoint(sweep.metrics)
+                )
+                if standing["is_starred"] and misleads:
+                    starred.setdefault(point, (axis, standing))
+        if not starred:
+            return None
+        worst_first = sorted(starred, key=lambda point: (starred[point][1]["reach"] or 0, point))
+        named = "; ".join(self._shortfall(point, *starred[point]) for point in worst_first[:MOST_NAMED])
+        rest = len(starred) - MOST_NAMED
+        more = f"; {plural(rest, 'further point')} also {'falls' if rest == 1 else 'fall'} short" * (rest > 0)
+        whose = "its" if len(starred) == 1 else "their"
+        what = "costs and times" if has_costs else "delivery results"
+        return f"{named}{more}; {whose} {what} look better than they are."
+
+    def _shortfall(self, point: int, axis: int, standing: Standing) -> str:
+        """Name a point's value on the axis with this index, and say how far it is behind its best rival."""
+        shown = self._sweep.shown(point)
+        firsts = [each.columns[0] for each in self._sweep.axes]
+        names = [str(shown[c.path]) if c.type == "string" else f"{c.path} = {shown[c.path]}" for c in firsts]
+        name = names.pop(axis) + (f" ({', '.join(names)})" if names else "")
+        if standing["reach"] is None:
+            return f"{name} has no deliveries to make"
+        whom = "the" if standing["reachability"] == "unknown" else "all"
+        own, best = (f"{100 * (share or 0):.0f} %" for share in (standing["reach"], standing["best_reach"]))
+        return f"{name} reaches {own} of {whom} subscribers, against {best}"
+
+
+def reach_of_row(row: Mapping[str, Any]) -> float | None:
+    """Return the reach of a single run, or None if it is unknown or the run had no deliveries to make."""
+    counts = _counts(*map(row.get, REACH_COLUMNS))
+    return None if counts is None else _reach(1, *counts).share
+
+
+def _reach(runs: float, received: float, subscribed: float, expected: float) -> Reach:
+    """Return the reach for the sums of `_counts` over some runs."""
+    if not runs:
+        return Reach()
+    if isnan(subscribed):
+        return Reach(received / runs)
+    reach = Reach.of(received / runs, subscribed / runs, expected / runs)
+    return reach._replace(reachable=None) if isnan(expected) else reach
+
+
+def _ranked_axes(sweep: Sweep) -> list[int]:
+    """Return the index of the compared axis, or else of each axis that is no number. Other axes show trends."""
+    if sweep.compared is not None:
+        return [k for k, axis in enumerate(sweep.axes) if any(c.path == sweep.compare for c in axis.columns)]
+    return [k for k, axis in enumerate(sweep.axes) if axis.columns[0].type in ("string", "bool")]
+
+
+def _counts(*row: float | None) -> tuple[float, float, float] | None:
+    """Return `received`, `subscribed` and `expected` from a run's REACH_COLUMNS, which may be None or NaN.
+
+    If the row has only a ratio, the result is that ratio and two NaNs. It is None if the row tells nothing.
+    """
+    received, subscribed, expected, delivered, out_of_reach, of_all, of_reachable = (
+        nan if x is None else x for x in row
+    )
+    subscribed = _first(subscribed, expected + out_of_reach)
+    received = _first(received, of_all * subscribed, delivered)
+    if not isnan(received + subscribed):
+        return received, subscribed, expected
+    return None if isnan(ratio := _first(of_all, of_reachable)) else (ratio, nan, nan)
+
+
+def _first(*values: float) -> float:
+    return next((value for value in values if not isnan(value)), nan)
