@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from engine.commands.set_timer import timer_names
+from engine.core._warning_kinds import RunWarning, WarningKind, texts
 from engine.core.contents import argument_names
 from engine.core.declare import Param, ProtocolSpec, Role, fields
 from engine.core.errors import PluginError, ScenarioError
@@ -265,17 +266,27 @@ def parameters(spec: ProtocolSpec, given: Mapping[str, Any], ids: Sequence[str] 
 
 def warnings(spec: ProtocolSpec, values: Mapping[str, Any]) -> list[str]:
     """Return warnings about these parameter values. Raises ScenarioError if the values contradict each other."""
+    return texts(_warnings(spec, values))
+
+
+def _warnings(spec: ProtocolSpec, values: Mapping[str, Any]) -> list[RunWarning]:
+    """Return the `warnings` with their kinds."""
     root, leader = spec.name_of(Role.ROOT), spec.name_of(Role.LEADER)
     if values.get(leader) == "smallest" and values.get(root):
         problem = "the smallest node leads, whatever the root"
         raise ScenarioError(
             f"protocol.params.{root}", values[root], f'none with {leader} = "smallest"', problem
         )
-    checks = [layer.check for layer in spec.layers] + [spec.check]
-    notes = [warning for check in checks if check is not None for warning in check(values)]
+    checks = [(layer.name, layer.check) for layer in spec.layers] + [(spec.name, spec.check)]
+    notes = [
+        RunWarning(WarningKind.PROTOCOL_CHECK, text, name)
+        for name, check in checks
+        if check is not None
+        for text in check(values)
+    ]
     if spec.origin is not None and spec.name in BUILT_IN:
         remedy = f'To use both, give the plug-in another name, such as "my-{spec.name}"'
-        notes.append(
+        notes += WarningKind.REPLACED_PROTOCOL.of(
             f"The plug-in {spec.origin.file} replaces the built-in protocol {spec.name}. Links and scenarios that "
             f"were made with the built-in protocol now run the plug-in, and give other results. {remedy}"
         )

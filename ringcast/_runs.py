@@ -11,6 +11,8 @@ from backend.python import graphs, notebook_picture
 from backend.python.documents import Source, read_scenario
 from backend.python.messages import warn
 from backend.python.played import DELIVERY_COLUMNS, Played
+from engine.run._measure.warning_list import all_warnings
+from engine.run._measure.window import after_warmup
 from engine.run._records.deliveries import _delays_s
 
 if TYPE_CHECKING:
@@ -37,10 +39,10 @@ def run(
     Raises: ScenarioError
     """
     played = Played(lambda: read_scenario(scenario, fields), engine)
-    for warning in filter(
-        None, (played.run.selection_note, *played.run.warnings(), *played.books.warnings())
-    ):
-        warn(warning)
+    if played.run.selected:
+        warn(played.run.selection_note)
+    for warning in all_warnings(played.run, played.books, after_warmup(played.run)):
+        warn(warning.text)
     return Run(played)
 
 

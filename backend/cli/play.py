@@ -155,7 +155,7 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
         report = files.enter_context(open_output(args.report))
         json.dump(document, report, indent=2, ensure_ascii=False)
         report.write("\n")
-        print_notes([f"note: {note}"] if (note := run.selection_note) else [])
+        print_notes([f"note: {run.selection_note}"] if run.selected else [])
         print_notes(_budget_notes(document))
         print_notes([f"warning: {warning}" for warning in document["warnings"]])
         files.close()  # the results are complete, even if the second simulation is interrupted

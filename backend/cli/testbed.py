@@ -84,7 +84,7 @@ def _testbed(args: argparse.Namespace) -> int:
             simulated = _simulate(run.scenario, run.now)  # with all commands of the operator
     with redirect_stdout(sys.stderr):
         print("\n".join(testbed.comparison(run_report(simulated), report)))
-    warnings = run.warnings()
+    warnings = list(report["warnings"])
     if (lag_s := report["testbed"]["lag_s"]) > LATE_S:
         warnings.append(f"the machine was too busy: events and measurements were up to {lag_s:.1f} s late")
     print_notes([f"warning: {warning}" for warning in warnings])

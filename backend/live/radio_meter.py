@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from backend.live.messages import NodeBudget, RadioUse, Tint, Usage
 from backend.live.viewer import Viewer
+from engine.core._warning_kinds import texts
 from engine.run._measure.radio_budget import RadioBudget, percent
 from engine.run._simulation import energy
 from engine.run.run import Run
@@ -88,5 +89,5 @@ class RadioMeter:
             values=[] if tint is None else getattr(use, tint),
             budget=self.budget_of(budget.busiest),
             first_empty=self.budget_of(budget.first_empty),
-            warnings=budget.warnings(self.run.network.names),
+            warnings=texts(budget.warnings(self.run.network.names)),
         )

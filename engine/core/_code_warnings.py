@@ -5,6 +5,8 @@ from contextvars import ContextVar
 from pathlib import PurePath
 from typing import Any, NamedTuple, TypeVar
 
+from engine.core._warning_kinds import RunWarning, WarningKind
+
 T = TypeVar("T")
 
 
@@ -36,9 +38,12 @@ class CodeWarnings(dict[tuple[str, int], CodeWarning]):
         file = PurePath(path).name
         self.setdefault((file, line), CodeWarning(file, line, problem, remedy))
 
-    def texts(self) -> list[str]:
+    def listed(self) -> list[RunWarning]:
         """Return the warnings in the order of their files and lines, without a final full stop."""
-        return [str(self[place]) for place in sorted(self)]
+        return [
+            RunWarning(WarningKind.CODE, str(self[file, line]), f"{file}:{line}")
+            for file, line in sorted(self)
+        ]
 
 
 _current: ContextVar[CodeWarnings | None] = ContextVar("code warnings", default=None)
@@ -47,7 +52,7 @@ _current: ContextVar[CodeWarnings | None] = ContextVar("code warnings", default=
 def warn_at(path: str, line: int, problem: str, remedy: str) -> None:
     """Add a warning to the run that is being simulated, if any.
 
-    A sweep counts equal texts, so they should name neither a node nor a time.
+    A sweep shows one text for all runs that warn of this line, so it should name neither a node nor a time.
     """
     if (warnings := _current.get()) is not None:
         warnings.add(path, line, problem, remedy)

@@ -55,6 +55,10 @@ class DeclaredNodes:
     """Whether the protocol's code knows its neighbours by their slots."""
     reads_positions = False
     """Whether the nodes ask `net` for their positions, besides any inputs that their layers declare."""
+    senses_carrier = False
+    """Whether the nodes use `self.channel_busy()`."""
+    handles_failures = False
+    """Whether the nodes have the hook `send_failed`."""
     takes_booleans = False
     """Whether a parameter from 0 to 1 may be given as true or false."""
 

@@ -71,6 +71,8 @@ class Objects(NodeObjects):
         self._recipients: Any = type("Recipients", (Recipients,), {"__slots__": (), **senders})
         self._device = Device(cls, own)
         self.reads_positions = "position" in self._device.readings
+        self.senses_carrier = "channel_busy" in self._device.readings
+        self.handles_failures = self._device.hook is not None
         self._saver = Saver(own, [self._recipients, self._device.node_class])
         self._sites = sites_of(own.functions)
         # These are the attribute names and global names that occur in the author's code.

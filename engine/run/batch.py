@@ -19,9 +19,8 @@ from engine.run._measure.books import books_of
 from engine.run._measure.delivery_states import missed
 from engine.run._measure.metrics import METRICS, Results
 from engine.run._measure.percentiles import delay_percentiles
+from engine.run._measure.warning_list import all_warnings, as_columns
 from engine.run._records.deliveries import Publication
-from engine.run._warnings.long_frames import long_frame_warnings
-from engine.run._warnings.weak_links import early_warnings
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -59,7 +58,7 @@ def run_batch(
     - `publications`, `expected` and `delivered` (receivers), `duplicates`, `transmissions`, `hops` (to first deliveries);
     - `kept`, `on_its_way` and `missed`: the rest of `expected`; `unfinished`: publications on their way at the end;
     - `overflows`: live entries and messages that bounded tables and rate limits have lost;
-    - `warnings`: None, or what a reader must know about these results;
+    - `warnings`: None, or what a reader must know about these results; `warnings_by_kind`: the same as a JSON object;
     - `subscribed` and `received`: the same for all subscribers, with those `out_of_reach`;
       `routed`: the subscribers that a broker on the route knew, if the protocol counts them;
     - `upkeep.PURPOSE`: control overhead in transmissions per node and second, for subscriptions and for structure;
@@ -179,12 +178,6 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
     # A column such as `memory.structure` belongs to the metric before the dot. Slow metrics are computed only on request.
     requested_names = {name.split(".")[0] for name in metrics}
     computed_metrics = [m for m in METRICS if m.name in requested_names or not m.on_request]
-    table_warnings = (*run._overflow_warnings().values(), *run.sizes.warnings())
-    table_warnings += tuple(long_frame_warnings(run.simulation))
-    too_early = early_warnings(run._setup, run.scenario)
-    of_run = (*run._code_warnings.texts(), *table_warnings, *run._of_clients(), *too_early, *run._of_radio())
-    warnings = [f"{text}." for text in of_run] + books_of(run).warnings()
-    warnings += measured.window.radio_budget.warnings(run.network.names)
     return {
         "method": run.engine,
         "digest": run.digest,
@@ -192,7 +185,7 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
         **delay_percentiles(measured.delays_s, metrics),
         "worst_s": worst_s,
         "worst_why": worst_why,
-        "warnings": " ".join(warnings) or None,
+        **as_columns(all_warnings(run, books_of(run), measured.window)),
     }
 
 

@@ -6,6 +6,7 @@ from typing import Any, Literal, get_args
 
 from engine import ENGINE_VERSION
 from engine.core._own_metrics import own_values
+from engine.core._warning_kinds import texts
 from engine.core.declare import NONE, Count, Mean
 from engine.run._measure.books import Books, books_of
 from engine.run._measure.delivery_states import DeliveryState, pending
@@ -23,6 +24,7 @@ from engine.run._measure.report_types import (
     ReportedTravel,
     ReportedWarmup,
 )
+from engine.run._measure.warning_list import all_warnings
 from engine.run._measure.window import Window, after_warmup
 from engine.run._records.deliveries import Publication, _delays_s, _made_between, tally
 from engine.run._records.recoveries import Recoveries, rounds
@@ -86,7 +88,7 @@ def run_report(run: RunState, *, most_events: int | None = None) -> Report:
             for x in run.schedule.written
         ],
         "parts": parts(simulation, trees, judged=bool(run.layers)),
-        "warnings": run.warnings() + books.warnings() + window.radio_budget.warnings(run.network.names),
+        "warnings": texts(all_warnings(run, books, window)),
         "ring": ring(simulation, trees),
     }
     for optional in _OPTIONAL_KEYS:

@@ -12,24 +12,26 @@ from engine.commands.command import Command
 from engine.commands.node_command import NodeCommand
 from engine.commands.reschedule import Reschedule
 from engine.core._code_warnings import CodeWarnings
-from engine.core.declare import Overflows
+from engine.core._warning_kinds import RunWarning, WarningKind, texts
+from engine.core.declare import Overflows, Role
 from engine.core.promises import Assumption
 from engine.core.simulator import JITTER
-from engine.registry import is_built_in, warnings
+from engine.registry import _warnings as parameter_warnings
+from engine.registry import is_built_in
 from engine.run import views
 from engine.run._records.deliveries import Publication
-from engine.run._records.recoveries import Recoveries
+from engine.run._records.recoveries import Recoveries, Recovery
 from engine.run._setup.setup import Setup
 from engine.run._simulation.copies import Copies, find_copies
 from engine.run._simulation.simulation import Simulation
 from engine.run._warnings.long_frames import long_frame_warnings
 from engine.run._warnings.overload import overload_warnings
+from engine.run._warnings.radio_features import feature_warnings
 from engine.run._warnings.radio_fit import fit_warnings
-from engine.run._warnings.weak_links import early_warnings, selection_note, threshold_warnings
-from engine.scenario.migrations import migration_warnings
+from engine.run._warnings.weak_links import _of_threshold, early_warnings, selection_note
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule
-from engine.scenario.warnings import document_warnings
+from engine.scenario.warnings import _of_document
 
 _MOST_NAMED = 8
 """A command that has chosen more nodes is described by its choice, such as a share."""
@@ -160,6 +162,17 @@ class RunState:
         )
         return (1 + JITTER) * longest_period_s
 
+    def _is_final(self, recovery: Recovery) -> bool:
+        """Return whether all layers have been legitimate for so long since a fault that its recovery time counts.
+
+        An error may take a round to show. A fault that has caused no error at all may also wait for a neighbour's timeout.
+        """
+        if recovery.end is None:
+            return False
+        has_not_shown = recovery.kind == "fault" and recovery.end == recovery.t
+        timeout_s = self.params.get(self.protocol.name_of(Role.TIMEOUT), 0.0) if has_not_shown else 0.0
+        return self.now - recovery.end >= self.round_s + float(timeout_s)
+
     def _scaled(self, seconds: float) -> float:
         """Return a fixed time that suits hops of milliseconds, stretched to suit this run's radio."""
         return seconds * self.scenario.radio.time_scale
@@ -250,17 +263,30 @@ class RunState:
 
         `until`: a time beyond the scenario's end that the run is going to reach.
         """
-        of_network = views.warnings(self.simulation, fixed_depth=not self._setup.automatic_depth)
-        of_network += self._of_clients() + long_frame_warnings(self.simulation)
-        removed = migration_warnings(self.protocol.name, self.scenario.protocol.params)
-        reached = max(self.now, until)
-        of_document = removed + document_warnings(self.scenario, self.protocol, reached) + self._of_trace()
-        of_parameters = warnings(self.protocol, self.params) + self.sizes.warnings() + self._of_weak_links
-        of_parameters += early_warnings(self._setup, self.scenario)
-        of_order = [broken] if (broken := self.broken_assumption()) else []
-        of_tables = list(self._overflow_warnings().values())
-        of_run = of_tables + of_network + of_order + self._without_effect() + self._of_radio()
-        return self._code_warnings.texts() + of_document + of_parameters + of_run
+        return texts(self._warnings(until))
+
+    def _warnings(self, until: float = 0.0) -> list[RunWarning]:
+        """Return the `warnings` with their kinds. `all_warnings` adds the warnings about the final results."""
+        simulation, scenario = self.simulation, self.scenario
+        overflows = self._overflow_warnings().items()
+        return [
+            *self._code_warnings.listed(),
+            *_of_document(scenario, self.protocol, max(self.now, until)),
+            *WarningKind.TRACE_TIMES.of(*self._of_trace()),
+            *parameter_warnings(self.protocol, self.params),
+            *WarningKind.SMALL_TABLE.of(*self.sizes.warnings()),
+            *self._of_weak_links,
+            *WarningKind.EARLY_PUBLICATIONS.of(*early_warnings(self._setup, scenario)),
+            *(RunWarning(WarningKind.OVERFLOW, text, table.parameter) for table, text in overflows),
+            *views._of_limits(simulation, not self._setup.automatic_depth),
+            *WarningKind.CLIENT_OUT_OF_RANGE.of(*self._of_clients()),
+            *WarningKind.LONG_FRAMES.of(*long_frame_warnings(simulation)),
+            *WarningKind.REORDERING.of(self.broken_assumption()),
+            *WarningKind.NO_EFFECT.of(*self._without_effect()),
+            *feature_warnings(self.protocol, scenario.radio),
+            *fit_warnings(scenario, self._setup.first_network),
+            *WarningKind.OVERLOAD.of(*overload_warnings(simulation, self.params)),
+        ]
 
     @property
     def selected(self) -> dict[str, Any]:
@@ -289,14 +315,10 @@ class RunState:
         return [(kind, count) for kind, count in counts if not self.sizes.is_due_to_fault(kind)]
 
     @cached_property
-    def _of_weak_links(self) -> list[str]:
-        """The warnings about nodes that weak links make unreachable."""
-        return threshold_warnings(self._setup)
-
-    def _of_radio(self) -> list[str]:
-        """Return warnings if the radio does not suit the network, the workload or the protocol's periodic messages."""
-        of_scenario = fit_warnings(self.scenario, self._setup.first_network)
-        return of_scenario + overload_warnings(self.simulation, self.params)
+    def _of_weak_links(self) -> list[RunWarning]:
+        """The warnings about nodes that weak links make unreachable, and about weak links that stay in use."""
+        not_selected = "" if self.selected or not self.scenario.mobility.moves else self.selection_note
+        return _of_threshold(self._setup) + WarningKind.NO_LINK_SELECTION.of(not_selected)
 
     def _of_clients(self) -> list[str]:
         """Return a warning if a mobile client has left the range of all routers, but its link keeps working anyway."""

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from math import inf
 from typing import Any
 
+from engine.core._warning_kinds import RunWarning, WarningKind, texts
 from engine.core.contents import Call
 from engine.core.declare import NONE, Kind, Layer, Role, fields
 from engine.core.trace import BY_COMMAND, REASONS
@@ -317,12 +318,19 @@ def warnings(simulation: Simulation, *, fixed_depth: bool = True) -> list[str]:
 
     `fixed_depth` says that the depth limit does not rise automatically.
     """
-    sim, par = simulation.sim, simulation.par
-    depth = simulation.spec.name_of(Role.MAX_DEPTH)
-    deepest, messages = getattr(par, depth, sim.n), link_limit.warnings(simulation)
-    lost = sum(dist > deepest for dist in simulation.trees().dist)
-    if lost and fixed_depth and simulation.overlay("tree", "depth") is not None:
-        messages.append(
+    return texts(_of_limits(simulation, fixed_depth))
+
+
+def _of_limits(simulation: Simulation, fixed_depth: bool) -> list[RunWarning]:
+    """Return the `warnings` with their kinds."""
+    sim, depth = simulation.sim, simulation.spec.name_of(Role.MAX_DEPTH)
+    deepest = getattr(simulation.par, depth, sim.n)
+    messages = WarningKind.NEIGHBOUR_LIMIT.of(*link_limit.warnings(simulation))
+    # Computing the trees takes time, and no tree is deeper than the number of its nodes.
+    may_cut = fixed_depth and deepest < sim.n
+    lost = may_cut and sum(dist > deepest for dist in simulation.trees().dist)
+    if lost and simulation.overlay("tree", "depth") is not None:
+        messages += WarningKind.DEPTH_LIMIT.of(
             f"{depth} = {deepest} is less than the depth of the tree: {lost} of the nodes are farther from their root"
         )
     return messages

@@ -8,10 +8,12 @@ from collections.abc import Iterator
 from engine.commands.publish import Publish
 from engine.commands.request import Request
 from engine.commands.subscribe import Subscribe
+from engine.core._warning_kinds import RunWarning, WarningKind, texts
 from engine.core.declare import ProtocolSpec
 from engine.documents.content import values
 from engine.documents.topic_filters import has_wildcards, is_valid_filter, is_valid_name, matches
 from engine.networks.explicit import UNITS_M, Explicit
+from engine.scenario.migrations import migration_warnings
 from engine.scenario.scenario import Scenario
 
 _AFTER_THE_END = (
@@ -34,6 +36,13 @@ _TINY = (
 _AFTER_THE_TRACE = (
     "{}, so the links stay as the trace left them. Lower start_s, which the command line sets with --start"
 )
+_KINDS = {
+    _AFTER_THE_END: WarningKind.AFTER_THE_END,
+    _AFTER_THE_TRACE: WarningKind.TRACE_TIMES,
+    _NEAR_MISS: WarningKind.SIMILAR_CHANNELS,
+    **dict.fromkeys((_NO_WILDCARDS, _INVALID_FILTER, _INVALID_NAME), WarningKind.WILDCARDS),
+    **dict.fromkeys((_IMPLIED_RANGE, _TINY), WarningKind.POSITIONS),
+}
 LAYOUT_M = 2.0
 """NetworkX draws graphs between -1 and 1."""
 
@@ -43,13 +52,20 @@ def document_warnings(scenario: Scenario, spec: ProtocolSpec, now: float = 0.0) 
 
     `now` is the current time of a session, which can continue beyond the scenario's duration.
     """
+    return texts(_of_document(scenario, spec, now))
+
+
+def _of_document(scenario: Scenario, spec: ProtocolSpec, now: float = 0.0) -> list[RunWarning]:
+    """Return the part of a run's warnings that follows from its document alone."""
     # Each check yields (message template, description of a case). Group the cases by their template.
     cases: dict[str, list[str]] = {}
     of_topics = (*_topics(scenario, spec), *_near_misses(scenario, spec))
     for warning, case in (*_late(scenario, now), *of_topics, *_positions(scenario)):
         cases.setdefault(warning, []).append(case)
-    return [
-        warning.format(f"{first} (and {len(others):,} more)" if others else first)
+    return WarningKind.REMOVED_PARAMETER.of(*migration_warnings(spec.name, scenario.protocol.params)) + [
+        RunWarning(
+            _KINDS[warning], warning.format(f"{first} (and {len(others):,} more)" if others else first)
+        )
         for warning, (first, *others) in cases.items()
     ]
 

@@ -19,6 +19,7 @@ from weakref import WeakKeyDictionary
 
 from engine.commands.publish import Publish
 from engine.core._own_metrics import unknown_metrics, unknown_warning
+from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.documents.wording import plural
 from engine.registry import is_built_in
@@ -99,7 +100,13 @@ class Books:
         # Overflows of tables that happened only in the continuation get a warning of their own.
         earlier_overflows = run._overflow_warnings()
         self._later_overflows = [
-            text for kind, text in continued._overflow_warnings().items() if kind not in earlier_overflows
+            RunWarning(
+                WarningKind.OVERFLOW,
+                f"While the simulation was continued after its end, {text}.",
+                table.parameter,
+            )
+            for table, text in continued._overflow_warnings().items()
+            if table not in earlier_overflows
         ]
         self.untraced = why_untraced(run.protocol, self.publications)
 
@@ -142,38 +149,36 @@ class Books:
         pairs = counts["out_of_reach"]["pairs"]
         return {**tally(self._chosen(publications)), **counts, "out_of_reach": pairs, **unknown}
 
-    def warnings(self) -> list[str]:
+    def warnings(self) -> list[RunWarning]:
         """Return warnings about circumstances that could make the delivery counts misleading."""
-        counts, messages = self.counts(), [self.untraced] if self.untraced else []
-        messages += self._warmup_warnings()
-        messages += map(unknown_warning, self._unknown)
-        messages += [
-            f"While the simulation was continued after its end, {text}." for text in self._later_overflows
-        ]
+        counts, messages = self.counts(), WarningKind.UNTRACED.of(self.untraced)
+        messages += WarningKind.WARMUP.of(*self._warmup_warnings())
+        messages += WarningKind.UNKNOWN_METRIC.of(*map(unknown_warning, self._unknown))
+        messages += self._later_overflows
         expected, left_out = counts["expected"], counts["out_of_reach"]
         if left_out["pairs"] > expected:
-            messages.append(
+            messages += WarningKind.OUT_OF_REACH.of(
                 f"The delivery ratio covers only {expected:,} of {expected + left_out['pairs']:,} pairs of a publication "
                 "and a subscriber, because the other subscribers had failed or were in another partition at the time. "
                 f"The protocol delivered {left_out['delivered']:,} of their {plural(left_out['pairs'], 'pair')}."
             )
         if self._ignored_all:
-            messages.append(
+            messages += WarningKind.IGNORED_REQUESTS.of(
                 f"Failed nodes ignored all requests to publish{' after the warm-up' if self._warmup_s else ''}, "
                 "so there is no delivery ratio. Publish at a working node."
             )
         elif self._ignored > counts["publications"] > 0:
-            messages.append(
+            messages += WarningKind.IGNORED_REQUESTS.of(
                 f"Failed nodes ignored {self._ignored:,} requests to publish, subscribe, unsubscribe or leave. "
                 f"The delivery ratio covers only the {plural(counts['publications'], 'publication')} of working nodes."
             )
         if self._stopped:
-            messages.append(
+            messages += WarningKind.UNFINISHED.of(
                 f"Publications were still travelling at the end of the run, and {self._stopped}. "
                 "Their deliveries, duplicates and transmissions are counted up to that point. "
                 f"Expected deliveries on their way: {counts['on_its_way']:,}."
             )
-        messages += [self._held] if self._held else []
+        messages += WarningKind.UNFINISHED.of(self._held)
         if stored := counts["kept"] + left_out["kept"]:
             outlook = (
                 "All timers have expired, so nothing more is delivered until a new publication restarts them. "
@@ -182,12 +187,12 @@ class Books:
                 if self._is_idle
                 else "The delivery ratios, delays and hops may be higher in a longer run."
             )
-            messages.append(
+            messages += WarningKind.KEPT.of(
                 f"The results count {plural(stored, 'pair')} of a stored publication and a subscriber as not delivered. "
                 f"{outlook}"
             )
         if self._load_ends and counts["after_end"] > LARGE_SHARE * counts["delivered"]:
-            messages.append(
+            messages += WarningKind.LOAD_ENDED.of(
                 f"{counts['after_end']:,} of {counts['delivered']:,} deliveries to reachable subscribers took place after "
                 "the end of the run, when the workload no longer loaded the medium. "
                 "For a lasting load, set workload.end_s later than duration_s."

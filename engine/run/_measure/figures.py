@@ -138,8 +138,7 @@ def _healings(run: RunState, pending: set[tuple[float, int]]) -> Iterator[Healin
             # Without a recovery so far, this says whether the protocol promises to recover.
             "promised": None if healed_at is not None else outlook(run, t).state != "unpromised",
             "seconds": until - t,
-            # A fault may take a round to show, so a shorter time of correct layers does not count yet.
-            "final": next_fault_s < run.now or (healed_at is not None and run.now - healed_at >= run.round_s),
+            "final": next_fault_s < run.now or (healed_at is not None and run._is_final(recovery)),
             "pending": sum((p.t, p.node) in pending for p in published),
             "expected": counts["expected"],
             "delivered": counts["delivered"],

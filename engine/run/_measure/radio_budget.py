@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 
+from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.documents.wording import plural
 from engine.radios.radio import Radio
 from engine.run._measure.report_types import ReportedBudget, ReportedExtreme
@@ -79,9 +80,11 @@ class RadioBudget:
         limit = self.duty_cycle
         return 0 if limit is None else sum(x is not None and x > limit for x in _rounded(self.shares))
 
-    def warnings(self, names: Sequence[str]) -> list[str]:
+    def warnings(self, names: Sequence[str]) -> list[RunWarning]:
         """Return a warning if nodes exceed the duty cycle, and a warning if battery life rests on a guessed current."""
-        of_battery = [self._note] if self._note and self._battery_mah is not None else []
+        of_battery = (
+            WarningKind.BATTERY_CURRENT.of(self._note) if self._note and self._battery_mah is not None else []
+        )
         v, share, limit = self.busiest, self.most_share, self.duty_cycle
         above = self.nodes_above()
         if v is None or share is None or limit is None or not above:
@@ -97,7 +100,7 @@ class RadioBudget:
                 f" This share covers only {self._on_s[v]:,.4g} s, whereas regulations count a whole hour, "
                 "so the node exceeds them only if this traffic continues."
             )
-        return [text, *of_battery]
+        return WarningKind.DUTY_CYCLE.of(text) + of_battery
 
 
 def percent(share: float) -> str:

@@ -1,5 +1,6 @@
 """Warns if a network or a workload does not suit a slow radio with a long range."""
 
+from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network
 from engine.scenario.proposal import RATE_PER_S
@@ -10,7 +11,7 @@ CLIQUE_NODES = 10
 """A smaller network in which all nodes hear each other is probably meant to be so."""
 
 
-def fit_warnings(scenario: Scenario, network: Network) -> list[str]:
+def fit_warnings(scenario: Scenario, network: Network) -> list[RunWarning]:
     """Return the warnings for a radio that has a `usual_range_m`. `network` has the links that the radio makes."""
     radio, workload, found = scenario.radio, scenario.workload, []
     if radio.usual_range_m is None:
@@ -21,7 +22,7 @@ def fit_warnings(scenario: Scenario, network: Network) -> list[str]:
         and workload.rate_per_s == Workload.model_fields["rate_per_s"].default
         and radio.time_scale > 1
     ):
-        found.append(
+        found += WarningKind.DEFAULT_RATE.of(
             f"workload.rate_per_s has its default of {workload.rate_per_s:g}, which is high for this radio. "
             f"Set it to about {RATE_PER_S / radio.time_scale:g}"
         )
@@ -29,13 +30,13 @@ def fit_warnings(scenario: Scenario, network: Network) -> list[str]:
         return found
     reach, parts = f"This radio reaches about {radio.range_m() or 0:,.0f} m", network.components()
     if len(parts) > 1:
-        found.append(
+        found += WarningKind.RADIO_RANGE.of(
             f"{reach}, so the network falls into {len(parts):,} partitions; the largest has {len(parts[0]):,} of "
             f"{network.n:,} nodes. Raise radio.tx_dbm, or lower radio.exponent if the antennas are raised"
         )
     is_clique = network.n >= CLIQUE_NODES and 2 * len(network.links) == network.n * (network.n - 1)
     if is_clique and not isinstance(scenario.topology, Explicit):
-        found.append(
+        found += WarningKind.RADIO_RANGE.of(
             f"{reach}, so all nodes hear each other. For routes of several hops, choose a wider network"
         )
     return found

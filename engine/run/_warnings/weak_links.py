@@ -4,6 +4,7 @@ from dataclasses import replace
 from math import ceil, log
 
 from engine.commands.publish import Publish
+from engine.core._warning_kinds import RunWarning, WarningKind, texts
 from engine.core.declare import Role
 from engine.layers.neighbourhood import STEP
 from engine.networks.network import Network
@@ -58,7 +59,7 @@ def selection_note(made: Setup) -> str:
         return (
             f"Some links are weak, so automatic link selection would set {values}, but it is off because nodes are "
             "mobile. If only a few nodes move slowly, these parameters can raise the delivery ratio. To hide this "
-            'note, set link_selection to "off" in the scenario'
+            'warning, set link_selection to "off" in the scenario'
         )
     seconds = waiting_s(made)
     waiting = f" Nodes measure even perfect links for about {seconds:,} s, and deliver nothing until then."
@@ -127,10 +128,18 @@ def traffic_start_s(made: Setup) -> float:
 
 def threshold_warnings(made: Setup) -> list[str]:
     """Warnings if weak links, or the threshold that excludes them, make nodes unreachable."""
+    return texts(_of_threshold(made))
+
+
+def _of_threshold(made: Setup) -> list[RunWarning]:
+    """Return the `threshold_warnings` with their kinds."""
     name = made.protocol.name_of(Role.QUALITY_IN)
     if name in made.selected:
-        return _left_out(made, name)
-    return _unreachable(made) + (_too_strict(made, name) if made.params.get(name) else [])
+        return WarningKind.UNREACHABLE_NODES.of(*_left_out(made, name))
+    too_strict = _too_strict(made, name) if made.params.get(name) else []
+    return WarningKind.UNREACHABLE_NODES.of(*_unreachable(made)) + WarningKind.STRICT_THRESHOLD.of(
+        *too_strict
+    )
 
 
 def _in_run(made: Setup) -> list[tuple[Link, float]]:

@@ -162,7 +162,7 @@ def test_resubmitting_a_sweep_stored_by_a_prerelease_leaves_the_old_folder_liste
 def test_an_old_sweep_folder_without_results_is_stamped_with_the_current_engine_version(tmp_path):
     shutil.copy(RELEASED / "sweep.json", tmp_path)
     Folder(tmp_path).begin()
-    assert json.loads((tmp_path / "versions.json").read_text()) == {"format": 5, "engine": ENGINE_VERSION}
+    assert json.loads((tmp_path / "versions.json").read_text()) == {"format": 6, "engine": ENGINE_VERSION}
 
 
 @pytest.mark.parametrize(

@@ -1,0 +1,42 @@
+"""Makes the one list of a run's warnings, which its report, its row and every front end read.
+
+A new warning needs a `WarningKind`. If it can be shown while the run goes on, add it to `RunState._warnings`, which
+the web UI reads during a session. If it concerns the final results, add it here.
+"""
+
+import json
+from collections.abc import Sequence
+
+from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.run._measure.books import Books
+from engine.run._measure.window import Window
+from engine.run.state import RunState
+
+
+def all_warnings(run: RunState, books: Books, window: Window) -> list[RunWarning]:
+    """Return all warnings of a run that ends now. `window` covers the time after its warm-up."""
+    of_budget = window.radio_budget.warnings(run.network.names)
+    return run._warnings() + books.warnings() + of_budget + _of_healing(run)
+
+
+def _of_healing(run: RunState) -> list[RunWarning]:
+    """Return a warning if the run seems to have recovered from its last fault, but ends too soon to be sure."""
+    fault = run.recoveries.last_fault
+    if fault.kind != "fault" or fault.end is None or run._is_final(fault):
+        return []
+    return WarningKind.HEALING_NOT_FINAL.of(
+        f"The recovery time of {fault.end - fault.t:.3g} s is not final, because the run ends {run.now - fault.t:.3g} s "
+        "after its last fault, whose effects may not have shown yet. Simulate for longer after that fault."
+    )
+
+
+def as_columns(warnings: Sequence[RunWarning]) -> dict[str, str | None]:
+    """Return the columns `warnings` and `warnings_by_kind` of a row. Both are None for a run without warnings."""
+    sentences = [f"{warning.text.removesuffix('.')}." for warning in warnings]
+    by_kind: dict[str, str] = {}
+    for warning, sentence in zip(warnings, sentences, strict=True):
+        by_kind[warning.name] = f"{by_kind.get(warning.name, '')} {sentence}".lstrip()
+    return {
+        "warnings": " ".join(sentences) or None,
+        "warnings_by_kind": json.dumps(by_kind, ensure_ascii=False) if by_kind else None,
+    }
