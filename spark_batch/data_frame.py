@@ -20,7 +20,7 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
 from engine.sweeps._extension import sweep_to_claim
 from engine.sweeps.folder import chunk_name
-from engine.sweeps.problems import Problems
+from engine.sweeps.problems import _sweep_warnings
 from spark_batch import launch
 from spark_batch.chunks import read_runs
 from spark_batch.folders import claimed, open_folder
@@ -54,7 +54,7 @@ def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[
             _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
         finally:
             bar.close()
-        for warning in Problems.of_summary(folder.read_summary() or {}).warnings(sweep.runs):
+        for warning in _sweep_warnings(sweep, folder.read_summary() or {}):
             warnings.warn(warning, stacklevel=3)
         return _rows(session, sweep, folder).orderBy("run")
 

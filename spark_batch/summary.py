@@ -9,7 +9,6 @@ import json
 import math
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import asdict
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -21,7 +20,7 @@ from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps._columns import axis_columns
 from engine.sweeps._reach import REACH_COLUMNS, Reaches
 from engine.sweeps.folder import FORMAT, MAX_POINTS, MIN_FOR_QUANTILES
-from engine.sweeps.problems import Problems
+from engine.sweeps.problems import _COLUMNS, Problems
 from engine.sweeps.rows import row_columns
 from spark_batch.chunks import arrow_schema, read_runs, to_parquet
 from spark_batch.session import Session
@@ -114,7 +113,7 @@ class Summaries:
         chunk_numbers = range(self.plan.chunk_of(first), self.plan.chunk_of(end - 1) + 1)
         column_names = ["run", "point", "seed", *axis_columns(self.sweep).values(), *self.metrics]
         for table in read_runs(self.folder, filter(finished.__contains__, chunk_numbers), self.plan):
-            problem_columns = table.select(["run", "error", "warnings"]).to_pydict()
+            problem_columns = table.select(_COLUMNS).to_pydict()
             if problem_columns["run"][0] not in self._problems:  # a chunk is read for each summary
                 counts = [name for name in ("point", *REACH_COLUMNS) if name in table.column_names]
                 self._reaches.add(table.select(counts).to_pydict())
@@ -138,11 +137,15 @@ class Summaries:
         `finished` has the numbers of the chunks to read, and `done` is the number of finished runs. Rows that are lost
         with an executor are uploaded again.
         """
+        if not self.metrics:
+            for _ in self._tables(finished, points):  # reading the rows records their errors and warnings
+                pass
+            return None, []
         uploads = 0
         while True:
             uploads += 1
             try:
-                if not self.metrics or (rows := self._upload(finished, points, done)) is None:
+                if (rows := self._upload(finished, points, done)) is None:
                     return None, []
                 table = self._run(_by_point(self.sweep, rows, done).toArrow)
                 return table, self._differences(rows, done) if pairs else []
@@ -218,8 +221,7 @@ class Summaries:
         summary = {
             "format": FORMAT,
             "engine": ENGINE_VERSION,
-            "runs_done": done,
-            **asdict(problems),
+            **problems._as_summary(self.sweep, done),
             "runs_failed": failed,  # also of the points that a partial summary leaves out
             "reach_warning": self._reaches.warning(),
             "points": self._reaches.added_to(list(points.values())),

@@ -14,7 +14,7 @@ from engine.documents.text import decoded
 from engine.sweeps import Folder, Sweep, checks, load_sweep
 from engine.sweeps._extension import extends, sweep_to_claim
 from engine.sweeps.folder import other_engine
-from engine.sweeps.problems import Problems
+from engine.sweeps.problems import Problems, _sweep_warnings
 from engine.sweeps.rows import disk_bytes, row_columns
 from spark_batch import repair
 from spark_batch import session as sessions
@@ -52,8 +52,9 @@ def run(args: Namespace) -> int:
     """Run `ringcast sweep` with the parsed arguments, and return the exit code. Raises: ScenarioError"""
     text, note = decoded(_read(args.file), "sweep")
     sweep = load_sweep(text, "sweep")
-    for warning in filter(None, (note, *checks.warnings(sweep), *checks.link_warnings(sweep))):
-        sys.stderr.write(f"warning: {warning}\n")
+    if note:
+        sys.stderr.write(f"warning: {note}\n")
+    _print_foreseen(sweep, dry_run=args.dry_run)
     if args.dry_run:
         _print_estimate(sweep)
         return 0
@@ -63,6 +64,23 @@ def run(args: Namespace) -> int:
     folder = open_folder(args.out)
     with claimed(folder, sweep_to_claim(folder, sweep)):
         return _play(sweep, folder, args)
+
+
+def _print_foreseen(sweep: Sweep, *, dry_run: bool) -> None:
+    """Print the notes on link selection, and the warnings that are known without simulating.
+
+    A real sweep prints its warnings at the end, with the runs that they affect, so it only names their kinds here.
+    """
+    notes, of_runs = checks._at_start(sweep, only_weak_links=not dry_run)
+    foreseen = checks._first_of_each([*checks._of_documents(sweep), *of_runs])
+    lines = [f"note: {note}" for note in notes]
+    if dry_run:
+        lines += [f"warning: {text}" for text in foreseen.values()]
+    elif foreseen:
+        lines.append(
+            f"note: expect warnings at the end ({', '.join(foreseen)}); --dry-run prints them at once"
+        )
+    sys.stderr.writelines(f"{line}\n" for line in lines)
 
 
 def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
@@ -156,10 +174,9 @@ def _print_outcome(sweep: Sweep, folder: Folder) -> None:
         sys.stderr.write(
             "warning: some runs did not heal. Mean times leave them out; the column unhealed counts them.\n"
         )
-    problems = Problems.of_summary(summary)
-    for warning in filter(None, (folder.format_warning(), *problems.warnings(sweep.runs))):
+    for warning in _sweep_warnings(sweep, summary, folder.format_warning()):
         sys.stderr.write(f"warning: {warning}\n")
-    failed = problems.runs_failed
+    failed = Problems.of_summary(summary).runs_failed
     note = f", {failed:,} of them failed (column error says why)" if failed else ""
     sys.stdout.write(f"{sweep.runs:,} runs of {sweep.points:,} points{note}: {folder}\n")
 

@@ -7,13 +7,14 @@ faster the compiled engine is; it is about the same on all machines.
 import asyncio
 import re
 import time
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from typing import Any
 
 from backend._system.platforms import cores
 from backend.jobs.schemas import SweepEstimate
+from engine.core._warning_kinds import RunWarning
 from engine.core.errors import OutsideSubset, ProtocolBug, ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -47,6 +48,8 @@ class Sample:
     play_s: float
     nodes: int
     can_compile: bool = True
+    warnings: Sequence[RunWarning] = ()
+    """The warnings that the run has at its start."""
 
 
 def megabytes(sweep: Sweep) -> float:
@@ -65,6 +68,7 @@ def play_sample(document: Mapping[str, Any], max_s: float) -> Sample | None:
     started_at = time.perf_counter()
     try:
         run = Run(load_scenario(dict(document)), trace="none", drawn=False)
+        warnings = run._warnings()
         set_up_at = time.perf_counter()
         duration_s = run.scenario.duration_s
         # Simulate in short slices, until the run is complete or the time is used up.
@@ -80,6 +84,7 @@ def play_sample(document: Mapping[str, Any], max_s: float) -> Sample | None:
         (time.perf_counter() - set_up_at) / simulated_fraction,
         len(run.network.ids),
         run.protocol.compiled,
+        warnings,
     )
 
 
@@ -115,8 +120,7 @@ def estimate(sweep: Sweep, master: str, warm: bool, max_s: float = SAMPLE_S) -> 
         seconds = sum(durations) / len(durations) * sweep.runs / parallel
         # Add the start of the batch process and one more second, and round to two significant digits.
         seconds = float(f"{seconds + (0.0 if warm else START_S) + 1.0:.2g}")
-    failed_samples = len(samples) - len(durations)
-    return _answer(sweep, master, seconds, _warnings(sweep, master, seconds, interpreted, failed_samples))
+    return _answer(sweep, master, seconds, _warnings(sweep, master, seconds, interpreted, samples))
 
 
 async def estimate_in_thread(sweep: Sweep, master: str, warm: bool) -> SweepEstimate:
@@ -154,17 +158,19 @@ def _run_s(sample: Sample, method: str) -> float:
 
 
 def _warnings(
-    sweep: Sweep, master: str, seconds: float | None, interpreted: list[str], failed: int
+    sweep: Sweep, master: str, seconds: float | None, interpreted: list[str], samples: list[Sample | None]
 ) -> list[str]:
     """Return the warnings to show before the sweep starts.
 
-    `interpreted` lists the protocols that cannot be compiled, and `failed` is the number of failed sample runs.
+    `interpreted` lists the protocols that cannot be compiled. A sample is None if its run has failed.
     """
-    # Turn each of the sweep's own warnings into a sentence, with a capital letter and a full stop.
-    warnings = [f"{text[:1].upper()}{text[1:].removesuffix('.')}." for text in checks.warnings(sweep)]
-    if failed:
+    of_samples = (warning for sample in samples if sample is not None for warning in sample.warnings)
+    foreseen = checks._first_of_each([*checks._of_documents(sweep), *of_samples])
+    # A text may begin with the name of a field, so its first letter keeps its case.
+    warnings = [f"{text.removesuffix('.')}." for text in foreseen.values()]
+    if failed := samples.count(None):
         warnings.append(
-            f"{failed} of {len(sample_runs(sweep))} trial runs failed. The rows of failed runs will show why."
+            f"{failed} of {len(samples)} trial runs failed. The rows of failed runs will show why."
         )
     if interpreted:
         warnings.append(

@@ -8,7 +8,6 @@ follow from the rows, and so does the reach, which formats 1 to 5 lack. Reading 
 import json
 from collections.abc import Iterator
 from contextlib import suppress
-from dataclasses import asdict
 from functools import lru_cache
 from importlib.util import find_spec
 from pathlib import Path
@@ -118,5 +117,7 @@ def current_summary(folder: Folder) -> dict[str, Any] | None:
                 statistics.update(corrections(folder.path).of(point["point"], metric))
     if folder.versions().format <= 5 and folder.local:
         summary = _with_reach(folder, summary)
-    # The defaults supply the fields about failed and warned runs that an older summary lacks.
-    return asdict(Problems()) | summary
+    # Add the fields about failed and warned runs that an older summary lacks.
+    if "warnings" in summary:
+        return summary
+    return Problems.of_summary(summary)._as_summary(folder.sweep(), summary.get("runs_done", 0)) | summary

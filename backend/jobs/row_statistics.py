@@ -1,7 +1,6 @@
 """Builds the summary of a sweep from its stored rows, for sweeps that no batch process will summarise."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import asdict
 from functools import cached_property
 from itertools import chain, groupby
 from math import inf
@@ -32,7 +31,7 @@ class StoredRows:
         """Yield each point (parameter combination) that has rows, in order, with its columns. Raises DamagedFile."""
         from backend.jobs import parquet
 
-        names = ["point", "run", "error", "warnings", *metrics]
+        names = ["point", "run", "error", "warnings", "warnings_by_kind", *metrics]
         chunks = (parquet.chunk(self._folder, self._plan, number) for number in sorted(self._folder.chunks()))
         rows: Iterable[tuple[Any, ...]] = (
             row for chunk in chunks for row in zip(*parquet.read(chunk, names).values(), strict=True)
@@ -126,8 +125,7 @@ class StoredRows:
                 points.append(self._point(point, columns))
                 pairs.add(point, columns)
         return {
-            "runs_done": runs_done,
-            **asdict(problems),
+            **problems._as_summary(sweep, runs_done),
             "points": points,
             "differences": [
                 {name: x for name, x in pair.items() if name != "sd"} for pair in pairs.differences()

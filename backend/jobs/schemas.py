@@ -127,6 +127,15 @@ class SweepDifference(BaseModel):
     ci95_high: float | None
 
 
+class SweepWarning(BaseModel):
+    """One kind of warning, with the runs that have it."""
+
+    kind: str | None = Field(description="null: all warnings of a sweep from Ringcast 2.4.0 or earlier")
+    runs: int
+    points: int | None = Field(description="the number of points that these runs belong to; null: unknown")
+    message: str = Field(description="names the runs and the points, and quotes the first run")
+
+
 class SweepSummary(BaseModel):
     """Statistics of the runs finished so far."""
 
@@ -136,6 +145,7 @@ class SweepSummary(BaseModel):
     first_error: str | None = Field(default=None, description="the first failed run and its error, if known")
     runs_warned: int = Field(default=0, description="runs whose results come with a warning")
     first_warning: str | None = Field(default=None, description="the first such run and its warnings")
+    warnings: list[SweepWarning] = []
     reach_warning: str | None = Field(
         default=None, description="the compared values that reach clearly fewer subscribers than their rivals"
     )

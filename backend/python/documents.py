@@ -24,7 +24,7 @@ from engine.plugins.parts import own_functions
 from engine.run import sharing
 from engine.scenario import share_link
 from engine.scenario.scenario import Scenario, as_document, load_scenario
-from engine.sweeps import Sweep, checks, load_sweep
+from engine.sweeps import Sweep, load_sweep
 
 if TYPE_CHECKING:
     import networkx as nx
@@ -82,8 +82,6 @@ def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Swe
         document["axes"] = converted_axes
     converter = Converter()
     sweep = load_sweep({name: converter.value(value, f"sweep.{name}") for name, value in document.items()})
-    for warning in checks.warnings(sweep):
-        warn(warning)
     imported = [spec for spec in sweep.protocols if spec.origin and not spec.origin.text]
     for path in changed_files(f for spec in imported for f in own_functions(spec)):
         warn(

@@ -14,7 +14,7 @@ from engine.sweeps import Folder, Sweep, _extension, _sources, load_sweep
 from engine.sweeps._columns import axis_columns
 from engine.sweeps.damage import REPAIR, DamagedFile, matches_checksum
 from engine.sweeps.folder import FORMAT, UNRECORDED_ENGINE, chunk_name
-from engine.sweeps.problems import OF_DELIVERIES, Problems, format_warning
+from engine.sweeps.problems import _COLUMNS, OF_DELIVERIES, Problems, _sweep_warnings, format_warning
 
 ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, All runs, Parquet)"
 
@@ -30,13 +30,11 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     table = table.rename_columns(
         list(_current_names(table.column_names, axis_columns(sweep).values()).values())
     )
-    message_columns = table.select(
-        [name for name in ("run", "error", "warnings") if name in table.column_names]
-    )
-    problems = Problems.of_rows(message_columns.to_pydict()).warnings(table.num_rows)
+    columns = table.select([name for name in _COLUMNS if name in table.column_names]).to_pydict()
+    summary = Problems.of_rows(columns)._as_summary(sweep, table.num_rows)
     # A healing time can be wrong even if it is null in every row.
     metrics = [name for name in sweep.metrics if name not in OF_DELIVERIES or _has_values(table, name)]
-    for warning in filter(None, (format_warning(_format_of(table), metrics, sweep), *problems)):
+    for warning in _sweep_warnings(sweep, summary, format_warning(_format_of(table), metrics, sweep)):
         warnings.warn(warning, stacklevel=4)
     return sweep, table
 

@@ -1,19 +1,19 @@
 """Checks that the values of a sweep give valid scenarios, collects warnings, and rounds the ranges of integer fields."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
+from engine.core._warning_kinds import RunWarning
 from engine.core.declare import Role
-from engine.core.errors import ScenarioError
+from engine.core.errors import ProtocolBug, ScenarioError
 from engine.registry import parameters, protocol
 from engine.run._setup.checks import checked
-from engine.run._setup.setup import Setup
-from engine.run._warnings.weak_links import early_warnings, selection_note, threshold_warnings
 from engine.run.batch import varied
+from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
-from engine.scenario.warnings import document_warnings
+from engine.scenario.warnings import _of_document
 from engine.sweeps._node_names import _Networks
 from engine.sweeps.axes import Axis, Column
 from engine.sweeps.grid import Sweep
@@ -23,7 +23,7 @@ MAX_CHECKED = 100
 """The largest number of values that are checked on one axis. A longer axis is sampled evenly, including both ends."""
 MAX_WARNINGS = 5
 MAX_BUILT = 9
-"""The largest number of points whose networks are built to look for weak links."""
+"""The largest number of points whose runs are set up to look for warnings."""
 NOT_WHOLE = "not a whole number"
 
 
@@ -123,11 +123,29 @@ def _try(sweep: Sweep, values: Mapping[str, Any], networks: _Networks) -> None:
 
 
 def warnings(sweep: Sweep) -> list[str]:
-    """Return up to MAX_WARNINGS distinct warnings about the scenarios of the sweep.
+    """Return up to MAX_WARNINGS warnings of different kinds about the scenario documents of the sweep."""
+    return list(_first_of_each(_of_documents(sweep)).values())[:MAX_WARNINGS]
+
+
+def link_warnings(sweep: Sweep) -> list[str]:
+    """Return up to MAX_WARNINGS notes and warnings about a few points of the sweep that may have weak links."""
+    notes, found = _at_start(sweep, only_weak_links=True)
+    return [*notes, *_first_of_each(found).values()][:MAX_WARNINGS]
+
+
+def _first_of_each(found: Iterable[RunWarning]) -> dict[str, str]:
+    """Return the first text of each kind of warning, by the kind's name."""
+    by_kind: dict[str, str] = {}
+    for warning in found:
+        by_kind.setdefault(warning.name, warning.text)
+    return by_kind
+
+
+def _of_documents(sweep: Sweep) -> Iterator[RunWarning]:
+    """Yield the warnings that follow from the scenario documents of the sweep.
 
     Of the points (combinations of axis values), only the first and those that differ from it on one axis are examined.
     """
-    distinct_warnings: dict[str, None] = {}
     points = {0}
     for axis_index, axis in enumerate(sweep.axes):
         for value_index in checked_indices(axis.size):
@@ -137,26 +155,20 @@ def warnings(sweep: Sweep) -> list[str]:
     for point in sorted(points):
         with suppress(ScenarioError):  # Such a point becomes rows with the error.
             scenario = load_checked(sweep.document(point * sweep.repetitions))
-            distinct_warnings |= dict.fromkeys(document_warnings(scenario, protocol(scenario.protocol.name)))
-    return list(distinct_warnings)[:MAX_WARNINGS]
+            yield from _of_document(scenario, protocol(scenario.protocol.name))
 
 
-def link_warnings(sweep: Sweep) -> list[str]:
-    """Return the notes and warnings about weak links for a few evenly spaced points, including the first and the last."""
-    distinct_warnings: dict[str, None] = {}
+def _at_start(sweep: Sweep, *, only_weak_links: bool) -> tuple[list[str], list[RunWarning]]:
+    """Return the notes on link selection and the warnings of a few evenly spaced points, without simulating them."""
+    notes, found = [], []
     for point in sorted({k * (sweep.points - 1) // (MAX_BUILT - 1) for k in range(MAX_BUILT)}):
-        with suppress(ScenarioError):  # Such a point becomes rows with the error.
+        with suppress(ScenarioError, ProtocolBug):  # Such a point becomes rows with the error.
             scenario = load_checked(sweep.document(point * sweep.repetitions))
-            if scenario.may_have_weak_links:
-                # Build the network and the protocol's parameters for the point's first run, without simulating it.
-                setup = Setup(scenario, None, drawn=False, judged=False)
-                distinct_warnings |= dict.fromkeys(
-                    filter(
-                        None,
-                        (selection_note(setup), *threshold_warnings(setup), *early_warnings(setup, scenario)),
-                    )
-                )
-    return list(distinct_warnings)[:MAX_WARNINGS]
+            if scenario.may_have_weak_links or not only_weak_links:
+                run = Run(scenario, trace="none", drawn=False, judged=False)
+                notes += [run.selection_note] if run.selected else []
+                found += run._warnings()
+    return list(dict.fromkeys(notes))[:MAX_WARNINGS], found
 
 
 def checked_indices(size: int) -> Iterator[int]:

@@ -5,11 +5,12 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, field, fields
 from typing import Any
 
 from engine.run._measure.metrics import METRICS
 from engine.sweeps._late_subscriptions import may_subscribe_late
+from engine.sweeps._warnings import Affected, in_rows, merged
 from engine.sweeps.grid import Sweep
 
 OF_DELIVERIES = {
@@ -70,6 +71,10 @@ def _in_families(metrics: Iterable[str], *families: str) -> list[str]:
     return [name for name in metrics if name.partition(".")[0] in families]
 
 
+_COLUMNS = ("run", "point", "error", "warnings", "warnings_by_kind")
+"""The columns from which `Problems` are counted."""
+
+
 @dataclass(frozen=True)
 class Problems:
     """The numbers of failed runs and of runs with warnings, and the first message of each kind, as in summary.json."""
@@ -78,10 +83,11 @@ class Problems:
     first_error: str | None = None
     runs_warned: int = 0
     first_warning: str | None = None
+    _kinds: Mapping[str, Affected] = field(default_factory=dict, compare=False, repr=False)
 
     @staticmethod
     def of_rows(columns: Mapping[str, Sequence[Any]]) -> Problems:
-        """Count the problems in the columns `run`, `error` and `warnings`, sorted by run. Old rows lack `warnings`."""
+        """Count the problems in the `_COLUMNS` of rows that are sorted by run. Old rows lack the columns of warnings."""
 
         def count(name: str) -> tuple[int, str | None]:
             """Return the number of runs with a text in column `name`, and the first such text with its run number."""
@@ -89,7 +95,7 @@ class Problems:
             indices = [k for k, text in enumerate(texts) if text is not None]
             return len(indices), f"Run {columns['run'][indices[0]]}: {texts[indices[0]]}" if indices else None
 
-        return Problems(*count("error"), *count("warnings"))
+        return Problems(*count("error"), *count("warnings"), in_rows(columns))
 
     @staticmethod
     def of_summary(summary: Mapping[str, Any]) -> Problems:
@@ -103,7 +109,21 @@ class Problems:
             self.first_error or later.first_error,
             self.runs_warned + later.runs_warned,
             self.first_warning or later.first_warning,
+            merged([*self._kinds.items(), *later._kinds.items()]),
         )
+
+    def _as_summary(self, sweep: Sweep, runs: int) -> dict[str, Any]:
+        """Return the fields of summary.json about the problems of `runs` finished runs."""
+        warnings: list[dict[str, Any]] = [
+            {"kind": kind, "runs": x.runs, "points": x.points, "message": x.message(kind, sweep, runs)}
+            for kind, x in self._kinds.items()
+        ]
+        if self.runs_warned and not warnings:  # before format 6, the kinds are unknown
+            warnings = [
+                {"kind": None, "runs": self.runs_warned, "points": None, "message": self.warnings(runs)[-1]}
+            ]
+        counts = {name: value for name, value in vars(self).items() if name != "_kinds"}
+        return {"runs_done": runs, **counts, "warnings": warnings}
 
     def warnings(self, runs: int) -> list[str]:
         """A message about the failed runs and a message about the runs with warnings, if there are such runs."""
@@ -119,3 +139,14 @@ class Problems:
                 f"warnings. {self.first_warning}"
             )
         return messages
+
+
+def _sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | None = None) -> list[str]:
+    """Return what the command line, `ringcast.sweep` and `ringcast.read_sweep` say about the results of a sweep.
+
+    `summary` is summary.json of any format, or the result of `Problems._as_summary`. `outdated` is the `format_warning`.
+    """
+    problems, runs = Problems.of_summary(summary), summary.get("runs_done", sweep.runs)
+    failures = Problems(problems.runs_failed, problems.first_error).warnings(runs)
+    of_runs = summary.get("warnings") or problems._as_summary(sweep, runs)["warnings"]
+    return [*filter(None, [outdated]), *failures, *(warning["message"] for warning in of_runs)]

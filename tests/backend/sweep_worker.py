@@ -15,7 +15,6 @@ import queue
 import sys
 import threading
 import time
-from dataclasses import asdict
 from pathlib import Path
 from statistics import fmean, median_low, stdev
 from typing import Any
@@ -26,7 +25,7 @@ import pyarrow.parquet as pq
 from engine import ENGINE_VERSION
 from engine.run.batch import play_one
 from engine.sweeps import Folder, Plan, Sweep
-from engine.sweeps.problems import Problems
+from engine.sweeps.problems import _COLUMNS, Problems
 from engine.sweeps.rows import Rows, row_columns
 
 WAIT_S = 0.02
@@ -97,8 +96,8 @@ def summarise(folder: Folder, sweep: Sweep, rows: list[dict[str, Any]]) -> None:
         here = [row for row in rows if row["point"] == point]
         metrics = {metric: spread(here, metric) for metric in sweep.metrics}
         points.append({"point": point, "values": sweep.shown(point), "metrics": metrics})
-    problems = Problems.of_rows({name: [row[name] for row in rows] for name in ("run", "error", "warnings")})
-    tree = {"engine": ENGINE_VERSION, "runs_done": len(rows), **asdict(problems), "points": points}
+    problems = Problems.of_rows({name: [row[name] for row in rows] for name in _COLUMNS})
+    tree = {"engine": ENGINE_VERSION, **problems._as_summary(sweep, len(rows)), "points": points}
     folder.write("summary.json", json.dumps({**tree, "differences": [], "truncated": False}).encode())
 
 

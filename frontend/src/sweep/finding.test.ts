@@ -267,6 +267,7 @@ describe('from the summary to a chart', () => {
     first_error: null,
     runs_warned: 0,
     first_warning: null,
+    warnings: [],
     differences: [],
     truncated: false,
     points: [8, 16, 30].flatMap((d, i) =>

@@ -77,7 +77,7 @@ export function summaryOfDots(dots: SweepDots, dims: readonly Dimension[], metri
     }
     return { point, values: valuesAt(point, dims), metrics: { [metric]: spread } }
   })
-  const problems = { runs_failed: 0, first_error: null, runs_warned: 0, first_warning: null }
+  const problems = { runs_failed: 0, first_error: null, runs_warned: 0, first_warning: null, warnings: [] }
   return { engine: '', runs_done: dots.of, ...problems, points, differences: [], truncated: false }
 }
 

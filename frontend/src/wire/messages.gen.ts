@@ -2284,6 +2284,7 @@ export interface SweepSummary {
   runs_warned: number;
   /** the first such run and its warnings */
   first_warning: string | null;
+  warnings: SweepWarning[];
   /** the compared values that reach clearly fewer subscribers than their rivals */
   reach_warning: string | null;
   points: SweepPoint[];
@@ -2296,6 +2297,17 @@ export interface SweepSummary {
 export interface SweepValues {
   /** for each value, why no run can start with it; null: a run can start, or the value was not tried */
   problems: (string | null)[];
+}
+
+/** One kind of warning, with the runs that have it. */
+export interface SweepWarning {
+  /** null: all warnings of a sweep from Ringcast 2.4.0 or earlier */
+  kind: string | null;
+  runs: number;
+  /** the number of points that these runs belong to; null: unknown */
+  points: number | null;
+  /** names the runs and the points, and quotes the first run */
+  message: string;
 }
 
 /** Change to another branch. The run so far is kept as a branch. */

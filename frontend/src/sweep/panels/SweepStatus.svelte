@@ -97,12 +97,9 @@
     </div>
   </div>
 {/if}
-{#if result.summary?.runs_warned}
-  <p class="note warned" data-testid="sweep-warnings">
-    The results of {plural(result.summary.runs_warned, 'run')} come with a warning.
-    {result.summary.first_warning}
-  </p>
-{/if}
+{#each result.summary?.warnings ?? [] as { kind, message } (kind)}
+  <p class="note warned" data-testid="sweep-warnings">{message}</p>
+{/each}
 {#if result.offline}
   <p class="note" role="status" data-testid="sweep-away">
     {#if result.refusal}
