@@ -11,6 +11,7 @@ from backend.real.program import real_protocol
 from engine.commands.command import Command
 from engine.core.errors import ScenarioError
 from engine.plugins.found import hand_down
+from engine.registry import protocol
 from engine.run._environment.environment import Model
 from engine.run._simulation.simulation import InterpretedSimulation
 from engine.run.report import run_report
@@ -135,7 +136,8 @@ def _results(report: Mapping[str, Any]) -> Iterator[tuple[str, str]]:
     for prefix, part in (("count", "counters"), ("mean", "means")):
         for name, x in report.get(part, {}).items():
             yield f"{prefix}.{name}", "none" if x is None else f"{round(x, 3):,}"
-    faults = report["stabilisation"]["faults"] if report["legitimacy"] else []
+    is_judged = report["legitimacy"] and protocol(report["scenario"]["protocol"]["name"]).is_wholly_judged
+    faults = report["stabilisation"]["faults"] if is_judged else []
     for fault in [f for f in faults if f.get("kind") != "subscription"][:MOST_FAULTS]:
         cause = (
             f"{', '.join(fault['caused_by'])} at {round(fault['t'], 2):g} s" if fault["t"] else "the start"
