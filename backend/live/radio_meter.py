@@ -65,9 +65,9 @@ class RadioMeter:
 
     def _budget(self) -> RadioBudget:
         """Return the budget that follows from the cached count."""
-        _, use = self._count()
+        t, use = self._count()
         if self._budgeted is None or len(self._budgeted.shares) != len(use.bytes):
-            self._budgeted = RadioBudget(self.run.simulation.radio, use)
+            self._budgeted = RadioBudget(self.run.simulation.radio, use, t)
         return self._budgeted
 
     def _count(self) -> tuple[float, energy.RadioUse]:

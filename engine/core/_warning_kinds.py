@@ -41,6 +41,7 @@ class WarningKind(StrEnum):
     # The results
     UNTRACED = "untraced"
     DUTY_CYCLE = "duty-cycle"
+    BRIEFLY_ON = "briefly-on"
     BATTERY_CURRENT = "battery-current"
     WARMUP = "warm-up"
     UNKNOWN_METRIC = "unknown-metric"

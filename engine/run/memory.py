@@ -95,16 +95,17 @@ def check_memory(
     )
 
 
-def values_in_use(layer: Layer, st: Any) -> int:
-    """Return how many numbers all nodes together store in a layer, without the inputs that the engine fills.
+def values_in_use(layer: Layer, st: Any, nodes: Sequence[int] | None = None) -> int:
+    """Return how many numbers `nodes`, by default all nodes, store in a layer, without the inputs that the engine fills.
 
     The fields of a layer over the same axes are a table, and the first of them is its key: where that has its value of
     power-on, the row is free. The fields for crowded networks count only at the nodes that have set the first of them.
     Of objects, the values in their attributes count.
     """
+    nodes = range(st.env.n) if nodes is None else nodes
     if not layer.nodes.declares_state:
-        return sum(layer.nodes.count_values(st, v) for v in range(st.env.n))
-    state, nodes = getattr(st, layer.key), range(st.env.n)
+        return sum(layer.nodes.count_values(st, v) for v in nodes)
+    state = getattr(st, layer.key)
     stored_fields = [field for field in fields(layer.state) if not isinstance(field.kind, Input)]
     total = _values_in_tables([f for f in stored_fields if f.kind.needs != CROWDED], state, st.env, nodes)
     # A network is crowded if some node has more radio neighbours than it may use.

@@ -251,6 +251,12 @@ def _busiest(
     return _at(begin_s, f"Node {network.names[v]} was the busiest.") | {"node": network.ids[v]}
 
 
+def _highest_share(results: Results) -> list[float]:
+    """Return each node's share of time spent sending, with 0 for all nodes but the busiest node that counts."""
+    budget = results.window.radio_budget
+    return [(share or 0.0) * (v == budget.busiest) for v, share in enumerate(budget.shares)]
+
+
 def _first_empty(results: Results, _: str) -> MetricMoment | None:
     """Name the node with the shortest projected battery life."""
     window, network = results.window, results.run.network
@@ -280,5 +286,5 @@ _SEARCHES: dict[str, Search] = {
     "most air time": partial(_busiest, lambda r: r.radio_use.air_time_s),
     "most energy": partial(_busiest, lambda r: r.radio_use.energy_j),
     "first empty": _first_empty,
-    "highest share": partial(_busiest, lambda r: [share or 0.0 for share in r.window.radio_budget.shares]),
+    "highest share": partial(_busiest, _highest_share),
 }

@@ -1,6 +1,6 @@
 """Declares the metrics of a run. One entry in METRICS says how a metric is measured, and how the web UI labels it."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
 from math import fsum
 from statistics import fmean
@@ -116,6 +116,11 @@ class Results:
     def radio_use(self) -> RadioUse:
         """Bytes, air time and energy of each node."""
         return self.window.radio_use
+
+    @cached_property
+    def working(self) -> list[int]:
+        """The nodes that are switched on now. A failed or removed node stores nothing that it could use again."""
+        return [v for v, is_alive in enumerate(self.run.simulation.sim.alive) if is_alive]
 
     @property
     def healed_s(self) -> float | None:
@@ -253,20 +258,22 @@ def _costs(results: Results) -> Mapping[str, int]:
     return {f"{name}.{part}": x for name, row in results.window.travel.items() for part, x in row.items()}
 
 
-def _records(results: Results) -> Mapping[str, float]:
-    """Return the mean and the largest number of subscriptions that a node stores for others (`engine.layers.records`)."""
+def _records(results: Results) -> Mapping[str, float | None]:
+    """Return the mean and the largest number of subscriptions that a working node stores for others."""
     run = results.run
     record_counts = []
     for layer in run.protocol.layers:
         # A layer with subscription records has the field `who`, which holds the subscriber, or NONE in a free row.
         if any(field.name == "who" for field in fields(layer.state)):
             table = getattr(run.simulation.sim.st, layer.key)
-            ends = [end_of_records(table, v) for v in range(len(table.who))]
-            record_counts += [end - list(table.who[v][:end]).count(NONE) for v, end in enumerate(ends)]
-    return {"mean": fmean(record_counts), "most": int(max(record_counts))} if record_counts else {}
+            ends = {v: end_of_records(table, v) for v in results.working}
+            record_counts += [end - list(table.who[v][:end]).count(NONE) for v, end in ends.items()]
+    if not record_counts:
+        return dict.fromkeys(("mean", "most")) if run.protocol.name_of(Role.RECORDS) else {}
+    return {"mean": fmean(record_counts), "most": int(max(record_counts))}
 
 
-def _overhead(results: Results, purpose: str = "", nodes: int = 1) -> float | None:
+def _overhead(results: Results, purpose: str = "", nodes: float = 1) -> float | None:
     """Return the control transmissions per second, for one purpose or for all, divided by `nodes`; None if unknown."""
     sent, seconds = results.transmissions, nodes * results.window.seconds
     if results._books.untraced or not seconds or (purpose == "subscriptions" and not results.knows_purposes):
@@ -276,8 +283,8 @@ def _overhead(results: Results, purpose: str = "", nodes: int = 1) -> float | No
 
 
 def _upkeep(results: Results) -> Mapping[str, float | None]:
-    """Return the control overhead by purpose, in transmissions per node and second."""
-    return {purpose: _overhead(results, purpose, len(results.run.network.ids)) for purpose in PURPOSES}
+    """Return the control overhead by purpose, in transmissions per second that a node was switched on."""
+    return {purpose: _overhead(results, purpose, fsum(results.window.presence)) for purpose in PURPOSES}
 
 
 def _per_subscription(results: Results) -> float | None:
@@ -297,15 +304,15 @@ def _while_healing(results: Results) -> float | None:
     return counts["delivered"] / counts["expected"] if counts["expected"] else None
 
 
-def _memory(results: Results) -> Mapping[str, float]:
-    """Return the mean number of values that a node stores for subscriptions and for structure."""
-    run, kept = results.run, dict.fromkeys(PURPOSES, 0)
+def _memory(results: Results) -> Mapping[str, float | None]:
+    """Return the mean number of values that a working node stores for subscriptions and for structure."""
+    run, nodes, kept = results.run, results.working, dict.fromkeys(PURPOSES, 0)
     requests = {m.type for m in run.protocol.requests}
     for layer in run.protocol.layers:
         # A layer counts for subscriptions if it handles requests of the application, such as subscribe.
         purpose = "structure" if requests.isdisjoint(layer.on) else "subscriptions"
-        kept[purpose] += values_in_use(layer, run.simulation.state())
-    return {purpose: count / len(run.network.ids) for purpose, count in kept.items()}
+        kept[purpose] += values_in_use(layer, run.simulation.state(), nodes)
+    return {purpose: count / len(nodes) if nodes else None for purpose, count in kept.items()}
 
 
 def _mean_delay(results: Results) -> float | None:
@@ -325,17 +332,23 @@ def _late(results: Results) -> float | None:
     return sum(delay_s > late_s for delay_s in delays_s) / len(delays_s) if delays_s else None
 
 
-def _sent_by(results: Results) -> Mapping[str, float]:
-    """Return the transmissions per node: the mean, the maximum, and the means of any brokers and their clients."""
-    simulation = results.run.simulation
-    sent, is_broker = results.window.sent_by, simulation.overlay("brokers", "is_broker")
-    by_group: dict[str, float] = {"mean": fmean(sent), "most": max(sent)}
+def _sent_by(results: Results) -> Mapping[str, float | None]:
+    """Return the transmissions per node: the mean, the maximum, and the means of any brokers and their clients.
+
+    In a mean, a node counts with the share of the time in which it was switched on.
+    """
+    sent, presence = results.window.sent_by, results.window.presence
+
+    def mean(group: Sequence[int]) -> float | None:
+        nodes = fsum(presence[v] for v in group)
+        return sum(sent[v] for v in group) / nodes if nodes else None
+
+    is_broker = results.run.simulation.overlay("brokers", "is_broker")
+    by_group = {"mean": mean(range(len(sent))), "most": max(sent)}
     if is_broker is not None:
         for name, flag in (("brokers", 1), ("clients", 0)):
-            if group := [
-                count for count, broker_flag in zip(sent, is_broker, strict=True) if broker_flag == flag
-            ]:
-                by_group[name] = fmean(group)
+            if group := [v for v, broker_flag in enumerate(is_broker) if broker_flag == flag]:
+                by_group[name] = mean(group)
     return by_group
 
 
@@ -415,8 +428,8 @@ METRICS = (
     ),
     Metric(
         "sent_by", "transmissions of {}", "Cost", "less", _sent_by, family="senders",
-        help="A multi-hop message counts at every hop. A broadcast counts once.", moment="most messages",
-        of_delivered=True,
+        help="A multi-hop message counts at every hop, and a broadcast once. In a mean, a node counts only while it is on.",
+        moment="most messages", of_delivered=True,
     ),
     Metric(
         "upkeep_per_s", "control transmissions per second", "Cost", "less", _overhead,
@@ -428,15 +441,16 @@ METRICS = (
     ),
     Metric(
         "transmissions_per_subscription", "transmissions per subscription and minute", "Cost", "less",
-        _per_subscription, help="An equal share of all messages about subscriptions.", on_request=True,
+        _per_subscription, on_request=True,
+        help="An equal share of all messages about subscriptions. A subscription counts only while its node is on.",
     ),
     Metric(
         "upkeep", "transmissions per node and second for {}", "Cost", "less", _upkeep, family="purpose",
-        help="The average per node. A multi-hop message counts at every hop.",
+        help="A node counts only while it is switched on. A multi-hop message counts at every hop.",
     ),
     Metric(
         "memory", "numbers stored per node for {}", "Cost", "less", _memory, family="purpose", on_request=True,
-        help="The average per node, at the end of the run.", covers="state",
+        help="The average of the nodes that are switched on at the end of the run.", covers="state",
     ),
     Metric(
         "bytes", "bytes sent", "Cost", "less", lambda r: sum(r.radio_use.bytes), unit="B",
@@ -477,14 +491,20 @@ METRICS = (
     Metric(
         "most_air_time_share", "air time share of the busiest node", "Cost", "less",
         lambda r: r.window.radio_budget.most_share, unit="%", counted=False,
-        help="The largest share of its time that one node has spent sending. A duty cycle limits this share.",
+        help="The largest share of its time that one node has spent sending. A duty cycle limits this share. "
+        "Nodes that were on only briefly are left out.",
         moment="highest share", says="The busiest node sent for {} of the time.", of_delivered=True,
     ),
     Metric(
         "least_battery_days", "shortest battery life", "Cost", "more",
         lambda r: r.window.radio_budget.least_battery_days, unit="days", counted=False,
-        help="A projection: when the first battery is empty if the traffic continues. It needs the radio's battery_mah.",
+        help="A projection: when the first battery is empty if the traffic continues. It needs the radio's battery_mah. "
+        "Nodes that were on only briefly are left out.",
         moment="first empty", says="The first battery would be empty after {}.", of_delivered=True,
+    ),
+    Metric(
+        "briefly_on", "nodes that were on only briefly", "Cost", "", lambda r: len(r.window.radio_budget.briefly_on),
+        help="For less than a tenth of the time and less than an hour. The air time share and battery life leave them out.",
     ),
     Metric("publications", "publications", "Outcome", "", _tally("publications"), covers="publications"),
     Metric(
@@ -581,7 +601,8 @@ METRICS = (
     Metric("sent", "{} messages", "Messages", "less", lambda r: r.window.counts, family="message"),
     Metric(
         "records", "subscriptions stored by {}", "Cost", "less", _records, family="nodes",
-        help="Subscriptions stored for other nodes, at the end of the run.", covers="state",
+        help="Subscriptions stored for other nodes, by the nodes that are switched on at the end of the run.",
+        covers="state",
     ),
     Metric(
         "count", "count of {}", "Cost", "", _own(Count), family="counter", counted=False,

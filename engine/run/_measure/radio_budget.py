@@ -3,22 +3,30 @@
 from collections.abc import Callable, Sequence
 
 from engine.core._warning_kinds import RunWarning, WarningKind
-from engine.documents.wording import plural
+from engine.documents.wording import listed, plural
 from engine.radios.radio import Radio
 from engine.run._measure.report_types import ReportedBudget, ReportedExtreme
 from engine.run._simulation.energy import RadioUse, _tx_dbm
 
 HOUR_S = 3600.0
 """The period over which regulations limit the duty cycle."""
+LEAST_SHARE_ON = 0.1
+"""The share of a period for which a node must be switched on to count for the extremes. An hour is always enough."""
+
+
+def least_on_s(period_s: float) -> float:
+    """Return how long a node must be switched on during a period to count as the busiest or the first empty."""
+    return min(LEAST_SHARE_ON * period_s, HOUR_S)
 
 
 class RadioBudget:
     """The shares of time spent sending and the battery lives that follow from a period's radio use.
 
-    Both refer to the time in which a node was switched on, and are None for a node that was off throughout.
+    Both refer to the time in which a node was switched on, and are None for a node that was off throughout. A single
+    frame decides the values of a node that was on only briefly, so the extremes ignore the nodes in `briefly_on`.
     """
 
-    def __init__(self, radio: Radio, use: RadioUse) -> None:
+    def __init__(self, radio: Radio, use: RadioUse, period_s: float) -> None:
         self.duty_cycle: float | None = getattr(radio, "duty_cycle", None)
         self._battery_mah: float | None = getattr(radio, "battery_mah", None)
         currents, tx_dbm = radio.currents, _tx_dbm(radio)
@@ -34,9 +42,18 @@ class RadioBudget:
             for sending, on in zip(use.air_time_s, self._on_s, strict=True)
         ]
         self.battery_days = [self._days(share) for share in self.shares]
-        self.busiest = _first_with(max, self.shares)
-        self.first_empty = _first_with(min, self.battery_days)
+        self._period_s, self._air_time_s = period_s, use.air_time_s
+        least_s = round(least_on_s(period_s), 9)
+        self.briefly_on = [v for v, on in enumerate(self._on_s) if 0 < round(on, 9) < least_s]
+        self.busiest = self._first_with(max, self.shares)
+        self.first_empty = self._first_with(min, self.battery_days)
         """The node with the shortest battery life. A CC2420 draws more to listen than to send, so it may be the idlest."""
+
+    def _first_with(self, extreme: Callable[..., int | None], values: list[float | None]) -> int | None:
+        """Return the first node with the highest or lowest value, or None if no node that counts has a value."""
+        left_out = set(self.briefly_on)
+        nodes = (v for v, x in enumerate(values) if x is not None and v not in left_out)
+        return extreme(nodes, key=values.__getitem__, default=None)
 
     def _days(self, share: float | None) -> float | None:
         if share is None or self._battery_mah is None:
@@ -46,12 +63,12 @@ class RadioBudget:
 
     @property
     def most_share(self) -> float | None:
-        """The highest share of any node."""
+        """The highest share of any node that was on long enough."""
         return None if self.busiest is None else self.shares[self.busiest]
 
     @property
     def least_battery_days(self) -> float | None:
-        """The shortest battery life of any node."""
+        """The shortest battery life of any node that was on long enough."""
         return None if self.first_empty is None else self.battery_days[self.first_empty]
 
     def of(self, v: int | None, ids: Sequence[str]) -> ReportedExtreme | None:
@@ -63,7 +80,7 @@ class RadioBudget:
 
     def reported(self, ids: Sequence[str]) -> ReportedBudget:
         """Return the report's `radio_budget`."""
-        return {
+        budget: ReportedBudget = {
             "duty_cycle": self.duty_cycle,
             "currents_note": self._note,
             "busiest": self.of(self.busiest, ids),
@@ -74,44 +91,63 @@ class RadioBudget:
                 "battery_days": _rounded(self.battery_days),
             },
         }
+        if self.briefly_on:
+            budget["briefly_on"] = [ids[v] for v in self.briefly_on]
+        return budget
+
+    def _above(self) -> dict[int, float]:
+        """Return the share of each node that exceeds the duty cycle.
+
+        A node that was on only briefly may use the air time that the limit allows in the period, or at most in an hour.
+        """
+        shares, limit = list(self.shares), self.duty_cycle
+        for v in self.briefly_on:
+            shares[v] = self._air_time_s[v] / min(self._period_s, HOUR_S)
+        return {v: x for v, x in enumerate(shares) if x and limit is not None and round(x, 9) > limit}
 
     def nodes_above(self) -> int:
         """Return the number of nodes that exceed the duty cycle."""
-        limit = self.duty_cycle
-        return 0 if limit is None else sum(x is not None and x > limit for x in _rounded(self.shares))
+        return len(self._above())
 
     def warnings(self, names: Sequence[str]) -> list[RunWarning]:
-        """Return a warning if nodes exceed the duty cycle, and a warning if battery life rests on a guessed current."""
-        of_battery = (
-            WarningKind.BATTERY_CURRENT.of(self._note) if self._note and self._battery_mah is not None else []
+        """Return the warnings about the duty cycle, about nodes that are left out, and about a guessed current."""
+        found = self._of_duty_cycle(names) + self._of_briefly_on(names)
+        if self._note and self._battery_mah is not None:
+            found += WarningKind.BATTERY_CURRENT.of(self._note)
+        return found
+
+    def _of_briefly_on(self, names: Sequence[str]) -> list[RunWarning]:
+        """Return a warning if the extremes leave out nodes, on a radio that has a battery or a duty cycle."""
+        if not self.briefly_on or (self._battery_mah is None and self.duty_cycle in (None, 1)):
+            return []
+        return WarningKind.BRIEFLY_ON.of(
+            "The highest share of air time and the shortest battery life leave out "
+            f"{plural(len(self.briefly_on), 'node')} with less than {least_on_s(self._period_s):,.4g} s of "
+            f"time switched on: {listed([names[v] for v in self.briefly_on])}."
         )
-        v, share, limit = self.busiest, self.most_share, self.duty_cycle
-        above = self.nodes_above()
-        if v is None or share is None or limit is None or not above:
-            return of_battery
-        text = (
-            f"Node {names[v]} sent for {percent(share)} of the time, but duty_cycle allows {percent(limit)}."
-        )
-        if above > 1:
-            text += f" {plural(above - 1, 'other node')} also exceeded the limit."
+
+    def _of_duty_cycle(self, names: Sequence[str]) -> list[RunWarning]:
+        """Return a warning if nodes exceed the duty cycle."""
+        above, limit = self._above(), self.duty_cycle
+        if limit is None or not above:
+            return []
+        v = max(above, key=above.__getitem__)
+        text = f"Node {names[v]} sent for {percent(above[v])} of the time, but duty_cycle allows {percent(limit)}."
+        if len(above) > 1:
+            text += f" {plural(len(above) - 1, 'other node')} also exceeded the limit."
         text += " Ringcast does not enforce the limit, so send less or use a faster radio."
-        if self._on_s[v] < HOUR_S / 2:
+        covered_s = self._period_s if v in self.briefly_on else self._on_s[v]
+        if covered_s < HOUR_S / 2:
             text += (
-                f" This share covers only {self._on_s[v]:,.4g} s, whereas regulations count a whole hour, "
+                f" This share covers only {covered_s:,.4g} s, whereas regulations count a whole hour, "
                 "so the node exceeds them only if this traffic continues."
             )
-        return WarningKind.DUTY_CYCLE.of(text) + of_battery
+        return WarningKind.DUTY_CYCLE.of(text)
 
 
 def percent(share: float) -> str:
     """Format a share with three significant digits, as in `1.25 %`."""
     return f"{100 * share:.3g} %"
-
-
-def _first_with(extreme: Callable[[list[float]], float], values: list[float | None]) -> int | None:
-    """Return the index of the first highest or lowest value, or None if all values are None."""
-    known = [x for x in values if x is not None]
-    return values.index(extreme(known)) if known else None
 
 
 def _rounded(values: Sequence[float | None]) -> list[float | None]:

@@ -365,11 +365,17 @@ class ReportedBudget(Part):
     ]
     busiest: Annotated[
         ReportedExtreme | None,
-        Field(description="the node with the highest share; null: no node was switched on"),
+        Field(description="the node with the highest share; null: no node was switched on long enough"),
     ]
     first_empty: Annotated[
         ReportedExtreme | None,
-        Field(description="the node with the shortest battery life; null: there is no battery"),
+        Field(description="the node with the shortest battery life; null: no battery, or as in `busiest`"),
+    ]
+    briefly_on: NotRequired[
+        Annotated[
+            list[str],
+            Field(description="the nodes, if any, that were on too briefly for `busiest` and `first_empty`"),
+        ]
     ]
     nodes: Annotated[ReportedBudgets, Field(description="each node")]
 

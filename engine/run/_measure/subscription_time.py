@@ -1,8 +1,11 @@
 """Adds up how long the subscriptions of a run have lasted."""
 
+from collections import Counter
 from math import fsum
 
+from engine.commands.fail_node import FailNode, RestoreNode
 from engine.commands.node_registry import NodeRegistry
+from engine.commands.remove_node import RemoveNode
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.run.state import RunState
 
@@ -11,18 +14,25 @@ def subscription_seconds(run: RunState, begin_s: float | None = None) -> float:
     """Return the sum of the durations of all subscriptions since `begin_s`, by default since the warm-up, in seconds.
 
     Nodes renew the subscriptions of many others in one message. So each subscription gets an equal share of all
-    messages about subscriptions, for as long as it lasts.
+    messages about subscriptions, for as long as it lasts. It does not count while its node is off or removed.
     """
     begin_s = run.scenario.warmup_s if begin_s is None else begin_s
     registry, changes_s = NodeRegistry(run.schedule.registry.network), []
+    held = Counter[str]()  # the number of subscriptions by node
     for index in run.applied:
         # The schedule has the document's commands with the nodes that their selections have chosen.
-        command = run._executed(index)
+        command, change = run._executed(index), 0
         if isinstance(command, Subscribe | Unsubscribe):
             subscribers = registry.subscribers.setdefault(command.subject, {})
             before = len(subscribers)
             command.follow(registry)
-            changes_s.append((len(subscribers) - before) * max(0.0, run.now - max(command.t, begin_s)))
-        else:
-            command.follow(registry)  # a failed node ignores requests
+            change = len(subscribers) - before  # a failed node ignores requests
+            held[command.node] += change
+        elif isinstance(command, FailNode | RestoreNode | RemoveNode):
+            nodes = {command.node} if isinstance(command, RemoveNode) else set(command.ids)
+            before = sum(held[node] for node in nodes & registry.failed)
+            command.follow(registry)
+            change = before - sum(held[node] for node in nodes & registry.failed)
+        if change:
+            changes_s.append(change * max(0.0, run.now - max(command.t, begin_s)))
     return fsum(changes_s)

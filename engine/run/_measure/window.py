@@ -90,7 +90,13 @@ class Window:
     @cached_property
     def radio_budget(self) -> RadioBudget:
         """Each node's share of time spent sending, and its projected battery life."""
-        return RadioBudget(self._radio, self.radio_use)
+        return RadioBudget(self._radio, self.radio_use, self.seconds)
+
+    @cached_property
+    def presence(self) -> list[float]:
+        """The share of the window in which each node was switched on. In an empty window, all nodes count fully."""
+        # Rounding makes the share exactly 0 or 1 although the first reading is taken an instant early.
+        return [round(on_s / self.seconds, 9) if self.seconds else 1.0 for on_s in self._meter["on_s"]]
 
 
 def warmup_reading(run: RunState) -> Reading | None:

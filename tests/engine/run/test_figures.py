@@ -142,7 +142,8 @@ def test_the_time_of_subscriptions_leaves_out_the_requests_to_nodes_that_a_selec
         {"t": 2, "do": "fail-node", "nodes": 12},
         {"t": 3, "do": "subscribe", "node": "7", "channel": "c"},
         {"t": 4, "do": "unsubscribe", "node": "3", "channel": "c"},
+        {"t": 4.5, "do": "restore-node", "nodes": 12},
     ]
     run = Run(load_scenario(document("flooding") | {"events": events}))
     run.advance(6)
-    assert subscription_seconds(run) == subscription_seconds(Run.resume(run.snapshot())) == 5
+    assert subscription_seconds(run) == subscription_seconds(Run.resume(run.snapshot())) == 1 + 1.5
