@@ -25,7 +25,7 @@ _NEW_FIELDS = {
     "ReportedCounts": _NEW_COUNTS,
     "ReportedFault": (*_NEW_COUNTS, "kind", "joined", "relapsed_s"),
     "ReportedStabilisation": ("left_out",),
-    "Figures": ("metrics",),
+    "Figures": ("metrics", "standing", "settled"),
     "HealingFigures": ("named",),
     "Report": ("overflows", "delay_s", "ignored_requests", "radio_budget"),
 }

@@ -5,6 +5,8 @@ from typing import Annotated, Any, NotRequired
 from pydantic import Field
 from typing_extensions import TypedDict
 
+from engine.run._measure.reach import Standing
+
 
 class HealingFigures(TypedDict):
     """What followed power-on, or a fault."""
@@ -48,6 +50,16 @@ class OwnMetricFigure(TypedDict):
     value: Annotated[float | None, Field(description="null for a mean without observations")]
 
 
+class SettledDeliveries(TypedDict):
+    """The publications that a compared run's reach covers, and their metrics of these names."""
+
+    publications: int
+    expected: int
+    delivered: int
+    subscribed: int
+    received: int
+
+
 class Figures(TypedDict):
     """The metrics by which a run is compared with others. Messages are counted at every hop."""
 
@@ -81,6 +93,13 @@ class Figures(TypedDict):
     delivered: Annotated[int, Field(description="how many of these receivers got their publication")]
     awaited: Annotated[
         int, Field(default=0, description="for how many of these receivers a copy is on its way or kept")
+    ]
+    standing: Annotated[
+        Standing, Field(description="whether the run may win against the runs at the same simulated time")
+    ]
+    settled: Annotated[
+        SettledDeliveries,
+        Field(description="leaves out the latest publications while a subscriber in some run waits for them"),
     ]
     metrics: Annotated[
         dict[str, float | None],

@@ -1,6 +1,5 @@
 """Selects the metrics by which runs on the same network are compared side by side, at any simulated time."""
 
-from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from math import inf
 from typing import Any
@@ -10,9 +9,11 @@ from engine.documents.field_types import Part
 from engine.run._measure.books import books_of
 from engine.run._measure.columns import measure, with_ratios
 from engine.run._measure.delivery_states import DeliveryState, awaited, is_at_rest, states
-from engine.run._measure.figure_types import Figures, HealingFigures, OwnMetricFigure
+from engine.run._measure.figure_types import Figures, HealingFigures, OwnMetricFigure, SettledDeliveries
+from engine.run._measure.live_reach import live_standings
 from engine.run._measure.metrics import Results
 from engine.run._measure.outlook import outlook
+from engine.run._measure.reach import Standing
 from engine.run._measure.subscription_time import subscription_seconds as subscription_seconds
 from engine.run._measure.window import after_warmup
 from engine.run._records.deliveries import Publication, tally
@@ -38,15 +39,21 @@ def compared_figures(runs: Sequence[RunState]) -> list[Figures]:
     """Return the comparison metrics of each run.
 
     The counts of deliveries cover all publications after the warm-up. Costs, delays and duplicates cover only the
-    publications that are final in all runs that are at the same simulated time. Recoveries ignore the warm-up.
+    publications that are final in all runs that are at the same simulated time. These runs are also each other's rivals
+    in `standing`. Recoveries ignore the warm-up.
     """
-    pending = defaultdict[float, set[tuple[float, int]]](set)
-    for run in runs:
-        pending[run.now].update((p.t, p.node) for p in run.publications if not is_at_rest(run, p))
-    return [_figures(run, pending[run.now]) for run in runs]
+    found: dict[RunState, Figures] = {}
+    for now in {run.now for run in runs}:
+        rivals = [run for run in runs if run.now == now]
+        pending = {(p.t, p.node) for run in rivals for p in run.publications if not is_at_rest(run, p)}
+        for run, (standing, settled) in zip(rivals, live_standings(rivals), strict=True):
+            found[run] = _figures(run, pending, standing, settled)
+    return [found[run] for run in runs]
 
 
-def _figures(run: RunState, pending: set[tuple[float, int]]) -> Figures:
+def _figures(
+    run: RunState, pending: set[tuple[float, int]], standing: Standing, settled: SettledDeliveries
+) -> Figures:
     """Return the comparison metrics of one run.
 
     `pending` identifies the publications that are not final by (time, publisher), because their numbers may differ
@@ -70,6 +77,8 @@ def _figures(run: RunState, pending: set[tuple[float, int]]) -> Figures:
         "expected": totals["expected"],
         "delivered": totals["delivered"],
         "awaited": sum(len(awaited(run, p)) for p in unfinished),
+        "standing": standing,
+        "settled": settled,
         "metrics": {name: values[name] for name in _SHOWN},
         # These fields repeat metrics, some under an older name.
         "messages_per_publication": values["transmissions_per_publication"],

@@ -555,6 +555,10 @@ export interface Figures {
   delivered: number;
   /** for how many of these receivers a copy is on its way or kept */
   awaited: number;
+  /** whether the run may win against the runs at the same simulated time */
+  standing: Standing;
+  /** leaves out the latest publications while a subscriber in some run waits for them */
+  settled: SettledDeliveries;
   /** the rows of the comparison's table, by the names that the metrics have in a sweep */
   metrics: Record<string, number | null>;
   /** the cost, delays and duplicates of the publications that are final in this run; only while none of them is final in all compared runs */
@@ -1957,6 +1961,15 @@ export interface SessionInfo {
   playing: boolean;
   /** whether the session is stored on disk; a visit loads it again */
   parked: boolean;
+}
+
+/** The publications that a compared run's reach covers, and their metrics of these names. */
+export interface SettledDeliveries {
+  publications: number;
+  expected: number;
+  delivered: number;
+  subscribed: number;
+  received: number;
 }
 
 /** The run so far as a share link. */

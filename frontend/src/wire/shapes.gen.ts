@@ -102,7 +102,7 @@ export const SHAPES = {
 
   FieldValue: {"name": "string", "value": "string"},
 
-  Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "metrics": {"map": {"any": ["number", "null"]}}, "preliminary": {"any": ["undefined", {"any": [{"map": {"any": ["number", "null"]}}, "null"]}]}, "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "delay_p95_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "own_metrics": {"any": ["undefined", {"any": [{"map": "OwnMetricFigure"}, "null"]}]}, "healings": {"list": "HealingFigures"}},
+  Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "standing": "Standing", "settled": "SettledDeliveries", "metrics": {"map": {"any": ["number", "null"]}}, "preliminary": {"any": ["undefined", {"any": [{"map": {"any": ["number", "null"]}}, "null"]}]}, "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "delay_p95_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "own_metrics": {"any": ["undefined", {"any": [{"map": "OwnMetricFigure"}, "null"]}]}, "healings": {"list": "HealingFigures"}},
 
   FileCandidate: {"format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "size": "string", "read_as": "string", "sample": "string"},
 
@@ -317,6 +317,8 @@ export const SHAPES = {
   SendLine: {"t": "number", "node": "number", "kind": {"is": ["send"]}, "message": "string", "to": "number", "over": "string", "fields": {"map": "unknown"}},
 
   SessionInfo: {"id": "string", "name": "string", "protocol": "string", "nodes": "number", "t": "number", "digest": "string", "viewers": "number", "playing": "boolean", "parked": "boolean"},
+
+  SettledDeliveries: {"publications": "number", "expected": "number", "delivered": "number", "subscribed": "number", "received": "number"},
 
   SharedLink: {"fragment": "string", "length": "number", "url_path": "string", "digest": "string", "end_s": "number", "engine": "string", "short": "boolean"},
 

@@ -1,0 +1,48 @@
+"""Determines the reach of runs that are still going on, for the rule in `engine.run._measure.reach`.
+
+Under traffic, some deliveries are always on their way. Counting them as missed would make stars flicker, and counting them
+as received would reward a protocol that never delivers them. The reach therefore covers only the *settled* publications,
+which are those before the first recent publication that a subscriber in any of the runs still waits for. The cut is a time,
+because a choice by outcome would favour whichever outcome is known sooner.
+"""
+
+from collections.abc import Sequence
+from math import inf
+
+from engine.run._measure.delivery_states import pending
+from engine.run._measure.figure_types import SettledDeliveries
+from engine.run._measure.reach import Reach, Standing, standings
+from engine.run._records.deliveries import _made_between, tally
+from engine.run.state import RunState
+
+PATIENCE_S = 30.0
+"""A publication is recent for this long (longer on LoRa). After that, only the deliveries that have arrived count."""
+
+
+def live_standings(runs: Sequence[RunState]) -> list[tuple[Standing, SettledDeliveries]]:
+    """Return the standing of each of these runs at the same simulated time, and the deliveries that it is based on."""
+    until_s = min(map(_unsettled_from_s, runs))
+    reaches, counts = zip(*(_reach(run, until_s) for run in runs), strict=True)
+    return list(zip(standings(reaches), counts, strict=True))
+
+
+def _unsettled_from_s(run: RunState) -> float:
+    """Return the time of the first recent publication that is on its way or kept for a subscriber, or infinity."""
+    recent = _made_between(run.publications, max(run.scenario.warmup_s, run.now - run._scaled(PATIENCE_S)))
+    return next((p.t for p in recent if pending(run, p)), inf)
+
+
+def _reach(run: RunState, until_s: float) -> tuple[Reach, SettledDeliveries]:
+    """Return the reach and the deliveries of the publications between the warm-up and `until_s`."""
+    total, settled = (
+        tally(_made_between(run.publications, run.scenario.warmup_s, t)) for t in (inf, until_s)
+    )
+    share = Reach.of(settled["received"], settled["subscribed"], settled["expected"]).share
+    # Who subscribes and who is reachable is known as soon as a publication is made.
+    return Reach.of(0, total["subscribed"], total["expected"])._replace(share=share), {
+        "publications": settled["publications"],
+        "expected": settled["expected"],
+        "delivered": settled["delivered"],
+        "subscribed": settled["subscribed"],
+        "received": settled["received"],
+    }
