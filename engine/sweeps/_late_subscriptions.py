@@ -6,8 +6,6 @@ is built and no random number is drawn, so the answer is yes wherever it depends
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import product
-from math import prod
 from operator import attrgetter
 
 from engine.commands.command import Command
@@ -15,58 +13,46 @@ from engine.commands.fail_link import FailLink, RestoreLink
 from engine.commands.fail_node import FailNode, RestoreNode
 from engine.commands.leave import Leave
 from engine.commands.partition import Partition, RestoreAll
-from engine.commands.registry import AnyCommand
 from engine.commands.reschedule import Reschedule
 from engine.commands.storm import Storm
 from engine.commands.subscribe import Subscribe, Unsubscribe
-from engine.core.errors import ScenarioError
-from engine.documents.field_types import Part
-from engine.documents.validation import load_part
-from engine.scenario.workload import Workload
+from engine.sweeps._timelines import Timeline, timelines
 from engine.sweeps.grid import Sweep
 
-MAX_TIMELINES = 1_000
-"""The largest number of timelines that are examined. A sweep with more timelines counts as affected."""
 _CHANGES_TIMELINE = re.compile(
     r"duration_s|events(\.\d+(\.(t|do|node|link|duration_s|churn_per_s))?)?|workload(\.(subscribe_s|end_s|churn_per_s))?"
 )
 
 
-class _Timeline(Part):
-    """The fields of a scenario that determine the times of its commands."""
+def _subscribes_late(timeline: Timeline) -> bool:
+    """Return whether a subscription can change, or a command can be without effect, after the last certain fault."""
+    commands = [
+        event
+        for event in timeline.events
+        if event.t <= timeline.duration_s and event.disturbs and not event.service
+    ]
+    commands.sort(key=attrgetter("t"))
+    idle = set(_without_effect(commands))
+    # `leave` does nothing if its nodes are off. The faults that commands generate are not certain either.
+    faults_s = (c.t for k, c in enumerate(commands) if k not in idle and not isinstance(c, Leave))
+    last_fault_s = max(faults_s, default=0.0)
+    return any(commands[k].t > last_fault_s for k in idle) or any(
+        first_s <= timeline.duration_s and min(last_s, timeline.duration_s) > last_fault_s
+        for first_s, last_s in _changes(timeline)
+    )
 
-    duration_s: float
-    events: tuple[AnyCommand, ...] = ()
-    workload: Workload | None = None
 
-    def subscribes_late(self) -> bool:
-        """Return whether a subscription can change, or a command can be without effect, after the last certain fault."""
-        commands = [
-            event
-            for event in self.events
-            if event.t <= self.duration_s and event.disturbs and not event.service
-        ]
-        commands.sort(key=attrgetter("t"))
-        idle = set(_without_effect(commands))
-        # `leave` does nothing if its nodes are off. The faults that commands generate are not certain either.
-        faults_s = (c.t for k, c in enumerate(commands) if k not in idle and not isinstance(c, Leave))
-        last_fault_s = max(faults_s, default=0.0)
-        return any(commands[k].t > last_fault_s for k in idle) or any(
-            first_s <= self.duration_s and min(last_s, self.duration_s) > last_fault_s
-            for first_s, last_s in self._changes()
-        )
-
-    def _changes(self) -> Iterator[tuple[float, float]]:
-        """Yield the beginning and the end of each period in which subscriptions can change, in seconds."""
-        for event in self.events:
-            if isinstance(event, Subscribe | Unsubscribe):
-                yield event.t, event.t
-            elif isinstance(event, Storm) and event.churn_per_s:
-                yield event.t, event.t + event.duration_s
-        if (workload := self.workload) is not None:
-            yield workload.subscribe_s, workload.subscribe_s
-            if workload.churn_per_s:
-                yield workload.subscribe_s, self.duration_s if workload.end_s is None else workload.end_s
+def _changes(timeline: Timeline) -> Iterator[tuple[float, float]]:
+    """Yield the beginning and the end of each period in which subscriptions can change, in seconds."""
+    for event in timeline.events:
+        if isinstance(event, Subscribe | Unsubscribe):
+            yield event.t, event.t
+        elif isinstance(event, Storm) and event.churn_per_s:
+            yield event.t, event.t + event.duration_s
+    if (workload := timeline.workload) is not None:
+        yield workload.subscribe_s, workload.subscribe_s
+        if workload.churn_per_s:
+            yield workload.subscribe_s, timeline.duration_s if workload.end_s is None else workload.end_s
 
 
 def _without_effect(commands: Sequence[Command]) -> Iterator[int]:
@@ -89,18 +75,4 @@ def _without_effect(commands: Sequence[Command]) -> Iterator[int]:
 
 def may_subscribe_late(sweep: Sweep) -> bool:
     """Return whether some run can subscribe or unsubscribe later than its last fault, or than time 0 without a fault."""
-    sizes = [
-        axis.size if any(_CHANGES_TIMELINE.fullmatch(c.path) for c in axis.columns) else 1
-        for axis in sweep.axes
-    ]
-    if prod(sizes) > MAX_TIMELINES:
-        return True
-    for digits in product(*map(range, sizes)):
-        try:
-            document = sweep.document(sweep.point_of(digits) * sweep.repetitions)
-            fields = {name: x for name, x in document.items() if name in _Timeline.model_fields}
-            if load_part(_Timeline, fields, "base").subscribes_late():
-                return True
-        except ScenarioError:  # the timeline may be valid with other values of the remaining axes
-            return True
-    return False
+    return any(x is None or _subscribes_late(x) for x in timelines(sweep, _CHANGES_TIMELINE))

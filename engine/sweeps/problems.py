@@ -8,7 +8,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, fields
 from typing import Any
 
+from engine.core.errors import ScenarioError
 from engine.run._measure.metrics import METRICS
+from engine.sweeps._absent_nodes import affected_by_absent_nodes
 from engine.sweeps._late_subscriptions import may_subscribe_late
 from engine.sweeps._warnings import Affected, in_rows, merged
 from engine.sweeps.grid import Sweep
@@ -37,6 +39,14 @@ _BY_MESSAGE_TYPE = (
     "Ringcast 2.3.0 and earlier counted a frame as publication traffic if its message type can carry a publication, "
     "even if it had none, as in a plug-in with one message type for data and control. The overhead can be too low."
 )
+_OF_LOWER_LAYERS = (
+    "If a protocol's top layer has no judge, Ringcast 2.4.0 and earlier ended its recovery with that of the lower layers, "
+    "or with the run. Such a protocol can seem to heal fast although it never recovers."
+)
+_WITH_ABSENT_NODES = (
+    "Ringcast 2.4.0 and earlier counted nodes that were off, removed or not yet added in averages, and let a node that was "
+    "on only briefly set the highest share of air time and the shortest battery life."
+)
 _EMPTY_FRAMES = re.compile('"(token-ring|corrupt-messages|inject)"')
 """Finds the built-in protocol and the commands in a document that can send such a frame without a publication."""
 
@@ -58,6 +68,9 @@ def format_warning(folder_format: int, metrics: Iterable[str], sweep: Sweep | No
             flaws.append(
                 ("the control overhead", _BY_MESSAGE_TYPE, _in_families(metrics, "bytes_for", "upkeep"))
             )
+    if folder_format <= 5 and sweep is not None:
+        flaws.append(("the end of a recovery", _OF_LOWER_LAYERS, _without_judge(sweep, metrics)))
+        flaws.append(("the metrics per node", _WITH_ABSENT_NODES, affected_by_absent_nodes(sweep, metrics)))
     messages = [
         f"This sweep uses an old definition of {subject}. {flaw} "
         f"Run the sweep again before you quote or compare these metrics: {', '.join(affected)}."
@@ -65,6 +78,18 @@ def format_warning(folder_format: int, metrics: Iterable[str], sweep: Sweep | No
         if affected
     ]
     return " ".join(messages) or None
+
+
+def _without_judge(sweep: Sweep, metrics: Sequence[str]) -> list[str]:
+    """Return those of the metrics that have values although a protocol is not wholly judged, or is an unknown plug-in."""
+    names = _in_families(metrics, "healed_s", "delivery_while_healing")
+    try:
+        sweep.check_plugins()
+        unjudged = [spec for spec in sweep.protocols if not spec.is_wholly_judged]
+    except ScenarioError:
+        return names
+    # A protocol without any judge never had a `healed_s`.
+    return [name for name in names if any(spec.judged or name != "healed_s" for spec in unjudged)]
 
 
 def _in_families(metrics: Iterable[str], *families: str) -> list[str]:

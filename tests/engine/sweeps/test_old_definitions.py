@@ -1,8 +1,9 @@
-"""Tests which sweeps of folder formats 1 to 4 warn about their healing times and their control overhead."""
+"""Tests which sweeps of older folder formats warn about which of their metrics."""
 
 import csv
 import io
 import json
+from dataclasses import replace
 
 import pyarrow as pa
 import pyarrow.parquet as pq
@@ -10,10 +11,16 @@ import pytest
 
 from backend.jobs import folders, results
 from engine import ENGINE_VERSION
+from engine.core.origin import Origin
+from engine.protocols.flooding import FLOODING
+from engine.protocols.psvr import PSVR
+from engine.registry import PROTOCOLS
 from engine.sweeps import Folder, Plan, load_sweep
+from engine.sweeps.folder import FORMAT
 from engine.sweeps.problems import format_warning
 from engine.sweeps.rows import row_columns
 from ringcast import read_sweep
+from tests.engine.run.test_wholly_judged import UNDECLARED
 
 BASE = {"version": 1, "topology": {"kind": "line", "n": 3}, "protocol": {"name": "psvr"}, "duration_s": 100}
 METRICS = ["healed_s", "stabilised_s.tree", "stabilised_rounds.tree", "legitimate_s.tree", "bytes_for.upkeep"]
@@ -21,7 +28,7 @@ METRICS = ["healed_s", "stabilised_s.tree", "stabilised_rounds.tree", "legitimat
 
 def at(t, do="subscribe"):
     return {"t": t, "do": do, "node": "1"} | (
-        {"channel": "a"} if do not in ("fail-node", "restore-node", "leave") else {}
+        {"channel": "a"} if do not in ("fail-node", "restore-node", "remove-node", "leave") else {}
     )
 
 
@@ -87,8 +94,72 @@ def test_an_old_sweep_warns_only_if_a_subscription_can_change_after_its_last_fau
 def test_old_sweeps_that_may_have_frames_without_a_publication_warn_about_their_control_overhead():
     for sweep in (stored({}, plugins={"mine": "0"}), stored({"protocol": {"name": "token-ring"}})):
         for number in range(1, 5):
-            assert format_warning(number, METRICS, sweep).endswith("metrics: bytes_for.upkeep.")
-        assert format_warning(5, METRICS, sweep) is None
+            assert format_warning(number, METRICS[1:], sweep).endswith("metrics: bytes_for.upkeep.")
+        assert format_warning(5, METRICS[1:], sweep) is None
+
+
+def named_in_format_5(metrics, sweep):
+    """Return the metrics that the warning about a sweep of format 5 names. The present format never warns."""
+    assert format_warning(FORMAT, metrics, sweep) is None
+    warning = format_warning(5, metrics, sweep)
+    return warning.rpartition("metrics: ")[2][:-1].split(", ") if warning else []
+
+
+def test_an_old_sweep_warns_about_the_healing_of_a_protocol_that_is_not_wholly_judged_or_unknown():
+    both = ["healed_s", "delivery_while_healing"]
+
+    def named(name, **more):
+        axis = {"path": "protocol.name", "values": ["psvr", name]}
+        return named_in_format_5([*both, "stabilised_s.neighbourhood"], stored({}, axis, **more))
+
+    assert named("flooding") == named("mft") == []
+    assert named("aodv") == ["delivery_while_healing"]
+    assert named("mine", plugins={"mine": "0"}) == both
+    for spec, expected in ((PSVR, []), (replace(FLOODING, layers=UNDECLARED), both)):
+        PROTOCOLS["mine"] = replace(spec, name="mine", origin=Origin("mine.py", 1, "0"))
+        assert named("mine", plugins={"mine": "0"}) == expected
+        assert named("mine", plugins={"mine": "changed"}) == both
+
+
+TIME, STATE, EXTREME, SUBSCRIPTION = PER_NODE = [
+    "upkeep.structure",
+    "memory.structure",
+    "least_battery_days",
+    "transmissions_per_subscription",
+]
+ANY_ROUTER = {"t": 20, "do": "fail-node", "nodes": {"role": "router", "count": 1}}
+
+
+def join(t):
+    return {"t": t, "do": "add-node", "id": "new", "x": 0, "y": 0, "links": ["0"]}
+
+
+@pytest.mark.parametrize(
+    ("base", "expected"),
+    [
+        ({"events": [at(0), at(101, "fail-node"), storm(5, link_flaps_per_s=1)]}, []),
+        ({"events": [FAULT, at(30, "restore-node")], "warmup_s": 30}, []),
+        ({"events": [join(5)], "warmup_s": 10}, []),
+        ({"events": [FAULT]}, [TIME, STATE]),
+        ({"events": [FAULT], "workload": {"subscribers": ["0"]}}, [TIME, STATE]),
+        ({"events": [FAULT], "workload": {}}, [TIME, STATE, SUBSCRIPTION]),
+        ({"events": [at(0), at(20, "leave")]}, [TIME, STATE]),
+        ({"events": [at(0), at(20, "remove-node")], "warmup_s": 30}, [TIME, STATE, SUBSCRIPTION]),
+        ({"events": [FAULT], "warmup_s": 18}, [TIME, STATE, EXTREME]),
+        ({"events": [at(0, "fail-node"), at(98, "restore-node")]}, [TIME, EXTREME]),
+        ({"events": [join(95)]}, [TIME, EXTREME]),
+        ({"events": [ANY_ROUTER, {"t": 30, "do": "restore-node", "nodes": "*"}]}, [TIME, SUBSCRIPTION]),
+        ({"events": [storm(20, crashes_per_s=1)]}, [TIME, SUBSCRIPTION]),
+        ({"events": [storm(0, leaves_per_s=1)]}, PER_NODE),
+    ],
+)
+def test_an_old_sweep_names_the_metrics_that_absent_nodes_may_have_changed(base, expected):
+    assert named_in_format_5([*PER_NODE, "sent_by.most"], stored(base)) == expected
+
+
+def test_an_axis_can_make_a_node_absent():
+    sweep = stored({"events": [FAULT]}, {"path": "events.0.t", "values": [200, 2]})
+    assert named_in_format_5(PER_NODE, sweep) == [TIME, STATE, EXTREME]
 
 
 @pytest.mark.slow
