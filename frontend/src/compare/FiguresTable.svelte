@@ -10,8 +10,8 @@
   import { withoutBreaks } from '../sweep/measures'
   import { sweepPage } from '../state/sweepPage.svelte'
   import { api } from '../wire/api'
-  import { findingOf, inWords, notesOf, rowsOf, totalsOf, worthFrom } from './figures'
-  import type { ComparedFigures } from './figures'
+  import { rowsOf, type ComparedFigures } from './figures'
+  import { findingOf, inWords, marksOf, notesOf, totalsOf, worthFrom } from './findings'
   import { questionOf } from './question'
 
   let { runs }: { runs: readonly ComparedFigures[] } = $props()
@@ -28,7 +28,6 @@
   const worth = $derived(worthFrom(runs))
   const warmup = $derived(runs[0]?.figures.warmup_s ?? 0)
   const warmingUp = $derived(warmup > 0 && runs.every(({ figures }) => figures.t <= warmup))
-  const biased = $derived(rows.some(({ cells }) => cells.some((cell) => cell.biased)))
   const pending = $derived(
     rows.some(({ cells }) => cells.some(({ state, value }) => state === 'pending' && value !== null)),
   )
@@ -45,7 +44,7 @@
 
 <section class="figures" data-testid="figures" aria-label="Metrics">
   {#if finding}<h2>{withoutBreaks(finding)}</h2>{/if}
-  {#if totals}<p class="worth">{totals}</p>{/if}
+  {#if totals}<p class="worth">{withoutBreaks(totals)}</p>{/if}
   {#if warmup}
     <p class="help" data-testid="warmup">
       {#if warmingUp}The warm-up lasts until {secondsText(warmup)}. Deliveries and costs count from then on.
@@ -64,12 +63,12 @@
         {#each rows as { key, label, help, cells } (key)}
           <tr>
             <th scope="row" title={help}>{label}</th>
-            {#each cells as { text, best, state, biased: flattered }, i (i)}
+            {#each cells as { text, best, state, starred }, i (i)}
               <td
                 class={{ best, pending: state === 'pending' }}
                 title={state === 'final' ? null : capitalise(state)}
               >
-                {#if best}<b>{text}</b>{:else}{text}{/if}{#if flattered}<span aria-hidden="true">*</span>{/if}
+                {#if best}<b>{text}</b>{:else}{text}{/if}{#if starred}*{/if}
               </td>
             {/each}
           </tr>
@@ -77,14 +76,12 @@
       </tbody>
     </table>
   </div>
-  {#if biased}
-    <p class="help">* Not comparable: this run misses more than a tenth of the subscribers.</p>
-  {/if}
+  {#each marksOf(runs, rows) as note, i (i)}<p class="help">{withoutBreaks(note)}</p>{/each}
   {#if pending}<p class="help"><i>In italics:</i> not final yet.</p>{/if}
   {#each notesOf(runs) as note, i (i)}<p class="help">{note}</p>{/each}
   {#if worth}
     {const [text, rate] = $derived(inWords(worth))}
-    <p class="worth">{text}<b>{rate}</b>.</p>
+    <p class="worth">{text}<b>{rate}</b>{withoutBreaks(worth.but)}.</p>
   {/if}
   {#if !run.edited}
     <button

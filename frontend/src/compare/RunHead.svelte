@@ -11,6 +11,7 @@
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import { comparable } from './known'
   import { newsOf } from './news'
   import { shownNumber, shownPublication } from './shownPublication'
 
@@ -40,7 +41,8 @@
   const sameParts = $derived(
     comparison.runs.every((one) => one.summary?.parts.length === of.summary?.parts.length),
   )
-  const news = $derived(newsOf(of.headline, publication, roomy, sameParts))
+  const deliveries = $derived(publication && comparable(publication, comparison.runs.map(shownPublication)))
+  const news = $derived(newsOf(of.headline, deliveries, roomy, sameParts))
 
   function askWhy(): void {
     comparison.inspect(of)

@@ -34,6 +34,13 @@ describe('the first difference', () => {
     )
   })
 
+  test('does not say "1 of 1" of a run that has cut off the other subscribers', () => {
+    const cutOff = { ...observed('B', [9, 0]), publications: { t: [5], expected: [1], reached: [1] } }
+    expect(firstDifference([observed('A', [9, 0], [14]), cutOff])?.text).toBe(
+      'The publication at 0:05 reached 14 subscribers with A and 1 subscriber with B.',
+    )
+  })
+
   test('is the first time at which only one run has healed from a fault', () => {
     const runs = [observed('A', [9, 0, 0, 5, 5, 5, 0]), observed('B', [9, 0, 0, 2, 0, 0, 0])]
     expect(firstDifference(runs)).toEqual({

@@ -66,9 +66,10 @@ function inDeliveries(runs: readonly Observed[]): Difference | null {
     const reached = runs.map(({ publications }) => publications.reached[i] ?? 0)
     if (new Set(reached).size === 1) continue
     const t = runs[0]?.publications.t[i] ?? 0
-    const who = runs.map(
-      ({ title, publications }, k) => `${reached[k]} of ${publications.expected[i]} with ${title}`,
-    )
+    // If the runs differ in who was reachable, "1 of 1" would hide the subscribers that were cut off.
+    const [expected, ...others] = new Set(runs.map(({ publications }) => publications.expected[i]))
+    const counted = (n = 0): string => (others.length ? plural(n, 'subscriber') : `${n} of ${expected}`)
+    const who = runs.map(({ title }, k) => `${counted(reached[k])} with ${title}`)
     const early = runs.some((run) => phases(run).findLast((phase) => phase.t <= t)?.is === 'spreading')
     const note = early ? ' A change of subscriptions was still spreading.' : ''
     return { t, text: `The publication at ${momentText(t)} reached ${andList(who)}.${note}` }

@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest'
 import { measureOf } from '../sweep/measures'
-import type { Figures, Protocol } from '../wire/messages.gen'
-import { findingOf, inWords, notesOf, rowsOf, totalsOf, worthFrom } from './figures'
-import type { ComparedFigures } from './figures'
+import type { Figures, Protocol, Standing } from '../wire/messages.gen'
+import { rowsOf, type ComparedFigures } from './figures'
+import { findingOf, inWords, marksOf, notesOf, totalsOf, worthFrom } from './findings'
 import { questionOf } from './question'
 
 /** As measured on the Leipzig mesh, with a router that fails at 80 s. */
@@ -21,6 +21,22 @@ const METRICS = {
   air_time_s: 236.8,
   energy_j: 58.2,
 }
+
+/** Returns the deliveries and the standing of a run that has made so many of 140 deliveries, and its best rival `best`. */
+function reaching(delivered: number, best = 140): Pick<Figures, 'delivered' | 'settled' | 'standing'> {
+  const standing: Standing = {
+    reach: delivered / 140,
+    best_reach: best / 140,
+    deliveries: 140,
+    most_deliveries: 140,
+    is_starred: delivered < 0.9 * best,
+    caveats: delivered < best ? ['behind'] : delivered < 126 ? ['low'] : [],
+    reachability: 'complete',
+  }
+  const settled = { publications: 10, expected: 140, delivered, subscribed: 140, received: delivered }
+  return { delivered, settled, standing }
+}
+
 const FIGURES = {
   t: 110,
   protocol: { name: 'psvr', params: {} },
@@ -29,7 +45,7 @@ const FIGURES = {
   pending: 0,
   kept: 0,
   expected: 140,
-  delivered: 140,
+  ...reaching(140),
   awaited: 0,
   metrics: METRICS,
   healings: [
@@ -93,7 +109,7 @@ const flooding: ComparedFigures = {
 const row = (runs: ComparedFigures[], key: string): string[] =>
   rowsOf(runs, (id) => id.toUpperCase())
     .find((r) => r.key === key)
-    ?.cells.map(({ text, best, biased }) => `${text}${best ? ' best' : ''}${biased ? ' biased' : ''}`) ?? []
+    ?.cells.map(({ text, best, starred }) => `${text}${best ? ' best' : ''}${starred ? '*' : ''}`) ?? []
 
 describe('the comparison table', () => {
   test('marks the best value of each row, and none where all are equal', () => {
@@ -128,14 +144,42 @@ describe('the comparison table', () => {
   test('does not mark a low cost as best if the run misses many subscribers', () => {
     const lazy = {
       title: 'Lazy',
-      figures: { ...having({ transmissions_per_publication: 5 }), delivered: 70 },
+      figures: { ...having({ transmissions_per_publication: 5, bytes: 9 }), ...reaching(70) },
     }
-    expect(row([psvr, flooding, lazy], 'transmissions_per_publication')).toEqual([
-      '38 best',
-      '209',
-      '5 biased',
+    expect(row([psvr, flooding, lazy], 'transmissions_per_publication')).toEqual(['38 best', '209', '5*'])
+    expect(findingOf([psvr, lazy])).toBe('PSVR reaches the most subscribers: 100 % of all, against 50 %.')
+    // A starred run can lose, but a run is not the best if it has beaten nobody.
+    expect(row([psvr, lazy], 'transmissions_per_publication')).toEqual(['38', '5*'])
+    expect(row([flooding, lazy], 'upkeep_per_s')).toEqual(['209 best', '1,801*'])
+    const runs = [psvr, flooding, lazy]
+    expect(totalsOf(runs)).toMatch(
+      /^Among the runs without a star, and including .*, Flooding has sent the fewest/,
+    )
+    expect(marksOf(runs, rowsOf(runs))).toEqual([
+      expect.stringMatching(/^\* Lazy .* cannot win. It reaches 50 % of all subscribers, against 100 %.$/),
+      'A value in bold is the best of the values without a star.',
     ])
-    expect(findingOf([psvr, lazy])).toBe('PSVR reaches the most subscribers.')
+  })
+
+  test('stars the overhead and the healing too', () => {
+    const runs = [psvr, { title: 'Lazy', figures: { ...flooding.figures, ...reaching(70) } }]
+    expect(row(runs, 'upkeep_per_s')).toEqual(['1,801', '209*'])
+    expect(row(runs, 'healed 80')).toEqual(['27 s', '3.5 s*'])
+    expect(row(runs, 'meanwhile 80')).toEqual(['12 of 14', '14 of 14*'])
+  })
+
+  test('ranks runs with an equal reach, however low it is, and gives the reach in every sentence', () => {
+    const runs = [psvr, flooding].map((run) => ({ ...run, figures: { ...run.figures, ...reaching(70, 70) } }))
+    const only = 'reaches only 50 % of all subscribers'
+    expect(row(runs, 'transmissions_per_publication')).toEqual(['38 best', '209'])
+    expect(findingOf(runs)).toBe(
+      `Both reach about equally many subscribers. PSVR sends a fifth as much per publication, but ${only}.`,
+    )
+    expect(totalsOf(runs)).toContain(`in all and at the busiest node, but ${only}.`)
+    expect(worthFrom(runs)?.but).toBe(`, but each ${only}`)
+    expect(marksOf(runs, rowsOf(runs))).toEqual(
+      runs.map((run) => `${run.title} has values in bold, but ${only}.`),
+    )
   })
 
   test('marks the fastest healing even if another run does not promise to heal', () => {
@@ -193,26 +237,28 @@ describe('the conclusion below the table', () => {
     expect(against({})).toBe(`${fewest}, in all and at the busiest node.`)
     expect(against({ most_bytes: 900 })).toBe(`${fewest}, but PSVR puts the least load on its busiest node.`)
     expect(against({ most_bytes: 4_101 })).toBe(`${fewest}.`)
-    for (const change of [{ delivered: 70 }, { pending: 1, kept: 1 }, { t: 50 }])
-      expect(against({ bytes: 1 }, change)).toBe('')
+    expect(against({ most_bytes: 900 }, reaching(133))).toBe(
+      `${fewest}, and PSVR puts the least load on its busiest node, but PSVR reaches 95 % of all subscribers, against 100 %.`,
+    )
+    for (const change of [reaching(70), { pending: 1, kept: 1 }, { t: 50 }])
+      expect(against({ bytes: 1, most_bytes: 1 }, change)).toBe('')
   })
 
   test('names all runs that tie for the best delivery ratio', () => {
-    const reaching = (title: string, delivered: number) => ({
+    const runs = Object.entries({ PSVR: 105, Shen: 105, Lossy: 70 }).map(([title, delivered]) => ({
       title,
-      figures: { ...FIGURES, expected: 4, delivered },
-    })
-    const runs = [reaching('PSVR', 3), reaching('Shen', 3), reaching('Lossy', 2)]
-    expect(findingOf(runs)).toBe('PSVR and Shen reach the most subscribers.')
+      figures: { ...FIGURES, ...reaching(delivered, 105) },
+    }))
+    expect(findingOf(runs)).toBe('PSVR and Shen reach the most subscribers: 75 % of all, against 50 %.')
     expect(row(runs, 'delivery_ratio')).toEqual(['75 % best', '75 % best', '50 %'])
   })
 
-  test('ignores metrics that are biased, pending, or from another moment', () => {
+  test('ignores metrics that are starred, pending, or from another moment', () => {
     const changed = (change: object): ComparedFigures[] => [
       { title: 'PSVR', figures: { ...FIGURES, ...change } },
       flooding,
     ]
-    for (const change of [{ delivered: 70 }, { pending: 1, kept: 1 }, { t: 50 }]) {
+    for (const change of [reaching(70), { pending: 1, kept: 1 }, { t: 50 }]) {
       expect(worthFrom(changed(change))).toBeNull()
       expect(row(changed(change), 'transmissions_per_publication').join()).not.toContain('best')
     }
@@ -220,7 +266,8 @@ describe('the conclusion below the table', () => {
       findingOf(changed({ delivered: 139, awaited: 1, kept: 1 })),
       findingOf(changed({ t: 50 })),
     ]).toEqual(['', ''])
-    expect(findingOf(changed({ delivered: 100, awaited: 40 }))).toBe('')
+    const standing = { ...FIGURES.standing, reach: null, caveats: ['unknown'] }
+    expect(findingOf(changed({ delivered: 100, awaited: 40, standing }))).toBe('')
     expect(findingOf(changed({ delivered: 133, awaited: 7 }))).toMatch(
       /^Both reach every connected subscriber/,
     )
@@ -234,21 +281,23 @@ describe('the conclusion below the table', () => {
       values[(state = (state * 48_271) % 2_147_483_647) % values.length] as T
     const said = new Set<string>()
     for (let i = 0; i < 600; i++) {
-      const runs = ['X', 'Y', 'Z'].slice(0, pick(2, 3)).map((title) => {
+      const deliveries = Array.from({ length: pick(2, 3) }, () => pick(140, 140, 133, 70))
+      const best = Math.max(...deliveries)
+      const runs = deliveries.map((delivered, k) => {
         const kept = pick(0, 0, 0, 0, 1)
         const own = {
           t: pick(110, 110, 110, 110, 110, 50),
           pending: kept,
           kept,
           awaited: kept,
-          delivered: pick(140, 140, 133, 70),
+          ...reaching(delivered, best),
         }
         const costs = having({ transmissions_per_publication: pick(5, 38, 209), upkeep_per_s: pick(10, 200) })
-        return { title, figures: { ...costs, ...own } }
+        return { title: 'XYZ'.charAt(k), figures: { ...costs, ...own } }
       })
       const all = runs.map(({ figures }) => figures)
       const final = all.every(({ t, kept }) => !kept && t === all[0]?.t)
-      const fair = final && all.every(({ delivered }) => delivered > 70)
+      const fair = final && all.every(({ standing }) => !standing.is_starred)
       const most = runs.filter(({ figures }) => all.every(({ delivered }) => delivered <= figures.delivered))
       const [finding, worth] = [findingOf(runs), worthFrom(runs)]
       expect(finding !== '').toBe(final)
@@ -259,7 +308,7 @@ describe('the conclusion below the table', () => {
       expect(
         marked
           .flatMap(({ cells }) => cells)
-          .filter((c) => c.state === 'pending' || (c.best && c.state !== 'final')),
+          .filter((c) => c.state === 'pending' || (c.best && (c.starred || c.state !== 'final'))),
       ).toEqual([])
       for (const word of [...(finding.match(/the most|sends/g) ?? []), ...(worth ? ['worth'] : [])])
         said.add(word)

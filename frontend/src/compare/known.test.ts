@@ -2,13 +2,14 @@
 
 import { expect, it } from 'vitest'
 import type { Publication } from '../wire/messages.gen'
-import { knownSoFar } from './known'
+import { comparable, knownSoFar } from './known'
+import { newsOf } from './news'
 
 /** A publication at 28 s that has reached `reached` of `expected` subscribers. */
 function sent(messages: number, final: boolean, reached = 14, expected = 14, hops: number | null = 1) {
   const ids = Array.from({ length: expected }, (_, k) => `s${k}`)
   const delivered = Object.fromEntries(ids.slice(0, reached).map((id) => [id, { t: 29, hops }]))
-  const rest = { on_its_way: final ? [] : ids.slice(reached), kept: [] }
+  const rest = { on_its_way: final ? [] : ids.slice(reached), kept: [], out_of_reach: [] }
   return { t: 28, node: 'p', expected: ids, delivered, messages, final, ...rest } as unknown as Publication
 }
 
@@ -43,6 +44,13 @@ it.each([
     [sent(3, true, 14, 14, null), sent(9, true)],
   ],
 ])('says “%s”', (text, publications) => expect(known(...publications)?.text).toBe(text))
+
+it('counts all subscribers if the runs differ in who is reachable, also in the headers', () => {
+  const [whole, cutOff] = [sent(9, true, 3, 3), { ...sent(2, true, 1, 1), out_of_reach: ['x', 'y'] }]
+  expect(known(whole, cutOff)?.text).toBe('A reached all 3 with 9 transmissions and B 1 of 3 with 2.')
+  expect(newsOf(null, comparable(cutOff, [whole, cutOff]), false)).toBe('reached 1 of 3')
+  expect(newsOf(null, comparable(cutOff, [cutOff, cutOff]), false)).toBe('')
+})
 
 it('says nothing unless all runs have the same publication', () => {
   const one = sent(36, true)

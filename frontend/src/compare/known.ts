@@ -16,6 +16,15 @@ interface Result {
   publication: Publication
 }
 
+/**
+ * Returns a run's publication for counting its deliveries. If the runs differ in who was reachable for it (`inAllRuns`),
+ * all subscribers are expected, so that a run does not look complete because it has cut some off.
+ */
+export function comparable(own: Publication, inAllRuns: readonly (Publication | undefined)[]): Publication {
+  const isSame = inAllRuns.every((other) => !other || other.out_of_reach.length === own.out_of_reach.length)
+  return isSame ? own : { ...own, expected: [...own.expected, ...own.out_of_reach] }
+}
+
 /** Returns whom a finished publication has reached: "all 14", "12 of 14" or "nobody". */
 function reachOf(publication: Publication): string {
   const { arrived, expected } = outcomeOf(publication)
@@ -46,7 +55,8 @@ export function knownSoFar(
       return `an unknown number${result === leader ? ' of transmissions' : ''}`
     return result === leader ? plural(messages, 'transmission') : count(messages)
   }
-  const reaches = finished.map(({ publication }) => reachOf(publication))
+  const inAllRuns = results.map(({ publication }) => publication)
+  const reaches = finished.map(({ publication }) => reachOf(comparable(publication, inAllRuns)))
   const done = finished.map((result, k) => {
     const reach = new Set(reaches).size > 1 || !k ? `${reaches[k]} ` : ''
     return `${result.title} ${k ? '' : 'reached '}${reach}with ${cost(result)}`

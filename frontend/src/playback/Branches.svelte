@@ -36,8 +36,9 @@
     return titles(difference).join(', ') + more || 'nothing'
   }
 
-  /** Returns how many subscribers the branch's last publication reached, such as "3 of 4". */
-  const reached = ({ expected, reached: got }: Branch): string => (expected ? `${got} of ${expected}` : '')
+  /** Returns how many reachable subscribers the branch's last publication reached, such as "3 of 4 reachable". */
+  const reached = ({ expected, reached: got }: Branch): string =>
+    expected ? `${got} of ${expected} reachable` : ''
 
   async function switchTo(branch: Branch): Promise<void> {
     const outcome = await session.switchTo(branch.id)
@@ -95,7 +96,7 @@
                 <dd>{inWords(branch.only_here)}</dd>
                 {#if branch.expected}
                   <dt>Its last publication</dt>
-                  <dd>reached {reached(branch)}</dd>
+                  <dd>reached {reached(branch)} {branch.expected === 1 ? 'subscriber' : 'subscribers'}</dd>
                 {/if}
               </dl>
               {#if session.owner}

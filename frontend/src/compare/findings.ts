@@ -1,0 +1,180 @@
+/** Words the conclusions from the table that compares runs. A sentence that names a winner carries its caveat. */
+import { andList, count, momentText, plural } from '../util/format'
+import { REACH } from '../sweep/measures'
+import { STARRED, butOf, caveatOf, shareText } from '../sweep/standing'
+import type { Standing } from '../wire/messages.gen'
+import { differInReachability, hasStopped, metricRow } from './figures'
+import type { Cell, ComparedFigures, Row } from './figures'
+
+const PARTS = [
+  '',
+  '',
+  'half',
+  'a third',
+  'a quarter',
+  'a fifth',
+  'a sixth',
+  'a seventh',
+  'an eighth',
+  'a ninth',
+]
+
+interface Valued extends Cell {
+  name: string
+  standing: Standing | undefined
+  value: number
+}
+
+/** Returns the cells of a row with their runs, or null unless all are final. Every conclusion gets its values here. */
+function finalRow(key: string, runs: readonly ComparedFigures[]): Valued[] | null {
+  const { cells } = metricRow(key, runs)
+  if (cells.length < 2 || cells.some(({ state }) => state !== 'final')) return null
+  return cells.map((cell, i) => ({
+    ...cell,
+    name: runs[i]?.title ?? '',
+    standing: runs[i]?.figures.standing,
+    value: Number(cell.value),
+  }))
+}
+
+/**
+ * Returns the main conclusion, such as "Both reach every connected subscriber. PSVR sends a fifth as much per
+ * publication." It is empty while the metrics are not final.
+ */
+export function findingOf(runs: readonly ComparedFigures[]): string {
+  const shares = finalRow(REACH, runs)
+  if (!shares) return ''
+  const differ = shares.some(({ standing }) => standing?.caveats.includes('behind'))
+  if (differ && shares.some(({ best }) => best)) return leadOf(shares)
+  const missesNobody = ({ figures: f }: ComparedFigures): boolean =>
+    f.settled.delivered === f.settled.expected && f.delivered + f.awaited === f.expected
+  const all = runs.length === 2 ? 'Both' : `All ${runs.length}`
+  if (shares.every(({ value }) => !value)) return `${all} reach nobody.`
+  const whom = runs.every(missesNobody) ? 'every connected subscriber' : 'about equally many subscribers'
+  return `${all} reach ${whom}.${savingOf(runs)}`
+}
+
+/** Names the runs with the highest reach, and gives the share of all subscribers for each run. */
+function leadOf(shares: readonly Valued[]): string {
+  const winners = shares.filter(({ best }) => best)
+  const others = shares.filter(({ best }) => !best).map(({ value }) => shareText(value))
+  // The sentence itself shows a low reach.
+  const but = butOf(
+    winners.map(({ name, standing }) => ({
+      name,
+      standing: standing && { ...standing, caveats: standing.caveats.filter((caveat) => caveat !== 'low') },
+    })),
+  )
+  const who = `${andList(winners.map(({ name }) => name))} ${winners.length > 1 ? 'reach' : 'reaches'}`
+  return `${who} the most subscribers: ${winners[0]?.text} of all, against ${andList(others)}${but}.`
+}
+
+/** Returns a sentence about the run that needs at most about half the transmissions of the next best, or ''. */
+function savingOf(runs: readonly ComparedFigures[]): string {
+  const [least, next] =
+    finalRow('transmissions_per_publication', runs)?.toSorted((a, b) => a.value - b.value) ?? []
+  const times = least?.value && next ? Math.floor(next.value / least.value + 0.25) : 0
+  if (!least?.best || times < 2) return ''
+  const part = PARTS[times] ?? (times === 10 ? 'a tenth' : 'less than a tenth')
+  return ` ${least.name} sends ${part} as much${runs.length > 2 ? ' as the next' : ''} per publication${butOf([least])}.`
+}
+
+/** Says which run sends the fewest bytes, including control overhead, in total and at the busiest node; '' if unclear. */
+export function totalsOf(runs: readonly ComparedFigures[]): string {
+  const rows = ['bytes', 'most_bytes'].map((key) => finalRow(key, runs) ?? [])
+  const [total, busiest] = rows.map((row) => {
+    const best = row.filter((cell) => cell.best)
+    return best.length === 1 ? best[0] : undefined
+  })
+  const isOutdone = rows.some((row) =>
+    row.some((winner) => winner.best && row.some(({ starred, value }) => starred && value <= winner.value)),
+  )
+  const among = isOutdone ? 'Among the runs without a star, ' : ''
+  const spares = `${busiest?.name} puts the least load on its busiest node`
+  if (!total) return busiest ? `${among}${spares}${butOf([busiest])}.` : ''
+  const fewest = `${among ? `${among}and including` : 'Including'} control overhead, ${total.name} has sent the fewest bytes`
+  if (!busiest) return `${fewest}${butOf([total])}.`
+  if (busiest.name === total.name) return `${fewest}, in all and at the busiest node${butOf([total])}.`
+  const but = butOf([total, busiest])
+  return `${fewest}, ${but ? 'and' : 'but'} ${spares}${but}.`
+}
+
+interface Worth {
+  title: string
+  rate: number
+  /** The caveats of both runs, because the other run wins below the rate. */
+  but: string
+}
+
+/**
+ * Returns the publications per second above which one of two runs saves more messages than its control overhead costs.
+ * Returns null if the run always or never saves messages, if a run has a star, or if the metrics are not final.
+ */
+export function worthFrom(runs: readonly ComparedFigures[]): Worth | null {
+  const [a, b, third] = finalRow('transmissions_per_publication', runs) ?? []
+  const [upkeepA, upkeepB] = finalRow('upkeep_per_s', runs) ?? []
+  if (!a || !b || third || !upkeepA || !upkeepB || a.starred || b.starred) return null
+  const saved = b.value - a.value
+  const rate = (upkeepA.value - upkeepB.value) / saved
+  // Less than one message is chance, and the table does not show it.
+  return Math.abs(saved) >= 1 && rate > 0
+    ? { title: (saved > 0 ? a : b).name, rate, but: butOf([a, b]) }
+    : null
+}
+
+/** Explains the stars of the table, and gives the caveat of each run that has a value in bold. */
+export function marksOf(runs: readonly ComparedFigures[], rows: readonly Row[]): string[] {
+  const having = (mark: 'starred' | 'best'): ComparedFigures[] =>
+    runs.filter((_, i) => rows.some(({ cells }) => cells[i]?.[mark]))
+  const [starred, bold] = [having('starred'), having('best')]
+  return [
+    ...starred.map(({ title, figures }) => {
+      const caveat = caveatOf(figures.standing)
+      return `* ${title} ${STARRED}.${caveat && ` It ${caveat}.`}`
+    }),
+    ...(starred.length && bold.length ? ['A value in bold is the best of the values without a star.'] : []),
+    ...bold.flatMap(({ title, figures: { standing } }) => {
+      const but = butOf([{ name: title, standing }])
+      return but ? [`${title} has values in bold${but}.`] : []
+    }),
+  ]
+}
+
+/** Returns notes about what the metrics leave out, and why. */
+export function notesOf(runs: readonly ComparedFigures[]): string[] {
+  const stopped = runs.filter(({ figures }) => hasStopped(figures, runs))
+  const others = runs.filter((run) => !stopped.includes(run))
+  const pending = Math.max(0, ...others.map(({ figures }) => figures.pending))
+  const mayRise = others.some(({ figures }) => figures.awaited) ? ' The delivery ratio may still rise.' : ''
+  const unsettled = Math.max(0, ...others.map(({ figures: f }) => f.publications - f.settled.publications))
+  const latest = unsettled > 1 ? plural(unsettled, 'publication') : 'publication'
+  const soFar = unsettled ? ` The share of all subscribers leaves out the latest ${latest}.` : ''
+  return [
+    ...(differInReachability(runs)
+      ? [
+          `The runs differ in who is reachable, so rows that count only reachable subscribers are not ranked.${soFar}`,
+        ]
+      : []),
+    ...stopped.map(
+      ({ title, figures }) => `${title} has stopped at ${momentText(figures.t)}, and is not compared.`,
+    ),
+    ...(pending ? [`Still on the way or kept: ${plural(pending, 'publication')}.${mayRise}`] : []),
+    ...others
+      .filter(({ figures }) => figures.preliminary)
+      .map(({ title }) => `The cost and delays of ${title} cover the publications that it has finished.`),
+    ...others
+      .filter(({ figures }) => figures.kept)
+      .map(
+        ({ title, figures }) =>
+          `${title} keeps ${count(figures.kept)} for later delivery, so the result is not final.`,
+      ),
+  ]
+}
+
+/** Words the result of `worthFrom` as two strings: the beginning of the sentence, and the rate. */
+export const inWords = ({ title, rate }: Worth): [string, string] => [
+  `Counted in messages, ${title} is worth its control overhead above about `,
+  rate < 1
+    ? `${count(Math.ceil(rate * 60))} publications a minute`
+    : `${plural(Math.ceil(rate), 'publication')} a second`,
+]
