@@ -4,6 +4,7 @@ import type { SweepDifference } from '../wire/messages.gen'
 import { formatMean, unitOf } from './measures'
 import type { Measure } from './measures'
 import type { Cell } from './results'
+import { isUnmeasured } from './unmeasured'
 
 export const mean = (cell: Cell): number => cell.spread.mean ?? 0
 
@@ -29,7 +30,7 @@ export function meanTexts(cells: readonly Cell[], measure: Measure): (cell: Cell
   const common = sizes.length && Math.max(Math.min(...sizes), Math.max(...sizes) / 10)
   return (cell) => {
     const { mean: value, ci95_low, ci95_high } = cell.spread
-    if (value === null) return ['–', '']
+    if (value === null) return [isUnmeasured(cell, measure) ? 'not measured' : '–', '']
     // A much smaller mean keeps its own decimals, so that it is not rounded to zero.
     const model = value && Math.abs(value) < common / 10 ? value : common
     const like = (x: number): string => formatMean(model, x, measure, size)[1]

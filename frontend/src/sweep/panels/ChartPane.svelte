@@ -12,6 +12,7 @@
   import { withoutBreaks } from '../measures'
   import type { Result } from '../result.svelte'
   import { fixedAxes } from '../results'
+  import { unmeasuredNote } from '../unmeasured'
   import Chart from './Chart.svelte'
   import ChartControls from './ChartControls.svelte'
   import Exports from './Exports.svelte'
@@ -65,6 +66,7 @@
       coverage(progress, drawn?.of ?? null),
       result.summary?.truncated && 'Only the first points are drawn; the export has them all.',
       biasNote(cells),
+      unmeasuredNote(cells, measure, shown),
     ]
       .filter(Boolean)
       .join(' '),
