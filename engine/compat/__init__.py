@@ -7,7 +7,16 @@ use. `backend` and `docs_site` have such tables in their `_compat`.
 
 from pkgutil import resolve_name
 
-from engine.compat._forwards import Entry, constants, decorated, exported, install, names, new_fields
+from engine.compat._forwards import (
+    Entry,
+    class_constant,
+    constants,
+    decorated,
+    exported,
+    install,
+    names,
+    new_fields,
+)
 from engine.core.deprecation import Moved, keep_old_constants, renamed_argument, takes_old_arguments
 
 _CALLS = "engine.compat.calls"
@@ -139,6 +148,7 @@ _CHANGED: dict[str, list[Entry]] = {
     ],
     "engine.compiled.underlay": [names(_COMPILED, "report_no_route", instead="start_hop")],
     "engine.core._medium.medium": [names(_CALLS, "bits_of", instead="engine.core._medium.meter.frame_sizes")],
+    "engine.core._nodes": [class_constant("DeclaredNodes.sees_corruption", value=True)],
     "engine.core.checked_port": [names(_SENTENCES, "ONCE"), exported],
     "engine.core.declare": [
         decorated(takes_old_arguments, "Param Layer ProtocolSpec"),
@@ -168,6 +178,7 @@ _CHANGED: dict[str, list[Entry]] = {
     "engine.networks.formats.workbook": [
         names("engine.networks.formats.workbook_parts", "MOST_PARTS XML_PER_BYTE")
     ],
+    "engine.plain.layer": [class_constant("Objects.sees_corruption", value=False)],
     "engine.plugins.class_hash": [names(_UNUSED, "describe_classes"), exported],
     "engine.plugins.load": [names("engine.registry", "REPLACEABLE"), exported],
     "engine.radios.shared_medium": [new_fields("SharedMedium")],

@@ -39,6 +39,12 @@ def constants(instead: str, /, **values: Any) -> Entry:
     return lambda module: keep_constants(module, instead, **values)
 
 
+def class_constant(path: str, value: object) -> Entry:
+    """Return an entry for a class attribute that Ringcast no longer reads. `path` has the form `Class.attribute`."""
+    owner, name = path.split(".")
+    return lambda module: setattr(getattr(sys.modules[module], owner), name, value)
+
+
 def exported(module: str) -> None:
     """The entry that lets `import *` get the names of the preceding entries.
 

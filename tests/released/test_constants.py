@@ -1,4 +1,4 @@
-"""Tests that undocumented names of 2.0.1, 2.1.0 and 2.2.0 still work."""
+"""Tests that undocumented names of earlier releases still work."""
 
 import json
 import shutil
@@ -10,7 +10,7 @@ from backend.demos import counterexamples
 from engine.check.failure import Kind
 from engine.core.declare import Input
 from engine.core.promises import Promise
-from engine.registry import BUILT_IN
+from engine.registry import BUILT_IN, protocol
 from engine.run.run import Run
 from engine.run.views import node_columns
 from engine.scenario.scenario import load_scenario
@@ -99,3 +99,8 @@ def test_storing_counterexamples_replaces_all_entries_or_only_those_of_one_proto
 def test_removed_names_of_figure_modules_still_resolve_with_a_deprecation_warning(name):
     with pytest.deprecated_call():
         assert resolve_name(f"backend.research.figures.{name}")
+
+
+def test_the_nodes_of_a_protocol_still_say_whether_its_judges_see_a_memory_fault():
+    seen = [protocol(name).nodes.sees_corruption for name in ("psvr", "managed-flooding")]
+    assert seen == [True, False]
