@@ -5,7 +5,7 @@
 Python files end in `.py.txt`, so that no tool imports or reformats them; the fixture `files_of` restores their names.
 
 A case is marked as slow if it needs more than about 0.2 s of CPU time, but every stored format keeps a fast case.
-A server with plug-ins takes seconds to start, so the fast cases use that of 2.2.0 but not those of 2.1.0 and 2.3.0.
+A server with plug-ins takes seconds to start, so the fast cases use that of 2.2.0 but not those of other versions.
 Most released runs are marked as slow too, because there are so many of them.
 """
 
@@ -30,10 +30,12 @@ SELECTS_LINKS = {"ieee-fragments": "2.1.0", "ieee-psvr": "2.1.0", "trace": "2.2.
 """The scenarios, with their versions, whose files keep their digests only with `link_selection` off."""
 RESEARCH_MODULES = "*backend.bench* *backend.figures* *backend.research*"
 """Patterns for the modules that take seconds to import."""
-SLOW_SERVERS = "2.1.0* 2.3.0*"
+SLOW_SERVERS = "2.1.0* 2.3.0* 2.4.0*"
 """Patterns for the cases whose server no fast test starts."""
 WRONG_RATIOS = dict.fromkeys(("1.0.0", "2.0.0", "2.0.1", "2.1.0"), "too low") | {"2.2.0": "too high"}
 """The versions whose sweeps define the delivery ratio differently, with the effect."""
+OLD_DEFINITIONS = WRONG_RATIOS | {"2.4.0": "compare these metrics: delivery_while_healing."}
+"""The versions whose server's sweep has a metric with an old definition, with a part of the warning."""
 
 
 def frozen(version: str, file: str) -> Any:
@@ -99,6 +101,8 @@ def within(now: Any, then: Any) -> Any:
     """Return a JSON value without the keys that `then` lacks, because additions are no break."""
     if isinstance(now, dict) and isinstance(then, dict):
         return {key: within(now[key], then[key]) for key in then if key in now}
+    if isinstance(now, list) and isinstance(then, list) and len(now) == len(then):
+        return list(map(within, now, then))
     return now
 
 
@@ -106,9 +110,14 @@ def table(text: str) -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(text)))
 
 
+def plugin_files(folder: Path, name: str = "*") -> list[Path]:
+    """The files of a version's plug-ins of this name. `frames.py` is only a module that a plug-in imports."""
+    return [file for file in sorted(folder.glob(f"plugins/{name}.py")) if file.stem != "frames"]
+
+
 def plugin_flags(folder: Path, name: str = "*") -> list[str]:
     """The flags that load a version's plug-ins of this name."""
-    return [f"--plugin={file}" for file in sorted(folder.glob(f"plugins/{name}.py"))]
+    return [f"--plugin={file}" for file in plugin_files(folder, name)]
 
 
 def protocol_of(version: str, name: str) -> str:

@@ -10,7 +10,17 @@ from backend.live import messages
 from backend.settings import ROOT, Settings
 from engine.registry import BUILT_IN, protocol
 from tests.backend.support import kind
-from tests.released.support import HERE, SLOW_SERVERS, each, each_version, frozen, get, paths, versions
+from tests.released.support import (
+    HERE,
+    SLOW_SERVERS,
+    each,
+    each_version,
+    frozen,
+    get,
+    paths,
+    versions,
+    within,
+)
 
 
 @each("flags.json", slow="*-bench* *-sweep *-cluster")
@@ -26,7 +36,8 @@ def test_protocol_parameters_keep_their_released_defaults(answer_of, version, na
     (served,) = (p for p in answer_of(version, "protocols") if p["name"] == name)
     assert then.items() <= {p["name"]: p["default"] for p in served["params"]}.items()
     if name in BUILT_IN:
-        assert then.items() <= {p.name: p.default for p in protocol(name).all_params()}.items()
+        declared = {p.name: p.default for p in protocol(name).all_params()}
+        assert then.items() <= json.loads(json.dumps(declared)).items()
 
 
 @each("settings.json")
@@ -72,7 +83,26 @@ def test_the_run_report_keeps_its_released_keys(report_of, version):
 
 @each("answers.json", slow=f"{SLOW_SERVERS} */counterexample */verdict")
 def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
-    assert set(then) <= paths(get(server_of(version), name).json())
+    now = get(server_of(version), name).json()
+    if isinstance(then, dict):  # since 2.4.0, the values are recorded too, except for sentences
+        assert within(now, then["values"]) == then["values"]
+        then = then["keys"]
+    assert set(then) <= paths(now)
+
+
+@each("sessions.json", having="previews", slow=SLOW_SERVERS)
+def test_the_previews_of_a_stored_session_keep_their_answers_and_leave_its_run_unchanged(
+    server_of, version, name, then
+):
+    server, report, answers = server_of(version), f"sessions/{then['id']}/report", []
+    get(server, report)  # waits for the replay
+    with server.viewer({**then, "ws": f"/ws/{then['id']}"}, max_queue=None) as viewer:
+        for ref, (request, answer) in enumerate(then["previews"]):
+            viewer.send(type="preview", ref=ref, **request)
+            answers.append(viewer.until(lambda m: kind(m) in ("previewed", "error")))
+            assert within(answers[-1], answer) == answer
+    assert set(then["preview_keys"]) <= paths(answers)
+    assert get(server, report).json()["digest"] == then["digest"]
 
 
 @each("posts.json", slow="*.xlsx")
@@ -117,12 +147,12 @@ def test_the_released_debugging_requests_give_the_same_results(server_of, versio
     assert set(then["in-flight"]) <= paths(flights)
 
 
-@each_version("names.json", having="settings")
+@each_version("names.json", having="measures")
 def test_released_settings_environment_variables_and_lesson_measures_still_exist(printed, version):
     then = frozen(version, "names.json")
-    assert set(then["settings"]) <= set(Settings.model_fields)
+    assert set(then.get("settings", ())) <= set(Settings.model_fields)
     manual = "".join(file.read_text("utf-8") for file in (ROOT / "docs").glob("*.md"))
-    assert set(then["variables"]) <= set(re.findall(r"RINGCAST_[A-Z_]*[A-Z]", manual))
+    assert set(then.get("variables", ())) <= set(re.findall(r"RINGCAST_[A-Z_]*[A-Z]", manual))
     assert set(then["measures"]) <= set(re.findall(r"^\s*(\S+)", printed("lesson"), re.MULTILINE))
 
 

@@ -13,6 +13,10 @@ from tests.released.support import HERE, each, frozen, get, paths, within
 @each("lessons.json")
 def test_a_server_simulates_a_lesson_of_an_earlier_release(server_of, version, name, then):
     lesson = get(server_of(version), f"lessons/{name}").json()
+    if isinstance(then, dict):  # since 2.4.0
+        assert within(lesson, then) == then
+        assert "{routes_taken" not in json.dumps(lesson["steps"]), "a measure has no value"
+        return
     title, steps = then
     steps = (
         [{}] * steps if isinstance(steps, int) else steps
@@ -29,6 +33,7 @@ def test_a_server_simulates_a_lesson_of_an_earlier_release(server_of, version, n
         pytest.param("2.2.0/lessons/02-my-relay.md", marks=pytest.mark.slow),
         pytest.param("2.3.0/lessons/01-my-view.md", marks=pytest.mark.slow),
         pytest.param("2.3.0/lessons/02-my-class.md", marks=pytest.mark.slow),
+        pytest.param("2.4.0/lessons/01-my-mesh.md", marks=pytest.mark.slow),
     ],
 )
 def test_the_lesson_command_accepts_lesson_and_exercise_files_of_earlier_releases(ringcast, file):

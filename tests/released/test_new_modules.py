@@ -4,13 +4,7 @@ from backend.settings import ROOT
 from tests.released import interface
 from tests.released.support import HERE, versions
 
-DELIBERATELY_PUBLIC = {
-    "backend.research.bench.plugins": "`ringcast bench NAME` imports the module of that name.",
-    "engine.compat.diagnoses": "The warnings of three moved modules recommend it.",
-    "engine.layers.mpl_buffer": "Edited copies of MPL import it, like the other layers.",
-    "engine.protocols.managed_flooding": "Each protocol has a module, which users copy and import rules from.",
-    "engine.radios.lora": "Each radio model has a module.",
-}
+DELIBERATELY_PUBLIC: dict[str, str] = {}
 """The public modules that no release has yet, each with the reason."""
 
 

@@ -16,9 +16,21 @@ from engine.plugin_transfer import unpack
 from engine.sweeps import Folder
 from engine.sweeps.problems import format_warning
 from ringcast import read_sweep, register
-from tests.released.support import HERE, SLOW_SERVERS, WRONG_RATIOS, each_version, frozen, get
+from tests.released.support import (
+    HERE,
+    OLD_DEFINITIONS,
+    SLOW_SERVERS,
+    WRONG_RATIOS,
+    each_version,
+    frozen,
+    get,
+    plugin_files,
+    within,
+)
 
 FOLDERS = sorted(path.parent for path in HERE.rglob("plan.json"))
+ONLY_PICKLED = ("2.3.0/declared-sweep", "2.3.0/modules-sweep", "2.4.0/script-sweep")
+"""The sweeps whose protocol exists only as the stored pickle."""
 
 
 def name_of(path):
@@ -52,8 +64,8 @@ def test_read_sweep_warns_about_the_delivery_ratio_of_an_old_sweep(path, tmp_pat
 @each_version("sweep.json", slow=SLOW_SERVERS)
 def test_the_server_warns_about_the_delivery_ratio_of_an_old_sweep(server_of, version):
     job = get(server_of(version), f"sweeps/{frozen(version, 'sweep-results.json')['id']}").json()
-    if version in WRONG_RATIOS:
-        assert WRONG_RATIOS[version] in job["format_warning"]
+    if version in OLD_DEFINITIONS:
+        assert OLD_DEFINITIONS[version] in job["format_warning"]
     else:
         assert job["format_warning"] is None
 
@@ -81,9 +93,9 @@ def test_the_old_format_warning_names_only_affected_metrics():
 def test_sweep_statistics_recomputed_from_stored_rows_equal_those_that_spark_computed(
     path, tmp_path, files_of, own_registry
 ):
-    for file in files_of(path.relative_to(HERE).parts[0]).glob("plugins/*.py"):
+    for file in plugin_files(files_of(path.relative_to(HERE).parts[0])):
         register(file)
-    if path.name in ("declared-sweep", "modules-sweep"):  # its protocol exists only as the stored pickle
+    if name_of(path) in ONLY_PICKLED:
         if sys.version_info[:2] != (3, 11):
             pytest.skip("the pickle contains bytecode of Python 3.11")
         unpack(*json.loads((path / "plugins.json").read_bytes()))
@@ -96,7 +108,11 @@ def test_sweep_statistics_recomputed_from_stored_rows_equal_those_that_spark_com
         if not statistics["n"] and not statistics["unhealed"]:
             statistics["worst_run"] = None  # format 1 named a run also for a layer that the protocol lacks
     expected = json.loads(json.dumps(stored), parse_float=lambda text: pytest.approx(float(text)))
-    assert json.loads(folders.read_summary(tmp_path, "id")) == expected
+    if name_of(path).startswith("2.4.0/data"):  # both runs of a point are equally close to their median
+        for point in expected["points"]:
+            for statistics in (x for x in point["metrics"].values() if x["n"] == 2):
+                statistics["median_run"] = pytest.approx(2 * point["point"] + 0.5, abs=0.5)
+    assert within(json.loads(folders.read_summary(tmp_path, "id")), expected) == expected
 
 
 @pytest.mark.parametrize(("name", "listed"), [("half-sweep", 2), ("python-sweep", 2), ("python-sweep", 1)])

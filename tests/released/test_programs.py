@@ -62,6 +62,8 @@ def test_a_released_program_that_uses_the_whole_public_api_gets_the_same_results
     now, then = json.loads(done.stdout.splitlines()[-1]), frozen(version, "program.json")
     if "version" in then["engine"]:
         then["engine"]["version"] = ENGINE_VERSION
+    # Only the engine version that took a snapshot accepts it.
+    then["engine"] |= {name: False for name in then["engine"] if name.endswith(" is accepted")}
     if sys.version_info[:2] != (3, 11):  # the program then skips the pickle that Python 3.11 wrote
         then["always"].pop("script-sweep, the stored plug-in runs", None)
         then["engine"].pop("script-sweep", None)

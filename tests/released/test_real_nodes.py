@@ -67,7 +67,7 @@ def start_node(files_of, tmp_path, sock, version):
 def shake_hands(sock, version):
     """Greet the node with the frames of a released node, and return a function that sends that node's messages.
 
-    Both run the same plug-in, so the settings name no version.
+    Both run the same plug-in, or a built-in protocol whose messages have not changed since that release.
     """
     peer = SimpleNamespace(**runpy.run_path(str(HERE / version / "peer.py.txt")))
     then, key = frozen(version, "node/datagrams.json"), key_in(HERE / version / "node/test.key")
@@ -102,7 +102,7 @@ def shake_hands(sock, version):
     return send_messages
 
 
-@each_version("node", slow="2.3.0")
+@each_version("node", slow="2.3.0 2.4.0")
 def test_a_node_shakes_hands_with_a_released_node_and_prints_its_messages(sock, start_node, version):
     output, then = start_node("--subscribe=#"), frozen(version, "node/datagrams.json")
     lines = then.get("lines") or [f"{topic} sensor: {payload}" for topic, payload, *_ in then["messages"]]

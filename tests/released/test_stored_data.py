@@ -20,15 +20,17 @@ from tests.backend.support import kind
 from tests.released.support import (
     CORRECTED,
     HERE,
+    OLD_DEFINITIONS,
     SELECTS_LINKS,
     SLOW_SERVERS,
-    WRONG_RATIOS,
     each,
     each_version,
     end_of,
     frozen,
     get,
     keeps_digest,
+    paths,
+    plugin_files,
     plugin_flags,
     protocol_of,
     results_of,
@@ -40,18 +42,26 @@ from tests.released.support import (
 
 @each(
     "runs.json",
-    fast="*.?-psvr 2.0.0-aodv 2.2.0-my-flood *-degrees *-reordered *-schedule *-trace 2.2.0-weak-links 2.3.0-everything",
+    fast="*.?-psvr 2.0.0-aodv 2.2.0-my-flood *-degrees *-reordered *-schedule *-trace 2.2.0-weak-links "
+    "2.3.0-everything 2.4.0-long-fast",
 )
 def test_a_released_scenario_keeps_its_run_digest_unless_a_documented_fix_changed_it(
     report_of, version, name, then
 ):
     report = report_of(version, name)
     assert report["end_s"] == end_of(version, name)
-    assert set(then.get("keys", ())) <= set(report)
+    assert set(then.get("keys", ())) <= {*report, *paths(report)}
     results = results_of(version, name)
     assert (report["digest"] == results["digest"]) == keeps_digest(version, name), "see corrected/README.md"
     if keeps_digest(version, name):
         assert within(report, results) == results
+
+
+@each_version("options.json")
+def test_a_run_from_the_flags_for_radio_and_protocol_keeps_its_digest(ringcast, version):
+    words = ["--topology", HERE / version / "nodes.csv", "--radio", "lora", "--protocol", "managed-flooding"]
+    report = json.loads(ringcast("run", *words, "--report", "-"))
+    assert report["digest"] == frozen(version, "options.json")["digest"]
 
 
 @pytest.mark.parametrize(("name", "version"), SELECTS_LINKS.items())
@@ -92,7 +102,7 @@ def test_a_released_share_link_reproduces_its_digest_or_notes_the_version_that_m
 
 @each("runs.json", fast="*.?-psvr 2.0.0-* *-compared *-counterexample *-my-flood *-schedule *-trace")
 def test_unlink_decodes_the_scenario_of_a_released_share_link(ringcast, files_of, version, name, then):
-    for file in files_of(version).glob(f"plugins/{protocol_of(version, name)}.py"):
+    for file in plugin_files(files_of(version), protocol_of(version, name)):
         register(file)
     document = json.loads(ringcast("unlink", then["link"]))
     assert document.get("name") == frozen(version, f"scenarios/{name}.json").get("name")
@@ -142,6 +152,8 @@ def test_a_stored_sweep_keeps_its_results(server_of, version):
     assert get(server, sweep).json()["state"] == "done"
     for name in ("rows.csv", "summary.csv"):
         for now, then in zip(table(get(server, f"{sweep}/{name}").text), table(results[name]), strict=True):
+            if "warnings" in then:  # a later version appends its warning about old definitions
+                assert now["warnings"].startswith(then.pop("warnings"))
             assert then.items() <= now.items()
     last = f"runs/{len(table(results['rows.csv'])) - 1}"
     metrics = {"delivery_ratio", "delay_s.p95"} & table(results["rows.csv"])[0].keys()
@@ -164,7 +176,7 @@ def test_a_sweep_of_an_earlier_release_is_recovered_from_its_folder_without_the_
 
 @each_version("sweep.json", slow=f"{SLOW_SERVERS} 2.2.0")
 def test_rerunning_a_stored_sweep_row_gives_its_digest(files_of, server_of, own_registry, version):
-    for file in files_of(version).glob("plugins/*.py"):
+    for file in plugin_files(files_of(version)):
         register(file)
     id = frozen(version, "sweep-results.json")["id"]
     scenario = load_scenario(get(server_of(version), f"sweeps/{id}/runs/0").json()["document"])
@@ -201,7 +213,8 @@ def test_rerunning_a_released_unfinished_sweep_gives_the_digests_of_its_finished
 @each_version("exported.parquet")
 def test_an_exported_sweep_opens(version):
     rows = table(frozen(version, "sweep-results.json")["rows.csv"])
-    with pytest.warns(UserWarning, match="old definition") if version in WRONG_RATIOS else nullcontext():
+    warning = "old definition|2 of 8 runs come" if version == "2.4.0" else "old definition"
+    with pytest.warns(UserWarning, match=warning) if version in OLD_DEFINITIONS else nullcontext():
         exported = read_sweep(HERE / version / "exported.parquet")
     assert exported.rows["digest"].tolist() == [r["digest"] for r in rows]
 

@@ -1,53 +1,38 @@
-"""Sweep folders of format 4 keep their rows, and reproduce them with the plug-ins that they store."""
+"""Sweep folders of formats 4 and 5 keep their rows, and reproduce them with the plug-ins that they store."""
 
-import base64
 import json
-import pickletools
 import shutil
 import sys
 from dataclasses import replace
-from pkgutil import resolve_name
 
 import pyarrow.parquet as pq
 import pytest
 
+import ringcast
 from backend.jobs import folders
 from engine.plugin_transfer import unpack
 from engine.registry import protocol
 from ringcast import read_sweep
-from tests.released.support import HERE, each_version, frozen
+from tests.released.support import HERE, each, each_version, frozen
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*All publications were made during the warm-up:UserWarning")
 
-PICKLED_NAMES = [
-    ("engine.plain.protocol", "Protocol"),
-    ("engine.plain.values", "Publication"),
-    ("engine.plain.sets", "SortedSet"),
-    ("engine.plugins.loops", "counter"),
-]
-
-
-@each_version("script-sweep")
-def test_the_names_in_the_pickle_of_a_notebooks_class_stay_in_their_modules(version):
-    (plugin,) = frozen(version, "script-sweep/plugins.json")
-    texts = [x for _, x, _ in pickletools.genops(base64.b64decode(plugin["pickle"])) if isinstance(x, str)]
-    assert {text for text in texts if text.startswith("engine.")} == dict(PICKLED_NAMES).keys()
-    for module, name in PICKLED_NAMES:
-        assert name in texts
-        assert resolve_name(f"{module}:{name}").__module__ == module, "stored sweeps need this name"
+NEEDS_3_11 = pytest.mark.skipif(
+    sys.version_info[:2] != (3, 11), reason="the pickle contains bytecode of Python 3.11"
+)
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(sys.version_info[:2] != (3, 11), reason="the pickle contains bytecode of Python 3.11")
+@NEEDS_3_11
 @each_version("script-sweep")
 def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_registry, version):
     results = read_sweep(HERE / version / "script-sweep")
-    again = [results.reproduce(run, trust_plugins=True) for run in (0, 1)]
+    again = [results.reproduce(run, trust_plugins=True) for run in results.rows["run"].tolist()]
     assert [run.digest for run in again] == results.rows["digest"].tolist()
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(sys.version_info[:2] != (3, 11), reason="the pickle contains bytecode of Python 3.11")
+@NEEDS_3_11
 @each_version("modules-sweep")
 def test_a_pickled_class_with_parameters_records_and_a_second_module_reproduces_its_rows(version):
     """The class has its own `position` and `snr_db`, and depends on the unsorted order of a set in its second module."""
@@ -57,7 +42,7 @@ def test_a_pickled_class_with_parameters_records_and_a_second_module_reproduces_
 
 
 @pytest.mark.slow
-@pytest.mark.skipif(sys.version_info[:2] != (3, 11), reason="the pickle contains bytecode of Python 3.11")
+@NEEDS_3_11
 @each_version("declared-sweep")
 def test_a_pickled_declaration_reproduces_its_rows_and_gets_the_defaults_of_new_fields(own_registry, version):
     results = read_sweep(HERE / version / "declared-sweep")
@@ -65,6 +50,15 @@ def test_a_pickled_declaration_reproduces_its_rows_and_gets_the_defaults_of_new_
     assert [run.digest for run in again] == results.rows["digest"].tolist()
     unpack(*frozen(version, "declared-sweep/plugins.json"))
     assert replace(protocol("newest")).tuning_candidates == {}
+
+
+@pytest.mark.slow
+@NEEDS_3_11
+@each("pickled-plugins.json")
+def test_a_pickled_protocol_that_needs_private_helpers_keeps_its_digest(own_registry, version, name, then):
+    """These protocols use `cache`, `singledispatch` and MPL's computed defaults, which no stored sweep does."""
+    unpack(then["plugin"])
+    assert ringcast.run(then["scenario"]).digest == then["digest"]
 
 
 @pytest.mark.parametrize("has_chunk", [False, True])

@@ -29,10 +29,10 @@ type Code = { text: string } | { sha256: string }
 type Link = { link: string; origin: string; file: string; run: string } & Code
 const LINKS = [
   ...released<Link>(['2.1.0', '2.2.0'], 'code-links.json'),
-  ...released<Link>(['2.3.0'], 'addresses.json', 'code'),
+  ...released<Link>(['2.3.0', '2.4.0'], 'addresses.json', 'code'),
 ]
 const ORIGINALS = released<{ checksum: number; sha256: string }>(
-  ['2.1.0', '2.2.0', '2.3.0'],
+  ['2.1.0', '2.2.0', '2.3.0', '2.4.0'],
   'originals.json',
 )
 const PSVR = file('tests/released/2.1.0/plugins/my-psvr.py.txt').toString()
