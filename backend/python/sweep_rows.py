@@ -12,6 +12,7 @@ from backend.jobs.parquet import _current_names, opened
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, _extension, _sources, load_sweep
 from engine.sweeps._columns import axis_columns
+from engine.sweeps._reach import REACH_COLUMNS, Reaches
 from engine.sweeps.damage import REPAIR, DamagedFile, matches_checksum
 from engine.sweeps.folder import FORMAT, UNRECORDED_ENGINE, chunk_name
 from engine.sweeps.problems import _COLUMNS, OF_DELIVERIES, Problems, _sweep_warnings, format_warning
@@ -30,8 +31,14 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     table = table.rename_columns(
         list(_current_names(table.column_names, axis_columns(sweep).values()).values())
     )
-    columns = table.select([name for name in _COLUMNS if name in table.column_names]).to_pydict()
-    summary = Problems.of_rows(columns)._as_summary(sweep, table.num_rows)
+    columns = table.select(
+        [name for name in (*_COLUMNS, *REACH_COLUMNS) if name in table.column_names]
+    ).to_pydict()
+    reaches = Reaches(sweep)
+    reaches.add(columns)
+    summary = Problems.of_rows(columns)._as_summary(sweep, table.num_rows) | {
+        "reach_warning": reaches.warning()
+    }
     # A healing time can be wrong even if it is null in every row.
     metrics = [name for name in sweep.metrics if name not in OF_DELIVERIES or _has_values(table, name)]
     for warning in _sweep_warnings(sweep, summary, format_warning(_format_of(table), metrics, sweep)):

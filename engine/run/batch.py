@@ -57,6 +57,7 @@ def run_batch(
     - `sent.NAME`, `dropped.REASON`: messages, and receivers that one did not reach;
     - `publications`, `expected` and `delivered` (receivers), `duplicates`, `transmissions`, `hops` (to first deliveries);
     - `kept`, `on_its_way` and `missed`: the rest of `expected`; `unfinished`: publications on their way at the end;
+      `after_end`: the part of `delivered` that took place after the end;
     - `overflows`: live entries and messages that bounded tables and rate limits have lost;
     - `warnings`: None, or what a reader must know about these results; `warnings_by_kind`: the same as a JSON object;
     - `subscribed` and `received`: the same for all subscribers, with those `out_of_reach`;
@@ -183,6 +184,7 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
         "digest": run.digest,
         **{name: value for metric in computed_metrics for name, value in metric.columns(measured)},
         **delay_percentiles(measured.delays_s, metrics),
+        "after_end": measured.tallies["after_end"],
         "worst_s": worst_s,
         "worst_why": worst_why,
         **as_columns(all_warnings(run, books_of(run), measured.window)),

@@ -16,6 +16,7 @@ from engine.sweeps.metrics import declaration
 
 REACH_COLUMNS = (
     "received", "subscribed", "expected", "delivered", "out_of_reach", "delivery_of_published", "delivery_ratio",
+    "after_end",
 )  # fmt: skip
 """The columns that can tell the reach."""
 _OF_EXPECTED = frozenset(("delivery_ratio", "expected", "delivered", "missed"))
@@ -29,7 +30,7 @@ class Reaches:
     def __init__(self, sweep: Sweep) -> None:
         self._sweep = sweep
         # For each point: the runs, and the sums of `_counts`. Arrays keep a sweep of millions of points small.
-        self._sums = [array("d") for _ in range(4)]
+        self._sums = [array("d") for _ in range(5)]
 
     def add(self, columns: Mapping[str, Sequence[Any]]) -> None:
         """Add rows that have not been added before, given as the column `point` and any of the REACH_COLUMNS."""
@@ -109,13 +110,13 @@ def reach_of_row(row: Mapping[str, Any]) -> float | None:
     return None if counts is None else _reach(1, *counts).share
 
 
-def _reach(runs: float, received: float, subscribed: float, expected: float) -> Reach:
+def _reach(runs: float, received: float, subscribed: float, expected: float, after_end: float) -> Reach:
     """Return the reach for the sums of `_counts` over some runs."""
     if not runs:
         return Reach()
     if isnan(subscribed):
         return Reach(received / runs)
-    reach = Reach.of(received / runs, subscribed / runs, expected / runs)
+    reach = Reach.of(received / runs, subscribed / runs, expected / runs, after_end / runs)
     return reach._replace(reachable=None) if isnan(expected) else reach
 
 
@@ -126,19 +127,19 @@ def _ranked_axes(sweep: Sweep) -> list[int]:
     return [k for k, axis in enumerate(sweep.axes) if axis.columns[0].type in ("string", "bool")]
 
 
-def _counts(*row: float | None) -> tuple[float, float, float] | None:
-    """Return `received`, `subscribed` and `expected` from a run's REACH_COLUMNS, which may be None or NaN.
+def _counts(*row: float | None) -> tuple[float, float, float, float] | None:
+    """Return `received`, `subscribed`, `expected` and `after_end` from a run's REACH_COLUMNS, which may be null.
 
-    If the row has only a ratio, the result is that ratio and two NaNs. It is None if the row tells nothing.
+    If the row has only a ratio, the result begins with that ratio and two NaNs. It is None if the row tells nothing.
     """
-    received, subscribed, expected, delivered, out_of_reach, of_all, of_reachable = (
+    received, subscribed, expected, delivered, out_of_reach, of_all, of_reachable, after_end = (
         nan if x is None else x for x in row
     )
     subscribed = _first(subscribed, expected + out_of_reach)
     received = _first(received, of_all * subscribed, delivered)
     if not isnan(received + subscribed):
-        return received, subscribed, expected
-    return None if isnan(ratio := _first(of_all, of_reachable)) else (ratio, nan, nan)
+        return received, subscribed, expected, _first(after_end, 0)
+    return None if isnan(ratio := _first(of_all, of_reachable)) else (ratio, nan, nan, 0)
 
 
 def _first(*values: float) -> float:

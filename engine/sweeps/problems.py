@@ -174,4 +174,10 @@ def _sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | No
     problems, runs = Problems.of_summary(summary), summary.get("runs_done", sweep.runs)
     failures = Problems(problems.runs_failed, problems.first_error).warnings(runs)
     of_runs = summary.get("warnings") or problems._as_summary(sweep, runs)["warnings"]
-    return [*filter(None, [outdated]), *failures, *(warning["message"] for warning in of_runs)]
+    messages = [
+        outdated,
+        *failures,
+        *(warning["message"] for warning in of_runs),
+        summary.get("reach_warning"),
+    ]
+    return list(filter(None, messages))

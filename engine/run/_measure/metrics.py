@@ -227,6 +227,7 @@ class Metric(NamedTuple):
             "is_offered",
             "says",
             "is_reach",
+            "covers",
         )
         return {name: getattr(self, name) for name in shown} | {"is_ratio": self.ratio is not None}
 

@@ -19,7 +19,7 @@ ENOUGH = 0.9
 NOTICED = 0.01
 """From this difference on, two shares of all subscribers count as different."""
 
-Caveat = Literal["behind", "low", "fewer-deliveries", "unknown"]
+Caveat = Literal["behind", "low", "fewer-deliveries", "postponed", "unknown"]
 Reachability = Literal["complete", "equal", "different", "unknown"]
 
 
@@ -28,19 +28,21 @@ class Reach(NamedTuple):
 
     `share` is the reach, for which old results may have only the delivery ratio. It is None without deliveries to make.
     `deliveries` are the pairs of a publication and a subscriber. `reachable` is the share of these pairs whose
-    subscriber was working and connected to the publisher.
+    subscriber was working and connected to the publisher. `postponed` is the share that was delivered after the end of the
+    run, when messages, bytes and energy were no longer counted.
     """
 
     share: float | None = None
     deliveries: float | None = None
     reachable: float | None = None
+    postponed: float = 0.0
 
     @staticmethod
-    def of(received: float, subscribed: float, expected: float) -> "Reach":
-        """Return the reach for the metrics of these names."""
+    def of(received: float, subscribed: float, expected: float, after_end: float = 0) -> "Reach":
+        """Return the reach for the counts of these names."""
         if not subscribed:
             return Reach(None, 0, 1)
-        return Reach(received / subscribed, subscribed, expected / subscribed)
+        return Reach(received / subscribed, subscribed, expected / subscribed, after_end / subscribed)
 
 
 class Standing(TypedDict):
@@ -55,6 +57,9 @@ class Standing(TypedDict):
     best_reach: Annotated[float | None, Field(description="the highest reach of the value and its rivals")]
     deliveries: Annotated[float | None, Field(description="the deliveries to make, per run; null: unknown")]
     most_deliveries: Annotated[float | None, Field(description="the most of the value and its rivals")]
+    postponed: Annotated[
+        float, Field(description="the share of its deliveries that took place after the end of the run")
+    ]
     is_starred: Annotated[
         bool, Field(description="the reach is clearly below the best, so the value can lose, but cannot win")
     ]
@@ -62,7 +67,7 @@ class Standing(TypedDict):
         list[Caveat],
         Field(
             description="what must be said if the value wins: its reach is behind the best, is low or is unknown, "
-            "or it has fewer deliveries to make"
+            "it has fewer deliveries to make, or it postpones more of them than a rival"
         ),
     ]
     reachability: Annotated[
@@ -79,23 +84,25 @@ def standings(rivals: Sequence[Reach]) -> list[Standing]:
     best = max((rival.share for rival in rivals if rival.share is not None), default=None)
     most = max((rival.deliveries for rival in rivals if rival.deliveries is not None), default=None)
     reachability = _reachability(rivals)
+    promptest = min((rival.postponed for rival in rivals if rival.share), default=0.0)
     return [
         {
             "reach": rival.share,
             "best_reach": best,
             "deliveries": rival.deliveries,
             "most_deliveries": most,
+            "postponed": rival.postponed,
             # A value without any delivery to make has reached nobody.
             "is_starred": _is_clearly_less(0 if rival.deliveries == 0 else rival.share, best),
-            "caveats": _caveats(rival, best, most),
+            "caveats": _caveats(rival, best, most, promptest),
             "reachability": reachability,
         }
         for rival in rivals
     ]
 
 
-def _caveats(own: Reach, best: float | None, most: float | None) -> list[Caveat]:
-    """Return what a statement that the value wins must add, given the best reach and the most deliveries to make."""
+def _caveats(own: Reach, best: float | None, most: float | None, promptest: float) -> list[Caveat]:
+    """Return what a statement that the value wins must add, given the best of the rivals' numbers."""
     caveats: list[Caveat] = []
     if own.share is None or best is None:
         caveats += [] if own.deliveries == 0 else ["unknown"]
@@ -105,6 +112,8 @@ def _caveats(own: Reach, best: float | None, most: float | None) -> list[Caveat]
         caveats.append("low")
     if _is_clearly_less(own.deliveries, most):
         caveats.append("fewer-deliveries")
+    if _differ(promptest, own.postponed):
+        caveats.append("postponed")
     return caveats
 
 

@@ -20,6 +20,8 @@ export interface Measure {
   of_delivered: boolean
   /** It is the reach or one of its counts, so the reach does not restrict its ranking. */
   is_reach: boolean
+  /** `publications`: it also counts what happens to the publications after the end of the run. */
+  covers: 'publications' | 'time' | 'state' | 'run'
   /** False for an older name of another metric. */
   is_offered: boolean
   /** A sentence about one run, in which {} stands for the value, or empty. */
@@ -40,6 +42,7 @@ const UNKNOWN: Declared = {
   family: 'other',
   of_delivered: false,
   is_reach: false,
+  covers: 'time',
   is_offered: true,
   says: '',
 }

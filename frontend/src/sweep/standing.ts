@@ -15,6 +15,15 @@ export const isStarred = (
   !is_reach &&
   !(name === DELIVERY_RATIO && standing?.reachability === 'complete')
 
+/** Returns the standing with only those caveats that pass the test. */
+export const keeping = (
+  standing: Standing,
+  test: (caveat: Standing['caveats'][number]) => boolean,
+): Standing => ({
+  ...standing,
+  caveats: standing.caveats.filter(test),
+})
+
 export const shareText = (share: number | null): string => percentOf(share ?? 0, 1)
 
 /** Says whom the reach counts. Old results may count only the subscribers that were reachable. */
@@ -30,6 +39,7 @@ export function caveatOf(standing: Standing | undefined): string {
     behind: `reaches ${share}, against ${shareText(best_reach)}`,
     low: `reaches only ${share}`,
     'fewer-deliveries': `has ${count(deliveries ?? 0)} deliveries to make, against ${count(most_deliveries ?? 0)}`,
+    postponed: `makes ${shareText(standing.postponed)} of its deliveries after the end of the run, when costs no longer count`,
     unknown: 'reaches an unknown share of the subscribers',
   }
   return standing.caveats.map((caveat) => texts[caveat]).join(', and ')

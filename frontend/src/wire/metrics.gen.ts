@@ -14,6 +14,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "The delivery ratio was {}.",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": true
   },
   "delivery_of_published": {
@@ -28,6 +29,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": true,
+    "covers": "publications",
     "is_ratio": true
   },
   "delivery_of_routed": {
@@ -42,6 +44,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": true
   },
   "delay_s": {
@@ -56,6 +59,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "The average delivery took {}.",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "last_delivery_s": {
@@ -70,6 +74,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "late_ratio": {
@@ -84,6 +89,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "hops_per_delivery": {
@@ -98,6 +104,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": true
   },
   "most_hops": {
@@ -112,6 +119,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "transmissions_per_publication": {
@@ -126,6 +134,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": true
   },
   "all_messages_per_publication": {
@@ -140,6 +149,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": true
   },
   "messages_per_publication": {
@@ -154,6 +164,7 @@ export const METRICS = {
     "is_offered": false,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": true
   },
   "transmissions_per_delivery": {
@@ -168,6 +179,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": true
   },
   "messages": {
@@ -182,6 +194,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "sent_by": {
@@ -196,6 +209,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "upkeep_per_s": {
@@ -210,6 +224,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "subscription_upkeep_per_s": {
@@ -224,6 +239,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "transmissions_per_subscription": {
@@ -238,6 +254,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "upkeep": {
@@ -252,6 +269,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "memory": {
@@ -266,6 +284,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "state",
     "is_ratio": false
   },
   "bytes": {
@@ -280,6 +299,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "bytes_for": {
@@ -294,6 +314,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "air_time_s": {
@@ -308,6 +329,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "energy_j": {
@@ -322,6 +344,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "listening_j": {
@@ -336,6 +359,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "most_bytes": {
@@ -350,6 +374,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "most_air_time_s": {
@@ -364,6 +389,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "most_energy_j": {
@@ -378,6 +404,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "most_air_time_share": {
@@ -392,6 +419,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "The busiest node sent for {} of the time.",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "least_battery_days": {
@@ -406,6 +434,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "The first battery would be empty after {}.",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "briefly_on": {
@@ -420,6 +449,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "publications": {
@@ -434,6 +464,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "unfinished": {
@@ -448,6 +479,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "kept": {
@@ -462,6 +494,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "missed": {
@@ -476,6 +509,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "on_its_way": {
@@ -490,6 +524,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "out_of_reach": {
@@ -504,6 +539,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "expected": {
@@ -518,6 +554,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "delivered": {
@@ -532,6 +569,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "subscribed": {
@@ -546,6 +584,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": true,
+    "covers": "publications",
     "is_ratio": false
   },
   "received": {
@@ -560,6 +599,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": true,
+    "covers": "publications",
     "is_ratio": false
   },
   "routed": {
@@ -574,6 +614,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "duplicates": {
@@ -588,6 +629,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "overflows": {
@@ -602,6 +644,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "run",
     "is_ratio": false
   },
   "transmissions": {
@@ -616,6 +659,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "hops": {
@@ -630,6 +674,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "publications",
     "is_ratio": false
   },
   "events": {
@@ -644,6 +689,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "run",
     "is_ratio": false
   },
   "end_s": {
@@ -658,6 +704,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "run",
     "is_ratio": false
   },
   "healed_s": {
@@ -672,6 +719,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "Healing took {}.",
     "is_reach": false,
+    "covers": "run",
     "is_ratio": false
   },
   "delivery_while_healing": {
@@ -686,6 +734,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "The delivery ratio while healing was {}.",
     "is_reach": false,
+    "covers": "run",
     "is_ratio": false
   },
   "stabilised_s": {
@@ -700,6 +749,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "run",
     "is_ratio": false
   },
   "stabilised_rounds": {
@@ -714,6 +764,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "run",
     "is_ratio": false
   },
   "legitimate_s": {
@@ -728,6 +779,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "run",
     "is_ratio": false
   },
   "wrong": {
@@ -742,6 +794,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "state",
     "is_ratio": false
   },
   "sent": {
@@ -756,6 +809,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "records": {
@@ -770,6 +824,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "state",
     "is_ratio": false
   },
   "count": {
@@ -784,6 +839,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "mean": {
@@ -798,6 +854,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "travel": {
@@ -812,6 +869,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   },
   "dropped": {
@@ -826,6 +884,7 @@ export const METRICS = {
     "is_offered": true,
     "says": "",
     "is_reach": false,
+    "covers": "time",
     "is_ratio": false
   }
 } as const;
