@@ -78,3 +78,10 @@ class FrozenTree(Protocol):
         for node in self.links & self.neighbours:
             if node != sender:
                 self.to(node).data(p)
+
+
+class Postpones(Honest):
+    """Sends each publication 10 s late, so that a part of its traffic falls after the end of a run."""
+
+    def publish(self, p: Publication):
+        self.after(10, self.data, None, p, 0)

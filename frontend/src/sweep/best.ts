@@ -9,7 +9,9 @@ import { equal, few, linesOf, mean } from './intervals'
 import type { Relate } from './intervals'
 import { formatMeasure } from './measures'
 import type { Measure } from './measures'
+import { ifEased, standingOf, whyStarred, winnersOf } from './reach'
 import type { Cell } from './results'
+import { butOf, caveatOf } from './standing'
 
 /** The ranking of the compared values at one value of the other axis. */
 interface Ranking {
@@ -22,25 +24,77 @@ interface Ranking {
   ahead?: Cell | undefined
   /** The others, the best first. */
   beaten: Cell[]
+  /** The starred cells that a statement about the leaders must exclude, because they are not worse. */
+  unranked: Cell[]
 }
 
 /** A headline has room for so many outcomes. */
 const MOST_CLAUSES = 3
 
-/** Splits the unbiased cells into leaders and clearly worse cells, according to their confidence intervals. */
+/** Splits the cells into leaders and clearly worse cells by their intervals. A starred cell can lose, but cannot lead. */
 export function ranked(cells: readonly Cell[], measure: Measure, relate: Relate): Ranking {
   const at = cells[0]?.xi ?? 0
   const sign = measure.better === 'less' ? 1 : -1
   const fair = cells.filter(({ biased }) => !biased)
   const sorted = sortBy(fair, (cell) => sign * mean(cell))
   const [top] = sorted
-  if (!top || fair.length < 2) return { at, kind: top ? 'alone' : 'none', leaders: fair, beaten: [] }
+  const starred = sortBy(
+    cells.filter(({ biased }) => biased),
+    (cell) => sign * mean(cell),
+  )
+  if (!top) return { at, kind: 'none', leaders: [], beaten: [], unranked: starred }
+  const worse = starred.filter((c) => sign * mean(c) > sign * mean(top) && !equal(mean(c), mean(top)))
+  const losers = worse.filter((c) => relate(top, c) === 'apart')
+  const unranked = starred.filter((c) => !losers.includes(c))
+  if (fair.length < 2) {
+    if (!worse.length || worse.length < starred.length)
+      return { at, kind: 'alone', leaders: fair, beaten: [], unranked: starred }
+    const ahead = cells.some(few) ? undefined : top
+    return {
+      at,
+      kind: unranked.length ? 'open' : 'winner',
+      leaders: fair,
+      beaten: losers,
+      ahead,
+      unranked: [],
+    }
+  }
   const tops = fair.filter((c) => equal(mean(c), mean(top)))
   const beaten = sorted.filter((c) => !tops.includes(c) && tops.some((t) => relate(t, c) === 'apart'))
   const leaders = fair.filter((c) => !beaten.includes(c))
   const tied = leaders.every((c) => c === top || relate(top, c) === 'same')
   const ahead = tops.length === 1 && !leaders.some(few) ? top : undefined
-  return { at, kind: leaders.length === 1 ? 'winner' : tied ? 'tie' : 'open', leaders, beaten, ahead }
+  return {
+    at,
+    kind: leaders.length === 1 ? 'winner' : tied ? 'tie' : 'open',
+    leaders,
+    beaten,
+    ahead,
+    unranked,
+  }
+}
+
+/** Returns the words that restrict a statement about a winner to the values without a star, if that is necessary. */
+export const amongRanked = (rankings: readonly Ranking[], compared: Dimension): string =>
+  rankings.some(({ kind, unranked }) => kind !== 'alone' && kind !== 'none' && unranked.length)
+    ? `of the ${kinds(compared)} that reach enough subscribers`
+    : ''
+
+/** Returns the caveat of the values that a clause about these rankings names. Of several places, it names the worst. */
+function caveatIn(
+  group: readonly Ranking[],
+  winners: (ranking: Ranking) => Cell[],
+  compared: Dimension,
+  along: Dimension | null,
+  isSole: boolean,
+): string {
+  const standings = (ranking: Ranking) => winners(ranking).flatMap((cell) => standingOf(cell, compared) ?? [])
+  const affected = group.filter((ranking) => standings(ranking).some(caveatOf))
+  const worst = maxBy(affected, (ranking) => -Math.min(...standings(ranking).map(({ reach }) => reach ?? 1)))
+  if (!worst) return ''
+  const place = along && group.length > 1 ? where(along, [worst.at]) : ''
+  const note = place && ` (${affected.length > 1 ? 'for example ' : ''}${place})`
+  return butOf(winnersOf(winners(worst), compared), isSole) + note
 }
 
 /** Writes the answer that says which value of `compared` is best at each value of `along`. */
@@ -69,32 +123,42 @@ export function whichIsBest(
    */
   function clause(group: Group<Ranking>, topic = ''): string {
     const [{ kind, leaders, ahead }] = group
-    if (kind === 'winner' && topic) return `${who(leaders)} ${excels(measure, compared)}${there(group)}`
-    if (kind === 'winner') return `${who(leaders)} is ${best}${there(group)}`
-    if (kind === 'alone') return `only ${who(leaders)} can be compared${topic}${there(group)}`
+    const but = caveatIn(group, (r) => r.leaders, compared, along, kind === 'winner')
+    if (kind === 'winner')
+      return `${who(leaders)} ${topic ? excels(measure, compared) : `is ${best}`}${there(group)}${but}`
+    if (kind === 'alone') {
+      const starred = group.flatMap((r) => r.unranked)
+      const why = starred.length
+        ? `, because ${whyStarred(starred, compared)}${ifEased(leaders, compared)}`
+        : but
+      return `only ${who(leaders)} can be compared${topic}${there(group)}${why}`
+    }
     if (kind === 'none') return `too few subscribers are reached to tell${there(group)}`
     if (kind === 'open' && ahead && measure.better && group.every((r) => r.ahead?.si === ahead.si)) {
-      if (!topic) return `${who([ahead])} leads${there(group)}, but not yet clearly`
+      const and = caveatIn(group, (r) => [r.ahead!], compared, along, false).replace(', but', ', and')
+      if (!topic) return `${who([ahead])} leads${there(group)}, but not yet clearly${and}`
       const others = group.flatMap((r) => r.leaders).filter(({ si }) => si !== ahead.si)
       const rivals = linesOf(others, 'si').map(([cell]) => cell)
       const over = rivals.length === 1 && compared.values.length > 2 ? ` over ${who(rivals)}` : ''
-      return `${who([ahead])} leads${topic}${there(group)}, but its lead${over} is not yet clear`
+      return `${who([ahead])} leads${topic}${there(group)}, but its lead${over} is not yet clear${and}`
     }
     if (kind === 'open')
       return topic
         ? `${NOT_YET} which ${compared.title.toLowerCase()} is ${best}${topic}`
         : `${there(group).trim()} ${NOT_YET}`
     if (!everybody(leaders))
-      return `${who(leaders)} tie for ${topic ? superlative(measure) : best}${there(group)}`
+      return `${who(leaders)} tie for ${topic ? superlative(measure) : best}${there(group)}${but}`
     const all = leaders.length > 2 ? `all ${leaders.length} ${kinds(compared)}` : who(leaders)
-    return `${all} tie${topic}${there(group)}`
+    return `${all} tie${topic}${there(group)}${but}`
   }
 
   const groups = groupsOf(rankings, (r) => (r.kind === 'open' ? 'open' : outcome(r)))
   const clauses = groups.map((group) => clause(group)).join('; ')
   const details: string[] = []
-  let headline = `${measure.title}: ${clauses}`
-  if (groups[0] && groups.length === 1) headline = clause(groups[0], ` in ${measure.title}`)
+  const among = amongRanked(rankings, compared)
+  let headline = `${measure.title}${among && ` ${among}`}: ${clauses}`
+  if (groups[0] && groups.length === 1)
+    headline = (among && `${among}, `) + clause(groups[0], ` in ${measure.title}`)
   else if (along && groups.length > MOST_CLAUSES) {
     headline = changes(rankings)
       ? `the ${best} ${compared.title.toLowerCase()} in ${measure.title} depends on ${named(along)}`
@@ -116,7 +180,7 @@ export function whichIsBest(
     details.push(place + leadText(lead, a, b, measure))
   }
   if (cells.some(({ biased }) => biased) && rankings.some(({ kind }) => kind !== 'none'))
-    details.push('values with * are left out')
+    details.push('values with * cannot win')
   if (open.length === rankings.length && cells.some(few))
     headline = `${measure.title}: too few runs to tell yet`
   return {

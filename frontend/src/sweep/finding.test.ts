@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { SweepDifference, SweepSpread, SweepSummary } from '../wire/messages.gen'
 import type { Answer } from './answer'
 import { asSweep } from './document'
-import { biasNote, findingOf } from './finding'
+import { findingOf } from './finding'
 import { measureOf, formatMeasure, formatShort, formatMean } from './measures'
 import { fullNames, dimensionsOf, pointName } from './dimensions'
 import { cellsOf, summaryOfDots, defaultView, fixedAxes, assignAxis, rankOf } from './results'
@@ -108,11 +108,6 @@ describe('a comparison', () => {
     expect(find(cells, ratio)).toContain(
       'At mean degree 16, PSVR has a delivery ratio of 97.0 %, Shen 82.0 %',
     )
-  })
-
-  it('says that every subscriber is reached if all delivery ratios are 100 %', () => {
-    const all = apart.map((c) => ({ ...c, spread: { ...around(1, 0), min: 1, max: 1 } }))
-    expect(find(all, ratio)).toBe('Every subscriber is reached, in every run')
   })
 
   it('says how much shorter a time is', () => {
@@ -268,6 +263,7 @@ describe('from the summary to a chart', () => {
     runs_warned: 0,
     first_warning: null,
     warnings: [],
+    reach_warning: null,
     differences: [],
     truncated: false,
     points: [8, 16, 30].flatMap((d, i) =>
@@ -276,6 +272,8 @@ describe('from the summary to a chart', () => {
           point: i * 8 + j * 2 + k,
           values: { 'topology.mean_degree': d, 'radio.loss': loss, protocol: name },
           metrics: { hops_per_delivery: around(d) },
+          reach: null,
+          standings: {},
         })),
       ),
     ),
@@ -307,43 +305,6 @@ describe('from the summary to a chart', () => {
   ] as [Partial<View>, number][])('%j shows %d points', (change, n) =>
     expect(cellsOf(summary, dims, { ...view, ...change })).toHaveLength(n),
   )
-
-  it('marks delivery-dependent metrics as biased where few subscribers are reached', () => {
-    const costs = [
-      'transmissions_per_delivery',
-      'transmissions_per_publication',
-      'all_messages_per_publication',
-      'transmissions',
-      'hops',
-      'duplicates',
-      'messages',
-      'sent_by.most',
-      'bytes',
-      'bytes_for.publications',
-      'air_time_s',
-      'energy_j',
-      'most_bytes',
-      'most_air_time_s',
-      'most_energy_j',
-    ]
-    const others = ['upkeep_per_s', 'bytes_for.upkeep', 'memory.structure', 'missed', 'healed_s']
-    const points = summary.points.map((point, i) => ({
-      ...point,
-      metrics: {
-        hops_per_delivery: around(3),
-        ...Object.fromEntries([...costs, ...others].map((name) => [name, around(9)])),
-        delivery_ratio: around(i % 2 ? 0.95 : 0.5),
-      },
-    }))
-    const biased = (metric: string): number =>
-      cellsOf({ ...summary, points }, dims, { ...view, metric }).filter((c) => c.biased).length
-    expect(biased('hops_per_delivery')).toBe(4)
-    expect(costs.filter((name) => biased(name) !== 4)).toEqual([])
-    expect(others.filter(biased)).toEqual([])
-    expect(biasNote([{ ...cell(0, 0, 3), biased: true }])).toContain('reaches under 90 % of the subscribers')
-    expect(biasNote([cell(0, 0, 3)])).toBe('')
-    expect(biased('delivery_ratio')).toBe(0)
-  })
 
   it('puts the compared axis along x when it is too long for lines', () => {
     const names = Array.from({ length: 7 }, (_, i) => ({ name: `p${i}` }))

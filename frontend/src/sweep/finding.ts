@@ -1,5 +1,6 @@
 /** Writes the headline over a chart: the answer to the sweep's question, as far as the confidence intervals give one. */
 import { capitalise, count, plural } from '../util/format'
+import { sortBy } from '../util/lists'
 import type { SweepDifference } from '../wire/messages.gen'
 import { answer } from './answer'
 import type { Answer } from './answer'
@@ -12,7 +13,9 @@ import { HEALING_TIME, whichHealsFastest } from './healing'
 import { few, relating, withInterval } from './intervals'
 import { DELIVERY_RATIO, formatMeasure } from './measures'
 import type { Measure } from './measures'
-import { ENOUGH, fixedAxes, type Cell, type View } from './results'
+import { differInReachability, everybodyReached, sharesOfAll, withReach } from './reach'
+import { fixedAxes, type Cell, type View } from './results'
+import { STARRED } from './standing'
 
 /** Which runs the cells are made of. */
 export interface Progress {
@@ -93,7 +96,7 @@ function answerOf(shown: Shown): Answer {
   }
   const cells = shown.cells
     .map((c) => ({ ...c, si: asked?.at(c) ?? 0, xi: other?.at(c) ?? 0, fi: third?.at(c) ?? 0 }))
-    .filter((c) => c.fi === 0 && c.spread.mean !== null)
+    .filter((c) => c.fi === 0)
     .toSorted((a, b) => a.si - b.si || a.xi - b.xi)
   const found = answerAlong(cells, asked?.dim ?? null, other?.dim ?? null, shown)
   return third?.dim ? { ...found, headline: `${found.headline} (${valueName(third.dim, 0)})` } : found
@@ -103,33 +106,43 @@ function answerOf(shown: Shown): Answer {
 const turned = (cells: readonly Cell[]): Cell[] => cells.map((c) => ({ ...c, si: c.xi, xi: c.si }))
 
 /**
- * Chooses and writes the kind of answer: spread, ranking, trend or effects. In `cells`, `si` indexes `asked` and `xi`
+ * Chooses and writes the kind of answer: spread, ranking, trend or effects. In `all`, `si` indexes `asked` and `xi`
  * indexes `other`.
  */
 function answerAlong(
-  cells: readonly Cell[],
+  all: readonly Cell[],
   asked: Dimension | null,
   other: Dimension | null,
   { measure, compared, differences }: Shown,
 ): Answer {
   const name = capitalise(measure.title)
-  const fair = cells.filter(({ biased }) => !biased)
-  const [first] = fair
-  if (!cells.length) return answer(`${name}: nothing measured`)
-  if (!first) return answer(`${name}: too few subscribers are reached to tell`)
-  if (measure.name === DELIVERY_RATIO && cells.every(({ spread }) => spread.min === 1))
-    return answer('Every subscriber is reached, in every run')
-  if (!asked) return spreadOf(first, measure)
-  if (asked.key === compared || (!other && (!asked.numeric || fair.length < 2))) {
+  const cells = all.filter(({ spread }) => spread.mean !== null)
+  const [first] = cells
+  if (!first) return answer(`${name}: nothing measured`)
+  const ranks = asked && (asked.key === compared || (!other && (!asked.numeric || cells.length < 2)))
+  if (measure.name === DELIVERY_RATIO) {
+    if (ranks && differInReachability(all, asked)) return sharesOfAll(all, asked)
+    if (cells.every(({ spread }) => spread.min === 1)) return everybodyReached(all)
+  }
+  /** Appends the reach to the headline of an answer that keeps all points. */
+  const stating = (found: Answer, line: readonly Cell[] = []): Answer => ({
+    ...found,
+    headline: found.headline + withReach(all, other ? [asked, other] : [asked], measure, line),
+  })
+  if (!asked) return stating(spreadOf(first, measure))
+  if (ranks) {
+    if (cells.every(({ biased }) => biased)) return answer(`${name}: too few subscribers are reached to tell`)
     const best = whichIsBest(cells, measure, asked, other, relating(differences, measure.name))
     if (!other) return best
-    const { text, open } = effectOf(fair, other, asked, measure.title)
-    return { ...best, details: [...best.details, `${capitalise(text)}.`], open: best.open || open }
+    const { text, open } = effectOf(cells, other, asked, measure.title)
+    const effect = `${capitalise(text)}${withReach(all, [other], measure)}.`
+    return { ...best, details: [...best.details, effect], open: best.open || open }
   }
-  if (!other) return trend(turned(fair), measure, asked)
-  const a = effectOf(turned(fair), asked, other, measure.counted ? 'them' : 'it')
-  const b = effectOf(fair, other, asked, measure.counted ? 'them' : 'it')
-  return answer(`${name}: ${a.text}; ${b.text}`, a.open || b.open)
+  const line = sortBy(all, ({ si }) => Number(asked.values[si]))
+  if (!other) return stating(trend(turned(cells), measure, asked), line)
+  const a = effectOf(turned(cells), asked, other, measure.counted ? 'them' : 'it')
+  const b = effectOf(cells, other, asked, measure.counted ? 'them' : 'it')
+  return stating(answer(`${name}: ${a.text}; ${b.text}`, a.open || b.open))
 }
 
 /** Answers "How much do runs differ?". */
@@ -154,11 +167,12 @@ export function coverage({ done, covered = done }: Progress, dots: number | null
 
 /** Says why some means are marked as biased; empty if none is. */
 export function biasNote(cells: readonly Cell[]): string {
-  if (!cells.some(({ biased, spread }) => biased && spread.mean !== null)) return ''
-  const why = unhealedRuns(cells)
-    ? 'leaves out runs that did not heal'
-    : `reaches under ${100 * ENOUGH} % of the subscribers`
-  return `* or a hollow mark: ${why}, so the value looks better than it is.`
+  const reasons = cells
+    .filter(({ biased, spread }) => biased && spread.mean !== null)
+    .map(({ spread }) =>
+      spread.unhealed ? 'leaves out runs that did not heal, so the value looks better than it is' : STARRED,
+    )
+  return reasons.length ? `* or a hollow mark: ${[...new Set(reasons)].join('; or it ')}.` : ''
 }
 
 /** The text under the finding: what does not vary, and how to read the chart. */

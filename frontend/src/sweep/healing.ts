@@ -2,13 +2,15 @@
 import { andList, capitalise, count, plural } from '../util/format'
 import { answer } from './answer'
 import type { Answer } from './answer'
-import { ranked } from './best'
+import { amongRanked, ranked } from './best'
 import { valueName } from './dimensions'
 import type { Dimension } from './dimensions'
 import { mean, withInterval } from './intervals'
 import type { Relate } from './intervals'
 import type { Measure } from './measures'
+import { whyStarred, winnersOf } from './reach'
 import type { Cell } from './results'
+import { butOf } from './standing'
 
 export const HEALING_TIME = 'healed_s'
 
@@ -31,25 +33,33 @@ export function whichHealsFastest(
     }),
     ...unjudged.map((cell) => `${who([cell])} has no judge that could tell when it has healed.`),
   ].map(capitalise)
-  const [fastest] = healing
-  if (!fastest)
+  if (!healing.length)
     return {
       ...answer(failing.length ? 'None healed in every run' : 'The time to heal was not measured'),
       details,
     }
 
-  const { kind, leaders, beaten } = ranked(healing, measure, relate)
-  const among = failing.length ? `of the ${healing.length} that always healed, ` : ''
-  const time = withInterval(fastest, measure)
+  const ranking = ranked(healing, measure, relate)
+  const { kind, leaders, beaten, unranked } = ranking
+  const reaching = amongRanked([ranking], compared)
+  const always = failing.length ? `of the ${healing.length} that always healed, ` : ''
+  const among = reaching ? `${reaching}${always && ' and always healed'}, ` : always
+  // The time is that of the fastest value that can win.
+  const time = leaders[0] ? withInterval(leaders[0], measure) : ''
+  const but = butOf(winnersOf(leaders, compared), kind === 'winner')
+  const starred = unranked.length ? `; ${whyStarred(unranked, compared)}` : ''
+  // The lead of the only value without a star can be unclear against starred values.
+  const close = leaders.length > 1 ? leaders : healing.filter((cell) => !beaten.includes(cell))
   const ahead = beaten.length > 0 && leaders.every((a) => beaten.every((b) => relate(a, b) === 'apart'))
   const headline = {
-    winner: `${among}${who(leaders)} heals fastest, in ${time}`,
-    tie: `${among}${who(leaders)} heal equally fast, in ${time}`,
-    open: ahead
-      ? `${among}${who(leaders)} heal fastest, with no clear difference between them`
-      : `no clear difference in the time to heal between ${who(leaders)}`,
-    alone: `${failing.length ? 'only ' : ''}${who(leaders)} healed in every run, in ${time}`,
-    none: '',
+    winner: `${among}${who(leaders)} heals fastest, in ${time}${but}`,
+    tie: `${among}${who(leaders)} heal equally fast, in ${time}${but}`,
+    open:
+      ahead && leaders.length > 1
+        ? `${among}${who(leaders)} heal fastest, with no clear difference between them${but}`
+        : `no clear difference in the time to heal between ${who(close)}`,
+    alone: `${failing.length && !starred ? 'only ' : ''}${who(leaders)} healed in every run, in ${time}${but}${starred}`,
+    none: 'too few subscribers are reached to tell which heals fastest',
   }[kind]
   const times = healing.map((cell) => `${withInterval(cell, measure)} for ${who([cell])}`)
   const uncertainty = `Means with 95 % confidence intervals: ${times.join(', ')}.`

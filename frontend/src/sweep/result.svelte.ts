@@ -101,7 +101,9 @@ export class Result {
     return summaryOfDots(this.dots, this.dims, this.dotsMetric)
   })
   readonly cells = $derived(
-    this.shownSummary && this.view ? cellsOf(this.shownSummary, this.dims, this.view) : [],
+    this.shownSummary && this.view
+      ? cellsOf(this.shownSummary, this.dims, this.view, this.document?.compare)
+      : [],
   )
   /** The dimensions that the chart shows. */
   readonly shown = $derived.by(() => {

@@ -1,10 +1,11 @@
 /** Selects the points of a sweep that a chart shows. */
 import { groupsOf, maxBy, sortBy, sumBy } from '../util/lists'
-import type { SweepDots, SweepPoint, SweepSpread, SweepSummary } from '../wire/messages.gen'
+import type { Standing, SweepDots, SweepPoint, SweepSpread, SweepSummary } from '../wire/messages.gen'
 import { valueKey } from './dimensions'
 import type { Dimension } from './dimensions'
 import { plainAxes } from './document'
-import { DELIVERY_RATIO, measureOf } from './measures'
+import { measureOf } from './measures'
+import { isStarred, keeping } from './standing'
 import type { SweepDocument } from './document'
 
 export type ChartKind = 'lines' | 'box' | 'histogram' | 'ecdf' | 'heat' | 'table'
@@ -41,12 +42,11 @@ export interface Cell {
   si: number
   fi: number
   spread: SweepSpread
-  /** The value looks better than it is: few subscribers were reached, or some runs did not heal. */
+  /** The value cannot win: it reaches clearly fewer subscribers than a rival, or some of its runs did not heal. */
   biased: boolean
+  /** By the key of an axis: how its reach compares along that axis. Missing if the metric is the reach itself. */
+  standings?: Record<string, Standing>
 }
-
-/** Below this delivery ratio, what is measured of deliveries says little about the others. */
-export const ENOUGH = 0.9
 
 /** Returns the keys of the axes that the view uses as x, series and facet. An unused role is an empty string. */
 export function rolesOf(view: View): { x: string; series: string; facet: string } {
@@ -75,10 +75,18 @@ export function summaryOfDots(dots: SweepDots, dims: readonly Dimension[], metri
       worst_run: null,
       unhealed: null,
     }
-    return { point, values: valuesAt(point, dims), metrics: { [metric]: spread } }
+    return { point, values: valuesAt(point, dims), metrics: { [metric]: spread }, reach: null, standings: {} }
   })
   const problems = { runs_failed: 0, first_error: null, runs_warned: 0, first_warning: null, warnings: [] }
-  return { engine: '', runs_done: dots.of, ...problems, points, differences: [], truncated: false }
+  return {
+    engine: '',
+    runs_done: dots.of,
+    ...problems,
+    reach_warning: null,
+    points,
+    differences: [],
+    truncated: false,
+  }
 }
 
 /** Returns the axis values of the point with this number. The last axis changes fastest. */
@@ -147,12 +155,24 @@ export function fixedAxes(view: View, dims: readonly Dimension[]): { dim: Dimens
     .map((dim) => ({ dim, at: Math.min(view.fixed[dim.key] ?? 0, dim.values.length - 1) }))
 }
 
-/** Returns the points that a view shows, as cells sorted by facet, series and x. */
-export function cellsOf(summary: SweepSummary, dims: readonly Dimension[], view: View): Cell[] {
+/**
+ * Returns the points that a view shows, as cells sorted by facet, series and x. The stars refer to the `compared` axis if
+ * the view shows it, and otherwise to an axis that is no number. Other axes show trends, which keep all their points.
+ */
+export function cellsOf(
+  summary: SweepSummary,
+  dims: readonly Dimension[],
+  view: View,
+  compared: string | null = null,
+): Cell[] {
   const roles = rolesOf(view)
   const held = fixedAxes(view, dims)
   const place = places(dims)
-  const { of_delivered } = measureOf(view.metric)
+  const measure = measureOf(view.metric)
+  const endsWithRun = measure.covers !== 'publications' && measure.group !== 'Healing'
+  const concernsMetric = (caveat: string): boolean => caveat !== 'postponed' || endsWithRun
+  const shown = dims.filter(({ key, values }) => Object.values(roles).includes(key) && values.length > 1)
+  const ranked = shown.find(({ key }) => key === compared) ?? shown.find(({ numeric }) => !numeric)
   return summary.points
     .flatMap((point): Cell[] => {
       const spread = point.metrics[view.metric]
@@ -161,9 +181,11 @@ export function cellsOf(summary: SweepSummary, dims: readonly Dimension[], view:
         key ? place(point, key) : 0,
       )
       if (Math.min(xi, si, fi) < 0) return []
-      const fewReached = of_delivered && (point.metrics[DELIVERY_RATIO]?.mean ?? 1) < ENOUGH
-      const biased = fewReached || !!spread.unhealed
-      return [{ point: point.point, xi, si, fi, spread, biased }]
+      const standings = Object.fromEntries(
+        Object.entries(point.standings).map(([key, standing]) => [key, keeping(standing, concernsMetric)]),
+      )
+      const biased = isStarred(ranked && standings[ranked.key], measure) || !!spread.unhealed
+      return [{ point: point.point, xi, si, fi, spread, biased, ...(!measure.is_reach && { standings }) }]
     })
     .toSorted((a, b) => a.fi - b.fi || a.si - b.si || a.xi - b.xi)
 }

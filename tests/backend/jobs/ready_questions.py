@@ -22,7 +22,9 @@ from engine.radios.log_distance import LogDistance
 from engine.radios.measured import Measured
 from engine.radios.unit_disk import UnitDisk
 from engine.run._setup.checks import checked
+from engine.run.batch import columns
 from engine.scenario.scenario import as_document, load_scenario
+from engine.sweeps._reach import Reaches
 from engine.sweeps.metrics import null_is_unhealed
 from engine.sweeps.student_t import TABLE
 from spark_batch.play import Player
@@ -180,7 +182,14 @@ def simulate(document):
         for a, b in combinations(range(sweep.points if sweep.compared else 0), 2)
         for name in sweep.metrics
     ]
-    return {"rows": rows, "summary": {"points": points, "differences": differences}}
+    reaches = Reaches(sweep)
+    reaches.add(columns(rows))
+    summary = {
+        "points": reaches.added_to(points),
+        "differences": differences,
+        "reach_warning": reaches.warning(),
+    }
+    return {"rows": rows, "summary": summary}
 
 
 if __name__ == "__main__":

@@ -27,6 +27,7 @@
   )
   const compared = $derived(result.dims.filter(({ key }) => key === paths?.[0]))
   const others = $derived(result.dims.filter((dim) => !compared.includes(dim)))
+  const star = (point: number): string => (cells.get(point)?.biased ? '*' : '')
   const name = (point: number, dims = compared): string => pointName(values.get(point) ?? {}, dims)
 </script>
 
@@ -44,7 +45,9 @@
       {#each pairs.slice(0, MOST_PAIRS) as { point_a: a, point_b: b, mean, ci95_high, n } (`${a} ${b}`)}
         <tr>
           <th scope="row">
-            {capitalise([name(a, others), `${name(b)} minus ${name(a)}`].filter(Boolean).join(': '))}
+            {capitalise(
+              [name(a, others), `${name(b)}${star(b)} minus ${name(a)}${star(a)}`].filter(Boolean).join(': '),
+            )}
           </th>
           <td class="r">
             {mean === null

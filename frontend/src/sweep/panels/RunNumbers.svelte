@@ -5,6 +5,7 @@
   import { titleWithUnit, formatMeasure } from '../measures'
   import { rankOf } from '../results'
   import type { Result } from '../result.svelte'
+  import { shareText } from '../standing'
   import Seeds from './Seeds.svelte'
 
   let { result, run }: { result: Result; run: SweepRun } = $props()
@@ -49,6 +50,10 @@
       <dt>Rank{result.measure.better ? ', best first' : ''}</dt>
       <dd>{rank}</dd>
     {/if}
+  {/if}
+  {#if run.reach !== null && run.reach < 1}
+    <dt>Reach</dt>
+    <dd>{shareText(run.reach)}</dd>
   {/if}
   {#each figures as [measure, v] (measure.name)}
     <dt>{titleWithUnit(measure)}</dt>

@@ -9,6 +9,7 @@ import { dimensionsOf, withUnit } from '../dimensions'
 import type { SweepDocument } from '../document'
 import { titleOfPath } from '../fields'
 import { formatMeasure, measureOf } from '../measures'
+import { isStarred } from '../standing'
 
 const KEY = 'ringcast.questions'
 const MOST_REMEMBERED = 50
@@ -50,9 +51,14 @@ export function chartOf(
   const dim = dimensionsOf(document.axes, (path) => titleOfPath(path, []))[0]!
   const measure = measureOf(document.metrics[0] ?? '', protocol)
   const unhealed = sumBy(summary.points, ({ metrics }) => metrics[measure.name]?.unhealed ?? 0)
+  const starred = summary.points.filter(
+    ({ standings }) => !dim.numeric && isStarred(standings[dim.key], measure),
+  )
   return {
     measure:
-      capitalise(measure.title) + (unhealed ? `, without ${plural(unhealed, 'run')} that did not heal` : ''),
+      capitalise(measure.title) +
+      (unhealed ? `, without ${plural(unhealed, 'run')} that did not heal` : '') +
+      (starred.length ? ' (* reaches fewer subscribers)' : ''),
     most: measure.unit === '%' ? 1 : null,
     series: summary.points.map(({ point, metrics }) => {
       const mean = metrics[measure.name]?.mean
@@ -60,7 +66,7 @@ export function chartOf(
         protocol: dim.protocols?.[point] ?? document.base.protocol.name,
         label: withUnit(dim, point),
         values: [mean ?? 0],
-        text: formatMeasure(mean, measure),
+        text: formatMeasure(mean, measure) + (starred.some((p) => p.point === point) ? '*' : ''),
       }
     }),
   }

@@ -34,7 +34,7 @@ describe('the answer to a question', () => {
     const points = [
       { mean: 15, unhealed: 2 },
       { mean: null, unhealed: 6 },
-    ].map((healed_s, point) => ({ point, metrics: { healed_s } }))
+    ].map((healed_s, point) => ({ point, metrics: { healed_s }, standings: {} }))
     const { measure, series } = chartOf(HEALING, { points } as unknown as SweepSummary, null)
     expect(measure).toContain('without 8 runs that did not heal')
     expect(series).toMatchObject([

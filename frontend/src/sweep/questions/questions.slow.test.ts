@@ -15,9 +15,7 @@ import { dimensionsOf } from '../dimensions'
 import { runsOf } from '../document'
 import type { ListAxis, SweepDocument } from '../document'
 import { fieldsToVary, titleOfPath } from '../fields'
-import { findingOf } from '../finding'
-import { measureOf } from '../measures'
-import { cellsOf, defaultView } from '../results'
+import { pageOf } from '../pageFixture'
 import { questionsAbout } from './questions'
 import type { Question } from './questions'
 import { needsWriting } from './setting'
@@ -297,24 +295,6 @@ function reduced(document: SweepDocument): SweepDocument {
   return { ...document, axes, repetitions: 2, method: 'interpreted' }
 }
 
-/** What the result page shows first for this document and summary. */
-function pageOf(document: SweepDocument, summary: SweepSummary) {
-  const fields = fieldsToVary(document.base, schema, protocols)
-  const dims = dimensionsOf(document.axes, (path) => titleOfPath(path, fields))
-  const view = defaultView(document, dims, document.metrics)
-  const runs = runsOf(document)
-  const finding = findingOf({
-    cells: cellsOf(summary, dims, view),
-    measure: measureOf(view.metric),
-    x: dims.find(({ key }) => key === view.x) ?? null,
-    series: dims.find(({ key }) => key === view.series) ?? null,
-    compared: document.compare ?? null,
-    differences: summary.differences,
-    progress: { state: 'final', runs, done: runs, failed: 0, truncated: false },
-  })
-  return { view, ...finding }
-}
-
 const average = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0) / values.length
 const number = (text = ''): number => Number(text.replaceAll(',', ''))
 /** Whether the mean is more than 1.96 standard errors above 0, which every 95 % interval that excludes 0 implies. */
@@ -386,7 +366,9 @@ describe('a ready question gets a chart that varies, and a true headline', () =>
     const { rows, summary } = results[i]!
     expect(rows.flatMap(({ error }) => error ?? [])).toEqual([])
     const axis = document.axes[0] as ListAxis
-    const { view, headline } = pageOf(document, summary)
+    const fields = fieldsToVary(document.base, schema, protocols)
+    const dims = dimensionsOf(document.axes, (path) => titleOfPath(path, fields))
+    const { view, headline } = pageOf(document, dims, summary)
     const { name } = document
     const metric = /deliver/.test(name) ? 'delivery_ratio' : /heal/.test(name) ? 'healed_s' : 'messages'
     expect([view.x, view.metric]).toEqual([axis.path, metric])
