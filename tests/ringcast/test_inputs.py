@@ -342,8 +342,9 @@ def test_warnings_and_notes_point_at_the_line_of_the_caller():
     assert note.startswith("pair.csv: positions only")
     assert others == run.report["warnings"] != []
     assert {(warning.filename, warning.category) for warning in caught} == {(__file__, UserWarning)}
-    with pytest.warns(UserWarning, match="workload.start_s = 30 s comes after the end"):
-        read_sweep_document(None, {"base": {"topology": nx.path_graph(3), **late}})
+    with pytest.warns(UserWarning, match="pair.csv: positions only") as caught:
+        read_sweep_document(None, {"base": {"topology": "pair.csv", **late}})
+    assert [warning.filename for warning in caught] == [__file__]  # the runs' warnings come at the end
     with warnings.catch_warnings(action="error"):
         ringcast.run(topology=PLACES, range_m=2, **traffic(2, 0))
 

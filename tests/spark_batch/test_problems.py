@@ -66,7 +66,10 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
     assert said[1] == said[0]
     assert failed.startswith("2 of 6 runs failed")
     assert failed.endswith(f"Run 4: {error}")
-    assert warned.endswith(f"Run 2: {warning}")
+    assert (
+        warned
+        == f"2 of 6 runs have the warning out-of-reach, at 1 of 3 points: topology = cut. Run 2: {warning}"
+    )
 
     monkeypatch.setattr("spark_batch.session.connect", lambda *_: session)
     monkeypatch.setattr(type(session), "stop", lambda *_, **__: None)
@@ -79,5 +82,14 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
 
     summary = json.loads(folders.read_summary(tmp_path, "id"))
     assert (summary["runs_warned"], summary["first_warning"]) == (2, f"Run 2: {warning}")
+    assert summary["warnings"] == [{"kind": "out-of-reach", "runs": 2, "points": 1, "message": warned}]
     run = results.run(tmp_path, "id", 2)
     assert (run.warnings, run.metrics["out_of_reach"]) == (warning, 2)
+
+
+@pytest.mark.slow
+def test_a_sweep_without_metrics_says_a_warning_about_its_document_once(session):
+    late = BASE | {"topology": NETWORKS["whole"], "duration_s": 5}
+    with pytest.warns(UserWarning, match="^2 of 2 runs have the warning after-the-end") as caught:
+        ringcast.sweep(SWEEP.plain | {"base": late, "axes": [], "metrics": []}, spark=session.spark)
+    assert len(caught) == 1
