@@ -90,7 +90,7 @@ def test_the_worst_start_search_refuses_a_protocol_class_unless_limited_to_its_n
 
 
 def test_a_corrupted_protocol_class_has_no_recovery_time_though_its_lower_layer_recovers():
-    assert Results(finished(WITH, {"do": "subscribe", "node": "b", "channel": "x"})).healed_s is not None
     run = finished(WITH, corrupt("*"))
     assert Results(run).healed_s is None
-    assert [healing["healed"] for healing in figures(run)["healings"]] == [True, None]
+    assert Results(run).stabilised_s["neighbourhood"] is not None
+    assert [healing["healed"] for healing in figures(run)["healings"]] == [None, None]

@@ -64,7 +64,7 @@ MAY_BE_AFFECTED_BY = {
     "most_hops hops publications unfinished kept missed on_its_way out_of_reach expected delivered subscribed received "
     "routed duplicates overflows transmissions transmissions_per_publication transmissions_per_delivery "
     "healed_s stabilised_s stabilised_rounds delivery_while_healing worst_s worst_why",
-    (longer_end,): "end_s",
+    (longer_end,): "end_s briefly_on",
     # A subscription makes the top layer wrong for a moment.
     (late_subscription,): "legitimate_s",
     # Control messages, and the state that they maintain

@@ -117,7 +117,7 @@ def expected_moment(report, column):
         "overflows events end_s": lambda: {"t": 0},
         "all_messages_per_publication messages_per_publication messages sent_by upkeep_per_s upkeep bytes bytes_for "
         "subscription_upkeep_per_s transmissions_per_subscription air_time_s energy_j listening_j sent travel dropped "
-        "count mean": lambda: {"t": WARMUP_S, "publication": None},
+        "count mean briefly_on": lambda: {"t": WARMUP_S, "publication": None},
     }
     return next((read() for names, read in readings.items() if name in names.split()), None)
 

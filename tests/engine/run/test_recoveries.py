@@ -318,10 +318,10 @@ def test_a_snapshot_remembers_that_an_effect_is_pending():
 
 
 def test_a_subscription_does_not_end_the_publications_of_a_fault_that_is_not_judged(monkeypatch):
-    # The judges cannot see the corrupted attributes of a protocol that is written as a class.
+    # The fault has no known end, as in a protocol whose top layer has no judge.
     monkeypatch.setattr(Recovery, "is_judged", lambda self, spec: "corrupt" not in self.caused_by)
     corrupt = {"t": 8, "do": "corrupt", "node": "0", "layer": "tree", "field": "dist", "value": 0}
     run = play(scenario(SHORT, [corrupt, subscribe("1", t=12), publish("0", 14)], 15))
     _, fault, subscription = run_report(run)["stabilisation"]["faults"]
     assert (subscription["kind"], fault["publications"]) == ("subscription", 1)
-    assert fault["delivered"] / fault["expected"] == row_of(run)["delivery_while_healing"]
+    assert (fault["delivered"], fault["expected"], row_of(run)["delivery_while_healing"]) == (1, 1, None)
