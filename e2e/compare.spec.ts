@@ -260,6 +260,43 @@ test('the second run has its own ring, events, messages and inspector @slow', as
   await expect(log).not.toContainText('p1')
 })
 
+/** The weak radio of the second run links only A and B. */
+const CUT_OFF = {
+  version: 1,
+  topology: {
+    kind: 'explicit',
+    nodes: [0, 10, 40, 70].map((x, k) => ({ id: 'ABCD'.charAt(k), x, y: 8 * (k % 2) })),
+    range_m: 35,
+  },
+  protocol: { name: 'flooding' },
+  radio: { kind: 'log-distance', shadowing_db: 0, noise_dbm: -120 },
+  compare: [{ radio: { kind: 'log-distance', shadowing_db: 0, noise_dbm: -120, tx_dbm: -10 } }],
+  events: [
+    ...['B', 'C', 'D'].map((node) => ({ t: 2, do: 'subscribe', node, channel: 'news' })),
+    { t: 30, do: 'publish', node: 'A', channel: 'news' },
+  ],
+  duration_s: 600,
+}
+
+test('a run that cuts off subscribers is judged by all subscribers, and wins nothing @slow', async ({
+  page,
+}) => {
+  await openSession(page, CUT_OFF)
+  await play(page)
+  await speed(page, 20)
+  await until(page, () => window.ringcast.t > 32)
+  await pause(page)
+  await expect(page.getByTestId('news').last()).toHaveText('reached 1 of 3')
+  await showView(page, 'Metrics')
+  const figures = page.getByTestId('figures')
+  await expect(figures.getByRole('heading')).toContainText(/most subscribers:\s100\s% of all, against\s33\s%/)
+  const cells = (name: RegExp) => figures.getByRole('row', { name }).getByRole('cell')
+  await expect(cells(/^Delivery ratio of all/)).toHaveText(['100 %', '33 %'])
+  await expect(cells(/^Transmissions per publication/)).toHaveText(['4', '2*'])
+  await expect(figures.locator('td:last-child b')).toHaveCount(0)
+  await expect(figures).toContainText('can lose, but cannot win')
+})
+
 const FOUR_TRACKS = {
   ...TWO_TRACKS,
   topology: { kind: 'grid', rows: 3, cols: 3 },

@@ -113,3 +113,33 @@ def test_a_run_that_has_finished_first_reports_preliminary_metrics():
     assert fast["metrics"]["transmissions_per_publication"] is None
     assert "preliminary" not in slow
     assert not any("preliminary" in found for found in at(40))
+
+
+def test_a_delivery_on_its_way_leaves_the_reach_open_for_30_seconds_and_then_counts_as_not_received():
+    line = {
+        "version": 1,
+        "topology": {"kind": "line", "n": 6},
+        "protocol": {"name": "flooding"},
+        "events": [
+            {"t": 1, "do": "subscribe", "node": "5", "channel": "c"},
+            {"t": 40, "do": "publish", "node": "0", "channel": "c"},
+        ],
+        "duration_s": 100,
+    }
+    runs = [Run(load_scenario({**line, "radio": {"kind": "ideal", "delay_s": s}})) for s in (0.1, 8)]
+
+    def at(t):
+        for run in runs:
+            run.advance(t)
+        return [
+            (found["standing"]["reach"], found["standing"]["is_starred"]) for found in compared_figures(runs)
+        ]
+
+    # Five hops take the second run 40 s.
+    assert at(69) == [(None, False), (None, False)]
+    assert at(71) == [(1, False), (0, True)]
+    assert at(81) == [(1, False), (1, False)]
+    runs[0].advance(90)  # a run at another time is no rival
+    assert [
+        found["standing"]["best_reach"] for found in compared_figures([*runs, Run(runs[0].scenario)])
+    ] == [1, 1, None]
