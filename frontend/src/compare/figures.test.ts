@@ -29,6 +29,7 @@ function reaching(delivered: number, best = 140): Pick<Figures, 'delivered' | 's
     best_reach: best / 140,
     deliveries: 140,
     most_deliveries: 140,
+    postponed: 0,
     is_starred: delivered < 0.9 * best,
     caveats: delivered < best ? ['behind'] : delivered < 126 ? ['low'] : [],
     reachability: 'complete',
@@ -204,6 +205,12 @@ describe('the comparison table', () => {
       ])
     expect(notes(0)).toEqual(['Still on the way or kept: 1 publication.'])
     expect(notes(2)).toEqual(['Still on the way or kept: 1 publication. The delivery ratio may still rise.'])
+  })
+
+  test('says how many publications the share of all subscribers leaves out', () => {
+    expect(notesOf([psvr, { title: 'Slow', figures: { ...FIGURES, publications: 12 } }])).toEqual([
+      'The share of all subscribers leaves out the latest 2 publications.',
+    ])
   })
 
   test('never marks an unfinished healing as the fastest', () => {
