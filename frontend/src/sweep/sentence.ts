@@ -51,6 +51,11 @@ export function phrasesOf(document: SweepDocument, names: Names): Phrase[] {
     const path = pathOf(axis)
     // The server refuses two axes of one field, but the draft has to be shown until it is corrected.
     const key = axes.find((other) => pathOf(other) === path) === axis ? path : `axes.${axes.indexOf(axis)}`
+    // A single list of events without a label reads like the events of the base scenario.
+    if (path === 'events' && 'values' in axis && axis.values.length === 1 && !axis.labels) {
+      const faults = faultsText({ ...base, events: axis.values[0] as unknown as ScenarioEvent[] }, [])
+      return { key, lead: 'after', text: faults || 'no fault', part: 'axes' }
+    }
     const text = valuesText(axis, axis === compared, names) + alongText(axis, base, names)
     return { key, lead, text, part: path === 'topology' ? 'network' : 'axes' }
   }
