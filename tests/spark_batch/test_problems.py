@@ -3,6 +3,7 @@
 import json
 import sys
 
+import pyarrow.parquet as pq
 import pytest
 
 import ringcast
@@ -31,6 +32,7 @@ SWEEP = load_sweep(
         "version": 1,
         "base": BASE,
         "axes": [AXIS],
+        "compare": "topology",
         "repetitions": 2,
         "method": "interpreted",
         "metrics": ["messages"],
@@ -59,10 +61,11 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
         lambda: ringcast.sweep(SWEEP.plain, spark=session.spark, out=out.path),
         lambda: ringcast.read_sweep(out.path),
     ):
-        with pytest.warns(UserWarning, match="2 of 6 runs") as caught:
+        with pytest.warns(UserWarning, match="2 of 6 runs|cut reaches") as caught:
             call()
         said.append([str(w.message) for w in caught if w.filename == __file__])
-    failed, warned = said[0]
+    failed, warned, cheap = said[0]
+    assert cheap.startswith("cut reaches 33 % of all subscribers, against 100 %; its costs and times look")
     assert said[1] == said[0]
     assert failed.startswith("2 of 6 runs failed")
     assert failed.endswith(f"Run 4: {error}")
@@ -78,18 +81,31 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
         sys, "argv", ["ringcast", "sweep", f"{out}/sweep.json", "--out", str(out), "--resume"]
     )
     assert main() == 0
-    assert f"warning: {failed}\nwarning: {warned}\n" in capsys.readouterr().err
+    assert f"warning: {failed}\nwarning: {warned}\nwarning: {cheap}\n" in capsys.readouterr().err
 
     summary = json.loads(folders.read_summary(tmp_path, "id"))
     assert (summary["runs_warned"], summary["first_warning"]) == (2, f"Run 2: {warning}")
     assert summary["warnings"] == [{"kind": "out-of-reach", "runs": 2, "points": 1, "message": warned}]
     run = results.run(tmp_path, "id", 2)
-    assert (run.warnings, run.metrics["out_of_reach"]) == (warning, 2)
+    assert (run.warnings, run.metrics["out_of_reach"], run.reach) == (warning, 2, 1 / 3)
+    assert [point["reach"] for point in summary["points"]] == [1, 1 / 3, None]
+    assert [point["standings"]["topology"]["is_starred"] for point in summary["points"]] == [
+        False,
+        True,
+        False,
+    ]
+    assert pq.read_table(out.summary_table)["reach"].to_pylist() == [1, 1 / 3, None]
+    with pytest.warns(UserWarning, match="2 of 6 runs|cut reaches"):
+        read = ringcast.read_sweep(out.path)
+    assert read.summary["reach"].fillna(-1).tolist() == [1, 1 / 3, -1]
+    assert read.differences[["reach_a", "reach_b"]].to_numpy().tolist() == [[1, 1 / 3]]
 
 
 @pytest.mark.slow
 def test_a_sweep_without_metrics_says_a_warning_about_its_document_once(session):
     late = BASE | {"topology": NETWORKS["whole"], "duration_s": 5}
     with pytest.warns(UserWarning, match="^2 of 2 runs have the warning after-the-end") as caught:
-        ringcast.sweep(SWEEP.plain | {"base": late, "axes": [], "metrics": []}, spark=session.spark)
+        ringcast.sweep(
+            SWEEP.plain | {"base": late, "axes": [], "compare": None, "metrics": []}, spark=session.spark
+        )
     assert len(caught) == 1
