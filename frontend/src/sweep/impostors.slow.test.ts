@@ -63,7 +63,11 @@ describe.each(Object.entries(sweeps))('the impostor %s', (name, swept) => {
       const wins = praised.filter(({ headline }) => /^Impostor (has|sends|heals)/.test(headline))
       expect(wins.length > 0).toBe(name === 'postpones')
       const caveat = /but makes 50 % of its deliveries after the end/
-      expect(wins.filter(({ headline }) => !caveat.test(headline))).toEqual([])
+      // The transmissions of a publication count in full. Postponed floods are cheaper, because a node has failed by then.
+      const uncaveated = wins.filter(({ headline }) => !caveat.test(headline))
+      expect(
+        uncaveated.filter(({ metric }) => !/^transmissions(_per_(publication|delivery))?$/.test(metric)),
+      ).toEqual([])
     }
   })
 
