@@ -289,7 +289,7 @@ describe('the conclusion below the table', () => {
     const said = new Set<string>()
     for (let i = 0; i < 600; i++) {
       const deliveries = Array.from({ length: pick(2, 3) }, () => pick(140, 140, 133, 70))
-      const best = Math.max(...deliveries)
+      const highest = Math.max(...deliveries)
       const runs = deliveries.map((delivered, k) => {
         const kept = pick(0, 0, 0, 0, 1)
         const own = {
@@ -297,7 +297,7 @@ describe('the conclusion below the table', () => {
           pending: kept,
           kept,
           awaited: kept,
-          ...reaching(delivered, best),
+          ...reaching(delivered, highest),
         }
         const costs = having({ transmissions_per_publication: pick(5, 38, 209), upkeep_per_s: pick(10, 200) })
         return { title: 'XYZ'.charAt(k), figures: { ...costs, ...own } }

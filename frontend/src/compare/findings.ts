@@ -1,7 +1,7 @@
 /** Words the conclusions from the table that compares runs. A sentence that names a winner carries its caveat. */
 import { andList, count, momentText, plural } from '../util/format'
 import { REACH } from '../sweep/measures'
-import { STARRED, butOf, caveatOf, shareText } from '../sweep/standing'
+import { STARRED, butOf, caveatOf, keeping, shareText } from '../sweep/standing'
 import type { Standing } from '../wire/messages.gen'
 import { differInReachability, hasStopped, metricRow } from './figures'
 import type { Cell, ComparedFigures, Row } from './figures'
@@ -62,7 +62,7 @@ function leadOf(shares: readonly Valued[]): string {
   const but = butOf(
     winners.map(({ name, standing }) => ({
       name,
-      standing: standing && { ...standing, caveats: standing.caveats.filter((caveat) => caveat !== 'low') },
+      standing: standing && keeping(standing, (caveat) => caveat !== 'low'),
     })),
   )
   const who = `${andList(winners.map(({ name }) => name))} ${winners.length > 1 ? 'reach' : 'reaches'}`
@@ -148,17 +148,15 @@ export function notesOf(runs: readonly ComparedFigures[]): string[] {
   const mayRise = others.some(({ figures }) => figures.awaited) ? ' The delivery ratio may still rise.' : ''
   const unsettled = Math.max(0, ...others.map(({ figures: f }) => f.publications - f.settled.publications))
   const latest = unsettled > 1 ? plural(unsettled, 'publication') : 'publication'
-  const soFar = unsettled ? ` The share of all subscribers leaves out the latest ${latest}.` : ''
   return [
     ...(differInReachability(runs)
-      ? [
-          `The runs differ in who is reachable, so rows that count only reachable subscribers are not ranked.${soFar}`,
-        ]
+      ? ['The runs differ in who is reachable, so rows that count only reachable subscribers are not ranked.']
       : []),
     ...stopped.map(
       ({ title, figures }) => `${title} has stopped at ${momentText(figures.t)}, and is not compared.`,
     ),
     ...(pending ? [`Still on the way or kept: ${plural(pending, 'publication')}.${mayRise}`] : []),
+    ...(unsettled ? [`The share of all subscribers leaves out the latest ${latest}.`] : []),
     ...others
       .filter(({ figures }) => figures.preliminary)
       .map(({ title }) => `The cost and delays of ${title} cover the publications that it has finished.`),
