@@ -59,12 +59,11 @@ def warnings(simulation: Simulation) -> list[str]:
     # No node has more working links than the limit allows.
     if not any(sum(row) > most for row in sim.works):
         return []
-    unlimited_truth = structure(sim.peers, sim.works, sim.alive, root=NONE, most=sim.n)
-    cut_warnings = _of_cut(simulation, unlimited_truth, name, most)
+    cut_warnings = _of_cut(simulation, name, most)
     if (
         simulation.is_crowded
         and simulation.spec.has_far_messages
-        and max(map(sum, unlimited_truth.up)) > most
+        and max(map(sum, _unlimited(simulation).up)) > most
     ):
         cut_warnings.append(
             f"{name} = {most} leaves out links that the routes to distant nodes still use, so messages on these routes "
@@ -73,11 +72,16 @@ def warnings(simulation: Simulation) -> list[str]:
     return cut_warnings
 
 
-def _of_cut(simulation: Simulation, whole: Truth, name: str, most: int) -> list[str]:
+def _unlimited(simulation: Simulation) -> Truth:
+    """Return the ground truth without the limit on a node's links."""
+    sim = simulation.sim
+    return structure(sim.peers, sim.works, sim.alive, root=NONE, most=sim.n)
+
+
+def _of_cut(simulation: Simulation, name: str, most: int) -> list[str]:
     """Return a warning if the limit of `most` links per node partitions the network, and no warning otherwise.
 
-    `name` is the limit's parameter, and `whole` is the ground truth without the limit. There is also no warning while the
-    nodes may still find links that connect the network.
+    `name` is the limit's parameter. There is also no warning while the nodes may still find links that connect the network.
     """
     sim = simulation.sim
     chosen: Rows = sim.works
@@ -85,9 +89,11 @@ def _of_cut(simulation: Simulation, whole: Truth, name: str, most: int) -> list[
         # Some nodes must choose among their links. Start from the links in use, and add further links within the limit.
         used = simulation.overlay("neighbourhood", "up") or sim.works
         chosen = completed(sim.peers, sim.works, sim.alive, used, most)
-    parts_before = len(parts(whole))
     parts_after = len(parts(structure(sim.peers, chosen, sim.alive, root=NONE, most=most)))
-    if parts_after == parts_before:
+    if parts_after <= 1:
+        return []
+    whole = _unlimited(simulation)
+    if parts_after == (parts_before := len(parts(whole))):
         return []
     adjacency = [
         [w for w, up in zip(*rows, strict=True) if up] for rows in zip(sim.peers, whole.up, strict=True)

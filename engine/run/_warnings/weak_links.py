@@ -156,8 +156,9 @@ def _cut_off(network: Network, ratios: list[tuple[Link, float]], least: float) -
         links = tuple(sorted({link for link, ratio in ratios if ratio >= least - 1e-9}))
         return replace(network, links=links, quality=None).components()
 
+    if len(parts := components(least)) == 1:
+        return []
     component_of = {v: k for k, nodes in enumerate(components(0.0)) for v in nodes}
-    parts = components(least)
     # Partitions come largest first, so in reverse order the largest piece of each original partition is stored last.
     largest = {component_of[part[0]]: part for part in reversed(parts)}
     return sorted(v for part in parts if part is not largest[component_of[part[0]]] for v in part)
@@ -223,8 +224,8 @@ def _too_strict(made: Setup, name: str) -> list[str]:
         """Count the partitions that remain with only the links whose delivery ratio is at least `step` / STEPS."""
         return len(usable(made, step / STEPS + LUCK - 1e-9).components())
 
-    parts, fewest_partitions = usable(made).components(), partitions(1)
-    if len(parts) <= fewest_partitions:
+    parts = usable(made).components()
+    if len(parts) == 1 or len(parts) <= (fewest_partitions := partitions(1)):
         return []
     # Suggest the highest threshold that leaves no more partitions than the lowest threshold does.
     better_threshold = (
