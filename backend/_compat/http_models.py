@@ -10,6 +10,7 @@ from types import UnionType
 from typing import Annotated, Any, NotRequired, get_args, get_origin
 
 from pydantic import BaseModel, Field, create_model
+from pydantic.fields import FieldInfo
 from typing_extensions import is_typeddict
 
 from engine.run._measure import figure_types, report_types
@@ -39,7 +40,7 @@ def as_model(declared: Any) -> type[BaseModel]:
     for key, annotation in declared.__annotations__.items():
         if iskeyword(key):  # the key `from` becomes the attribute `from_`
             fields[f"{key}_"] = Annotated[_with_models(annotation), Field(alias=key)]
-        elif key in _NEW_FIELDS.get(declared.__name__, ()):
+        elif key in _NEW_FIELDS.get(declared.__name__, ()) or _may_be_absent(annotation):
             fields[key] = _or_none(_with_models(annotation)), report_types.OMIT_NONE
         else:
             fields[key] = _with_models(annotation)
@@ -52,6 +53,12 @@ def as_model(declared: Any) -> type[BaseModel]:
         __cls_kwargs__={"populate_by_name": True, **getattr(declared, "__pydantic_config__", {})},
         **fields,
     )
+
+
+def _may_be_absent(annotation: Any) -> bool:
+    """Return whether a key is optional but has no default, so that a model would otherwise require it."""
+    is_optional = get_origin(annotation) is NotRequired
+    return is_optional and FieldInfo.from_annotation(get_args(annotation)[0]).is_required()
 
 
 def _or_none(annotation: Any) -> Any:
