@@ -1,8 +1,9 @@
 """Caches compiled code on disk, in one folder for each protocol or kernel.
 
 numba checks only the file of the function that it compiles, not those of the functions it calls. So the name of the folder
-is a hash of all that the code reaches (`fingerprint`), and nothing else decides whether it is current. A process that
-compiles holds the folder's lock; other processes wait and then load the result.
+is a hash of all that the code reaches (`fingerprint`), and nothing else decides whether it is current. The hash and
+the code are made from the same copy of these values (`_snapshot`). A process that compiles holds the folder's lock; other
+processes wait and then load the result.
 
 The cache only saves time. Whatever is missing or damaged is made again, and a run goes on if nothing can be written.
 """
@@ -18,12 +19,11 @@ from types import ModuleType
 from typing import Any
 
 import numba
-from numba.extending import overload
 
 from engine.compiled import inlining, machine_code
+from engine.compiled._snapshot import Snapshot, compilable
 from engine.compiled.fingerprint import fingerprint
 from engine.compiled.location import home as home
-from engine.compiled.slices import LOOPS
 from engine.core.errors import OutsideSubset
 
 MAX_FOLDERS = 200  # of about 1 MB; the least recently used are removed
@@ -38,7 +38,6 @@ checks_indices = ContextVar("checks_indices", default=BOUNDS)
 
 used: set[Path] = set()
 """The folders that this process has asked for."""
-_callable: dict[int, Callable[..., Any]] = {}
 
 
 class CompilerDisabled(OutsideSubset):
@@ -120,14 +119,7 @@ def _contains(path: Path, content: bytes) -> bool:
 def let_compile(functions: Iterable[Callable[..., Any]], **options: Any) -> None:
     """Register plain Python functions with numba, so that compiled code may call them from now on."""
     for f in functions:
-        if id(f) not in _callable:
-            _callable[id(f)] = f
-            _compile_as(f, LOOPS.get(f, f), options)
-
-
-def _compile_as(f: Callable[..., Any], body: Callable[..., Any], options: dict[str, Any]) -> None:
-    """Make compiled calls of `f` run `body`. This is `numba.extending.register_jitable` with a replaceable body."""
-    overload(f, jit_options={"_nrt": False, **options}, strict=False)(lambda *_, **__: body)
+        compilable(**options)(f)
 
 
 def compiled(
@@ -136,6 +128,7 @@ def compiled(
     *,
     checked: bool = False,
     vectorise: bool = True,
+    snapshot: Snapshot | None = None,
     **options: Any,
 ) -> Any:
     """Return `function` compiled with numba and cached on disk. It releases the GIL.
@@ -144,11 +137,15 @@ def compiled(
     place: the cache folder of a generated function.
     checked: whether it checks every index, also without BOUNDS.
     vectorise: see `inlining.only`.
+    snapshot: the snapshot whose copies the function reads. By default, a snapshot of the function is taken now.
     """
+    if snapshot is None:
+        snapshot = Snapshot(function)
+        function = snapshot.value
     checked, place = checked or BOUNDS, place or folder(function, checked, options)
     dispatcher = numba.njit(nogil=True, boundscheck=checked, **options)(function)
     # Replace numba's own disk cache, which does not notice damaged files.
-    dispatcher._cache = disk_cache = machine_code.MachineCode(function, place)
+    dispatcher._cache = disk_cache = machine_code.MachineCode(function, place, snapshot.register)
     compile_unlocked = inlining.outermost(dispatcher, vectorise=vectorise).compile
 
     def compile_(signature: Any) -> Any:

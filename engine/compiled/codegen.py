@@ -1,9 +1,9 @@
 """Compiles a declared protocol together with the event loop into one function.
 
-Theory of operation. Protocol modules stay plain Python: numba compiles the rules and all functions that they call as they
-are. A generated module calls the rules for timers and messages and contains the event loop. It is stored in the cache as a
-readable file, next to its machine code. For `net.broadcast`, `net.unicast` and `net.after`, code is generated for each type
-of message from its declaration.
+Theory of operation. Protocol modules stay plain Python: numba compiles unchanged copies (`_snapshot`) of the rules and of
+all functions that they call. A generated module calls the rules for timers and messages and contains the event loop. It is
+stored in the cache as a readable file, next to its machine code. For `net.broadcast`, `net.unicast` and `net.after`, code
+is generated for each type of message from its declaration.
 """
 
 import ast
@@ -16,6 +16,7 @@ from importlib import import_module
 from pathlib import Path
 from threading import RLock
 from typing import Any
+from weakref import WeakKeyDictionary
 
 import numba
 from numba.core.errors import NumbaError
@@ -31,6 +32,9 @@ from engine.compiled import (
     subset,
     underlay,
 )
+from engine.compiled._snapshot import Snapshot
+from engine.compiled._toolchain import numba_settings
+from engine.compiled.fingerprint import fingerprint
 from engine.compiled.memory import (
     Argument,
     Reference,
@@ -46,7 +50,7 @@ from engine.compiled.memory import (
     view,
 )
 from engine.core._medium.meter import note_too_long
-from engine.core.declare import Layer, ProtocolSpec, has_list, int_fields
+from engine.core.declare import Content, Env, Layer, ProtocolSpec, has_list, int_fields
 from engine.core.errors import OutsideSubset
 from engine.core.rng import P_PROTOCOL
 from engine.core.source import reachable
@@ -98,6 +102,9 @@ class Stack:
     truth: Any = None
     advance: Any = None
     source: str = field(default="", repr=False)
+    _snapshot: Snapshot = field(init=False, repr=False)  # of all that the code reads
+    _net_scope: dict[str, Any] = field(init=False, repr=False)  # its copy of `_NET_SCOPE`
+    _made_with: tuple[Any, ...] = field(init=False, repr=False)  # the rules, and numba's settings
 
     @property
     def cold(self) -> bool:
@@ -107,20 +114,26 @@ class Stack:
 
 _stacks: dict[tuple[str, tuple[str, ...], bool], Stack] = {}
 _by_net: dict[type, Stack] = {}
+_first_keys: WeakKeyDictionary[Any, str] = WeakKeyDictionary()
 _making = RLock()  # numba's settings are global
 
 
 def stack_of(spec: ProtocolSpec, parameters: tuple[str, ...], *, shared: bool = False) -> Stack:
-    """Return the generated code for a protocol with these parameter names. It is generated once per process.
+    """Return the generated code for a protocol with these parameter names.
 
+    It is generated once per process, and again when something that it depends on has changed.
     `shared`: whether frames share a medium (engine.core._medium.medium). Raises OutsideSubset.
     """
     key = (spec.name, parameters, shared)
     with _making:
-        if key not in _stacks or _stacks[key].spec is not spec:
+        stack, made_with = _stacks.get(key), (spec.rules, numba_settings())
+        if not (
+            stack and stack.spec is spec and stack._made_with == made_with and stack._snapshot.is_current()
+        ):
             subset.check(spec)
-            _stacks[key] = _make(spec, parameters, shared)
-        return _stacks[key]
+            stack = _stacks[key] = _make(spec, parameters, shared)
+            stack._made_with = made_with
+        return stack
 
 
 def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stack:
@@ -143,10 +156,6 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
     # `net` has the arrays of the shared medium and of routing only if they are needed (a tuple times False is empty).
     more_fields = shared * frames_in_flight.FIELDS + spec.has_far_messages * underlay.FIELDS
     stack = Stack(spec, kinds, field_names, lists, gates, width, judged, truths, sending, shared)
-    # `boundscheck` affects only the NumPy arrays that a plug-in has as constants. Callees do not inherit that option.
-    cache.let_compile(reachable(subset.rules(spec)), forceinline=False, boundscheck=True)
-    # Judges are inlined, because they run for every node at every sample.
-    cache.let_compile(subset.functions(spec), forceinline=True, boundscheck=True)
     # These are the globals of the generated module. The generators below add the protocol's rules to them.
     scope: dict[str, Any] = {
         "Any": Any,
@@ -189,22 +198,50 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
         SHARED_MEDIUM + _copied(frames_in_flight) if shared else NO_SHARED_MEDIUM,
     ]
     stack.source = "\n".join(source_parts)
+    imported = _imported(stack.source)
+    stack._snapshot = Snapshot((imported, scope, _NET_SCOPE), _options(spec))
+    _check_jitted(spec, stack._snapshot)
+    imported_copies, scope, stack._net_scope = stack._snapshot.value
     # The name of the cache folder is a hash of everything that affects the machine code.
     digest = spec.origin.digest if spec.origin else None
     messages = [(m.shape, m.only_for) for m in spec.messages]
-    declared = [layer.state for layer in spec.layers], truths, field_names, lists, messages
-    stack.place = cache.folder(stack.source, _imported(stack.source), scope, _NET_SCOPE, declared, digest)
+    declared = [Env, Content, *(layer.state for layer in spec.layers)], truths, field_names, lists, messages
+    stack.place = cache.folder(stack.source, stack._snapshot.value, declared, digest)
     name = "".join(c if c.isalnum() else "_" for c in spec.name)
     module = cache.load(name, stack.source, stack.place, scope)
+    # The module gets the copies of what it has imported, unless it defines that name itself.
+    vars(module).update({k: x for k, x in imported_copies.items() if vars(module)[k] is imported[k]})
     stack.net, stack.par = module.Net, module.Par
     _by_net[stack.net] = stack
     stack.state, stack.truth = module.State, module.Truth
     # A wrong index would overwrite other memory. The built-in protocols are tested for that; plug-ins are not.
     advance = cache.compiled(
-        module.advance, stack.place, checked=spec.origin is not None, vectorise=False, _nrt=False
+        module.advance,
+        stack.place,
+        checked=spec.origin is not None,
+        vectorise=False,
+        snapshot=stack._snapshot,
+        _nrt=False,
     )
     stack.advance = _CompiledFunction(spec, advance)
     return stack
+
+
+def _options(spec: ProtocolSpec) -> dict[Any, dict[str, bool]]:
+    """Return numba's options for each rule and judge, and for each function that they call."""
+    rules = set(reachable(subset.rules(spec)))
+    # Judges are inlined, because they run for every node at every sample.
+    # `boundscheck` affects only the NumPy arrays that a plug-in has as constants. Callees do not inherit that option.
+    return {f: {"forceinline": f not in rules, "boundscheck": True} for f in subset.functions(spec)}
+
+
+def _check_jitted(spec: ProtocolSpec, snapshot: Snapshot) -> None:
+    """Raise OutsideSubset if the interpreted engine would call a helper of `numba.njit` that has outdated machine code."""
+    for helper in snapshot.jitted:
+        key = fingerprint(helper)
+        if any(_first_keys.setdefault(code.library, key) != key for code in helper.overloads.values()):
+            problem = "numba has compiled it with values that have changed since; remove its decorator"
+            raise OutsideSubset(spec.name, [f"{helper.__qualname__}: {problem}"])
 
 
 class _CompiledFunction:
@@ -272,15 +309,19 @@ def _copied(module: Any) -> str:
     return inspect.getsource(module).split("# --- copied from here\n")[1]
 
 
-def _imported(source: str) -> list[Any]:
-    """Return the values that a generated module imports, which become part of its cache key."""
+def _imported(source: str) -> dict[str, Any]:
+    """Return the values that a generated module imports, by their names in that module."""
     imports = [node for node in ast.parse(source).body if isinstance(node, ast.ImportFrom)]
-    return [getattr(import_module(str(node.module)), x.name) for node in imports for x in node.names]
+    return {
+        x.asname or x.name: getattr(import_module(str(node.module)), x.name)
+        for node in imports
+        for x in node.names
+    }
 
 
 def _names(module: Any) -> str:
     """Return the global names of a module as a comma-separated list for an import statement."""
-    own = [n for n in vars(module) if not n.startswith("__") and n not in ("register_jitable", "Any", "np")]
+    own = [n for n in vars(module) if not n.startswith("__") and n not in ("compilable", "Any", "np")]
     return ", ".join(sorted(own))
 
 
@@ -488,9 +529,9 @@ def _take_sample(stack: Stack, scope: dict[str, Any]) -> str:
 # --- `net`, by type of message
 
 
-def _generate(name: str, args: str, body: list[str]) -> Callable[..., Any]:
+def _generate(stack: Stack, name: str, args: str, body: list[str]) -> Callable[..., Any]:
     """Define and return a function with this body. Its text comes from declarations, which are valid Python names."""
-    scope: dict[str, Any] = _NET_SCOPE | {"__name__": underlay.__name__}
+    scope: dict[str, Any] = stack._net_scope | {"__name__": underlay.__name__}
     text = f"def {name}({args}):\n" + textwrap.indent("\n".join(body), "    ")
     exec(compile(text, f"<{name}>", "exec"), scope)
     function: Callable[..., Any] = scope[name]
@@ -523,7 +564,7 @@ def _checked_call(
     if (stack := _by_net.get(net.instance_class)) is None:
         return None
     body = [*_checks(stack, channel=channel), f"return {function}({passed or args})"]
-    return _generate(f"call_{function}", args, body)
+    return _generate(stack, f"call_{function}", args, body)
 
 
 def _kind_of(net: Any, m: Any) -> tuple[Stack, int] | None:
@@ -605,7 +646,7 @@ def _sender(
     sending = _sending(stack, fill, _details(stack, kind, "m"), far=far)
     is_slot_given = not choose_slot
     before = [f"kind = {kind}", *_checks(stack, slot=is_slot_given), choose_slot]
-    return _generate("send", args, [*before, _size(kind, list_field), *sending])
+    return _generate(stack, "send", args, [*before, _size(kind, list_field), *sending])
 
 
 def _after(net: Any, m: Any) -> Callable[..., Any] | None:
@@ -627,7 +668,7 @@ def _after(net: Any, m: Any) -> Callable[..., Any] | None:
     body += [f"net.local[place][E_SIZE + 1 + {a}] = m.{name}" for a, name in enumerate(field_names)]
     if list_field:
         body.append(f"for i in range(size):\n    net.local_list[place][i] = m.{list_field}[i]")
-    return _generate("after", "net, v, delay, m", [*body, "push(net, x)"])
+    return _generate(stack, "after", "net, v, delay, m", [*body, "push(net, x)"])
 
 
 @overload_method(Reference, "unicast", jit_options=INLINE, strict=False)
@@ -676,7 +717,7 @@ def _forward(net: Any, v: Any, received: Any, to: Any, size: Any, details: Any) 
         """
     stack = _by_net[net.instance_class]
     sending = _sending(stack, [_lines(fill)], tuple(f"details[{a}]" for a in range(3)), far=True)
-    return _generate("forward", "net, v, received, to, size, details", [_lines(text), *sending])
+    return _generate(stack, "forward", "net, v, received, to, size, details", [_lines(text), *sending])
 
 
 @overload_method(Reference, "sender", jit_options=INLINE, strict=False)
@@ -731,8 +772,9 @@ def _provide(name: str, function: Callable[..., Any]) -> None:
     """
 
     def of_one(net: Any, a: Any) -> Any:
-        """Give numba `function` as the method's implementation, or None if `net` is some other named tuple."""
-        return function if net.instance_class in _by_net else None
+        """Give numba the stack's copy of `function` as the implementation, or None if `net` is some other named tuple."""
+        stack = _by_net.get(net.instance_class)
+        return stack and stack._net_scope[function.__name__]
 
     def of_two(net: Any, a: Any, b: Any) -> Any:
         """Do the same as `of_one` for a method with two arguments."""

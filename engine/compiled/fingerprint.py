@@ -1,104 +1,98 @@
 """Computes the cache key of compiled code: a hash of functions as they are loaded, with all that they call and read.
 
 numba builds the callees and the global values of a function into its machine code, wherever they are defined. So the hash
-follows every name. It holds no paths, times or line numbers, so neither comments nor the program's folder affect it.
-Decorators and the generators of machine code cannot be followed by name, so their files count as text.
+covers a `Snapshot`, which follows every name. It holds no paths, times or line numbers, so neither comments nor the
+program's folder affect it. Decorators and the generators of machine code cannot be followed by name, so their files count
+as text.
 """
 
-import platform
 import re
-import sys
+import uuid
 from collections.abc import Iterator
+from enum import Enum
 from hashlib import blake2b
 from pathlib import Path
-from types import CodeType, FunctionType, ModuleType
+from types import CodeType, FunctionType, ModuleType, NoneType
+from typing import Any
 
-import llvmlite
-import numba
 import numpy as np
+from numba.core.dispatcher import Dispatcher
 
-from engine.core.source import names
+from engine.compiled._snapshot import GENERATORS as GENERATORS
+from engine.compiled._snapshot import LIBRARIES as LIBRARIES
+from engine.compiled._snapshot import Snapshot, is_fixed
+from engine.compiled._toolchain import numba_settings, versions
 
-LIBRARIES = ("numba", "llvmlite", "numpy", "builtins", "math", "typing")
-"""The hash includes the versions of these libraries instead of their code."""
-GENERATORS = tuple(
-    f"engine.compiled.{name}"
-    for name in ("cache", "codegen", "inlining", "machine_code", "memory", "slices", "sparse")
-)
-"""These modules affect all compiled code, so their source is part of every hash."""
 _TEXTS = {
     f"engine.{package}.{path.stem}": path.read_bytes()  # at the start: later edits concern later processes
     for package in ("compiled", "kernels")
     for path in (Path(__file__).parents[1] / package).glob("*.py")
 }
-_VERSIONS = (numba.__version__, llvmlite.__version__, np.__version__, platform.python_version(), sys.platform)
 
 
 def fingerprint(*roots: object) -> str:
-    """Return a hash of these values, all that they reach, and the compiler's version, as 16 hexadecimal digits."""
+    """Return a hash of these values, all that they reach, and the compiler's version and settings, as 16 hex digits."""
     seen: dict[object, int] = {}
-    parts = list(_describe((_VERSIONS, roots), seen))
+    parts = list(_describe((versions(), numba_settings(), Snapshot(roots).value), seen))
     # The source text counts too, for the code generators and for each module of `_TEXTS` whose functions were reached.
-    modules = {*GENERATORS, *(getattr(thing, "__module__", "") for thing in seen)}
+    modules = {*GENERATORS, *(thing.__module__ for thing in seen if not isinstance(thing, type | ModuleType))}
     texts = [_TEXTS[name] for name in sorted(modules & _TEXTS.keys())]
     return blake2b(b"\0".join([ascii(parts).encode(), *texts]), digest_size=8).hexdigest()
 
 
-def _describe(value: object, seen: dict[object, int]) -> Iterator[str]:
-    """Yield strings that identify a value and its contents for hashing. `seen` numbers the functions visited so far."""
-    if isinstance(value, tuple | list):
-        yield f"{len(value)} in {type(value).__qualname__} {getattr(value, '_fields', '')}"
-        for item in value:
+def _describe(value: Any, seen: dict[object, int]) -> Iterator[str]:
+    """Yield strings that identify a value of a snapshot. `seen` numbers the functions, classes and modules so far."""
+    if type(value) in (str, int, float, NoneType):
+        yield repr(value)
+    elif isinstance(value, tuple | list):
+        yield f"{len(value)} in {type(value).__name__}"
+        for item in (type(value), *value) if hasattr(value, "_fields") else value:
             yield from _describe(item, seen)
     elif isinstance(value, dict):
-        yield from _describe(list(value.items()), seen)
+        yield repr(list(value))
+        yield from _describe(list(value.values()), seen)
     elif isinstance(value, set | frozenset):
         yield from _describe(sorted(value, key=repr), seen)
     elif isinstance(value, np.ndarray | np.generic):
         yield f"{value.dtype} {value.shape} {value.tobytes().hex()}"
+    elif isinstance(value, Enum):  # its `repr` need not show its value
+        yield from _describe((type(value), value.value), seen)
     elif isinstance(value, CodeType):
         yield f"{value.co_code.hex()} {value.co_argcount} {value.co_kwonlyargcount}"
-        yield from _describe((value.co_names, value.co_varnames, value.co_consts), seen)
-    elif isinstance(value, ModuleType):
-        yield value.__name__
-    elif callable(value):
-        yield from _describe_callable(value, seen)
+        yield f"{value.co_names} {value.co_varnames}"
+        yield from _describe(value.co_consts, seen)
+    elif isinstance(value, FunctionType | ModuleType | type):
+        # The number tells apart classes that have the same name and fields, such as two types of message.
+        is_new = value not in seen
+        yield f"definition {seen.setdefault(value, len(seen))}"
+        if is_new:
+            yield from _describe(_parts(value), seen)
+    elif isinstance(value, Dispatcher) and value._can_compile:
+        yield from _describe((value.py_func, value.targetoptions, value.locals), seen)
+    elif callable(value) and getattr(value, "__module__", "") in _TEXTS:
+        seen.setdefault(value, len(seen))  # an intrinsic, which the source text of its module covers
+        yield f"{value.__module__} {value.__qualname__}"
+    elif callable(value) and type(value).__module__.startswith("numba.") and not is_fixed(value):
+        yield uuid.uuid4().hex  # numba has compiled it already, with unknown values, so no stored code fits
+    elif callable(value) and hasattr(value, "__qualname__"):
+        yield f"{getattr(value, '__module__', '')} {value.__qualname__}"
     else:
-        # Memory addresses differ between processes, so they are removed.
-        yield re.sub(r" at 0x\w+", "", repr(value))
+        # A subclass of a number may have any `repr`. Memory addresses differ between processes, so they are removed.
+        number = [kind.__repr__(value) for kind in (int, float) if isinstance(value, kind)]
+        yield re.sub(r" at 0x\w+", "", f"{value!r} {number}")
 
 
-def _describe_callable(value: object, seen: dict[object, int]) -> Iterator[str]:
-    """Yield strings that identify a function or class, including a function's code and the globals that it reads."""
-    module = str(getattr(value, "__module__", ""))
-    yield f"{module} {getattr(value, '__qualname__', None) or value!r}"  # the cache finds it by these names
-    # The hash already covers libraries by their versions, and the code generators by their source text.
-    if not isinstance(value, type) and (module.partition(".")[0] in LIBRARIES or module in GENERATORS):
-        return
-    if not isinstance(value, FunctionType):  # a named tuple, an enumeration, or what numba has wrapped
-        for name in ("_fields", "_field_defaults", "__members__", "targetoptions", "locals", "__wrapped__"):
-            part = getattr(value, name, None)
-            yield from _describe(dict(part) if part and name == "__members__" else part, seen)
-    elif value in seen:
-        yield f"function {seen[value]}"
-    else:
-        seen[value] = len(seen)
-        cells = [cell.cell_contents for cell in value.__closure__ or ()]
-        yield from _describe((value.__code__, value.__defaults__, value.__kwdefaults__, cells), seen)
-        yield from _describe(list(_read(value.__globals__, sorted(names(value.__code__)), ())), seen)
-
-
-def _read(scope: dict[str, object], read: list[str], within: tuple[object, ...]) -> Iterator[object]:
-    """Yield (name, value) for each name in `read` that `scope` defines, and search the modules among them likewise.
-
-    Library modules are not searched. `within` has the modules that are already being searched, which prevents cycles.
-    """
-    for name in read:
-        if name in scope:
-            value = scope[name]
-            yield name, value
-            is_searched_module = (
-                isinstance(value, ModuleType) and value.__name__.partition(".")[0] not in LIBRARIES
-            )
-            if is_searched_module and value not in within:
-                yield from _read(vars(value), read, (*within, value))
+def _parts(value: Any) -> tuple[Any, ...]:
+    """Return the values that define a function, a class or a module of a snapshot."""
+    if isinstance(value, ModuleType):
+        return (sorted(vars(value).items()),)
+    name = f"{value.__module__} {value.__qualname__}"  # the cache finds it by these names
+    if isinstance(value, type):
+        members = {key: x.value for key, x in value.__members__.items()} if issubclass(value, Enum) else None
+        defaults = getattr(value.__new__, "__defaults__", None) if issubclass(value, tuple) else None
+        content = Snapshot((members, getattr(value, "_fields", None), defaults)).value
+        return name, issubclass(value, int), content
+    if is_fixed(value):
+        return (name,)
+    cells = [cell.cell_contents for cell in value.__closure__ or ()]
+    return name, value.__code__, value.__defaults__, value.__kwdefaults__, cells, value.__globals__

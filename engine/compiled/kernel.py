@@ -17,8 +17,8 @@ Order and random numbers are equal to those of `engine.core.simulator`.
 from typing import Any, TypeAlias
 
 import numpy as np
-from numba.extending import register_jitable
 
+from engine.compiled._snapshot import compilable
 from engine.compiled.memory import view
 from engine.core._medium.meter import PUBLISHED, UPKEEP, count_access
 from engine.core.rng import GOLD, UNIT
@@ -93,8 +93,8 @@ HEAP_AFTER = 4096  # events over which that is measured
 _GOLD, _A, _B = np.uint64(GOLD), np.uint64(0xBF58476D1CE4E5B9), np.uint64(0x94D049BB133111EB)
 _30, _27, _31, _11 = np.uint64(30), np.uint64(27), np.uint64(31), np.uint64(11)
 
-inlined = register_jitable(forceinline=True, _nrt=False)
-not_inlined = register_jitable(forceinline=False, _nrt=False)
+inlined = compilable(forceinline=True)
+not_inlined = compilable(forceinline=False)
 """For long functions that are seldom called: inlined, they would only make the code larger."""
 
 not_inlined(count_access)

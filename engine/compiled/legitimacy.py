@@ -1,12 +1,12 @@
 """Computes the ground truth of `engine.layers.truth` on the arrays of the compiled engine."""
 
-from functools import cache
 from typing import Any
 
 import numba
 import numpy as np
 
-from engine.compiled.cache import compiled, let_compile
+from engine.compiled._entry_point import EntryPoint
+from engine.compiled.cache import let_compile
 from engine.compiled.memory import Argument, Ragged, reference
 from engine.compiled.storage import Links, ends
 from engine.core.source import reachable
@@ -31,20 +31,20 @@ def blank(links: Links) -> Truth:
     return Truth(**{**per_node, **other_shapes})
 
 
-@cache
 def kernel() -> Any:
-    """Return the compiled version of `engine.layers.truth.work_out`.
+    """Return the compiled version of `engine.layers.truth.work_out`."""
+    return _KERNEL.current()
 
-    Its arguments always have the same types. They are determined here, because that takes numba a millisecond.
-    """
-    let_compile(reachable([work_out]))
-    function = compiled(_work_out, vectorise=False, _nrt=False)
-    # A network of two nodes serves as the example from which numba derives the types.
-    types = Argument(numba.typeof(blank(Links.of([[1], [0]])))), numba.int64, numba.int64
-    function.compile(types)
-    return function.get_overload(types)
+
+def _types() -> tuple[Any, ...]:
+    """Return the numba types of the arguments of `_work_out`. A network of two nodes serves as the example."""
+    return Argument(numba.typeof(blank(Links.of([[1], [0]])))), numba.int64, numba.int64
 
 
 def _work_out(truth: Any, root: int, most: int) -> None:
     """Compute the ground truth. This is the function that `kernel` compiles."""
     work_out(reference(truth), root, most)
+
+
+let_compile(reachable([work_out]))
+_KERNEL = EntryPoint(_work_out, _types, vectorise=False)

@@ -23,16 +23,24 @@ from numba.core.compiler import CompileResult
 from numba.core.serialize import dumps
 
 from engine.compiled import inlining
+from engine.compiled._toolchain import numba_settings
 
 SUFFIX = ".nbc"
 CHECKSUM_BYTES = 16
+_FORMAT = b"2"
+"""Part of every checksum. Files without it may hold code for other values than their key says, and count as damaged."""
 
 
 class MachineCode(NullCache):
-    """The disk cache that numba consults before it compiles `function`. `place` is its folder."""
+    """The disk cache that numba consults before it compiles `function`. `place` is its folder.
 
-    def __init__(self, function: Callable[..., Any], place: Path) -> None:
-        self.function, self.place = function, place
+    `prepare` is called whenever nothing can be loaded, so that numba has to compile.
+    """
+
+    def __init__(
+        self, function: Callable[..., Any], place: Path, prepare: Callable[[], None] = lambda: None
+    ) -> None:
+        self.function, self.place, self._prepare = function, place, prepare
 
     @property
     def cache_path(self) -> str:
@@ -44,7 +52,13 @@ class MachineCode(NullCache):
         return _verified(self._file(signature, context.codegen())) is not None
 
     def load_overload(self, signature: Any, context: Any) -> Any:
-        """Load the compiled function for this signature, or return None if it has to be compiled.
+        """Load the compiled function for this signature, or return None if it has to be compiled."""
+        if (result := self._load(signature, context)) is None:
+            self._prepare()
+        return result
+
+    def _load(self, signature: Any, context: Any) -> Any:
+        """Return the compiled function from its file, or None if there is no usable file.
 
         numba's cache always refreshes the context first, which takes 0.25 s. That also starts numba's runtime and gives
         addresses to its symbols, without which the code would crash. So it is done here if a symbol has no address.
@@ -70,9 +84,10 @@ class MachineCode(NullCache):
             write(path, _checksum(path, content) + content)
 
     def _file(self, signature: Any, codegen: Any) -> Path:
-        """Return the path of the cache file for this signature and processor."""
+        """Return the path of the cache file for this signature and processor, and numba's present settings."""
         code = self.function.__code__
-        key = ascii((self.function.__module__, code.co_code, str(signature), codegen.magic_tuple()))
+        target = codegen.magic_tuple(), numba_settings()
+        key = ascii((self.function.__module__, code.co_code, str(signature), target))
         return (
             self.place
             / f"{code.co_name.strip('<>')}.{blake2b(key.encode(), digest_size=8).hexdigest()}{SUFFIX}"
@@ -133,4 +148,4 @@ def _verified(path: Path) -> bytes | None:
 
 def _checksum(path: Path, content: bytes) -> bytes:
     """Return a hash of the content and the names of the file and its folder, so that a misplaced file counts as damaged."""
-    return blake2b(ascii(path.parts[-2:]).encode() + content, digest_size=CHECKSUM_BYTES).digest()
+    return blake2b(_FORMAT + ascii(path.parts[-2:]).encode() + content, digest_size=CHECKSUM_BYTES).digest()

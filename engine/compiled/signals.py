@@ -3,14 +3,12 @@
 `hear` gives the same result as `engine.core._medium.signals.hear`, to the bit.
 """
 
-from collections.abc import Callable
-from functools import cache
 from typing import Any
 
 import numba
 import numpy as np
 
-from engine.compiled.cache import compiled
+from engine.compiled._entry_point import EntryPoint
 from engine.compiled.kernel import AWAY, L_NODE, L_WORKS, WORKS, mix
 from engine.core._medium.meter import HEARD, PUBLISHED, SETTLED, UPKEEP
 from engine.core._medium.reach import Reach
@@ -33,7 +31,7 @@ def hear(signals: Signals, positions: Any, pairs: Pairs) -> tuple[Any, Any]:
     """Return the received power in mW for each ordered pair of nodes, and whether that power is enough for a link."""
     n = positions.shape[1]
     mw, linked = np.zeros(n * (n - 1)), np.zeros(n * (n - 1), np.bool_)
-    _hearing()(signals, positions, np.empty((2, n), np.uint64), mw, linked)
+    _HEAR.current()(signals, positions, np.empty((2, n), np.uint64), mw, linked)
     return mw, linked
 
 
@@ -43,36 +41,20 @@ def update_links(reach: Reach, net: Any) -> None:
     Few links change, so only their received bytes are corrected (`engine.core._medium.meter`). A receiver that leaves is
     credited with the sender's pending bytes, and a new receiver has them subtracted in advance.
     """
-    _updating()(reach.near, reach.works, net.alive, net.link, net.offset, net.traffic)
+    _UPDATE_LINKS.current()(reach.near, reach.works, net.alive, net.link, net.offset, net.traffic)
 
 
-@cache
-def _hearing() -> Any:
-    """Return the compiled version of `_hear`."""
+def _types_of_hear() -> tuple[Any, ...]:
+    """Return the numba types of the arguments of `_hear`."""
     signals = Signals(steps_up_to(1.0), 1.0, np.ones(1), 1.0, np.uint64(0), 1.0, 1.0)
-    return _compiled(
-        _hear, signals, np.zeros((3, 1)), np.zeros((2, 1), np.uint64), np.zeros(0), np.zeros(0, np.bool_)
-    )
+    arrays = np.zeros((3, 1)), np.zeros((2, 1), np.uint64), np.zeros(0), np.zeros(0, np.bool_)
+    return tuple(map(numba.typeof, (signals, *arrays)))
 
 
-@cache
-def _updating() -> Any:
-    """Return the compiled version of `_update_links`."""
-    flags = np.zeros(0, np.bool_)
-    arrays = (
-        np.zeros(0, np.int8),
-        np.zeros((0, 4), np.int32),
-        np.zeros(0, np.int32),
-        np.zeros((0, 0), np.int64),
-    )
-    return _compiled(_update_links, flags, flags, *arrays)
-
-
-def _compiled(function: Callable[..., None], *examples: Any) -> Any:
-    """Compile the function for arguments of the same types as these examples, and return it."""
-    made, types = compiled(function, _nrt=False), tuple(map(numba.typeof, examples))
-    made.compile(types)
-    return made.get_overload(types)
+def _types_of_update_links() -> tuple[Any, ...]:
+    """Return the numba types of the arguments of `_update_links`."""
+    flags = numba.boolean[::1]
+    return flags, flags, numba.int8[::1], numba.int32[:, ::1], numba.int32[::1], numba.int64[:, ::1]
 
 
 def _update_links(near: Any, works: Any, alive: Any, link: Any, offset: Any, traffic: Any) -> None:
@@ -124,3 +106,7 @@ def _hear(signals: Any, positions: Any, keys: Any, mw: Any, linked: Any) -> None
                 there, back = v * (n - 1) + w - 1, w * (n - 1) + v
                 mw[there] = mw[back] = heard_mw
                 linked[there] = linked[back] = heard_mw >= signals.least_mw
+
+
+_HEAR = EntryPoint(_hear, _types_of_hear)
+_UPDATE_LINKS = EntryPoint(_update_links, _types_of_update_links)

@@ -26,7 +26,7 @@ from engine.core._medium.meter import Meter, switch
 from engine.core._medium.reach import Reach, SlotChange
 from engine.core._medium.transmissions import clear_lists
 from engine.core.declare import NONE, Content, Env, ProtocolSpec, Role, fields
-from engine.core.errors import ProtocolBug
+from engine.core.errors import OutsideSubset, ProtocolBug
 from engine.core.frames_in_flight import plain_air
 from engine.core.message_copy import MessageCopy, disorder
 from engine.core.port import LOCAL
@@ -334,6 +334,8 @@ class CompiledSimulator:
 
         After `sample_layers`, samples that are due up to `sample_until` are taken on the way.
         """
+        if not self.stack._snapshot.is_plugin_current():
+            self._renew_code()
         self.k[kernel.STOP_AT] = arrays.FOREVER if budget is None else self.k[kernel.EVENTS] + budget
         next_sample = (self.k[kernel.TICKS] + 1) * self.net.clock[kernel.SAMPLE_S]
         # A sample compares the state with the ground truth, which must therefore be up to date.
@@ -354,6 +356,15 @@ class CompiledSimulator:
             if reason == event_loop.STOPPED:
                 return False
             self.make_room()
+
+    def _renew_code(self) -> None:
+        """Continue with new code, because a value that the rules read has changed. The interpreted engine would see it."""
+        stack = stack_of(self.spec, self.par._fields, shared=self.stack.shared)
+        if stack.judged != self.stack.judged:
+            raise OutsideSubset(self.spec.name, ["a judge has been changed during the run; start a new run"])
+        # Each generated module has its own classes for these tuples.
+        self.st = stack.state(*self.st._replace(par=stack.par(*self.st.par)))
+        self.stack, self.net, self.truth = stack, stack.net(*self.net), stack.truth(*self.truth)
 
     def next_time(self) -> float | None:
         """Return the time of the next event, or None if no event is pending."""

@@ -10,13 +10,15 @@ next power of two; beyond that they move to the end of the index. Records never 
 """
 
 import operator
+from functools import cache
+from types import FunctionType
 from typing import Any
 
 from numba.core import cgutils, types
 from numba.core.imputils import RefType, iternext_impl
 from numba.extending import intrinsic, lower_builtin, models, register_model, type_callable
 
-from engine.compiled.cache import let_compile
+from engine.compiled.cache import checks_indices, let_compile
 from engine.compiled.memory import WORD, Row, SparseRow, SparseTable, check_index, new
 from engine.core.search import where, where_not
 
@@ -106,7 +108,17 @@ def _next_in_records(index: Any, records: Any, v: int, value: Any, equal: bool, 
     return end
 
 
-let_compile((first_cell, record_of))
+@cache
+def _version(function: Any, checked: bool) -> Any:
+    """Return a copy of a function above for code with or without index checks, which calls only such copies.
+
+    numba keeps one compiled version for each function, and `compile_internal` keeps one for all equal code objects.
+    """
+    callees = [f for f in (first_cell, record_of) if f.__name__ in function.__code__.co_names]
+    code = function.__code__.replace(co_name=function.__name__ + "_checked" * checked)
+    copy = FunctionType(code, globals() | {f.__name__: _version(f, checked) for f in callees})
+    let_compile([copy])
+    return copy
 
 
 # --- reading and writing
@@ -134,7 +146,8 @@ class _Parts:
         return self.builder.load(self.builder.gep(counters, [WORD(which)]))
 
     def call(self, function: Any, i: Any) -> Any:
-        """Generate the call `function(index, v, i)`. Check v and i first, because `function` may lack index checks."""
+        """Generate the call `function(index, v, i)`. Check v and i first, because it checks only the whole index."""
+        function = _version(function, checks_indices.get())
         signature = types.intp(INDEX, types.intp, types.intp)
         return self.context.compile_internal(
             self.builder, function, signature, (self.index, self.struct.v, i)
@@ -274,6 +287,7 @@ def _next(context: Any, builder: Any, sig: Any, args: Any, result: Any) -> None:
         (types.intp, search.end),
     ]
     argument_types, arguments = zip(*typed_arguments, strict=True)
+    find_next = _version(find_next, checks_indices.get())
     i = context.compile_internal(builder, find_next, types.intp(*argument_types), arguments)
     # The next search begins after the match. The iteration ends when the index reaches the end of the range.
     builder.store(builder.add(i, WORD(1)), search.begin)

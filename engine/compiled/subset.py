@@ -11,7 +11,7 @@ import textwrap
 from collections.abc import Callable, Iterator
 from functools import cache
 from pathlib import Path
-from types import FunctionType, ModuleType
+from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
 from engine.core.declare import ProtocolSpec
@@ -95,28 +95,37 @@ def _outside(called: list[Callable[..., Any]]) -> list[str]:
     return violations
 
 
-@cache
 def _violations_in(f: FunctionType) -> list[str]:
     """Return a message with file and line for each construct in this function that cannot be compiled."""
     try:
-        lines, first = inspect.getsourcelines(f)
+        nodes, first = _suspects(f, f.__code__)
     except (OSError, TypeError):
         return [f"{f.__qualname__}: no source to be read"]
     name = Path(f.__code__.co_filename).name
-    tree = ast.parse(textwrap.dedent("".join(lines)))
-    return [f"{name}:{first + line - 1}: {problem}" for line, problem in _violations(tree.body[0], f)]
+    return [f"{name}:{first + line - 1}: {problem}" for line, problem in _violations(nodes, f)]
 
 
-def _violations(tree: ast.AST, f: FunctionType) -> Iterator[tuple[int, str]]:
-    """Yield (line, problem) for each construct in a function's syntax tree that cannot be compiled."""
-    for node in ast.walk(tree):
-        # The function's own `def` is allowed. An operator has no line number, so it is checked with its expression.
-        if node is tree or isinstance(node, ast.operator):
-            continue
+@cache
+def _suspects(f: FunctionType, _code: CodeType) -> tuple[list[ast.AST], int]:
+    """Return the syntax nodes that might not compile in a function while it has this code, and its first line.
+
+    The violations themselves are not cached, because they depend on what the function's names refer to.
+    """
+    lines, first = inspect.getsourcelines(f)
+    tree = ast.parse(textwrap.dedent("".join(lines))).body[0]
+    # The function's own `def` is allowed. An operator has no line number, so it is checked with its expression.
+    kinds = (ast.Call, ast.Constant, ast.BinOp, ast.AugAssign, *(_OUTSIDE.keys() - {ast.Pow}))
+    nodes = [x for x in ast.walk(tree) if isinstance(x, kinds) and x is not tree]
+    return [x for x in nodes if not (isinstance(x, ast.Constant) and _is_docstring(x, tree))], first
+
+
+def _violations(nodes: list[ast.AST], f: FunctionType) -> Iterator[tuple[int, str]]:
+    """Yield (line, problem) for each of these syntax nodes of a function that cannot be compiled."""
+    for node in nodes:
         problem = _OUTSIDE.get(type(node)) or _OUTSIDE.get(type(getattr(node, "op", None)))
         if problem is not None:
             yield getattr(node, "lineno", 1), f"`{_first_line(node)}` {problem}"
-        elif isinstance(node, ast.Constant) and isinstance(node.value, str) and not _is_docstring(node, tree):
+        elif isinstance(node, ast.Constant) and isinstance(node.value, str):
             yield node.lineno, f"`{node.value!r}` is text; rules work on numbers"
         elif isinstance(node, ast.Call) and isinstance(node.func, ast.Name):
             yield from _call(node, node.func.id, f)

@@ -3,8 +3,8 @@
 from typing import Any
 
 import numpy as np
-from numba.extending import register_jitable
 
+from engine.compiled._snapshot import compilable
 from engine.compiled.kernel import (
     F_FIELDS,
     F_NODE,
@@ -55,7 +55,7 @@ UNSEEN = 1 << 30
 UNREACHED = 1 << 62
 BATCH = 16  # frames whose hops are prefetched together
 
-register_jitable(_nrt=False)(access_slot)
+compilable()(access_slot)
 
 
 def update_costs(net: Any, medium: Medium | None) -> None:
@@ -72,7 +72,7 @@ def update_costs(net: Any, medium: Medium | None) -> None:
     net.known[-1] = 1
 
 
-@register_jitable(_nrt=False)
+@compilable()
 def works(net: Any, e: Int) -> bool:
     """Return whether link e works in both directions."""
     link = net.link[e]
@@ -197,7 +197,7 @@ def distance(net: Any, v: Int, w: Int) -> Int:
     return np.int64(net.hops[goal][net.home[v]])
 
 
-@register_jitable(_nrt=False)
+@compilable()
 def neighbour(net: Any, v: Int, j: Int) -> Int:
     """The node in slot j of node v; NONE if there is no such slot."""
     if v < 0 or v >= len(net.alive) or j < 0 or j >= net.offset[v + 1] - net.offset[v]:
