@@ -36,6 +36,8 @@ WRONG_RATIOS = dict.fromkeys(("1.0.0", "2.0.0", "2.0.1", "2.1.0"), "too low") | 
 """The versions whose sweeps define the delivery ratio differently, with the effect."""
 OLD_DEFINITIONS = WRONG_RATIOS | {"2.4.0": "compare these metrics: delivery_while_healing."}
 """The versions whose server's sweep has a metric with an old definition, with a part of the warning."""
+OF_REACH = "look better than they are"
+"""A part of the warning that a compared value reaches fewer subscribers, which is true of several released sweeps."""
 
 
 def frozen(version: str, file: str) -> Any:

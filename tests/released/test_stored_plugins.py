@@ -3,6 +3,7 @@
 import json
 import shutil
 import sys
+from contextlib import nullcontext
 from dataclasses import replace
 
 import pyarrow.parquet as pq
@@ -26,7 +27,8 @@ NEEDS_3_11 = pytest.mark.skipif(
 @NEEDS_3_11
 @each_version("script-sweep")
 def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_registry, version):
-    results = read_sweep(HERE / version / "script-sweep")
+    with pytest.warns(UserWarning, match="89 %") if version == "2.4.0" else nullcontext():  # of its reach
+        results = read_sweep(HERE / version / "script-sweep")
     again = [results.reproduce(run, trust_plugins=True) for run in results.rows["run"].tolist()]
     assert [run.digest for run in again] == results.rows["digest"].tolist()
 
