@@ -4,6 +4,7 @@ import csv
 from collections.abc import Sequence
 
 from backend.research import _lora_comparison as lora
+from backend.research.figures.result import standings_by_delivery
 from backend.research.figures.systems_runs import COLUMNS, Point, has_access_links, points, sweep
 from backend.research.system_sweeps import DEFAULT, FIRST, RATES, RATES_PER_S, SEEDS, SETTINGS, label
 from backend.settings import ROOT
@@ -49,7 +50,7 @@ def tables() -> str:
 def _table(file: str, cells: Cells, metrics: Sequence[str]) -> str:
     rows = [
         [
-            _name(point),
+            _name(point, cells),
             *(_text(cells.get((point, metric)), COLUMNS[metric].decimals) for metric in metrics),
             _runs(file, number),
         ]
@@ -66,15 +67,21 @@ def _rates(cells: Cells) -> str:
         columns += [f"{COLUMNS['total'].title}, at {per_s:.1f} publications/s", "open a run (by seed)"]
     for point in points(FIRST):
         never = "–" if point.system == "flooding" else "never"
-        row = [_name(point), *(_text(cells.get((point, metric)), 1, never) for metric in BREAK_EVEN)]
+        row = [_name(point, cells), *(_text(cells.get((point, metric)), 1, never) for metric in BREAK_EVEN)]
         for checked in (point._replace(file=RATES, rate_per_s=rate) for rate in RATES_PER_S):
             row += [_text(cells.get((checked, "total")), 0), _runs(RATES, numbers.get(checked))]
         rows.append(row)
     return table(columns, rows)
 
 
-def _name(point: Point) -> str:
+def _name(point: Point, cells: Cells) -> str:
+    delivered = {
+        p: float(row["mean"])
+        for (p, name), row in cells.items()
+        if (p.file, name) == (point.file, "delivered")
+    }
     mark = " †" if has_access_links(point.file, point.system) else ""
+    mark += "&nbsp;\\*" if standings_by_delivery(delivered)[point]["is_starred"] else ""
     return f"[{plain(label(point.system, point.variant))}](systems/{point.system}.md){mark}"
 
 

@@ -5,14 +5,15 @@ from __future__ import annotations
 import csv
 import json
 import math
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from backend.research.plots import save
 from engine import ENGINE_VERSION
 from engine.run._measure.percentiles import percentile
+from engine.run._measure.reach import Reach, Standing, standings
 from engine.sweeps._statistics import interval
 from engine.sweeps.student_t import half_width
 
@@ -24,6 +25,8 @@ UNDETERMINED = "undetermined"
 """The verdict on a claim whose truth depends on a setting that the paper leaves open."""
 OPEN = "The cause is open."
 """The cause of a difference that no run or calculation explains."""
+
+_Rival = TypeVar("_Rival")
 
 
 @dataclass(frozen=True)
@@ -59,6 +62,15 @@ def cell(
 def overlap(a: Cell, b: Cell) -> bool:
     """Whether the confidence intervals of two means overlap."""
     return abs(a.mean - b.mean) <= a.half + b.half
+
+
+def standings_by_delivery(delivered: Mapping[_Rival, float]) -> dict[_Rival, Standing]:
+    """Return the standing of each rival from its mean delivery ratio in per cent.
+
+    The figures store no reach. Their rivals run on the same networks, so the ratio differs from it by about the same
+    small amount for all, but a rival close to the threshold can fall on its other side.
+    """
+    return dict(zip(delivered, standings([Reach(x / 100) for x in delivered.values()]), strict=True))
 
 
 def agreement(agrees: bool) -> str:

@@ -3,7 +3,7 @@
 from statistics import fmean
 from typing import NamedTuple
 
-from backend.research.figures.result import OPEN, Cell, Verdict, agreement, cell
+from backend.research.figures.result import OPEN, Cell, Verdict, agreement, cell, standings_by_delivery
 from backend.research.figures.systems_runs import COLUMNS, Point, Runs
 from backend.research.system_sweeps import (
     ALL_WALK,
@@ -20,11 +20,12 @@ from backend.research.system_sweeps import (
     TUNED_VARIANT,
     label,
 )
+from engine.run._measure.reach import Reach, standings
 
 SOURCE = "docs/comparison.md"
 PAIRED = (
     "The claim agrees if the 95 % confidence interval of each seed-by-seed difference lies entirely on the "
-    "claimed side of 0."
+    "claimed side of 0, and the protocol reaches enough subscribers to win."
 )
 LINE_WITHIN = 0.05
 REACTIVE = ("mpl", "aodv")
@@ -139,6 +140,21 @@ def _point(file: str, name: str) -> Point:
     return Point(file, name.removesuffix("+"), TUNED_VARIANT if name.endswith("+") else DEFAULT)
 
 
+def _ranked(runs: Runs, file: str) -> list[Point]:
+    """Return the points of the sweep `file` that reach enough subscribers to win."""
+    rivals, counts = [p for p in runs.rows if p.file == file], ("received", "subscribed", "expected")
+    reaches = [Reach.of(*(fmean(row[name] or 0 for row in runs.of(p)) for name in counts)) for p in rivals]
+    return [p for p, standing in zip(rivals, standings(reaches), strict=True) if not standing["is_starred"]]
+
+
+def _caveat(runs: Runs, winner: Point) -> str:
+    """Return the winner's delivery ratio, as the figure shows it, if it is low or behind that of a rival."""
+    delivered = {p: fmean(runs.values(p, "delivered")) for p in runs.rows if p.file == winner.file}
+    standing = standings_by_delivery(delivered)[winner]
+    own, best = (100 * (share or 0) for share in (standing["reach"], standing["best_reach"]))
+    return f" (delivers {own:.1f} %, against {best:.1f} %)" if standing["caveats"] else ""
+
+
 def _better(runs: Runs, claim: Better) -> Verdict:
     """Judge a claim that one protocol beats others, by the confidence intervals of seed-by-seed differences."""
     column, a = COLUMNS[claim.metric], _point(claim.file, claim.a)
@@ -151,9 +167,10 @@ def _better(runs: Runs, claim: Better) -> Verdict:
     return Verdict(
         claim.claim,
         SOURCE,
-        f"{column.title}: the value of {label(a.system, a.variant)} minus the value of {measured}",
+        f"{column.title}: the value of {label(a.system, a.variant)}{_caveat(runs, a)} minus the value of "
+        f"{measured}",
         # The whole confidence interval of each difference must lie on the better side of zero.
-        agreement(all(sign * d.mean > d.half for d in differences)),
+        agreement(a in _ranked(runs, claim.file) and all(sign * d.mean > d.half for d in differences)),
         PAIRED,
         whose="own",
         cause=OPEN,
@@ -165,12 +182,12 @@ def _no_best(runs: Runs) -> Verdict:
     # This maps the title of each metric to the protocols with the best mean.
     best = {}
     for metric in SETTINGS[FIRST].columns:
-        samples = {p: runs.values(p, metric) for p in runs.rows if p.file == FIRST}
+        samples = {p: runs.values(p, metric) for p in _ranked(runs, FIRST)}
         # A protocol competes only if all its runs have a value for the metric.
         means = {p: fmean(sample) for p, sample in samples.items() if len(sample) == len(runs.of(p))}
         best_mean = (max if COLUMNS[metric].more_is_better else min)(means.values())
         best[COLUMNS[metric].title] = {
-            label(p.system, p.variant) for p, mean in means.items() if mean == best_mean
+            label(p.system, p.variant) + _caveat(runs, p) for p, mean in means.items() if mean == best_mean
         }
     return Verdict(
         "No protocol is the best in every metric",
@@ -178,7 +195,7 @@ def _no_best(runs: Runs) -> Verdict:
         "; ".join(f"{title}: {' and '.join(sorted(systems))}" for title, systems in best.items()),
         agreement(not set.intersection(*best.values())),
         "For each metric, the protocol with the best mean when a random node fails is listed, even if the "
-        "confidence intervals overlap.",
+        "confidence intervals overlap. A protocol that reaches too few subscribers to win is left out.",
         whose="own",
     )
 

@@ -7,7 +7,7 @@ from typing import Any
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from backend.research.figures.result import Cell
+from backend.research.figures.result import Cell, standings_by_delivery
 from backend.research.figures.systems_runs import COLUMNS, VARIANTS, has_access_links
 from backend.research.plots import GREY, style_axes
 from backend.research.system_sweeps import (
@@ -83,6 +83,14 @@ class _Cells:
             (c.series, c.axes["sweep"], c.axes["parameters"]) for c in cells if c.metric in COLUMNS
         }
         self.seeds = max(c.n for c in cells)
+        self._delivered = [c for c in cells if c.metric == "delivered"]
+
+    def star(self, system: str, file: str, variant: str) -> str:
+        """Return a star if the protocol delivers too little to win in the sweep `file`."""
+        rivals = {
+            (c.series, c.axes["parameters"]): c.mean for c in self._delivered if c.axes["sweep"] == file
+        }
+        return " *" if standings_by_delivery(rivals)[system, variant]["is_starred"] else ""
 
     def get(self, system: str, metric: str, file: str, variant: str, rate: float | str = "") -> Cell | None:
         """Return the data point of the protocol `system` for a metric, or None if it was not measured.
@@ -115,6 +123,7 @@ def draw(figure: Figure, all_cells: list[Cell]) -> None:
     subfigures: Any = figure.subfigures(5, height_ratios=(6.4, 6.4, 6.4, 6.4, 4.2)) if complete else [figure]
     first_columns = [(FIRST, metric) for metric in SETTINGS[FIRST].columns]
     legend = "Orange: default parameters. Blue: tuned, where tuning changes them."
+    legend += "\n*: delivers clearly less than the best protocol, so the value can lose, but cannot win."
     _heading(
         subfigures[0],
         f"36 nodes; a random node fails for 10 s. Means of {cells.seeds} seeds with 95 % intervals. {legend}",
@@ -171,9 +180,9 @@ def _table(panels: Sequence[Axes], cells: _Cells, shown: Sequence[tuple[str, str
                 bar_y = y + 0.42 * (k - (len(variants) - 1) / 2)
                 # A dagger marks a protocol that reaches its clients over lossless links instead of the radio.
                 mark = " †" if has_access_links(file, system) else ""
-                _bar(
-                    axes, bar_y, cells.get(system, metric, file, variant), cells.seeds, COLOURS[variant], mark
-                )
+                found = cells.get(system, metric, file, variant)
+                mark += cells.star(system, file, variant) if found and metric != "delivered" else ""
+                _bar(axes, bar_y, found, cells.seeds, COLOURS[variant], mark)
         axes.set_xlim(0, None)
     panels[0].set_yticks(range(len(cells.systems)), [PROTOCOLS[name].title for name in cells.systems], size=9)
     panels[0].set_ylim(len(cells.systems) - 0.5, -0.5)
@@ -240,6 +249,11 @@ def _rates(part: Any, cells: _Cells) -> None:
 
 def _break_even(cells: _Cells, system: str) -> str:
     """Return a caption with the publication rates above which the protocol sends fewer bytes than flooding."""
-    break_even_cells = (cells.get(system, "break_even", FIRST, variant) for variant in VARIANTS)
-    default, tuned = ("never" if c is None else f"{c.mean:.1f}" for c in break_even_cells)
-    return f"default {default}" + (f", tuned {tuned}" if (system, FIRST, VARIANTS[1]) in cells.played else "")
+
+    def rate(variant: str) -> str:
+        c = cells.get(system, "break_even", FIRST, variant)
+        return "never" if c is None else f"{c.mean:.1f}{cells.star(system, FIRST, variant).strip()}"
+
+    return ", ".join(
+        f"{variant} {rate(variant)}" for variant in VARIANTS if (system, FIRST, variant) in cells.played
+    )

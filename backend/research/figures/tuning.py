@@ -11,7 +11,15 @@ from typing import NamedTuple
 
 from backend.research import tuning
 from backend.research.figures.parallel import map_calls
-from backend.research.figures.result import OPEN, Cell, FigureResult, Verdict, agreement, cell
+from backend.research.figures.result import (
+    OPEN,
+    Cell,
+    FigureResult,
+    Verdict,
+    agreement,
+    cell,
+    standings_by_delivery,
+)
 from backend.research.figures.tuning_plot import REPORTED, TUNING, Curve, Point, curves, draw
 from backend.research.tuning import PUBLISHED, SCENARIO, WATCH_S, Score
 from engine.registry import PROTOCOLS
@@ -152,11 +160,16 @@ def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
 
 
 def _is_beaten(point: Point, rival: Curve, metric: str) -> bool:
-    """Return whether some setting of the rival always recovers, is at least as fast, and has less overhead."""
+    """Return whether some setting of the rival always recovers, is at least as fast, and has less overhead.
+
+    A setting that delivers clearly less than `point` or another setting cannot win.
+    """
+    standings = standings_by_delivery({k: x["delivered"].mean for k, x in enumerate([*rival.points, point])})
     return any(
         "healed" in other
         and other["healed"].mean == 100
         and other["healing_s"].mean <= point["healing_s"].mean
         and other[metric].mean < point[metric].mean
-        for other in rival.points
+        and not standings[k]["is_starred"]
+        for k, other in enumerate(rival.points)
     )

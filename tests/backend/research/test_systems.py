@@ -9,7 +9,8 @@ import pytest
 from backend import examples
 from backend.research import _lora_comparison as lora
 from backend.research import system_sweeps
-from backend.research.figures import systems_plot
+from backend.research.figures import systems_claims, systems_plot
+from backend.research.figures.result import standings_by_delivery
 from backend.research.figures.systems_runs import COLUMNS, Point, Runs, has_access_links, points, sweep
 from backend.research.system_sweeps import (
     ALL_WALK,
@@ -28,6 +29,7 @@ from backend.research.system_sweeps import (
 )
 from backend.research.tuning import SYSTEMS, TUNED, TUNING_SEEDS
 from backend.settings import ROOT as REPOSITORY
+from docs_site import comparison
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.registry import PROTOCOLS
@@ -36,6 +38,7 @@ from engine.run.run import Run
 from engine.run.views import believes_root
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Folder
+from tests.backend.research.published_figures import cells_of
 
 with (REPOSITORY / "docs" / "figures" / "systems.csv").open(encoding="utf-8") as table:
     PUBLISHED = {tuple(row.values())[:5]: row for row in csv.DictReader(table)}
@@ -95,6 +98,45 @@ def test_the_break_even_rate_is_where_a_protocol_sends_as_many_bytes_as_flooding
     assert fmean(runs.break_even(thrifty, hellos=False)) == 10  # 200 + 10 · 30 = 10 · 50
     assert runs.break_even(idle, hellos=True) == [0, 0]
     assert runs.break_even(wasteful, hellos=True) == []
+
+
+@pytest.mark.parametrize(
+    ("ratio", "reach", "winner", "verdict"),
+    [
+        (1.0, 1.0, "PSVR", "agrees"),
+        (0.93, 0.93, "PSVR (delivers 93.0 %, against 100.0 %)", "agrees"),
+        (0.8, 0.8, "Flooding", "differs"),
+        (0.903, 0.899, "Flooding", "differs"),
+    ],
+)
+def test_a_cheap_protocol_wins_a_claim_only_if_it_delivers_enough(ratio, reach, winner, verdict):
+    def rows(delivery_ratio, received, cost):
+        costs = (
+            "bytes_for.upkeep bytes_for.publications delay_s memory.structure memory.subscriptions healed_s"
+        )
+        counts = {"delivery_ratio": delivery_ratio, "nodes": 1, "end_s": 1, "publications": 1}
+        counts |= {"received": received, "subscribed": 1, "expected": received / delivery_ratio}
+        return [dict.fromkeys(costs.split(), cost) | counts] * 2
+
+    runs = Runs()
+    runs.rows = {
+        Point(FIRST, "psvr", "default"): rows(ratio, reach, 1),
+        Point(FIRST, "flooding", "default"): rows(1, 1, 2),
+    }
+    assert f"; bytes per publication: {winner};" in systems_claims.verdicts(runs)[0].measured
+    claim = systems_claims.Better("PSVR is cheaper", FIRST, "publication", "psvr", ("flooding",))
+    judged = systems_claims._better(runs, claim)
+    assert judged.verdict == verdict
+    assert ("against 100.0 %" in judged.measured) == (ratio < 1)
+
+
+@pytest.mark.parametrize(("file", "starred"), [(FIRST, True), (LARGE, False)])
+def test_the_tables_and_the_plot_star_a_protocol_only_where_it_delivers_too_little(file, starred):
+    rows = [row for row in PUBLISHED.values() if row["metric"] == "delivered"]
+    cells = {(Point(row["sweep"], row["series"], row["parameters"]), "delivered"): row for row in rows}
+    assert comparison._name(Point(file, "phoenix", "default"), cells).endswith("*") == starred
+    plotted = systems_plot._Cells(cells_of("systems"))
+    assert plotted.star("phoenix", file, "default") == " *" * starred
 
 
 def test_the_protocol_comparison_refuses_the_folder_of_an_unfinished_or_different_sweep(tmp_path):
@@ -162,7 +204,10 @@ def files_of(system):
         ("or more, and a publication takes {:.0f} bytes", ("mft", "publication")),
         ("It recovers in {:.1f} s, and a", ("single-tree", "healed_s", FIRST, "tuned")),
         ("s, and a publication takes {:.0f} bytes", ("single-tree", "publication", FIRST, "tuned")),
-        ("It delivers {:.0f} % when the root fails", ("single-tree", "delivered", ROOT, "tuned")),
+        ("It delivers {:.1f} %, and 84", ("single-tree", "delivered", FIRST, "tuned")),
+        ("%, and {:.0f} % when the root fails", ("single-tree", "delivered", ROOT, "tuned")),
+        ("It delivers {:.1f} % and also stabilises", ("sb", "delivered")),
+        ("numbers per node, and delivers {:.0f} %", ("hash", "delivered", LATTICE)),
         ("It recovers in {:.1f} s, and delivers", ("psvr2", "healed_s")),
         ("and delivers {:.0f} % when the root fails", ("psvr2", "delivered", ROOT)),
         ("A publication takes {:.0f} bytes.", ("psvr2", "publication")),
@@ -228,12 +273,12 @@ def test_the_manual_states_the_rate_above_which_the_single_tree_sends_less_than_
 
 
 def test_the_readme_states_the_rate_above_which_a_tuned_tree_sends_less_than_flooding_without_hellos():
-    rates = []
+    rates, readme = [], (REPOSITORY / "README.md").read_text("utf-8")
     for tree in ("single-tree", "shen"):
         saved = mean("flooding", "publication", variant="tuned") - mean(tree, "publication", variant="tuned")
+        assert f"without hellos, and delivers {mean(tree, 'delivered', variant='tuned'):.1f} %" in readme
         rates.append(36 * mean(tree, "upkeep", variant="tuned") / saved)
         assert rates[-1] == pytest.approx(mean(tree, "break_even_bare", variant="tuned"), rel=1e-4)
-    readme = (REPOSITORY / "README.md").read_text("utf-8")
     assert f"Above {min(rates):.1f} to {max(rates):.1f} publications per second" in readme
 
 
@@ -282,11 +327,9 @@ MANAGED, ONLY_ROUTERS = ("managed-flooding", "default"), ("managed-flooding", "o
 def test_the_manual_quotes_the_published_results_on_lora():
     assert examples.document(lora.FILE) == lora.document(), "python -m backend.research._lora_comparison"
     quotes = {
-        "if a delay of {delay_s:.0f} s is acceptable": ("mpl", "tuned"),
-        "{air_time_s:.1f} s with MPL": ("mpl", "tuned"),
-        "where MPL delivers {delivered:.0f} %": ("mpl", "tuned"),
-        "{air_time_s:.1f} s of air time with managed flooding": MANAGED,
-        "Managed flooding delivers only {delivered:.0f} %": MANAGED,
+        "Its delay is {delay_s:.0f} s": ("mpl", "tuned"),
+        "It delivers {delivered:.0f} %, and a publication takes {air_time_s:.1f} s": ("mpl", "tuned"),
+        "Managed flooding needs {air_time_s:.1f} s of air time, but delivers only {delivered:.0f} %": MANAGED,
         "its delivery only to {delivered:.0f} %": ("managed-flooding", "hop limit 7"),
         "delivers {delivered:.0f} % after {delay_s:.1f} s,** for {air_time_s:.1f} s": ONLY_ROUTERS,
         "The built-in flooding needs {air_time_s:.0f} s": ("flooding", "tuned"),
@@ -298,6 +341,9 @@ def test_the_manual_quotes_the_published_results_on_lora():
         assert words.format(**{metric: ON_LORA[*variant, metric] for metric in lora.METRICS}) in PAGE
     for metric in ("air_time_s", "delivered"):
         assert min(lora.VARIANTS, key=lambda variant: ON_LORA[*variant, metric]) == MANAGED
+    standings = standings_by_delivery({variant: ON_LORA[*variant, "delivered"] for variant in lora.VARIANTS})
+    ranked = [variant for variant, standing in standings.items() if not standing["is_starred"]]
+    assert min(ranked, key=lambda variant: ON_LORA[*variant, "air_time_s"]) == ("mpl", "tuned")
 
 
 @pytest.mark.slow

@@ -141,9 +141,10 @@ def test_the_tuning_figure_shows_runs_that_do_not_heal(monkeypatch, tmp_path):
     assert means["shen", "upkeep"] == pytest.approx(2 + 11 / 12, abs=0.1)
 
 
-def curve(healing_s, upkeep, upkeep_bytes, healed=100):
+def curve(healing_s, upkeep, upkeep_bytes, healed=100, delivered=99):
     """Return a made-up tuning curve with a single point."""
     values = {"healing_s": healing_s, "upkeep": upkeep, "upkeep_bytes": upkeep_bytes, "healed": healed}
+    values["delivered"] = delivered
     point = {metric: cell("", {}, metric, [x, x]) for metric, x in values.items()}
     return Curve(point, point, [point], [point])
 
@@ -154,6 +155,7 @@ def curve(healing_s, upkeep, upkeep_bytes, healed=100):
         (curve(4, 3, 50), curve(5, 1, 30), [True, False, True, False]),
         (curve(4, 3, 70), curve(2, 1, 70), [True, True, False, True]),
         (curve(3, 1, 30, healed=90), curve(5, 1, 30), [True] * 4),
+        (curve(3, 1, 30, delivered=80), curve(5, 1, 30), [True] * 4),
     ],
 )
 def test_a_protocol_beats_psvr2_only_if_it_always_heals_as_fast_with_less_overhead(shen, single_tree, agree):
