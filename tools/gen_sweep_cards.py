@@ -14,6 +14,7 @@ from typing import Any
 
 from backend.research import _lora_comparison as lora
 from backend.research import system_sweeps as sweeps
+from backend.research.figures.result import standings_by_delivery
 from backend.settings import ROOT
 from engine.registry import PROTOCOLS
 
@@ -45,6 +46,13 @@ def _compared(sweep: str, protocol: str, metric: str, rate: str = "") -> float:
     )
 
 
+def _starred(sweep: str) -> set[str]:
+    """Return the protocols that deliver too little with their defaults to win in this sweep."""
+    rows = (row for row in _rows("systems") if (row["sweep"], row["metric"]) == (sweep, "delivered"))
+    found = standings_by_delivery({(row["series"], row["parameters"]): float(row["mean"]) for row in rows})
+    return {name for (name, variant), x in found.items() if variant == sweeps.DEFAULT and x["is_starred"]}
+
+
 def _text(metric: str, value: float) -> str:
     """Format a value. A share is never rounded up to 100 %."""
     if metric == "delivered":
@@ -52,23 +60,40 @@ def _text(metric: str, value: float) -> str:
     return f"{value:.1f}\xa0s" if metric == "healed_s" else f"{value:,.0f}"
 
 
+def _label(protocol: str) -> str:
+    return SHORT_TITLES.get(protocol, PROTOCOLS[protocol].title)
+
+
 def _series(protocol: str, values: list[float]) -> Card:
-    label = SHORT_TITLES.get(protocol, PROTOCOLS[protocol].title)
-    return {"protocol": protocol, "label": label, "values": [float(f"{value:.4g}") for value in values]}
+    return {
+        "protocol": protocol,
+        "label": _label(protocol),
+        "values": [float(f"{value:.4g}") for value in values],
+    }
 
 
 def _bars(sweep: str, title: str, metric: str, sentence: str, protocols: tuple[str, ...] = USUAL) -> Card:
-    """Return a card with a bar for each protocol, the best first. `sentence` has the values as `{protocol}`."""
+    """Return a card with a bar for each protocol, the best first. `sentence` has the values as `{protocol}`.
+
+    A protocol that cannot win a cost or a time comes last, with a star that the sentence explains.
+    """
     is_share = metric == "delivered"
     means = {protocol: _compared(sweep, protocol, metric) for protocol in protocols}
     texts = {protocol: _text(metric, mean) for protocol, mean in means.items()}
-    ranked = sorted(protocols, key=means.__getitem__, reverse=is_share)
+    starred = [] if is_share else sorted(_starred(sweep).intersection(protocols))
+    ranked = sorted(protocols, key=lambda name: (name in starred, means[name]), reverse=is_share)
+    sentence = sentence.format_map(texts)
+    for name in starred:
+        texts[name] += "*"
+        sentence += (
+            f" *{_label(name)} delivers only {_text('delivered', _compared(sweep, name, 'delivered'))}."
+        )
     picture = {
         "measure": MEASURES[metric],
         "most": 100 if is_share else None,
         "series": [_series(protocol, [means[protocol]]) | {"text": texts[protocol]} for protocol in ranked],
     }
-    return {"name": sweep, "title": title, "sentence": sentence.format_map(texts), "picture": picture}
+    return {"name": sweep, "title": title, "sentence": sentence, "picture": picture}
 
 
 def _lines(measure: str, ends: list[str], protocols: list[str], values: Callable[[str], list[float]]) -> Card:
@@ -139,7 +164,7 @@ def cards() -> list[Card]:
     """Return the cards in the order of the start page."""
     return [
         _bars(sweeps.FIRST, "What does a publication cost?", "publication",
-              "PSVR needs {psvr} bytes on 36 nodes, and flooding needs {flooding}."),
+              "On 36 nodes, PSVR\xa02 needs {psvr2} bytes."),
         _by_rate(),
         _by_routers(),
         _bars(sweeps.ROOT, "What if the root fails?", "delivered",
@@ -153,7 +178,7 @@ def cards() -> list[Card]:
         _bars(sweeps.RADIO, "What if frames collide?", "delivered",
               "On IEEE 802.15.4, flooding delivers {flooding}, and PSVR delivers {psvr}."),
         _bars(sweeps.LARGE, "What does a larger network cost?", "publication",
-              "On 64 nodes, PSVR needs {psvr} bytes, and flooding needs {flooding}."),
+              "On 64 nodes, PSVR\xa02 needs {psvr2} bytes."),
         _bars(sweeps.CLIENTS_WALK, "What if only subscribers move?", "delivered",
               "Phoenix was designed for this, and delivers {phoenix}. PSVR delivers {psvr}.",
               ("phoenix", *USUAL[:4])),
@@ -163,7 +188,7 @@ def cards() -> list[Card]:
         _bars(sweeps.WEAK, "What if weak links are used?", "delivered",
               "Without link selection, a single tree delivers {single-tree}, and PSVR {psvr}."),
         _bars(sweeps.DENSE, "Do dense networks heal fast?", "healed_s",
-              "With twelve neighbours per node, PSVR needs {psvr}, and PSVR\xa02 needs {psvr2}.",
+              "With twelve neighbours, PSVR\xa02 needs {psvr2}.",
               ("shen", *USUAL[:4])),
         _by_size(),
     ]  # fmt: skip

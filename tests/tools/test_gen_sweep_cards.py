@@ -47,6 +47,12 @@ def test_a_card_names_the_setting_of_its_sweep(name, words, path, value):
     assert found == value
 
 
+def test_a_protocol_that_delivers_too_little_comes_last_with_a_star_that_the_card_explains():
+    card = CARDS["protocols"]
+    assert [bar["text"] for bar in card["picture"]["series"]] == ["569", "708", "1,538", "2,103", "597*"]
+    assert card["sentence"].endswith("*PSVR delivers only 84\xa0%.")
+
+
 def test_the_card_of_mobile_brokers_names_the_sizes_of_its_sweep():
     sweep = load_sweep(examples.document("everybody-walks"), checked=True)
     few, many = (sum(sweep.point(k)["topology.groups"].values()) for k in (0, sweep.points - 1))
