@@ -86,7 +86,8 @@ def _absences(timeline: Timeline) -> Iterator[_Absence]:
     for k, event in sorted(events, key=lambda item: item[1].t):
         if isinstance(event, FailNode | Leave):
             is_crash = isinstance(event, FailNode)
-            for node in _ids(event) or [k]:
+            nodes: Sequence[str | int] = _ids(event)
+            for node in nodes or [k]:
                 off.setdefault(node, _Absence(node, event.t + (0 if is_crash else LEAVE_S), inf, is_crash))
         elif isinstance(event, RestoreNode):
             restored = list(off) if _restores_all(event) else [node for node in _ids(event) if node in off]
