@@ -100,7 +100,7 @@ class Reaches:
         if standing["reach"] is None:
             return f"{name} has no deliveries to make"
         whom = "the" if standing["reachability"] == "unknown" else "all"
-        own, best = (f"{100 * (share or 0):.0f} %" for share in (standing["reach"], standing["best_reach"]))
+        own, best = _percent(standing["reach"]), _percent(standing["best_reach"] or 0)
         return f"{name} reaches {own} of {whom} subscribers, against {best}"
 
 
@@ -118,6 +118,12 @@ def _reach(runs: float, received: float, subscribed: float, expected: float, aft
         return Reach(received / runs)
     reach = Reach.of(received / runs, subscribed / runs, expected / runs, after_end / runs)
     return reach._replace(reachable=None) if isnan(expected) else reach
+
+
+def _percent(share: float) -> str:
+    """Format a reach, without rounding it up to the 90 % or the 100 % that it falls short of."""
+    whole = round(100 * share)
+    return f"{int(1000 * share) / 10:g} %" if whole in (90, 100) and 100 * share < whole else f"{whole} %"
 
 
 def _ranked_axes(sweep: Sweep) -> list[int]:

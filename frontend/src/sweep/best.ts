@@ -135,7 +135,7 @@ export function whichIsBest(
     }
     if (kind === 'none') return `too few subscribers are reached to tell${there(group)}`
     if (kind === 'open' && ahead && measure.better && group.every((r) => r.ahead?.si === ahead.si)) {
-      const and = caveatIn(group, (r) => [r.ahead!], compared, along, false).replace(', but', ', and')
+      const and = caveatIn(group, (r) => [r.ahead!], compared, along, true).replace(', but', ', and it')
       if (!topic) return `${who([ahead])} leads${there(group)}, but not yet clearly${and}`
       const others = group.flatMap((r) => r.leaders).filter(({ si }) => si !== ahead.si)
       const rivals = linesOf(others, 'si').map(([cell]) => cell)

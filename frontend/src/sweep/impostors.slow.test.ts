@@ -31,7 +31,7 @@ const OF_REACH = ['delivery_of_published', 'received', 'subscribed']
 const PRAISE = /Impostor (?!reaches|\d)\w/
 /** What a headline must add if it praises an impostor that is not starred. */
 const CAVEATS: Record<string, RegExp> = {
-  'skips-farthest': /(but|and) (Impostor )?reaches 93 % of all subscribers, against 100 %/,
+  'skips-farthest': /(but|and) (Impostor |it )?reaches 93 % of all subscribers, against 100 %/,
   'short-run': /has 336 deliveries to make, against 560/,
 }
 

@@ -24,7 +24,11 @@ export const keeping = (
   caveats: standing.caveats.filter(test),
 })
 
-export const shareText = (share: number | null): string => percentOf(share ?? 0, 1)
+/** Formats a reach. Just below 90 %, it keeps a decimal, because a rounded "90 %" would seem to be enough. */
+export const shareText = (share: number | null): string =>
+  share !== null && share >= 0.895 && share < 0.9
+    ? `${Math.floor(1000 * share) / 10} %`
+    : percentOf(share ?? 0, 1)
 
 /** Says whom the reach counts. Old results may count only the subscribers that were reachable. */
 export const ofWhom = ({ reachability }: Standing): string =>

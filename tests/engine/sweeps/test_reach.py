@@ -96,6 +96,7 @@ def test_the_warning_names_the_value_on_the_ranked_axis():
         "shen reaches 50 % of all subscribers, against 100 %; its costs and times look better than they are."
     )
     assert swept([LOSS], [100, 95, 50], compare="radio.loss").warning().startswith("radio.loss = 0.2 reaches")
+    assert "reaches 89.8 % of all subscribers, against 99.9 %" in swept([PROTOCOLS], [99.95, 89.85]).warning()
     two_axes = swept([PROTOCOLS, LOSS], [100, 50, 20, 95, 80, 21], compare="protocol.name")
     assert two_axes.warning().startswith(
         "psvr (radio.loss = 0.1) reaches 50 % of all subscribers, against 80 %;"
