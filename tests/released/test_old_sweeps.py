@@ -18,6 +18,7 @@ from engine.sweeps.problems import format_warning
 from ringcast import read_sweep, register
 from tests.released.support import (
     HERE,
+    OF_REACH,
     OLD_DEFINITIONS,
     SLOW_SERVERS,
     WRONG_RATIOS,
@@ -27,6 +28,8 @@ from tests.released.support import (
     plugin_files,
     within,
 )
+
+pytestmark = pytest.mark.filterwarnings(f"ignore:.*{OF_REACH}:UserWarning")
 
 FOLDERS = sorted(path.parent for path in HERE.rglob("plan.json"))
 ONLY_PICKLED = ("2.3.0/declared-sweep", "2.3.0/modules-sweep", "2.4.0/script-sweep")
@@ -53,7 +56,7 @@ def test_read_sweep_warns_about_the_delivery_ratio_of_an_old_sweep(path, tmp_pat
     for source in paths:
         with pytest.warns(UserWarning, match="sweep") as caught:
             read_sweep(source)
-        *unfinished, ratio = (str(warning.message) for warning in caught)
+        *unfinished, ratio = (str(x.message) for x in caught if OF_REACH not in str(x.message))
         assert re.search(f"{fault_of(path)}.*delivery_ratio", ratio)
         assert ["is unfinished" in text for text in unfinished] == [True] * (
             source.is_dir() and not (source / "_done").exists()

@@ -20,6 +20,7 @@ from tests.backend.support import kind
 from tests.released.support import (
     CORRECTED,
     HERE,
+    OF_REACH,
     OLD_DEFINITIONS,
     SELECTS_LINKS,
     SLOW_SERVERS,
@@ -38,6 +39,8 @@ from tests.released.support import (
     versions,
     within,
 )
+
+pytestmark = pytest.mark.filterwarnings(f"ignore:.*{OF_REACH}:UserWarning")
 
 
 @each(

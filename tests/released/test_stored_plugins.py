@@ -14,7 +14,7 @@ from backend.jobs import folders
 from engine.plugin_transfer import unpack
 from engine.registry import protocol
 from ringcast import read_sweep
-from tests.released.support import HERE, each, each_version, frozen
+from tests.released.support import HERE, OF_REACH, each, each_version, frozen
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*All publications were made during the warm-up:UserWarning")
 
@@ -27,7 +27,7 @@ NEEDS_3_11 = pytest.mark.skipif(
 @NEEDS_3_11
 @each_version("script-sweep")
 def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_registry, version):
-    with pytest.warns(UserWarning, match="89 %") if version == "2.4.0" else nullcontext():  # of its reach
+    with pytest.warns(UserWarning, match=OF_REACH) if version == "2.4.0" else nullcontext():
         results = read_sweep(HERE / version / "script-sweep")
     again = [results.reproduce(run, trust_plugins=True) for run in results.rows["run"].tolist()]
     assert [run.digest for run in again] == results.rows["digest"].tolist()
