@@ -56,6 +56,7 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
     *_, fault = (entry for entry in report["stabilisation"]["faults"] if entry["kind"] == "fault")
     total, layers = report["radio_use"]["total"], fault["layers"]
     measured = [p for p in report["publications"] if p["t"] >= scenario["warmup_s"]]
+    is_judged = simulated.protocol.is_wholly_judged
     reported = {
         **{
             name: report["delivery"][name]
@@ -65,7 +66,9 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
         **{f"sent.{name}": count for name, count in report["messages"].items()},
         **{f"stabilised_s.{name}": layers[name]["seconds"] for name in simulated.layers},
         "healed_s": layers["all"]["seconds"],
-        "delivery_while_healing": fault["delivered"] / fault["expected"] if fault["expected"] else None,
+        "delivery_while_healing": fault["delivered"] / fault["expected"]
+        if fault["expected"] and is_judged
+        else None,
         "delay_s": report["delay_s"]["mean"],
         "delay_s.p95": report["delay_s"]["p95"],
         "transmissions": sum(p["messages"] for p in measured),
@@ -76,7 +79,9 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
     healing = compared["healings"][-1]
     shown = compared["metrics"] | {
         "healed_s": healing["seconds"] if healing["healed"] else None,
-        "delivery_while_healing": healing["delivered"] / healing["expected"] if healing["expected"] else None,
+        "delivery_while_healing": healing["delivered"] / healing["expected"]
+        if healing["expected"] and healing["healed"] is not None
+        else None,
         "transmissions_per_subscription": compared["messages_per_subscription"],
     }
     if compared[
