@@ -72,6 +72,11 @@ describe('a ranking', () => {
       'P sends the fewest bytes, but reaches only 40 % of all subscribers',
     ))
 
+  it('words two caveats of tied values, and counts the rest', () =>
+    expect(best('bytes', [1, MOST], [1, { ...MOST, reach: 0.95 }], [1, { ...MOST, reach: 0.97 }])).toMatch(
+      /tie in bytes sent, but P reaches 93 .*, and Q reaches 95 .*, and 1 more of them does less too$/,
+    ))
+
   it('says where the winner falls behind', () =>
     expect(
       page('bytes', [LOSS, PROTOCOLS], [5, FULL], [9, FULL], [9, FULL], [5, MOST], [9, FULL], [9, FULL])

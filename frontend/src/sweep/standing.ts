@@ -3,6 +3,9 @@ import { andList, count, percentOf } from '../util/format'
 import type { Standing } from '../wire/messages.gen'
 import { DELIVERY_RATIO, type Measure } from './measures'
 
+/** A sentence has room for so many different caveats. */
+const MOST_CLAUSES = 2
+
 /** Explains the star. */
 export const STARRED = 'reaches clearly fewer subscribers than its best rival, so it can lose, but cannot win'
 
@@ -65,5 +68,7 @@ export function butOf(
     if (names.length === 1) return `${names[0]} ${caveat}`
     return `each${distinct.length === 1 ? '' : ` of ${andList(names)}`} ${caveat}`
   })
-  return clauses.length ? `, but ${clauses.join(', and ')}` : ''
+  const rest = caveats.filter((caveat) => distinct.filter(Boolean).indexOf(caveat) >= MOST_CLAUSES).length
+  const more = rest ? `, and ${count(rest)} more of them ${rest === 1 ? 'does' : 'do'} less too` : ''
+  return clauses.length ? `, but ${clauses.slice(0, MOST_CLAUSES).join(', and ')}${more}` : ''
 }
