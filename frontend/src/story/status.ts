@@ -58,9 +58,7 @@ function whoIsWrong(scene: Scene): string {
   if (builds(scene, 'ring') && s.learning)
     return `${nodesHave(s.learning)} yet to learn the ${isStarting ? '' : 'new '}positions on the ring.`
   const wrong = s.layers.filter((layer) => layer.wrong > 0)
-  const inRoutes =
-    scene.protocol.services.includes('subscribe') &&
-    s.layers.at(-1)?.name === scene.protocol.layers.at(-1)?.name
+  const inRoutes = scene.protocol.services.includes('subscribe') && !s.judgedUpTo
   if (inRoutes && wrong.every((layer) => layer === s.layers.at(-1)))
     return `${nodesHave(s.wrong)} ${isStarting ? 'incomplete' : 'wrong'} routes.`
   const where = wrong.length ? ` in the layer${wrong.length > 1 ? 's' : ''} ` : ''
