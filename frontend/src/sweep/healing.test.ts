@@ -71,7 +71,7 @@ describe('which protocol heals fastest?', () => {
       headline: 'Only PSVR healed in every run, in 20.0 ± 0.5 s',
       details: [
         'Shen had not healed at the end of 10 of 10 runs.',
-        'AODV has no judge that could tell when it has healed.',
+        'The time to heal of AODV was not measured, because its top layer has no judge.',
       ],
     }))
 

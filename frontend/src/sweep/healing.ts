@@ -31,7 +31,9 @@ export function whichHealsFastest(
       const { n, unhealed } = cell.spread
       return `${who([cell])} had not healed at the end of ${count(unhealed ?? 0)} of ${plural(n + (unhealed ?? 0), 'run')}.`
     }),
-    ...unjudged.map((cell) => `${who([cell])} has no judge that could tell when it has healed.`),
+    ...unjudged.map(
+      (cell) => `The time to heal of ${who([cell])} was not measured, because its top layer has no judge.`,
+    ),
   ].map(capitalise)
   if (!healing.length)
     return {
