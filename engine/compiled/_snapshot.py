@@ -113,7 +113,7 @@ class Snapshot:
         return [x for x in self._copies if isinstance(x, Dispatcher)]
 
     def is_current(self) -> bool:
-        """Return whether nothing that has been copied has changed since. For a protocol, this takes about 0.1 ms."""
+        """Return whether nothing that has been copied has changed since. For a protocol, this takes about 0.3 ms."""
         return self._own.are_current() and self.is_plugin_current()
 
     def is_plugin_current(self) -> bool:
@@ -187,7 +187,8 @@ class Snapshot:
         copy = vars(self._copies[module])
         # The `__getattr__` of a library would warn of its former names.
         get = vars(module).get if module.__name__.partition(".")[0] in LIBRARIES else partial(getattr, module)
-        for name in sorted(attributes):
+        # A plug-in's missing attributes are noted too, because its author may add them after an error.
+        for name in sorted(attributes if read is self._plugin else attributes & vars(module).keys()):
             if (value := read(get, name, _MISSING)) is not _MISSING:
                 copy[name] = self._copy(value, read)
             if isinstance(value, ModuleType) and value not in outer:

@@ -310,8 +310,9 @@ def _copied(module: Any) -> str:
 
 
 def _imported(source: str) -> dict[str, Any]:
-    """Return the values that a generated module imports, by their names in that module."""
+    """Return the values that a generated module imports from the engine, by their names in that module."""
     imports = [node for node in ast.parse(source).body if isinstance(node, ast.ImportFrom)]
+    imports = [node for node in imports if str(node.module).startswith("engine.")]
     return {
         x.asname or x.name: getattr(import_module(str(node.module)), x.name)
         for node in imports

@@ -28,7 +28,7 @@ from engine.compiled.memory import Flat
 from engine.compiled.pool import Pool, Pooled
 from engine.core.declare import Column, Int, Layer, Period, ProtocolSpec
 from engine.core.errors import OutsideSubset
-from engine.registry import PROTOCOLS
+from engine.registry import PROTOCOLS, protocol
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -255,6 +255,12 @@ def test_a_stack_is_kept_until_a_rule_a_setting_or_a_value_of_ringcast_changes(m
         change()
         stacks.append(stack_of(spec, ()))
     assert len({stack.place for stack in stacks}) == 4
+
+
+@pytest.mark.parametrize("name", ["psvr", "hash"])
+def test_a_built_in_protocol_has_no_values_to_compare_before_each_step(name):
+    reads = stack_of(protocol(name), (), shared=True)._snapshot._plugin
+    assert (reads._values, reads.arrays) == ([], [])
 
 
 def test_a_kernel_is_compiled_again_after_a_change(monkeypatch):
