@@ -34,6 +34,7 @@ def said(sweep, chunk=1000):
     return _sweep_warnings(sweep, problems._as_summary(sweep, sweep.runs))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("chunk", [1, 3, 1000])
 def test_each_kind_is_said_once_however_the_runs_are_divided_into_chunks(chunk):
     cut, hellos = said(sweep_of(NEIGHBOURS, HELLOS), chunk)
@@ -49,6 +50,7 @@ def test_each_kind_is_said_once_however_the_runs_are_divided_into_chunks(chunk):
     assert "cuts" not in hellos
 
 
+@pytest.mark.slow
 def test_rows_of_the_method_routes_have_the_warnings_about_their_document():
     (warning,) = said(sweep_of({"path": "topology.n", "values": [4, 5]}, base=LATE, method="routes"))
     assert warning.startswith("4 of 4 runs have the warning after-the-end, at every point. Run 0: events[1]")
@@ -64,6 +66,7 @@ def test_rows_and_summaries_without_kinds_keep_their_warning():
     assert _sweep_warnings(sweep, Problems.of_rows(old_rows)._as_summary(sweep, 2)) == expected
 
 
+@pytest.mark.slow
 def test_the_estimate_and_a_dry_run_give_the_warnings_that_need_no_simulation(tmp_path, capsys):
     sweep = sweep_of(HELLOS, base=LATE)
     late, hellos = estimate(sweep, "", warm=True).warnings
