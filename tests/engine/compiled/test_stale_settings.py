@@ -233,7 +233,7 @@ def test_the_engines_agree_on_each_declaration_with_new_and_with_stored_code(mon
     document = {"version": 1, "topology": {"kind": "line", "n": 2}, "protocol": {"name": "declared"}}
 
     def simulated(engine):
-        run = Run(load_scenario(document), engine=engine)
+        run = Run(load_scenario(document | {"duration_s": 3}), engine=engine)
         run.advance(3.0)
         state = run.simulation.sim.st.s
         return state.a[0], state.b[0], run.digest
