@@ -126,6 +126,15 @@ def test_a_fused_handler_looks_up_helper_functions_in_its_module(monkeypatch: py
     assert st.low.heard[1][0] == 4 + 4
 
 
+def test_a_handler_is_fused_again_if_its_code_is_replaced(monkeypatch: pytest.MonkeyPatch) -> None:
+    assert fuse(asks_a_helper) is not None
+    monkeypatch.setattr(asks_a_helper, "__code__", returns_early.__code__)
+    replaced, original = fresh(), fresh()
+    fuse(asks_a_helper)(replaced, Clock(), RECEIVERS, OFFER)
+    fuse(returns_early)(original, Clock(), RECEIVERS, OFFER)
+    assert replaced == original
+
+
 def test_a_fused_handler_reads_the_clock_once_per_frame() -> None:
     asked = []
 
