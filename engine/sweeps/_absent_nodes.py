@@ -15,6 +15,7 @@ from engine.commands.add_node import AddNode
 from engine.commands.fail_node import FailNode, RestoreNode
 from engine.commands.leave import Leave
 from engine.commands.node_command import NodeCommand, NodesByRole
+from engine.commands.plant import Plant
 from engine.commands.remove_node import RemoveNode
 from engine.commands.storm import Storm
 from engine.commands.subscribe import Subscribe
@@ -35,7 +36,7 @@ _AT_THE_END = {"memory.subscriptions", "memory.structure", "records.mean", "reco
 _EXTREMES = {"most_air_time_share", "least_battery_days"}
 _PER_SUBSCRIPTION = {"transmissions_per_subscription"}
 _ALL = _OVER_TIME | _AT_THE_END | _EXTREMES | _PER_SUBSCRIPTION
-_SWITCHES_NODES = re.compile('"((fail|remove|add)-node|leave|storm)"')
+_SWITCHES_NODES = re.compile('"((fail|remove|add)-node|leave|storm|silent-node)"')
 _CHANGES_TIMELINE = re.compile(r"duration_s|warmup_s|events.*|workload(\.(subscribers.*|churn_per_s))?")
 
 
@@ -82,7 +83,8 @@ def _absences(timeline: Timeline) -> Iterator[_Absence]:
     """Yield the periods in which nodes may be off, or may not have joined yet."""
     off: dict[str | int, _Absence] = {}
     removed: dict[str | int, _Absence] = {}
-    events = [(k, event) for k, event in enumerate(timeline.events) if event.t <= timeline.duration_s]
+    commands = (x._command() if isinstance(x, Plant) and not x.corrupts else x for x in timeline.events)
+    events = [(k, event) for k, event in enumerate(commands) if event.t <= timeline.duration_s]
     for k, event in sorted(events, key=lambda item: item[1].t):
         if isinstance(event, FailNode | Leave):
             is_crash = isinstance(event, FailNode)

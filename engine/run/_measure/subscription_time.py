@@ -5,6 +5,7 @@ from math import fsum
 
 from engine.commands.fail_node import FailNode, RestoreNode
 from engine.commands.node_registry import NodeRegistry
+from engine.commands.plant import Plant
 from engine.commands.remove_node import RemoveNode
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.run.state import RunState
@@ -22,6 +23,7 @@ def subscription_seconds(run: RunState, begin_s: float | None = None) -> float:
     for index in run.applied:
         # The schedule has the document's commands with the nodes that their selections have chosen.
         command, change = run._executed(index), 0
+        command = command._command() if isinstance(command, Plant) and not command.corrupts else command
         if isinstance(command, Subscribe | Unsubscribe):
             subscribers = registry.subscribers.setdefault(command.subject, {})
             before = len(subscribers)

@@ -150,6 +150,12 @@ def test_subscriptions_pause_while_their_node_is_off():
     assert (subscription_seconds(run), subscription_seconds(run, 6)) == (2 + 1 + 2 * 4, 2 * 3)
 
 
+def test_a_hidden_failure_pauses_subscriptions_too():
+    hidden = {"t": 4, "do": "plant", "fault": "silent-node", "where": ["1"]}
+    events = [subscribe("1"), hidden, subscribe("1", "d", 6)]
+    assert subscription_seconds(play(document_of("flooding", {"kind": "line", "n": 2}, events, 10))) == 4
+
+
 def test_the_records_of_a_failed_node_do_not_count():
     def records(*faults):
         events = [{"t": 1, "do": "subscribe", "node": "0", "content": {"a": 1}}, *faults]

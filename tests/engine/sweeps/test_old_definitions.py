@@ -146,6 +146,15 @@ def join(t):
         ({"events": [at(0), at(20, "leave")]}, [TIME, STATE]),
         ({"events": [at(0), at(20, "remove-node")], "warmup_s": 30}, [TIME, STATE, SUBSCRIPTION]),
         ({"events": [FAULT], "warmup_s": 18}, [TIME, STATE, EXTREME]),
+        (
+            {
+                "events": [
+                    {"t": 0, "do": "plant", "fault": "silent-node", "where": [at(0)["node"]]},
+                    at(98, "restore-node"),
+                ]
+            },
+            [TIME, EXTREME],
+        ),
         ({"events": [at(0, "fail-node"), at(98, "restore-node")]}, [TIME, EXTREME]),
         ({"events": [join(95)]}, [TIME, EXTREME]),
         ({"events": [ANY_ROUTER, {"t": 30, "do": "restore-node", "nodes": "*"}]}, [TIME, SUBSCRIPTION]),
