@@ -18,6 +18,7 @@ from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, _extension
 from engine.sweeps._reach import REACH_COLUMNS, Reaches
+from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.metrics import declaration
 from engine.sweeps.problems import Problems
 
@@ -76,25 +77,33 @@ def _summary_of_rows(path: Path) -> str:
 
 
 @lru_cache(maxsize=16)
-def _reaches(path: Path) -> Reaches:
-    """Add up the reach of a folder's rows, which never change. If they cannot be read, use the means of the summary."""
+def _reach(path: Path, runs_done: int) -> tuple[str | None, dict[int, dict[str, Any]]]:
+    """Return the warning about the reach in a folder whose rows never change, and the reach of each point of its summary.
+
+    They come from the rows, or from the means of the summary unless exactly its `runs_done` rows can be read.
+    """
     folder = Folder(path)
+    sweep, runs = folder.sweep(), 0
+    reaches = Reaches(sweep)
     with suppress(OSError, ScenarioError):  # an intact summary stays readable beside a damaged chunk
-        if _can_read_rows():
-            reaches = Reaches(folder.sweep())
-            for _, columns in StoredRows(folder, None).by_point(REACH_COLUMNS):
-                reaches.add(columns)
-            return reaches
-    reaches, points = Reaches(folder.sweep()), (folder.read_summary() or {}).get("points", [])
-    means = {name: [point["metrics"].get(name, {}).get("mean") for point in points] for name in REACH_COLUMNS}
-    reaches.add(means | {"point": [point["point"] for point in points]})
-    return reaches
+        for _, columns in StoredRows(folder, None).by_point(REACH_COLUMNS) if _can_read_rows() else ():
+            reaches.add(columns)
+            runs += len(columns["run"])
+    if runs != runs_done:
+        reaches, points = Reaches(sweep), (folder.read_summary() or {}).get("points", [])
+        means = {name: [x["metrics"].get(name, {}).get("mean") for x in points] for name in REACH_COLUMNS}
+        reaches.add(means | {"point": [x["point"] for x in points]})
+    found = reaches.added_to([{"point": point} for point in range(min(sweep.points, MAX_POINTS))])
+    return reaches.warning(), {point["point"]: point for point in found}
 
 
 def _with_reach(folder: Folder, summary: dict[str, Any]) -> dict[str, Any]:
     """Return a summary of the folder with the reach of its points."""
-    reaches = _reaches(folder.path)
-    return summary | {"reach_warning": reaches.warning(), "points": reaches.added_to(summary["points"])}
+    if not summary["points"]:
+        return summary
+    warning, by_point = _reach(folder.path, summary.get("runs_done", 0))
+    points = [point | by_point.get(point["point"], {}) for point in summary["points"]]
+    return summary | {"reach_warning": warning, "points": points}
 
 
 def all_points(folder: Folder) -> Iterator[dict[str, Any]]:
@@ -120,4 +129,4 @@ def current_summary(folder: Folder) -> dict[str, Any] | None:
     # Add the fields about failed and warned runs that an older summary lacks.
     if "warnings" in summary:
         return summary
-    return Problems.of_summary(summary)._as_summary(folder.sweep(), summary.get("runs_done", 0)) | summary
+    return Problems.of_summary(summary)._as_summary(None, summary.get("runs_done", 0)) | summary

@@ -34,10 +34,11 @@ class Reaches:
 
     def add(self, columns: Mapping[str, Sequence[Any]]) -> None:
         """Add rows that have not been added before, given as the column `point` and any of the REACH_COLUMNS."""
+        points = columns.get("point", ())
         for sums in self._sums:
-            sums.extend(repeat(0, max(columns["point"], default=-1) + 1 - len(sums)))
+            sums.extend(repeat(0, max(points, default=-1) + 1 - len(sums)))
         values = (columns.get(name, repeat(None)) for name in REACH_COLUMNS)
-        for point, *row in zip(columns["point"], *values, strict=False):
+        for point, *row in zip(points, *values, strict=False):
             if (counts := _counts(*row)) is not None:
                 for sums, count in zip(self._sums, (1, *counts), strict=True):
                     sums[point] += count

@@ -137,11 +137,12 @@ class Problems:
             merged([*self._kinds.items(), *later._kinds.items()]),
         )
 
-    def _as_summary(self, sweep: Sweep, runs: int) -> dict[str, Any]:
-        """Return the fields of summary.json about the problems of `runs` finished runs."""
+    def _as_summary(self, sweep: Sweep | None, runs: int) -> dict[str, Any]:
+        """Return the fields of summary.json about the problems of `runs` finished runs. Only kinds need `sweep`."""
         warnings: list[dict[str, Any]] = [
             {"kind": kind, "runs": x.runs, "points": x.points, "message": x.message(kind, sweep, runs)}
             for kind, x in self._kinds.items()
+            if sweep is not None
         ]
         if self.runs_warned and not warnings:  # before format 6, the kinds are unknown
             warnings = [

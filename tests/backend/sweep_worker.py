@@ -25,6 +25,7 @@ import pyarrow.parquet as pq
 from engine import ENGINE_VERSION
 from engine.run.batch import play_one
 from engine.sweeps import Folder, Plan, Sweep
+from engine.sweeps._reach import REACH_COLUMNS, Reaches
 from engine.sweeps.problems import _COLUMNS, Problems
 from engine.sweeps.rows import Rows, row_columns
 
@@ -97,7 +98,10 @@ def summarise(folder: Folder, sweep: Sweep, rows: list[dict[str, Any]]) -> None:
         metrics = {metric: spread(here, metric) for metric in sweep.metrics}
         points.append({"point": point, "values": sweep.shown(point), "metrics": metrics})
     problems = Problems.of_rows({name: [row[name] for row in rows] for name in _COLUMNS})
-    tree = {"engine": ENGINE_VERSION, **problems._as_summary(sweep, len(rows)), "points": points}
+    tree = {"engine": ENGINE_VERSION, **problems._as_summary(sweep, len(rows))}
+    reaches = Reaches(sweep)
+    reaches.add({name: [row.get(name) for row in rows] for name in ("point", *REACH_COLUMNS)})
+    tree |= {"reach_warning": reaches.warning(), "points": reaches.added_to(points)}
     folder.write("summary.json", json.dumps({**tree, "differences": [], "truncated": False}).encode())
 
 

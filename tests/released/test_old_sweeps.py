@@ -36,6 +36,21 @@ ONLY_PICKLED = ("2.3.0/declared-sweep", "2.3.0/modules-sweep", "2.4.0/script-swe
 """The sweeps whose protocol exists only as the stored pickle."""
 
 
+def test_the_reach_of_a_stored_sweep_comes_from_all_its_rows_or_else_from_its_means(tmp_path):
+    stored = HERE / "2.4.0/data/sweeps/a13dfb9ddc90aaea"
+    whole, cut = (shutil.copytree(stored, tmp_path / name) for name in ("whole", "cut"))
+    shutil.rmtree(cut / "rows/chunk=000007")
+    rows = pq.read_table(sorted(map(str, whole.glob("rows/*/part.parquet"))), partitioning=None).to_pylist()
+    last = [row for row in rows if row["point"] == 3]
+    reach = sum(row["delivered"] for row in last) / sum(row["expected"] + row["out_of_reach"] for row in last)
+    of_whole, of_cut = (
+        json.loads(folders.read_summary(tmp_path, name))["points"][3] for name in ("whole", "cut")
+    )
+    assert of_whole["reach"] == pytest.approx(reach)
+    assert of_cut["reach"] == of_cut["metrics"]["delivery_ratio"]["mean"]
+    assert {standing["reachability"] for standing in of_cut["standings"].values()} == {"unknown"}
+
+
 def name_of(path):
     return path.relative_to(HERE).as_posix()
 

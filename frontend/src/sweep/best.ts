@@ -123,7 +123,7 @@ export function whichIsBest(
    */
   function clause(group: Group<Ranking>, topic = ''): string {
     const [{ kind, leaders, ahead }] = group
-    const but = caveatIn(group, (r) => r.leaders, compared, along, kind === 'winner')
+    const but = caveatIn(group, (r) => r.leaders, compared, along, leaders.length === 1)
     if (kind === 'winner')
       return `${who(leaders)} ${topic ? excels(measure, compared) : `is ${best}`}${there(group)}${but}`
     if (kind === 'alone') {

@@ -48,7 +48,7 @@ export function whichHealsFastest(
   const among = reaching ? `${reaching}${always && ' and always healed'}, ` : always
   // The time is that of the fastest value that can win.
   const time = leaders[0] ? withInterval(leaders[0], measure) : ''
-  const but = butOf(winnersOf(leaders, compared), kind === 'winner')
+  const but = butOf(winnersOf(leaders, compared), leaders.length === 1)
   const starred = unranked.length ? `; ${whyStarred(unranked, compared)}` : ''
   // The lead of the only value without a star can be unclear against starred values.
   const close = leaders.length > 1 ? leaders : healing.filter((cell) => !beaten.includes(cell))

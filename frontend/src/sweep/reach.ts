@@ -74,7 +74,8 @@ export function sharesOfAll(cells: readonly Cell[], compared: Dimension): Answer
 
 /** Words the result for cells whose delivery ratio is 100 % in every run. */
 export function everybodyReached(cells: readonly Cell[]): Answer {
-  const isKnown = cells.every((cell) => (standingOf(cell, null)?.reachability ?? 'unknown') !== 'unknown')
+  const isKnown =
+    reachesOf(cells).length > 0 && cells.every((cell) => standingOf(cell, null)?.reachability !== 'unknown')
   if (isKnown && reachesOf(cells).every((reach) => reach === 1))
     return answer('Every subscriber is reached, in every run')
   const share = isKnown ? `, but only ${rangeOf(cells)} of all subscribers` : ''
