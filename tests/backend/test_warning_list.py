@@ -20,6 +20,7 @@ from tests.backend.support import wait_for
 from tests.engine.run.test_radio_budget import one_percent
 from tests.engine.run.test_untraced import BATCHES
 from tests.engine.support import document_of, play, publish, subscribe
+from tests.impostors import FrozenTree
 from tests.spark_batch.support import folder
 
 
@@ -246,3 +247,10 @@ def test_a_harmless_fault_gets_a_final_recovery_time_of_zero():
     run = play(line(events=[{"t": 8, "do": "set-loss", "loss": 0.001}], duration_s=13))
     assert (row_of(run)["healed_s"], row_of(run)["warnings"]) == (0.0, None)
     assert figures(run)["healings"][-1]["final"]
+
+
+def test_a_protocol_without_a_recovery_time_is_not_warned_that_it_is_not_final():
+    ringcast.register(FrozenTree)
+    run = play(line("frozen-tree", [fail("2", 8)], 12))
+    assert run.recoveries.last_fault.end is not None  # the neighbourhood layer has a judge
+    assert (row_of(run)["healed_s"], row_of(run)["warnings"]) == (None, None)

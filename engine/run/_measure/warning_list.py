@@ -22,7 +22,12 @@ def all_warnings(run: RunState, books: Books, window: Window) -> list[RunWarning
 def _of_healing(run: RunState) -> list[RunWarning]:
     """Return a warning if the run seems to have recovered from its last fault, but ends too soon to be sure."""
     fault = run.recoveries.last_fault
-    if fault.kind != "fault" or fault.end is None or run._is_final(fault):
+    if (
+        fault.kind != "fault"
+        or not fault.is_judged(run.protocol)
+        or fault.end is None
+        or run._is_final(fault)
+    ):
         return []
     return WarningKind.HEALING_NOT_FINAL.of(
         f"The recovery time of {fault.end - fault.t:.3g} s is not final, because the run ends {run.now - fault.t:.3g} s "
