@@ -13,7 +13,7 @@ from engine.run._measure.figures import compared_figures
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from ringcast import Protocol, Publication
-from tests.impostors import FrozenTree, Honest, Late, Silent, SkipsFarthest
+from tests.impostors import FrozenTree, Honest, Late, Postpones, Silent, SkipsFarthest
 
 MOMENTS_S = (31.5, 64, 64.25, 64.5, 64.75, 80)
 """Just after the first publication, during one period of the traffic after the fault, and after the traffic."""
@@ -58,7 +58,7 @@ def run_of(protocol: str | type[Protocol], tx_dbm: float | None = None) -> Run:
 def main() -> None:
     """Print the metrics of both runs at each moment, by the name of the second run."""
     honest, psvr2 = run_of(Honest), run_of("psvr2")
-    pairs = {cls.__name__: (honest, run_of(cls)) for cls in (Silent, SkipsFarthest, Late, Hoarder)}
+    pairs = {cls.__name__: (honest, run_of(cls)) for cls in (Silent, SkipsFarthest, Late, Hoarder, Postpones)}
     pairs["FrozenTree"] = psvr2, run_of(FrozenTree)
     pairs["Flooding"] = psvr2, run_of("flooding")
     pairs["ShortRange"] = run_of("psvr2", -3), run_of("psvr2", -7)

@@ -4,13 +4,16 @@ Under traffic, some deliveries are always on their way. Counting them as missed 
 as received would reward a protocol that never delivers them. The reach therefore covers only the *settled* publications,
 which are those before the first recent publication that a subscriber in any of the runs still waits for. The cut is a time,
 because a choice by outcome would favour whichever outcome is known sooner.
+
+Totals such as bytes cover all publications, so the deliveries that a run still awaits count as `Reach.postponed`.
 """
 
 from collections.abc import Sequence
 from math import inf
 
-from engine.run._measure.delivery_states import pending
+from engine.run._measure.delivery_states import awaited, pending
 from engine.run._measure.figure_types import SettledDeliveries
+from engine.run._measure.metrics import LATE_S
 from engine.run._measure.reach import Reach, Standing, standings
 from engine.run._records.deliveries import _made_between, tally
 from engine.run.state import RunState
@@ -32,6 +35,13 @@ def _unsettled_from_s(run: RunState) -> float:
     return next((p.t for p in recent if pending(run, p)), inf)
 
 
+def _postponed(run: RunState) -> int:
+    """Return the number of awaited deliveries, or 0 if none is late yet, because traffic always has some in flight."""
+    published = _made_between(run.publications, run.scenario.warmup_s)
+    waiting = [p.t for p in published for _ in awaited(run, p)]
+    return len(waiting) if min(waiting, default=inf) < run.now - run._scaled(LATE_S) else 0
+
+
 def _reach(run: RunState, until_s: float) -> tuple[Reach, SettledDeliveries]:
     """Return the reach and the deliveries of the publications between the warm-up and `until_s`."""
     total, settled = (
@@ -39,7 +49,7 @@ def _reach(run: RunState, until_s: float) -> tuple[Reach, SettledDeliveries]:
     )
     share = Reach.of(settled["received"], settled["subscribed"], settled["expected"]).share
     # Who subscribes and who is reachable is known as soon as a publication is made.
-    return Reach.of(0, total["subscribed"], total["expected"])._replace(share=share), {
+    return Reach.of(0, total["subscribed"], total["expected"], _postponed(run))._replace(share=share), {
         "publications": settled["publications"],
         "expected": settled["expected"],
         "delivered": settled["delivered"],

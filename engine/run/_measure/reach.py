@@ -28,8 +28,8 @@ class Reach(NamedTuple):
 
     `share` is the reach, for which old results may have only the delivery ratio. It is None without deliveries to make.
     `deliveries` are the pairs of a publication and a subscriber. `reachable` is the share of these pairs whose
-    subscriber was working and connected to the publisher. `postponed` is the share that was delivered after the end of the
-    run, when messages, bytes and energy were no longer counted.
+    subscriber was working and connected to the publisher. `postponed` is the share that totals such as bytes and energy
+    leave out, because it was delivered after the end of the run, or is still awaited in a run that is going on.
     """
 
     share: float | None = None
@@ -58,7 +58,10 @@ class Standing(TypedDict):
     deliveries: Annotated[float | None, Field(description="the deliveries to make, per run; null: unknown")]
     most_deliveries: Annotated[float | None, Field(description="the most of the value and its rivals")]
     postponed: Annotated[
-        float, Field(description="the share of its deliveries that took place after the end of the run")
+        float,
+        Field(
+            description="the share of its deliveries that took place after the end of the run, or are still awaited"
+        ),
     ]
     is_starred: Annotated[
         bool, Field(description="the reach is clearly below the best, so the value can lose, but cannot win")

@@ -1,7 +1,7 @@
 /** Words the conclusions from the table that compares runs. A sentence that names a winner carries its caveat. */
 import { andList, count, momentText, plural } from '../util/format'
-import { REACH } from '../sweep/measures'
-import { STARRED, butOf, caveatOf, keeping, shareText } from '../sweep/standing'
+import { REACH, measureOf } from '../sweep/measures'
+import { STARRED, butOf, caveatOf, concerning, keeping, shareText } from '../sweep/standing'
 import type { Standing } from '../wire/messages.gen'
 import { differInReachability, hasStopped, metricRow } from './figures'
 import type { Cell, ComparedFigures, Row } from './figures'
@@ -32,7 +32,7 @@ function finalRow(key: string, runs: readonly ComparedFigures[]): Valued[] | nul
   return cells.map((cell, i) => ({
     ...cell,
     name: runs[i]?.title ?? '',
-    standing: runs[i]?.figures.standing,
+    standing: runs[i] && concerning(runs[i].figures.standing, [measureOf(key)]),
     value: Number(cell.value),
   }))
 }
@@ -129,12 +129,15 @@ export function marksOf(runs: readonly ComparedFigures[], rows: readonly Row[]):
   const [starred, bold] = [having('starred'), having('best')]
   return [
     ...starred.map(({ title, figures }) => {
-      const caveat = caveatOf(figures.standing)
+      const caveat = caveatOf(concerning(figures.standing, []))
       return `* ${title} ${STARRED}.${caveat && ` It ${caveat}.`}`
     }),
     ...(starred.length && bold.length ? ['A value in bold is the best of the values without a star.'] : []),
-    ...bold.flatMap(({ title, figures: { standing } }) => {
-      const but = butOf([{ name: title, standing }])
+    ...bold.flatMap((run) => {
+      const { title, figures } = run
+      const won = rows.filter(({ key, cells }) => key in figures.metrics && cells[runs.indexOf(run)]?.best)
+      const measures = won.map(({ key }) => measureOf(key))
+      const but = butOf([{ name: title, standing: concerning(figures.standing, measures) }])
       return but ? [`${title} has values in bold${but}.`] : []
     }),
   ]

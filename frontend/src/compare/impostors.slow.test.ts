@@ -72,6 +72,22 @@ test('a run that delivers everything late gets no star under traffic, and loses 
     })
 })
 
+test('a run that postpones its traffic wins the totals only with its caveat, until it has caught up', () => {
+  const but = /, but still has (29|30) % of its deliveries to make when the costs are counted\.$/
+  const views = laterViews('Postpones')
+  for (const { runs, rows, finding, totals, marks, rival } of views.slice(0, -1)) {
+    expect(rival).toEqual(expect.arrayContaining(['bytes', 'most_bytes']))
+    expect(totals).toMatch(but)
+    expect(marks).toEqual([expect.stringMatching(but)])
+    expect(finding).not.toContain('still has')
+    // The caveat does not concern a win in a delay, per publication or in healing.
+    const cells = rows.find(({ key }) => key === 'bytes')?.cells ?? []
+    for (const key of ['delay_s.p95', 'transmissions_per_publication', 'healed 40'])
+      expect(marksOf(runs, [{ key, label: '', help: '', cells }])).toEqual([])
+  }
+  expect(views.at(-1)?.marks).toEqual([])
+})
+
 test('a short range is judged by all subscribers, although it serves the reachable subscribers well', () => {
   for (const { runs, rows, honest } of laterViews('ShortRange')) {
     const [all, reachable] = rows.map(({ cells }) => cells.map(({ value }) => Number(value)))

@@ -5,7 +5,7 @@ import { valueKey } from './dimensions'
 import type { Dimension } from './dimensions'
 import { plainAxes } from './document'
 import { measureOf } from './measures'
-import { isStarred, keeping } from './standing'
+import { concerning, isStarred } from './standing'
 import type { SweepDocument } from './document'
 
 export type ChartKind = 'lines' | 'box' | 'histogram' | 'ecdf' | 'heat' | 'table'
@@ -169,8 +169,6 @@ export function cellsOf(
   const held = fixedAxes(view, dims)
   const place = places(dims)
   const measure = measureOf(view.metric)
-  const endsWithRun = measure.covers !== 'publications' && measure.group !== 'Healing'
-  const concernsMetric = (caveat: string): boolean => caveat !== 'postponed' || endsWithRun
   const shown = dims.filter(({ key, values }) => Object.values(roles).includes(key) && values.length > 1)
   const ranked = shown.find(({ key }) => key === compared) ?? shown.find(({ numeric }) => !numeric)
   return summary.points
@@ -182,7 +180,7 @@ export function cellsOf(
       )
       if (Math.min(xi, si, fi) < 0) return []
       const standings = Object.fromEntries(
-        Object.entries(point.standings).map(([key, standing]) => [key, keeping(standing, concernsMetric)]),
+        Object.entries(point.standings).map(([key, standing]) => [key, concerning(standing, [measure])]),
       )
       const biased = isStarred(ranked && standings[ranked.key], measure) || !!spread.unhealed
       return [{ point: point.point, xi, si, fi, spread, biased, ...(!measure.is_reach && { standings }) }]

@@ -27,6 +27,15 @@ export const keeping = (
   caveats: standing.caveats.filter(test),
 })
 
+/** Returns the standing with the caveats that concern one of these metrics. Postponing lowers only what ends with the run. */
+export const concerning = (standing: Standing, measures: readonly Measure[]): Standing =>
+  keeping(
+    standing,
+    (caveat) =>
+      caveat !== 'postponed' ||
+      measures.some(({ covers, group }) => covers !== 'publications' && group !== 'Healing'),
+  )
+
 /** Formats a reach. Just below 90 %, it keeps a decimal, because a rounded "90 %" would seem to be enough. */
 export const shareText = (share: number | null): string =>
   share !== null && share >= 0.895 && share < 0.9
@@ -46,7 +55,7 @@ export function caveatOf(standing: Standing | undefined): string {
     behind: `reaches ${share}, against ${shareText(best_reach)}`,
     low: `reaches only ${share}`,
     'fewer-deliveries': `has ${count(deliveries ?? 0)} deliveries to make, against ${count(most_deliveries ?? 0)}`,
-    postponed: `makes ${shareText(standing.postponed)} of its deliveries after the end of the run, when costs no longer count`,
+    postponed: `still has ${shareText(standing.postponed)} of its deliveries to make when the costs are counted`,
     unknown: 'reaches an unknown share of the subscribers',
   }
   return standing.caveats.map((caveat) => texts[caveat]).join(', and ')

@@ -2068,7 +2068,7 @@ export interface Standing {
   deliveries: number | null;
   /** the most of the value and its rivals */
   most_deliveries: number | null;
-  /** the share of its deliveries that took place after the end of the run */
+  /** the share of its deliveries that took place after the end of the run, or are still awaited */
   postponed: number;
   /** the reach is clearly below the best, so the value can lose, but cannot win */
   is_starred: boolean;

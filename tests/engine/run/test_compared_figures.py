@@ -10,6 +10,7 @@ from engine.run._measure.metrics import Results
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from tests.compared_impostors import run_of
 from tests.engine.deliveries_under_faults import PUBLISHING, document, moments
 
 
@@ -143,3 +144,14 @@ def test_a_delivery_on_its_way_leaves_the_reach_open_for_30_seconds_and_then_cou
     assert [
         found["standing"]["best_reach"] for found in compared_figures([*runs, Run(runs[0].scenario)])
     ] == [1, 1, None]
+
+
+def test_a_publication_in_flight_gives_an_honest_run_no_caveat():
+    runs, ahead = [run_of("psvr2"), run_of("flooding")], 0
+    for step in range(300):
+        for run in runs:
+            run.advance(32 + step / 100)
+        first, second = compared_figures(runs)
+        ahead += first["awaited"] != second["awaited"]
+        assert first["standing"]["caveats"] == second["standing"]["caveats"] == []
+    assert ahead
