@@ -4,8 +4,14 @@ import csv
 from collections.abc import Sequence
 
 from backend.research import _lora_comparison as lora
-from backend.research.figures.result import standings_by_delivery
-from backend.research.figures.systems_runs import COLUMNS, Point, has_access_links, points, sweep
+from backend.research.figures.systems_runs import (
+    COLUMNS,
+    Point,
+    has_access_links,
+    points,
+    standings_in,
+    sweep,
+)
 from backend.research.system_sweeps import DEFAULT, FIRST, RATES, RATES_PER_S, SEEDS, SETTINGS, label
 from backend.settings import ROOT
 from docs_site import demo
@@ -75,13 +81,9 @@ def _rates(cells: Cells) -> str:
 
 
 def _name(point: Point, cells: Cells) -> str:
-    delivered = {
-        p: float(row["mean"])
-        for (p, name), row in cells.items()
-        if (p.file, name) == (point.file, "delivered")
-    }
+    means = {key: float(row["mean"]) for key, row in cells.items()}
     mark = " †" if has_access_links(point.file, point.system) else ""
-    mark += "&nbsp;\\*" if standings_by_delivery(delivered)[point]["is_starred"] else ""
+    mark += "&nbsp;\\*" if standings_in(point.file, means)[point]["is_starred"] else ""
     return f"[{plain(label(point.system, point.variant))}](systems/{point.system}.md){mark}"
 
 

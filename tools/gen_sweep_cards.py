@@ -14,7 +14,7 @@ from typing import Any
 
 from backend.research import _lora_comparison as lora
 from backend.research import system_sweeps as sweeps
-from backend.research.figures.result import standings_by_delivery
+from backend.research.figures.systems_runs import Point, standings_in
 from backend.settings import ROOT
 from engine.registry import PROTOCOLS
 
@@ -48,9 +48,15 @@ def _compared(sweep: str, protocol: str, metric: str, rate: str = "") -> float:
 
 def _starred(sweep: str) -> set[str]:
     """Return the protocols that deliver too little with their defaults to win in this sweep."""
-    rows = (row for row in _rows("systems") if (row["sweep"], row["metric"]) == (sweep, "delivered"))
-    found = standings_by_delivery({(row["series"], row["parameters"]): float(row["mean"]) for row in rows})
-    return {name for (name, variant), x in found.items() if variant == sweeps.DEFAULT and x["is_starred"]}
+    means = {
+        (Point(x["sweep"], x["series"], x["parameters"]), x["metric"]): float(x["mean"])
+        for x in _rows("systems")
+    }
+    return {
+        p.system
+        for p, x in standings_in(sweep, means).items()
+        if p.variant == sweeps.DEFAULT and x["is_starred"]
+    }
 
 
 def _text(metric: str, value: float) -> str:
@@ -164,7 +170,7 @@ def cards() -> list[Card]:
     """Return the cards in the order of the start page."""
     return [
         _bars(sweeps.FIRST, "What does a publication cost?", "publication",
-              "On 36 nodes, PSVR\xa02 needs {psvr2} bytes."),
+              "On 36 nodes, PSVR\xa02 needs {psvr2} bytes, and flooding {flooding}."),
         _by_rate(),
         _by_routers(),
         _bars(sweeps.ROOT, "What if the root fails?", "delivered",
@@ -178,7 +184,7 @@ def cards() -> list[Card]:
         _bars(sweeps.RADIO, "What if frames collide?", "delivered",
               "On IEEE 802.15.4, flooding delivers {flooding}, and PSVR delivers {psvr}."),
         _bars(sweeps.LARGE, "What does a larger network cost?", "publication",
-              "On 64 nodes, PSVR\xa02 needs {psvr2} bytes."),
+              "On 64 nodes, PSVR\xa02 needs {psvr2} bytes, and flooding {flooding}."),
         _bars(sweeps.CLIENTS_WALK, "What if only subscribers move?", "delivered",
               "Phoenix was designed for this, and delivers {phoenix}. PSVR delivers {psvr}.",
               ("phoenix", *USUAL[:4])),
@@ -188,7 +194,7 @@ def cards() -> list[Card]:
         _bars(sweeps.WEAK, "What if weak links are used?", "delivered",
               "Without link selection, a single tree delivers {single-tree}, and PSVR {psvr}."),
         _bars(sweeps.DENSE, "Do dense networks heal fast?", "healed_s",
-              "With twelve neighbours, PSVR\xa02 needs {psvr2}.",
+              "With twelve neighbours, flooding needs {flooding}, and PSVR\xa02 {psvr2}.",
               ("shen", *USUAL[:4])),
         _by_size(),
     ]  # fmt: skip

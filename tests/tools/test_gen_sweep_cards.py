@@ -53,6 +53,13 @@ def test_a_protocol_that_delivers_too_little_comes_last_with_a_star_that_the_car
     assert card["sentence"].endswith("*PSVR delivers only 84\xa0%.")
 
 
+@pytest.mark.parametrize("name", ["protocols", "protocols-large", "protocols-dense"])
+def test_a_card_of_a_cost_or_a_time_compares_psvr2_with_flooding(name):
+    texts = {bar["protocol"]: bar["text"] for bar in CARDS[name]["picture"]["series"]}
+    assert texts["psvr2"] in CARDS[name]["sentence"]
+    assert texts["flooding"] in CARDS[name]["sentence"].partition("flooding")[2]
+
+
 def test_the_card_of_mobile_brokers_names_the_sizes_of_its_sweep():
     sweep = load_sweep(examples.document("everybody-walks"), checked=True)
     few, many = (sum(sweep.point(k)["topology.groups"].values()) for k in (0, sweep.points - 1))

@@ -65,10 +65,10 @@ def overlap(a: Cell, b: Cell) -> bool:
 
 
 def standings_by_delivery(delivered: Mapping[_Rival, float]) -> dict[_Rival, Standing]:
-    """Return the standing of each rival from its mean delivery ratio in per cent.
+    """Return the standing of each rival from its reach in per cent, or its mean delivery ratio if no reach is stored.
 
-    The figures store no reach. Their rivals run on the same networks, so the ratio differs from it by about the same
-    small amount for all, but a rival close to the threshold can fall on its other side.
+    A figure's rivals run on the same networks, so the ratio differs from the reach by about the same small amount for
+    all, but a rival close to the threshold can fall on its other side.
     """
     return dict(zip(delivered, standings([Reach(x / 100) for x in delivered.values()]), strict=True))
 

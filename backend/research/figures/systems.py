@@ -13,7 +13,7 @@ from backend._system.outputs import output_folder
 from backend.research.figures import systems_claims, systems_plot
 from backend.research.figures.parallel import map_calls
 from backend.research.figures.result import Cell, FigureResult, cell
-from backend.research.figures.systems_runs import Point, Runs, points, sweep
+from backend.research.figures.systems_runs import REACH, Point, Runs, points, sweep
 from backend.research.system_sweeps import DEFAULT, DENSE, FILTERED, FIRST, LARGE, RATES, SETTINGS, WEAK
 from backend.research.tuning import SYSTEMS
 from engine.core.errors import ScenarioError
@@ -71,6 +71,8 @@ def _cells(runs: Runs) -> Iterator[Cell]:
         for metric in SETTINGS[point.file].columns:
             if sample := runs.values(point, metric):
                 yield _cell(point, metric, sample)
+                if metric == "delivered":
+                    yield _cell(point, REACH, runs.reach(point))
         if point.file in (FIRST, RATES) and (point.system, point.variant) == ("flooding", DEFAULT):
             yield _cell(point, "publications_per_s", runs.publications_per_s(point))
 

@@ -3,8 +3,8 @@
 from statistics import fmean
 from typing import NamedTuple
 
-from backend.research.figures.result import OPEN, Cell, Verdict, agreement, cell, standings_by_delivery
-from backend.research.figures.systems_runs import COLUMNS, Point, Runs
+from backend.research.figures.result import OPEN, Cell, Verdict, agreement, cell
+from backend.research.figures.systems_runs import COLUMNS, REACH, Point, Runs, standings_in
 from backend.research.system_sweeps import (
     ALL_WALK,
     CLIENTS_WALK,
@@ -20,7 +20,7 @@ from backend.research.system_sweeps import (
     TUNED_VARIANT,
     label,
 )
-from engine.run._measure.reach import Reach, standings
+from engine.run._measure.reach import Standing
 
 SOURCE = "docs/comparison.md"
 PAIRED = (
@@ -140,17 +140,23 @@ def _point(file: str, name: str) -> Point:
     return Point(file, name.removesuffix("+"), TUNED_VARIANT if name.endswith("+") else DEFAULT)
 
 
+def _standings(runs: Runs, file: str) -> dict[Point, Standing]:
+    """Return the standings in the sweep `file`, from the same means that the figure stores."""
+    means: dict[tuple[Point, str], float] = {}
+    for p in runs.rows:
+        if p.file == file and (delivered := runs.values(p, "delivered")):
+            means |= {(p, "delivered"): fmean(delivered), (p, REACH): fmean(runs.reach(p))}
+    return standings_in(file, means)
+
+
 def _ranked(runs: Runs, file: str) -> list[Point]:
     """Return the points of the sweep `file` that reach enough subscribers to win."""
-    rivals, counts = [p for p in runs.rows if p.file == file], ("received", "subscribed", "expected")
-    reaches = [Reach.of(*(fmean(row[name] or 0 for row in runs.of(p)) for name in counts)) for p in rivals]
-    return [p for p, standing in zip(rivals, standings(reaches), strict=True) if not standing["is_starred"]]
+    return [p for p, standing in _standings(runs, file).items() if not standing["is_starred"]]
 
 
 def _caveat(runs: Runs, winner: Point) -> str:
-    """Return the winner's delivery ratio, as the figure shows it, if it is low or behind that of a rival."""
-    delivered = {p: fmean(runs.values(p, "delivered")) for p in runs.rows if p.file == winner.file}
-    standing = standings_by_delivery(delivered)[winner]
+    """Return the share of all subscribers that the winner delivers to, if it is low or behind that of a rival."""
+    standing = _standings(runs, winner.file)[winner]
     own, best = (100 * (share or 0) for share in (standing["reach"], standing["best_reach"]))
     return f" (delivers {own:.1f} %, against {best:.1f} %)" if standing["caveats"] else ""
 

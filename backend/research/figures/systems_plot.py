@@ -7,8 +7,8 @@ from typing import Any
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from backend.research.figures.result import Cell, standings_by_delivery
-from backend.research.figures.systems_runs import COLUMNS, VARIANTS, has_access_links
+from backend.research.figures.result import Cell
+from backend.research.figures.systems_runs import COLUMNS, VARIANTS, Point, has_access_links, standings_in
 from backend.research.plots import GREY, style_axes
 from backend.research.system_sweeps import (
     ALL_WALK,
@@ -83,14 +83,13 @@ class _Cells:
             (c.series, c.axes["sweep"], c.axes["parameters"]) for c in cells if c.metric in COLUMNS
         }
         self.seeds = max(c.n for c in cells)
-        self._delivered = [c for c in cells if c.metric == "delivered"]
+        self._means = {
+            (Point(c.axes["sweep"], c.series, c.axes["parameters"]), c.metric): c.mean for c in cells
+        }
 
     def star(self, system: str, file: str, variant: str) -> str:
         """Return a star if the protocol delivers too little to win in the sweep `file`."""
-        rivals = {
-            (c.series, c.axes["parameters"]): c.mean for c in self._delivered if c.axes["sweep"] == file
-        }
-        return " *" if standings_by_delivery(rivals)[system, variant]["is_starred"] else ""
+        return " *" if standings_in(file, self._means)[Point(file, system, variant)]["is_starred"] else ""
 
     def get(self, system: str, metric: str, file: str, variant: str, rate: float | str = "") -> Cell | None:
         """Return the data point of the protocol `system` for a metric, or None if it was not measured.

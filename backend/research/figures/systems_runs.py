@@ -6,14 +6,18 @@ from statistics import fmean
 from typing import NamedTuple
 
 from backend import examples
+from backend.research.figures.result import standings_by_delivery
 from backend.research.system_sweeps import DEFAULT, TUNED_VARIANT, label
 from engine.core.errors import ScenarioError
 from engine.registry import PROTOCOLS
+from engine.run._measure.reach import Standing
 from engine.run.batch import Row
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Folder, Sweep, load_sweep, sweep_id
 
 VARIANTS = (DEFAULT, TUNED_VARIANT)
+REACH = "reach"
+"""The metric that decides which protocols may win: the share of all subscribers that were reached, in per cent."""
 STORM = "floods without end"
 """A run with this error is a result: it has no values, so its cells count fewer runs."""
 
@@ -93,6 +97,15 @@ def points(file: str) -> dict[Point, int]:
     return number_by_point
 
 
+def standings_in(file: str, means: Mapping[tuple[Point, str], float]) -> dict[Point, Standing]:
+    """Return the standings in the sweep `file` from the means by point and metric, for verdicts, tables, plot and cards.
+
+    The delivery ratio stands in for a reach that is not stored.
+    """
+    rivals = [p for p, metric in means if (p.file, metric) == (file, "delivered")]
+    return standings_by_delivery({p: means.get((p, REACH), means[p, "delivered"]) for p in rivals})
+
+
 class Runs:
     """The rows of sweeps by point, in the order of their seeds."""
 
@@ -137,6 +150,13 @@ class Runs:
     def _by_seed(self, point: Point, metric: str) -> list[float | None]:
         """Return the metric's value for each seed of a sweep point, or None where the run failed or has no value."""
         return [None if row.get("error") else COLUMNS[metric].value(row) for row in self.of(point)]
+
+    def reach(self, point: Point) -> list[float]:
+        """Return a sample of the reach in per cent. As in `break_even`, its mean is a ratio of means, as a sweep's is."""
+        counts = [(row["received"], row["subscribed"]) for row in self.of(point) if not row.get("error")]
+        received, subscribed = (fmean(column) for column in zip(*counts, strict=True))
+        share = received / subscribed
+        return [100 * (share + (r - share * s) / subscribed) for r, s in counts]
 
     def publications_per_s(self, point: Point) -> list[float]:
         """Return for each run the mean publication rate of all publishers together."""

@@ -9,7 +9,7 @@ import pytest
 from backend import examples
 from backend.research import _lora_comparison as lora
 from backend.research import system_sweeps
-from backend.research.figures import systems_claims, systems_plot
+from backend.research.figures import systems, systems_claims, systems_plot
 from backend.research.figures.result import standings_by_delivery
 from backend.research.figures.systems_runs import COLUMNS, Point, Runs, has_access_links, points, sweep
 from backend.research.system_sweeps import (
@@ -39,6 +39,7 @@ from engine.run.views import believes_root
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Folder
 from tests.backend.research.published_figures import cells_of
+from tools import gen_sweep_cards
 
 with (REPOSITORY / "docs" / "figures" / "systems.csv").open(encoding="utf-8") as table:
     PUBLISHED = {tuple(row.values())[:5]: row for row in csv.DictReader(table)}
@@ -130,13 +131,28 @@ def test_a_cheap_protocol_wins_a_claim_only_if_it_delivers_enough(ratio, reach, 
     assert ("against 100.0 %" in judged.measured) == (ratio < 1)
 
 
-@pytest.mark.parametrize(("file", "starred"), [(FIRST, True), (LARGE, False)])
-def test_the_tables_and_the_plot_star_a_protocol_only_where_it_delivers_too_little(file, starred):
-    rows = [row for row in PUBLISHED.values() if row["metric"] == "delivered"]
-    cells = {(Point(row["sweep"], row["series"], row["parameters"]), "delivered"): row for row in rows}
-    assert comparison._name(Point(file, "phoenix", "default"), cells).endswith("*") == starred
-    plotted = systems_plot._Cells(cells_of("systems"))
-    assert plotted.star("phoenix", file, "default") == " *" * starred
+@pytest.mark.parametrize(
+    ("system", "file", "starred"), [("phoenix", FIRST, True), ("phoenix", LARGE, False), ("sf", FIRST, True)]
+)
+def test_the_tables_the_plot_and_the_cards_star_a_protocol_only_where_it_reaches_too_few(
+    system, file, starred
+):
+    """SF has a star only by its stored reach. Phoenix has no stored reach, so its delivery ratio decides."""
+    cells = {(Point(x["sweep"], x["series"], x["parameters"]), x["metric"]): x for x in PUBLISHED.values()}
+    assert comparison._name(Point(file, system, "default"), cells).endswith("*") == starred
+    assert systems_plot._Cells(cells_of("systems")).star(system, file, "default") == " *" * starred
+    assert (system in gen_sweep_cards._starred(file)) == starred
+
+
+def test_the_figure_stores_the_reach_over_all_runs_as_a_sweep_does(monkeypatch):
+    monkeypatch.setitem(SETTINGS, FIRST, SETTINGS[FIRST]._replace(columns=("delivered",)))
+    runs = Runs()
+    runs.rows[Point(FIRST, "sf", "default")] = [
+        {"delivery_ratio": 1, "received": 10, "subscribed": 10},
+        {"delivery_ratio": 0.8, "received": 20, "subscribed": 30},
+        {"error": "floods without end"},
+    ]
+    assert {c.metric: c.mean for c in systems._cells(runs)} == pytest.approx({"delivered": 90, "reach": 75})
 
 
 def test_the_protocol_comparison_refuses_the_folder_of_an_unfinished_or_different_sweep(tmp_path):
