@@ -1,13 +1,13 @@
 """Warns of partitions, weak routes and long start-ups that follow from the chosen radio and protocol."""
 
 from engine.core.declare import Role
-from engine.core.underlay import ROUTE_METRIC
 from engine.layers.neighbourhood import Hood
 from engine.networks.network import Network
 from engine.run._setup.setup import Setup
 from engine.run._warnings.link_limit import likely_parts, must_cut
 from engine.run._warnings.weak_links import LUCK as LUCK
-from engine.run._warnings.weak_links import USABLE, longer_wait, usable, waiting_s
+from engine.run._warnings.weak_links import longer_wait, usable, waiting_s
+from engine.run._warnings.weak_links import weak_routes as weak_routes
 
 NOTICEABLE_S = 10.0
 
@@ -28,27 +28,6 @@ def warnings(made: Setup, own: Network) -> list[str]:
         partition_sentence = _falls_apart(_sizes(likely_parts(peers, max_neighbours), network.n), "about ")
         messages.append(f"Each node may use at most {max_neighbours:,} of its links. {partition_sentence}")
     return messages
-
-
-def weak_routes(made: Setup) -> list[str]:
-    """Return a warning if the protocol routes along shortest paths and the radio has weak links, or else an empty list.
-
-    Shortest paths prefer long links, which lose most frames. Routing by ETX avoids them, so it gets no warning.
-    """
-    network, spec = made.first_network, made.protocol
-    # The warning concerns only protocols that route messages to distant nodes, and radios that use distances.
-    if not spec.has_far_messages or not made.scenario.radio.needs_metres:
-        return []
-    if spec.has_routing and made.params[ROUTE_METRIC.name] == "etx":
-        return []
-    # A link's quality is a pair of delivery ratios, one for each direction. The forward direction is counted.
-    if not (weak_links := sum(there < USABLE for there, _ in network.quality or ())):
-        return []
-    remedy = f' Set "{ROUTE_METRIC.title}" to the expected number of transmissions.' * spec.has_routing
-    return [
-        f"{spec.title} sends along shortest paths, even over weak links. With this radio, {weak_links:,} of "
-        f"{len(network.links):,} links lose most frames, so many publications will be lost.{remedy}"
-    ]
 
 
 def of_range(own: Network) -> list[str]:

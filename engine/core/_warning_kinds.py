@@ -28,6 +28,7 @@ class WarningKind(StrEnum):
     UNREACHABLE_NODES = "unreachable-nodes"
     STRICT_THRESHOLD = "strict-threshold"
     NO_LINK_SELECTION = "no-link-selection"
+    WEAK_ROUTES = "weak-routes"
     EARLY_PUBLICATIONS = "early-publications"
     CLIENT_OUT_OF_RANGE = "client-out-of-range"
     DEFAULT_RATE = "default-rate"

@@ -28,7 +28,7 @@ from engine.run._warnings.long_frames import long_frame_warnings
 from engine.run._warnings.overload import overload_warnings
 from engine.run._warnings.radio_features import feature_warnings
 from engine.run._warnings.radio_fit import fit_warnings
-from engine.run._warnings.weak_links import _of_threshold, early_warnings, selection_note
+from engine.run._warnings.weak_links import _of_links, early_warnings, selection_note
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule
 from engine.scenario.warnings import _of_document
@@ -317,8 +317,7 @@ class RunState:
     @cached_property
     def _of_weak_links(self) -> list[RunWarning]:
         """The warnings about nodes that weak links make unreachable, and about weak links that stay in use."""
-        not_selected = "" if self.selected or not self.scenario.mobility.moves else self.selection_note
-        return _of_threshold(self._setup) + WarningKind.NO_LINK_SELECTION.of(not_selected)
+        return _of_links(self._setup)
 
     def _of_clients(self) -> list[str]:
         """Return a warning if a mobile client has left the range of all routers, but its link keeps working anyway."""

@@ -6,6 +6,7 @@ from math import ceil, log
 from engine.commands.publish import Publish
 from engine.core._warning_kinds import RunWarning, WarningKind, texts
 from engine.core.declare import Role
+from engine.core.underlay import ROUTE_METRIC
 from engine.layers.neighbourhood import STEP
 from engine.networks.network import Network
 from engine.run._setup.link_selection import (
@@ -124,6 +125,37 @@ def early_warnings(made: Setup, scenario: Scenario) -> list[str]:
 def traffic_start_s(made: Setup) -> float:
     """Return a round time by which most networks have accepted their links and built routes on them."""
     return 10.0 * ceil(ROUTES_FACTOR * accepting_s(made) / 10)
+
+
+def weak_routes(made: Setup) -> list[str]:
+    """Return a warning if the protocol routes along shortest paths and the radio has weak links, or else an empty list.
+
+    Shortest paths prefer long links, which lose most frames. Routing by ETX avoids them, so it gets no warning.
+    """
+    network, spec = made.first_network, made.protocol
+    # The warning concerns only protocols that route messages to distant nodes, and radios that use distances.
+    if not spec.has_far_messages or not made.scenario.radio.needs_metres:
+        return []
+    if spec.has_routing and made.params[ROUTE_METRIC.name] == "etx":
+        return []
+    # A link's quality is a pair of delivery ratios, one for each direction. The forward direction is counted.
+    if not (weak_links := sum(there < USABLE for there, _ in network.quality or ())):
+        return []
+    remedy = f' Set "{ROUTE_METRIC.title}" to the expected number of transmissions.' * spec.has_routing
+    return [
+        f"{spec.title} sends along shortest paths, even over weak links. With this radio, {weak_links:,} of "
+        f"{len(network.links):,} links lose most frames, so many publications will be lost.{remedy}"
+    ]
+
+
+def _of_links(made: Setup) -> list[RunWarning]:
+    """Return the warnings about nodes that weak links make unreachable, and about weak links that stay in use."""
+    not_selected = "" if made.selected or not made.scenario.mobility.moves else selection_note(made)
+    return [
+        *_of_threshold(made),
+        *WarningKind.NO_LINK_SELECTION.of(not_selected),
+        *WarningKind.WEAK_ROUTES.of(*weak_routes(made)),
+    ]
 
 
 def threshold_warnings(made: Setup) -> list[str]:
