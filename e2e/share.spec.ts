@@ -282,6 +282,23 @@ test('a run is exported as SVG, PNG, a video and a citation that reproduces its 
   expect((JSON.parse(stdout) as { digest: string }).digest).toBe(digest)
 })
 
+test('Cite shows the warnings about the results, which a session does not announce', async ({ page }) => {
+  await openSession(page, {
+    version: 1,
+    topology: { kind: 'line', n: 3 },
+    protocol: { name: 'flooding' },
+    events: [
+      { t: 0, do: 'fail-node', node: '0' },
+      { t: 0, do: 'publish', node: '0', channel: 'news' },
+    ],
+    duration_s: 5,
+  })
+  await page.getByRole('button', { name: 'Share' }).click()
+  await page.getByRole('button', { name: 'Cite' }).click()
+  await expect(page.getByTestId('caution').filter({ hasText: 'Failed nodes ignored all' })).toBeVisible()
+  await expect(page.getByTestId('warning')).toBeHidden()
+})
+
 test('a link from another engine version shows a warning, and can be opened anyway @slow', async ({
   page,
 }) => {

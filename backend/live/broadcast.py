@@ -27,12 +27,14 @@ from backend.live.state_machine import Playback, State
 from backend.live.trace_reader import TraceBatch, TraceReader
 from backend.live.viewer import Viewer
 from engine import ENGINE_VERSION
+from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.core.errors import ScenarioError
 from engine.registry import describe
 from engine.run import views
 from engine.run._measure.delivery_states import copies_of, is_at_rest
 from engine.run._measure.link_measurement import is_measuring, measured_at, required_quality
 from engine.run._measure.outlook import outlook
+from engine.run._measure.warning_list import current_warnings
 from engine.run._records.deliveries import Publication
 from engine.run._records.untraced import why_untraced
 from engine.run._simulation.copies import Copies
@@ -109,7 +111,7 @@ class Broadcast:
         self._emitted: tuple[float, int] | None = None  # the run's time and events at the latest frame
         self._outlook = outlook(run).state  # at the latest command
         self._warned_of: tuple[object, ...] | None = None
-        self._warnings: list[str] = []
+        self._warnings: list[RunWarning] = []
         self._note_progress()
         self.trace()
 
@@ -270,9 +272,9 @@ class Broadcast:
         )
 
     def _latest_warnings(self) -> list[str]:
-        """Return the run's warnings, followed by warnings about the duty cycle and about unknown routes.
+        """Return the texts of the run's `current_warnings`.
 
-        The run's warnings are cached, and recomputed only when its network, scenario, scheduling or overflows change,
+        Those of its state are cached, and recomputed only when its network, scenario, scheduling or overflows change,
         and at growing intervals on a shared medium.
         """
         simulation = self.run.simulation
@@ -296,9 +298,11 @@ class Broadcast:
             scenario.radio.shares_medium and int(self.run.now).bit_length(),
         )
         if cache_key != self._warned_of:
-            self._warned_of, self._warnings = cache_key, self.run.warnings(horizon_s)
-        route_warning = why_untraced(self.run.protocol, self.run.publications[-LATEST_PUBLICATIONS:])
-        return [*self._warnings, *self.meter.warnings(), *filter(None, [route_warning])]
+            self._warned_of, self._warnings = cache_key, self.run._warnings(horizon_s)
+        untraced = why_untraced(self.run.protocol, self.run.publications[-LATEST_PUBLICATIONS:])
+        found = current_warnings(self.run, untraced, self.meter._limited_budget(), self._warnings)
+        # The meter words the duty cycle without the changing shares, so that viewers announce it only once.
+        return [self.meter.warnings()[0] if x.kind is WarningKind.DUTY_CYCLE else x.text for x in found]
 
     def _history(self) -> messages.History:
         """Return the `history` message of the present run, with a complete event log."""

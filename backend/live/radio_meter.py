@@ -55,13 +55,17 @@ class RadioMeter:
 
     def warnings(self) -> list[str]:
         """Return a warning if a node exceeds the duty cycle. It omits the changing shares, so it is announced once."""
-        limit = getattr(self.run.simulation.radio, "duty_cycle", None)
-        if limit is None or not self._budget().nodes_above():
+        budget = self._limited_budget()
+        if budget is None or (limit := budget.duty_cycle) is None or not budget.nodes_above():
             return []
         return [
             f"A node has sent for more than the {percent(limit)} of the time that duty_cycle allows. "
             "Totals names the node and its share"
         ]
+
+    def _limited_budget(self) -> RadioBudget | None:
+        """Return the budget if the radio has a duty cycle. Otherwise return None, and count nothing."""
+        return None if getattr(self.run.simulation.radio, "duty_cycle", None) is None else self._budget()
 
     def _budget(self) -> RadioBudget:
         """Return the budget that follows from the cached count."""

@@ -6,9 +6,12 @@ import warnings
 import pytest
 
 import ringcast
+from backend.choices import links
 from backend.cli import main
 from backend.jobs import folders, results
+from backend.live import broadcast
 from engine.core._warning_kinds import WarningKind as Kind
+from engine.run._measure import warning_list
 from engine.run._measure.figures import figures
 from engine.run.batch import results as row_of
 from engine.sweeps import Plan, load_sweep
@@ -90,6 +93,11 @@ LORA, SLOW = {"kind": "lora", "shadowing_db": 0}, {"kind": "unit-disk", "bitrate
 LEAVES = {"kind": "trace", "paths": {"c0": [[0, 0, 5], [0.5, 0, 500]]}}
 MOVES = {"kind": "trace", "paths": {"2": [[0, 20, 0], [100, 21, 0]]}}
 ROUTERS = {"kind": "explicit", "nodes": explicit(10)["nodes"], "range_m": 12}
+GRID = {
+    "kind": "explicit",
+    "nodes": [{"id": str(v), "x": v % 5 * 25, "y": v // 5 * 25} for v in range(15)],
+    "range_m": 26,
+}
 TRACE = {"ratios": [[[0, 1, 1], [100, 0, 0]], [[0, 1, 1]]]}
 DROP = {"t": 0.5, "do": "drop-message", "from": "0", "to": "1", "message": "PUB"}
 CUT = {"t": 1.001, "do": "fail-link", "link": ["1", "2"]}
@@ -113,6 +121,7 @@ CASES = {
     Kind.UNREACHABLE_NODES: measured(0.1, "flooding"),
     Kind.STRICT_THRESHOLD: measured(0.5, params={"quality_in": 0.9, "quality_out": 0.8}),
     Kind.NO_LINK_SELECTION: line("psvr", topology=ROUTERS, radio={"loss": 0.3}, mobility=MOVES),
+    Kind.WEAK_ROUTES: line("hash", topology=GRID, radio={"kind": "log-distance"}),
     Kind.EARLY_PUBLICATIONS: measured(1, events=[publish("0", 0.5)], params={"quality_in": 0.9}),
     Kind.CLIENT_OUT_OF_RANGE: line(
         "hash", topology=ROUTERS, clients={"at": ["0"], "count": 1}, mobility=LEAVES, duration_s=2
@@ -146,7 +155,7 @@ OF_FINAL_RESULTS = {
     Kind.BRIEFLY_ON, Kind.BATTERY_CURRENT, Kind.WARMUP, Kind.UNKNOWN_METRIC, Kind.OUT_OF_REACH,
     Kind.IGNORED_REQUESTS, Kind.UNFINISHED, Kind.KEPT, Kind.LOAD_ENDED, Kind.HEALING_NOT_FINAL,
 }  # fmt: skip
-"""A session has no end, so the web UI has these warnings in its report, and does not announce them."""
+"""A session has no end, so the web UI shows these warnings beside its report, and does not announce them."""
 
 
 def with_plugin(document):
@@ -220,6 +229,16 @@ def test_every_front_end_gives_the_same_warnings(kind, server, tmp_path, capsys)
     assert [x["message"] for x in json.loads(folders.read_summary(tmp_path, "id"))["warnings"]] == of_sweep
 
 
+def test_a_session_and_its_report_read_the_same_current_warnings(server, monkeypatch):
+    assert broadcast.current_warnings is warning_list.current_warnings
+    for module in (broadcast, warning_list):
+        monkeypatch.setattr(module, "current_warnings", lambda *_: Kind.CODE.of("A new warning"))
+    session = server.create({"scenario": CLEAN, "play": False})
+    with server.viewer(session) as viewer:
+        assert viewer.all("welcome")[0]["run"]["warnings"] == ["A new warning"]
+    assert server.http.get(f"/api/sessions/{session['id']}/report").json()["warnings"] == ["A new warning"]
+
+
 @pytest.mark.parametrize(
     ("protocol", "radio"),
     [
@@ -254,3 +273,11 @@ def test_a_protocol_without_a_recovery_time_is_not_warned_that_it_is_not_final()
     run = play(line("frozen-tree", [fail("2", 8)], 12))
     assert run.recoveries.last_fault.end is not None  # the neighbourhood layer has a judge
     assert (row_of(run)["healed_s"], row_of(run)["warnings"]) == (None, None)
+
+
+@pytest.mark.parametrize(("metric", "count"), [("hops", 1), ("etx", 0)])
+def test_the_form_and_the_run_agree_about_routes_over_weak_links(metric, count):
+    document = line("hash", topology=GRID, radio={"kind": "log-distance"}, params={"route_metric": metric})
+    run = play(document)
+    assert links.weak_routes(run._setup) == run.warnings()
+    assert len(run.warnings()) == count

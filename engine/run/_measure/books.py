@@ -151,8 +151,7 @@ class Books:
 
     def warnings(self) -> list[RunWarning]:
         """Return warnings about circumstances that could make the delivery counts misleading."""
-        counts, messages = self.counts(), WarningKind.UNTRACED.of(self.untraced)
-        messages += WarningKind.WARMUP.of(*self._warmup_warnings())
+        counts, messages = self.counts(), WarningKind.WARMUP.of(*self._warmup_warnings())
         messages += WarningKind.UNKNOWN_METRIC.of(*map(unknown_warning, self._unknown))
         messages += self._later_overflows
         expected, left_out = counts["expected"], counts["out_of_reach"]

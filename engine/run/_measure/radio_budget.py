@@ -111,7 +111,11 @@ class RadioBudget:
 
     def warnings(self, names: Sequence[str]) -> list[RunWarning]:
         """Return the warnings about the duty cycle, about nodes that are left out, and about a guessed current."""
-        found = self._of_duty_cycle(names) + self._of_briefly_on(names)
+        return self.of_duty_cycle(names) + self.of_extremes(names)
+
+    def of_extremes(self, names: Sequence[str]) -> list[RunWarning]:
+        """Return the warnings about the highest share of air time and the shortest battery life."""
+        found = self._of_briefly_on(names)
         if self._note and self._battery_mah is not None:
             found += WarningKind.BATTERY_CURRENT.of(self._note)
         return found
@@ -126,7 +130,7 @@ class RadioBudget:
             f"time switched on: {listed([names[v] for v in self.briefly_on])}."
         )
 
-    def _of_duty_cycle(self, names: Sequence[str]) -> list[RunWarning]:
+    def of_duty_cycle(self, names: Sequence[str]) -> list[RunWarning]:
         """Return a warning if nodes exceed the duty cycle."""
         above, limit = self._above(), self.duty_cycle
         if limit is None or not above:

@@ -1,7 +1,7 @@
 """Makes the one list of a run's warnings, which its report, its row and every front end read.
 
-A new warning needs a `WarningKind`. If it can be shown while the run goes on, add it to `RunState._warnings`, which
-the web UI reads during a session. If it concerns the final results, add it here.
+A new warning needs a `WarningKind`. If it is cheap to know during a run, add it to `current_warnings`, which a session
+announces. If it concerns the final results, add it to `all_warnings`, which a session shows beside its report.
 """
 
 import json
@@ -9,14 +9,31 @@ from collections.abc import Sequence
 
 from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.run._measure.books import Books
+from engine.run._measure.radio_budget import RadioBudget
 from engine.run._measure.window import Window
 from engine.run.state import RunState
 
 
 def all_warnings(run: RunState, books: Books, window: Window) -> list[RunWarning]:
     """Return all warnings of a run that ends now. `window` covers the time after its warm-up."""
-    of_budget = window.radio_budget.warnings(run.network.names)
-    return run._warnings() + books.warnings() + of_budget + _of_healing(run)
+    budget = window.radio_budget
+    of_results = books.warnings() + budget.of_extremes(run.network.names) + _of_healing(run)
+    return current_warnings(run, books.untraced, budget) + of_results
+
+
+def current_warnings(
+    run: RunState, untraced: str, budget: RadioBudget | None, of_state: Sequence[RunWarning] | None = None
+) -> list[RunWarning]:
+    """Return the warnings that are cheap to know while the run goes on.
+
+    `untraced` is the result of `why_untraced`. `budget` may be None if the radio has no duty cycle. `of_state` is the
+    result of `run._warnings`, if the caller has cached it.
+    """
+    return [
+        *(run._warnings() if of_state is None else of_state),
+        *WarningKind.UNTRACED.of(untraced),
+        *(budget.of_duty_cycle(run.network.names) if budget else ()),
+    ]
 
 
 def _of_healing(run: RunState) -> list[RunWarning]:

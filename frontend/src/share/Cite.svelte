@@ -1,16 +1,18 @@
-<!-- Offers a BibTeX entry for a run, and the files that are needed to reproduce it. -->
+<!-- Offers a BibTeX entry for a run, the files that are needed to reproduce it, and its report's warnings. -->
 <script lang="ts">
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
+  import Warning from '../ui/Warning.svelte'
   import { withoutExpectation } from '../run/counterexample'
   import { run } from '../run/run.svelte'
   import type { Scenario } from '../run/scenario'
-  import { api } from '../wire/api'
+  import { api, asProblem } from '../wire/api'
   import type { SharedLink } from '../wire/messages.gen'
   import { bibtex } from './cite'
   import { fileName, save } from '../state/files'
   import { Attempt } from '../ui/attempt.svelte'
   import { copyText } from '../util/clipboard'
+  import { warningText } from '../util/format'
 
   /** `plugin`: the file with the run's edited code. */
   let { link, plugin = '' }: { link: SharedLink; plugin?: string } = $props()
@@ -32,6 +34,11 @@
 
   /** With indentation, a long trace would exceed the size of a document that can be opened again. */
   const MOST_INDENTED = 2_000_000
+
+  /** Unlike the warnings of the running session, these include those about the results. */
+  async function reportWarnings(session: string): Promise<string[]> {
+    return (await api.report(session)).warnings as string[]
+  }
 
   async function download(what: 'scenario' | 'report'): Promise<void> {
     const found = await api[what](run.session)
@@ -62,6 +69,11 @@
     <Icon name="down" />Run report
   </button>
 </div>
+{#await reportWarnings(run.session) then warnings}
+  {#each warnings as warning, k (k)}<Warning text={warningText(warning, run.protocol?.params ?? [])} />{/each}
+{:catch error}
+  <ErrorMessage problem={asProblem(error)} />
+{/await}
 
 <style>
   textarea {
