@@ -71,16 +71,13 @@ def _print_foreseen(sweep: Sweep, *, dry_run: bool) -> None:
 
     A real sweep prints its warnings at the end, with the runs that they affect, so it only names their kinds here.
     """
-    notes, of_runs = checks._at_start(sweep, only_weak_links=not dry_run)
-    foreseen = checks._first_of_each([*checks._of_documents(sweep), *of_runs])
-    lines = [f"note: {note}" for note in notes]
+    notes, of_runs = checks._at_start(sweep, dry_run=dry_run)
+    foreseen = [*checks._of_documents(sweep), *of_runs]
+    sys.stderr.writelines(f"note: {note}\n" for note in notes)
     if dry_run:
-        lines += [f"warning: {text}" for text in foreseen.values()]
-    elif foreseen:
-        lines.append(
-            f"note: expect warnings at the end ({', '.join(foreseen)}); --dry-run prints them at once"
-        )
-    sys.stderr.writelines(f"{line}\n" for line in lines)
+        sys.stderr.writelines(f"warning: {text}\n" for text in checks._first_of_each(foreseen).values())
+    else:
+        sys.stderr.write(checks._notice(foreseen))
 
 
 def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import os
 import re
+import sys
 from collections.abc import Callable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, TypeAlias
 
@@ -24,7 +25,7 @@ from engine.plugins.parts import own_functions
 from engine.run import sharing
 from engine.scenario import share_link
 from engine.scenario.scenario import Scenario, as_document, load_scenario
-from engine.sweeps import Sweep, load_sweep
+from engine.sweeps import Sweep, checks, load_sweep
 
 if TYPE_CHECKING:
     import networkx as nx
@@ -82,6 +83,7 @@ def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Swe
         document["axes"] = converted_axes
     converter = Converter()
     sweep = load_sweep({name: converter.value(value, f"sweep.{name}") for name, value in document.items()})
+    sys.stderr.write(checks._notice(checks._of_documents(sweep)))
     imported = [spec for spec in sweep.protocols if spec.origin and not spec.origin.text]
     for path in changed_files(f for spec in imported for f in own_functions(spec)):
         warn(

@@ -52,7 +52,7 @@ def document_warnings(scenario: Scenario, spec: ProtocolSpec, now: float = 0.0) 
 
     `now` is the current time of a session, which can continue beyond the scenario's duration.
     """
-    return texts(_of_document(scenario, spec, now))
+    return texts(x for x in _of_document(scenario, spec, now) if x.kind is not WarningKind.REMOVED_PARAMETER)
 
 
 def _of_document(scenario: Scenario, spec: ProtocolSpec, now: float = 0.0) -> list[RunWarning]:

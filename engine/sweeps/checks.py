@@ -5,11 +5,14 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from engine.core._warning_kinds import RunWarning
+from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.core.declare import Role
 from engine.core.errors import ProtocolBug, ScenarioError
+from engine.networks._node_count import node_count
 from engine.registry import parameters, protocol
 from engine.run._setup.checks import checked
+from engine.run._setup.setup import Setup
+from engine.run._warnings.weak_links import _of_links, early_warnings, selection_note, threshold_warnings
 from engine.run.batch import varied
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
@@ -24,6 +27,8 @@ MAX_CHECKED = 100
 MAX_WARNINGS = 5
 MAX_BUILT = 9
 """The largest number of points whose runs are set up to look for warnings."""
+_MOST_BUILT_NODES = 2_000
+"""The largest total number of nodes in the complete runs that a dry run builds."""
 NOT_WHOLE = "not a whole number"
 
 
@@ -123,14 +128,29 @@ def _try(sweep: Sweep, values: Mapping[str, Any], networks: _Networks) -> None:
 
 
 def warnings(sweep: Sweep) -> list[str]:
-    """Return up to MAX_WARNINGS warnings of different kinds about the scenario documents of the sweep."""
-    return list(_first_of_each(_of_documents(sweep)).values())[:MAX_WARNINGS]
+    """Return up to MAX_WARNINGS distinct warnings about probable errors in the scenario documents of the sweep."""
+    found = (x.text for x in _of_documents(sweep) if x.kind is not WarningKind.REMOVED_PARAMETER)
+    return list(dict.fromkeys(found))[:MAX_WARNINGS]
 
 
 def link_warnings(sweep: Sweep) -> list[str]:
-    """Return up to MAX_WARNINGS notes and warnings about a few points of the sweep that may have weak links."""
-    notes, found = _at_start(sweep, only_weak_links=True)
-    return [*notes, *_first_of_each(found).values()][:MAX_WARNINGS]
+    """Return the notes and warnings about weak links for a few evenly spaced points, including the first and the last."""
+    found = []
+    for document in _sampled_documents(sweep):
+        with suppress(ScenarioError):  # Such a point becomes rows with the error.
+            if (scenario := load_checked(document)).may_have_weak_links:
+                setup = Setup(scenario, None, drawn=False, judged=False)
+                found += [selection_note(setup), *threshold_warnings(setup), *early_warnings(setup, scenario)]
+    return list(dict.fromkeys(filter(None, found)))[:MAX_WARNINGS]
+
+
+def _notice(foreseen: Iterable[RunWarning]) -> str:
+    """Return the line that names these warnings' kinds before a sweep starts, or "" if there are no warnings."""
+    kinds = ", ".join(_first_of_each(foreseen))
+    return (
+        kinds
+        and f"note: expect warnings at the end ({kinds}); ringcast sweep --dry-run prints them at once\n"
+    )
 
 
 def _first_of_each(found: Iterable[RunWarning]) -> dict[str, str]:
@@ -158,17 +178,41 @@ def _of_documents(sweep: Sweep) -> Iterator[RunWarning]:
             yield from _of_document(scenario, protocol(scenario.protocol.name))
 
 
-def _at_start(sweep: Sweep, *, only_weak_links: bool) -> tuple[list[str], list[RunWarning]]:
-    """Return the notes on link selection and the warnings of a few evenly spaced points, without simulating them."""
-    notes, found = [], []
-    for point in sorted({k * (sweep.points - 1) // (MAX_BUILT - 1) for k in range(MAX_BUILT)}):
+def _sampled_documents(sweep: Sweep) -> list[dict[str, Any]]:
+    """Return the scenario documents of up to MAX_BUILT evenly spaced points, including the first and the last."""
+    points = sorted({k * (sweep.points - 1) // (MAX_BUILT - 1) for k in range(MAX_BUILT)})
+    return [sweep.document(point * sweep.repetitions) for point in points]
+
+
+def _at_start(sweep: Sweep, *, dry_run: bool) -> tuple[list[str], list[RunWarning]]:
+    """Return the notes and the warnings of a few points, without simulating them.
+
+    A dry run builds complete runs up to a total number of nodes. Of all other points, only weak links are examined.
+    """
+    notes, found, nodes_left, unchecked = [], [], _MOST_BUILT_NODES, 0
+    for document in (documents := _sampled_documents(sweep)):
         with suppress(ScenarioError, ProtocolBug):  # Such a point becomes rows with the error.
-            scenario = load_checked(sweep.document(point * sweep.repetitions))
-            if scenario.may_have_weak_links or not only_weak_links:
+            scenario = load_checked(document)
+            if dry_run and (nodes := node_count(document["topology"])) <= nodes_left:
+                nodes_left -= nodes
                 run = Run(scenario, trace="none", drawn=False, judged=False)
                 notes += [run.selection_note] if run.selected else []
                 found += run._warnings()
-    return list(dict.fromkeys(notes))[:MAX_WARNINGS], found
+                continue
+            unchecked += 1
+            if scenario.may_have_weak_links:
+                setup = Setup(scenario, None, drawn=False, judged=False)
+                notes += [selection_note(setup)] if setup.selected else []
+                found += _of_links(setup) + WarningKind.EARLY_PUBLICATIONS.of(
+                    *early_warnings(setup, scenario)
+                )
+    notes = list(dict.fromkeys(notes))[:MAX_WARNINGS]
+    if dry_run and unchecked:
+        notes.append(
+            f"the networks are large, so {unchecked} of {len(documents)} sampled runs were checked only for mistakes "
+            "in the document and for weak links. The sweep gives all warnings at its end"
+        )
+    return notes, found
 
 
 def checked_indices(size: int) -> Iterator[int]:

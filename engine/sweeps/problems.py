@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, fields
-from typing import Any
+from dataclasses import asdict, dataclass, fields
+from typing import Any, ClassVar
 
 from engine.core.errors import ScenarioError
 from engine.run._measure.metrics import METRICS
@@ -108,7 +108,12 @@ class Problems:
     first_error: str | None = None
     runs_warned: int = 0
     first_warning: str | None = None
-    _kinds: Mapping[str, Affected] = field(default_factory=dict, compare=False, repr=False)
+    _kinds: ClassVar[Mapping[str, Affected]] = {}  # not a field, so that `asdict` gives only the counts
+
+    def _with_kinds(self, kinds: Mapping[str, Affected]) -> Problems:
+        """Give this new instance the runs and points that each kind of warning affects, and return it."""
+        object.__setattr__(self, "_kinds", kinds)
+        return self
 
     @staticmethod
     def of_rows(columns: Mapping[str, Sequence[Any]]) -> Problems:
@@ -120,7 +125,7 @@ class Problems:
             indices = [k for k, text in enumerate(texts) if text is not None]
             return len(indices), f"Run {columns['run'][indices[0]]}: {texts[indices[0]]}" if indices else None
 
-        return Problems(*count("error"), *count("warnings"), in_rows(columns))
+        return Problems(*count("error"), *count("warnings"))._with_kinds(in_rows(columns))
 
     @staticmethod
     def of_summary(summary: Mapping[str, Any]) -> Problems:
@@ -134,8 +139,7 @@ class Problems:
             self.first_error or later.first_error,
             self.runs_warned + later.runs_warned,
             self.first_warning or later.first_warning,
-            merged([*self._kinds.items(), *later._kinds.items()]),
-        )
+        )._with_kinds(merged([*self._kinds.items(), *later._kinds.items()]))
 
     def _as_summary(self, sweep: Sweep | None, runs: int) -> dict[str, Any]:
         """Return the fields of summary.json about the problems of `runs` finished runs. Only kinds need `sweep`."""
@@ -148,8 +152,7 @@ class Problems:
             warnings = [
                 {"kind": None, "runs": self.runs_warned, "points": None, "message": self.warnings(runs)[-1]}
             ]
-        counts = {name: value for name, value in vars(self).items() if name != "_kinds"}
-        return {"runs_done": runs, **counts, "warnings": warnings}
+        return {"runs_done": runs, **asdict(self), "warnings": warnings}
 
     def warnings(self, runs: int) -> list[str]:
         """A message about the failed runs and a message about the runs with warnings, if there are such runs."""

@@ -334,7 +334,7 @@ def test_mobile_nodes_need_an_explicit_radio_range_if_none_can_be_inferred_from_
         ringcast.run(placed(graph, -1, 0, 1), radio={"kind": "log-distance"}, **traffic(0, 1))
 
 
-def test_warnings_and_notes_point_at_the_line_of_the_caller():
+def test_warnings_and_notes_point_at_the_line_of_the_caller(capsys):
     late = {"protocol": "flooding", "duration_s": 20, "workload": {"subscribers": 2}}
     with warnings.catch_warnings(record=True, action="always") as caught:
         run = ringcast.run(topology="pair.csv", **late)
@@ -344,7 +344,12 @@ def test_warnings_and_notes_point_at_the_line_of_the_caller():
     assert {(warning.filename, warning.category) for warning in caught} == {(__file__, UserWarning)}
     with pytest.warns(UserWarning, match="pair.csv: positions only") as caught:
         read_sweep_document(None, {"base": {"topology": "pair.csv", **late}})
-    assert [warning.filename for warning in caught] == [__file__]  # the runs' warnings come at the end
+    assert [warning.filename for warning in caught] == [__file__]
+    assert capsys.readouterr().err == (
+        "note: expect warnings at the end (after-the-end); ringcast sweep --dry-run prints them at once\n"
+    )
+    read_sweep_document(None, {"base": {"topology": nx.path_graph(3), **late, "duration_s": 60}})
+    assert capsys.readouterr().err == ""
     with warnings.catch_warnings(action="error"):
         ringcast.run(topology=PLACES, range_m=2, **traffic(2, 0))
 

@@ -10,8 +10,9 @@ from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario import share_link
 from engine.scenario.scenario import canonical, load_scenario
-from engine.sweeps import checks, load_sweep
+from engine.sweeps import load_sweep
 from engine.sweeps.document import sweep_id
+from spark_batch.sweep import _print_foreseen
 
 LINE = {"version": 1, "topology": {"kind": "line", "n": 4}, "protocol": {"name": "psvr"}, "duration_s": 35}
 
@@ -91,7 +92,7 @@ def test_the_id_of_a_sweep_does_not_depend_on_the_letter_case_of_protocol_names(
     assert sweep("PSVR", "Flooding").shown(1) == {path: "flooding"}
 
 
-def test_an_event_after_the_end_of_the_run_causes_a_warning_unless_it_is_a_live_command():
+def test_an_event_after_the_end_of_the_run_causes_a_warning_unless_it_is_a_live_command(capsys):
     late = LINE | {"events": [{"t": t, "do": "fail-node", "node": "1"} for t in (35, 50)]}
     expected = [
         "events[1] at 50 s comes after the end of the run, so it affects only publications that are still travelling then. "
@@ -99,7 +100,8 @@ def test_an_event_after_the_end_of_the_run_causes_a_warning_unless_it_is_a_live_
     ]
     assert Run(load_scenario(late)).warnings() == expected
     sweep = {"version": 1, "base": late, "axes": [{"path": "duration_s", "values": [60, 40, 35]}]}
-    assert checks.warnings(load_sweep(sweep)) == expected
+    _print_foreseen(load_sweep(sweep), dry_run=True)
+    assert capsys.readouterr().err == f"warning: {expected[0]}\n"
     run = Run(load_scenario(LINE | {"duration_s": 1}))
     run.advance(2)
     run.command({"do": "note", "text": "later"})

@@ -2,12 +2,17 @@
 
 import json
 from argparse import Namespace
+from copy import deepcopy
+from dataclasses import asdict
 
 import pytest
 
 from backend.jobs.estimate import estimate
 from engine.core.errors import ScenarioError
-from engine.sweeps import load_sweep
+from engine.registry import protocol
+from engine.scenario.scenario import load_scenario
+from engine.scenario.warnings import document_warnings
+from engine.sweeps import checks, load_sweep
 from engine.sweeps.problems import Problems, _sweep_warnings
 from spark_batch import sweep as sweep_command
 from spark_batch.play import Player
@@ -77,3 +82,42 @@ def test_the_estimate_and_a_dry_run_give_the_warnings_that_need_no_simulation(tm
     with pytest.raises(ScenarioError, match="--out"):
         sweep_command.run(Namespace(file=str(path), dry_run=False, out=None))
     assert capsys.readouterr().err.startswith("note: expect warnings at the end (after-the-end);")
+
+
+@pytest.mark.parametrize(("dry_run", "expected"), [(False, []), (True, [4, 5])])
+def test_only_a_dry_run_builds_runs_and_only_up_to_a_number_of_nodes(dry_run, expected, monkeypatch, capsys):
+    built, build = [], checks.Run
+
+    def counted(scenario, **options):
+        built.append(scenario.topology.n)
+        return build(scenario, **options)
+
+    monkeypatch.setattr(checks, "Run", counted)
+    monkeypatch.setattr(checks, "_MOST_BUILT_NODES", 10)
+    base = BASE | {"radio": {"loss": 0.3}, "events": [publish("0", 0.1)]}
+    sweep = sweep_of({"path": "topology.n", "values": [4, 5, 6]}, base=base)
+    sweep_command._print_foreseen(sweep, dry_run=dry_run)
+    printed = capsys.readouterr().err
+    assert built == expected
+    assert "automatic link selection has set" in printed
+    assert ("1 of 3 sampled runs were checked only" in printed) == dry_run
+
+
+def test_released_functions_return_only_the_warnings_of_their_subject():
+    base = document_of("aodv", {"kind": "line", "n": 3}, [], 1, params={"subscribers": "*"})
+    assert (
+        document_warnings(load_scenario(base), protocol("aodv")) == checks.warnings(sweep_of(base=base)) == []
+    )
+    (note,) = checks.link_warnings(
+        sweep_of(base=LATE | {"radio": {"loss": 0.3}, "events": [subscribe("1") | {"t": 9}]})
+    )
+    assert note.startswith("Some links are weak")
+    assert len(checks.warnings(sweep_of({"path": "events.1.t", "values": [8, 9]}, base=LATE))) == 2
+
+
+def test_the_kinds_are_no_field_of_problems_but_survive_a_copy():
+    sweep = sweep_of(base=LATE)
+    problems = Problems.of_rows({name: [value] for name, value in Player(sweep).row(0).items()})
+    assert list(asdict(problems)) == ["runs_failed", "first_error", "runs_warned", "first_warning"]
+    (warning,) = deepcopy(problems)._as_summary(sweep, 1)["warnings"]
+    assert warning["kind"] == "after-the-end"
