@@ -20,7 +20,7 @@ from engine.run._measure.delivery_states import missed
 from engine.run._measure.metrics import METRICS, Results
 from engine.run._measure.percentiles import delay_percentiles
 from engine.run._measure.warning_list import all_warnings, as_columns
-from engine.run._records.deliveries import Publication
+from engine.run._records.deliveries import Publication, received_since
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -57,7 +57,7 @@ def run_batch(
     - `sent.NAME`, `dropped.REASON`: messages, and receivers that one did not reach;
     - `publications`, `expected` and `delivered` (receivers), `duplicates`, `transmissions`, `hops` (to first deliveries);
     - `kept`, `on_its_way` and `missed`: the rest of `expected`; `unfinished`: publications on their way at the end;
-      `after_end`: the part of `delivered` that took place after the end;
+      `received_in_time`: the deliveries between the warm-up and the end, also of earlier publications;
     - `overflows`: live entries and messages that bounded tables and rate limits have lost;
     - `warnings`: None, or what a reader must know about these results; `warnings_by_kind`: the same as a JSON object;
     - `subscribed` and `received`: the same for all subscribers, with those `out_of_reach`;
@@ -184,7 +184,7 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
         "digest": run.digest,
         **{name: value for metric in computed_metrics for name, value in metric.columns(measured)},
         **delay_percentiles(measured.delays_s, metrics),
-        "after_end": measured.tallies["after_end"],
+        "received_in_time": received_since(run.publications, run.scenario.warmup_s),
         "worst_s": worst_s,
         "worst_why": worst_why,
         **as_columns(all_warnings(run, books_of(run), measured.window)),

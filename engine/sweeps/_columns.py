@@ -25,7 +25,7 @@ def result_columns(sweep: Sweep) -> dict[str, RowType]:
         **dict.fromkeys(COUNTS, "int64"),
         # If the sweep names these counts as metrics, they have their usual place and type.
         **{name: "int64" for name in ("subscribed", "received") if name not in sweep.metrics},
-        "after_end": "int64",
+        "received_in_time": "int64",
         "warnings": "string",
         "warnings_by_kind": "string",
     }

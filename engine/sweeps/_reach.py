@@ -16,7 +16,7 @@ from engine.sweeps.metrics import declaration
 
 REACH_COLUMNS = (
     "received", "subscribed", "expected", "delivered", "out_of_reach", "delivery_of_published", "delivery_ratio",
-    "after_end",
+    "received_in_time",
 )  # fmt: skip
 """The columns that can tell the reach."""
 _OF_EXPECTED = frozenset(("delivery_ratio", "expected", "delivered", "missed"))
@@ -111,13 +111,15 @@ def reach_of_row(row: Mapping[str, Any]) -> float | None:
     return None if counts is None else _reach(1, *counts).share
 
 
-def _reach(runs: float, received: float, subscribed: float, expected: float, after_end: float) -> Reach:
+def _reach(runs: float, received: float, subscribed: float, expected: float, in_time: float) -> Reach:
     """Return the reach for the sums of `_counts` over some runs."""
     if not runs:
         return Reach()
     if isnan(subscribed):
         return Reach(received / runs)
-    reach = Reach.of(received / runs, subscribed / runs, expected / runs, after_end / runs)
+    reach = Reach.of(
+        received / runs, subscribed / runs, expected / runs, None if isnan(in_time) else in_time / runs
+    )
     return reach._replace(reachable=None) if isnan(expected) else reach
 
 
@@ -135,18 +137,18 @@ def _ranked_axes(sweep: Sweep) -> list[int]:
 
 
 def _counts(*row: float | None) -> tuple[float, float, float, float] | None:
-    """Return `received`, `subscribed`, `expected` and `after_end` from a run's REACH_COLUMNS, which may be null.
+    """Return `received`, `subscribed`, `expected` and `received_in_time` from a run's REACH_COLUMNS, which may be null.
 
-    If the row has only a ratio, the result begins with that ratio and two NaNs. It is None if the row tells nothing.
+    If the row has only a ratio, the result is that ratio and NaNs. It is None if the row tells nothing.
     """
-    received, subscribed, expected, delivered, out_of_reach, of_all, of_reachable, after_end = (
+    received, subscribed, expected, delivered, out_of_reach, of_all, of_reachable, in_time = (
         nan if x is None else x for x in row
     )
     subscribed = _first(subscribed, expected + out_of_reach)
     received = _first(received, of_all * subscribed, delivered)
     if not isnan(received + subscribed):
-        return received, subscribed, expected, _first(after_end, 0)
-    return None if isnan(ratio := _first(of_all, of_reachable)) else (ratio, nan, nan, 0)
+        return received, subscribed, expected, in_time
+    return None if isnan(ratio := _first(of_all, of_reachable)) else (ratio, nan, nan, nan)
 
 
 def _first(*values: float) -> float:

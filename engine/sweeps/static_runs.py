@@ -117,7 +117,7 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
         "missed": totals["missed"],
         "subscribed": totals["expected"],
         "received": delivered,
-        "after_end": 0,
+        "received_in_time": delivered,
         "duplicates": totals["duplicates"],
         "transmissions": totals["transmissions"],
         "hops": totals["hops"] if is_psvr else None,

@@ -15,7 +15,7 @@ from engine.run._measure.delivery_states import awaited, pending
 from engine.run._measure.figure_types import SettledDeliveries
 from engine.run._measure.metrics import LATE_S
 from engine.run._measure.reach import Reach, Standing, standings
-from engine.run._records.deliveries import _made_between, tally
+from engine.run._records.deliveries import _made_between, received_since, tally
 from engine.run.state import RunState
 
 PATIENCE_S = 30.0
@@ -35,11 +35,11 @@ def _unsettled_from_s(run: RunState) -> float:
     return next((p.t for p in recent if pending(run, p)), inf)
 
 
-def _postponed(run: RunState) -> int:
-    """Return the number of awaited deliveries, or 0 if none is late yet, because traffic always has some in flight."""
+def _in_flight(run: RunState) -> tuple[int, bool]:
+    """Return the number of awaited deliveries, and whether any of them is late."""
     published = _made_between(run.publications, run.scenario.warmup_s)
     waiting = [p.t for p in published for _ in awaited(run, p)]
-    return len(waiting) if min(waiting, default=inf) < run.now - run._scaled(LATE_S) else 0
+    return len(waiting), min(waiting, default=inf) < run.now - run._scaled(LATE_S)
 
 
 def _reach(run: RunState, until_s: float) -> tuple[Reach, SettledDeliveries]:
@@ -48,8 +48,12 @@ def _reach(run: RunState, until_s: float) -> tuple[Reach, SettledDeliveries]:
         tally(_made_between(run.publications, run.scenario.warmup_s, t)) for t in (inf, until_s)
     )
     share = Reach.of(settled["received"], settled["subscribed"], settled["expected"]).share
+    awaited_now, is_late = _in_flight(run)
+    in_time = received_since(run.publications, run.scenario.warmup_s)
+    # Traffic always has some deliveries in flight, so they count as postponed only once any of them is late.
+    received = total["received"] + awaited_now * is_late
     # Who subscribes and who is reachable is known as soon as a publication is made.
-    return Reach.of(0, total["subscribed"], total["expected"], _postponed(run))._replace(share=share), {
+    return Reach.of(received, total["subscribed"], total["expected"], in_time)._replace(share=share), {
         "publications": settled["publications"],
         "expected": settled["expected"],
         "delivered": settled["delivered"],

@@ -28,21 +28,24 @@ class Reach(NamedTuple):
 
     `share` is the reach, for which old results may have only the delivery ratio. It is None without deliveries to make.
     `deliveries` are the pairs of a publication and a subscriber. `reachable` is the share of these pairs whose
-    subscriber was working and connected to the publisher. `postponed` is the share that totals such as bytes and energy
-    leave out, because it was delivered after the end of the run, or is still awaited in a run that is going on.
+    subscriber was working and connected to the publisher. `in_time` are the deliveries that took place in the measured
+    time, whenever they were published. Totals such as bytes and energy contain the cost of only these deliveries.
+    `postponed` is the number of `received` deliveries minus `in_time`, as a share of the pairs.
     """
 
     share: float | None = None
     deliveries: float | None = None
     reachable: float | None = None
+    in_time: float | None = None
     postponed: float = 0.0
 
     @staticmethod
-    def of(received: float, subscribed: float, expected: float, after_end: float = 0) -> "Reach":
+    def of(received: float, subscribed: float, expected: float, in_time: float | None = None) -> "Reach":
         """Return the reach for the counts of these names."""
         if not subscribed:
             return Reach(None, 0, 1)
-        return Reach(received / subscribed, subscribed, expected / subscribed, after_end / subscribed)
+        postponed = 0.0 if in_time is None else (received - in_time) / subscribed
+        return Reach(received / subscribed, subscribed, expected / subscribed, in_time, postponed)
 
 
 class Standing(TypedDict):
@@ -57,12 +60,11 @@ class Standing(TypedDict):
     best_reach: Annotated[float | None, Field(description="the highest reach of the value and its rivals")]
     deliveries: Annotated[float | None, Field(description="the deliveries to make, per run; null: unknown")]
     most_deliveries: Annotated[float | None, Field(description="the most of the value and its rivals")]
-    postponed: Annotated[
-        float,
-        Field(
-            description="the share of its deliveries that took place after the end of the run, or are still awaited"
-        ),
+    in_time: Annotated[
+        float | None,
+        Field(description="the deliveries that took place in the measured time, per run; null: unknown"),
     ]
+    most_in_time: Annotated[float | None, Field(description="the most of the value and its rivals")]
     is_starred: Annotated[
         bool, Field(description="the reach is clearly below the best, so the value can lose, but cannot win")
     ]
@@ -70,7 +72,7 @@ class Standing(TypedDict):
         list[Caveat],
         Field(
             description="what must be said if the value wins: its reach is behind the best, is low or is unknown, "
-            "it has fewer deliveries to make, or it postpones more of them than a rival"
+            "it has fewer deliveries to make, or it makes fewer of them in the measured time"
         ),
     ]
     reachability: Annotated[
@@ -86,6 +88,7 @@ def standings(rivals: Sequence[Reach]) -> list[Standing]:
     """Return the standing of each of the values that are ranked against each other."""
     best = max((rival.share for rival in rivals if rival.share is not None), default=None)
     most = max((rival.deliveries for rival in rivals if rival.deliveries is not None), default=None)
+    most_in_time = max((rival.in_time for rival in rivals if rival.in_time is not None), default=None)
     reachability = _reachability(rivals)
     promptest = min((rival.postponed for rival in rivals if rival.share), default=0.0)
     return [
@@ -94,18 +97,19 @@ def standings(rivals: Sequence[Reach]) -> list[Standing]:
             "best_reach": best,
             "deliveries": rival.deliveries,
             "most_deliveries": most,
-            "postponed": rival.postponed,
+            "in_time": rival.in_time,
+            "most_in_time": most_in_time,
             # A value without any delivery to make has reached nobody.
             "is_starred": _is_clearly_less(0 if rival.deliveries == 0 else rival.share, best),
-            "caveats": _caveats(rival, best, most, promptest),
+            "caveats": _caveats(rival, best, most) + _postponing(rival, promptest, most_in_time),
             "reachability": reachability,
         }
         for rival in rivals
     ]
 
 
-def _caveats(own: Reach, best: float | None, most: float | None, promptest: float) -> list[Caveat]:
-    """Return what a statement that the value wins must add, given the best of the rivals' numbers."""
+def _caveats(own: Reach, best: float | None, most: float | None) -> list[Caveat]:
+    """Return what a statement that the value wins must add, given the best reach and the most deliveries to make."""
     caveats: list[Caveat] = []
     if own.share is None or best is None:
         caveats += [] if own.deliveries == 0 else ["unknown"]
@@ -115,9 +119,15 @@ def _caveats(own: Reach, best: float | None, most: float | None, promptest: floa
         caveats.append("low")
     if _is_clearly_less(own.deliveries, most):
         caveats.append("fewer-deliveries")
-    if _differ(promptest, own.postponed):
-        caveats.append("postponed")
     return caveats
+
+
+def _postponing(own: Reach, promptest: float, most_in_time: float | None) -> list[Caveat]:
+    """Return the caveat for a value that makes fewer deliveries in the measured time than its reach suggests.
+
+    It may deliver after the end of the run, or drop the publications of the warm-up that a rival delivers later.
+    """
+    return ["postponed"] * (own.in_time != most_in_time and _differ(promptest, own.postponed))
 
 
 def _reachability(rivals: Sequence[Reach]) -> Reachability:

@@ -50,8 +50,15 @@ export function findingOf(runs: readonly ComparedFigures[]): string {
     f.settled.delivered === f.settled.expected && f.delivered + f.awaited === f.expected
   const all = runs.length === 2 ? 'Both' : `All ${runs.length}`
   if (shares.every(({ value }) => !value)) return `${all} reach nobody.`
-  const whom = runs.every(missesNobody) ? 'every connected subscriber' : 'about equally many subscribers'
-  return `${all} reach ${whom}.${savingOf(runs)}`
+  // The reach covers only the settled publications, so it does not show a run that has begun to hold them back.
+  const behind = runs.map(({ title, figures }) => ({
+    name: title,
+    standing: keeping(figures.standing, (caveat) => caveat === 'postponed'),
+  }))
+  const but = butOf(behind)
+  const whom =
+    !but && runs.every(missesNobody) ? 'every connected subscriber' : 'about equally many subscribers'
+  return `${all} reach ${whom}${but}.${savingOf(runs)}`
 }
 
 /** Names the runs with the highest reach, and gives the share of all subscribers for each run. */

@@ -73,13 +73,13 @@ test('a run that delivers everything late gets no star under traffic, and loses 
 })
 
 test('a run that postpones its traffic wins the totals only with its caveat, until it has caught up', () => {
-  const but = /, but still has (29|30) % of its deliveries to make when the costs are counted\.$/
+  const but = /, but makes [\d,]+ deliveries in the measured time, against [\d,]+\.$/
   const views = laterViews('Postpones')
   for (const { runs, rows, finding, totals, marks, rival } of views.slice(0, -1)) {
     expect(rival).toEqual(expect.arrayContaining(['bytes', 'most_bytes']))
     expect(totals).toMatch(but)
     expect(marks).toEqual([expect.stringMatching(but)])
-    expect(finding).not.toContain('still has')
+    expect(finding).toMatch(/^Both reach about equally many subscribers, but Rival makes/)
     // The caveat does not concern a win in a delay, per publication or in healing.
     const cells = rows.find(({ key }) => key === 'bytes')?.cells ?? []
     for (const key of ['delay_s.p95', 'transmissions_per_publication', 'healed 40'])

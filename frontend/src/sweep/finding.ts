@@ -118,7 +118,7 @@ function answerAlong(
   const name = capitalise(measure.title)
   const cells = all.filter(({ spread }) => spread.mean !== null)
   const [first] = cells
-  if (!first) return answer(`${name}: nothing measured`)
+  if (!first) return answer(`${name}: ${measure.group === 'Healing' ? 'not' : 'nothing'} measured`)
   const ranks = asked && (asked.key === compared || (!other && (!asked.numeric || cells.length < 2)))
   if (measure.name === DELIVERY_RATIO) {
     if (ranks && differInReachability(all, asked)) return sharesOfAll(all, asked)

@@ -61,8 +61,8 @@ describe.each(Object.entries(sweeps))('the impostor %s', (name, swept) => {
       expect(praised.filter(({ headline }) => !CAVEATS[name]!.test(headline))).toEqual([])
     } else {
       const wins = praised.filter(({ headline }) => /^Impostor (has|sends|heals)/.test(headline))
-      expect(wins.length > 0).toBe(name === 'postpones')
-      const caveat = /but makes 50 % of its deliveries after the end/
+      expect(wins.length > 0).toBe(name !== 'late')
+      const caveat = /but makes \d+ deliveries in the measured time, against \d+/
       // The transmissions of a publication count in full. Postponed floods are cheaper, because a node has failed by then.
       const uncaveated = wins.filter(({ headline }) => !caveat.test(headline))
       expect(

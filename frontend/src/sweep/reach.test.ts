@@ -12,7 +12,8 @@ const FULL: Standing = {
   best_reach: 1,
   deliveries: 100,
   most_deliveries: 100,
-  postponed: 0,
+  in_time: null,
+  most_in_time: null,
   is_starred: false,
   caveats: [],
   reachability: 'complete',
@@ -20,6 +21,7 @@ const FULL: Standing = {
 const HALF: Standing = { ...FULL, reach: 0.5, is_starred: true, caveats: ['behind'] }
 const MOST: Standing = { ...FULL, reach: 0.93, caveats: ['behind'] }
 const LOW: Standing = { ...FULL, reach: 0.4, best_reach: 0.4, caveats: ['low'] }
+const LATE: Standing = { ...FULL, in_time: 40, most_in_time: 100, caveats: ['postponed'] }
 const cut = (standing: Standing): Standing => ({ ...standing, reachability: 'different' })
 
 const PROTOCOLS = { path: 'protocol', values: ['P', 'Q', 'R'].map((name) => ({ name })) }
@@ -127,6 +129,7 @@ describe('a trend', () => {
     [[FULL, MOST, HALF], ', while the reach falls from 100 % to 50 % of all subscribers'],
     [[HALF, MOST, FULL], ', while the reach rises from 50 % to 100 % of all subscribers'],
     [[FULL, HALF, FULL], ', while the reach varies from 50 % to 100 % of all subscribers'],
+    [[FULL, FULL, LATE], ', but one point makes 40 deliveries in the measured time, against 100'],
     [[LOW, LOW, LOW], ', at a reach of 40 % of all subscribers'],
   ])('keeps all points, and states the reach: %#', (standings, ending) => {
     const given = standings.map((standing, i): [number, Standing] => [9 - 2 * i, standing])

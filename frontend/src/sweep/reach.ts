@@ -1,6 +1,6 @@
 /** Words what a sweep's headline says about the share of all subscribers that its points reach. */
 import { andList } from '../util/format'
-import { sortBy, sumBy } from '../util/lists'
+import { minBy, sortBy, sumBy } from '../util/lists'
 import type { Standing } from '../wire/messages.gen'
 import { answer, kinds } from './answer'
 import type { Answer } from './answer'
@@ -82,6 +82,16 @@ export function everybodyReached(cells: readonly Cell[]): Answer {
   return answer(`Every reachable subscriber is reached in every run${share}`)
 }
 
+/** Returns what a trend must add if a point's costs leave out deliveries that it makes later, or else ''. */
+function withPostponing(cells: readonly Cell[], axes: readonly (Dimension | null)[]): string {
+  const all = cells.flatMap((cell) => axes.flatMap((axis) => standingOf(cell, axis) ?? []))
+  const late = minBy(
+    all.filter(({ caveats }) => caveats.includes('postponed')),
+    ({ in_time }) => in_time ?? 0,
+  )
+  return late ? `, but one point ${caveatOf(keeping(late, (caveat) => caveat === 'postponed'))}` : ''
+}
+
 /**
  * Returns what a trend along these axes must add if the reach changes or is low, or else ''. For a single `line`, which
  * is sorted along its axis, it names the reach at both ends if these are the extremes.
@@ -99,7 +109,7 @@ export function withReach(
         ? reachability === 'different' || (reachability === 'equal' && caveats.includes('low'))
         : caveats.includes('behind') || caveats.includes('low'),
     )
-  if (!telling) return ''
+  if (!telling) return withPostponing(cells, axes)
   const [range, whom] = [rangeOf(cells), ofWhom(telling)]
   const [first, last] = [0, -1].map((i) => shareText(reachesOf(line).at(i) ?? null))
   if (!range.includes(' to ')) return `, at a reach of ${range} ${whom}`

@@ -49,13 +49,13 @@ export const ofWhom = ({ reachability }: Standing): string =>
 /** Continues a sentence about the value, as in "reaches 93 % of all subscribers, against 100 %"; '' without a caveat. */
 export function caveatOf(standing: Standing | undefined): string {
   if (!standing) return ''
-  const { reach, best_reach, deliveries, most_deliveries } = standing
+  const { reach, best_reach, deliveries, most_deliveries, in_time, most_in_time } = standing
   const share = `${shareText(reach)} ${ofWhom(standing)}`
   const texts: Record<Standing['caveats'][number], string> = {
     behind: `reaches ${share}, against ${shareText(best_reach)}`,
     low: `reaches only ${share}`,
     'fewer-deliveries': `has ${count(deliveries ?? 0)} deliveries to make, against ${count(most_deliveries ?? 0)}`,
-    postponed: `still has ${shareText(standing.postponed)} of its deliveries to make when the costs are counted`,
+    postponed: `makes ${count(in_time ?? 0)} deliveries in the measured time, against ${count(most_in_time ?? 0)}`,
     unknown: 'reaches an unknown share of the subscribers',
   }
   return standing.caveats.map((caveat) => texts[caveat]).join(', and ')

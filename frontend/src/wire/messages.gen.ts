@@ -2068,11 +2068,13 @@ export interface Standing {
   deliveries: number | null;
   /** the most of the value and its rivals */
   most_deliveries: number | null;
-  /** the share of its deliveries that took place after the end of the run, or are still awaited */
-  postponed: number;
+  /** the deliveries that took place in the measured time, per run; null: unknown */
+  in_time: number | null;
+  /** the most of the value and its rivals */
+  most_in_time: number | null;
   /** the reach is clearly below the best, so the value can lose, but cannot win */
   is_starred: boolean;
-  /** what must be said if the value wins: its reach is behind the best, is low or is unknown, it has fewer deliveries to make, or it postpones more of them than a rival */
+  /** what must be said if the value wins: its reach is behind the best, is low or is unknown, it has fewer deliveries to make, or it makes fewer of them in the measured time */
   caveats: ('behind' | 'low' | 'fewer-deliveries' | 'postponed' | 'unknown')[];
   /** whether all subscribers of all rivals were reachable, equally many, or different shares; unknown: the results are old, and `reach` may be the delivery ratio */
   reachability: 'complete' | 'equal' | 'different' | 'unknown';

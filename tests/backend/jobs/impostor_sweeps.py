@@ -11,6 +11,11 @@ from tests.backend.jobs.ready_questions import simulate
 
 FAULT = {"t": 25, "do": "fail-node", "node": "1"}
 HALF_FAILED = [*({"t": 5, "do": "fail-node", "node": str(node)} for node in range(9, 16)), FAULT]
+CUT_OFF = [
+    {"t": t, "do": do, "link": ["0", end]}
+    for t, do in ((1, "fail-link"), (30, "restore-link"))
+    for end in "14"
+]
 SUBSCRIBERS = [str(node) for node in range(2, 16)]
 BASE = {
     "version": 1,
@@ -38,6 +43,18 @@ SWEEPS = {
     "skips-farthest": ("protocol", {"name": "honest"}, {"name": "skips-farthest"}, {}),
     "late": ("protocol", {"name": "honest"}, {"name": "late"}, {}),
     "postpones": ("protocol", {"name": "honest"}, {"name": "postpones"}, {}),
+    "drops-backlog": (
+        "protocol.params.drops",
+        False,
+        True,
+        {"protocol": {"name": "backlog"}, "warmup_s": 30},
+    ),
+    "late-in-a-partition": (
+        "protocol.params.until_s",
+        37,
+        41,
+        {"protocol": {"name": "backlog"}, "events": CUT_OFF},
+    ),
     "short-range": ("topology.range_m", 35, 22, ON_RADIO),
     "half-failed": ("events", [FAULT], HALF_FAILED, {}),
     "short-run": ("duration_s", 40, 32, {}),
@@ -59,6 +76,17 @@ class Counting(impostors.Honest):
         self.deliver(p)
 
 
+class Backlog(impostors.Honest):
+    """Holds its publications until `until_s`. If it `drops`, it discards the publications of the first 30 s."""
+
+    until_s: float = 31.0
+    drops: bool = False
+
+    def publish(self, p):
+        if self.now >= 30 or not self.drops:
+            self.after(max(0, self.until_s - self.now), self.data, None, p, 0)
+
+
 def document(path, honest, impostor, changes):
     base = BASE | changes
     names = [value["name"] for value in ((honest, impostor) if path == "protocol" else (base["protocol"],))]
@@ -77,5 +105,6 @@ if __name__ == "__main__":
     for name in ("Honest", "Silent", "SkipsFarthest", "Late", "Postpones", "FrozenTree"):
         ringcast.register(getattr(impostors, name))
     ringcast.register(Counting)
+    ringcast.register(Backlog)
     documents = {name: document(*sweep) for name, sweep in SWEEPS.items()}
     json.dump({name: {"document": d, **simulate(d)} for name, d in documents.items()}, sys.stdout)

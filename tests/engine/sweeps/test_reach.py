@@ -27,8 +27,10 @@ LOSS = {"path": "radio.loss", "values": [0, 0.1, 0.2]}
         ((899, 899, 899), (1000, 1000, 1000), False, ["fewer-deliveries"]),
         ((0, 0, 0), (1000, 1000, 1000), True, ["fewer-deliveries"]),
         ((0, 0, 0), (0, 0, 0), False, []),
-        ((1000, 1000, 1000, 29), (1000, 1000, 1000, 20), False, []),
-        ((1000, 1000, 1000, 30), (1000, 1000, 1000, 20), False, ["postponed"]),
+        ((1000, 1000, 1000, 971), (1000, 1000, 1000, 980), False, []),
+        ((1000, 1000, 1000, 970), (1000, 1000, 1000, 980), False, ["postponed"]),
+        ((1000, 1000, 1000, 1000), (1000, 1000, 1000, 1500), False, ["postponed"]),  # the rival has a backlog
+        ((1000, 1000, 1000, 900), (500, 500, 500, 500), False, []),
     ],
 )
 def test_the_standing_follows_from_the_counts_of_a_value_and_its_rival(own, rival, is_starred, caveats):
