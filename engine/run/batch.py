@@ -57,7 +57,7 @@ def run_batch(
     - `sent.NAME`, `dropped.REASON`: messages, and receivers that one did not reach;
     - `publications`, `expected` and `delivered` (receivers), `duplicates`, `transmissions`, `hops` (to first deliveries);
     - `kept`, `on_its_way` and `missed`: the rest of `expected`; `unfinished`: publications on their way at the end;
-      `received_in_time`: the deliveries between the warm-up and the end, also of earlier publications;
+      `received_in_time` and `received_backlog`: deliveries in the measured time, of its own and of earlier publications;
     - `overflows`: live entries and messages that bounded tables and rate limits have lost;
     - `warnings`: None, or what a reader must know about these results; `warnings_by_kind`: the same as a JSON object;
     - `subscribed` and `received`: the same for all subscribers, with those `out_of_reach`;
@@ -179,12 +179,14 @@ def results(run: Run, metrics: Collection[str] = ()) -> Row:
     # A column such as `memory.structure` belongs to the metric before the dot. Slow metrics are computed only on request.
     requested_names = {name.split(".")[0] for name in metrics}
     computed_metrics = [m for m in METRICS if m.name in requested_names or not m.on_request]
+    in_time, backlog = received_since(run.publications, run.scenario.warmup_s)
     return {
         "method": run.engine,
         "digest": run.digest,
         **{name: value for metric in computed_metrics for name, value in metric.columns(measured)},
         **delay_percentiles(measured.delays_s, metrics),
-        "received_in_time": received_since(run.publications, run.scenario.warmup_s),
+        "received_in_time": in_time,
+        "received_backlog": backlog,
         "worst_s": worst_s,
         "worst_why": worst_why,
         **as_columns(all_warnings(run, books_of(run), measured.window)),

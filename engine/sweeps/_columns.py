@@ -26,6 +26,7 @@ def result_columns(sweep: Sweep) -> dict[str, RowType]:
         # If the sweep names these counts as metrics, they have their usual place and type.
         **{name: "int64" for name in ("subscribed", "received") if name not in sweep.metrics},
         "received_in_time": "int64",
+        "received_backlog": "int64",
         "warnings": "string",
         "warnings_by_kind": "string",
     }

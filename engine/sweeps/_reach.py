@@ -16,7 +16,7 @@ from engine.sweeps.metrics import declaration
 
 REACH_COLUMNS = (
     "received", "subscribed", "expected", "delivered", "out_of_reach", "delivery_of_published", "delivery_ratio",
-    "received_in_time",
+    "received_in_time", "received_backlog",
 )  # fmt: skip
 """The columns that can tell the reach."""
 _OF_EXPECTED = frozenset(("delivery_ratio", "expected", "delivered", "missed"))
@@ -30,7 +30,7 @@ class Reaches:
     def __init__(self, sweep: Sweep) -> None:
         self._sweep = sweep
         # For each point: the runs, and the sums of `_counts`. Arrays keep a sweep of millions of points small.
-        self._sums = [array("d") for _ in range(5)]
+        self._sums = [array("d") for _ in range(6)]
 
     def add(self, columns: Mapping[str, Sequence[Any]]) -> None:
         """Add rows that have not been added before, given as the column `point` and any of the REACH_COLUMNS."""
@@ -111,14 +111,15 @@ def reach_of_row(row: Mapping[str, Any]) -> float | None:
     return None if counts is None else _reach(1, *counts).share
 
 
-def _reach(runs: float, received: float, subscribed: float, expected: float, in_time: float) -> Reach:
+def _reach(runs: float, *sums: float) -> Reach:
     """Return the reach for the sums of `_counts` over some runs."""
     if not runs:
         return Reach()
+    received, subscribed, expected, in_time, backlog = (x / runs for x in sums)
     if isnan(subscribed):
-        return Reach(received / runs)
+        return Reach(received)
     reach = Reach.of(
-        received / runs, subscribed / runs, expected / runs, None if isnan(in_time) else in_time / runs
+        received, subscribed, expected, *(() if isnan(in_time + backlog) else (in_time, backlog))
     )
     return reach._replace(reachable=None) if isnan(expected) else reach
 
@@ -136,19 +137,19 @@ def _ranked_axes(sweep: Sweep) -> list[int]:
     return [k for k, axis in enumerate(sweep.axes) if axis.columns[0].type in ("string", "bool")]
 
 
-def _counts(*row: float | None) -> tuple[float, float, float, float] | None:
-    """Return `received`, `subscribed`, `expected` and `received_in_time` from a run's REACH_COLUMNS, which may be null.
+def _counts(*row: float | None) -> tuple[float, ...] | None:
+    """Return the arguments of `Reach.of` from a run's REACH_COLUMNS, which may be null. NaN marks an unknown count.
 
-    If the row has only a ratio, the result is that ratio and NaNs. It is None if the row tells nothing.
+    If the row has only a ratio, it takes the place of `received`. The result is None if the row tells nothing.
     """
-    received, subscribed, expected, delivered, out_of_reach, of_all, of_reachable, in_time = (
+    received, subscribed, expected, delivered, out_of_reach, of_all, of_reachable, *timing = (
         nan if x is None else x for x in row
     )
     subscribed = _first(subscribed, expected + out_of_reach)
     received = _first(received, of_all * subscribed, delivered)
     if not isnan(received + subscribed):
-        return received, subscribed, expected, in_time
-    return None if isnan(ratio := _first(of_all, of_reachable)) else (ratio, nan, nan, nan)
+        return received, subscribed, expected, *timing
+    return None if isnan(ratio := _first(of_all, of_reachable)) else (ratio, nan, nan, nan, nan)
 
 
 def _first(*values: float) -> float:

@@ -118,6 +118,7 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
         "subscribed": totals["expected"],
         "received": delivered,
         "received_in_time": delivered,
+        "received_backlog": 0,
         "duplicates": totals["duplicates"],
         "transmissions": totals["transmissions"],
         "hops": totals["hops"] if is_psvr else None,

@@ -11,7 +11,7 @@ Totals such as bytes cover all publications, so the deliveries that a run still 
 from collections.abc import Sequence
 from math import inf
 
-from engine.run._measure.delivery_states import awaited, pending
+from engine.run._measure.delivery_states import pending
 from engine.run._measure.figure_types import SettledDeliveries
 from engine.run._measure.metrics import LATE_S
 from engine.run._measure.reach import Reach, Standing, standings
@@ -35,25 +35,22 @@ def _unsettled_from_s(run: RunState) -> float:
     return next((p.t for p in recent if pending(run, p)), inf)
 
 
-def _in_flight(run: RunState) -> tuple[int, bool]:
-    """Return the number of awaited deliveries, and whether any of them is late."""
-    published = _made_between(run.publications, run.scenario.warmup_s)
-    waiting = [p.t for p in published for _ in awaited(run, p)]
-    return len(waiting), min(waiting, default=inf) < run.now - run._scaled(LATE_S)
-
-
 def _reach(run: RunState, until_s: float) -> tuple[Reach, SettledDeliveries]:
     """Return the reach and the deliveries of the publications between the warm-up and `until_s`."""
     total, settled = (
         tally(_made_between(run.publications, run.scenario.warmup_s, t)) for t in (inf, until_s)
     )
     share = Reach.of(settled["received"], settled["subscribed"], settled["expected"]).share
-    awaited_now, is_late = _in_flight(run)
-    in_time = received_since(run.publications, run.scenario.warmup_s)
+    published = _made_between(run.publications, run.scenario.warmup_s)
+    waiting = [p.t for p in published for _ in pending(run, p)]
+    # A rival that holds publications back delays the cut, which must not hide what this run has missed for good since.
+    if share is not None:
+        share = min(share, (total["received"] + len(waiting)) / total["subscribed"])
     # Traffic always has some deliveries in flight, so they count as postponed only once any of them is late.
-    received = total["received"] + awaited_now * is_late
+    received = total["received"] + len(waiting) * (min(waiting, default=inf) < run.now - run._scaled(LATE_S))
+    timing = received_since(run.publications, run.scenario.warmup_s)
     # Who subscribes and who is reachable is known as soon as a publication is made.
-    return Reach.of(received, total["subscribed"], total["expected"], in_time)._replace(share=share), {
+    return Reach.of(received, total["subscribed"], total["expected"], *timing)._replace(share=share), {
         "publications": settled["publications"],
         "expected": settled["expected"],
         "delivered": settled["delivered"],

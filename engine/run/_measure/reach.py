@@ -28,24 +28,27 @@ class Reach(NamedTuple):
 
     `share` is the reach, for which old results may have only the delivery ratio. It is None without deliveries to make.
     `deliveries` are the pairs of a publication and a subscriber. `reachable` is the share of these pairs whose
-    subscriber was working and connected to the publisher. `in_time` are the deliveries that took place in the measured
-    time, whenever they were published. Totals such as bytes and energy contain the cost of only these deliveries.
-    `postponed` is the number of `received` deliveries minus `in_time`, as a share of the pairs.
+    subscriber was working and connected to the publisher. Totals such as bytes cover only the measured time. It has
+    the deliveries `in_time` of these pairs, and the `backlog` of publications from the warm-up. `postponed` is the share of
+    the pairs that are delivered later.
     """
 
     share: float | None = None
     deliveries: float | None = None
     reachable: float | None = None
     in_time: float | None = None
+    backlog: float = 0.0
     postponed: float = 0.0
 
     @staticmethod
-    def of(received: float, subscribed: float, expected: float, in_time: float | None = None) -> "Reach":
+    def of(
+        received: float, subscribed: float, expected: float, in_time: float | None = None, backlog: float = 0
+    ) -> "Reach":
         """Return the reach for the counts of these names."""
         if not subscribed:
             return Reach(None, 0, 1)
         postponed = 0.0 if in_time is None else (received - in_time) / subscribed
-        return Reach(received / subscribed, subscribed, expected / subscribed, in_time, postponed)
+        return Reach(received / subscribed, subscribed, expected / subscribed, in_time, backlog, postponed)
 
 
 class Standing(TypedDict):
@@ -84,27 +87,34 @@ class Standing(TypedDict):
     ]
 
 
+class _Timing(NamedTuple):
+    count: float | None
+    most: float | None
+    is_short: bool
+
+
 def standings(rivals: Sequence[Reach]) -> list[Standing]:
     """Return the standing of each of the values that are ranked against each other."""
     best = max((rival.share for rival in rivals if rival.share is not None), default=None)
     most = max((rival.deliveries for rival in rivals if rival.deliveries is not None), default=None)
-    most_in_time = max((rival.in_time for rival in rivals if rival.in_time is not None), default=None)
     reachability = _reachability(rivals)
-    promptest = min((rival.postponed for rival in rivals if rival.share), default=0.0)
+    # A value may deliver after the end of the run, or drop the warm-up's publications that a rival delivers later.
+    both = zip(_timings(rivals, with_backlog=False), _timings(rivals, with_backlog=True), strict=True)
+    timings = [own if own.is_short else with_backlog for own, with_backlog in both]
     return [
         {
             "reach": rival.share,
             "best_reach": best,
             "deliveries": rival.deliveries,
             "most_deliveries": most,
-            "in_time": rival.in_time,
-            "most_in_time": most_in_time,
+            "in_time": timing.count,
+            "most_in_time": timing.most,
             # A value without any delivery to make has reached nobody.
             "is_starred": _is_clearly_less(0 if rival.deliveries == 0 else rival.share, best),
-            "caveats": _caveats(rival, best, most) + _postponing(rival, promptest, most_in_time),
+            "caveats": _caveats(rival, best, most) + (["postponed"] if timing.is_short else []),
             "reachability": reachability,
         }
-        for rival in rivals
+        for rival, timing in zip(rivals, timings, strict=True)
     ]
 
 
@@ -122,12 +132,16 @@ def _caveats(own: Reach, best: float | None, most: float | None) -> list[Caveat]
     return caveats
 
 
-def _postponing(own: Reach, promptest: float, most_in_time: float | None) -> list[Caveat]:
-    """Return the caveat for a value that makes fewer deliveries in the measured time than its reach suggests.
-
-    It may deliver after the end of the run, or drop the publications of the warm-up that a rival delivers later.
-    """
-    return ["postponed"] * (own.in_time != most_in_time and _differ(promptest, own.postponed))
+def _timings(rivals: Sequence[Reach], *, with_backlog: bool) -> list[_Timing]:
+    """Return each value's deliveries in the measured time, and whether they are fewer than its reach suggests."""
+    counts = [None if x.in_time is None else x.in_time + with_backlog * x.backlog for x in rivals]
+    lags = [x.postponed - with_backlog * x.backlog / (x.deliveries or 1) for x in rivals]
+    most = max((count for count in counts if count is not None), default=None)
+    least = min((lag for lag, x in zip(lags, rivals, strict=True) if x.share), default=0.0)
+    return [
+        _Timing(count, most, count != most and _differ(least, lag))
+        for count, lag in zip(counts, lags, strict=True)
+    ]
 
 
 def _reachability(rivals: Sequence[Reach]) -> Reachability:

@@ -64,14 +64,14 @@ def _made_between(
     return list(publications[first:after])
 
 
-def received_since(publications: Sequence[Publication], begin_s: float) -> int:
-    """Return the number of first deliveries to subscribers from `begin_s` until now, also of earlier publications."""
+def received_since(publications: Sequence[Publication], begin_s: float) -> tuple[int, int]:
+    """Count the deliveries to subscribers since `begin_s`: of the publications since then, and of earlier publications."""
     later = _made_between(publications, begin_s)
     earlier = publications[: len(publications) - len(later)]
     of_later = sum(
         len(p.delivered.keys() & p.expected) + len(p.delivered.keys() & p.out_of_reach) for p in later
     )
-    return of_later + sum(t >= begin_s for p in earlier for t, _ in p.arrivals())
+    return of_later, sum(t >= begin_s for p in earlier for t, _ in p.arrivals())
 
 
 def tally(publications: Sequence[Publication]) -> dict[str, int]:

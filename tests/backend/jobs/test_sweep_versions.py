@@ -141,7 +141,15 @@ def test_results_in_an_old_format_can_be_exported_but_not_resumed(
         folder.begin()
     exported = pq.read_table(io.BytesIO(b"".join(results.export_rows(tmp_path, released.name, "parquet"))))
     stored = [row for path in sorted(released.glob("rows/*/*.parquet")) for row in parquet.rows(path)]
-    newer = (*COUNTS, "subscribed", "received", "received_in_time", "warnings", "warnings_by_kind")
+    newer = (
+        *COUNTS,
+        "subscribed",
+        "received",
+        "received_in_time",
+        "received_backlog",
+        "warnings",
+        "warnings_by_kind",
+    )
     assert exported.to_pylist() == [dict.fromkeys(newer) | row for row in stored]
     assert files(folder) == before
 

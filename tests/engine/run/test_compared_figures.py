@@ -12,6 +12,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.compared_impostors import run_of
 from tests.engine.deliveries_under_faults import PUBLISHING, document, moments
+from tests.impostors import Honest
 
 
 def pairs():
@@ -146,6 +147,7 @@ def test_a_delivery_on_its_way_leaves_the_reach_open_for_30_seconds_and_then_cou
     ] == [1, 1, None]
 
 
+@pytest.mark.slow
 def test_a_publication_in_flight_gives_an_honest_run_no_caveat():
     runs, ahead = [run_of("psvr2"), run_of("flooding")], 0
     for step in range(300):
@@ -155,3 +157,21 @@ def test_a_publication_in_flight_gives_an_honest_run_no_caveat():
         ahead += first["awaited"] != second["awaited"]
         assert first["standing"]["caveats"] == second["standing"]["caveats"] == []
     assert ahead
+
+
+@pytest.mark.slow
+def test_a_rival_that_holds_publications_back_hides_no_missed_delivery():
+    class Stalls(Honest):
+        def publish(self, p):
+            self.after(0 if self.now < 35 else 1e6, self.data, None, p, 0)
+
+    class Quits(Honest):
+        def publish(self, p):
+            if self.now < 35:
+                self.data(None, p, 0)
+
+    runs = [run_of(cls) for cls in (Honest, Stalls, Quits)]
+    for run in runs:
+        run.advance(60)
+    honest, stalls, quits = (found["standing"] for found in compared_figures(runs))
+    assert (honest["caveats"], stalls["caveats"], quits["is_starred"]) == ([], ["postponed"], True)
