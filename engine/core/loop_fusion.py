@@ -43,14 +43,12 @@ class _Unfit(Exception):
     """This handler cannot be fused."""
 
 
-def fuse(handler: Callable[..., None]) -> Fused | None:
-    """Return `handler(st, net, v, j, m)` as a function of (st, net, [(v, j) …], m), or None if it cannot be fused."""
-    return _fuse(handler, getattr(handler, "__code__", None))
-
-
 @lru_cache(maxsize=256)
-def _fuse(handler: Callable[..., None], code: object) -> Fused | None:
-    """Do the work of `fuse`. `code` is only a cache key, because a notebook's autoreload replaces a function's code."""
+def fuse(handler: Callable[..., None], code: object = None) -> Fused | None:
+    """Return `handler(st, net, v, j, m)` as a function of (st, net, [(v, j) …], m), or None if it cannot be fused.
+
+    `code`, the handler's code object, is only a cache key, because a notebook's autoreload replaces it.
+    """
     try:
         return getattr(handler, "fused", None) or _fused(handler)  # `engine.plain` brings its own
     except (_Unfit, OSError, SyntaxError):  # OSError: there is no source

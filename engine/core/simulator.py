@@ -101,7 +101,9 @@ class Simulator(SimulatorState):
         self.timers = [self._guarded_rule(rule) for rule in spec.timer_rules]
         self.handlers, self.gates = self._dispatch()
         # A fused handler serves all receivers of a broadcast in one call (see engine.core.loop_fusion).
-        self.fused: dict[Any, Fused | None] = {h: None if self.guarded else fuse(h) for h in self.handlers}
+        self.fused: dict[Any, Fused | None] = {
+            h: None if self.guarded else fuse(h, getattr(h, "__code__", None)) for h in self.handlers
+        }
         # The receivers that the first frame in flight has yet to reach, while `step` serves them one by one.
         self.pending_receivers: list[tuple[int, int]] | None = None
         self.radio: FramesInFlight | None = (

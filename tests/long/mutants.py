@@ -33,7 +33,7 @@ from engine.check.failure import Kind
 from engine.check.report import finished
 from engine.check.search import Checker
 from engine.check.task import Task
-from engine.core.loop_fusion import _fuse
+from engine.core.loop_fusion import fuse
 from engine.registry import protocol
 
 SEED, EACH = 1, 34
@@ -86,12 +86,12 @@ class Mutant:
         original = self.function.__code__
         module = compile(ast.fix_missing_locations(self.tree), original.co_filename, "exec")
         self.function.__code__ = next(c for c in module.co_consts if isinstance(c, CodeType))
-        _fuse.cache_clear()
+        fuse.cache_clear()
         try:
             yield
         finally:
             self.function.__code__ = original
-            _fuse.cache_clear()
+            fuse.cache_clear()
 
 
 @cache

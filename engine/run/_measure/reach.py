@@ -88,7 +88,7 @@ class Standing(TypedDict):
 
 
 class _Timing(NamedTuple):
-    count: float | None
+    made: float | None
     most: float | None
     is_short: bool
 
@@ -107,7 +107,7 @@ def standings(rivals: Sequence[Reach]) -> list[Standing]:
             "best_reach": best,
             "deliveries": rival.deliveries,
             "most_deliveries": most,
-            "in_time": timing.count,
+            "in_time": timing.made,
             "most_in_time": timing.most,
             # A value without any delivery to make has reached nobody.
             "is_starred": _is_clearly_less(0 if rival.deliveries == 0 else rival.share, best),

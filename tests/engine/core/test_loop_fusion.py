@@ -127,10 +127,10 @@ def test_a_fused_handler_looks_up_helper_functions_in_its_module(monkeypatch: py
 
 
 def test_a_handler_is_fused_again_if_its_code_is_replaced(monkeypatch: pytest.MonkeyPatch) -> None:
-    assert fuse(asks_a_helper) is not None
+    assert fuse(asks_a_helper, asks_a_helper.__code__) is not None
     monkeypatch.setattr(asks_a_helper, "__code__", returns_early.__code__)
     replaced, original = fresh(), fresh()
-    fuse(asks_a_helper)(replaced, Clock(), RECEIVERS, OFFER)
+    fuse(asks_a_helper, asks_a_helper.__code__)(replaced, Clock(), RECEIVERS, OFFER)
     fuse(returns_early)(original, Clock(), RECEIVERS, OFFER)
     assert replaced == original
 
