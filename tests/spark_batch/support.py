@@ -28,6 +28,8 @@ BASE: dict[str, Any] = {
         {"t": 25.0, "do": "publish", "node": "0", "channel": "news"},
     ],
 }
+unequal_reach = pytest.mark.filterwarnings("ignore:.*look better than they are:UserWarning")
+"""Marks a test whose compared values reach very different shares of the subscribers, which is not its subject."""
 
 
 def sweep(**more: Any) -> Sweep:

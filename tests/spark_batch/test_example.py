@@ -11,13 +11,14 @@ from ringcast import read_sweep
 from spark_batch.job import Job
 from spark_batch.session import Session
 from tests.notebook import NOTEBOOK, executed
-from tests.spark_batch.support import folder, rows
+from tests.spark_batch.support import folder, rows, unequal_reach
 
 pytestmark = pytest.mark.slow
 
 ROOT = Path(__file__).parents[2]
 
 
+@unequal_reach
 def test_the_example_sweep_compares_two_protocols_without_errors(session: Session, tmp_path: Path) -> None:
     document = json.loads((ROOT / "examples/sweeps/density.json").read_text())
     of = load_sweep(document | {"repetitions": 2})
@@ -29,6 +30,7 @@ def test_the_example_sweep_compares_two_protocols_without_errors(session: Sessio
 
 
 @pytest.mark.usefixtures("own_registry")
+@unequal_reach
 def test_the_notebooks_stored_outputs_match_a_fresh_execution(
     session: Session, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -153,6 +153,7 @@ def stored(folder):
 
 
 @pytest.mark.parametrize("kind", ["local", pytest.param("s3", marks=pytest.mark.long)])
+@support.unequal_reach
 def test_adding_repetitions_to_a_sweep_loses_no_row_if_killed_at_any_moment(kind, simulated, tmp_path):
     play(first := opened(tmp_path / "first", kind), sweep(2))
     had, expected = stored(first), {n: support.plain_loop(sweep(n)) for n in (3, 4)}
@@ -192,6 +193,7 @@ def test_a_reader_gets_all_rows_while_adding_repetitions_moves_the_result_files(
     assert reads > 3
 
 
+@support.unequal_reach
 def test_an_extended_sweep_on_spark_equals_a_sweep_that_had_all_seeds_from_the_start(session, tmp_path):
     earlier = ringcast.sweep(DOCUMENT, repetitions=2, spark=session.spark, out=tmp_path / "extended")
     assert earlier.cache().count() == sweep(2).runs  # Spark must not return these rows for the extension

@@ -13,7 +13,7 @@ from tests.engine.plain.classes_for_runs import MyFlood, on_a_line
 from tests.engine.plugins.support import DELIVER, GRID, written
 from tests.engine.run import measuring
 from tests.ringcast.test_classes import CELL, run_cell
-from tests.spark_batch.support import folder, plain_loop, rows
+from tests.spark_batch.support import folder, plain_loop, rows, unequal_reach
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 SWEEP = {"version": 1, "base": GRID, "axes": [{"path": "topology.rows", "values": [3, 4]}], "repetitions": 2}
@@ -63,6 +63,7 @@ def test_the_sources_sent_to_a_cluster_include_ringcast_declare():
 
 
 @pytest.mark.slow
+@unequal_reach
 def test_workers_run_a_protocol_class_from_a_notebook_and_pick_up_its_redefinition(
     session, tmp_path, monkeypatch
 ):

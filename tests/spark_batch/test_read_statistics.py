@@ -8,6 +8,7 @@ import pytest
 
 import ringcast
 from backend.jobs import results
+from backend.jobs.old_summaries import _with_reach
 from backend.jobs.row_statistics import StoredRows
 from engine.sweeps import Folder, _extension, load_sweep
 from tests.released.test_old_sweeps import FOLDERS, name_of
@@ -28,8 +29,15 @@ def assert_statistics(found, summary, columns):
 
     `columns` names further columns to compare.
     """
+    # summary.json has text for the null of a parameter, and the rows have a missing value.
     points = [
-        {"point": point["point"], **point["values"], "metric": name, **statistics}
+        {
+            "point": point["point"],
+            **{k: None if x == "null" else x for k, x in point["values"].items()},
+            "axis.events": point["values"].get("events"),
+            "metric": name,
+            **statistics,
+        }
         for point in summary["points"]
         for name, statistics in point["metrics"].items()
     ]
@@ -124,7 +132,7 @@ def test_axes_with_the_names_of_other_columns_run_and_all_readers_agree_with_spa
     assert summary["points"][1]["values"] == dict(zip(paths, ["fault", 2, 3], strict=True))
     run = results.run(tmp_path, "out", 5)
     assert (run.values, run.metrics["events"]) == (summary["points"][1]["values"], rows[5]["events"])
-    local = StoredRows(folder, folder.plan()).summary()
+    local = _with_reach(folder, StoredRows(folder, folder.plan()).summary())
     approximate = json.loads(json.dumps(summary), parse_float=lambda text: pytest.approx(float(text)))
     assert local == {name: approximate[name] for name in local}
     (tmp_path / "rows.parquet").write_bytes(b"".join(results.export_rows(tmp_path, "out", "parquet")))

@@ -111,6 +111,7 @@ def test_an_s3_folder_with_unrelated_files_or_another_engine_version_is_refused(
 
 
 @pytest.mark.slow
+@support.unequal_reach
 def test_a_store_that_stops_answering_ends_the_sweep_which_can_be_resumed(session, remote, monkeypatch):
     sweep, working = support.sweep(repetitions=2), Store.open_output_stream
 

@@ -15,6 +15,7 @@ from engine.sweeps import Folder, load_sweep
 from tests.engine.plain.classes_for_runs import on_a_line
 from tests.engine.plugins.support import DELIVER, GRID, SOURCE, written
 from tests.ringcast.test_classes import CELL
+from tests.spark_batch.support import unequal_reach
 from tests.spark_batch.test_extension import play, simulated  # noqa: F401
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_registry", "simulated")]
@@ -122,6 +123,7 @@ def test_an_altered_copy_of_the_plugin_source_is_refused_and_rerunning_the_sweep
     assert copy.read_text() == intact
 
 
+@unequal_reach
 def test_the_missing_plug_in_warning_names_the_plug_in_that_the_requested_run_used(tmp_path):
     names = ["my-flood", "second"]
     for name in names:

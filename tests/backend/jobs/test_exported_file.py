@@ -13,6 +13,7 @@ from engine.scenario.scenario import dump
 from engine.sweeps import load_sweep
 from engine.sweeps.rows import Rows, row_columns
 from ringcast import read_sweep
+from tests.spark_batch.support import unequal_reach
 
 BASE = {
     "version": 1,
@@ -46,6 +47,7 @@ SIZES = {
         ([LOSS], {"metrics": ["events"]}, 0),
     ],
 )
+@unequal_reach
 def test_an_exported_sweep_with_any_axes_yields_its_statistics_and_can_reproduce_a_run(
     axes: list[Any], more: dict[str, Any], pairs: int, tmp_path: Path
 ) -> None:
