@@ -128,9 +128,11 @@ def _schema(columns: dict[str, RowType]) -> pa.Schema:
     return pa.schema([(name, TYPES[kind]) for name, kind in columns.items()])
 
 
-def as_csv(paths: Sequence[Path], columns: dict[str, RowType], warning: str | None = None) -> Iterator[bytes]:
-    """Stream the rows of these chunks as CSV with a header. `warning` is added to the column `warnings` of every row."""
-    schema = _schema(columns)
+def as_csv(
+    paths: Sequence[Path], columns: dict[str, RowType], warning: str | None = None, into: str = "warnings"
+) -> Iterator[bytes]:
+    """Stream the rows of these chunks as CSV with a header. `warning` is added to the column `into` of every row."""
+    schema = _schema(columns | {into: "string"} if warning else columns)
     out = io.BytesIO()
     # A writer that gets no rows writes only the header.
     with pa_csv.CSVWriter(out, schema):
@@ -139,8 +141,8 @@ def as_csv(paths: Sequence[Path], columns: dict[str, RowType], warning: str | No
     for table in _row_groups(paths, schema):
         out, escaped = io.BytesIO(), _without_formulas(table)
         if warning:
-            texts = pc.coalesce(pc.binary_join_element_wise(escaped["warnings"], warning, " "), warning)
-            escaped = escaped.set_column(schema.names.index("warnings"), "warnings", texts)
+            texts = pc.coalesce(pc.binary_join_element_wise(escaped[into], warning, " "), warning)
+            escaped = escaped.set_column(schema.names.index(into), into, texts)
         pa_csv.write_csv(escaped, out, pa_csv.WriteOptions(include_header=False))
         yield out.getvalue()
 

@@ -219,7 +219,9 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
         parquet.chunk(folder, plan, number)
     paths = [folder.chunk(number) for number in numbers]
     if form == "csv":
-        return parquet.as_csv(paths, row_columns(sweep), folder.format_warning())
+        # The rows of format 5 were released with their own warnings only, so a later warning gets another column.
+        into = "warnings" if folder.versions().format < 5 else "format_warning"
+        return parquet.as_csv(paths, row_columns(sweep), folder.format_warning(), into)
     return parquet.as_parquet(paths, row_columns(sweep), dump(sweep.plain), _sources.read(folder))
 
 

@@ -51,6 +51,14 @@ def test_the_reach_of_a_stored_sweep_comes_from_all_its_rows_or_else_from_its_me
     assert {standing["reachability"] for standing in of_cut["standings"].values()} == {"unknown"}
 
 
+def test_the_export_of_format_5_keeps_the_warnings_of_its_rows_beside_the_warning_about_old_definitions():
+    root, name = HERE / "2.4.0/data/sweeps", "a13dfb9ddc90aaea"
+    now = list(csv.DictReader(io.StringIO(b"".join(results.export_rows(root, name, "csv")).decode())))
+    then = list(csv.DictReader(io.StringIO(frozen("2.4.0", "sweep-results.json")["rows.csv"])))
+    assert within(now, then) == then
+    assert all("delivery_while_healing" in row["format_warning"] for row in now)
+
+
 def name_of(path):
     return path.relative_to(HERE).as_posix()
 
