@@ -7,6 +7,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { Scenario, Topology } from '../../run/scenario'
 import { worldOf } from '../../run/worldFixture'
+import { sumBy } from '../../util/lists'
 import { printedBy } from '../../util/pythonFixture'
 import type { Protocol, SweepSummary } from '../../wire/messages.gen'
 import type { Schema } from '../../wire/schema'
@@ -322,9 +323,7 @@ function checkHealing(
   if (!best) return expect(headline).toBe('None healed in every run')
   const ahead = others.every(({ times }) => clearlyPositive(times.map((t, seed) => t - best.times[seed]!)))
   const [, winner, time] =
-    /^(?:Of the \d that always healed, |Only )?(.*) (?:heals fastest|healed in every run), in ([\d.]+)/.exec(
-      headline,
-    ) ?? []
+    /^(?:Of the [^,]*, |Only )?(.*) (?:heals fastest|healed in every run), in ([\d.]+)/.exec(headline) ?? []
   if (winner === undefined) {
     expect(headline).toMatch(/[Nn]o clear difference|heal equally fast/)
     return expect(headline).toContain(best.label)
@@ -377,7 +376,13 @@ describe('a ready question gets a chart that varies, and a true headline', () =>
     )
     expect(points.flat().some((value) => value !== null)).toBe(true)
     expect(new Set(points.map(String)).size).toBeGreaterThan(1)
-    if (document.compare) checkHealing(headline, axis.labels!, points)
-    else checkTrend(headline, metric === 'delivery_ratio' ? 100 : 1, points)
+    const total = (k: number, column: string): number =>
+      sumBy(rows, (row) => (row['point'] === k ? Number(row[column]) : 0))
+    const reaches = points.map((_values, k) => total(k, 'received') / total(k, 'subscribed') || 0)
+    // A value that reaches clearly fewer subscribers cannot win, like a value that does not always heal.
+    const ranked = points.map((values, k) => (reaches[k]! < 0.9 * Math.max(...reaches) ? [null] : values))
+    if (document.compare) checkHealing(headline, axis.labels!, ranked)
+    else
+      checkTrend(headline.replace(/, while the reach .*/, ''), metric === 'delivery_ratio' ? 100 : 1, points)
   })
 })
