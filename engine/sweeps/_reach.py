@@ -21,7 +21,7 @@ REACH_COLUMNS = (
 """The columns that can tell the reach."""
 _OF_EXPECTED = frozenset(("delivery_ratio", "expected", "delivered", "missed"))
 MOST_NAMED = 3
-"""A warning names so many values, and counts the rest."""
+"""A warning names at most this many values, and counts the rest."""
 
 
 class Reaches:
@@ -35,8 +35,9 @@ class Reaches:
     def add(self, columns: Mapping[str, Sequence[Any]]) -> None:
         """Add rows that have not been added before, given as the column `point` and any of the REACH_COLUMNS."""
         points = columns.get("point", ())
+        end = max(points, default=-1) + 1
         for sums in self._sums:
-            sums.extend(repeat(0, max(points, default=-1) + 1 - len(sums)))
+            sums.extend(repeat(0, end - len(sums)))
         values = (columns.get(name, repeat(None)) for name in REACH_COLUMNS)
         for point, *row in zip(points, *values, strict=False):
             if (counts := _counts(*row)) is not None:
@@ -131,7 +132,7 @@ def _percent(share: float) -> str:
 
 
 def _ranked_axes(sweep: Sweep) -> list[int]:
-    """Return the index of the compared axis, or else of each axis that is no number. Other axes show trends."""
+    """Return the index of the compared axis, or else of each non-numeric axis. Other axes show trends."""
     if sweep.compared is not None:
         return [k for k, axis in enumerate(sweep.axes) if any(c.path == sweep.compare for c in axis.columns)]
     return [k for k, axis in enumerate(sweep.axes) if axis.columns[0].type in ("string", "bool")]

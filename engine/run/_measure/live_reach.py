@@ -37,13 +37,11 @@ def _unsettled_from_s(run: RunState) -> float:
 
 def _reach(run: RunState, until_s: float) -> tuple[Reach, SettledDeliveries]:
     """Return the reach and the deliveries of the publications between the warm-up and `until_s`."""
-    total, settled = (
-        tally(_made_between(run.publications, run.scenario.warmup_s, t)) for t in (inf, until_s)
-    )
-    share = Reach.of(settled["received"], settled["subscribed"], settled["expected"]).share
     published = _made_between(run.publications, run.scenario.warmup_s)
+    total, settled = tally(published), tally(_made_between(published, run.scenario.warmup_s, until_s))
+    share = Reach.of(settled["received"], settled["subscribed"], settled["expected"]).share
     waiting = [p.t for p in published for _ in pending(run, p)]
-    # A rival that holds publications back delays the cut, which must not hide what this run has missed for good since.
+    # A rival that holds publications back delays the cut. That must not hide this run's later missed deliveries.
     if share is not None:
         share = min(share, (total["received"] + len(waiting)) / total["subscribed"])
     # Traffic always has some deliveries in flight, so they count as postponed only once any of them is late.

@@ -28,9 +28,11 @@ class Reach(NamedTuple):
 
     `share` is the reach, for which old results may have only the delivery ratio. It is None without deliveries to make.
     `deliveries` are the pairs of a publication and a subscriber. `reachable` is the share of these pairs whose
-    subscriber was working and connected to the publisher. Totals such as bytes cover only the measured time. It has
-    the deliveries `in_time` of these pairs, and the `backlog` of publications from the warm-up. `postponed` is the share of
-    the pairs that are delivered later.
+    subscriber was working and connected to the publisher.
+
+    Totals such as bytes cover only the time between the warm-up and the end. `in_time` counts the pairs that were
+    delivered in that time, and `postponed` is the share of the pairs that are delivered later. `backlog` counts the
+    deliveries in that time of publications from the warm-up.
     """
 
     share: float | None = None
