@@ -525,6 +525,10 @@ class Host:
         # Do nothing, because only the simulator collects hop counts.
         pass
 
+    def note_withheld(self, v: int, publication: int, reason: str) -> None:
+        # Do nothing, because only the simulator explains missed deliveries.
+        pass
+
     def repeat(self, v: int, period_s: float, m: Any) -> None:
         """Schedule the next firing of a periodic timer, whose message is m."""
         self.after(v, period_s, m)

@@ -147,6 +147,12 @@ class Guard(Port):
             self._refuse("net.note_hops")
         self._net.note_hops(v, publication, hops)
 
+    def note_withheld(self, v: int, publication: int, reason: str) -> None:
+        """Pass a reason on to the real `net`. Raises NotLocal if the running rule belongs to a node other than v."""
+        if v != self.acting:
+            self._refuse("net.note_withheld")
+        self._net.note_withheld(v, publication, reason)
+
     def repeat(self, v: int, period_s: float, m: Any) -> None:
         """Pass a periodic timer of node v on to the real `net`. Raises NotLocal if another node's rule is running."""
         if v != self.acting:

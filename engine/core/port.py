@@ -204,6 +204,11 @@ class Port:
         if self._sim.observing and hops < UNTRACED:
             self._sim.delivered_hops.setdefault((v, publication), hops)
 
+    def note_withheld(self, v: int, publication: int, reason: str) -> None:
+        """Tell an observer, if there is one, why node v does not pass a publication on."""
+        if (observer := self._sim.on_withheld) is not None:
+            observer(v, publication, reason)
+
     def repeat(self, v: int, period_s: float, m: Any) -> None:
         """Schedule the next firing of a periodic timer. This is `after` without its checks, which the timer has passed."""
         sim = self._sim

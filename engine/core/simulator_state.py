@@ -94,6 +94,8 @@ class SimulatorState:
         self.observing = True
         self.trace: list[Record] = []
         self.on_record: Callable[[Record], None] | None = None  # sees what `record` gets
+        # This gets the node, the publication's number and the reason whenever a class calls `self.withhold`.
+        self.on_withheld: Callable[[int, int, str], None] | None = None
         self.traced = [False] * len(spec.messages)
         self._traces_for_log = False  # whether only the delivery log reads the trace
         self.receivers: list[list[tuple[int, int]]] = [[] for _ in peers]

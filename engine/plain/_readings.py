@@ -1,6 +1,6 @@
-"""Defines what a node can read from its device: its position, and the state of its radio.
+"""Defines the attributes of a node that a class may replace: its position, the state of its radio, and `withhold`.
 
-Theory of operation. Classes written for 2.3.0 may use these names for their own purposes. So each attribute is a descriptor
+Theory of operation. Classes of older releases may use these names for their own purposes. So each attribute is a descriptor
 without a setter, which a class's own definition or assignment overrides by Python's rules. It also yields to a base class
 that comes after `Protocol`, and to `__getattr__`. One exception remains: a class that assigns such a name may test whether
 it has done so, and therefore does not see Ringcast's attribute at all.
@@ -17,7 +17,7 @@ from weakref import WeakKeyDictionary
 
 from engine.core._numbers import python_number
 from engine.core.errors import ProtocolBug
-from engine.plain.values import NodeId
+from engine.plain.values import NodeId, Publication
 
 HOOK = "send_failed"
 _ABSENT = object()
@@ -73,8 +73,22 @@ class Readings:
         names, number = self._ringcast_net.channel_names(), int(given)
         return str(names[number] if 0 <= number < len(names) else number)
 
+    def withhold(self, p: Publication, reason: str) -> None:
+        """Tell *Why?* the reason why this node does not pass `p` on. The call has no effect on the run."""
+        given: tuple[object, object] = p, reason
+        if not isinstance(given[0], Publication):
+            _refuse_withholding(p, "a publication")
+        if not isinstance(given[1], str):
+            _refuse_withholding(reason, "a string")
+        self._ringcast_net.note_withheld(self._ringcast_id, python_number(p.id), reason)
+
     def send_failed(self, node: NodeId, name: str, arguments: tuple[Any, ...]) -> None:
         """Called when the radio has given up `self.to(node).name(*arguments)`."""
+
+
+def _refuse_withholding(given: object, expected: str) -> NoReturn:
+    remedy = 'Pass the publication and a short reason, as in self.withhold(p, "too old")'
+    raise ProtocolBug(f"self.withhold() got {reprlib.repr(given)}, which is not {expected}", remedy=remedy)
 
 
 REPLACEABLE = tuple(name for name in vars(Readings) if not name.startswith("_"))

@@ -56,13 +56,19 @@ class ManagedFlooding(Protocol):
     @message
     def data(self, sender: NodeId, p: Publication, hops_left: int) -> None:
         """A publication, and how often it may still be repeated."""
+        # `Protocol.withhold(self, …)` is `self.withhold(…)`, but also works if a subclass uses that name.
         if p.id not in self.seen:
             self.remember(p)
             self.deliver(p)
-            if hops_left > 0 and self.id not in self.mute:
+            if hops_left <= 0:
+                Protocol.withhold(self, p, f"the hop limit of {self.hop_limit} was used up at {{node}}")
+            elif self.id in self.mute:
+                Protocol.withhold(self, p, "{node} is muted, and never repeats")
+            else:
                 self.queue[p.id] = (p, hops_left - 1, self.slots(self.snr_db(sender) or 0))
         elif self.id not in self.routers and self.queue.pop(p.id, None) is not None:
             self.count("withdrawn")
+            Protocol.withhold(self, p, "{node} heard {sender} repeat it, and stayed silent")
         self.wait()
 
     def slots(self, snr_db: float) -> range:

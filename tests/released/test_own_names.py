@@ -7,7 +7,7 @@ import pytest
 import ringcast
 from tests.engine.support import document_of, play, publish
 
-READINGS = ("position", "snr_db", "channel_busy", "air_time_s", "radio_slot_s", "channel_name")
+READINGS = ("position", "snr_db", "channel_busy", "air_time_s", "radio_slot_s", "channel_name", "withhold")
 DIGESTS = {
     "assigned": "8d4ac17eda2a24fe",
     "parameter": "6c489198e55d7967",

@@ -19,7 +19,7 @@ EVENTS = (
 )
 PAIR = Case(1, ("A", "B"), (("A", "B"),), events=EVENTS)
 ARGUMENTS = {"v": "1 - v", "w": "v", "j": "0", "m": "m", "delay": "1.0", "channel": "0", "publication": "1"}
-ARGUMENTS |= {"period_s": "1.0", "hops": "1"}
+ARGUMENTS |= {"period_s": "1.0", "hops": "1", "reason": "'old'"}
 METHODS = {
     name: list(inspect.signature(method).parameters)[1:]
     for name, method in inspect.getmembers(Port, inspect.isfunction)
