@@ -12,6 +12,7 @@ from engine.core.declare import NONE, Field, fields
 from engine.core.value_text import text_of
 from engine.run import views
 from engine.run._simulation.simulation import Simulation
+from engine.run.why._command_words import listed
 from engine.run.why._replays import Restored
 from engine.run.why._variables import ABSENT, Place, value_at
 
@@ -112,7 +113,7 @@ class _Words:
         """Describe where the node believed itself or a neighbour to be on the ring."""
         about = self._about(place)
 
-        def listed(simulation: Simulation) -> list[int]:
+        def stored(simulation: Simulation) -> list[int]:
             """Return the positions that the node has stored in this simulation."""
             layer = getattr(simulation.state(), place.layer)
             row, count = (getattr(layer, name.partition(".")[2])[self.v] for name in (positions, size))
@@ -120,7 +121,7 @@ class _Words:
                 row, count = row[place.path[0]], count[place.path[0]]
             return list(row)[:count]
 
-        believed, true = listed(self.real), listed(self.source.simulation)
+        believed, true = stored(self.real), stored(self.source.simulation)
         if believed == true and place.field is not None:
             return self._declared(place, place.field)
         who = self.v if about == NONE else about
@@ -216,8 +217,7 @@ class _Words:
 
 def _and(numbers: Sequence[int]) -> str:
     """Return a list such as "2, 6 and 8"."""
-    *first, last = map(str, numbers)
-    return f"{', '.join(first)} and {last}" if first else last
+    return listed(list(map(str, numbers)))
 
 
 def _at(positions: Sequence[int]) -> str:

@@ -5,21 +5,32 @@ from __future__ import annotations
 import re
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from typing import Any
+from typing import Any, NamedTuple
 
-from engine.commands.command import ANY, Command
+from engine.commands.command import Command
 from engine.core.declare import NONE
 from engine.core.errors import PluginError
 from engine.run._simulation.simulation import Simulation
 from engine.run.code.words import BRIEF_LETTERS
 from engine.run.run import Run
 from engine.run.why._beliefs import Belief, beliefs
+from engine.run.why._command_words import NAMED_NODES, CommandWords, listed, span
 from engine.run.why._ending import Ending, copies_at, ending
-from engine.run.why._replays import BY_CHANCE, Correction, LeftOut, Replays, Restored, Saved, TooLong
+from engine.run.why._events import NAMED_EVENTS, Event, Events
+from engine.run.why._replays import (
+    BY_CHANCE,
+    Correction,
+    LeftOut,
+    Repeated,
+    Replays,
+    Restored,
+    Saved,
+    TooLong,
+)
 from engine.run.why._search import Search
 from engine.run.why._types import WhyBelief, WhyCause, WhyCorrection, WhyStep
 from engine.run.why._variables import as_text, value_at
-from engine.run.why.case import Case, Reason, how_lost
+from engine.run.why.case import Case, Reason, how_lost, withheld_by
 from engine.run.why.change_watch import ChangeWatch
 from engine.run.why.node_names import capitalised
 from engine.run.why.story import Hop
@@ -28,6 +39,8 @@ MOST_EVENTS = 1_500_000
 """The budget of all replays that search for one subscriber's cause."""
 WORDING_EVENTS = 600_000
 """The budget of the replays that find out since when and until when the deciding node was wrong."""
+EVENT_EVENTS = 600_000
+"""The budget of the replays that look for the event behind the corrections."""
 AROUND_S = 30.0
 """How far before and after the deciding moment those replays look."""
 HEADLINE_FACTS = 2
@@ -42,6 +55,8 @@ _HOW_LOST = {
     "command": "was dropped by a command",
     "too-long": "was too long for a frame of this radio",
 }
+_NEEDS_NO_EVENT = (*BY_CHANCE, "command", "too-long")
+"""These losses are a cause in themselves, whereas a dead link or node is the effect of an event."""
 
 
 @dataclass
@@ -51,6 +66,7 @@ class Cause:
     plain: WhyCause
     reason: Reason
     corrections: list[Correction] = field(default_factory=list)
+    event: Event | None = None
 
 
 @dataclass
@@ -64,20 +80,32 @@ class _Told:
     beliefs: list[Belief] = field(default_factory=list)
     misdirected: int = NONE
     """The index of the hop that the node has sent instead of the right copy."""
+    loss: str = ""
+    """How the copy was lost, as in `REASONS`."""
+    effect: str = ""
+    """The clause that follows the event in a headline, if it does not depend on the event."""
+    before: list[WhyStep] = field(default_factory=list)
+
+
+class _Period(NamedTuple):
+    """Since when and until when a value was wrong, as far as is known, and whether it was right before and afterwards."""
+
+    since: float | None = None
+    until: float | None = None
+    was_right: bool = False
+    has_learnt: bool = False
 
 
 def cause(replays: Replays, run: Run, case: Case, v: int, observed: Reason, now: float) -> Cause:
     """Search for the cause of subscriber v's miss. `run` has replayed the publication, and `now` is the present."""
-    commands = {k: run._executed(k) for k in run.applied}
-    search = Search(replays, case, commands, v)
+    search = Search(replays, case, run, v)
     teller = _Teller(search, run, observed, now)
     if v in case.waiting:
         return teller.unconfirmed("The delivery is still pending, so there is no cause to confirm.")
     search.run()
     if search.found:
-        replays.events_left = (
-            MOST_EVENTS  # the replays for the words repeat parts of a replay that has succeeded
-        )
+        # The replays for the words repeat parts of a replay that has succeeded.
+        replays.events_left = MOST_EVENTS
         return teller.confirmed()
     if search.arrives_later:
         return teller.unconfirmed("In a replay, the publication still arrives later.")
@@ -87,12 +115,21 @@ def cause(replays: Replays, run: Run, case: Case, v: int, observed: Reason, now:
         return teller.unconfirmed(
             "The nodes of this class cannot be copied, so no replay can correct their state."
         )
-    return teller.unconfirmed("Ringcast found no lost message or fault that explains this.")
+    return teller.unconfirmed(
+        "The replays with corrections do not deliver it either, so the protocol's own rules may have stopped it."
+    )
 
 
 def _moment(t: float) -> str:
     """Return a time as the clock of the web UI shows it, which never rounds up."""
     return f"{round(t * 1000) // 100 / 10:.1f} s"
+
+
+def _undone(change: LeftOut) -> str:
+    """Return a clause that says what a replay does with a command."""
+    if change.earlier_t is None:
+        return f"the command at {_moment(change.command.t)} is left out"
+    return f"the subscription is made {span(change.command.t - change.earlier_t)} earlier"
 
 
 class _Teller:
@@ -102,6 +139,8 @@ class _Teller:
         self.search, self.replays, self.case, self.v = search, search.replays, search.case, search.v
         self.run, self.observed, self.now = run, observed, now
         self.ids, self.names, self.hops = run.network.ids, search.case.names, search.case.story.hops
+        self.words = CommandWords(run, self.names)
+        self.events = Events(search, run, self.words)
 
     def unconfirmed(self, note: str) -> Cause:
         """Report only what was observed, and why no cause is confirmed."""
@@ -116,36 +155,119 @@ class _Teller:
                 observed = replace(observed, hop=self.hops.index(copies_at(self.case, node)[0]))
         elif copies := copies_at(self.case, self.v):
             node, t = self.v, copies[0].end or t
+        event = None
         if self.v in self.case.waiting:
             sentence = f"{name} has not received the publication yet."
-        elif end:
-            sentence = f"{name} missed the publication, which got as far as {self._place(end)}."
-            text = f"{text} {end.text}".strip()
+        else:
+            event = None if end and end.reason else self.events.latest(t) or self.events.movement()
+            if event:
+                sentence = f"{name} missed the publication {self.events.headline(event)}."
+            if end:
+                begin = f"{sentence} It" if event else f"{name} missed the publication, which"
+                sentence, text = f"{begin} got as far as {self._place(end)}.", f"{text} {end.text}".strip()
         step = self._step("observed", t, observed.title.rstrip("."), text, [node, self.v])
-        return Cause(self._plain(sentence, note, node, step, [step]), observed)
+        steps = sorted([*self._event_steps(event), step], key=lambda step: step["t"])
+        return Cause(self._plain(sentence, note, node, step, steps), observed, event=event)
 
     def confirmed(self) -> Cause:
-        """Report the corrections, and the steps that lead to the deciding correction."""
+        """Report the event, the corrections, and the steps that lead to the deciding correction."""
         told = sorted(map(self._told, self.search.found), key=lambda x: x.step["t"])
         # The answer without a subscriber has already named a departure or a loss. Otherwise the first correction decides.
         first = next((x for x in told if self._was_observed(x.correction)), told[0])
-        correction, name, node = first.correction, self.names[self.v], first.correction.node
-        steps, belief = [first.step], None
+        correction, belief, period = first.correction, None, _Period()
         if isinstance(correction, Restored) and first.beliefs:
-            since, until, has_learnt = self._period(correction, first.beliefs[0])
-            belief = self._belief(first.beliefs[0], since, until)
-            steps = self._belief_steps(correction, first, since, until, has_learnt=has_learnt)
-        elif isinstance(correction, Saved):
-            steps[0] = first.step | {"text": first.step["text"] + self._other_losses(correction)}
-            steps[:0] = self._fault_of_loss(correction, first.step["t"])
-        deciding = steps[-1] if isinstance(correction, Saved) else first.step
-        more = len(told) - 1
-        sentence = f"{name} missed the publication because {first.clause}"
-        others = f"{more} more things" if more > 1 else "one more thing"
-        sentence += f", and {others} went wrong." if more else "."
+            period = self._period(correction, first.beliefs[0])
+            belief = self._belief(first.beliefs[0], period.since, period.until)
+        self.replays.events_left = EVENT_EVENTS
+        event = self._event(first, told, was_right=period.was_right)
+        steps = self._belief_steps(first, period, event) if belief else [*first.before, first.step]
+        first.step["text"] += self._others(first, told)
+        also = self._also(first, event)
+        who = listed([self.names[w] for w in sorted([self.v, *also])])
+        sentence = f"{who} missed the publication {self._headline(first, told, event)}."
         sentence += self._add_ending(told, steps)
-        change = f"these {len(told)} things are corrected" if more else self._change(first)
-        note = f"{name} receives the publication in a replay in which {change}, and nothing else is changed."
+        earlier = [step for step in self._event_steps(event) if step not in steps]
+        steps = sorted([*earlier, *steps], key=lambda step: step["t"])
+        plain = self._plain(sentence, self._note(first, told, event), correction.node, first.step, steps)
+        plain["confirmed"], plain["belief"], plain["also"] = True, belief, [self.ids[w] for w in also]
+        plain["corrections"] = [self._correction(x, belief if x is first else None) for x in told]
+        return Cause(plain, self._reason(first, plain), [x.correction for x in told], event)
+
+    # --- the event and the headline
+
+    def _event(self, first: _Told, told: list[_Told], *, was_right: bool) -> Event | None:
+        """Return the event that has led to the deciding correction, if there is one."""
+        correction, events, until = first.correction, self.events, told[-1].step["t"]
+        if isinstance(correction, LeftOut):
+            changes = [x.correction for x in told if isinstance(x.correction, LeftOut)]
+            if len(changes) == len(told):
+                return Event(changes, is_cause=True)
+        suspects = [c for x in told for c in self._suspects(x)]
+        if first.loss in _NEEDS_NO_EVENT:
+            return events.latest(-1.0, self._suspects(first))
+        try:
+            if (event := events.cause(until, suspects)) is not None:
+                return event
+        except TooLong:
+            if not isinstance(correction, Repeated) and (event := events.latest(until, suspects)):
+                return event
+        if isinstance(correction, Repeated):
+            return None
+        if not isinstance(correction, Restored):
+            return events.latest(-1.0, self._suspects(first)) or events.movement()
+        return (
+            events.movement() or events.start_or_losses(was_right=was_right) or events.latest(until, suspects)
+        )
+
+    def _suspects(self, told: _Told) -> list[Command]:
+        """Return the command that a correction leaves out, or that can have caused the loss that it undoes."""
+        if isinstance(told.correction, Saved):
+            return self._fault_of_loss(told.correction, told.step["t"])
+        return [told.correction.command] if isinstance(told.correction, LeftOut) else []
+
+    def _headline(self, first: _Told, told: list[_Told], event: Event | None) -> str:
+        """Return the words after "missed the publication": the event with its age, and its effect at the deciding node."""
+        losses = sum(x.loss in _NEEDS_NO_EVENT for x in told if x is not first)
+        more = "another copy was" if losses == 1 else f"{losses} other copies were"
+        more = f". On the way, {more} lost too" if losses else ""
+        if event is None:
+            return f"because {first.clause}{more}"
+        if first.loss in _NEEDS_NO_EVENT:
+            is_named = first.loss == "command"  # the clause says so
+            return f"because {first.clause}{'' if is_named else f', {self.events.headline(event)}'}{more}"
+        node, effect = first.correction.node, first.effect
+        if isinstance(first.correction, Restored):
+            is_start = event.condition is not None and event.condition.is_start
+            how = "recovered" if any(c.corrupts for c in event.commands) else "caught up"
+            effect = f"{self.names[node]} {'was not ready yet' if is_start else f'had not {how}'}"
+            effect = "" if event.is_subscription else effect
+        return self.events.headline(event) + (effect and f", and {effect}") + more
+
+    def _also(self, first: _Told, event: Event | None) -> list[int]:
+        """Return the few other subscribers from which the deciding node has withheld the publication."""
+        if not isinstance(first.correction, Repeated) or event or len(self.search.found) > 1:
+            return []
+        behind = [w for w, node in self.case.withheld_from.items() if node == first.correction.node]
+        others = sorted(set(behind) - {self.v}) if len(behind) <= NAMED_NODES else []
+        with suppress(TooLong):
+            if others:
+                delivered = self.replays.replay([first.correction], others).story.delivered
+                return [w for w in others if w in delivered]
+        return []
+
+    def _event_steps(self, event: Event | None) -> list[WhyStep]:
+        """Return the steps of an event, and of the repairs that have followed it."""
+        if event is None:
+            return []
+        if event.condition:
+            return [self._step("fault", event.condition.t, event.condition.title, event.condition.text, [])]
+        commands = [x for c in event.commands[-NAMED_EVENTS:] for x in (c, self.events.repair_of(c)) if x]
+        return list(map(self._fault, commands))
+
+    def _note(self, first: _Told, told: list[_Told], event: Event | None) -> str:
+        """Return the sentences that say how the cause was confirmed."""
+        change = f"these {len(told)} corrections are made" if len(told) > 1 else self._change(first)
+        note = f"{self.names[self.v]} receives the publication in a replay in which {change}, and nothing else is changed."
         for source in dict.fromkeys(c.source for c in self.search.found if isinstance(c, Restored)):
             origin = (
                 f"{source.ahead_s:.0f} s later, if nothing else happens"
@@ -153,12 +275,28 @@ class _Teller:
                 else "without faults"
             )
             note += f" The corrected values are those of the run {origin}."
+        if event and event.is_cause and not isinstance(first.correction, LeftOut):
+            note += (
+                f" The publication also arrives if {listed(list(map(_undone, event.changes[:NAMED_NODES])))}"
+            )
+            note += "." if len(event.changes) <= NAMED_NODES else f", among {len(event.changes)} commands."
+        elif event and not event.is_cause and first.loss not in _NEEDS_NO_EVENT:
+            note += " The headline says “after”, because no replay has confirmed that event itself."
         if self.search.is_too_long:
             note += " Fewer corrections may suffice, but further replays take too long in this network."
-        plain = self._plain(sentence, capitalised(note), node, deciding, steps)
-        plain["confirmed"], plain["belief"] = True, belief
-        plain["corrections"] = [self._correction(x, belief if x is first else None) for x in told]
-        return Cause(plain, self._reason(first, plain), [x.correction for x in told])
+        return capitalised(note)
+
+    def _others(self, first: _Told, told: list[_Told]) -> str:
+        """Return the sentences of the deciding step about other lost copies, and about other nodes with wrong values."""
+        text = self._other_losses(first.correction) if isinstance(first.correction, Saved) else ""
+        stale = [
+            self.names[x.correction.node]
+            for x in told
+            if x is not first and isinstance(x.correction, Restored)
+        ]
+        if stale:
+            text += capitalised(f". {listed(stale)} had wrong values too.")[1:]
+        return text
 
     def _add_ending(self, told: list[_Told], steps: list[WhyStep]) -> str:
         """If a lost copy's receiver got another copy, append the step at which the publication ended; return a sentence."""
@@ -178,6 +316,8 @@ class _Teller:
 
     def _place(self, end: Ending) -> str:
         """Return the name of the last node, with what was observed there if that is brief enough for a headline."""
+        if end.reason:
+            return f"{self.names[end.node]} ({end.reason})"
         facts = ", ".join(end.facts) if len(end.facts) <= HEADLINE_FACTS else ""
         return self.names[end.node] + (f" ({facts})" if 0 < len(facts) <= BRIEF_LETTERS else "")
 
@@ -187,7 +327,9 @@ class _Teller:
         if isinstance(correction, Saved):
             return f"the copy from {name} to {self.names[correction.to]} arrives"
         if isinstance(correction, LeftOut):
-            return f"the command at {_moment(correction.command.t)} is left out"
+            return _undone(correction)
+        if isinstance(correction, Repeated):
+            return f"{name} passes it on, like any node behind it that gives the same reason"
         labels = {belief.label for belief in told.beliefs}
         what = f"value of “{labels.pop()}”" if len(labels) == 1 else "state"
         return f"{name}'s {what} is corrected"
@@ -206,6 +348,8 @@ class _Teller:
         """Whether the observed reason names what this correction undoes."""
         if isinstance(correction, Saved):
             return self.observed.kind == "lost" and self.observed.nodes == (correction.node, correction.to)
+        if isinstance(correction, Repeated):
+            return self.observed.kind == "withheld"
         return isinstance(correction, LeftOut) and self.observed.kind in ("off", "unsubscribed", "holder-off")
 
     def _reason(self, told: _Told, plain: WhyCause) -> Reason:
@@ -231,12 +375,12 @@ class _Teller:
             return self._told_loss(correction)
         if isinstance(correction, Restored):
             return self._told_state(correction)
-        clause, step = self._worded(correction.command), self._fault(correction.command)
-        if correction.command.t >= self.replays.publication.t:
-            clause += " while it was on its way"
+        if isinstance(correction, Repeated):
+            return self._told_withheld(correction)
+        clause, step = self.words.clause(correction.command), self._fault(correction.command)
         if correction.node == NONE:
             correction = replace(
-                correction, node=[*self._nodes_of(correction.command), self.case.publisher][0]
+                correction, node=[*self.words.nodes(correction.command), self.case.publisher][0]
             )
         return _Told(correction, clause, step)
 
@@ -250,14 +394,38 @@ class _Teller:
         hop, how = next(((h, how) for h, how in lost if (h.node, h.to) == link), (None, "loss"))
         node, to = (self.names[w] for w in link)
         clause = f"the copy from {node} to {to} {_HOW_LOST[how]}"
+        effect = f"{node} still sent the copy to {to}"
+        is_real = hop is not None and hop.lost
+        other = self.case.collided.get((hop.seq, hop.to), NONE) if hop and is_real else NONE
+        if other == saved.to:
+            clause = f"{to} was sending when the copy from {node} arrived"
+        elif other != NONE:
+            clause = f"the frames from {node} and {self.names[other]} collided at {to}"
+        if how == "dead-link" and not self._fault_of_loss(saved, hop.end or 0.0 if hop else 0.0):
+            effect += ", which was out of range"
         if how == "dead-node":
             is_removed = hop is not None and saved.to in self.case.left.removed_at(hop.end or 0.0).nodes
             clause = f"{node} sent the copy to {to}, which {'had been removed' if is_removed else 'was off'}"
-        text = how_lost(self.case, hop) if hop and hop.lost else f"{clause[0].upper()}{clause[1:]}."
+        text = how_lost(self.case, hop) if hop and is_real else f"{clause[0].upper()}{clause[1:]}."
         t = self.replays.publication.t if hop is None else hop.end or hop.sent
-        return _Told(
-            saved, clause, self._step("lost", t, f"The copy to {to} is lost", text, link, link), saved.to
-        )
+        step = self._step("lost", t, f"The copy to {to} is lost", text, [*link, other], link)
+        return _Told(saved, clause, step, saved.to, loss=how, effect=effect)
+
+    def _told_withheld(self, repeated: Repeated) -> _Told:
+        """Describe how a node got the publication, and its own reason for not passing it on."""
+        node, name, t = repeated.node, self.names[repeated.node], self.case.withheld[repeated.node].t
+        clause, decisive = withheld_by(self.case, node)
+        onward = self.search.outcome.exit_to(self.v, repeated.holders)
+        to = self.v if onward is None else onward.to
+        sender = NONE if decisive == NONE else self.hops[decisive].node
+        text = f"{name} sent no copy to {self.names[to]}, because {clause}."
+        step = self._step("omitted", t, f"{name} does not pass it on", text, [node, to, sender], (node, to))
+        before = []
+        for hop in copies_at(self.case, node)[:1]:
+            link, source = (hop.node, node), self.names[hop.node]
+            title, text = f"{name} gets it from {source}", f"{name} received its first copy from {source}."
+            before.append(self._step("observed", min(t, hop.end or t), title, text, link[::-1], link))
+        return _Told(repeated, clause, step, to, effect=clause, before=before)
 
     def _told_state(self, restored: Restored) -> _Told:
         """Describe a node's wrong values, and what the node did because of them."""
@@ -286,8 +454,8 @@ class _Teller:
 
     # --- the steps around a wrong value
 
-    def _period(self, restored: Restored, belief: Belief) -> tuple[float | None, float | None, bool]:
-        """Return since when and until when the node was wrong, as far as is known, and whether it then became right."""
+    def _period(self, restored: Restored, belief: Belief) -> _Period:
+        """Replay the time around the deciding moment, and watch the wrong value."""
         v, t, place = restored.node, restored.t, belief.place
 
         def read(simulation: Simulation, v: int) -> dict[int, str]:
@@ -307,42 +475,47 @@ class _Teller:
         right = {0: as_text(restored.source.value(v, place))}
         later = [c for c in changes if c.t > t]
         learnt = next((c for c in later if c.after == right), None)
-        return since, next((c.t for c in [*filter(None, [learnt]), *later]), None), learnt is not None
+        until = next((c.t for c in [*filter(None, [learnt]), *later]), None)
+        return _Period(since, until, any(c.before == right for c in changes if c.t <= t), learnt is not None)
 
-    def _belief_steps(
-        self, restored: Restored, told: _Told, since: float | None, until: float | None, *, has_learnt: bool
-    ) -> list[WhyStep]:
-        """Return the steps from the latest fault to the moment at which the node learns better."""
-        belief, node, name = told.beliefs[0], restored.node, self.names[restored.node]
-        faults = [c for c in self.search.commands.values() if self._may_mislead(c, restored.t)]
-        # A value that was wrong from `since` on goes back to a fault before that time, if there is such a fault.
-        faults = [c for c in faults if since is not None and c.t <= since] or faults
-        own = [c for c in faults if c.corrupts and node in self._nodes_of(c) and c.t == since]
-        steps = [self._fault(c) for c in own[-1:] or [c for c in faults[-2:] if c.t == faults[-1].t]]
-        if since is not None and all(step["t"] <= since for step in steps):
-            text = f"From this moment on, {belief.clause}."
+    def _belief_steps(self, told: _Told, period: _Period, event: Event | None) -> list[WhyStep]:
+        """Return the steps from the moment at which a node's value goes wrong until the node learns better."""
+        belief, node, name, t = (
+            told.beliefs[0],
+            told.correction.node,
+            self.names[told.correction.node],
+            told.step["t"],
+        )
+        subscriber, steps = self.names[self.v], []
+        began = max((c.t for c in event.commands), default=0.0) if event else 0.0
+        lesson = f"{name} {belief.lesson if period.has_learnt else 'replaces the value'}"
+        if event and event.is_subscription and node != self.v:
+            does = "publishes" if node == self.case.publisher else "gets it"
+            needs = (
+                f" It needs {span(period.until - began)} to reach {name}."
+                if period.until and period.has_learnt
+                else ""
+            )
+            text = (
+                f"{subscriber}'s subscription is only {span(t - began)} old.{needs} So {told.step['title']}."
+            )
+            told.step["title"] = capitalised(f"{name} {does} before it has heard of {subscriber}")
+            told.step["text"] = capitalised(re.sub(r"So Node ", "So node ", text))
+            lesson = f"The subscription reaches {name}" if period.has_learnt else lesson
+        elif period.since is not None and period.since >= began:
             title = f"{name} believes {belief.believed}".replace(f"believes {name} ", "believes it ")
             title = f"{name} stores a wrong value" if ":" in belief.believed else title
-            steps.append(self._step("belief", since, title, text, [node, belief.about]))
+            text = f"From this moment on, {belief.clause}."
+            steps.append(self._step("belief", period.since, title, text, [node, belief.about]))
         steps.append(told.step)
-        if until is not None:
-            title = f"{name} {belief.lesson if has_learnt else 'replaces the value'}"
-            text = f"{title}, {until - restored.t:.1f} s too late for this publication."
-            steps.append(self._step("learns", until, title, text, [node, belief.about]))
+        if period.until is not None:
+            title = f"{lesson}, {span(period.until - t)} too late"
+            text = f"{title} for this publication."
+            steps.append(self._step("learns", period.until, title, text, [node, belief.about]))
         return steps
 
-    def _may_mislead(self, command: Command, t: float) -> bool:
-        """Whether a command shortly before time t has changed the network, or is the subscriber's recent request."""
-        if command.service:
-            return (
-                command.disturbs
-                and self._nodes_of(command) == [self.v]
-                and t - AROUND_S / 3 <= command.t <= t
-            )
-        return command.disturbs and t - 2 * AROUND_S <= command.t <= t
-
-    def _fault_of_loss(self, saved: Saved, t: float) -> list[WhyStep]:
-        """Return the step of the latest fault that has broken the link or its receiver, or has made the radio lossy."""
+    def _fault_of_loss(self, saved: Saved, t: float) -> list[Command]:
+        """Return the latest fault that has broken the link or its receiver, or has made the radio lossy."""
         link = {saved.node, saved.to}
         hop: Hop | None = next(
             (h for h in self.hops if (h.node, h.to, h.end) == (saved.node, saved.to, t)), None
@@ -350,7 +523,7 @@ class _Teller:
 
         def fits(command: Command) -> bool:
             """Whether the command can have caused this loss."""
-            nodes = set(self._nodes_of(command))
+            nodes = set(self.words.nodes(command))
             if hop is None or hop.outcome in (*BY_CHANCE, "command"):
                 is_here = nodes == link if getattr(command, "link", None) else not nodes or bool(nodes & link)
                 return command.changes_loss and is_here and hop is not None
@@ -358,54 +531,18 @@ class _Teller:
                 return command.do in ("fail-node", "remove-node") and saved.to in nodes
             return command.do == "partition" or (command.do in ("fail-link", "remove-link") and nodes == link)
 
-        return [self._fault(c) for c in self.search.commands.values() if c.t <= t and fits(c)][-1:]
-
-    # --- commands
-
-    def _nodes_of(self, command: Command) -> list[int]:
-        """Return the nodes that a command names."""
-        named = [getattr(command, key, None) for key in ("link", "nodes", "node", "id", "from_", "to")]
-        ids = [x for value in named for x in (value if isinstance(value, tuple | list) else [value])]
-        return [self.ids.index(x) for x in ids if x in self.ids]
-
-    def _worded(self, command: Command, *, past: bool = True) -> str:
-        """Return a clause such as "the link e–c failed", from the wording that the command declares."""
-
-        def value(key: str) -> str:
-            """Return a field of the command in words, or "" if it has no value."""
-            x: Any = getattr(command, "from_" if key == "from" else key, None)
-            if x is None or (key, x) in (("layer", ANY), ("nth", 1)):
-                return ""
-            if key == "link":
-                return "the link " + "–".join(self.run.network.names[w] for w in self._nodes_of(command)[:2])
-            if key in ("node", "nodes", "id", "from", "to"):
-                ids = x if isinstance(x, tuple) else (x,)
-                names = [self.names[self.ids.index(w)] if w in self.ids else "every node" for w in ids]
-                return names[0] if len(names) == 1 else f"a group of {len(names)} nodes"
-            if key in ("loss", "share"):
-                return f"{100 * x:g} %"
-            return f"{x:g} s" if key.endswith("_s") else str(x)
-
-        def optional(part: re.Match[str]) -> str:
-            """Keep a part in brackets if all its fields have values."""
-            return part[1] if all(map(value, re.findall(r"\{(\w+)\}", part[1]))) else ""
-
-        wording = command.wording
-        text = re.sub(
-            r"\[(.*?)\]", optional, f"{wording.subject} {wording.past if past else wording.present}"
-        )
-        return re.sub(r"\{(\w+)\}", lambda field: value(field[1]), text)
+        return [c for c in self.search.commands.values() if c.t <= t and fits(c)][-1:]
 
     def _fault(self, command: Command) -> WhyStep:
         """Return the step of a command."""
-        nodes, title = self._nodes_of(command), self._worded(command, past=False)
+        nodes, title = self.words.nodes(command), self.words.clause(command, past=False)
         title = re.sub(
             r"^(the|every|everybody|a(?= (group|burst|storm|fault|loss|made-up)))\b",
             lambda m: m[0].title(),
             title,
         )
         link = (nodes[0], nodes[1]) if getattr(command, "link", None) else None
-        text = f"At {_moment(command.t)}, {self._worded(command)}."
+        text = f"At {_moment(command.t)}, {self.words.clause(command)}."
         return self._step("fault", command.t, title, text, nodes, link)
 
     # --- JSON data
@@ -428,6 +565,7 @@ class _Teller:
         return {
             "subscriber": self.ids[self.v],
             "sentence": capitalised(sentence),
+            "also": [],
             "confirmed": False,
             "note": note,
             "node": self.ids[node],
@@ -458,7 +596,7 @@ class _Teller:
         correction, wrong = told.correction, list(map(self._belief, told.beliefs))
         is_state = isinstance(correction, Restored)
         return {
-            "kind": "state" if is_state else "message" if isinstance(correction, Saved) else "command",
+            "kind": "state" if is_state else "command" if isinstance(correction, LeftOut) else "message",
             "t": told.step["t"],
             "node": self.ids[correction.node],
             "to": None if told.to == NONE else self.ids[told.to],

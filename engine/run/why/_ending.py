@@ -1,6 +1,6 @@
 """Finds the node at which a publication ended on its way to a subscriber, and says what was observed there."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from itertools import pairwise
 from typing import Any, NamedTuple
 
@@ -9,7 +9,8 @@ from engine.core.declare import NONE
 from engine.core.simulator import Simulator
 from engine.run._simulation.simulation import Simulation
 from engine.run.code.words import brief
-from engine.run.why.case import Case, how_lost
+from engine.run.why._nearest import Frontier
+from engine.run.why.case import Case, how_lost, withheld_by
 from engine.run.why.node_names import capitalised
 from engine.run.why.story import Hop
 
@@ -21,6 +22,8 @@ class Ending(NamedTuple):
     t: float
     text: str
     facts: list[str]
+    reason: str
+    """The node's own reason for not passing it on, as a clause, or ""."""
 
 
 def watch_counters(sim: Simulator) -> dict[tuple[int, int], list[str]]:
@@ -45,11 +48,10 @@ def copies_at(case: Case, node: int) -> list[Hop]:
 
 def ending(case: Case, simulation: Simulation, v: int, route: Sequence[int]) -> Ending | None:
     """Return where the publication ended: on `route`, which leads to v and may be empty, or else nearest to v."""
-    hops = case.story.hops
-    holders = {case.publisher} | {hop.to for hop in hops if hop.end is not None and not hop.lost}
-    sent = {(hop.node, hop.to): hop for hop in hops}
+    frontier = Frontier(case, simulation)
+    holders, sent = frontier.holders, {(hop.node, hop.to): hop for hop in case.story.hops}
     links = [link for link in pairwise(route) if link[0] in holders][-1:]
-    links += _nearest(case, simulation, v, holders)
+    links += frontier.links(v)
     if v in holders or not links:
         return None
     node, to = min(links, key=sent.__contains__)  # a node that sent nothing is preferred
@@ -60,7 +62,7 @@ def ending(case: Case, simulation: Simulation, v: int, route: Sequence[int]) -> 
         facts, t = _values(simulation, first), first.end or 0.0
         values = f" with {', '.join(facts)}" if facts else ""
         text = f"{name} received it from {case.names[first.node]}{values}."
-    sentences = [text]
+    sentences, reason = [text], ""
     for hop in copies:
         for counter in case.counted.get((hop.seq, node), ()):
             if (fact := f"counted “{counter}”") not in facts:
@@ -68,24 +70,12 @@ def ending(case: Case, simulation: Simulation, v: int, route: Sequence[int]) -> 
                 facts, t = [*facts, fact], hop.end or 0.0
     if (onward := sent.get((node, to))) is None:
         sentences.append(f"{name} sent no copy to {case.names[to]}.")
+        if node in case.withheld:
+            reason, t = withheld_by(case, node)[0], case.withheld[node].t
+            sentences.append(f"By its own account, {reason}.")
     elif onward.lost:
         sentences.append(how_lost(case, onward))
-    return Ending(node, t, " ".join(map(capitalised, sentences)), facts)
-
-
-def _nearest(case: Case, simulation: Simulation, v: int, holders: set[int]) -> Iterator[tuple[int, int]]:
-    """Yield the working links from the holders that are the fewest hops away from v, towards v."""
-    both_ways = [x for a, b in sorted(case.network.links if case.network else ()) for x in ((a, b), (b, a))]
-    peers: dict[int, list[int]] = {}
-    for a, b in both_ways:
-        if (a, b) not in simulation.cut and (a in holders or simulation.sim.alive[a]):
-            peers.setdefault(b, []).append(a)
-    seen, level = {v}, [v]
-    while level and seen.isdisjoint(holders):
-        links = [(a, b) for b in level for a in peers.get(b, ()) if a not in seen]
-        yield from (link for link in links if link[0] in holders)
-        level = list(dict.fromkeys(a for a, _ in links))
-        seen.update(level)
+    return Ending(node, t, " ".join(map(capitalised, sentences)), facts, reason)
 
 
 def _values(simulation: Simulation, hop: Hop) -> list[str]:

@@ -51,14 +51,24 @@ class Restored:
 
 @dataclass(frozen=True)
 class LeftOut:
-    """The command with this index, which made `node` leave (or NONE), does not take place."""
+    """The command with this index, which made `node` leave (or NONE), is skipped, or takes place at `earlier_t`."""
 
     node: int
     index: int
     command: Command
+    earlier_t: float | None = None
 
 
-Correction: TypeAlias = Saved | Restored | LeftOut
+@dataclass(frozen=True)
+class Repeated:
+    """`node` broadcasts the copy that it withholds. So does each node outside `holders` that gives the same reason."""
+
+    node: int
+    reason: str
+    holders: frozenset[int]
+
+
+Correction: TypeAlias = Saved | Restored | LeftOut | Repeated
 
 
 class TooLong(Exception):
@@ -75,6 +85,17 @@ class Outcome:
     def way_to(self, v: int) -> list[Hop]:
         """Return the route to subscriber v, which is empty if it is unknown."""
         return [self.story.hops[k] for k in self.story.way(self.story.arrivals.get(v, NONE))]
+
+    def exit_to(self, v: int, holders: Collection[int]) -> Hop | None:
+        """Return the hop by which subscriber v's first copy has left the `holders`, if v has delivered the publication.
+
+        This follows each node's first copy, because a repeated message keeps its old hop count, which misleads `way_to`.
+        """
+        first = {hop.to: hop for hop in reversed(self.story.hops) if hop.end is not None and not hop.lost}
+        hop = first.pop(v, None) if v in self.story.delivered else None
+        while hop is not None and hop.node not in holders:
+            hop = first.pop(hop.node, None)
+        return hop
 
     def saved_on_way_to(self, v: int) -> list[Hop]:
         """Return the hops of the route to subscriber v that would have been lost."""
@@ -176,8 +197,9 @@ class Replays:
     ) -> tuple[Run, dict[tuple[int, int], str]]:
         """Return a copy that is set up for the corrections, and its `Outcome.saved`. If `held`, it does not publish."""
         publication = self.publication
-        left_out = {c.index: c.command.t for c in corrections if isinstance(c, LeftOut)}
-        first_s = min(left_out.values(), default=publication.t)
+        left_out = {c.index: c for c in corrections if isinstance(c, LeftOut)}
+        moved = sorted((c.earlier_t, k) for k, c in left_out.items() if c.earlier_t is not None)
+        first_s = min([publication.t, *(c.command.t for c in left_out.values()), *(t for t, _ in moved)])
         run = self.before(first_s) if first_s < publication.t else self.copy()
 
         def leaves_out(index: int, command: Command) -> bool:
@@ -190,10 +212,15 @@ class Replays:
             return index in left_out
 
         run._leaves_out = leaves_out
+        with suppress(PluginError, ScenarioError):
+            for t, index in moved:
+                self.advance(run, t)
+                if getattr(left_out[index].command, "node", None) in run.network.ids:  # it may join later
+                    left_out[index].command.apply(run.simulation, index)
         run.watch("publications")
         run.drain()
-        links = {(c.node, c.to) for c in corrections if isinstance(c, Saved)}
-        return run, _save_copies(run.simulation.interpreted().sim, publication.number, links, lucky=lucky)
+        sim = run.simulation.interpreted().sim
+        return run, _correct_copies(sim, publication.number, corrections, lucky=lucky)
 
     def _restore_until(self, run: Run, corrections: Sequence[Correction], until: float) -> None:
         """Advance to each correction of a node's state after the publication and before `until`, and make it."""
@@ -209,24 +236,29 @@ def story_of(run: Run, number: int) -> Story:
     return read(run.drain(), log.kinds, number, log)
 
 
-def _save_copies(
-    sim: Simulator, number: int, links: Collection[tuple[int, int]], *, lucky: bool
+def _correct_copies(
+    sim: Simulator, number: int, corrections: Sequence[Correction], *, lucky: bool
 ) -> dict[tuple[int, int], str]:
-    """Make the lost copies of a publication arrive on these links. Return `Outcome.saved`, which fills during the run."""
+    """Make a publication's saved and repeated copies arrive. Return `Outcome.saved`, which fills during the run."""
+    links = {(c.node, c.to) for c in corrections if isinstance(c, Saved)}
     saved: dict[tuple[int, int], str] = {}
-    copies: dict[int, Any] = {}
+    copies: dict[int, Any] = {}  # the frames, by sequence number
+    repeated = [c for c in corrections if isinstance(c, Repeated)]
+    repeaters = _repeat_copies(sim, number, repeated, copies)
     transmit, record_drop, return_message = sim.transmit, sim.record_drop, sim.return_message
 
     def note(frame: Any) -> None:
         """Transmit a frame, which is (time, sequence number, sender, slot, kind, message), and remember a copy."""
         if sim.traced[frame[4]] and number in publications_in(frame[5]):
-            copies[frame[1]] = frame[5]
+            copies[frame[1]] = frame
         transmit(frame)
 
     def drop(t: float, seq: int, v: int, kind: int, w: int, reason: int) -> None:
         """Let w receive the frame if it is to be saved and w accepts v as a neighbour, and otherwise record its loss."""
         how = REASONS[reason]
         is_chosen = ((v, w) in links and how in CAN_BE_SAVED) or (lucky and how in BY_CHANCE)
+        # A repetition is sent without the protocol's own wait, so it must not collide for that reason.
+        is_chosen |= v in repeaters and how in ("collision", "busy")
         if seq not in copies or not is_chosen:
             return record_drop(t, seq, v, kind, w, reason)
         slot, gate = sim.peers[w].index(v) if v in sim.peers[w] else LOCAL, sim.gates[kind]
@@ -237,13 +269,32 @@ def _save_copies(
             sim.update_receivers_around(w)
         saved[seq, w] = how
         sim.trace.append((RECV, t, seq, w, v, kind))
-        return sim.event_queue.push((t, seq, w, slot, kind, copies[seq]))
+        return sim.event_queue.push((t, seq, w, slot, kind, copies[seq][5]))
 
     def give_back(v: int, j: int, kind: int, m: Any, seq: int = NONE) -> None:
         """Return a lost message to its sender, unless it was saved."""
         if not any(seq == saved_seq for saved_seq, _ in saved):
             return_message(v, j, kind, m, seq)
 
-    if links or lucky:
+    if links or lucky or repeated:
         vars(sim).update(transmit=note, record_drop=drop, return_message=give_back)
     return saved
+
+
+def _repeat_copies(
+    sim: Simulator, number: int, repeated: Sequence[Repeated], copies: dict[int, Any]
+) -> set[int]:
+    """Make the chosen nodes broadcast what they withhold. Return these nodes, a set that fills during the run."""
+    repeaters: set[int] = set()
+
+    def repeat(v: int, publication: int, reason: str) -> None:
+        """Broadcast the copy that v is handling, or else the latest copy that a neighbour has sent."""
+        is_chosen = any(v == c.node or (reason == c.reason and v not in c.holders) for c in repeated)
+        if publication == number and is_chosen and v not in repeaters:
+            nearby = (frame for frame in reversed(copies.values()) if frame[2] in sim.peers[v])
+            if frame := copies.get(sim.cause) or next(nearby, None):
+                repeaters.add(v)
+                sim.net.broadcast(v, frame[5])
+
+    sim.on_withheld = repeat
+    return repeaters

@@ -13,8 +13,11 @@ from dataclasses import replace
 from itertools import groupby, islice
 from typing import TypeVar
 
+from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
+from engine.commands.subscribe import Subscribe
 from engine.core.declare import NONE
+from engine.run.run import Run
 from engine.run.why._references import Reference, references
 from engine.run.why._replays import (
     BY_CHANCE,
@@ -22,6 +25,7 @@ from engine.run.why._replays import (
     Correction,
     LeftOut,
     Outcome,
+    Repeated,
     Replays,
     Restored,
     Saved,
@@ -34,16 +38,20 @@ MOST_CORRECTIONS = 6
 MOST_SINGLES = 20
 """The number of single losses, and of single nodes for each reference run, that are tried."""
 MOST_FAULTS = 3
+RECENT_S = 60.0
+"""A subscription is new, and a command is recent, for this long."""
 NARROWING_EVENTS = 2_000_000
 """The budget for narrowing the corrections, once a replay has succeeded."""
 T = TypeVar("T")
 
 
 class Search:
-    """The search for subscriber v. `commands` are the commands of the run so far, by index."""
+    """The search for subscriber v. `run` has replayed the publication."""
 
-    def __init__(self, replays: Replays, case: Case, commands: dict[int, Command], v: int) -> None:
-        self.replays, self.case, self.commands, self.v = replays, case, commands, v
+    def __init__(self, replays: Replays, case: Case, run: Run, v: int) -> None:
+        self.replays, self.case, self.v, self._id = replays, case, v, run.network.ids[v]
+        self.commands: dict[int, Command] = {k: run._executed(k) for k in run.applied}
+        """The commands of the run so far, by index."""
         self.found: list[Correction] = []
         """The fewest corrections so far with which a replay has succeeded."""
         self.outcome = Outcome()
@@ -83,12 +91,7 @@ class Search:
             yield base
         unchanged, tried = self._latest, []
         lost = [Saved(hop.node, hop.to) for hop in unchanged.story.hops if hop.outcome in CAN_BE_SAVED]
-        # A lost copy to the subscriber itself is the plainest cause. The answer without a subscriber has chosen it.
-        if (
-            self.v in self.case.rescued
-            and (hop := self.case.story.hops[self.case.rescued[self.v]]).to == self.v
-        ):
-            yield [*base, Saved(hop.node, hop.to)]
+        yield from ([*base, c] for c in self._nearest(unchanged))
         if lost:
             yield from self._losses(base, lost)
         for reference in references(self.replays, self.v, self.commands):
@@ -103,9 +106,28 @@ class Search:
                     yield [*base, correction]
         # Leaving out an earlier command changes later random numbers, so it proves nothing about a loss by chance.
         if not any(hop.outcome in BY_CHANCE for hop in unchanged.story.hops):
-            faults = [(k, c) for k, c in self.commands.items() if c.effect == "fault"]
-            for index, command in reversed(faults[-MOST_FAULTS:]):
-                yield [*base, LeftOut(NONE, index, command)]
+            undoings = (c for c in self.undoings() if c.command.effect == "fault" or c.earlier_t is not None)
+            yield from ([*base, c] for c in islice(undoings, MOST_FAULTS))
+
+    def _nearest(self, unchanged: Outcome) -> Iterator[Correction]:
+        """Yield the lost or withheld copy near the subscriber that the answer without a subscriber has chosen."""
+        case = self.case
+        if (node := case.withheld_from.get(self.v)) is not None:
+            yield Repeated(node, case.withheld[node].reason, frozenset(self._holders(unchanged)))
+        elif self.v in case.rescued:
+            hop = case.story.hops[case.rescued[self.v]]
+            yield Saved(hop.node, hop.to)
+
+    def undoings(self) -> Iterator[LeftOut]:
+        """Yield the change that undoes each disturbing command, the latest first. A new subscription is made earlier."""
+        t = self.replays.publication.t
+        for index, command in reversed(self.commands.items()):
+            if isinstance(command, Subscribe):
+                # If a subscription's age cannot even be doubled, it is as new as the network itself.
+                if command.node == self._id and 0.0 <= t - command.t < min(command.t, RECENT_S):
+                    yield LeftOut(self.v, index, command, max(0.0, command.t - RECENT_S / 2))
+            elif command.disturbs and not command.service and not isinstance(command, ChangeLinks):
+                yield LeftOut(NONE, index, command)
 
     def _departures(self) -> list[Correction]:
         """Leave out the commands by which the subscriber, or a node that held its copy, left during the publication."""
@@ -184,7 +206,7 @@ class Search:
     def _narrow(self) -> None:
         """Reduce the corrections to those that are needed, and each state to the entries that are needed."""
         if len(self.found) > 1:
-            self._works(_needed(self.found, self._works))
+            self._works(needed(self.found, self._works))
         for k, correction in enumerate(self.found):
             if isinstance(correction, Restored):
                 self._narrow_state(k, correction)
@@ -199,8 +221,8 @@ class Search:
             )
 
         variables = [list(group) for _, group in groupby(whole.places, key=lambda place: place[:2])]
-        variables = _needed(variables, lambda chosen: works([place for group in chosen for place in group]))
-        places = _needed([place for group in variables for place in group], works)
+        variables = needed(variables, lambda chosen: works([place for group in chosen for place in group]))
+        places = needed([place for group in variables for place in group], works)
         if not works(places):
             return
         self.narrowed.add(whole.node)
@@ -211,7 +233,7 @@ class Search:
                 return
 
 
-def _needed(items: Sequence[T], works: Callable[[list[T]], bool]) -> list[T]:
+def needed(items: Sequence[T], works: Callable[[list[T]], bool]) -> list[T]:
     """Return a part of the items that works and from which no item can be dropped, preferring the first items.
 
     All items together must work. Source: Junker, QuickXplain, 2004.

@@ -99,7 +99,10 @@ class WhyCorrection(TypedDict):
 
     kind: Annotated[
         Literal["message", "state", "command"],
-        Field(description="a lost message arrives, a node's state is corrected, or a command is left out"),
+        Field(
+            description="a lost or withheld message arrives, a node's state is corrected, or a command is left out or "
+            "made earlier"
+        ),
     ]
     t: float
     node: Annotated[str, Field(description="the sender of the message, or the node that was corrected")]
@@ -124,6 +127,9 @@ class WhyCause(TypedDict):
 
     subscriber: str
     sentence: Annotated[str, Field(description="says `because` only if the cause is confirmed")]
+    also: NotRequired[
+        Annotated[list[str], Field(default=[], description="the other subscribers that the sentence names")]
+    ]
     confirmed: Annotated[
         bool, Field(description="whether the subscriber receives it in a replay with the corrections")
     ]

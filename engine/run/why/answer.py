@@ -1,9 +1,9 @@
 """Replays a publication to explain why it reached some subscribers late or not at all.
 
 A run is determined by its scenario, so any part of it can be simulated again. This module replays the publication, and
-reads the routing tables along its route. If messages were lost, a second replay delivers them: a subscriber that now gets
-the publication had missed it because of that loss. Any other cause needs many replays, so `_search` looks for it only on
-request, and for one subscriber.
+reads the routing tables along its route. If copies were lost or withheld, further replays deliver them: a subscriber that
+now gets the publication had missed it for that reason. Any other cause needs many replays, so `_search` looks for it only
+on request, and for one subscriber.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import dataclass, field
+from itertools import islice
 from math import nextafter
 
 from engine.core.contents import publications_in
@@ -26,7 +27,9 @@ from engine.run.code.outputs import Output, watch_outputs
 from engine.run.run import Run
 from engine.run.why import _cause
 from engine.run.why._ending import watch_counters
-from engine.run.why._replays import CAN_BE_SAVED, Replays, Saved, TooLong
+from engine.run.why._nearest import Frontier
+from engine.run.why._observers import watch_collisions, watch_withheld
+from engine.run.why._replays import CAN_BE_SAVED, Repeated, Replays, Saved, TooLong
 from engine.run.why.case import Case, Reason, decided_by
 from engine.run.why.departures import Departures
 from engine.run.why.network_map import NetworkMap
@@ -37,6 +40,8 @@ from engine.run.why.story import Story, read
 from engine.run.why.table_watch import Look, TableWatch
 
 SETTLE_S = 0.1
+NEAREST_ROUNDS = 3
+"""So many of the lost or withheld copies that are nearest to each subscriber are tried."""
 MOST_EVENTS = 300_000
 """The largest number of engine events that a replay simulates. Later events are not reported."""
 
@@ -96,7 +101,12 @@ def why(
     missed = publication.missing()
     watch = TableWatch(run, publication.number, publication.channel, missed)
     sent_at = _watch_sends(run, publication.number, files or Files(run.protocol))
-    counted = watch_counters(run.simulation.interpreted().sim)
+    sim = run.simulation.interpreted().sim
+    counted, withheld, collided = (
+        watch_counters(sim),
+        watch_withheld(sim, publication.number),
+        watch_collisions(sim),
+    )
     run.watch("publications")
     # Replay up to the publication, and record the failures and the network at that moment.
     events_at_start = run.events
@@ -129,9 +139,14 @@ def why(
         is_buffered=run.protocol.overlays.get("store", {}).keys() == {"publication"},
         counted=counted,
         _replay=(start, publication, run.now),
+        withheld=withheld,
+        collided=collided,
     )
     if missed - waiting.keys():
-        case.rescued = _rescued(Replays(start, publication, 2 * MOST_EVENTS), story, missed - waiting.keys())
+        with suppress(TooLong):
+            _rescue(
+                Replays(start, publication, 2 * MOST_EVENTS), case, run.simulation, missed - waiting.keys()
+            )
     reasons = {v: reason(case, v) for v in sorted(missed, key=lambda v: (v in case.waiting, v))}
     cause = None
     if subscriber is not None and subscriber in missed:
@@ -220,25 +235,34 @@ def _replay_publication(
     return departures
 
 
-def _rescued(replays: Replays, story: Story, missed: set[int]) -> dict[int, int]:
-    """Replay without the losses. Map each subscriber that now gets the publication to the last lost hop on its route.
+def _rescue(replays: Replays, case: Case, simulation: Simulation, missed: set[int]) -> None:
+    """Fill `case.rescued` and `case.withheld_from` by replays in which lost and withheld copies arrive. Raises TooLong.
 
-    A lost copy to the subscriber itself is preferred, even if a copy on another route would have come earlier.
+    One replay undoes all losses, and blames the last loss on each subscriber's route. A copy nearer to the subscriber is
+    preferred if that copy alone gets the publication there, even if another route would have been faster.
     """
-    lost = {
-        (hop.node, hop.to): k
-        for k, hop in reversed(list(enumerate(story.hops)))
-        if hop.outcome in CAN_BE_SAVED
-    }
-    rescued: dict[int, int] = {}
-    with suppress(TooLong):
-        if lost:
-            outcome = replays.replay([Saved(*link) for link in lost], missed, lucky=True)
-            ways = ((v, (hop.node, hop.to)) for v in missed for hop in outcome.saved_on_way_to(v))
-            rescued = {v: lost[link] for v, link in ways if link in lost}
-        if direct := [Saved(w, v) for w, v in lost if v in rescued and story.hops[rescued[v]].to != v]:
-            outcome = replays.replay(direct, {saved.to for saved in direct})
-            for v in missed:
-                if [hop.to for hop in outcome.saved_on_way_to(v)] == [v]:
-                    rescued[v] = lost[outcome.saved_on_way_to(v)[0].node, v]
-    return rescued
+    hops = case.story.hops
+    lost = {(h.node, h.to): k for k, h in reversed(list(enumerate(hops))) if h.outcome in CAN_BE_SAVED}
+    if lost:
+        outcome = replays.replay([Saved(*link) for link in lost], missed, lucky=True)
+        ways = ((v, (hop.node, hop.to)) for v in missed for hop in outcome.saved_on_way_to(v))
+        case.rescued = {v: lost[link] for v, link in ways if link in lost}
+    elif not case.withheld:
+        return
+    frontier = Frontier(case, simulation)
+    untried = {v: list(islice(frontier.corrections(v), NEAREST_ROUNDS)) for v in sorted(missed)}
+    while nearest := {v: corrections.pop(0) for v, corrections in untried.items() if corrections}:
+        outcome = replays.replay(list(dict.fromkeys(nearest.values())), nearest.keys())
+        for v, c in nearest.items():
+            # The replay has the corrections for all subscribers, so v's copy must have come through its own.
+            last = outcome.exit_to(v, frontier.holders)
+            if isinstance(c, Repeated) and last is not None and last.node == c.node:
+                case.withheld_from[v] = c.node
+                case.rescued.pop(v, None)
+            elif isinstance(c, Saved) and [(h.node, h.to) for h in outcome.saved_on_way_to(v)] == [
+                (c.node, c.to)
+            ]:
+                case.rescued[v] = lost[c.node, c.to]
+            else:
+                continue
+            del untried[v]

@@ -10,6 +10,7 @@ from typing import Any
 from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
 from engine.run._measure.delivery_states import DeliveryState
+from engine.run.why._observers import Withheld
 from engine.run.why.departures import Departures
 from engine.run.why.network_map import NetworkMap
 from engine.run.why.story import Hop, Story
@@ -88,6 +89,9 @@ class Case:
     `network`: the network at the time of the publication.
     `is_buffered`: whether nodes store publications for any node that lacks them.
     `counted`: the protocol's own counters that a node raised in an event, by the event and the node.
+    `withheld`: the first reason that each node gave for not passing the publication on.
+    `withheld_from`: the subscribers that get the publication if such a node does pass it on, each with that node.
+    `collided`: the other sender of each collision, by the sequence number and the receiver of the lost copy.
 
     `engine.compat._case_fields` describes the other fields, and computes them from `_replay`: the arguments `start` and
     `publication` of `why`, and the time at which its replay ended.
@@ -113,6 +117,9 @@ class Case:
     is_buffered: bool = False
     counted: Mapping[tuple[int, int], Sequence[str]] = field(default_factory=dict)
     _replay: tuple[Any, Any, float] | None = field(default=None, repr=False, compare=False)
+    withheld: Mapping[int, Withheld] = field(default_factory=dict)
+    withheld_from: dict[int, int] = field(default_factory=dict)
+    collided: Mapping[tuple[int, int], int] = field(default_factory=dict)
 
 
 def addressee(case: Case, hop: Hop) -> int:
@@ -141,6 +148,18 @@ def lost(case: Case, v: int, k: int, entry: tuple[Look, int] | None = None) -> R
     return Reason("lost", title, how_lost(case, hop), (hop.node, hop.to), k, entry)
 
 
+def withheld_by(case: Case, node: int) -> tuple[str, int]:
+    """Return a node's reason for not passing the publication on as a clause, and the hop of the copy that decided."""
+    withheld, hops = case.withheld[node], case.story.hops
+    earlier = (
+        k
+        for k, h in reversed(list(enumerate(hops)))
+        if h.to == node and not h.lost and h.end is not None and h.end <= withheld.t
+    )
+    k = case.story.received.get((withheld.event, node), next(earlier, NONE))
+    return withheld.clause(case.names, "another node" if k == NONE else case.names[hops[k].node]), k
+
+
 def how_lost(case: Case, hop: Hop) -> str:
     """Return two sentences that say between which nodes a hop was lost, and why."""
     node, to = case.names[hop.node], case.names[hop.to]
@@ -152,4 +171,11 @@ def how_lost(case: Case, hop: Hop) -> str:
         return f"{node} sent it to {to}. {to} had been removed."
     if hop.outcome == "dead-link" and (link in removed.links or not removed.nodes.isdisjoint(link)):
         return f"{node} sent it to {to}. The link had been removed."
+    if hop.outcome == "collision" and (other := case.collided.get((hop.seq, hop.to))) is not None:
+        how = (
+            f"{to} was sending at that time"
+            if other == hop.to
+            else f"It collided with a frame from {case.names[other]}"
+        )
+        return f"{node} sent it to {to}. {how}."
     return f"{node} sent it to {to}. {LOST[hop.outcome].format(node=node, to=to, end=hop.end)}"

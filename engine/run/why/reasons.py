@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from engine.core.declare import NONE
 from engine.run._measure.delivery_states import DeliveryState
-from engine.run.why.case import Case, Reason, addressee, lost
+from engine.run.why.case import Case, Reason, addressee, lost, withheld_by
 from engine.run.why.departures import Departure
 from engine.run.why.node_names import capitalised
 from engine.run.why.story import PASSED_ON, Hop
@@ -112,6 +112,16 @@ def was_lost(case: Case, v: int) -> Reason | None:
     return lost(case, v, case.rescued[v])
 
 
+def was_withheld(case: Case, v: int) -> Reason | None:
+    """Explain the miss by a node's own reason, if v got the publication in the replay in which that node passed it on."""
+    if (node := case.withheld_from.get(v)) is None:
+        return None
+    clause, hop = withheld_by(case, node)
+    return Reason(
+        "withheld", f"{case.names[node]} did not pass it on.", f"That was because {clause}.", (node,), hop
+    )
+
+
 def on_its_way(case: Case, v: int) -> Reason | None:
     """Explain a pending delivery whose publication is still in transit."""
     if case.waiting.get(v) is not DeliveryState.ON_ITS_WAY:
@@ -152,6 +162,7 @@ RULES: tuple[Rule, ...] = (
     kept,
     left,
     was_lost,
+    was_withheld,
     not_delivered,
     holder_went_off,
     cut_short,

@@ -2640,6 +2640,8 @@ export interface WhyCause {
   subscriber: string;
   /** says `because` only if the cause is confirmed */
   sentence: string;
+  /** the other subscribers that the sentence names */
+  also: string[];
   /** whether the subscriber receives it in a replay with the corrections */
   confirmed: boolean;
   /** how the cause was confirmed, or why it was not */
@@ -2662,7 +2664,7 @@ export interface WhyCause {
 
 /** A change to the run with which the publication gets further in a replay. */
 export interface WhyCorrection {
-  /** a lost message arrives, a node's state is corrected, or a command is left out */
+  /** a lost or withheld message arrives, a node's state is corrected, or a command is left out or made earlier */
   kind: 'message' | 'state' | 'command';
   t: number;
   /** the sender of the message, or the node that was corrected */

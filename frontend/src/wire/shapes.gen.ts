@@ -426,7 +426,7 @@ export const SHAPES = {
 
   WhyBelief: {"layer": "string", "variable": "string", "label": "string", "about": {"any": ["string", "null"]}, "believed": "string", "truth": "string", "believed_positions": {"list": "number"}, "true_positions": {"list": "number"}, "since": {"any": ["number", "null"]}, "until": {"any": ["number", "null"]}},
 
-  WhyCause: {"subscriber": "string", "sentence": "string", "confirmed": "boolean", "note": "string", "node": "string", "t": "number", "link": {"any": [{"list": "string"}, "null"]}, "belief": {"any": ["WhyBelief", "null"]}, "steps": {"list": "WhyStep"}, "deciding_step": "number", "corrections": {"list": "WhyCorrection"}},
+  WhyCause: {"subscriber": "string", "sentence": "string", "also": {"list": "string"}, "confirmed": "boolean", "note": "string", "node": "string", "t": "number", "link": {"any": [{"list": "string"}, "null"]}, "belief": {"any": ["WhyBelief", "null"]}, "steps": {"list": "WhyStep"}, "deciding_step": "number", "corrections": {"list": "WhyCorrection"}},
 
   WhyCorrection: {"kind": {"is": ["message", "state", "command"]}, "t": "number", "node": "string", "to": {"any": ["string", "null"]}, "text": "string", "beliefs": {"list": "WhyBelief"}},
 

@@ -1,0 +1,84 @@
+"""Puts commands and times into the words of an explanation."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from typing import Any
+
+from engine.commands.command import ANY, Command
+from engine.run.run import Run
+
+NAMED_NODES = 3
+"""A larger group of nodes is only counted."""
+
+
+def span(seconds: float) -> str:
+    """Return a duration with two significant digits, or in whole seconds from 10 s on."""
+    return (
+        f"{seconds:.0f} s"
+        if seconds >= 10
+        else f"{float(f'{seconds:.2g}'):.9f}".rstrip("0").rstrip(".") + " s"
+    )
+
+
+def listed(words: Sequence[str]) -> str:
+    """Return a list such as "a, b and c"."""
+    *first, last = words
+    return f"{', '.join(first)} and {last}" if first else last
+
+
+class CommandWords:
+    """Words the commands of a run. `names` are the nodes' names in sentences."""
+
+    def __init__(self, run: Run, names: Sequence[str]) -> None:
+        self._network, self._ids, self._names = run.network, run.network.ids, names
+
+    def nodes(self, command: Command) -> list[int]:
+        """Return the nodes that a command names."""
+        named = [getattr(command, key, None) for key in ("link", "nodes", "node", "id", "from_", "to")]
+        ids = [x for value in named for x in (value if isinstance(value, tuple | list) else [value])]
+        return [self._ids.index(x) for x in ids if x in self._ids]
+
+    def clause(self, command: Command, *, past: bool = True) -> str:
+        """Return a clause such as "the link e–c failed", from the wording that the command declares."""
+
+        def optional(part: re.Match[str]) -> str:
+            """Keep a part in brackets if all its fields have values."""
+            keys = re.findall(r"\{(\w+)\}", part[1])
+            return part[1] if all(self._value(command, key) for key in keys) else ""
+
+        wording = command.wording
+        text = re.sub(
+            r"\[(.*?)\]", optional, f"{wording.subject} {wording.past if past else wording.present}"
+        )
+        return re.sub(r"\{(\w+)\}", lambda field: self._value(command, field[1]), text)
+
+    def brief(self, command: Command) -> str:
+        """Return the clause for a headline, which names no layer and no variable."""
+        if command.do != "corrupt":
+            return self.clause(command)
+        return f"the memory of {self._value(command, 'node') or self._value(command, 'nodes')} was corrupted"
+
+    def _value(self, command: Command, key: str) -> str:
+        """Return a field of the command in words, or "" if it has no value."""
+        x: Any = getattr(command, "from_" if key == "from" else key, None)
+        if x is None or (key, x) in (("layer", ANY), ("nth", 1)):
+            return ""
+        if key == "link":
+            return "the link " + "–".join(self._network.names[w] for w in self.nodes(command)[:2])
+        if key in ("node", "nodes", "id", "from", "to"):
+            ids = x if isinstance(x, tuple) else (x,)
+            names = [self._names[self._ids.index(w)] if w in self._ids else "every node" for w in ids]
+            if len(names) == 1:
+                return names[0]
+            if len(names) == len(self._ids):
+                return "every node"
+            return (
+                f"the group of {listed(names)}"
+                if 0 < len(names) <= NAMED_NODES
+                else f"a group of {len(names)} nodes"
+            )
+        if key in ("loss", "share"):
+            return f"{100 * x:g} %"
+        return f"{x:g} s" if key.endswith("_s") else str(x)

@@ -1,0 +1,189 @@
+"""Finds the event behind a missed delivery, such as a new subscription or a cut link, and words it with its age.
+
+Theory of operation. The search for corrections shows what was wrong, but not what made it wrong. This module knows no
+protocol either. It replays the run without each of the latest commands, or with an earlier subscription, and calls a
+command the cause only if the subscriber then receives the publication. Otherwise the headline says "after": it names the
+movement, the start, the radio's losses or the latest command, none of which a replay has confirmed.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from contextlib import suppress
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from engine.commands.change_links import ChangeLinks
+from engine.commands.command import Command
+from engine.core.trace import REASONS
+from engine.run.run import Run
+from engine.run.why._command_words import CommandWords, listed, span
+from engine.run.why._replays import BY_CHANCE, LeftOut, TooLong
+from engine.run.why._search import RECENT_S, Search, needed
+
+MOST_SINGLES = 4
+"""The number of commands that are left out alone, before all are left out together."""
+MOST_TOGETHER = 40
+NAMED_EVENTS = 2
+"""If more commands are the cause together, the others are only counted."""
+FORMING_S = 30.0
+"""Until this time, a value that has never been right is blamed on the start, even if messages get lost."""
+
+
+class Condition(NamedTuple):
+    """An event that is no command: its words after "after", and the time, title and text of its step."""
+
+    phrase: str
+    t: float
+    title: str
+    text: str
+    is_start: bool = False
+
+
+@dataclass(frozen=True)
+class Event:
+    """The commands or the condition before a miss. `is_cause` if a replay with these `changes` delivers."""
+
+    changes: Sequence[LeftOut] = ()
+    is_cause: bool = False
+    condition: Condition | None = None
+
+    @property
+    def commands(self) -> list[Command]:
+        """The commands, in the order of time."""
+        return sorted((change.command for change in self.changes), key=lambda command: command.t)
+
+    @property
+    def is_subscription(self) -> bool:
+        """Whether the cause is only that the subscription was new."""
+        return self.is_cause and all(change.earlier_t is not None for change in self.changes)
+
+
+class Events:
+    """Finds and words the events before the miss that `search` has examined. `run` has replayed the publication."""
+
+    def __init__(self, search: Search, run: Run, words: CommandWords) -> None:
+        self._search, self._run, self._words = search, run, words
+        self._t = search.replays.publication.t
+        dropped = run.simulation.sim.dropped
+        self._is_lossy = any(dropped[REASONS.index(how)] for how in BY_CHANCE)
+
+    # --- finding the event
+
+    def cause(self, until: float, suspects: Sequence[Command] = ()) -> Event | None:
+        """Return the fewest commands up to time `until` without which a replay delivers. `suspects` are tried first.
+
+        Raises TooLong.
+        """
+        search, changes = self._search, self._changes(until, suspects)
+
+        def works(some: Sequence[LeftOut]) -> bool:
+            """Return whether the subscriber receives the publication if nothing but these commands is changed."""
+            return search.v in search.replays.replay(some, {search.v}).story.delivered
+
+        for change in changes[:MOST_SINGLES]:
+            if works([change]):
+                return Event([change], is_cause=True)
+        if len(changes) > 1 and works(changes):
+            with suppress(TooLong):
+                return Event(needed(changes, works), is_cause=True)
+        return None
+
+    def latest(self, until: float, suspects: Sequence[Command] = ()) -> Event | None:
+        """Return the first suspect, or else the latest recent command up to time `until` that has changed the network."""
+        for change in self._changes(until, suspects):
+            is_recent = change.earlier_t is None and change.command.t >= self._t - RECENT_S
+            if change.command in suspects or is_recent:
+                return Event([change])
+        return None
+
+    def movement(self) -> Event | None:
+        """Return the movement of the nodes, or the changes of a link trace, if they went on until recently."""
+        commands = [c for c in self._search.commands.values() if c.t <= self._t]
+        if traced := [c.t for c in commands if isinstance(c, ChangeLinks) and c.t >= self._t - RECENT_S]:
+            phrase = f"the links had changed {self._when(traced[-1])}"
+            text = "The network follows a trace of its links."
+            return Event(condition=Condition(phrase, traced[-1], "The links change", text))
+        began, ended = 0.0, None
+        for c in commands:
+            if c.do == "halt" and ended is None:
+                ended = c.t
+            elif c.do == "go" and ended is not None:
+                began, ended = c.t, None
+        if not self._run.scenario.mobility.moves or (
+            ended is not None and ended < max(self._t - RECENT_S, began + 1e-9)
+        ):
+            return None
+        phrase = f"the nodes had been moving for {span(self._t - began)}"
+        if ended is not None:
+            phrase = f"the nodes had been moving until {self._when(ended).replace('at the', 'the')}"
+        text = "The nodes move from this moment on, so links appear and break."
+        return Event(condition=Condition(phrase, began, "The nodes start to move", text))
+
+    def start_or_losses(self, *, was_right: bool) -> Event | None:
+        """Return the start or the radio's losses, if either can explain a wrong value. `was_right`: it was right before."""
+        v, publications = (
+            self._search.v,
+            self._run.publications[: self._search.replays.publication.number - 1],
+        )
+        is_new = not any(v in p.delivered and v != p.node for p in publications)
+        forming_s = self._run._scaled(FORMING_S if self._is_lossy else RECENT_S)
+        if is_new and self._t <= forming_s and not (was_right and self._is_lossy):
+            text = "The nodes start without any knowledge of the network."
+            phrase = f"the network had started only {span(self._t)} earlier"
+            return Event(condition=Condition(phrase, 0.0, "The network starts", text, is_start=True))
+        if self._is_lossy:
+            text = (
+                "The radio loses messages in this run, including the messages that keep the nodes up to date."
+            )
+            phrase = "earlier messages had been lost on the radio"
+            return Event(condition=Condition(phrase, max(0.0, self._t - RECENT_S), "Messages get lost", text))
+        return None
+
+    def _changes(self, until: float, suspects: Sequence[Command]) -> list[LeftOut]:
+        """Return the changes that undo the commands up to time `until`: the suspects first, and then the latest."""
+        # With losses or movement, any old change gives the run another course, in which it may deliver by chance.
+        since = self._t - RECENT_S / 2 if self._is_lossy or self._run.scenario.mobility.moves else 0.0
+        changes = [
+            change
+            for change in self._search.undoings()
+            if change.command in suspects
+            or (since <= change.command.t <= until and not (self._is_lossy and change.command.changes_loss))
+        ]
+        return sorted(changes, key=lambda change: change.command not in suspects)[:MOST_TOGETHER]
+
+    # --- wording it
+
+    def headline(self, event: Event) -> str:
+        """Return the words that follow "missed the publication", such as "because the link e–c failed 5 s earlier"."""
+        if event.condition:
+            return f"after {event.condition.phrase}"
+        commands = event.commands
+        phrases = [self._phrase(command) for command in commands[-NAMED_EVENTS:]]
+        if more := len(commands) - len(phrases):
+            phrases[-1] += f", after {'another event' if more == 1 else f'{more} other events'}"
+        return f"{'because' if event.is_cause else 'after'} {listed(phrases)}"
+
+    def _phrase(self, command: Command) -> str:
+        """Return a clause with a command and its age, and with the repair that has followed a failure."""
+        if command.do == "subscribe":
+            return f"it had subscribed {'only ' * (command.t < self._t)}{self._when(command.t)}"
+        phrase = f"{self._words.brief(command)} {self._when(command.t)}"
+        repair = self.repair_of(command)
+        return phrase if repair is None else f"{phrase} and came back {self._when(repair.t)}"
+
+    def repair_of(self, fault: Command) -> Command | None:
+        """Return the command that has restored a failed node or link before the publication."""
+        nodes, undoes = set(self._words.nodes(fault)), fault.do.replace("fail-", "restore-")
+        for c in self._search.commands.values():
+            is_own = c.do == undoes and nodes <= set(self._words.nodes(c) or nodes)
+            is_repair = is_own or (c.do == "restore-all" and fault.do == "fail-link")
+            if is_repair and undoes != fault.do and fault.t <= c.t <= self._t:
+                return c
+        return None
+
+    def _when(self, t: float) -> str:
+        """Return the age of an event at the time of the publication."""
+        if t == self._t:
+            return "at the same moment"
+        return f"{span(self._t - t)} earlier" if t < self._t else f"{span(t - self._t)} after it was sent"
