@@ -33,7 +33,6 @@ from engine.run.why._variables import as_text, value_at
 from engine.run.why.case import Case, Reason, how_lost, withheld_by
 from engine.run.why.change_watch import ChangeWatch
 from engine.run.why.node_names import capitalised
-from engine.run.why.story import Hop
 
 MOST_EVENTS = 1_500_000
 """The budget of all replays that search for one subscriber's cause."""
@@ -85,6 +84,8 @@ class _Told:
     effect: str = ""
     """The clause that follows the event in a headline, if it does not depend on the event."""
     before: list[WhyStep] = field(default_factory=list)
+    suspects: list[Command] = field(default_factory=list)
+    """The command that the correction leaves out, or that can have caused the loss."""
 
 
 class _Period(NamedTuple):
@@ -202,28 +203,20 @@ class _Teller:
             changes = [x.correction for x in told if isinstance(x.correction, LeftOut)]
             if len(changes) == len(told):
                 return Event(changes, is_cause=True)
-        suspects = [c for x in told for c in self._suspects(x)]
         if first.loss in _NEEDS_NO_EVENT:
-            return events.latest(-1.0, self._suspects(first))
-        try:
-            if (event := events.cause(until, suspects)) is not None:
+            return events.suspected(first.suspects)
+        is_tested = False
+        with suppress(TooLong):
+            if event := events.cause(until, [command for x in told for command in x.suspects]):
                 return event
-        except TooLong:
-            if not isinstance(correction, Repeated) and (event := events.latest(until, suspects)):
-                return event
+            is_tested = True
         if isinstance(correction, Repeated):
             return None
         if not isinstance(correction, Restored):
-            return events.latest(-1.0, self._suspects(first)) or events.movement()
-        return (
-            events.movement() or events.start_or_losses(was_right=was_right) or events.latest(until, suspects)
-        )
-
-    def _suspects(self, told: _Told) -> list[Command]:
-        """Return the command that a correction leaves out, or that can have caused the loss that it undoes."""
-        if isinstance(told.correction, Saved):
-            return self._fault_of_loss(told.correction, told.step["t"])
-        return [told.correction.command] if isinstance(told.correction, LeftOut) else []
+            return events.suspected(first.suspects) or events.movement()
+        # If the publication is also missed without the recent commands, something else explains more.
+        condition = events.movement() or events.start_or_losses(was_right=was_right)
+        return (condition if is_tested else None) or events.latest(until) or condition
 
     def _headline(self, first: _Told, told: list[_Told], event: Event | None) -> str:
         """Return the words after "missed the publication": the event with its age, and its effect at the deciding node."""
@@ -235,12 +228,9 @@ class _Teller:
         if first.loss in _NEEDS_NO_EVENT:
             is_named = first.loss == "command"  # the clause says so
             return f"because {first.clause}{'' if is_named else f', {self.events.headline(event)}'}{more}"
-        node, effect = first.correction.node, first.effect
-        if isinstance(first.correction, Restored):
-            is_start = event.condition is not None and event.condition.is_start
-            how = "recovered" if any(c.corrupts for c in event.commands) else "caught up"
-            effect = f"{self.names[node]} {'was not ready yet' if is_start else f'had not {how}'}"
-            effect = "" if event.is_subscription else effect
+        effect = first.effect
+        if isinstance(first.correction, Restored) and not event.is_subscription:
+            effect = f"{self.names[first.correction.node]} {event.effect}"
         return self.events.headline(event) + (effect and f", and {effect}") + more
 
     def _also(self, first: _Told, event: Event | None) -> list[int]:
@@ -312,6 +302,8 @@ class _Teller:
         text = f"{got} from {self.names[other.node]}. {end.text}"
         t, title = max(end.t, steps[-1]["t"]), f"It ends at {self.names[end.node]}"
         steps.append(self._step("observed", t, title, text, [end.node, self.v]))
+        if end.node == other.to and not end.facts:
+            return f" {got}, but did not pass it on towards {self.names[self.v]}."
         return f" {got}, but the publication ended at {self._place(end)}."
 
     def _place(self, end: Ending) -> str:
@@ -382,7 +374,7 @@ class _Teller:
             correction = replace(
                 correction, node=[*self.words.nodes(correction.command), self.case.publisher][0]
             )
-        return _Told(correction, clause, step)
+        return _Told(correction, clause, step, suspects=[correction.command])
 
     def _told_loss(self, saved: Saved) -> _Told:
         """Describe a lost copy. If only a replay with earlier corrections has sent it, that replay supplies the hop."""
@@ -401,15 +393,16 @@ class _Teller:
             clause = f"{to} was sending when the copy from {node} arrived"
         elif other != NONE:
             clause = f"the frames from {node} and {self.names[other]} collided at {to}"
-        if how == "dead-link" and not self._fault_of_loss(saved, hop.end or 0.0 if hop else 0.0):
-            effect += ", which was out of range"
         if how == "dead-node":
             is_removed = hop is not None and saved.to in self.case.left.removed_at(hop.end or 0.0).nodes
             clause = f"{node} sent the copy to {to}, which {'had been removed' if is_removed else 'was off'}"
         text = how_lost(self.case, hop) if hop and is_real else f"{clause[0].upper()}{clause[1:]}."
         t = self.replays.publication.t if hop is None else hop.end or hop.sent
+        suspects = self._fault_of_loss(saved, how, t)
+        if how == "dead-link" and not suspects:
+            effect += ", which was out of range"
         step = self._step("lost", t, f"The copy to {to} is lost", text, [*link, other], link)
-        return _Told(saved, clause, step, saved.to, loss=how, effect=effect)
+        return _Told(saved, clause, step, saved.to, loss=how, effect=effect, suspects=suspects)
 
     def _told_withheld(self, repeated: Repeated) -> _Told:
         """Describe how a node got the publication, and its own reason for not passing it on."""
@@ -514,20 +507,19 @@ class _Teller:
             steps.append(self._step("learns", period.until, title, text, [node, belief.about]))
         return steps
 
-    def _fault_of_loss(self, saved: Saved, t: float) -> list[Command]:
+    def _fault_of_loss(self, saved: Saved, how: str, t: float) -> list[Command]:
         """Return the latest fault that has broken the link or its receiver, or has made the radio lossy."""
         link = {saved.node, saved.to}
-        hop: Hop | None = next(
-            (h for h in self.hops if (h.node, h.to, h.end) == (saved.node, saved.to, t)), None
-        )
 
         def fits(command: Command) -> bool:
             """Whether the command can have caused this loss."""
             nodes = set(self.words.nodes(command))
-            if hop is None or hop.outcome in (*BY_CHANCE, "command"):
+            if how in _NEEDS_NO_EVENT:
                 is_here = nodes == link if getattr(command, "link", None) else not nodes or bool(nodes & link)
-                return command.changes_loss and is_here and hop is not None
-            if hop.outcome == "dead-node":
+                return (
+                    command.changes_loss and is_here and (command.do == "drop-message") == (how == "command")
+                )
+            if how == "dead-node":
                 return command.do in ("fail-node", "remove-node") and saved.to in nodes
             return command.do == "partition" or (command.do in ("fail-link", "remove-link") and nodes == link)
 

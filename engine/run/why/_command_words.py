@@ -42,23 +42,28 @@ class CommandWords:
 
     def clause(self, command: Command, *, past: bool = True) -> str:
         """Return a clause such as "the link e–c failed", from the wording that the command declares."""
+        wording = command.wording
+        return self._filled(command, f"{wording.subject} {wording.past if past else wording.present}")
+
+    def brief(self, command: Command) -> tuple[str, str]:
+        """Return the subject and the predicate for a headline, which names no layer and no variable."""
+        subject = self._filled(command, command.wording.subject)
+        if subject in self._names and subject in self._network.names:
+            subject = f"node {subject}"  # "a failed" would not be read as a name
+        if command.do == "corrupt":
+            return f"the memory of {subject}", "was corrupted"
+        return subject, self._filled(command, command.wording.past.replace("worked again", "came back"))
+
+    def _filled(self, command: Command, template: str) -> str:
+        """Return a part of a command's wording with the values of its fields."""
 
         def optional(part: re.Match[str]) -> str:
             """Keep a part in brackets if all its fields have values."""
             keys = re.findall(r"\{(\w+)\}", part[1])
             return part[1] if all(self._value(command, key) for key in keys) else ""
 
-        wording = command.wording
-        text = re.sub(
-            r"\[(.*?)\]", optional, f"{wording.subject} {wording.past if past else wording.present}"
-        )
+        text = re.sub(r"\[(.*?)\]", optional, template)
         return re.sub(r"\{(\w+)\}", lambda field: self._value(command, field[1]), text)
-
-    def brief(self, command: Command) -> str:
-        """Return the clause for a headline, which names no layer and no variable."""
-        if command.do != "corrupt":
-            return self.clause(command)
-        return f"the memory of {self._value(command, 'node') or self._value(command, 'nodes')} was corrupted"
 
     def _value(self, command: Command, key: str) -> str:
         """Return a field of the command in words, or "" if it has no value."""

@@ -28,6 +28,7 @@ NAMED_EVENTS = 2
 """If more commands are the cause together, the others are only counted."""
 FORMING_S = 30.0
 """Until this time, a value that has never been right is blamed on the start, even if messages get lost."""
+_OUT_OF_DATE = "was out of date"
 
 
 class Condition(NamedTuple):
@@ -37,7 +38,8 @@ class Condition(NamedTuple):
     t: float
     title: str
     text: str
-    is_start: bool = False
+    effect: str = "had not caught up"
+    """What it means for a node with a wrong value."""
 
 
 @dataclass(frozen=True)
@@ -52,6 +54,15 @@ class Event:
     def commands(self) -> list[Command]:
         """The commands, in the order of time."""
         return sorted((change.command for change in self.changes), key=lambda command: command.t)
+
+    @property
+    def effect(self) -> str:
+        """What the event means for a node with a wrong value, as a predicate."""
+        if self.condition:
+            return self.condition.effect
+        if any(command.corrupts for command in self.commands):
+            return "had not recovered"
+        return _OUT_OF_DATE if all(c.changes_loss for c in self.commands) else "had not caught up"
 
     @property
     def is_subscription(self) -> bool:
@@ -70,8 +81,8 @@ class Events:
 
     # --- finding the event
 
-    def cause(self, until: float, suspects: Sequence[Command] = ()) -> Event | None:
-        """Return the fewest commands up to time `until` without which a replay delivers. `suspects` are tried first.
+    def cause(self, until: float, suspects: Sequence[Command]) -> Event | None:
+        """Return the fewest commands without which a replay delivers. `suspects` and those up to `until` go first.
 
         Raises TooLong.
         """
@@ -89,13 +100,14 @@ class Events:
                 return Event(needed(changes, works), is_cause=True)
         return None
 
-    def latest(self, until: float, suspects: Sequence[Command] = ()) -> Event | None:
-        """Return the first suspect, or else the latest recent command up to time `until` that has changed the network."""
-        for change in self._changes(until, suspects):
-            is_recent = change.earlier_t is None and change.command.t >= self._t - RECENT_S
-            if change.command in suspects or is_recent:
-                return Event([change])
-        return None
+    def suspected(self, suspects: Sequence[Command]) -> Event | None:
+        """Return the latest of these commands."""
+        return next((Event([x]) for x in self._search.undoings() if x.command in suspects), None)
+
+    def latest(self, until: float) -> Event | None:
+        """Return the latest recent command up to time `until` that has changed the network."""
+        changes = (x for x in self._search.undoings() if x.earlier_t is None)
+        return next((Event([x]) for x in changes if self._t - RECENT_S <= x.command.t <= until), None)
 
     def movement(self) -> Event | None:
         """Return the movement of the nodes, or the changes of a link trace, if they went on until recently."""
@@ -128,29 +140,34 @@ class Events:
         )
         is_new = not any(v in p.delivered and v != p.node for p in publications)
         forming_s = self._run._scaled(FORMING_S if self._is_lossy else RECENT_S)
-        if is_new and self._t <= forming_s and not (was_right and self._is_lossy):
+        if is_new and self._t <= forming_s and not (was_right and (self._is_lossy or self.latest(self._t))):
             text = "The nodes start without any knowledge of the network."
             phrase = f"the network had started only {span(self._t)} earlier"
-            return Event(condition=Condition(phrase, 0.0, "The network starts", text, is_start=True))
+            return Event(condition=Condition(phrase, 0.0, "The network starts", text, "was not ready yet"))
         if self._is_lossy:
             text = (
                 "The radio loses messages in this run, including the messages that keep the nodes up to date."
             )
             phrase = "earlier messages had been lost on the radio"
-            return Event(condition=Condition(phrase, max(0.0, self._t - RECENT_S), "Messages get lost", text))
+            return Event(
+                condition=Condition(
+                    phrase, max(0.0, self._t - RECENT_S), "Messages get lost", text, _OUT_OF_DATE
+                )
+            )
         return None
 
     def _changes(self, until: float, suspects: Sequence[Command]) -> list[LeftOut]:
-        """Return the changes that undo the commands up to time `until`: the suspects first, and then the latest."""
+        """Return the changes that undo the commands: the suspects first, and then the latest up to time `until`."""
         # With losses or movement, any old change gives the run another course, in which it may deliver by chance.
         since = self._t - RECENT_S / 2 if self._is_lossy or self._run.scenario.mobility.moves else 0.0
         changes = [
             change
             for change in self._search.undoings()
-            if change.command in suspects
-            or (since <= change.command.t <= until and not (self._is_lossy and change.command.changes_loss))
+            if (c := change.command) in suspects or c.t >= since or c.changes_loss
         ]
-        return sorted(changes, key=lambda change: change.command not in suspects)[:MOST_TOGETHER]
+        # A lossless radio delivers after many other events too, so it must not hide them.
+        changes.sort(key=lambda x: (x.command.changes_loss, x.command not in suspects, x.command.t > until))
+        return changes[:MOST_TOGETHER]
 
     # --- wording it
 
@@ -159,18 +176,28 @@ class Events:
         if event.condition:
             return f"after {event.condition.phrase}"
         commands = event.commands
-        phrases = [self._phrase(command) for command in commands[-NAMED_EVENTS:]]
-        if more := len(commands) - len(phrases):
+        last = commands[-1]
+        if not event.is_cause and last.t < self._t and not self.repair_of(last):
+            return f"{span(self._t - last.t)} after {' '.join(self._words.brief(last))}"
+        subjects: dict[str, list[str]] = {}  # by what they did
+        for subject, did in map(self._phrase, commands[-NAMED_EVENTS:]):
+            subjects.setdefault(did, []).append(subject)
+        phrases = [
+            f"{listed(who)} {did.replace('was ', 'were ', len(who) > 1 and did.startswith('was '))}"
+            for did, who in subjects.items()
+        ]
+        if (more := len(commands) - NAMED_EVENTS) > 0:
             phrases[-1] += f", after {'another event' if more == 1 else f'{more} other events'}"
         return f"{'because' if event.is_cause else 'after'} {listed(phrases)}"
 
-    def _phrase(self, command: Command) -> str:
-        """Return a clause with a command and its age, and with the repair that has followed a failure."""
+    def _phrase(self, command: Command) -> tuple[str, str]:
+        """Return a command's subject, and its predicate with its age and with the repair that has followed a failure."""
         if command.do == "subscribe":
-            return f"it had subscribed {'only ' * (command.t < self._t)}{self._when(command.t)}"
-        phrase = f"{self._words.brief(command)} {self._when(command.t)}"
+            return "it", f"had subscribed {'only ' * (command.t < self._t)}{self._when(command.t)}"
+        subject, did = self._words.brief(command)
+        did += f"{',' * (did[-1].isdigit() or did.endswith(('%', ' s')))} {self._when(command.t)}"
         repair = self.repair_of(command)
-        return phrase if repair is None else f"{phrase} and came back {self._when(repair.t)}"
+        return subject, did if repair is None else f"{did} and came back {self._when(repair.t)}"
 
     def repair_of(self, fault: Command) -> Command | None:
         """Return the command that has restored a failed node or link before the publication."""
@@ -186,4 +213,4 @@ class Events:
         """Return the age of an event at the time of the publication."""
         if t == self._t:
             return "at the same moment"
-        return f"{span(self._t - t)} earlier" if t < self._t else f"{span(t - self._t)} after it was sent"
+        return f"{span(self._t - t)} earlier" if t < self._t else f"{span(t - self._t)} after the publication"

@@ -67,7 +67,8 @@ def test_a_replay_confirms_every_explanation_of_a_missed_delivery_in_random_scen
                 kinds[reason.kind] += 1
             for v in list(answer.reasons)[:1]:
                 cause = why(again(run), answer.publication, run.now, subscriber=v).cause.plain
-                assert ("because" in cause["sentence"]) == cause["confirmed"]
+                words = set(cause["sentence"].split())
+                assert words & {"because", "after"} if cause["confirmed"] else "because" not in words
                 kinds.update(correction["kind"] for correction in cause["corrections"])
         if kinds.keys() >= KINDS | {"message", "state"}:
             break
@@ -78,7 +79,9 @@ def test_a_missed_flooded_publication_is_explained_by_the_flood_and_not_by_routi
     events = [subscribe("4"), publish("0", 10.0), {"t": 10.005, "do": "fail-node", "node": "2"}]
     run = play(scenario({"kind": "line", "n": 5}, events, 11.0) | {"protocol": {"name": "psvr2"}})
     (answer,) = answers(run)
-    assert cause_of(run, 4)["sentence"].endswith("because node 1 sent the copy to node 2, which was off.")
+    assert cause_of(run, 4)["sentence"].endswith(
+        "because node 2 failed 0.005 s after the publication, and node 1 still sent the copy to node 2."
+    )
     Facts(answer, again(run)).check(4, answer.reasons[4])
     assert [k for k in range(len(answer.story.hops)) if answer.decided_by(k)] == [0, 1]
 
@@ -154,14 +157,18 @@ def test_a_missed_delivery_is_blamed_on_the_failed_node_on_the_route_to_the_brok
 @pytest.mark.parametrize(
     ("faults", "how"),
     [
-        (at(50, "remove-node", "1"), "because node 0 had wrongly marked node 1 as “in use”."),
+        (
+            at(50, "remove-node", "1"),
+            "because node 1 was removed 0.1 s earlier, and node 0 had not caught up.",
+        ),
         (
             at(50.15, "remove-node", "1"),
-            "because node 0 sent the copy to node 1, which had been removed, and one more thing went wrong.",
+            "because node 1 was removed 0.05 s after the publication, and node 0 still sent the copy to node 1.",
         ),
         (
             at(50, "fail-node", "1") + at(50.25, "remove-node", "1"),
-            "because node 0 had wrongly marked node 1 as “in use”.",
+            "because node 1 failed 0.1 s earlier and node 1 was removed 0.15 s after the publication, "
+            "and node 0 had not caught up.",
         ),
         (
             [{"t": 50, "do": "remove-link", "link": ["0", "1"]}],
@@ -225,8 +232,8 @@ def test_a_lost_message_is_not_named_as_the_certain_cause_of_a_miss_if_the_broke
     """The broker, 2, fails as well."""
     events = at(1, "subscribe", "3") + at(50, "fail-node", "1") + at(50.1, "publish", "0")
     assert on_grid("hash", events + at(50.25, "fail-node", "2"), 55, confirmed=True) == {
-        "3": "Node 3 missed the publication because node 0 sent the copy to node 1, which was off, "
-        "and one more thing went wrong."
+        "3": "Node 3 missed the publication because node 1 failed 0.1 s earlier and node 2 failed 0.15 s after "
+        "the publication, and node 0 still sent the copy to node 1."
     }
 
 
@@ -235,8 +242,8 @@ def test_a_missed_delivery_is_blamed_on_the_relay_that_found_no_route() -> None:
     events = at(15, "subscribe", "3") + at(40, "publish", "0") + at(42, "publish", "0")
     events += at(42.02, "fail-node", "1", "2") + at(42.04, "restore-node", "1")
     assert on_grid("aodv", events, 100, topology={"kind": "line", "n": 4}, confirmed=True) == {
-        "3": "Node 3 missed the publication because node 1 believed the next hop for node 3 to be none "
-        "instead of node 2, and one more thing went wrong."
+        "3": "Node 3 missed the publication because node 2 failed 0.02 s after the publication, "
+        "and node 1 had not caught up."
     }
 
 
@@ -283,10 +290,14 @@ def test_missed_deliveries_are_explained_by_an_outdated_ring_position_or_a_paren
     answer = why(start, p, run.now)
     causes = [why(start, p, run.now, subscriber=v).cause.plain for v in answer.reasons]
     assert [cause["sentence"] for cause in causes] == [
-        "R34 missed the publication, which got as far as R164.",
-        "R174 missed the publication because R176 believed R164 to be at positions 95 and 131 instead of 95 and 171.",
+        "R34 missed the publication 8 s after node R202 failed. It got as far as R164.",
+        "R174 missed the publication because node R202 failed 8 s earlier, and R176 had not caught up.",
     ]
     assert "take too long" in causes[0]["note"]
+    assert (causes[1]["belief"]["believed_positions"], causes[1]["belief"]["true_positions"]) == (
+        [95, 131],
+        [95, 171],
+    )
     facts = Facts(answer, start)
     facts.check_hops()
     for v, reason in answer.reasons.items():

@@ -43,7 +43,8 @@ def test_the_cause_is_the_node_whose_correction_delivers_and_not_the_first_node_
     run = case("wrong-node", 40)
     cause = cause_of(run, run.network.ids.index("b"))
     assert (
-        cause["sentence"] == "b missed the publication because d believed b to be at position 1 instead of 7."
+        cause["sentence"]
+        == "b missed the publication because the link e–c failed 8.2 s earlier, and d had not caught up."
     )
     assert (cause["node"], cause["t"], cause["link"]) == ("d", pytest.approx(32.8), ["d", "b"])
     belief = cause["belief"]
@@ -52,7 +53,7 @@ def test_the_cause_is_the_node_whose_correction_delivers_and_not_the_first_node_
         (23.8, "The link e–c fails"),
         (30.8, "d believes b is at 1"),
         (32.8, "d sends no copy to b"),
-        (33.8, "d learns of position 7"),
+        (33.8, "d learns of position 7, 1 s too late"),
     ]
     # No step lies in the future of the run.
     earlier = cause_of(case("wrong-node", 33.7), run.network.ids.index("b"))
@@ -73,7 +74,9 @@ def test_a_loss_is_confirmed_in_a_class_that_repairs_its_tree_with_other_message
     register(why_study.EXAMPLES / "plumtree.py")
     run = case("plumtree", 90)
     cause = cause_of(run, run.network.ids.index("h"))
-    assert cause["sentence"] == "h missed the publication because the copy from i to c was lost on the radio."
+    assert cause["sentence"] == (
+        "h missed the publication because the copy from i to c was lost on the radio, 2 s after the loss was set to 30 %."
+    )
     assert (cause["link"], cause["belief"], len(cause["corrections"])) == (["i", "c"], None, 1)
 
 
@@ -84,7 +87,8 @@ def test_a_search_that_exceeds_its_budget_of_events_reports_only_what_was_observ
     cause = cause_of(run, run.network.ids.index("b"))
     assert not cause["confirmed"]
     assert "take too long" in cause["note"]
-    assert [step["kind"] for step in cause["steps"]] == ["observed"]
+    assert [step["kind"] for step in cause["steps"]] == ["fault", "observed"]
+    assert cause["sentence"].startswith("b missed the publication 8.2 s after the link e–c failed.")
 
 
 @pytest.mark.slow
@@ -121,12 +125,12 @@ def test_a_cause_is_confirmed_for_most_of_a_sample_of_missed_deliveries(own_regi
 
 
 @pytest.mark.long
-def test_a_cause_is_confirmed_for_85_percent_of_the_missed_deliveries_of_all_protocols(own_registry, capsys):
+def test_a_cause_is_confirmed_for_90_percent_of_the_missed_deliveries_of_all_protocols(own_registry, capsys):
     confirmed, total = study(why_study.protocol_names(), 6)
     with capsys.disabled():
         sys.stdout.write(f"confirmed: {confirmed} of {total}\n")
     assert total >= 100
-    assert confirmed >= 0.85 * total
+    assert confirmed >= 0.9 * total
 
 
 @pytest.mark.slow

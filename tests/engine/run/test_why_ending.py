@@ -1,7 +1,12 @@
 """Tests that Why? names the place where a publication ended, and what was observed there."""
 
+import re
+from pathlib import Path
+
 import pytest
 
+from engine.protocols import managed_flooding
+from engine.registry import register
 from engine.run.run import Run
 from engine.run.why.answer import why
 from engine.run.why.plain import as_plain
@@ -11,9 +16,17 @@ from tests.engine.support import document_of, play, publish, subscribe
 pytestmark = pytest.mark.slow
 
 
+@pytest.fixture(autouse=True)
+def wordless(tmp_path, own_registry):
+    """Register managed flooding without its reasons, as a class that gives none would be."""
+    source = Path(managed_flooding.__file__).read_text().replace("managed-flooding", "wordless")
+    (tmp_path / "wordless.py").write_text(re.sub(r"(?m)^( +)Protocol\.withhold\(.*$", r"\1pass", source))
+    register(tmp_path / "wordless.py")
+
+
 def missed(topology, events, subscriber, **params):
     events = [subscribe(subscriber), *events, publish("P", 5)]
-    run = play(document_of("managed-flooding", topology, events, 300, params=params))
+    run = play(document_of("wordless", topology, events, 300, params=params))
     return cause_of(run, run.network.ids.index(subscriber))
 
 
@@ -31,9 +44,7 @@ def test_the_hop_limit_shows_in_the_last_message(subscriber):
 
 def test_the_route_of_a_subscriber_leads_to_the_node_at_which_the_publication_ended():
     events = [subscribe("X"), publish("P", 5)]
-    run = play(
-        document_of("managed-flooding", linked("PB", "BC", "CX"), events, 300, params={"hop_limit": 1})
-    )
+    run = play(document_of("wordless", linked("PB", "BC", "CX"), events, 300, params={"hop_limit": 1}))
     start, v = lambda _: Run(run.scenario), run.network.ids.index("X")
     plain = as_plain(why(start, run.publications[0], run.now, subscriber=v))
     way = [plain["hops"][k] for k in plain["rows"][0]["way"]]

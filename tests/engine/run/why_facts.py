@@ -6,7 +6,7 @@ from math import nextafter
 from typing import Any
 
 from engine.core.declare import NONE
-from engine.core.trace import COMMAND, DROP, REASONS, RECV, SEND, Record
+from engine.core.trace import AIRBORNE, COMMAND, DROP, REASONS, RECV, SEND, Record
 from engine.run.run import Run
 from engine.run.why.answer import Answer
 from engine.run.why.case import LOST, Reason
@@ -45,6 +45,7 @@ class Facts:
         self.run, self.names, kinds = run, run.network.names, run.simulation.deliveries.kinds
         records = run.drain()
         self.commands = [run.event(r[2])[1] for r in records if r[0] == COMMAND]
+        self.on_air = [r for r in records if r[0] == AIRBORNE]
         self.sent: dict[int, Record] = {
             r[2]: r for r in records if r[0] == SEND and r[6] in kinds and r[7].publication == self.p.number
         }
@@ -131,6 +132,12 @@ class Facts:
         """Return whether the blamed hop went from `a` to `b`, and was dropped for the reason `how`."""
         hop = self.answer.story.hops[reason.hop]
         record = self.ended[hop.seq, hop.to]
+        if named := re.fullmatch(
+            r"It collided with a frame from (.+)\.|(.+) was sending at that time\.", how
+        ):
+            assert (named[2] or b) == b
+            assert self.names.index(named[1] or named[2]) in self.senders_during(record)
+            how = LOST["collision"]
         return (
             (self.names[hop.node], self.names[hop.to]) == (a, b)
             and record[0] == DROP
@@ -173,6 +180,12 @@ class Facts:
         """Return the node that message `seq` is addressed to, by the fields of the built-in protocols, or NONE."""
         m = self.sent[seq][7]
         return next((getattr(m, name) for name in ("target", "s", "to") if hasattr(m, name)), NONE)
+
+    def senders_during(self, drop: Record) -> set[int]:
+        """Return the other nodes that sent, or may have acknowledged a frame, during the frame of this DROP record."""
+        begin, end = max((r[1], r[3]) for r in self.on_air if r[2] == drop[2] and r[1] <= drop[1])
+        others = [r for r in self.on_air if r[2] != drop[2] and r[1] < end]
+        return {r[4] for r in others if r[3] > begin} | {r[5] for r in others if r[3] > 2 * begin - end}
 
     def how_dropped(self, drop: Record) -> str:
         """Return the sentence that Why? should give as the reason for this DROP record."""

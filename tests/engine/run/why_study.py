@@ -11,7 +11,7 @@ from engine.core.trace import DROP, REASONS, SEND
 from engine.registry import protocols, register
 from engine.run._measure import delivery_states
 from engine.run.run import Run
-from engine.run.why._replays import LeftOut, Restored, Saved
+from engine.run.why._replays import LeftOut, Repeated, Restored, Saved
 from engine.run.why.answer import Answer, why
 from engine.scenario.scenario import as_document, load_scenario
 
@@ -96,7 +96,13 @@ def check(run: Run, answer: Answer) -> None:
     """Assert that the cause is well formed, and that a confirmed cause holds in an independent replay."""
     cause, corrections = answer.cause.plain, answer.cause.corrections
     steps, v = cause["steps"], run.network.ids.index(cause["subscriber"])
-    assert ("because" in cause["sentence"]) == cause["confirmed"] == bool(corrections)
+    assert cause["confirmed"] == bool(corrections)
+    assert cause["confirmed"] or "because" not in cause["sentence"]
+    assert "went wrong" not in cause["sentence"]
+    if event := answer.cause.event:
+        check_event(run, answer.publication, v, event, cause["sentence"])
+    else:
+        assert ("because" in cause["sentence"]) == cause["confirmed"]
     assert run.network.names[v] in cause["sentence"]
     assert not re.search(r"\bp\d", cause["sentence"])
     assert [step["t"] for step in steps] == sorted(step["t"] for step in steps)
@@ -108,11 +114,27 @@ def check(run: Run, answer: Answer) -> None:
         assert is_delivered(run, answer.publication, v, corrections), cause
 
 
+def check_event(run: Run, publication, v: int, event, sentence: str) -> None:
+    """Assert that "because" leads to an event only if an edited scenario delivers, and that "after" leads to any other."""
+    if event.is_cause:
+        assert "publication because" in sentence
+        assert is_delivered(run, publication, v, event.changes), sentence
+    else:
+        assert re.search(
+            r"publication (\S+ s )?after|publication because .*(, (\S+ s )?after | by a command)", sentence
+        )
+
+
 def is_delivered(original: Run, publication, v: int, corrections) -> bool:
     """Simulate the scenario from its start, event by event after the publication, and make the corrections by hand."""
-    scenario = as_document(original.scenario)
+    scenario, skipped = as_document(original.scenario), set()
     for c in (c for c in corrections if isinstance(c, LeftOut)):
-        scenario["events"][c.index] = {"t": c.command.t, "do": "note", "text": "left out"}
+        if c.index < 0:
+            skipped.add(c.index)  # a generated command is not in the document
+        elif c.earlier_t is None:
+            scenario["events"][c.index] = {"t": c.command.t, "do": "note", "text": "left out"}
+        else:
+            scenario["events"][c.index]["t"] = c.earlier_t
     run = Run(load_scenario(scenario), trace="publications", drawn=False, judged=False)
     sim, copies = run.simulation.sim, {}
     links = {(c.node, c.to) for c in corrections if isinstance(c, Saved)}
@@ -124,7 +146,16 @@ def is_delivered(original: Run, publication, v: int, corrections) -> bool:
         if publication.number not in publications_in(m) or (sender, sim.peers[sender][slot]) not in links:
             return_message(sender, slot, kind, m, *seq)
 
-    sim.return_message = unless_saved
+    def repeat(w, number, reason):
+        """A node that withholds the publication broadcasts the copy that it is handling."""
+        repeated = (c for c in corrections if isinstance(c, Repeated))
+        if number == publication.number and any(
+            w == c.node or (w not in c.holders and reason == c.reason) for c in repeated
+        ):
+            sim.net.broadcast(w, copies[sim.cause])
+
+    sim.return_message, sim.on_withheld = unless_saved, repeat
+    run._leaves_out = lambda index, _: index in skipped
     run.advance(nextafter(publication.t, 0.0))
     while run.now < publication.last + 25:
         next_t = min(t for t in (sim.next_time(), run.schedule.due, run.now + 1) if t is not None)
