@@ -23,7 +23,7 @@ from engine.run._records.deliveries import Publication
 from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run.code.files import Files
 from engine.run.run import Run
-from engine.run.why._cause import AROUND_S
+from engine.run.why._told import AROUND_S
 from engine.run.why._types import LayerMessages, Origin, Why
 from engine.run.why.answer import why
 from engine.run.why.layer_messages import layer_messages

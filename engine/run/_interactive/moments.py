@@ -18,7 +18,7 @@ from engine.run._measure.delivery_states import DeliveryState
 from engine.run._measure.figure_types import MetricMoment
 from engine.run._measure.metrics import Results
 from engine.run._records.deliveries import Publication, _made_between
-from engine.run.why._cause import _moment
+from engine.run.why._command_words import moment as _moment
 
 Pair: TypeAlias = tuple[Publication, int]
 """A publication and the index of a subscriber."""

@@ -13,6 +13,11 @@ NAMED_NODES = 3
 """A larger group of nodes is only counted."""
 
 
+def moment(t: float) -> str:
+    """Return a time as the clock of the web UI shows it, which never rounds up."""
+    return f"{round(t * 1000) // 100 / 10:.1f} s"
+
+
 def span(seconds: float) -> str:
     """Return a duration with two significant digits, or in whole seconds from 10 s on."""
     return (

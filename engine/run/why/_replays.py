@@ -110,6 +110,8 @@ class Replays:
         self.publish_index: int | None = None
         """The index of the command that publishes. `prepare` finds it."""
         self.can_copy_nodes = True
+        self.commands: dict[int, Command] = {}
+        """The commands that the replays with corrections have come to, by index."""
         self._copy: Callable[[], Run] = lambda: self.before(publication.t)
 
     def before(self, t: float) -> Run:
@@ -204,6 +206,7 @@ class Replays:
 
         def leaves_out(index: int, command: Command) -> bool:
             """Return whether to skip a command, and correct the publisher just before it publishes."""
+            self.commands[index] = command
             if index == self.publish_index:
                 for c in corrections:
                     if isinstance(c, Restored) and c.t == publication.t:

@@ -131,9 +131,13 @@ def test_a_class_is_quoted_with_its_first_reason_also_from_a_timer(tmp_path, own
 
 @pytest.mark.slow
 def test_a_collision_at_the_subscriber_names_both_senders():
-    """B and C cannot hear each other, and both repeat at once."""
-    places = {"P": (0, 0), "B": (1100, 950), "C": (1100, -950), "X": (2200, 0)}
-    topology = {"kind": "explicit", "nodes": [{"id": v, "x": x, "y": y} for v, (x, y) in places.items()]}
+    """B and C are equally far from P and from X, and both repeat at once."""
+    places = {"P": (0, 0), "B": (800, 800), "C": (800, -800), "X": (1600, 0)}
+    topology = {
+        "kind": "explicit",
+        "unit": "m",
+        "nodes": [{"id": v, "x": x, "y": y} for v, (x, y) in places.items()],
+    }
     document = document_of(
         "managed-flooding", topology, [subscribe("X"), publish("P", 5)], 200, params={"routers": ["B", "C"]}
     )
