@@ -9,7 +9,7 @@ from engine.core.declare import NONE
 from engine.run.code.words import BRIEF_LETTERS
 from engine.run.run import Run
 from engine.run.why._beliefs import Belief
-from engine.run.why._command_words import NAMED_NODES, listed, moment, span
+from engine.run.why._command_words import NAMED_NODES, listed, span
 from engine.run.why._ending import Ending, copies_at, ending
 from engine.run.why._events import NAMED_EVENTS, Event, Events
 from engine.run.why._replays import (
@@ -74,7 +74,7 @@ def cause(replays: Replays, run: Run, case: Case, v: int, observed: Reason, now:
 def _undone(change: LeftOut) -> str:
     """Return a clause that says what a replay does with a command."""
     if change.earlier_t is None:
-        return f"the command at {moment(change.command.t)} is left out"
+        return f"the command at {round(change.command.t, 3):.10g} s is left out"
     return f"the subscription is made {span(change.command.t - change.earlier_t)} earlier"
 
 
@@ -154,7 +154,7 @@ class _Teller:
         with suppress(TooLong):
             if event := events.cause(until, [command for x in told for command in x.suspects]):
                 return event
-            is_tested = True
+            is_tested = not events.has_newcomer
         if isinstance(correction, Repeated):
             return None
         if not isinstance(correction, Restored):
@@ -215,10 +215,9 @@ class _Teller:
             )
             note += f" The corrected values are those of the run {origin}."
         if event and event.is_cause and not isinstance(first.correction, LeftOut):
-            note += (
-                f" The publication also arrives if {listed(list(map(_undone, event.changes[:NAMED_NODES])))}"
-            )
-            note += "." if len(event.changes) <= NAMED_NODES else f", among {len(event.changes)} commands."
+            events = "the event is" if len(event.changes) == 1 else f"the {len(event.changes)} events are"
+            undone = _undone(event.changes[0]) if event.is_subscription else f"{events} left out"
+            note += f" The publication also arrives if {undone}."
         elif event and not event.is_cause and first.loss not in NEEDS_NO_EVENT:
             note += " The headline says “after”, because no replay has confirmed that event itself."
         if self.search.is_too_long:

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from engine.commands.command import ANY, Command
+from engine.documents.content import in_words
 from engine.run.run import Run
 
 NAMED_NODES = 3
@@ -19,12 +20,9 @@ def moment(t: float) -> str:
 
 
 def span(seconds: float) -> str:
-    """Return a duration with two significant digits, or in whole seconds from 10 s on."""
-    return (
-        f"{seconds:.0f} s"
-        if seconds >= 10
-        else f"{float(f'{seconds:.2g}'):.9f}".rstrip("0").rstrip(".") + " s"
-    )
+    """Return a duration with two significant digits, or from 10 s on with three or more."""
+    rounded = round(seconds) if seconds >= 100 else float(f"{seconds:.{3 if seconds >= 10 else 2}g}")
+    return f"{rounded:.9f}".rstrip("0").rstrip(".") + " s"
 
 
 def listed(words: Sequence[str]) -> str:
@@ -53,7 +51,7 @@ class CommandWords:
     def brief(self, command: Command) -> tuple[str, str]:
         """Return the subject and the predicate for a headline, which names no layer and no variable."""
         subject = self._filled(command, command.wording.subject)
-        if subject in self._names and subject in self._network.names:
+        if subject in ("a", "A"):
             subject = f"node {subject}"  # "a failed" would not be read as a name
         if command.do == "corrupt":
             return f"the memory of {subject}", "was corrupted"
@@ -70,13 +68,24 @@ class CommandWords:
         text = re.sub(r"\[(.*?)\]", optional, template)
         return re.sub(r"\{(\w+)\}", lambda field: self._value(command, field[1]), text)
 
+    def _link(self, command: Command) -> str:
+        """Return the words for a command's link."""
+        ends = self.nodes(command)[:2]
+        if command.wording.past.startswith("were "):
+            return listed([self._names[w] for w in ends])
+        if getattr(command, "oneway", False):
+            return "the link from " + " to ".join(self._names[w] for w in ends)
+        return "the link " + "–".join(self._network.names[w] for w in ends)
+
     def _value(self, command: Command, key: str) -> str:
         """Return a field of the command in words, or "" if it has no value."""
         x: Any = getattr(command, "from_" if key == "from" else key, None)
         if x is None or (key, x) in (("layer", ANY), ("nth", 1)):
             return ""
         if key == "link":
-            return "the link " + "–".join(self._network.names[w] for w in self.nodes(command)[:2])
+            return self._link(command)
+        if key == "content":
+            return in_words(x)
         if key in ("node", "nodes", "id", "from", "to"):
             ids = x if isinstance(x, tuple) else (x,)
             names = [self._names[self._ids.index(w)] if w in self._ids else "every node" for w in ids]

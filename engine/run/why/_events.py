@@ -11,8 +11,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from itertools import takewhile
 from typing import NamedTuple
 
+from engine.commands.add_node import AddNode
 from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
 from engine.core.trace import REASONS
@@ -28,11 +30,12 @@ NAMED_EVENTS = 2
 """If more commands are the cause together, the others are only counted."""
 FORMING_S = 30.0
 """Until this time, a value that has never been right is blamed on the start, even if messages get lost."""
+_CUTS = ("fail-link", "partition")
 _OUT_OF_DATE = "was out of date"
 
 
 class Condition(NamedTuple):
-    """An event that is no command: its words after "after", and the time, title and text of its step."""
+    """An event that is no command: its words in a headline, and the time, title and text of its step."""
 
     phrase: str
     t: float
@@ -70,6 +73,37 @@ class Event:
         return self.is_cause and all(change.earlier_t is not None for change in self.changes)
 
 
+def _latest_movement(
+    run: Run, commands: Sequence[Command], t: float
+) -> tuple[float, float, list[int]] | None:
+    """Return the beginning and the end of the latest movement up to time t, if it is recent, and the nodes that moved."""
+    halted_s, went, halt = 0.0, 0.0, None
+    for c in commands:
+        if c.do == "halt" and halt is None:
+            halt = c.t
+        elif c.do == "go" and halt is not None:
+            halted_s, went, halt = halted_s + c.t - halt, c.t, None
+    until = (
+        t if halt is None else halt
+    ) - halted_s  # the paths have a clock of their own, which `halt` stops
+    legs = sorted(
+        (leg.begin_s, min(leg.end_s, until), v)
+        for v, path in run.scenario.mobility.ways(run._setup.first_network, run.scenario.seed).legs.items()
+        for leg in takewhile(lambda leg: leg.begin_s < until, path)
+        if (leg.x, leg.y) != (leg.to_x, leg.to_y)
+    )
+    began, ended, movers = 0.0, 0.0, list[int]()
+    for begin, end, v in legs:
+        if begin > ended:
+            began, movers = begin, []
+        ended = max(ended, end)
+        movers += [v] if v not in movers else []
+    ended = t if halt is None and ended == until else ended + halted_s
+    return (
+        (max(began + halted_s, min(went, ended)), ended, movers) if movers and ended >= t - RECENT_S else None
+    )
+
+
 class Events:
     """Finds and words the events before the miss that `search` has examined. `run` has replayed the publication."""
 
@@ -77,6 +111,10 @@ class Events:
         self._search, self._run, self._words = search, run, words
         self._t = search.replays.publication.t
         dropped = run.simulation.sim.dropped
+        self.has_newcomer = any(
+            isinstance(c, AddNode) and c.t >= self._t - RECENT_S for c in search.commands.values()
+        )
+        """Whether a node has joined recently, which no replay can undo."""
         self._is_lossy = any(dropped[REASONS.index(how)] for how in BY_CHANCE)
 
     # --- finding the event
@@ -106,31 +144,29 @@ class Events:
 
     def latest(self, until: float) -> Event | None:
         """Return the latest recent command up to time `until` that has changed the network."""
-        changes = (x for x in self._search.undoings() if x.earlier_t is None)
+        changes = (
+            x for x in self._search.undoings() if x.earlier_t is None and x.command.do not in ("halt", "go")
+        )
         return next((Event([x]) for x in changes if self._t - RECENT_S <= x.command.t <= until), None)
 
     def movement(self) -> Event | None:
         """Return the movement of the nodes, or the changes of a link trace, if they went on until recently."""
         commands = [c for c in self._search.commands.values() if c.t <= self._t]
         if traced := [c.t for c in commands if isinstance(c, ChangeLinks) and c.t >= self._t - RECENT_S]:
-            phrase = f"the links had changed {self._when(traced[-1])}"
-            text = "The network follows a trace of its links."
+            phrase, text = (
+                f"{self._after(traced[-1])} the links changed",
+                "The network follows a trace of its links.",
+            )
             return Event(condition=Condition(phrase, traced[-1], "The links change", text))
-        began, ended = 0.0, None
-        for c in commands:
-            if c.do == "halt" and ended is None:
-                ended = c.t
-            elif c.do == "go" and ended is not None:
-                began, ended = c.t, None
-        if not self._run.scenario.mobility.moves or (
-            ended is not None and ended < max(self._t - RECENT_S, began + 1e-9)
-        ):
+        if (stretch := _latest_movement(self._run, commands, self._t)) is None:
             return None
-        phrase = f"the nodes had been moving for {span(self._t - began)}"
-        if ended is not None:
-            phrase = f"the nodes had been moving until {self._when(ended).replace('at the', 'the')}"
-        text = "The nodes move from this moment on, so links appear and break."
-        return Event(condition=Condition(phrase, began, "The nodes start to move", text))
+        began, ended, movers = stretch
+        who = self._search.case.names[movers[0]] if len(movers) == 1 else "the nodes"
+        phrase = f"after {who} had been moving for {span(self._t - began)}"
+        if ended < self._t:
+            phrase = f"{self._after(ended)} {who} had moved"
+        title = f"{who} starts to move" if len(movers) == 1 else "The nodes start to move"
+        return Event(condition=Condition(phrase, began, title, "Links appear and break from this moment on."))
 
     def start_or_losses(self, *, was_right: bool) -> Event | None:
         """Return the start or the radio's losses, if either can explain a wrong value. `was_right`: it was right before."""
@@ -142,13 +178,14 @@ class Events:
         forming_s = self._run._scaled(FORMING_S if self._is_lossy else RECENT_S)
         if is_new and self._t <= forming_s and not (was_right and (self._is_lossy or self.latest(self._t))):
             text = "The nodes start without any knowledge of the network."
-            phrase = f"the network had started only {span(self._t)} earlier"
+            phrase = f"only {span(self._t)} after the network started"
+            phrase += " on a radio that loses messages" * self._is_lossy
             return Event(condition=Condition(phrase, 0.0, "The network starts", text, "was not ready yet"))
         if self._is_lossy:
             text = (
                 "The radio loses messages in this run, including the messages that keep the nodes up to date."
             )
-            phrase = "earlier messages had been lost on the radio"
+            phrase = "after earlier messages had been lost on the radio"
             return Event(
                 condition=Condition(
                     phrase, max(0.0, self._t - RECENT_S), "Messages get lost", text, _OUT_OF_DATE
@@ -160,10 +197,12 @@ class Events:
         """Return the changes that undo the commands: the suspects first, and then the latest up to time `until`."""
         # With losses or movement, any old change gives the run another course, in which it may deliver by chance.
         since = self._t - RECENT_S / 2 if self._is_lossy or self._run.scenario.mobility.moves else 0.0
+        # A new node cannot be left out, because later nodes and publications would get other numbers.
         changes = [
             change
             for change in self._search.undoings()
-            if (c := change.command) in suspects or c.t >= since or c.changes_loss
+            if not isinstance(c := change.command, AddNode)
+            and (c in suspects or c.t >= since or c.changes_loss)
         ]
         # A lossless radio delivers after many other events too, so it must not hide them.
         changes.sort(key=lambda x: (x.command.changes_loss, x.command not in suspects, x.command.t > until))
@@ -174,11 +213,11 @@ class Events:
     def headline(self, event: Event) -> str:
         """Return the words that follow "missed the publication", such as "because the link e–c failed 5 s earlier"."""
         if event.condition:
-            return f"after {event.condition.phrase}"
+            return event.condition.phrase
         commands = event.commands
         last = commands[-1]
-        if not event.is_cause and last.t < self._t and not self.repair_of(last):
-            return f"{span(self._t - last.t)} after {' '.join(self._words.brief(last))}"
+        if not event.is_cause and last.t <= self._t and not self.repair_of(last):
+            return f"{self._after(last.t)} {' '.join(self._words.brief(last))}"
         subjects: dict[str, list[str]] = {}  # by what they did
         for subject, did in map(self._phrase, commands[-NAMED_EVENTS:]):
             subjects.setdefault(did, []).append(subject)
@@ -197,17 +236,26 @@ class Events:
         subject, did = self._words.brief(command)
         did += f"{',' * (did[-1].isdigit() or did.endswith(('%', ' s')))} {self._when(command.t)}"
         repair = self.repair_of(command)
-        return subject, did if repair is None else f"{did} and came back {self._when(repair.t)}"
+        return (
+            subject,
+            did
+            if repair is None
+            else f"{did} and {'was rejoined' if command.do == 'partition' else 'came back'} {self._when(repair.t)}",
+        )
 
     def repair_of(self, fault: Command) -> Command | None:
-        """Return the command that has restored a failed node or link before the publication."""
+        """Return the command that has undone a failure or a partition before the publication."""
         nodes, undoes = set(self._words.nodes(fault)), fault.do.replace("fail-", "restore-")
         for c in self._search.commands.values():
             is_own = c.do == undoes and nodes <= set(self._words.nodes(c) or nodes)
-            is_repair = is_own or (c.do == "restore-all" and fault.do == "fail-link")
-            if is_repair and undoes != fault.do and fault.t <= c.t <= self._t:
+            is_repair = (is_own and undoes != fault.do) or (c.do == "restore-all" and fault.do in _CUTS)
+            if is_repair and fault.t <= c.t <= self._t:
                 return c
         return None
+
+    def _after(self, t: float) -> str:
+        """Return the words before an event at time t, such as "5 s after"."""
+        return f"{span(self._t - t)} after" if t < self._t else "just after"
 
     def _when(self, t: float) -> str:
         """Return the age of an event at the time of the publication."""

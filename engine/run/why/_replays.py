@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Iterable, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from math import nextafter
 from typing import Any, TypeAlias
 
+from engine.commands.add_link import AddLink
 from engine.commands.command import Command
+from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.errors import PluginError, ProtocolBug, ScenarioError
@@ -110,9 +112,16 @@ class Replays:
         self.publish_index: int | None = None
         """The index of the command that publishes. `prepare` finds it."""
         self.can_copy_nodes = True
+        self.sources: dict[int, int] = {}
+        """For each generated command, the index of the event that has generated it."""
         self.commands: dict[int, Command] = {}
         """The commands that the replays with corrections have come to, by index."""
         self._copy: Callable[[], Run] = lambda: self.before(publication.t)
+
+    def note_source(self, run: Run, index: int) -> None:
+        """Enter a command that the run has come to into `sources`, if an event has generated it."""
+        if index < 0 and (source := run.event(index)[0]) is not None:
+            self.sources[index] = source
 
     def before(self, t: float) -> Run:
         """Return a copy of the run on the interpreted engine, before anything has happened at time t."""
@@ -207,12 +216,14 @@ class Replays:
         def leaves_out(index: int, command: Command) -> bool:
             """Return whether to skip a command, and correct the publisher just before it publishes."""
             self.commands[index] = command
+            self.note_source(run, index)
             if index == self.publish_index:
                 for c in corrections:
                     if isinstance(c, Restored) and c.t == publication.t:
                         c.source.copy_to(run.simulation, c.node, c.places)
                 return held
-            return index in left_out
+            is_left_out = index in left_out or self.sources.get(index) in left_out
+            return is_left_out or (bool(left_out) and _is_obsolete(command, run, left_out.values()))
 
         run._leaves_out = leaves_out
         with suppress(PluginError, ScenarioError):
@@ -231,6 +242,22 @@ class Replays:
             if self.publication.t < c.t < until:
                 self.advance(run, nextafter(c.t, 0.0))
                 c.source.copy_to(run.simulation, c.node, c.places)
+
+
+def _is_obsolete(command: Command, run: Run, changes: Iterable[LeftOut]) -> bool:
+    """Whether a command would end a subscription that was made earlier, or needs a link that was left out."""
+    if isinstance(command, Unsubscribe):
+        return any(
+            isinstance(c.command, Subscribe)
+            and c.earlier_t is not None
+            and c.earlier_t <= command.t <= c.command.t
+            and (c.command.node, c.command.subject) == (command.node, command.subject)
+            for c in changes
+        )
+    link, network = getattr(command, "link", None), run.network
+    if link is None or isinstance(command, AddLink):
+        return False
+    return not set(link) <= set(network.ids) or network.link(*map(network.index, link)) is None
 
 
 def story_of(run: Run, number: int) -> Story:

@@ -52,6 +52,8 @@ class Search:
         self.replays, self.case, self.v, self._id = replays, case, v, run.network.ids[v]
         self.commands: dict[int, Command] = {k: run._executed(k) for k in run.applied}
         """The commands of the run so far, by index."""
+        for index in self.commands:
+            replays.note_source(run, index)
         self.found: list[Correction] = []
         """The fewest corrections so far with which a replay has succeeded."""
         self.outcome = Outcome()
@@ -126,8 +128,18 @@ class Search:
                 # If a subscription's age cannot even be doubled, it is as new as the network itself.
                 if command.node == self._id and 0.0 <= t - command.t < min(command.t, RECENT_S):
                     yield LeftOut(self.v, index, command, max(0.0, command.t - RECENT_S / 2))
-            elif command.disturbs and not command.service and not isinstance(command, ChangeLinks):
+            elif (
+                command.disturbs
+                and not command.service
+                and not isinstance(command, ChangeLinks)
+                and not self._is_part(index)
+            ):
                 yield LeftOut(NONE, index, command)
+
+    def _is_part(self, index: int) -> bool:
+        """Whether a generated command is only a step of another command, such as a `leave`, and no fault of a storm."""
+        source = self.commands.get(self.replays.sources[index]) if index in self.replays.sources else None
+        return source is not None and source.do != "storm"
 
     def _departures(self) -> list[Correction]:
         """Leave out the commands by which the subscriber, or a node that held its copy, left during the publication."""

@@ -124,7 +124,8 @@ class Describer:
         text = how_lost(self.case, hop) if hop and is_real else f"{clause[0].upper()}{clause[1:]}."
         t = self.replays.publication.t if hop is None else hop.end or hop.sent
         suspects = self._fault_of_loss(saved, how, t)
-        if how == "dead-link" and not suspects:
+        is_linked = self.case.network is None or (min(link), max(link)) in self.case.network.links
+        if how == "dead-link" and not (suspects or is_linked):
             effect += ", which was out of range"
         step = self.step("lost", t, f"The copy to {to} is lost", text, [*link, other], link)
         return Told(saved, clause, step, saved.to, loss=how, effect=effect, suspects=suspects)

@@ -290,8 +290,8 @@ def test_missed_deliveries_are_explained_by_an_outdated_ring_position_or_a_paren
     answer = why(start, p, run.now)
     causes = [why(start, p, run.now, subscriber=v).cause.plain for v in answer.reasons]
     assert [cause["sentence"] for cause in causes] == [
-        "R34 missed the publication 8 s after node R202 failed. It got as far as R164.",
-        "R174 missed the publication because node R202 failed 8 s earlier, and R176 had not caught up.",
+        "R34 missed the publication 8 s after R202 failed. It got as far as R164.",
+        "R174 missed the publication because R202 failed 8 s earlier, and R176 had not caught up.",
     ]
     assert "take too long" in causes[0]["note"]
     assert (causes[1]["belief"]["believed_positions"], causes[1]["belief"]["true_positions"]) == (

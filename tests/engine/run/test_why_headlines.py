@@ -65,6 +65,22 @@ def headline(protocol, topology, events, subscriber, until=56, **more):
             ],
             "because node 1 failed 1 s earlier and came back 0.1 s earlier, and node 1 had not caught up.",
         ),
+        (
+            [subscribe("2"), subscribe("2", t=40) | {"do": "unsubscribe"}, subscribe("2", t=49.9)],
+            "because it had subscribed only 0.1 s earlier.",
+        ),
+        (
+            [subscribe("2"), {"t": 49, "do": "fail-link", "link": ["0", "1"], "oneway": True}],
+            "because the link from node 0 to node 1 failed 1 s earlier, and node 0 still sent the copy to node 1.",
+        ),
+        (
+            [subscribe("2"), {"t": 48.5, "do": "leave", "node": "1"}],
+            "because node 1 left 1.5 s earlier, and node 0 still sent the copy to node 1.",
+        ),
+        (
+            [subscribe("2"), {"t": 39.5, "do": "loss-burst", "loss": 1, "duration_s": 10.4, "nodes": ["2"]}],
+            "because a burst of 100 % loss at node 2 began 10.5 s earlier, and node 0 was out of date.",
+        ),
     ],
 )
 def test_the_headline_names_the_command_that_matters_and_not_the_latest_command(events, words):
@@ -77,10 +93,25 @@ def test_the_headline_names_the_command_that_matters_and_not_the_latest_command(
 @pytest.mark.slow
 def test_a_miss_during_the_start_is_not_blamed_on_the_first_subscription():
     cause = headline("psvr", GRID, [subscribe("3", t=1), publish("0", 2)], "3", until=8)
-    assert cause["sentence"].startswith(
-        "Node 3 missed the publication after the network had started only 2 s earlier"
-    )
+    assert cause["sentence"].startswith("Node 3 missed the publication only 2 s after the network started")
     assert cause["confirmed"]
+
+
+@pytest.mark.slow
+def test_a_node_that_has_just_joined_is_named_with_after():
+    join = {"t": 49.5, "do": "add-node", "id": "N", "x": 9, "y": 9, "links": ["3"]}
+    cause = headline("single-tree", GRID, [join, subscribe("N", t=49.6), publish("0", 50)], "N")
+    assert cause["sentence"].startswith("N missed the publication 0.5 s after N joined")
+
+
+@pytest.mark.slow
+def test_the_age_of_a_movement_counts_from_its_end():
+    nodes = [{"id": v, "x": x, "y": 0} for v, x in zip("bcdm", (0, 80, 160, 0), strict=True)]
+    mobility = {"kind": "trace", "paths": {"m": [[0, 0, 70], [47, 0, 70], [49.5, 160, 70]]}}
+    topology = {"kind": "explicit", "nodes": nodes, "range_m": 100}
+    cause = headline("single-tree", topology, [subscribe("m"), publish("c", 50)], "m", mobility=mobility)
+    assert cause["sentence"].startswith("m missed the publication 0.5 s after m had moved")
+    assert (cause["steps"][0]["t"], cause["steps"][0]["title"]) == (47, "m starts to move")
 
 
 @pytest.mark.slow

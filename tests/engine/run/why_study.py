@@ -121,7 +121,8 @@ def check_event(run: Run, publication, v: int, event, sentence: str) -> None:
         assert is_delivered(run, publication, v, event.changes), sentence
     else:
         assert re.search(
-            r"publication (\S+ s )?after|publication because .*(, (\S+ s )?after | by a command)", sentence
+            r"publication (only )?(\S+ s |just )?after|because .*(, (\S+ s |just )?after | by a command)",
+            sentence,
         )
 
 
@@ -135,6 +136,13 @@ def is_delivered(original: Run, publication, v: int, corrections) -> bool:
             scenario["events"][c.index] = {"t": c.command.t, "do": "note", "text": "left out"}
         else:
             scenario["events"][c.index]["t"] = c.earlier_t
+            for k, event in enumerate(original.scenario.events):
+                is_own = event.do == "unsubscribe" and (event.node, event.topic) == (
+                    c.command.node,
+                    c.command.topic,
+                )
+                if is_own and c.earlier_t <= event.t <= c.command.t:
+                    skipped.add(k)
     run = Run(load_scenario(scenario), trace="publications", drawn=False, judged=False)
     sim, copies = run.simulation.sim, {}
     links = {(c.node, c.to) for c in corrections if isinstance(c, Saved)}
@@ -155,7 +163,7 @@ def is_delivered(original: Run, publication, v: int, corrections) -> bool:
             sim.net.broadcast(w, copies[sim.cause])
 
     sim.return_message, sim.on_withheld = unless_saved, repeat
-    run._leaves_out = lambda index, _: index in skipped
+    run._leaves_out = lambda k, _: k in skipped or run.event(k)[0] in skipped
     run.advance(nextafter(publication.t, 0.0))
     while run.now < publication.last + 25:
         next_t = min(t for t in (sim.next_time(), run.schedule.due, run.now + 1) if t is not None)
