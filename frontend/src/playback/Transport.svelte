@@ -28,7 +28,7 @@
   const achieved = $derived(playing && run.state?.replaying === null ? run.state.achieved : 0)
 
   let shown = $state(secondsText(0))
-  onMount(() => onTick((now) => (shown = secondsText(now))))
+  onMount(() => onTick((now) => (shown = secondsText(now, ui.whySteps?.decimals))))
 </script>
 
 <div class="transport" role="toolbar" aria-label="Time">

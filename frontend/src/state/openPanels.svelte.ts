@@ -50,6 +50,8 @@ export interface Interrupted {
 export interface MarkedSteps {
   steps: readonly { t: number; title: string }[]
   current: number
+  /** The clock needs this many decimals to tell the steps apart. */
+  decimals: number
   choose: (step: number) => void
 }
 

@@ -2,16 +2,26 @@
 import { plural } from '../util/format'
 import type { Why, WhyRow } from '../wire/messages.gen'
 
-/** Returns the heading of the details, such as "Why did 1 of 2 miss it?" */
+/** Puts "node" before a name that would read as a number or as the pronoun "I", as the server's sentences do. */
+export const inSentence = (name: string, noun = 'node'): string =>
+  /^(\d+|I)$/.test(name) ? `${noun} ${name}` : name
+
+/** Words `some` of `all` subscribers. */
+function subscribers(some: number, all: number): string {
+  if (some !== all) return `${some} of ${plural(all, 'subscriber')}`
+  return ['the only subscriber', 'both subscribers'][all - 1] ?? `all ${all} subscribers`
+}
+
+/** Returns the heading of the details, such as "Why did both subscribers miss it?" */
 export function question(why: Why): string {
   const inState = (state: WhyRow['state']): number => why.rows.filter((row) => row.state === state).length
   const [lost, coming, kept] = [inState('missed'), inState('on-its-way'), inState('kept')]
-  if (lost && coming + kept)
-    return `Why ${lost > 1 ? 'have' : 'has'} ${lost} of ${why.expected} missed it so far?`
-  if (lost) return `Why did ${lost} of ${why.expected} miss it?`
-  if (coming) return `It is still on its way to ${coming} of ${why.expected}`
-  if (kept) return `It is kept for ${kept} of ${why.expected}`
-  if (why.rows.length) return `How it reached ${plural(why.rows.length, 'node')}`
+  const who = (some: number): string => subscribers(some, why.expected)
+  if (lost && coming + kept) return `Why ${lost > 1 ? 'have' : 'has'} ${who(lost)} missed it so far?`
+  if (lost) return `Why did ${who(lost)} miss it?`
+  if (coming) return `It is still on its way to ${who(coming)}`
+  if (kept) return `It is kept for ${who(kept)}`
+  if (why.rows.length) return `How it reached ${plural(why.rows.length, 'subscriber')}`
   return why.out_of_reach ? 'No subscriber was in reach' : 'Nobody had subscribed'
 }
 

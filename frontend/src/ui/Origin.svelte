@@ -1,6 +1,6 @@
 <!-- Says which rule set a node's variable or routing entry, and what triggered that rule. -->
 <script lang="ts">
-  import { clock } from '../util/format'
+  import { secondsText } from '../util/format'
   import { run } from '../run/run.svelte'
   import { api, asProblem } from '../wire/api'
   import { latestAnswer } from '../wire/question.svelte'
@@ -28,7 +28,7 @@
   {#await answer()}
     <span class="mute">Looking back …</span>
   {:then origin}
-    {#if origin?.t}At {clock(origin.t, 1)}{/if}
+    {#if origin?.t}At {secondsText(origin.t)}{/if}
     {origin?.text}
   {:catch error}
     {asProblem(error).message}

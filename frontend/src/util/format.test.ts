@@ -87,6 +87,6 @@ it('writes ordinal numbers', () => {
 })
 
 it('shows the clock in seconds, later in minutes, and never ahead of the time', () => {
-  const texts = [0, 33.5, 33.59, 599.99, 600, 3600.5].map(secondsText)
+  const texts = [0, 33.5, 33.59, 599.99, 600, 3600.5].map((t) => secondsText(t))
   expect(texts).toEqual(['0.0 s', '33.5 s', '33.5 s', '599.9 s', '10:00.0', '1:00:00'])
 })

@@ -15,9 +15,10 @@ export function clock(t: number, decimals = 3): string {
 }
 
 /** Formats a time as 33.5 s, from ten minutes on as 10:00.0, and from one hour on as 1:00:00. It never rounds up. */
-export function secondsText(t: number): string {
-  const tenths = Math.max(0, Math.floor(Math.round(t * 1000) / 100))
-  return tenths < 6000 ? `${(tenths / 10).toFixed(1)} s` : clock(t, tenths < 36_000 ? 1 : 0)
+export function secondsText(t: number, decimals = 1): string {
+  const unit = 10 ** decimals
+  const shown = Math.max(0, Math.floor((Math.round(t * 1000) * unit) / 1000)) / unit
+  return shown < 600 ? `${shown.toFixed(decimals)} s` : clock(t, shown < 3600 || decimals > 1 ? decimals : 0)
 }
 
 /** Formats a time in whole seconds, such as 1:24. */

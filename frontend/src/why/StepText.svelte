@@ -5,11 +5,11 @@
   import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import { embedding } from '../util/embedding'
-  import { capitalise, durationText, secondsText } from '../util/format'
+  import { capitalise, durationText } from '../util/format'
   import type { Why } from '../wire/messages.gen'
-  import { beliefAt } from './account'
+  import { beliefAt, tilesOf } from './account'
   import { explanation, nameOf } from './explanation.svelte'
-  import { rowText } from '../story/whyWords'
+  import { inSentence, rowText, seconds } from '../story/whyWords'
 
   let { why }: { why: Why } = $props()
 
@@ -30,40 +30,51 @@
     tabindex="0"
   >
     {#if step}
-      <p class="head"><b>{step.title}</b> <span class="mute">at {secondsText(step.t)}</span></p>
+      <div class="told">
+        <p class="head"><b>{step.title}</b> <span class="mute">at {explanation.timeText(step.t)}</span></p>
+        {#if step.text}<p>{step.text}</p>{/if}
+        {#if why.cause && !why.cause.confirmed && index === account?.deciding}<p class="mute">
+            {why.cause.note}
+          </p>{/if}
+        {#if problem}<p role="alert">No cause was found. {capitalise(problem)}.</p>{/if}
+        {#if !session.owner}
+          <p class="mute">
+            Only the owner can rewind this run, so the route is drawn on the map as it is now.
+            {#if !embedding}<button
+                class="link"
+                disabled={!opening.canCopy}
+                onclick={() => opening.copyRun()}
+              >
+                Open my own copy
+              </button>{/if}
+          </p>
+        {/if}
+      </div>
       {#if belief}
-        <dl data-testid="belief">
-          <div class="believed">
-            <dt>
-              {nameOf(why.cause && step.kind === 'belief' ? why.cause.node : (step.nodes[0] ?? ''))} believed
-            </dt>
-            <dd class={{ long: belief.believed.length > 22 }}>{belief.believed}</dd>
-            {#if belief.since !== null}<dd class="when">since {secondsText(belief.since)}</dd>{/if}
-          </div>
-          <div class="truth">
-            <dt>In truth</dt>
-            <dd class={{ long: belief.truth.length > 22 }}>{belief.truth}</dd>
-            {#if belief.until !== null && belief.until > step.t}
-              <dd class="when">the belief ends {durationText(belief.until - step.t)} later</dd>
-            {/if}
-          </div>
-        </dl>
-      {/if}
-      {#if step.text}<p>{step.text}</p>{/if}
-      {#if why.cause && !why.cause.confirmed && index === account?.deciding}<p class="mute">
-          {why.cause.note}
-        </p>{/if}
-      {#if why.cause && why.cause.corrections.length > 1 && index === account?.deciding}
-        <p class="mute"><i>Details</i> lists everything that went wrong.</p>
-      {/if}
-      {#if problem}<p role="alert">No cause was found. {capitalise(problem)}.</p>{/if}
-      {#if !session.owner}
-        <p class="mute">
-          Only the owner can rewind this run, so the route is drawn on the map as it is now.
-          {#if !embedding}<button class="link" disabled={!opening.canCopy} onclick={() => opening.copyRun()}>
-              Open my own copy
-            </button>{/if}
-        </p>
+        {const [variable, believed, truth] = $derived(tilesOf(belief))}
+        {const holder = $derived(
+          why.cause && step.kind === 'belief' ? why.cause.node : (step.nodes[0] ?? ''),
+        )}
+        {const left_s = $derived((belief.until ?? 0) - step.t)}
+        <div class="variable" data-testid="belief">
+          <p>Its variable <strong>{variable}</strong></p>
+          <dl class={{ long: Math.max(believed.length, truth.length) > 18 }}>
+            <div class="believed">
+              <dt>{inSentence(nameOf(holder), 'Node')} believed</dt>
+              <dd>{believed}</dd>
+              {#if belief.since !== null}<dd class="when">since {explanation.timeText(belief.since)}</dd>{/if}
+            </div>
+            <div class="truth">
+              <dt>In truth</dt>
+              <dd>{truth}</dd>
+              {#if left_s > 0}
+                <dd class="when">
+                  the belief ends {left_s < 1 ? seconds(left_s) : durationText(left_s)} later
+                </dd>
+              {/if}
+            </div>
+          </dl>
+        </div>
       {/if}
     {/if}
   </div>
@@ -72,7 +83,7 @@
       <span class="mute">Subscriber</span>
       <select value={row?.node} onchange={(e) => explanation.choose(e.currentTarget.value)}>
         {#each why.rows as one (one.node)}<option value={one.node}>
-            {nameOf(one.node)} ({rowText(one)})
+            {inSentence(nameOf(one.node))} ({rowText(one)})
           </option>{/each}
       </select>
       <Icon name="chevron" small />
@@ -111,6 +122,18 @@
     flex-direction: column;
     gap: 8px;
   }
+  .told,
+  .variable {
+    display: grid;
+    align-content: start;
+    gap: 5px;
+  }
+  strong {
+    font-weight: 650;
+  }
+  .variable p {
+    font-size: 0.92em;
+  }
   .step {
     height: 100%;
     color: var(--ink-2);
@@ -129,10 +152,9 @@
     display: grid;
     grid-template-columns: 1fr 1fr;
     gap: 8px;
-    max-width: 44em;
   }
   dl div {
-    padding: 7px 11px;
+    padding: 5px 11px;
     border-radius: var(--r2);
     line-height: 1.3;
   }
@@ -145,11 +167,11 @@
     color: var(--legit);
   }
   dd {
-    font-size: 1.4em;
+    font-size: 1.25em;
     font-weight: 650;
   }
-  .long {
-    font-size: 1.05em;
+  .long dd:not(.when) {
+    font-size: 1em;
   }
   dt,
   .when {
@@ -193,15 +215,15 @@
     }
     .words {
       grid-column: 1 / -1;
-      display: block;
+      flex-direction: row;
+      gap: 16px;
     }
-    .head {
-      display: inline;
+    .words > * {
+      flex: 1;
     }
-    dl {
-      float: right;
-      width: 54%;
-      margin-left: 16px;
+    .variable {
+      padding-left: 16px;
+      border-left: 1px solid var(--line);
     }
     label {
       align-self: center;
@@ -209,6 +231,25 @@
     }
     .flex-row {
       grid-column: 2;
+    }
+  }
+  @container step (min-width: 1100px) {
+    .step {
+      grid-template: minmax(0, 1fr) auto / minmax(0, 1fr) 24em;
+      column-gap: 24px;
+    }
+    .words {
+      grid-area: 1 / 1 / 3;
+      padding-top: 4px;
+      font-size: 1.08em;
+    }
+    label {
+      grid-area: 1 / 2;
+      place-self: start end;
+      margin: 0;
+    }
+    .flex-row {
+      grid-row: 2;
     }
   }
 </style>

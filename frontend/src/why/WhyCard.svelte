@@ -1,10 +1,9 @@
 <!--
-  Marks a step of *Why?* in the pictures, and shows its card. The card lies beside the node that decided, where it covers
-  nothing of the route. On a phone, and wherever there is no such room, it stands below the pictures.
+  Marks a step of *Why?* in the pictures, and shows its card. The card lies near the node that decided, where it covers
+  neither a node nor the route. On a phone, and wherever there is no such room, it stands below the pictures.
 -->
 <script lang="ts">
   import { Picture } from '../canvas/picture'
-  import { overlap } from '../canvas/room'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Glyph } from '../run/symbols'
@@ -19,7 +18,7 @@
   import { beliefAt, isDecision } from './account'
   import { explanation } from './explanation.svelte'
   import { marksActor, sketchOfStep, type Drawn } from './marks'
-  import { placeCard, tailFor } from './placeCard'
+  import { coversNothing, placeCard, tailFor } from './placeCard'
   import StepText from './StepText.svelte'
   import { isRendered } from '../util/visible'
 
@@ -88,8 +87,9 @@
       const subject = what.subject ?? { x: width / 2, y: height, r: 0 }
       const size = { width: element.offsetWidth, height: element.offsetHeight }
       const key = [width, height, size.width, size.height, picture.framing].join()
-      if (!box || key !== placedFor || what.boxes.some((other) => overlap(box!, other)))
-        box = placeCard(size, { width, height }, subject, what.boxes, picture.spots(), what.marked)
+      const nodes = picture.spots()
+      if (!box || key !== placedFor || !coversNothing(box, what.boxes, nodes))
+        box = placeCard(size, { width, height }, subject, what.boxes, nodes)
       placedFor = key
       if (!box) return void (crowdedFor = layout)
       const tail = tailFor(box, subject)

@@ -4,9 +4,8 @@
   import { ui } from '../state/openPanels.svelte'
   import { question } from '../story/whyWords'
   import Origin from '../ui/Origin.svelte'
-  import { momentText } from '../util/format'
   import { entryAt } from './account'
-  import { explanation, nameOf } from './explanation.svelte'
+  import { explanation, nameOf, wordsFor } from './explanation.svelte'
   import { faultsBefore } from './faultsBefore'
   import Messages from './Messages.svelte'
   import Waterfall from './Waterfall.svelte'
@@ -16,7 +15,7 @@
   const shown = $derived(comparison.inspected)
   const { why, row, hop, lit } = $derived(explanation)
   const data = $derived(shown.publications.find(({ number }) => number === ui.why)?.data)
-  const faults = $derived(why && faultsBefore(shown.events, why.t, shown))
+  const faults = $derived(why && faultsBefore(shown.events, why.t, nameOf))
   /** The routing entry that decided the chosen hop, or the entry that the reason for a miss names. */
   const entry = $derived(why && entryAt(why, row, hop))
 </script>
@@ -26,13 +25,14 @@
     <div>
       <h2 class="heading">{question(why)}</h2>
       <p class="mute">
-        {comparison.titleOf(shown)}: {data ? `“${data}”` : `p${ui.why}`}, published by {nameOf(why.node)} at
-        {momentText(why.t)}{faults ? `, ${faults}` : ''}.
+        {comparison.titleOf(shown)}: {wordsFor(why.node)} published{data ? ` “${data}”` : ''} at
+        {explanation.timeText(why.t)}{faults ? `, ${faults}` : ''}.
       </p>
     </div>
     {#if why.cause}
       <div data-testid="why-confirmation">
         {#if why.cause.corrections.length > 1}
+          <p>The replay corrects the following:</p>
           <ul>
             {#each why.cause.corrections as { text }, k (k)}<li>{text}</li>{/each}
           </ul>
@@ -47,13 +47,19 @@
     {#if view === 'routes'}
       <Waterfall
         {why}
-        {nameOf}
+        nameOf={wordsFor}
         row={row ? why.rows.indexOf(row) : -1}
         {hop}
         onpick={(k, one) => explanation.choose(why.rows[k]!.node, one)}
       />
       <p class="help">Each solid bar is one message. Pale bars are shared with a row above.</p>
-    {:else}<Messages run={shown} {why} {nameOf} {hop} onhop={(one) => (explanation.hop = one)} />{/if}
+    {:else}<Messages
+        run={shown}
+        {why}
+        nameOf={wordsFor}
+        {hop}
+        onhop={(one) => (explanation.hop = one)}
+      />{/if}
     <div class="hop" data-testid="why-hop">
       {#if entry}
         <dl class={[entry.wrong && 'wrong']}>
@@ -66,9 +72,11 @@
         </dl>
       {/if}
       <p>
-        {#if lit}<b>{nameOf(lit.sender)} → {lit.receiver === null ? 'all' : nameOf(lit.receiver)}</b>{/if}
+        {#if lit}<b>
+            {wordsFor(lit.sender)} → {lit.receiver === null ? 'all neighbours' : wordsFor(lit.receiver)}
+          </b>{/if}
         {#if entry}
-          In the table of {nameOf(entry.node)}.
+          In the table of {wordsFor(entry.node)}.
           <Origin
             session={shown.session}
             node={entry.node}

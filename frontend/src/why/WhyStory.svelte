@@ -9,7 +9,7 @@
   import Notices from '../story/Notices.svelte'
   import Reconnecting from '../story/Reconnecting.svelte'
   import Sentence from '../story/Sentence.svelte'
-  import { explanation, nameOf } from './explanation.svelte'
+  import { explanation, wordsFor } from './explanation.svelte'
 
   /** Page Up and Page Down are the keys of a presenter's clicker. */
   const KEYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, PageUp: -1, PageDown: 1 }
@@ -69,7 +69,7 @@
       {#if account}<Sentence words={account.words} />
       {:else if problem}There is no answer: {problem}.
       {:else}<span class="mute">
-          Replaying the publication{row?.t === null ? ` to find out why ${nameOf(row.node)} lacks it` : ''} …
+          Replaying the publication{row?.t === null ? ` to find out why ${wordsFor(row.node)} lacks it` : ''} …
         </span>{/if}
     </h2>
     <div class="notes" role="status"><Reconnecting /><Notices {skips} /></div>

@@ -2,10 +2,11 @@
 
 import { expect, test } from 'vitest'
 import { boxAround, overlap } from '../canvas/room'
+import { secondsText } from '../util/format'
 import { plainText } from '../story/words'
-import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
-import { accountOf, entryAt, withNodes, type Step } from './account'
-import { hopsUntil, linkLabel, otherLosses } from './marks'
+import type { Why, WhyBelief, WhyHop, WhyRow } from '../wire/messages.gen'
+import { accountOf, decimalsFor, entryAt, tilesOf, withNodes, type Step } from './account'
+import { hopsShown, hopsUntil, linkLabel, nodeLabels, otherLosses } from './marks'
 import { placeCard, tailFor } from './placeCard'
 
 const hops = [
@@ -23,16 +24,60 @@ const why = {
 } as Why
 
 test.each([
-  ['b missed it because a believed b to be at 1.', '<b> missed it because <a> believed b to be at 1.'],
+  '<b> missed it because <a> believed <b> to be at 3.',
+  '<Node b> missed it because a copy was lost.',
+  '<a> missed it 3 s after the link a–b failed, and a fault had hit <a>.',
+  '<X> and <Y> missed it because <b> heard <node 3> repeat it, and stayed silent.',
+  '<Node 3> missed it because the hop limit of 3 was used up at <node I>.',
+  "<s> missed it 0.3 s after <b>'s restart, because it had moved.",
+  '<it> missed it because it had moved.',
+  '<X> missed it because <b> did not pass it on: “b said “X”\n(.* [ $& \\ \ud83d Y”',
+])('the nodes of %j become symbols, but an article, a number or a quotation does not', (expected) => {
+  const words = withNodes(expected.replaceAll(/[<>]/g, ''), [...'abs3IXY', 'it', '(.*'], String)
+  const marked = words.map((part) => (typeof part === 'string' ? part : `<${part.noun}${part.id}>`))
+  expect(marked.join('')).toBe(expected)
+})
+
+test.each([
   [
-    'Node b missed it because node a believed b to be at 1.',
-    '<b> missed it because <a> believed b to be at 1.',
+    [50, 50.01, 50.53],
+    ['50.00 s', '50.01 s', '50.53 s'],
   ],
-  ['b missed it because a copy was lost.', '<b> missed it because a copy was lost.'],
-  ['No copy reached b.', 'No copy reached b.'],
-])('the nodes of "%s" become symbols, but an article does not', (text, expected) => {
-  const words = withNodes(text, 'b', 'a', String)
-  expect(words.map((part) => (typeof part === 'string' ? part : `<${part.id}>`)).join('')).toBe(expected)
+  [
+    [23.8, 32.81, 32.81],
+    ['23.8 s', '32.8 s', '32.8 s'],
+  ],
+  [
+    [4000, 4000.07],
+    ['1:06:40.00', '1:06:40.07'],
+  ],
+])('the times %j get the decimals that tell them apart', (times, texts) =>
+  expect(times.map((t) => secondsText(t, decimalsFor(times)))).toEqual(texts),
+)
+
+test('the tiles do not repeat the variable', () => {
+  const tiles = (believed: string, truth: string) => tilesOf({ label: 'label', believed, truth } as WhyBelief)
+  expect(tiles('steps behind H: none', 'steps behind H: 24')).toEqual(['steps behind H', 'none', '24'])
+  expect(tiles('b is at 1', 'b belongs at 7')).toEqual(['label', 'b is at 1', 'b belongs at 7'])
+  expect(tiles('x is {1: 2}', 'x is {1: 3}')).toEqual(['label', 'x is {1: 2}', 'x is {1: 3}'])
+})
+
+test('a withheld publication shows the first copy and the deciding copy', () => {
+  const copies = [
+    { sender: 'P', receiver: 'B', parent: null, outcome: 'delivered' },
+    { sender: 'P', receiver: 'K', parent: null, outcome: 'delivered' },
+    { sender: 'P', receiver: 'F', parent: null, outcome: 'delivered' },
+    { sender: 'F', receiver: 'B', parent: 2, outcome: 'ignored' },
+  ]
+  const answer = { hops: copies, cause: { steps: [{ kind: 'observed', link: ['P', 'B'] }] } } as Why
+  const shown = hopsShown(answer, { way: [2, 3] } as WhyRow)
+  expect(shown.map(({ sender, receiver }) => sender + receiver)).toEqual(['PB', 'PF', 'FB'])
+})
+
+test('a collision marks the other sender, and an event without nodes marks nothing', () => {
+  const lost = { kind: 'lost', nodes: ['H', 'K', 'L'], link: ['H', 'K'] } as Step
+  expect(nodeLabels(lost, undefined)).toEqual([['L', 'sends at the same time']])
+  expect(nodeLabels({ ...lost, kind: 'fault', nodes: [], link: null }, undefined)).toEqual([])
 })
 
 test('a publication that nobody missed has steps too', () => {
@@ -76,21 +121,19 @@ test('the card points at its subject without covering the route, or finds no roo
   ).toBeUndefined()
 })
 
-test('the card covers no marked node, even if it must lie far away or below the picture', () => {
+test('the card covers no node, even if it must lie far away or below the picture', () => {
   const [card, picture] = [
     { width: 300, height: 200 },
     { width: 1200, height: 220 },
   ]
-  const [subject, subscriber] = [100, 300].map((x) => ({ x, y: 110, r: 20 }))
-  const nodes = [subscriber!, ...[500, 600, 700, 800, 900, 1000, 1100].map((x) => ({ x, y: 110, r: 20 }))]
-  const hides = (marked: typeof nodes): boolean =>
-    overlap(placeCard(card, picture, subject!, [], nodes, marked)!, boxAround(subscriber!, 20))
-  expect([hides([]), hides([subscriber!])]).toEqual([true, false])
-  expect(placeCard(card, picture, subject!, [], nodes, nodes)).toBeUndefined()
+  const nodes = [100, 300, 500, 700, 900, 1100].map((x) => ({ x, y: 110, r: 20 }))
+  expect(placeCard(card, picture, nodes[0]!, [], nodes.slice(0, 4))?.left).toBeGreaterThan(720)
+  expect(placeCard(card, picture, nodes[0]!, [], nodes)).toBeUndefined()
 })
 
 test('a copy that crosses the link is not called unsent, and a loss marks the other lost copies', () => {
   expect(linkLabel('misdirected', 'J')).toBe('not meant for J')
+  expect(linkLabel('misdirected', '11')).toBe('not meant for node 11')
   expect(otherLosses(why, { kind: 'lost', link: ['a', 'c'] } as Step)).toEqual([hops[1]])
   expect(otherLosses(why, { kind: 'lost', link: ['b', 'c'] } as Step)).toEqual([])
   const served = { ...why, hops: [...hops, { ...hops[1]!, outcome: 'delivered' }] }

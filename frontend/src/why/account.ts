@@ -1,7 +1,7 @@
 /** Turns the server's answer about one subscriber into the sentence and the steps that the stage shows. */
 import type { OwnMark } from '../state/openPanels.svelte'
-import { nodeWords, plainText, say, sentence, type Name, type NamedNode, type Words } from '../story/words'
-import { capitalise, plural } from '../util/format'
+import { nodeWords, plainText, say, sentence, type Name, type Words } from '../story/words'
+import { capitalise, plural, secondsText } from '../util/format'
 import type { Why, WhyBelief, WhyEntry, WhyRow, WhyStep } from '../wire/messages.gen'
 import { seconds } from '../story/whyWords'
 
@@ -15,24 +15,49 @@ export interface Account {
   deciding: number
 }
 
+/** A quotation, or a word with the noun before it. Links such as e–c, decimal numbers and units are not words. */
+const TOKENS = /“.*”|\d[\d.]* s\b|(\b[Nn]ode )?([\p{L}\p{N}_]+(?:[–.-][\p{L}\p{N}_]+)*)(?:['’]s\b)?/gsu
+/** These names could be a number or an ordinary word. */
+const AMBIGUOUS = /^(\d+|[aAI]|[A-Za-z][a-z])$/
+/** After the article "a", a sentence cannot go on like this. */
+const AFTER_NAME = /^([,.:'’]|$| (and|did|had|has|heard|is|to|was|sent|missed|failed|believed|subscribed)\b)/
+
 /**
- * Splits a sentence of the server where it names the subscriber and the node that believed something, so that they are
- * drawn as on the map. A name elsewhere stays text, because it could be an article or a position.
+ * Splits a sentence of the server where it names one of these nodes, so that they are drawn as on the map. A name stays
+ * text in a quotation, and where it could be a number or an ordinary word.
  */
-export function withNodes(text: string, subscriber: string, believer: string, name: Name): Words {
-  const node = (id: string): NamedNode => ({ id, name: name(id), noun: '' })
-  const start = [`${name(subscriber)} `, `Node ${name(subscriber)} `].find((one) => text.startsWith(one))
-  const rest = start ? text.slice(start.length - 1) : text
-  const belief = ['', 'node ']
-    .map((noun) => `because ${noun}${name(believer)} believed`)
-    .find((one) => rest.includes(one))
-  const at = belief ? rest.indexOf(belief) : -1
-  return [
-    ...(start ? [{ ...node(subscriber), noun: start.startsWith('Node ') ? 'Node ' : '' }] : []),
-    ...(belief
-      ? [`${rest.slice(0, at)}because `, node(believer), ` believed${rest.slice(at + belief.length)}`]
-      : [rest]),
-  ]
+export function withNodes(text: string, ids: readonly string[], name: Name): Words {
+  const byName = new Map(ids.map((id) => [name(id), id]))
+  const words: Words[number][] = []
+  let done = 0
+  for (const { 1: noun = '', 2: word = '', index } of text.matchAll(TOKENS)) {
+    const [id, end] = [byName.get(word), index + noun.length + word.length]
+    const isClear = noun || !AMBIGUOUS.test(word)
+    const isNode =
+      isClear || (/^a$/i.test(word) ? AFTER_NAME.test(text.slice(end)) : !index && /\D/.test(word))
+    if (id === undefined || !isNode) continue
+    words.push(text.slice(done, index), { id, name: word, noun })
+    done = end
+  }
+  return [...words, text.slice(done)].filter((part) => part !== '')
+}
+
+/** Returns how many decimals tell these times apart: one, or two if the second decimal makes a difference. */
+export function decimalsFor(times: readonly number[]): number {
+  const distinct = (decimals: number): number => new Set(times.map((t) => secondsText(t, decimals))).size
+  return distinct(2) > distinct(1) ? 2 : 1
+}
+
+/** Returns the variable of a belief in words, and its two values without the words that both begin with. */
+export function tilesOf({
+  label,
+  believed,
+  truth,
+}: WhyBelief): [variable: string, believed: string, truth: string] {
+  const end = believed.lastIndexOf(': ')
+  return end > 0 && !believed.includes('{') && truth.startsWith(believed.slice(0, end + 2))
+    ? [believed.slice(0, end), believed.slice(end + 2), truth.slice(end + 2)]
+    : [label, believed, truth]
 }
 
 /** Returns the account for a subscriber's row. `own` has the viewer's commands, which are then called "You cut e–c". */
@@ -43,8 +68,14 @@ export function accountOf(why: Why, row: WhyRow | undefined, name: Name, own: re
       const [deed, other] = own.filter((mark) => kind === 'fault' && Math.abs(mark.t - t) < 1e-6)
       return deed && !other ? deed.label : title
     }
+    const named = [
+      cause.subscriber,
+      cause.node,
+      ...(cause.also ?? []),
+      ...cause.steps.flatMap(({ nodes }) => nodes),
+    ]
     return {
-      words: withNodes(cause.sentence, cause.subscriber, cause.node, name),
+      words: withNodes(cause.sentence, named, name),
       steps: cause.steps.map((step) => Object.assign({}, step, { title: titleOf(step) })),
       deciding: cause.deciding_step,
     }

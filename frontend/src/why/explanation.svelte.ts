@@ -7,9 +7,11 @@ import { comparison } from '../state/comparison.svelte'
 import { notices } from '../state/notices.svelte'
 import { ui } from '../state/openPanels.svelte'
 import { deedsOf, ownMarks } from '../story/deeds'
+import { inSentence } from '../story/whyWords'
+import { secondsText } from '../util/format'
 import { ApiError, api, asProblem, patiently } from '../wire/api'
 import type { Why } from '../wire/messages.gen'
-import { accountOf } from './account'
+import { accountOf, decimalsFor } from './account'
 import { interrupt } from './rewinding'
 
 /** The server's words for a number that the run has not reached. */
@@ -18,6 +20,8 @@ const NO_SUCH_PUBLICATION = 'there is no such publication'
 const JUST_AFTER_S = 1e-6
 
 export const nameOf = (id: string): string => comparison.inspected.name(id)
+/** Returns a node's name for a sentence, such as "d" or "node 4". */
+export const wordsFor = (id: string): string => inSentence(nameOf(id))
 
 function leaveBecauseGone(): void {
   notices.show('That publication is not part of this run', 'It was undone, or it belongs to another branch.')
@@ -46,6 +50,12 @@ class Explanation {
   readonly steps = $derived(this.account?.steps ?? [])
   readonly step = $derived(this.steps[this.index])
   readonly lit = $derived(this.hop === null ? undefined : this.why?.hops[this.hop])
+  private readonly decimals = $derived(decimalsFor([this.why?.t ?? 0, ...this.steps.map(({ t }) => t)]))
+
+  /** Formats a time so that the steps can be told apart. */
+  timeText(t: number): string {
+    return secondsText(t, this.decimals)
+  }
 
   /** Shows a step, and its moment if this viewer controls the clock. */
   go(index: number): void {
@@ -68,8 +78,8 @@ class Explanation {
     this.askServer()
     this.pointAtCode()
     $effect(() => {
-      const { steps, index } = this
-      ui.whySteps = steps.length ? { steps, current: index, choose: (k) => this.go(k) } : null
+      const { steps, index, decimals } = this
+      ui.whySteps = steps.length ? { steps, current: index, decimals, choose: (k) => this.go(k) } : null
     })
     const drawer = ui.drawer === 'why' ? null : ui.drawer
     $effect(() => () => {
@@ -155,7 +165,7 @@ class Explanation {
       const rule = lit?.rule
       const caption =
         lit && rule
-          ? `Line ${rule.line} sent ${lit.message} from ${nameOf(lit.sender)} to ${lit.receiver === null ? 'all neighbours' : nameOf(lit.receiver)}.`
+          ? `Line ${rule.line} sent ${lit.message} from ${wordsFor(lit.sender)} to ${lit.receiver === null ? 'all neighbours' : wordsFor(lit.receiver)}.`
           : lit
             ? 'The rule that sent this hop cannot be shown.'
             : 'Choose a hop to see the rule that sent it.'

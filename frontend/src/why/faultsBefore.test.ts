@@ -12,11 +12,11 @@ const EVENTS: ScenarioEvent[] = [
 
 it.each([
   [3, ''],
-  [4, 'just after G failed'],
-  [5, '1.0 s after G failed'],
+  [4, 'just after node G failed'],
+  [5, '1.0 s after node G failed'],
   [8, '2.0 s after the last of 2 faults'],
-  [65, '59 s after Q failed'],
+  [65, '59 s after node Q failed'],
   [80, ''],
 ])('names a fault of the minute before %d s only if it is the only one', (t, text) =>
-  expect(faultsBefore(EVENTS, t, { name: String, indexOf: () => 0 })).toBe(text),
+  expect(faultsBefore(EVENTS, t, String)).toBe(text),
 )

@@ -10,6 +10,7 @@ import { sketchOf, type NodeMark } from '../canvas/sketch/sketch'
 import type { RingPosition, Sheet, Sketch, SketchHop } from '../canvas/sketch/types'
 import type { Anchor, Point } from '../canvas/types'
 import type { Run } from '../run/run.svelte'
+import { inSentence } from '../story/whyWords'
 import type { Box } from '../util/box'
 import { minBy } from '../util/lists'
 import type { Why, WhyBelief, WhyHop, WhyRow } from '../wire/messages.gen'
@@ -34,15 +35,13 @@ export interface Scene {
 export interface Drawn {
   subject: Anchor | undefined
   boxes: Box[]
-  /** The subscribers, the failures and the lost copies, which the card avoids. */
-  marked: Anchor[]
 }
 
 const ON_CURVE = Array.from({ length: 21 }, (_, k) => k / 20)
 
 /** Returns the label of a step's link, if a copy is missing there. */
 export function linkLabel(kind: Step['kind'], subscriber: string): string | undefined {
-  if (kind === 'misdirected') return `not meant for ${subscriber}`
+  if (kind === 'misdirected') return `not meant for ${inSentence(subscriber)}`
   return kind === 'omitted' ? 'no copy sent' : kind === 'lost' ? 'lost here' : undefined
 }
 
@@ -52,6 +51,27 @@ export function otherLosses({ node, hops }: Why, { kind, link }: Step): WhyHop[]
   const reached = new Set([node, ...hops.filter((hop) => !isLost(hop)).map(({ receiver }) => receiver)])
   const isOwn = ({ sender, receiver }: WhyHop): boolean => sender === link?.[0] && receiver === link[1]
   return hops.filter((hop) => !reached.has(hop.receiver) && !isOwn(hop))
+}
+
+/** Returns the hops to draw for a subscriber: its route, and the copies that the steps report beside that route. */
+export function hopsShown(why: Why, row: WhyRow | undefined): WhyHop[] {
+  const links =
+    why.cause?.steps.flatMap(({ kind, link }) => (kind === 'observed' && link ? [link] : [])) ?? []
+  const reported = links.map(([from, to]) =>
+    why.hops.findIndex((hop) => hop.sender === from && hop.receiver === to && !isLost(hop)),
+  )
+  const hops = [...reported.flatMap((k) => (k < 0 ? [] : causes(why.hops, k))), ...(row?.way ?? [])]
+  return [...new Set(hops)].map((k) => why.hops[k]!)
+}
+
+/** Returns the words beside the nodes of a step, by id. */
+export function nodeLabels({ kind, title, nodes, link }: Step, row: WhyRow | undefined): [string, string][] {
+  const [actor] = nodes
+  if (actor === undefined) return []
+  if (kind === 'fault' && !link) return nodes.length === 1 ? [[actor, title]] : []
+  if (kind === 'omitted' && row?.kind === 'withheld') return [[actor, 'does not pass it on']]
+  const senders = kind === 'lost' && link ? nodes.filter((id) => !link.includes(id)) : []
+  return senders.map((id) => [id, 'sends at the same time'])
 }
 
 /** Returns how far a lost copy is drawn. A structure moves a failed node far away, so the middle may lie at another node. */
@@ -177,7 +197,13 @@ function paintBelief(
     stroke(ctx, color['wrong-ink'], 1.1)
   }
   return [
-    [from, { text: `${shown.world.names[holder]} believed: ${belief.believed}`, ink: 'wrong-ink' }],
+    [
+      from,
+      {
+        text: `${inSentence(shown.world.names[holder] ?? '')} believed: ${belief.believed}`,
+        ink: 'wrong-ink',
+      },
+    ],
     [to, { text: `In truth, ${belief.truth}`, ink: 'legit' }],
   ]
 }
@@ -195,13 +221,14 @@ function paintVeil(ctx: CanvasRenderingContext2D, sheet: Sheet, node: number): v
   ctx.globalAlpha = 1
 }
 
-/** Returns the mark of the subscriber that the explanation is about. */
-function subscriberMark({ shown, why, row, t }: Scene): NodeMark[] {
+/** Returns the marks of the subscribers that the explanation is about. */
+function subscriberMarks({ shown, why, row, t }: Scene): NodeMark[] {
   const node = row ? shown.indexOf(row.node) : -1
   if (!row || node < 0) return []
   if (row.state === 'missed') {
     const text = t > (why.cause?.t ?? why.t) + 1e-3 ? 'missed it' : 'will miss it'
-    return [{ node, look: 'misses', label: { text, ink: 'wrong-ink' } }]
+    const all = [node, ...(why.cause?.also ?? []).map((id) => shown.indexOf(id))].filter((v) => v >= 0)
+    return all.map((v) => ({ node: v, look: 'misses', label: { text, ink: 'wrong-ink' } }))
   }
   const text = row.t === null ? 'waits for it' : t < why.t + row.t - 1e-5 ? 'will get it' : 'gets it'
   return [{ node, look: 'gets', label: { text, ink: 'pub' } }]
@@ -221,9 +248,9 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
   const { shown, why, row, step, t, isThen, lit } = scene
   const until = (hops: readonly WhyHop[], time = t): SketchHop[] =>
     hopsUntil(why, hops, time, (id) => shown.indexOf(id))
-  const way = hopsTo(why, row ? [row] : [])
+  const way = hopsShown(why, row)
   const [actor, ...others] = step.nodes.map((id) => shown.indexOf(id)).filter((v) => v >= 0)
-  const nodes = subscriberMark(scene)
+  const nodes = subscriberMarks(scene)
   const publisher = t >= why.t ? shown.indexOf(why.node) : -1
   const base = sketchOf({ publisher, isHypothetical: false, hops: until(way), nodes })
   const gapLabel = linkLabel(step.kind, shown.name(row?.node ?? ''))
@@ -233,6 +260,11 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
   const lost = until(losses, Infinity)
   const toLosses = losses.flatMap(({ parent }) => causes(why.hops, parent).map((k) => why.hops[k]!))
   const gapAt = step.kind === 'lost' ? shareTo(why, step.link?.[1]) : 0.5
+  /** A node that withholds a publication sends no copy to its other neighbours either. */
+  const furtherGaps = (sheet: Sheet): Curve[] =>
+    (step.kind === 'omitted' && row?.kind === 'withheld' ? [row.node, ...(why.cause?.also ?? [])] : [])
+      .filter((id) => id !== step.link?.[1])
+      .flatMap((id) => lineOf(sheet, { ...scene, step: { ...step, link: [step.nodes[0] ?? '', id] } }) ?? [])
   /** Of the actor's positions on a ring, only the position that the step's link leaves from is marked. */
   function actorsIn(sheet: Sheet, gap: Curve | undefined): Anchor[] {
     const all = actor === undefined ? [] : sheet.anchorsOf(actor)
@@ -267,10 +299,13 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
       if (marksActor(step)) for (const at of actorsIn(sheet, gap)) paintDecider(ctx, sheet, at)
       base.below(ctx, sheet)
       if (gap && gapLabel) paintGap(ctx, sheet, gap, step.kind, gapAt)
+      for (const curve of furtherGaps(sheet)) paintGap(ctx, sheet, curve, step.kind, gapAt)
     },
     above(ctx, sheet, taken) {
       if (!sheet.isMap && !isThen) return []
       const gap = lineOf(sheet, scene)
+      const anchorsOf = (ids: string[]): Anchor[] =>
+        ids.flatMap((id) => (shown.indexOf(id) < 0 ? [] : sheet.anchorsOf(shown.indexOf(id))))
       const middle = gap && { ...along(gap, gapAt), r: 14 }
       const actors = actorsIn(sheet, gap)
       const belief = beliefAt(why, step)
@@ -278,15 +313,23 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
       if (middle && gapLabel) labels.unshift([middle, { text: gapLabel, ink: 'wrong-ink' }])
       if (middle && step.kind === 'fault')
         labels.push([middle, { text: step.title, ink: 'wrong-ink', framed: true }])
+      for (const [id, text] of sheet.isMap ? nodeLabels(step, row) : [])
+        for (const at of anchorsOf([id]))
+          labels.push([
+            { ...at, r: Math.max(1.3 * at.r, 13) },
+            { text, ink: 'wrong-ink' },
+          ])
       // The map itself names the publisher and the failed nodes.
       const named = new Set([publisher, ...why.failed_nodes.map((id) => shown.indexOf(id))])
-      for (const v of needsNames(sheet, shown.world.n) ? new Set([actor, ...others, nodes[0]?.node]) : [])
+      for (const v of needsNames(sheet, shown.world.n)
+        ? new Set([actor, ...others, ...nodes.map(({ node }) => node)])
+        : [])
         for (const at of v === undefined || named.has(v) ? [] : sheet.anchorsOf(v))
           labels.push([
             { ...at, r: Math.max(at.r, 13) },
             { text: shown.world.names[v!] ?? '', ink: 'ink' },
           ])
-      const lines = [...curvesOf(sheet, until(way, Infinity)), ...(gap ? [gap] : [])]
+      const lines = [...curvesOf(sheet, until(way, Infinity)), ...(gap ? [gap] : []), ...furtherGaps(sheet)]
       const boxes = labels.map(([at]) => boxAround(at, 0.8 * at.r))
       boxes.push(...base.above(ctx, sheet, [...taken, ...boxes]))
       for (const [at, label] of labels) {
@@ -294,15 +337,12 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
         if (box) boxes.push(box)
       }
       const ends = [why.node, row?.node ?? '', ...step.nodes, ...way.map(({ sender }) => sender)]
-      const anchorsOf = (ids: string[]): Anchor[] =>
-        ids.flatMap((id) => (shown.indexOf(id) < 0 ? [] : sheet.anchorsOf(shown.indexOf(id))))
       const anchors = anchorsOf(ends)
-      const crosses = curvesOf(sheet, lost).map((curve) => Object.assign(along(curve, 0.5), { r: 6 }))
+      const crosses = curvesOf(sheet, lost).map((curve) => boxAround(along(curve, 0.5), 6))
       const points = lines.flatMap((curve) => ON_CURVE.map((u) => boxAround(along(curve, u), 8)))
       report(sheet.isMap, {
         subject: (marksActor(step) ? undefined : middle) ?? actors[0] ?? anchors[0],
-        boxes: [...boxes, ...points, ...anchors.map((at) => boxAround(at, at.r + 6))],
-        marked: [...anchorsOf([...why.rows.map(({ node }) => node), ...why.failed_nodes]), ...crosses],
+        boxes: [...boxes, ...points, ...crosses, ...anchors.map((at) => boxAround(at, at.r + 6))],
       })
       return boxes
     },
@@ -310,5 +350,7 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
 }
 
 /** Whether the step is about what its first node does, and not about a link or a delivery that succeeded. */
-export const marksActor = ({ kind, link }: Step): boolean =>
-  !['published', 'arrived'].includes(kind) && !(link && (kind === 'fault' || kind === 'lost'))
+export const marksActor = ({ kind, link, nodes }: Step): boolean =>
+  nodes.length > 0 &&
+  !['published', 'arrived'].includes(kind) &&
+  !(link && (kind === 'fault' || kind === 'lost'))

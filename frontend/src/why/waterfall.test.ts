@@ -77,15 +77,16 @@ test('short times are given in milliseconds', () => {
 })
 
 test('the heading says how many subscribers missed the publication', () => {
-  expect(question(why)).toBe('Why did 1 of 2 miss it?')
-  expect(question({ ...why, rows: [row('c', 0.2, [0, 1])], expected: 1 })).toBe('How it reached 1 node')
+  expect(question(why)).toBe('Why did 1 of 2 subscribers miss it?')
+  expect(question({ ...why, rows: [row('c', 0.2, [0, 1])], expected: 1 })).toBe('How it reached 1 subscriber')
 })
 
 test('the heading does not count pending deliveries as missed', () => {
   const asked = (...states: WhyRow['state'][]): string =>
     question({ ...why, rows: states.map((state) => ({ ...row('d', null, []), state })) })
-  expect(asked('on-its-way', 'kept')).toBe('It is still on its way to 1 of 2')
-  expect(asked('kept', 'kept')).toBe('It is kept for 2 of 2')
-  expect(asked('missed', 'kept')).toBe('Why has 1 of 2 missed it so far?')
+  expect(asked('on-its-way', 'kept')).toBe('It is still on its way to 1 of 2 subscribers')
+  expect(asked('missed', 'missed')).toBe('Why did both subscribers miss it?')
+  expect(asked('kept', 'kept')).toBe('It is kept for both subscribers')
+  expect(asked('missed', 'kept')).toBe('Why has 1 of 2 subscribers missed it so far?')
   expect(question({ ...why, rows: [], expected: 0, out_of_reach: 1 })).toBe('No subscriber was in reach')
 })
