@@ -104,11 +104,11 @@ test('each compared run explains its publications and shows the state of its nod
   await speed(page, 1)
   await compareWith(page, 'Flooding')
   for (const [title, hop] of [
-    ['Flooding', /→ [A-Q]\s*Sent by the rule on_pub(lish)?\s*$/],
+    ['Flooding', /→ (node )?[A-Q]\s*Sent by the rule on_pub(lish)?\s*$/],
     ['PSVR', /In the table of/],
   ] as const) {
     await page.getByRole('region', { name: title, exact: true }).getByRole('button', { name: 'Why?' }).click()
-    await expect(await whyDetails(page)).toContainText(`${title}: p1`)
+    await expect(await whyDetails(page)).toContainText(new RegExp(`${title}: (node )?\\w+ published at`))
     await expect(page.getByTestId('why-hop')).toContainText(hop)
     await page.getByRole('button', { name: 'Back to now' }).click()
   }
@@ -231,7 +231,7 @@ test('the second run has its own ring, events, messages and inspector @slow', as
   await expect(page.getByTestId('log')).toContainText('Ring')
   await page.getByTestId('log').getByRole('button', { name: /p1/ }).click()
   await page.getByRole('button', { name: 'Explain its route' }).click()
-  await expect(await whyDetails(page)).toContainText('PSVR: p1')
+  await expect(await whyDetails(page)).toContainText(/PSVR: (node )?\w+ published at/)
   await page.getByRole('button', { name: 'Back to now' }).click()
   await expect(inspector.getByRole('button', { name: 'PSVR', pressed: true })).toBeVisible()
 

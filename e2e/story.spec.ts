@@ -47,7 +47,9 @@ test('the story line reports a cut link, the missed publication and the healing 
 
   await test.step('the mark opens the explanation', async () => {
     await missedMarks(page).click()
-    await expect(page.getByTestId('why')).toContainText(/a missed the publication because.*You cut e–c/)
+    await expect(page.getByTestId('why')).toContainText(
+      /a missed the publication .*the link e–c failed.*You cut e–c/,
+    )
     await page.keyboard.press('Escape')
     await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
   })

@@ -65,21 +65,23 @@ test('Why? explains a missed delivery, and shows the route to another subscriber
   })
 
   await test.step('the drawer has the routes and the messages', async () => {
-    await whyDetails(page)
+    await expect(await whyDetails(page)).toContainText(
+      /Why did 1 of 2 subscribers miss it\?\s*PSVR: node 0 published at\s+22\.00 s\./,
+    )
     const rows = page.getByTestId('waterfall').getByRole('listitem')
     await expect(rows).toHaveCount(2)
-    await rows.nth(1).getByRole('button', { name: '0 to 1' }).click()
+    await rows.nth(1).getByRole('button', { name: 'node 0 to node 1' }).click()
     await expect(explanation(page)).toContainText(/reached node\s*1 after 0.050 s and 1 hop\./)
-    await expect(page.getByTestId('why-hop')).toContainText('0 → 1')
+    await expect(page.getByTestId('why-hop')).toContainText('node 0 → node 1')
     await expect(page.getByTestId('why-hop')).toContainText('this was set by SUB from node 1')
 
     await page.getByRole('button', { name: 'Messages', exact: true }).click()
     const diagram = page.getByTestId('diagram')
-    await expect(diagram.getByRole('listitem')).toHaveText(['0', '1', '2', '3'])
+    await expect(diagram.getByRole('listitem')).toHaveText(['node 0', 'node 1', 'node 2', 'node 3'])
     await diagram.focus()
     for (const key of ['ArrowRight', 'ArrowRight']) await page.keyboard.press(key)
     await expect(page.getByTestId('message')).toContainText(
-      'PUB 2 → 3, after 0.10 s, lost. 2 messages led to it.',
+      'PUB node 2 → node 3, after 0.10 s, lost. 2 messages led to it.',
     )
     await page.getByLabel('Messages of').selectOption({ label: 'Neighbourhood, in the second after it' })
     await expect(diagram.getByRole('listitem')).toHaveCount(5)
@@ -121,13 +123,13 @@ test('Why? rewinds the stage to a wrong belief, and leaves the run as it was @sl
     .click()
   const commands = await page.evaluate(() => window.ringcast.commands)
 
-  await test.step('the card shows the belief beside the truth, and covers no node of the route', async () => {
+  await test.step('the card shows the belief beside the truth, and covers no node', async () => {
     await expect(explanation(page).getByRole('heading')).toHaveText(
-      /b missed the publication because\s*d believed/,
+      /^b missed the publication .*the link e–c failed/,
     )
     await expect(clock(page)).toHaveText('32.8 s')
     await expect(page.getByTestId('belief')).toHaveText(/d believed\s*b is at 1.*In truth\s*b belongs at 7/)
-    await expect.poll(async () => (await coveredNodes(page)).filter((id) => 'redb'.includes(id))).toEqual([])
+    await expect.poll(() => coveredNodes(page)).toEqual([])
     await checkInBothThemes(page, 'Why?')
   })
 
@@ -180,12 +182,12 @@ test('the drawer tells which message set a variable and a routing entry of a nod
   const origin = page.getByTestId('origin')
   await page.getByRole('button', { name: '1, distance 2: who set this?' }).click()
   await expect(origin).toHaveText(
-    /^At 00:0\d\.\d node 2 set this itself, because of BEACON from node 1, sent on a timer/,
+    /^At \d\.\d s node 2 set this itself, because of BEACON from node 1, sent on a timer/,
   )
   await page.getByRole('button', { name: '1, distance 2: who set this?' }).click()
   await page.getByRole('row').getByRole('button', { name: '4' }).first().click()
   await expect(origin).toHaveText(
-    /^At 00:\d\d\.\d this was set by SUB from node 3\. Node 4 had begun it, on a timer/,
+    /^At \d\d?\.\d s this was set by SUB from node 3\. Node 4 had begun it, on a timer/,
   )
 })
 
@@ -218,7 +220,7 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: 'Messages', exact: true }).tap()
     const diagram = page.getByTestId('diagram')
     await diagram.getByRole('img').tap({ position: { x: 14, y: 20 } })
-    await expect(page.getByTestId('message')).toContainText('PUB 0 → 1')
+    await expect(page.getByTestId('message')).toContainText('PUB node 0 → node 1')
     const wide = await page.evaluate(() => document.documentElement.scrollWidth)
     expect(wide).toBeLessThanOrEqual(390)
   })

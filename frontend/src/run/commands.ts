@@ -44,6 +44,7 @@ function roleInWords({ role, count }: NodesByRole): string {
 
 function nodesInWords(nodes: NodeChoice | NodesByRole, name: Name): string {
   if (Array.isArray(nodes)) return nameList(nodes.map(name))
+  if (nodes === '*') return 'every node'
   if (typeof nodes === 'string') return `the group ${nodes}`
   if (typeof nodes === 'object' && 'role' in nodes) return roleInWords(nodes)
   return `a group of ${typeof nodes === 'number' ? nodes : percent(nodes.share)}`

@@ -128,6 +128,9 @@
     align-content: start;
     gap: 5px;
   }
+  .head span {
+    white-space: nowrap;
+  }
   strong {
     font-weight: 650;
   }
@@ -205,6 +208,18 @@
   }
   .next > :global(.ic) {
     rotate: -90deg;
+  }
+  /* A narrow card may scroll, so the two values come before the text. */
+  @container step (max-width: 599.9px) {
+    .told {
+      display: contents;
+    }
+    .told > :not(.head) {
+      order: 1;
+    }
+    .words {
+      gap: 5px;
+    }
   }
   /* Below wide pictures, the parts stand side by side. */
   @container step (min-width: 600px) {

@@ -15,13 +15,15 @@
   let { why, nameOf, row, hop, onpick }: Props = $props()
 
   const end = $derived(duration(why))
+  /** The bars are too narrow for more than three labels. */
+  const scale = $derived(ticks(end).filter((_, k, all) => all.length <= 3 || k % 2 === 0))
   const bars = $derived(barsOf(why))
   const left = (t: number): string => `${(100 * t) / end}%`
 </script>
 
 <div class="waterfall scroll" data-testid="waterfall">
   <div class="scale" aria-hidden="true">
-    {#each ticks(end) as { t, label } (t)}<span style:left={left(t)}>{label}</span>{/each}
+    {#each scale as { t, label } (t)}<span style:left={left(t)}>{label}</span>{/each}
   </div>
   <ol>
     {#each why.rows as subscriber, k (subscriber.node)}

@@ -136,7 +136,7 @@
   }
   /* The fixed height keeps the pictures in place from step to step. */
   .docked {
-    height: min(10.4em, 36dvh);
+    height: min(11em, 36dvh);
     margin: 0 var(--inset) 6px;
     padding-block: 8px;
     box-shadow: none;

@@ -114,7 +114,9 @@
     color: var(--ink);
   }
   ul {
-    list-style: disc inside;
+    margin: 4px 0 8px;
+    padding-left: 1.2em;
+    list-style: disc;
   }
   .hop {
     display: grid;

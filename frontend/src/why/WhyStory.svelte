@@ -9,6 +9,7 @@
   import Notices from '../story/Notices.svelte'
   import Reconnecting from '../story/Reconnecting.svelte'
   import Sentence from '../story/Sentence.svelte'
+  import { withNouns } from './account'
   import { explanation, wordsFor } from './explanation.svelte'
 
   /** Page Up and Page Down are the keys of a presenter's clicker. */
@@ -66,7 +67,7 @@
 >
   <div class="lines">
     <h2 aria-live="polite" {@attach fitSentence}>
-      {#if account}<Sentence words={account.words} />
+      {#if account}<Sentence words={withNouns(account.words)} />
       {:else if problem}There is no answer: {problem}.
       {:else}<span class="mute">
           Replaying the publication{row?.t === null ? ` to find out why ${wordsFor(row.node)} lacks it` : ''} …

@@ -11,6 +11,13 @@ const EVENTS: ScenarioEvent[] = [
 ]
 
 it.each([
+  [{ do: 'fail-node', node: '3' }, 'node 3 failed'],
+  [{ do: 'corrupt', nodes: '*', layer: '*' }, 'a fault corrupted every node'],
+] as const)('words %j without a bare id', (event, text) =>
+  expect(faultsBefore([{ ...event, t: 1 }], 3, String)).toBe(`2.0 s after ${text}`),
+)
+
+it.each([
   [3, ''],
   [4, 'just after node G failed'],
   [5, '1.0 s after node G failed'],

@@ -316,7 +316,7 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
       for (const [id, text] of sheet.isMap ? nodeLabels(step, row) : [])
         for (const at of anchorsOf([id]))
           labels.push([
-            { ...at, r: Math.max(1.3 * at.r, 13) },
+            { ...at, r: Math.max(at.r + 4, 13) },
             { text, ink: 'wrong-ink' },
           ])
       // The map itself names the publisher and the failed nodes.
