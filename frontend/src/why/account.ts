@@ -74,12 +74,7 @@ export function accountOf(why: Why, row: WhyRow | undefined, name: Name, own: re
       const [deed, other] = own.filter((mark) => kind === 'fault' && Math.abs(mark.t - t) < 1e-6)
       return deed && !other ? deed.label : title
     }
-    const named = [
-      cause.subscriber,
-      cause.node,
-      ...(cause.also ?? []),
-      ...cause.steps.flatMap(({ nodes }) => nodes),
-    ]
+    const named = [cause.subscriber, cause.node, ...cause.also, ...cause.steps.flatMap(({ nodes }) => nodes)]
     return {
       words: withNodes(cause.sentence, named, name),
       steps: cause.steps.map((step) => Object.assign({}, step, { title: titleOf(step) })),
