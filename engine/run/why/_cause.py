@@ -227,13 +227,11 @@ class _Teller:
     def _others(self, first: Told, told: list[Told]) -> str:
         """Return the sentences of the deciding step about other lost copies, and about other nodes with wrong values."""
         text = self._other_losses(first.correction) if isinstance(first.correction, Saved) else ""
-        stale = [
-            self.names[x.correction.node]
-            for x in told
-            if x is not first and isinstance(x.correction, Restored)
-        ]
+        stale = sorted(
+            x.correction.node for x in told if x is not first and isinstance(x.correction, Restored)
+        )
         if stale:
-            text += capitalised(f". {listed(stale)} had wrong values too.")[1:]
+            text += f" On the same route, {listed([self.names[w] for w in stale])} had wrong values too."
         return text
 
     def _add_ending(self, told: list[Told], steps: list[WhyStep]) -> str:

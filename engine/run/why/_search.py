@@ -234,7 +234,15 @@ class Search:
 
         variables = [list(group) for _, group in groupby(whole.places, key=lambda place: place[:2])]
         variables = needed(variables, lambda chosen: works([place for group in chosen for place in group]))
-        places = needed([place for group in variables for place in group], works)
+        # Of several rows of a table that would each do, the row about the subscriber explains most.
+        rows = {
+            p.path
+            for p in whole.places
+            if p.field and p.field.kind.name == "node" and whole.source.value(whole.node, p) == self.v
+        }
+        places = needed(
+            sorted((p for group in variables for p in group), key=lambda p: p.path not in rows), works
+        )
         if not works(places):
             return
         self.narrowed.add(whole.node)

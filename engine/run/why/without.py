@@ -69,9 +69,8 @@ class Silence:
         # Discard the output, so that replaying a rule does not affect the simulation.
         pass
 
-    broadcast = unicast = after = deliver = count_routed = forward = repeat = add_to_counter = note_hops = (
-        send
-    )
+    broadcast = unicast = after = deliver = count_routed = forward = repeat = add_to_counter = send
+    note_hops = note_withheld = send
 
 
 class Memories:

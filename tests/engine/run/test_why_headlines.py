@@ -115,6 +115,19 @@ def test_the_age_of_a_movement_counts_from_its_end():
 
 
 @pytest.mark.slow
+def test_of_several_erased_records_the_card_shows_the_record_of_the_subscriber():
+    events = [
+        subscribe("11"),
+        subscribe("3"),
+        {"t": 60, "do": "corrupt", "nodes": "*", "layer": "*"},
+        publish("8", 60.2),
+    ]
+    cause = headline("brokers", {"kind": "grid", "rows": 3, "cols": 4}, events, "3", until=72, seed=1)
+    assert "because the memory of every node was corrupted 0.2 s earlier" in cause["sentence"]
+    assert cause["belief"]["truth"] == "subscriber: node 3"
+
+
+@pytest.mark.slow
 def test_movement_is_named_with_after():
     mobility = {"kind": "waypoint", "speed_m_per_s": [8, 15], "width_m": 400, "height_m": 400}
     events = [*map(subscribe, "123"), publish("0", 50)]
