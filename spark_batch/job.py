@@ -32,6 +32,7 @@ from spark_batch.session import WAITING, Session
 from spark_batch.summary import Summaries
 from spark_batch.waves import Waves
 from spark_batch.worker_check import check_workers
+from spark_batch.worker_state import load_code
 
 SHORT_S = 1.0
 """A sweep with less time left than this gets no early partial summary."""
@@ -122,6 +123,12 @@ class Job:
         run_s = inf
         if plan is None:
             sweep_to_time = _last_repetition(sweep) if earlier_rows else sweep
+            if (
+                earlier_rows
+            ):  # the whole sweep decides whether compiling pays, and not only the runs that are timed
+                self._in_thread(
+                    lambda: load_code(sweep, lambda title: self._report_step(f"compiling {title}"))
+                )
             run_s = self._in_thread(
                 lambda: calibrate(sweep_to_time, self._report_step, self._cancelled.is_set).mean
             )

@@ -10,9 +10,11 @@ from engine.run.batch import play_one
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep
+from engine.sweeps._engine_choice import code_name
 from engine.sweeps.metrics import need_judges
 from engine.sweeps.rows import Rows
 from engine.sweeps.static_runs import play_routes
+from spark_batch.worker_state import _load
 
 Row = dict[str, Any]
 NO_RESULT: Row = {"digest": None, "events": None, "end_s": None}
@@ -28,6 +30,7 @@ class Player:
     def __init__(self, sweep: Sweep, clock: Callable[[], float] = time.monotonic) -> None:
         self.sweep, self._clock = sweep, clock
         self._rows = Rows(sweep)
+        self._interpreted: set[str] = set()  # the names of the code that `auto` does without
 
     def row(self, run: int) -> Row:
         """Simulate the run with this number, and return its row."""
@@ -47,8 +50,8 @@ class Player:
             return NO_RESULT | {"error": f"{type(error).__name__}: {error}"}
 
     def _play_on_engine(self, run: int) -> Row:
-        """Simulate a run within the sweep's timeout. The method "auto" interprets a protocol that cannot be compiled."""
-        fields = self.sweep.run(run)
+        """Simulate a run within the sweep's timeout."""
+        fields, engine = self.sweep.run(run), self._engine(run)
         deadline = self._clock() + self.sweep.timeout_s
 
         def check_time(_: Run) -> None:
@@ -59,12 +62,19 @@ class Player:
         play = partial(
             play_one, self.sweep.base, fields, judged=need_judges(metrics), pause=check_time, metrics=metrics
         )
-        if self.sweep.method == "interpreted":
-            return play("interpreted")
         try:
-            # Not "auto": that weighs the time to load compiled code, which thousands of runs share here.
-            return play("compiled")
+            return play(engine)
         except OutsideSubset:
             if self.sweep.method == "compiled":
                 raise
             return play("interpreted")
+
+    def _engine(self, run: int) -> str:
+        """Return the engine for a run, and load its compiled code if the method `auto` chooses it."""
+        if self.sweep.method != "auto":
+            return self.sweep.method
+        name = code_name(self.sweep, run)
+        if name not in self._interpreted and _load(self.sweep, name, run):
+            return "compiled"
+        self._interpreted.add(name)
+        return "auto"  # this interprets, unless the run alone is too long or too large for that

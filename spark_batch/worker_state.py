@@ -2,13 +2,13 @@
 
 import gc
 from collections.abc import Callable
-from contextlib import suppress
 from functools import lru_cache
 
 from engine.core.errors import OutsideSubset, ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep, load_sweep
+from engine.sweeps._engine_choice import code_name, compiling_pays, uses_compiled_code
 from engine.sweeps.static_runs import play_routes
 
 KERNELS = "static kernels"
@@ -23,7 +23,7 @@ def parse_sweep(document: str) -> Sweep:
 
 
 def needed_code(sweep: Sweep) -> dict[str, int]:
-    """Return the variants of compiled code (protocol and radio) that the sweep needs, each with an example run's number."""
+    """Return the variants of compiled code (protocol and radio) that the sweep may need, each with an example run."""
     if sweep.method == "interpreted":
         return {}
     if sweep.method == "routes":
@@ -39,37 +39,45 @@ def needed_code(sweep: Sweep) -> dict[str, int]:
         # that cannot change the code or has more than 100 values.
         for value_index in range(axis.size if changes_code and axis.size <= 100 else 1):
             run = value_index * strides[k + 1] * sweep.repetitions
-            example_runs.setdefault(_code_name(sweep, run), run)
+            example_runs.setdefault(code_name(sweep, run), run)
     if not sweep.axes:
-        example_runs[_code_name(sweep, 0)] = 0
+        example_runs[code_name(sweep, 0)] = 0
     return example_runs
 
 
-def _code_name(sweep: Sweep, run: int) -> str:
-    """Return a name for the compiled code that a run needs, made of its protocol and its radio."""
-    document = sweep.document(run)
-    radio = document.get("radio") or {}
-    name = document.get("protocol", {}).get("name")
-    return (
-        f"{name}{sweep.plugins.get(name, '')} {radio.get('kind', 'ideal')} {radio.get('order', '')}".strip()
-    )
-
-
 def load_code(sweep: Sweep, on_compile: Callable[[str], None] = lambda title: None) -> Sweep:
-    """Load the compiled code that the sweep needs, and return the sweep.
+    """Load the compiled code that the sweep uses, and return the sweep.
 
     If the code must be compiled first, one process compiles and the others wait. `on_compile` gets the protocol's title.
     """
     for name, run in needed_code(sweep).items():
-        if name in _loaded:
-            continue
-        with suppress(ScenarioError, OutsideSubset):  # the run's row will have the error
-            scenario = load_scenario(sweep.document(run))
-            if name == KERNELS:
-                play_routes(scenario)
-            else:
-                Run(scenario, trace="none", engine="compiled", compiling=on_compile, drawn=False)
-        _loaded.add(name)
-        gc.collect()
-        gc.freeze()  # the code stays, and Spark collects garbage after every task
+        if name not in _loaded and _load(sweep, name, run, on_compile):
+            gc.collect()
+            gc.freeze()  # the code stays, and Spark collects garbage after every task
     return sweep
+
+
+def _load(sweep: Sweep, name: str, run: int, on_compile: Callable[[str], None] = lambda title: None) -> bool:
+    """Load the code `name` by setting up this run, unless the method `auto` interprets it. Return whether it is loaded."""
+    if name in _loaded:
+        return True
+    is_auto = sweep.method == "auto"
+    if is_auto and not uses_compiled_code(sweep, run):
+        return False
+
+    def before_compiling(title: str) -> None:
+        # The cache may have had only an outdated version of the code.
+        if is_auto and not compiling_pays(sweep, run):
+            raise OutsideSubset(title, ["compiling would take longer than the runs"])
+        on_compile(title)
+
+    try:
+        scenario = load_scenario(sweep.document(run))
+        if name == KERNELS:
+            play_routes(scenario)
+        else:
+            Run(scenario, trace="none", engine="compiled", compiling=before_compiling, drawn=False)
+    except (ScenarioError, OutsideSubset):  # the run is interpreted, or its row will have the error
+        return False
+    _loaded.add(name)
+    return True

@@ -19,6 +19,7 @@ from engine.core.errors import OutsideSubset, ProtocolBug, ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep, checks
+from engine.sweeps._engine_choice import uses_compiled_code
 from engine.sweeps.metrics import ROUTE_METRICS, metrics_of
 from engine.sweeps.rows import disk_bytes
 
@@ -98,7 +99,7 @@ def workers_of(master: str) -> int:
 
 
 def method_of(sweep: Sweep) -> tuple[str, list[str]]:
-    """Return the method that the runs will use, and the titles of the protocols that fall back to the interpreter."""
+    """Return the fastest method that the runs can use, and the titles of the protocols that cannot be compiled."""
     interpreted = [spec.title for spec in sweep.protocols if not spec.compiled]
     if sweep.method in ("routes", "interpreted"):
         return sweep.method, []
@@ -113,14 +114,20 @@ def estimate(sweep: Sweep, master: str, warm: bool, max_s: float = SAMPLE_S) -> 
     method, interpreted = method_of(sweep)
     runs = sample_runs(sweep)
     samples = [play_sample(sweep.document(run), max_s / len(runs)) for run in runs]
-    durations = [_run_s(sample, method) for sample in samples if sample is not None]
+    methods = [method] * len(runs)
+    if sweep.method == "auto":
+        methods = ["compiled" if uses_compiled_code(sweep, run) else "interpreted" for run in runs]
+        method = "compiled" if "compiled" in methods else "interpreted"
+    durations = [
+        _run_s(sample, own) for sample, own in zip(samples, methods, strict=True) if sample is not None
+    ]
     seconds = None
     if durations:
         parallel = min(workers_of(master), sweep.runs)
         seconds = sum(durations) / len(durations) * sweep.runs / parallel
         # Add the start of the batch process and one more second, and round to two significant digits.
         seconds = float(f"{seconds + (0.0 if warm else START_S) + 1.0:.2g}")
-    return _answer(sweep, master, seconds, _warnings(sweep, master, seconds, interpreted, samples))
+    return _answer(sweep, master, method, seconds, _warnings(sweep, master, seconds, interpreted, samples))
 
 
 async def estimate_in_thread(sweep: Sweep, master: str, warm: bool) -> SweepEstimate:
@@ -131,17 +138,19 @@ async def estimate_in_thread(sweep: Sweep, master: str, warm: bool) -> SweepEsti
             return await task
     except TimeoutError:
         warning = "Setting up a single run takes so long that the total time cannot be estimated."
-        return _answer(sweep, master, None, [warning])
+        return _answer(sweep, master, method_of(sweep)[0], None, [warning])
 
 
-def _answer(sweep: Sweep, master: str, seconds: float | None, warnings: list[str]) -> SweepEstimate:
+def _answer(
+    sweep: Sweep, master: str, method: str, seconds: float | None, warnings: list[str]
+) -> SweepEstimate:
     """Build the response from the estimated duration and the warnings."""
     return SweepEstimate(
         runs=sweep.runs,
         points=sweep.points,
         seconds=seconds,
         disk_mb=float(f"{megabytes(sweep):.2g}"),
-        method=method_of(sweep)[0],
+        method=method,
         workers=workers_of(master),
         metrics=list(sweep.metrics),
         measurable=list(ROUTE_METRICS) if sweep.method == "routes" else metrics_of(sweep.protocols),

@@ -46,7 +46,8 @@ class SweepDocument(Part):
         description="the metrics to measure, and ratios of them; if empty, the default metrics",
     )
     method: Literal["auto", "compiled", "interpreted", "routes"] = Field(
-        default="auto", description="auto: compiled where the protocol can be; routes: static kernels"
+        default="auto",
+        description="auto: compiled if the code is in the cache or compiling pays; routes: static kernels",
     )
     timeout_s: Annotated[float, Number(0, 86_400, "seconds", open_low=True)] = Field(
         default=60.0,

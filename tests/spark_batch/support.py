@@ -49,6 +49,7 @@ def sweep(**more: Any) -> Sweep:
         "axes": axes,
         "repetitions": 6,
         "compare": "radio.loss",
+        "method": "compiled",  # with `auto`, the rows' column `method` would depend on the cache
     }
     return load_sweep({**document, **more})
 

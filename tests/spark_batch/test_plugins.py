@@ -34,7 +34,7 @@ def test_workers_run_a_plug_in_file_compiled_and_pick_up_its_changed_version(ses
     file = written(tmp_path)
     register(file)
     file.unlink()
-    found = swept(session, tmp_path / "first")
+    found = swept(session, tmp_path / "first", method="compiled")
     assert {(row["method"], row["delivery_ratio"]) for row in found} == {("compiled", 1.0)}
 
     register(written(tmp_path, DELIVER, "print(hops)"))
@@ -57,7 +57,8 @@ def test_a_protocol_defined_in_a_notebook_is_sent_to_the_workers_by_value(sessio
     register(
         runpy.run_path(str(written(tmp_path, DELIVER, "pass", "cell.py")), run_name="__main__")["PROTOCOL"]
     )
-    found = swept(session, tmp_path / "cell", base=GRID | {"duration_s": 30})  # long enough to count a miss
+    base = GRID | {"duration_s": 30}  # long enough to count a miss
+    found = swept(session, tmp_path / "cell", base=base, method="compiled")
     assert {(row["method"], row["delivery_ratio"]) for row in found} == {("compiled", 0.0)}
 
 
