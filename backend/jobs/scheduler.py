@@ -2,7 +2,7 @@
 
 Theory of operation. Everything here happens on the event loop, so nothing needs a lock. A job is *queued* until the batch
 process gets it, *running* until the process reports its end, and then *done*, *failed* or *cancelled*. After each change,
-and twice a second, `turn` starts the process if there are jobs (or soon will be: somebody asked for an estimate), gives it
+and twice a second, `turn` starts the process if there are jobs (or soon will be: somebody intends to sweep), gives it
 jobs, and ends it if it is idle or silent.
 
 If the process dies, its jobs go back to the queue. Finished chunks are on disk and are not run again. The job may have
@@ -36,7 +36,7 @@ SILENCE_TIMEOUT_S = 90.0
 """A process with jobs sends messages every second. After so long without a message, it counts as hung."""
 MAX_TRIES = 3
 RETRY_S = 60.0
-"""For this long after a failed start, a request for an estimate does not start the process."""
+"""For this long after a failed start, `prepare` does not start the process."""
 DISK_INTERVAL_S = 5.0
 
 
@@ -99,10 +99,10 @@ class Scheduler:
 
     # --- requests
 
-    def prepare(self, sweep: Sweep) -> None:
-        """Start the batch process and load the code of a sweep that somebody may start soon."""
+    def prepare(self, sweep: Sweep | None = None) -> None:
+        """Start the batch process for a sweep that somebody may start soon, and load the sweep's code if it is known."""
         self._wanted_until = time.monotonic() + self.settings.sweeps_idle_s
-        self._sweep_to_load = sweep
+        self._sweep_to_load = sweep or self._sweep_to_load
         self.wake.set()
 
     def retry_start(self) -> None:
@@ -220,7 +220,7 @@ class Scheduler:
     def turn(self, now: float) -> None:
         """Do one scheduling step: start or stop the batch process as needed, send it queued jobs, and check its health."""
         if not self.worker.exists:
-            # Start it for queued jobs, or in advance for a sweep that was just estimated, unless a start has just failed.
+            # Start it for queued jobs, or in advance for a sweep that may come, unless a start has just failed.
             if self.in_state("queued") or (self._retry_at <= now < self._wanted_until):
                 self.blocked = not self.worker.start()
         elif self.worker.ready:
@@ -241,7 +241,8 @@ class Scheduler:
         sweep, self._sweep_to_load = self._sweep_to_load, None
         if sweep is None:
             return
-        code_key = f"{sweep.method} {[spec.name for spec in sweep.protocols]}"
+        # Compiling may pay for a sweep with twice the runs, although it did not pay before.
+        code_key = f"{sweep.method} {sweep.runs.bit_length()} {[spec.name for spec in sweep.protocols]}"
         if code_key not in self._loaded:
             self._loaded.add(code_key)
             self.worker.send(do="warm", sweep=sweep.plain)

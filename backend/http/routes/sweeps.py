@@ -61,6 +61,15 @@ async def availability(server: Server) -> SweepAvailability:
     return SweepAvailability(refusal=refusal, warning=warning, needs_key=bool(server.settings.sweep_key))
 
 
+@router.post("/prepare", Where.SERVER, Cost.COUNTED, responses=REFUSED)
+async def prepare(server: Server, may_sweep: MaySweep) -> SweepAvailability:
+    """Start Spark for a sweep that may follow, unless the request lacks the server's key. An idle Spark ends again."""
+    sweep_availability = await availability(server)
+    if sweep_availability.refusal is None and may_sweep:
+        server.jobs.scheduler.prepare()
+    return sweep_availability
+
+
 @router.post("/estimate", Where.SERVER, Cost.COUNTED, responses=refusals(413, 503) | REFUSED)
 async def estimate(server: Server, document: SweepDocument, may_sweep: MaySweep) -> SweepEstimate:
     """Validate a sweep and estimate its cost. This also starts Spark, unless the request lacks the server's key."""

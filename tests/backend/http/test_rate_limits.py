@@ -71,7 +71,7 @@ def test_exactly_the_routes_that_document_429_are_rate_limited(own_server):
             f"sweeps/{{id}}/{name}"
             for name in ("dots", "failures", "rows.csv", "rows.parquet", "summary.csv")
         ),
-        "sweeps/{id}/runs/{run}/network",
+        *("sweeps/{id}/runs/{run}/network", "sweeps/prepare"),
     }
 
 

@@ -19,12 +19,16 @@ def test_starting_or_resuming_a_sweep_needs_the_key_but_reading_results_does_not
 ):
     server, prepared = own_server(sweep_key=KEY), []
     http, document = server.http, sweep("wait")
-    monkeypatch.setattr(server.server.state.jobs.scheduler, "prepare", prepared.append)
+    monkeypatch.setattr(server.server.state.jobs.scheduler, "prepare", lambda *sweep: prepared.append(sweep))
     assert http.post("/api/sweeps/estimate", json=document).json()["runs"] == 6
     assert http.post("/api/sweeps/estimate", json=document, headers=WRONG).status_code == 403
+    assert http.post("/api/sweeps/prepare").json()["needs_key"]
+    assert http.post("/api/sweeps/prepare", headers=WRONG).status_code == 403
     assert not prepared
     assert http.post("/api/sweeps/estimate", json=document, headers=RIGHT).status_code == 200
     assert len(prepared) == 1
+    assert http.post("/api/sweeps/prepare", headers=RIGHT).status_code == 200
+    assert prepared[1:] == [()]
 
     def check_refused(path):
         for headers in ({}, WRONG, {HEADER: "ä".encode()}, server.as_operator):

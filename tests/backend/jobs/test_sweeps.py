@@ -132,7 +132,7 @@ def test_requesting_a_sweep_estimate_starts_the_batch_process_which_exits_when_i
     own_server: Callable[..., Serving],
 ) -> None:
     server = own_server(sweeps_idle_s=2.0)
-    response = server.http.post("/api/sweeps/estimate", json=sweep("looked at"))
+    response = server.http.post("/api/sweeps/estimate", json=sweep("looked at") | {"method": "compiled"})
     found = response.json()
     assert response.status_code == 200, found
     assert (found["runs"], found["points"], found["method"]) == (6, 3, "compiled")
@@ -144,9 +144,15 @@ def test_requesting_a_sweep_estimate_starts_the_batch_process_which_exits_when_i
     started = pid(server)
     warmed = server.settings.data / "sweeps" / "warmed"
     wait_for(lambda: warmed.exists() and warmed.read_text() == "looked at\n", "the order to load the code")
-    server.http.post("/api/sweeps/estimate", json=sweep("looked at again"))
+    server.http.post("/api/sweeps/estimate", json=sweep("looked at again") | {"method": "compiled"})
     wait_for(lambda: not batch.exists, "the idle process to end", SLOWLY_S)
     assert warmed.read_text() == "looked at\n", "once is enough"
+    assert not alive(started)
+
+    assert server.http.post("/api/sweeps/prepare").json()["refusal"] is None
+    wait_for(lambda: batch.ready, "the mere intention to start the process", SLOWLY_S)
+    started = pid(server)
+    wait_for(lambda: not batch.exists, "the unused process to end", SLOWLY_S)
     assert not alive(started)
     until(server, post(server)["id"], "done")
 
