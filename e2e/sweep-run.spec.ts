@@ -127,7 +127,7 @@ test('the run of a dot is in sight, and the page scrolls over the chart @slow', 
   await shown(page)
   await expect(stage).toBeInViewport({ ratio: 0.99 })
   await expect(page.getByTestId('run-detail')).toContainText(/^\s*(PSVR|Shen),/)
-  await expect(stage).toContainText(/The route of p\d+ to \d/)
+  await expect(stage).toContainText(/The route to node\s\d/)
 
   await page.setViewportSize({ width: 390, height: 844 })
   const spare = () => chart.evaluate(({ parentElement: frame }) => frame!.scrollHeight - frame!.clientHeight)

@@ -66,12 +66,15 @@ def _pairs(publications: Iterable[Publication], subscribers: Callable[[Publicati
     return [(p, v) for p in publications for v in sorted(subscribers(p))]
 
 
+def _in_words(results: Results, p: Publication) -> str:
+    """Name a publication by its publisher and its time, because its id means nothing to a reader."""
+    return f"publication from node {results.run.network.names[p.node]} at {_moment(p.t)}"
+
+
 def _about(results: Results, pair: Pair, cause: str, detail: str = "") -> MetricMoment:
-    """Return the moment of a pair's publication. `cause` may contain {node}, {publication}, {publisher} and {t}."""
+    """Return the moment of a pair's publication. `cause` may contain {node} and {publication}."""
     (p, v), network = pair, results.run.network
-    words = cause.format(
-        node=network.names[v], publication=p.id, publisher=network.names[p.node], t=_moment(p.t)
-    )
+    words = cause.format(node=network.names[v], publication=_in_words(results, p))
     return _of(results, p, words, detail) | {"node": network.ids[v]}
 
 
@@ -86,9 +89,9 @@ def _tally(results: Results, pairs: Sequence[Pair], verb: str) -> str:
 
 
 _UNDELIVERED = {
-    DeliveryState.MISSED: "Node {node} missed {publication} from {publisher} at {t}.",
-    DeliveryState.KEPT: "Publication {publication} was still stored for {node}.",
-    DeliveryState.ON_ITS_WAY: "Publication {publication} was still on its way to {node}.",
+    DeliveryState.MISSED: "Node {node} missed the {publication}.",
+    DeliveryState.KEPT: "The {publication} was still stored for node {node}.",
+    DeliveryState.ON_ITS_WAY: "The {publication} was still on its way to node {node}.",
 }
 
 
@@ -124,7 +127,7 @@ def _subscribed(p: Publication) -> set[int]:
     return p.expected | p.out_of_reach
 
 
-_OUT_OF_REACH = "Node {node} was out of reach of {publication} from {publisher} at {t}."
+_OUT_OF_REACH = "Node {node} was out of reach of the {publication}."
 
 
 def _out_of_reach(results: Results, _: str) -> MetricMoment | None:
@@ -151,41 +154,41 @@ def _delivery(results: Results, pair: Pair, cause: str) -> MetricMoment:
 def _slowest(results: Results, _: str) -> MetricMoment | None:
     # Rounding lets the earliest of equally slow deliveries win.
     pair = max(_received(results), key=lambda x: round(x[0].delivered[x[1]][0] - x[0].t, 9), default=None)
-    return pair and _delivery(results, pair, "The slowest delivery was that of {publication} to {node}.")
+    return pair and _delivery(results, pair, "The slowest delivery took the {publication} to node {node}.")
 
 
 def _longest(results: Results, _: str) -> MetricMoment | None:
     pair = max(_received(results), key=lambda x: x[0].delivered[x[1]][1] or 0, default=None)
     if pair is None or results._books.untraced:
         return None
-    return _delivery(results, pair, "The longest route was that of {publication} to {node}.")
+    return _delivery(results, pair, "The longest route took the {publication} to node {node}.")
 
 
 def _publication(
     results: Results, p: Publication | None, cause: str, detail: Callable[[Publication], str]
 ) -> MetricMoment | None:
-    return None if p is None else _of(results, p, cause.format(p.id), detail(p))
+    return None if p is None else _of(results, p, cause.format(_in_words(results, p)), detail(p))
 
 
 def _costliest(results: Results, _: str) -> MetricMoment | None:
     p = None if results._books.untraced else max(results.published, key=lambda p: p.messages, default=None)
-    cause = "The costliest publication was {}."
+    cause = "The {} was the costliest."
     return _publication(
-        results, p, cause, lambda p: f"Publication {p.id} took {plural(p.messages, 'transmission')}."
+        results, p, cause, lambda p: f"That publication took {plural(p.messages, 'transmission')}."
     )
 
 
 def _duplicate(results: Results, _: str) -> MetricMoment | None:
     p = next((p for p in results.published if p.duplicates), None)
-    cause = "The first publication to arrive twice was {}."
+    cause = "The {} was the first to arrive twice."
     return _publication(
-        results, p, cause, lambda p: f"Publication {p.id} had {plural(p.duplicates, 'duplicate')}."
+        results, p, cause, lambda p: f"That publication had {plural(p.duplicates, 'duplicate')}."
     )
 
 
 def _unfinished(results: Results, _: str) -> MetricMoment | None:
     p = next((p for p in results.published if p.number in results._books._unfinished), None)
-    return _publication(results, p, "Publication {} was still on its way at the end.", lambda _: "")
+    return _publication(results, p, "The {} was still on its way at the end.", lambda _: "")
 
 
 # --- recoveries

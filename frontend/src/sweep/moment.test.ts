@@ -43,8 +43,8 @@ test('says that a value is missing because nothing was delivered', () => {
 test.each([
   [true, undefined, null, 'At the end of healing.'],
   [false, undefined, null, 'At the end of the run.'],
-  [null, 'p2', null, 'All copies of p2.'],
-  [null, 'p2', 'O', 'The route of p2 to O.'],
+  [null, 'p2', null, 'All copies of the publication.'],
+  [null, 'p2', 'O', 'The route to node O.'],
 ])('says what the picture shows (healed: %s, publication %s, route to %s)', (healed, id, to, text) =>
-  expect(shownText({ healed } as MetricMoment, id, to)).toBe(text),
+  expect(shownText({ healed } as MetricMoment, id !== undefined, to)).toBe(text),
 )

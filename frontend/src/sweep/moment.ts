@@ -38,8 +38,9 @@ export function runSentence(
   return [moment && causeText(moment, name), valueText(measure, value, moment)].filter(Boolean).join(' ')
 }
 
-/** Says which moment the picture shows when a run opens. `id` names the publication that is drawn, if any. */
-export function shownText({ healed }: MetricMoment, id: string | undefined, routeTo: string | null): string {
-  if (id !== undefined) return routeTo === null ? `All copies of ${id}.` : `The route of ${id} to ${routeTo}.`
+/** Says which moment the picture shows when a run opens. `routeTo` names the node whose route is drawn, if any. */
+export function shownText({ healed }: MetricMoment, hasPublication: boolean, routeTo: string | null): string {
+  if (hasPublication)
+    return routeTo === null ? 'All copies of the publication.' : `The route to node ${routeTo}.`
   return healed === null ? '' : healed ? 'At the end of healing.' : 'At the end of the run.'
 }

@@ -165,7 +165,7 @@ def test_a_missed_publication_is_named_with_its_time_and_is_over_before_the_next
     events.append({"t": 18.3, "do": "publish", "node": "0", "channel": "c"})
     run = played({"name": "flooding"}, {"kind": "line", "n": 3}, "12", events, 20)
     found = moment_of(Results(run), "delivery_ratio")
-    assert found["cause"] == "Node 2 missed p1 from 0 at 18.0 s."
+    assert found["cause"] == "Node 2 missed the publication from node 0 at 18.0 s."
     assert run_report(run)["publications"][0]["delivered"]["1"]["t"] < found["over_s"] < 18.3
 
 
@@ -174,7 +174,8 @@ def test_a_publication_that_is_in_transit_at_the_end_is_not_called_missed():
     assert moment_of(Results(run), "unfinished")["publication"] == 2
     assert moment_of(Results(run), "delivery_ratio")["cause"] == ""
     cut_short = Results(run, books=books_of(run, 0))
-    assert moment_of(cut_short, "on_its_way")["cause"] == "Publication p2 was still on its way to 2."
+    cause = moment_of(cut_short, "on_its_way")["cause"]
+    assert cause == "The publication from node 0 at 20.0 s was still on its way to node 2."
     assert moment_of(cut_short, "missed")["publication"] is None
 
 

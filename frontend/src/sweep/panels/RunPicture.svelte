@@ -64,7 +64,7 @@
   /** Says which moment the map shows, and what its amber marks mean. */
   const shown = $derived.by(() => {
     if (structure || !moment || !replay.isAtOpening) return ''
-    return shownText(moment, publication?.id, sketch && run.name(moment.node ?? ''))
+    return shownText(moment, publication !== undefined, sketch && run.name(moment.node ?? ''))
   })
   const amber = $derived.by(() => {
     if (structure) return ''
@@ -93,7 +93,7 @@
   function momentNotes(): Note[] {
     const id = moment?.node ?? null
     if (!publication) return healingNotes()
-    const notes = [{ at: [run.indexOf(publication.node)], text: `published ${publication.id}` }]
+    const notes = [{ at: [run.indexOf(publication.node)], text: 'published it' }]
     if (id === null) return notes
     const lacks = publication.out_of_reach.includes(id)
       ? 'out of reach'
