@@ -15,9 +15,9 @@ from engine.run._setup.setup import HAS_NUMBA, Setup
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.grid import Sweep
 
-COMPILING_EVENTS = 1_500_000
-"""A sweep interprets about so many events while a protocol is compiled. A single run has a higher limit, because it
-can still change its engine."""
+COMPILING_EVENTS = 3_000_000
+"""Interpreting so many estimated events of a sweep takes about as long as compiling a protocol. Measured: from one to five
+million, depending on the scenario. A single run has a higher limit, because it can still change its engine."""
 MAX_POINTS = 200
 """The number of points from which the share of the runs that need some code is estimated."""
 
