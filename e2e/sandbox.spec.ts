@@ -1,4 +1,5 @@
 /** Tests that edited code can reach neither the web UI nor its server, and cannot break the web UI. */
+import { readFile } from 'node:fs/promises'
 import { once } from 'node:events'
 import { type AddressInfo, type Socket, connect, createServer } from 'node:net'
 import type { Locator, Page } from '@playwright/test'
@@ -170,7 +171,28 @@ test('edited code reaches neither tokens, storage nor the server @firefox @slow'
     const edited = await play(page, prying(tapped.url))
     await expectConfined(page)
     await expect(page.locator('iframe')).toHaveAttribute('sandbox', 'allow-scripts')
-    await expect(page.getByRole('button', { name: 'Sweep' })).toBeDisabled()
+
+    await test.step('Sweep on Spark offers files and a command instead of a sweep on the server', async () => {
+      await page.getByRole('button', { name: 'Sweep on Spark' }).click()
+      const offer = page.getByRole('region', { name: 'Sweep your code' })
+      const saved = async (name: RegExp): Promise<[string, string]> => {
+        const [file] = await Promise.all([
+          page.waitForEvent('download'),
+          offer.getByRole('button', { name }).click(),
+        ])
+        return [file.suggestedFilename(), await readFile(await file.path(), 'utf8')]
+      }
+      const [plugin, code] = await saved(/\.py$/)
+      const [sweep, document] = await saved(/\.json$/)
+      expect(code).toBe(prying(tapped.url))
+      expect(JSON.parse(document)).toMatchObject({ base: { topology: GRID.topology } })
+      await expect(offer.getByRole('textbox', { name: 'Command' })).toHaveValue(
+        `ringcast sweep ${sweep} --plugin ${plugin} --out ${sweep.replace('.json', '')}`,
+      )
+      await expect(page.getByRole('button', { name: 'Your own question' })).toBeHidden()
+      await page.getByRole('button', { name: 'Back to the run' }).click()
+      await shows(page, edited)
+    })
 
     await test.step('Undo returns to the edited run in the sandbox', async () => {
       await openScenario(page, GRID)

@@ -164,6 +164,26 @@ test.describe('a sweep', () => {
     await live(page)
     await openScenario(page, SCENARIO)
     await page.getByRole('button', { name: 'Sweep' }).click()
+
+    await test.step('pointing at a question starts Spark, and its fault can be chosen in the sentence', async () => {
+      const prepared = page.waitForResponse(/sweeps\/prepare/)
+      await page.getByRole('button', { name: 'Edit question 2' }).click()
+      expect((await prepared).status()).toBe(200)
+      await page.getByRole('button', { name: 'a random node fails' }).click()
+      await page.getByLabel('What happens').selectOption('A link fails')
+      const where = page.getByLabel('Where it happens')
+      const link = (await where.locator('option').nth(2).textContent()) ?? ''
+      await where.selectOption({ index: 2 })
+      await expect(page.getByRole('button', { name: `${link} fails`, exact: true })).toBeVisible()
+      await page.keyboard.press('Escape')
+      await page.getByRole('button', { name: 'Edit as JSON' }).click()
+      const edited = JSON.parse(await page.getByRole('textbox', { name: 'Sweep document' }).inputValue())
+      expect(edited.base.events.filter((event: { do: string }) => event.do.startsWith('fail'))).toMatchObject(
+        [{ do: 'fail-link', link: link.match(/\d+/g) }],
+      )
+      await page.getByRole('button', { name: 'Show the ready questions' }).click()
+    })
+
     await page.getByRole('button', { name: 'Edit question 3' }).click()
     await expect(page.getByTestId('sweep-start')).toBeEnabled()
     await expect(page.getByRole('button', { name: 'Show the ready questions' })).toBeFocused()
@@ -301,8 +321,8 @@ test.describe('a sweep', () => {
     await form.getByRole('button', { name: /^Radio/ }).click()
     await form.getByRole('checkbox', { name: /^IEEE 802.15.4(?! at)/ }).uncheck()
     await expect(page.getByTestId('sweep-start')).toHaveText('Run 360 runs')
-    // The server accepts the sweep.
-    await expect(page.getByText(/^6 × 60 seeds, compiled/)).toBeVisible({ timeout: 60_000 })
+    // The server accepts the sweep. Its engine depends on the cache.
+    await expect(page.getByText(/^6 × 60 seeds, (compiled|interpreted), /)).toBeVisible({ timeout: 60_000 })
 
     await page.getByRole('button', { name: 'Edit as JSON' }).click()
     const text = await page.getByRole('textbox', { name: 'Sweep document' }).inputValue()

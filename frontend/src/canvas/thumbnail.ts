@@ -8,7 +8,7 @@ import { paint } from './paint'
 export function paintThumbnail(
   ctx: CanvasRenderingContext2D,
   { theme, sx, sy, world, camera }: Scene,
-  { links, structure = [], route = [], symbols = [] }: StaticNetwork,
+  { links, structure = [], route = [], symbols = [], cut = [] }: StaticNetwork,
 ): void {
   const size = Math.min(1.5, Math.max(0.9, camera.height / 130)) * Math.min(1, (24 / world.n) ** 0.42)
   for (const [ends, color, width] of [
@@ -29,4 +29,8 @@ export function paintThumbnail(
       const parts = glyph(name, isPlain || name === 'broker' ? 3.6 : 3)
       paint(ctx, parts, theme, sx[v]!, sy[v]!, 0, isPlain ? size : Math.sqrt(size) * 0.9)
     })
+  for (let k = 0; k < cut.length; k += 2) {
+    const middle = (at: typeof sx): number => (at[cut[k]!]! + at[cut[k + 1]!]!) / 2
+    paint(ctx, glyph('cross', 3), theme, middle(sx), middle(sy), 0, Math.sqrt(size))
+  }
 }

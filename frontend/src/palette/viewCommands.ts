@@ -63,7 +63,6 @@ export function viewCommands(): Command[] {
           icon: 'sweep',
           words: 'experiment batch repeat chart',
           keys: ['W'],
-          refusal: inSweep ? '' : needsServer,
           does: () => (inSweep ? sweepPage.leave() : sweepPage.open(null)),
         },
     ]),

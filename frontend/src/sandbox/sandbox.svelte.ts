@@ -71,6 +71,7 @@ class Sandbox {
       open: (path) => (path.startsWith(`/ws/${EDITED}`) ? this.open(path) : null),
     }
     addEventListener('error', ({ error }) => this.reportPageError(error))
+    diversion.code = () => this.code
     diversion.protocols = () =>
       run.edited && this.protocol && !this.unreplaced.has(this.protocol.name) ? [this.protocol] : []
   }

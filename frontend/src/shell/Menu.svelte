@@ -1,6 +1,5 @@
 <!-- Shows the menu of a small screen, with the header's buttons and the tabs of the drawer. -->
 <script lang="ts">
-  import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { ui } from '../state/openPanels.svelte'
   import type { DrawerTab } from '../state/openPanels.svelte'
@@ -54,7 +53,7 @@
 {#if !sweepPage.sweep || sweepPage.sweep.id}
   <div>
     {#if !sweepPage.sweep}{@render item('Present', 'present', () => ui.present(true))}{/if}
-    {#if !inPage && !run.edited}{@render item('Sweep on Spark', 'sweep', () => sweepPage.open(null))}{/if}
+    {#if !inPage}{@render item('Sweep on Spark', 'sweep', () => sweepPage.open(null))}{/if}
   </div>
 {/if}
 

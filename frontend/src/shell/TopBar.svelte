@@ -1,6 +1,5 @@
 <!-- Shows the header: the three views, the sentence that opens the set-up panel, and the actions on the run. -->
 <script lang="ts">
-  import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import SetupButton from '../setup/SetupButton.svelte'
   import Lazy from '../ui/Lazy.svelte'
@@ -108,10 +107,7 @@
         class="outline desk"
         aria-label="Sweep on Spark"
         aria-pressed={sweepPage.sweep !== null}
-        disabled={run.edited && !sweepPage.sweep}
-        title={run.edited
-          ? 'Edited code runs in this browser only. To sweep it, download it and start the server with --plugin'
-          : 'Repeat this run with other settings (W)'}
+        title="Repeat this run with other settings (W)"
         onclick={() => (sweepPage.sweep && !sweepPage.sweep.id ? sweepPage.leave() : sweepPage.open(null))}
       >
         <Icon name="sweep" /><span>Sweep<span class="spark">{' '}on Spark</span></span>

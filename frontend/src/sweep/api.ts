@@ -41,6 +41,7 @@ const withKey = <T>(path: string, options: RequestInit, asks = true): Promise<T>
 
 export const sweepsApi = {
   availability: () => json<SweepAvailability>('/api/sweeps/availability'),
+  prepare: () => withKey<SweepAvailability>('/api/sweeps/prepare', { method: 'POST' }, false),
   estimate: (document: SweepDocument, signal: AbortSignal) =>
     withKey<SweepEstimate>('/api/sweeps/estimate', { ...post(document), signal }, false),
   values: (document: SweepDocument, path: string) =>

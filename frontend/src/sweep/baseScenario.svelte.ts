@@ -3,10 +3,27 @@ import { generatorsOf } from '../setup/network/generators'
 import { withoutExpectation } from '../run/counterexample'
 import { run } from '../run/run.svelte'
 import { withoutDefaults } from '../run/scenario'
-import type { Scenario } from '../run/scenario'
+import type { Scenario, ScenarioEvent } from '../run/scenario'
 import type { Schema } from '../wire/schema'
+import { eventText } from './questions/fault'
 import { usualDuration, usualTraffic } from './traffic'
 import { writtenNetwork } from './writtenNetwork.svelte'
+
+/** Returns the scenario with other faults. After a colon, its name may describe a fault, which must not stay. */
+function withFaults(scenario: Scenario, faults: ReadonlyMap<ScenarioEvent, ScenarioEvent>): Scenario {
+  if (!faults.size || !scenario.events) return scenario
+  let { name } = scenario
+  for (const [old, fault] of faults) {
+    if (!scenario.events.includes(old)) continue
+    const text = eventText(old)
+    name = name?.includes(text) ? name.replace(text, () => eventText(fault)) : name?.split(':')[0]
+  }
+  return {
+    ...scenario,
+    ...(name && { name }),
+    events: scenario.events.map((event) => faults.get(event) ?? event),
+  }
+}
 
 export class BaseScenario {
   schema = $state.raw<Schema | null>(null)
@@ -24,7 +41,15 @@ export class BaseScenario {
   /** The scenario is that of a stored sweep, whose networks change only if the user asks for it. */
   isStored = $state(false)
 
-  readonly source = $derived(this.copied ?? run.scenario)
+  /** The faults that the user has chosen, by the events that they replace. */
+  private chosenFaults = $state.raw<ReadonlyMap<ScenarioEvent, ScenarioEvent>>(new Map())
+
+  private readonly original = $derived(this.copied ?? run.scenario)
+  readonly source = $derived(this.original && withFaults(this.original, this.chosenFaults))
+  /** The faults that the user has chosen. */
+  readonly faults = $derived(
+    (this.original?.events ?? []).flatMap((event) => this.chosenFaults.get(event) ?? []),
+  )
   readonly ofThisRun = $derived(this.copied === null)
   /** The factor by which the radio of the current run stretches all times. */
   readonly timeScale = $derived(this.ofThisRun ? run.timeScale : 1)
@@ -35,7 +60,7 @@ export class BaseScenario {
   )
   /** Events name links, which the networks of other seeds do not have. */
   readonly namesLinks = $derived(
-    !this.eventless && !this.isStored && (this.source?.events ?? []).some(({ link }) => link),
+    !this.eventless && (this.isStored ? this.faults : (this.source?.events ?? [])).some(({ link }) => link),
   )
   private readonly keepsNetwork = $derived(this.random && (this.sameNetwork || this.namesLinks))
   private readonly ownNetwork = $derived(this.source && writtenNetwork(this.source))
@@ -78,9 +103,20 @@ export class BaseScenario {
     this.chosenWarmup = seconds
   }
 
+  /** Replaces the event with this index by a fault at the same time. */
+  chooseFault(index: number, fault: ScenarioEvent): void {
+    const event = this.original?.events?.[index]
+    if (!event) return
+    const chosen = new Map(this.chosenFaults)
+    if (eventText(fault) === eventText(event)) chosen.delete(event)
+    else chosen.set(event, { ...fault, t: event.t ?? 0 })
+    this.chosenFaults = chosen
+  }
+
   /** Resets the form's changes, and starts from `copied`, or from the current run if that is null. */
   start(copied: Scenario | null): void {
     this.copied = copied
+    this.chosenFaults = new Map()
     this.chosenDuration = this.chosenWarmup = undefined
     this.traffic = this.eventless = this.sameNetwork = this.isStored = false
   }

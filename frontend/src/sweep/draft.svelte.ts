@@ -91,10 +91,11 @@ export class Draft {
       measureOf(this.measured[0] ?? 'messages', this.protocol).title,
     ),
   )
-  /** What a title may name: the first metric, the fields that vary, and how many protocols or networks there are. */
+  /** What a title may name: the first metric, the fault, the fields that vary, and the number of protocols or networks. */
   private readonly question = $derived(
     JSON.stringify([
       this.metrics[0],
+      this.scenario.faults,
       pathsOf(this.axes),
       this.varied,
       this.axes.filter((axis) => isComposite(pathOf(axis))).map(lengthOf),

@@ -1,5 +1,4 @@
 /** Finds the fields of a scenario that a sweep can vary, from the schema and the protocol. */
-import { eventTitle } from '../run/commands'
 import { mobilityOf } from '../run/mobility'
 import { isNumeric, paramValue } from '../run/paramText'
 import { isSelectable, radioOf } from '../run/scenario'
@@ -11,6 +10,7 @@ import { valueText, valueAt } from './document'
 import type { Option, PlainAxis, Value } from './document'
 import { radioModels } from '../run/radios'
 import { isSameValue, networkOptions, radioOptions } from './compositeAxes'
+import { eventText } from './questions/fault'
 
 /** A field of the document that can vary. */
 export interface SweepField {
@@ -221,7 +221,7 @@ function events(base: Scenario, schema: Schema): SweepField[] {
       )
       .map((field): SweepField => {
         const made = asVary(field, `events.${i}.${field.name}`, 'Events', valueAt(event, field.name))
-        return { ...made, title: `${made.title}: ${eventTitle(event, (id) => id)}` }
+        return { ...made, title: `${made.title}: ${eventText(event)}` }
       }),
   )
 }

@@ -12,10 +12,11 @@ test.each([
   [{ do: 'fail-node', nodes: ['a', 'b'] }, 'Nodes a, b failed.'],
   [{ do: 'fail-node', nodes: 20 }, 'A group of 20 failed.'],
   [{ do: 'fail-link', link: ['a', 'c'] }, 'Link a – c failed.'],
+  [{ do: 'loss-burst', loss: 0.5, link: ['2', '3'] }, 'A burst of 50 % loss on link 2 – 3 began.'],
   [{ do: 'add-node', id: 'x' }, 'Node x joined.'],
   [{ do: 'corrupt', node: '*', layer: '*' }, 'Every node was corrupted.'],
-  [{ do: 'loss-burst', loss: 0.5, nodes: ['a'] }, 'A burst of 50 % loss at a began.'],
-  [{ do: 'set-timer', node: 't', timer: 'hello' }, 'The hello timer of t was set.'],
+  [{ do: 'loss-burst', loss: 0.5, nodes: ['a'] }, 'A burst of 50 % loss at node a began.'],
+  [{ do: 'set-timer', node: 't', timer: 'hello' }, 'The hello timer of node t was set.'],
 ])('names the fault %j before the stored value', (fault, cause) =>
   expect(say('healed_s', 23, { fault })).toBe(`${cause} Healing took 23.0 s.`),
 )

@@ -5,16 +5,19 @@ import { capitalise, plural } from '../util/format'
 import type { MetricMoment } from '../wire/messages.gen'
 import { formatMeasure } from './measures'
 import type { Measure } from './measures'
+import { withNouns } from './questions/fault'
 
 function causeText({ fault, more, cause }: MetricMoment, name: (id: string) => string): string {
   if (!fault) return cause
   const event = asEvent(fault)
-  const { subject, past } = sentenceOf(event, name)
-  const ids = Array.isArray(event.nodes) ? event.nodes : []
-  const isNamed = /^\[?\{(node|link|id)\}/.test(COMMANDS[event.do].subject) && event.node !== '*'
-  const noun = ids.length > 1 || event.do === 'add-link' ? 'Nodes' : event.link ? 'Link' : 'Node'
-  // A noun goes before a name, which must keep its letter case.
-  const who = isNamed && (ids.length || !event.nodes) ? `${noun} ${subject}` : capitalise(subject)
+  const { subject, past } = sentenceOf(event, withNouns(event, name))
+  const template = COMMANDS[event.do].subject
+  const isList = Array.isArray(event.nodes) && event.nodes.length > 1 && template.startsWith('[{node}]')
+  const who = isList
+    ? `Nodes ${sentenceOf(event, name).subject}`
+    : template === '{id}'
+      ? `Node ${subject}`
+      : capitalise(subject)
   return `${who} ${past}${more ? `, with ${plural(more, 'other fault')}` : ''}.`
 }
 

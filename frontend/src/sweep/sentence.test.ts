@@ -27,6 +27,10 @@ const said = (document: SweepDocument): string =>
 describe('the sentence of a sweep', () => {
   it.each<[string, SweepDocument]>([
     ['Measure [delay] for [PSVR] in [Fig. 5]', sweep([])],
+    [
+      'Measure [delay] for [PSVR] in [Fig. 4]',
+      sweep([], { topology: { kind: 'builtin', name: 'psvr-fig4' } }),
+    ],
     ['Compare [3 protocols] by [delay] in [Fig. 5]', sweep([PROTOCOLS], {}, 'protocol')],
     ['Measure [delay] across [3 protocols] in [Fig. 5]', sweep([PROTOCOLS])],
     ['Measure [delay] for [PSVR] across [loss from 0 % to 20 %] in [Fig. 5]', sweep([LOSS])],

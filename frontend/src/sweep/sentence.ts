@@ -2,21 +2,21 @@
  * Words a sweep document as one sentence: "Compare [3 protocols] by [time to heal] after [a random node fails] in
  * [Fig. 5] with [20 seeds]". Each phrase in brackets opens a part of the form.
  */
-import { COMMANDS, effectOf, eventTitle } from '../run/commands'
 import { mobilityOf } from '../run/mobility'
 import { radioOf } from '../run/scenario'
 import type { Scenario, ScenarioEvent } from '../run/scenario'
 import { generatorsOf } from '../setup/network/generators'
+import { networkPhrase } from '../setup/sentence'
 import { andList, count, plural } from '../util/format'
 import type { CatalogueEntry } from '../wire/messages.gen'
 import type { Schema } from '../wire/schema'
-import { isSameValue, sizeOf } from './compositeAxes'
+import { sizeOf } from './compositeAxes'
 import { asPercent, dimensionsOf, withUnit } from './dimensions'
 import { lengthOf, pathOf, pathsOf, plainAxes } from './document'
 import type { Axis, SweepDocument } from './document'
 import { isComposite, titleOfPath } from './fields'
 import type { SweepField } from './fields'
-import { RANDOM_FAILURE } from './questions/fault'
+import { eventText, isFault } from './questions/fault'
 
 export type FormPart = 'axes' | 'measure' | 'events' | 'network' | 'seeds'
 
@@ -126,9 +126,6 @@ function alongText(axis: Axis, base: Scenario, names: Names): string {
   return along.length ? ` (together with ${andList(along.map((path) => nounOf(path, names)))})` : ''
 }
 
-/** A JSON document that the server has not checked yet may name an unknown command. */
-const isFault = (event: ScenarioEvent): boolean => event.do in COMMANDS && effectOf(event) === 'fault'
-
 /** Returns whether a path names a field of a fault. */
 export const isOfFault = (base: Scenario | null, path: string): boolean =>
   base?.events?.some((event, i) => path.startsWith(`events.${i}.`) && isFault(event)) ?? false
@@ -143,18 +140,7 @@ function faultsText({ events = [], duration_s = Infinity }: Scenario, paths: rea
   if (faults.length > 1) return plural(faults.length, 'fault')
   // An axis may change what happens, and not only when.
   const own = `events.${events.indexOf(fault)}.`
-  return paths.some((path) => `${path}.`.startsWith(own) && path !== `${own}t`) ? 'a fault' : faultText(fault)
-}
-
-function faultText(event: ScenarioEvent): string {
-  const { t: _, ...fault } = event
-  if (isSameValue([fault], RANDOM_FAILURE.events)) return RANDOM_FAILURE.title
-  const { nodes, link } = fault
-  const { subject, many } = COMMANDS[fault.do]
-  if (Array.isArray(nodes) && nodes.length > 1 && subject.startsWith('[{node}]'))
-    return `${count(nodes.length)} ${many}`
-  const title = eventTitle(fault, (id) => (link ? id : `node ${id}`))
-  return subject === '{link}' ? `link ${title}` : title
+  return paths.some((path) => `${path}.`.startsWith(own) && path !== `${own}t`) ? 'a fault' : eventText(fault)
 }
 
 /** Words the network, and the loss and the movement that all runs share. */
@@ -167,10 +153,10 @@ function settingText(base: Scenario, varies: Varies, names: Names): string {
 
 const SIZES = ['n', 'rows', 'cols', 'Z', 'clients', 'groups', 'nodes']
 
-function networkText({ topology, name }: Scenario, varies: Varies, { schema, networks }: Names): string {
+function networkText(base: Scenario, varies: Varies, { schema, networks }: Names): string {
+  const { topology, name } = base
   if (varies('topology.kind') || varies('topology.name')) return 'these networks'
-  if (topology.kind === 'builtin')
-    return networks.find((entry) => entry.name === topology.name)?.title ?? String(topology.name)
+  if (topology.kind === 'builtin') return networkPhrase(base, 0)
   const generator = schema && generatorsOf(schema).find(({ kind }) => kind === topology.kind)
   const isResized = SIZES.some((field) => varies(`topology.${field}`))
   const n = isResized ? 0 : sizeOf(topology, networks)

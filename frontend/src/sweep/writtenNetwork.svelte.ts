@@ -2,15 +2,26 @@
 import type { Scenario, Topology } from '../run/scenario'
 import { api } from '../wire/api'
 
-let latest = $state.raw<{ from: Scenario; topology: Topology } | null>(null)
+export interface WrittenNetwork {
+  topology: Topology
+  /** The indices of both ends of each link in turn. The topology lists no links that follow from a radio range. */
+  links: readonly number[]
+}
 
-/** Returns the cached list of nodes and links for a scenario, or null if `writeNetwork` has not fetched it yet. */
-export const writtenNetwork = ({ topology, seed }: Scenario): Topology | null =>
-  latest?.from.topology === topology && latest.from.seed === seed ? latest.topology : null
+let latest = $state.raw<(WrittenNetwork & { from: Scenario }) | null>(null)
+
+/** Returns the cached network of a scenario, or null if `writeNetwork` has not fetched it yet. */
+export const cachedNetwork = ({ topology, seed }: Scenario): WrittenNetwork | null =>
+  latest?.from.topology === topology && latest.from.seed === seed ? latest : null
+
+/** Returns only the topology of `cachedNetwork`. */
+export const writtenNetwork = (scenario: Scenario): Topology | null =>
+  cachedNetwork(scenario)?.topology ?? null
 
 /** Fetches the scenario's network as a list of nodes and links, and caches it. Throws ApiError. */
 export async function writeNetwork(from: Scenario): Promise<void> {
   const { version, seed = 1, topology, protocol, duration_s } = from
   const text = JSON.stringify({ version, seed, topology, protocol, duration_s })
-  latest = { from, topology: (await api.upload(new File([text], 'scenario.json'))).topology as Topology }
+  const written = await api.upload(new File([text], 'scenario.json'))
+  latest = { from, topology: written.topology as Topology, links: written.drawing.links }
 }

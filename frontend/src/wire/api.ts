@@ -46,6 +46,8 @@ export interface StaticNetwork extends Partial<Omit<Thumbnail, 'x' | 'y' | 'link
   /** In the tree, -1: none; null: no tree is drawn. */
   parent?: readonly number[] | null
   roots?: readonly number[]
+  /** Both ends of each failed link in turn. */
+  cut?: readonly number[]
 }
 
 /** An error of the server, or no answer (status 0). */
@@ -231,14 +233,17 @@ export interface FileChoice {
   header?: number | null
 }
 
+/** Adds the edited protocol during an edited run. It replaces a protocol of the same name. */
+export function withEdited(protocols: readonly Protocol[]): Protocol[] {
+  const edited = diversion.protocols()
+  return [...protocols.filter(({ name }) => name !== edited[0]?.name), ...edited]
+}
+
 export const api = {
   health: (options?: RequestInit) => json<Health>('/api/health', options),
   serverProtocols: () => once<Protocol[]>('/api/protocols'),
   /** Returns the server's protocols, and the edited protocol during an edited run. */
-  protocols: async (): Promise<Protocol[]> => {
-    const edited = diversion.protocols()
-    return [...(await api.serverProtocols()).filter(({ name }) => name !== edited[0]?.name), ...edited]
-  },
+  protocols: async (): Promise<Protocol[]> => withEdited(await api.serverProtocols()),
   demos: (protocol: string) => once<Demos>(`/api/protocols/${part(protocol)}/demos`),
   formats: () => once<NetworkFormat[]>('/api/formats'),
   networks: () => once<CatalogueEntry[]>('/api/networks'),

@@ -19,6 +19,8 @@ class Diverted {
   to: Diversion | null = null
   /** Returns the protocols that the present run has besides the server's. */
   protocols = $state.raw((): Protocol[] => [])
+  /** Returns the file that the edited run executes. */
+  code = $state.raw((): { file: string; text: string } | null => null)
 }
 
 export const diversion = new Diverted()

@@ -1,6 +1,7 @@
 <!-- Shows the page for a new sweep: the cards of the start page, or a question that is ready to run. -->
 <script lang="ts">
   import { untrack } from 'svelte'
+  import { run } from '../../run/run.svelte'
   import { opening } from '../../state/open.svelte'
   import { tick } from 'svelte'
   import { sweepPage } from '../../state/sweepPage.svelte'
@@ -38,6 +39,10 @@
   sweepPage.title = 'New sweep'
   // A history entry that was left with the form unfolded shows the form again.
   if (sweepPage.chart === 'form') draft.editing = true
+  // The server would not run the edited code, so the form cannot ask about it.
+  $effect.pre(() => {
+    if (draft.editing && run.edited && draft.scenario.ofThisRun) draft.editing = false
+  })
   $effect(() => {
     if (sweepPage.sweep?.id === null) sweepPage.chart = draft.editing ? 'form' : ''
   })

@@ -60,7 +60,7 @@
     <button
       class="link"
       aria-label="Edit question {number}"
-      onclick={() => draft.copyDocument({ ...document, method: 'auto' }, 'A ready question')}
+      onclick={() => draft.copyDocument(document, 'A ready question')}
     >
       Edit
     </button>

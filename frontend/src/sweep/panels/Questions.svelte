@@ -8,7 +8,7 @@
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Icon from '../../ui/Icon.svelte'
   import { plural } from '../../util/format'
-  import { asProblem } from '../../wire/api'
+  import { asProblem, withEdited } from '../../wire/api'
   import type { Job, Problem } from '../../wire/messages.gen'
   import { sweepsApi } from '../api'
   import { draft } from '../draft.svelte'
@@ -19,6 +19,7 @@
   import { isMobile, needsWriting } from '../questions/setting'
   import { shapeOf } from '../questions/situation'
   import { writeNetwork, writtenNetwork } from '../writtenNetwork.svelte'
+  import EditedCode from './EditedCode.svelte'
   import QuestionCard from './QuestionCard.svelte'
 
   /** `refused`: the server cannot run sweeps. */
@@ -38,7 +39,7 @@
     return questionsAbout({
       scenario,
       protocol,
-      protocols: draft.protocols,
+      protocols: withEdited(draft.protocols),
       schema,
       judged: protocol.wholly_judged,
       now: run.present,
@@ -60,6 +61,14 @@
 
   let shown = true
   $effect(() => () => (shown = false))
+
+  let isPrepared = false
+
+  /** Starts Spark as soon as the visitor turns to the questions. The click on a question reports what is wrong. */
+  function prepare(): void {
+    if (!isPrepared && !refused) sweepsApi.prepare().catch(() => null)
+    isPrepared = true
+  }
 
   /** Starts the sweep of a question, and opens its result page. */
   async function ask({ document }: Question): Promise<void> {
@@ -85,42 +94,53 @@
 {:else if !questions.length && !problem && !draft.loadProblem}<p class="mute" role="status">
     Loading the run…
   </p>{/if}
-<div class="cards" style:--columns={columns}>
-  <CardRow title="Ask about this run" {about} cards={[...questions, null]} {columns} most={Infinity}>
-    {#snippet card(question, i)}
-      {#if question}
-        <QuestionCard
-          {question}
-          {refused}
-          number={i + 1}
-          illustration={illustrationOf(question.document, usesThisNetwork(question) ? run.world : null)}
-          answer={answerTo(question.document, jobs)?.id}
-          starting={starting === question.document.name}
-          start={() => void ask(question)}
-        />
-      {:else}
-        <CardFrame blank>
-          {#snippet figure()}
-            <div class="sentence" aria-hidden="true">
-              {#each [['Compare', 'anything'], ['by', 'any measure'], ['with', 'many seeds']] as [word, choice]}
-                {word}<span>{choice}<Icon name="chevron" small /></span>
-              {/each}
-            </div>
-          {/snippet}
-          <h3>
-            <button class="opens own" onclick={() => draft.openOwn()}>
-              <Icon name="plus" small />Your own question
-            </button>
-          </h3>
-          <p>
-            Complete one sentence.
-            {#if draft.fields.length}<br />{plural(draft.fields.length, 'parameter')} can vary.{/if}
-          </p>
-        </CardFrame>
-      {/if}
-    {/snippet}
-  </CardRow>
-</div>
+{#if run.edited}
+  <EditedCode {questions} />
+{:else}
+  <!-- svelte-ignore a11y_no_static_element_interactions (the handlers only prepare what the buttons do) -->
+  <div
+    class="cards"
+    style:--columns={columns}
+    onpointermove={prepare}
+    onpointerdown={prepare}
+    onfocusin={prepare}
+  >
+    <CardRow title="Ask about this run" {about} cards={[...questions, null]} {columns} most={Infinity}>
+      {#snippet card(question, i)}
+        {#if question}
+          <QuestionCard
+            {question}
+            {refused}
+            number={i + 1}
+            illustration={illustrationOf(question.document, usesThisNetwork(question) ? run.world : null)}
+            answer={answerTo(question.document, jobs)?.id}
+            starting={starting === question.document.name}
+            start={() => void ask(question)}
+          />
+        {:else}
+          <CardFrame blank>
+            {#snippet figure()}
+              <div class="sentence" aria-hidden="true">
+                {#each [['Compare', 'anything'], ['by', 'any measure'], ['with', 'many seeds']] as [word, choice]}
+                  {word}<span>{choice}<Icon name="chevron" small /></span>
+                {/each}
+              </div>
+            {/snippet}
+            <h3>
+              <button class="opens own" onclick={() => draft.openOwn()}>
+                <Icon name="plus" small />Your own question
+              </button>
+            </h3>
+            <p>
+              Complete one sentence.
+              {#if draft.fields.length}<br />{plural(draft.fields.length, 'parameter')} can vary.{/if}
+            </p>
+          </CardFrame>
+        {/if}
+      {/snippet}
+    </CardRow>
+  </div>
+{/if}
 
 <style>
   .sentence {

@@ -8,6 +8,7 @@
   import { isOfFault, phrasesOf } from '../sentence'
   import type { FormPart } from '../sentence'
   import DraftForm from './DraftForm.svelte'
+  import FaultPicker from './FaultPicker.svelte'
   import FieldList from './FieldList.svelte'
   import MeasurePicker from './MeasurePicker.svelte'
 
@@ -61,10 +62,8 @@
               }}
             />
           {:else}
+            {#if part === 'events'}<FaultPicker {draft} />{/if}
             <DraftForm {draft} {part} path={key} onsubmit={() => draft.hasErrors || close()} />
-            {#if part === 'events'}<p class="mute">
-                To choose another fault, edit the events in the JSON document.
-              </p>{/if}
             {#if part !== 'seeds'}<FieldList {draft} {only} />{/if}
           {/if}
         </div>

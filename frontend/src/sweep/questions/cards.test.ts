@@ -1,5 +1,6 @@
 /** Tests the pictures on the cards of the ready questions, and which sweep counts as the answer to a question. */
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import type { ScenarioEvent } from '../../run/scenario'
 import { worldOf } from '../../run/worldFixture'
 import type { Job, SweepSummary } from '../../wire/messages.gen'
 import { asSweep } from '../document'
@@ -60,6 +61,28 @@ describe('the illustration of a question', () => {
     expect(illustrationOf(question('mobility.speed_m_per_s', [0.5, 8]), null).varied?.values).toEqual([
       '0.5–8 m/s',
     ])
+  })
+
+  it('marks the link or the node that the fault names', () => {
+    const world = worldOf(
+      ['a', 'b', 'c', 'd'],
+      [
+        [0, 1],
+        [1, 2],
+        [2, 3],
+      ],
+    )
+    const pictureOf = (fault: ScenarioEvent) =>
+      illustrationOf({ ...HEALING, base: { ...HEALING.base, events: [fault] } }, world).networks[0]!.picture
+    expect(pictureOf({ do: 'fail-link', link: ['c', 'd'] })).toMatchObject({
+      cut: [2, 3],
+      route: [0, 1, 1, 2],
+      symbols: ['publisher', 'forwards', 'forwards', 'forwards'],
+    })
+    expect(pictureOf({ do: 'fail-node', node: 'd' })).toMatchObject({
+      cut: [],
+      symbols: ['publisher', 'forwards', 'forwards', 'failed'],
+    })
   })
 
   it.each([2, 3, 6])('shows the network of the run, which is a line of %i nodes', (n) => {

@@ -1,9 +1,10 @@
 /** Chooses the fault that a question about healing repeats: the latest fault of the run, or else a node failure. */
 import { sortBy } from '../../util/lists'
-import { effectOf, eventTitle, fits } from '../../run/commands'
+import { COMMANDS, effectOf, eventTitle, fits } from '../../run/commands'
 import type { CommandName, ScenarioEvent } from '../../run/scenario'
-import { plural } from '../../util/format'
+import { count, plural } from '../../util/format'
 import type { Protocol } from '../../wire/messages.gen'
+import { isSameValue } from '../compositeAxes'
 import { risksMessageStorm } from './setting'
 import type { Situation } from './situation'
 
@@ -11,7 +12,7 @@ export interface Fault {
   /** The earlier, lasting changes of the network. They take place at the start of each run. */
   before: ScenarioEvent[]
   events: ScenarioEvent[]
-  /** "A – B fails" */
+  /** "link A – B fails" */
   title: string
   /** The end of the question. Only a fault that is repeated as it was is called "this fault". */
   after: string
@@ -40,6 +41,27 @@ const LONGEST_S = 60
 const LISTED = 3
 
 const time = ({ t = 0 }: ScenarioEvent): number => t
+
+/** A JSON document that the server has not checked yet may name an unknown command. */
+export const isFault = (event: ScenarioEvent): boolean => event.do in COMMANDS && effectOf(event) === 'fault'
+
+/** Returns the names for an event's sentence with a noun before them, so that an id cannot be read as a count. */
+export const withNouns =
+  ({ link, do: command }: ScenarioEvent, name: (id: string) => string) =>
+  (id: string): string =>
+    (!link ? 'node ' : id !== link[0] ? '' : command === 'add-link' ? 'nodes ' : 'link ') + name(id)
+
+/** Words an event, such as "node 3 fails" or "link 2 – 3 fails". */
+export function eventText(timed: ScenarioEvent, name = (id: string): string => id): string {
+  const { t: _, ...event } = timed
+  if (isSameValue([event], RANDOM_FAILURE.events)) return RANDOM_FAILURE.title
+  const { nodes } = event
+  const { subject, many } = COMMANDS[event.do]
+  if (Array.isArray(nodes) && nodes.length > 1 && subject.startsWith('[{node}]'))
+    return `${count(nodes.length)} ${many}`
+  const title = eventTitle(event, withNouns(event, name))
+  return subject.startsWith('{id}') ? `node ${title}` : title
+}
 
 export const inOrder = (events: readonly ScenarioEvent[] = []): ScenarioEvent[] => sortBy(events, time)
 
@@ -84,12 +106,12 @@ export function faultOf({ scenario, now, network }: Situation, protocols: readon
   }
   const widened = together.some(specific)
   const more = general.length > 1 ? `, with ${plural(general.length - 1, 'other fault')}` : ''
-  const titles = before.slice(0, LISTED).map((event) => eventTitle(event, network.nameOf))
+  const titles = before.slice(0, LISTED).map((event) => eventText(event, network.nameOf))
   if (before.length > LISTED) titles.push(`${before.length - LISTED} more`)
   return {
     before: before.map((event) => ({ ...event, t: 0 })),
     events: general,
-    title: eventTitle(general[0] ?? last, network.nameOf) + (widened ? ' in all variables' : '') + more,
+    title: eventText(general[0] ?? last, network.nameOf) + (widened ? ' in all variables' : '') + more,
     after: widened ? 'a corruption of all variables' : 'this fault',
     at: time(last),
     notes: [

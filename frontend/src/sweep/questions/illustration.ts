@@ -1,13 +1,18 @@
 /** Illustrates what a ready question varies. The pictures contain no results, and need no simulation. */
 import type { World } from '../../run/model'
+import type { ScenarioEvent } from '../../run/scenario'
 import { hopsFrom, peersOf } from '../../util/hops'
 import type { Thumbnail } from '../../wire/messages.gen'
 import { asPercent } from '../dimensions'
 import { labelOf, plainAxes, valuesOf } from '../document'
 import type { SweepDocument } from '../document'
+import { isFault } from './fault'
+
+/** `cut` has both ends of each failed link in turn. */
+type Picture = Thumbnail & { cut?: number[] }
 
 export interface Illustration {
-  networks: { picture: Thumbnail; caption?: string }[]
+  networks: { picture: Picture; caption?: string }[]
   /** The parameter that varies on a single network, and its values. */
   varied?: { title: string; values: string[] }
 }
@@ -37,12 +42,14 @@ function madeUp(n: number, degree = 6, subscribers = Math.ceil(n / 7), isGrid = 
   return picture
 }
 
-/** Returns the nodes of a shortest route from the first linked node to a node that is farthest from it. */
-function longRoute({ links, symbols }: Thumbnail): number[] {
+/** Returns the nodes of a shortest route from `start` to a node that is farthest from it, without the cut links. */
+function longRoute({ links, symbols, cut = [] }: Picture, start: number): number[] {
+  const isCut = (v: number, w: number): boolean => cut.some((end, k) => end === v && cut[k ^ 1] === w)
   const pairs: [number, number][] = []
-  for (let k = 0; k < links.length; k += 2) pairs.push([links[k]!, links[k + 1]!])
+  for (let k = 0; k < links.length; k += 2)
+    if (!isCut(links[k]!, links[k + 1]!)) pairs.push([links[k]!, links[k + 1]!])
   const peers = peersOf(symbols.length, pairs)
-  const hops = hopsFrom(links[0] ?? 0, peers)
+  const hops = hopsFrom(start, peers)
   const [farthest, length] = [...hops].at(-1)!
   const route = [farthest]
   for (let distance = length - 1; distance >= 0; distance--)
@@ -50,13 +57,46 @@ function longRoute({ links, symbols }: Thumbnail): number[] {
   return route
 }
 
-/** Draws a publication that gets halfway along a long route, where a node has failed or the publication is lost. */
-function markRoute(picture: Thumbnail, fails: boolean): void {
-  const route = longRoute(picture)
-  const reached = route.slice(0, Math.ceil(route.length / 2))
-  picture.symbols[route[0]!] = 'publisher'
-  picture.symbols[route.at(-1)!] = fails ? 'subscriber' : 'missed'
-  if (fails && reached.length > 1) picture.symbols[reached.pop()!] = 'failed'
+const SYMBOLS: Partial<Record<ScenarioEvent['do'], Picture['symbols'][number]>> = {
+  'fail-node': 'failed',
+  'remove-node': 'failed',
+  corrupt: 'wrong',
+}
+
+/**
+ * Draws the nodes and links that the faults name, or else a publication that gets halfway along a long route, where a
+ * random node has a fault or the publication is lost. `ids` are those of the picture's nodes, if it shows a real network.
+ */
+function markFaults(picture: Picture, faults: readonly ScenarioEvent[], ids: readonly string[]): void {
+  const { symbols } = picture
+  const indices = (named: unknown): number[] =>
+    [named]
+      .flat()
+      .map((id) => ids.indexOf(id as string))
+      .filter((v) => v >= 0)
+  picture.cut = faults
+    .map(({ link }) => indices(link))
+    .filter((ends) => ends.length === 2)
+    .flat()
+  const struck = faults.flatMap((fault) => {
+    const symbol = SYMBOLS[fault.do]
+    return symbol ? indices(fault.node ?? fault.nodes).map((v) => ({ v, symbol })) : []
+  })
+  const place = picture.cut[0] ?? struck[0]?.v
+  let reached: number[]
+  if (place === undefined) {
+    const route = longRoute(picture, picture.links[0] ?? 0)
+    const symbol = faults[0] && SYMBOLS[faults[0].do]
+    reached = route.slice(0, Math.ceil(route.length / 2))
+    symbols[route.at(-1)!] = symbol ? 'subscriber' : 'missed'
+    if (symbol && reached.length > 1) struck.push({ v: reached.pop()!, symbol })
+  } else {
+    // The publication comes from far away, and stops at the fault.
+    reached = longRoute(picture, place).reverse()
+    if (!picture.cut.length && reached.length > 1) reached.pop()
+  }
+  symbols[reached[0]!] = 'publisher'
+  for (const { v, symbol } of struck) symbols[v] = symbol
   picture.route = reached.slice(1).flatMap((v, k) => [reached[k]!, v])
 }
 
@@ -84,7 +124,9 @@ export function illustrationOf({ base, axes }: SweepDocument, world: World | nul
           [...world.from].flatMap((v, k) => [v, world.to[k]!]),
         )
       : madeUp(20, undefined, 0)
-  markRoute(picture, axis.path === 'protocol')
+  const faults = (base.events ?? []).filter(isFault)
+  const last = faults.filter(({ t }) => t === faults.at(-1)?.t)
+  markFaults(picture, last, world && world.n <= MOST_NODES ? world.ids : [])
   const [least, most] = [Math.min(...values), Math.max(...values)]
   const varied =
     axis.path === 'protocol'

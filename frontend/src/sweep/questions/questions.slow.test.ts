@@ -174,7 +174,7 @@ describe('the ready questions', () => {
     ]
     const { base } = healing({ ...one, scenario: { ...one.scenario, events } }).document
     expect(base.events?.filter((e) => e.do === 'subscribe')).toMatchObject([{ node: '2', channel: 'a' }])
-    expect(base.name).toBe('7 fails, with changed traffic')
+    expect(base.name).toBe('node 7 fails, with changed traffic')
   })
 
   it('choose rivals that can carry the channels and wildcards of the run', () => {
@@ -224,12 +224,12 @@ describe('the ready questions', () => {
     expect(result?.rows[0]?.['healed_s']).toBeGreaterThan(15)
   }, 60_000)
 
-  it('are small and interpreted for a plug-in without services, judges and compiled code', () => {
+  it('are small for a plug-in without services, judges and compiled code', () => {
     const one = { ...start('token-ring'), judged: false }
     const plugIn = { ...protocols.find(({ name }) => name === 'token-ring')!, compiled: false }
     expect(ask(one, 1, plugIn).map(({ document }) => document)).toMatchObject([
-      { name: 'How does cost grow with size?', method: 'interpreted' },
-      { name: 'How does cost change with density?', method: 'interpreted' },
+      { name: 'How does cost grow with size?' },
+      { name: 'How does cost change with density?' },
     ])
   })
 
@@ -350,8 +350,7 @@ function checkTrend(headline: string, scale: number, points: readonly (number | 
 
 describe('a ready question gets a chart that varies, and a true headline', () => {
   const cases = distinct(simulated, [600]).map(({ title, document }, i) => {
-    // Both engines give the same rows, and compiling pays off over so many sweeps.
-    return [title, LEVEL === 'complete' ? { ...document, method: 'auto' } : reduced(document), i] as const
+    return [title, LEVEL === 'complete' ? document : reduced(document), i] as const
   })
   let results: { rows: Row[]; summary: SweepSummary }[] = []
   beforeAll(() => {

@@ -39,6 +39,7 @@ describe('the question about loss', () => {
     ['mpl', [0.07, 0.55], 'from 7 to 55 %'],
   ])('takes its range from the declaration of %s, and not from its name', (name, values, range) => {
     const { document, varies } = aboutLoss(name, values)
+    expect(document.method, 'the server chooses the engine').toBeUndefined()
     expect(document.axes).toEqual([{ path: 'radio.loss', values }])
     expect(varies).toContain(range)
   })

@@ -22,7 +22,7 @@ import { USUAL_NODES, generated, isMobile, publishes, radioSchema, risksMessageS
 import { onRandomNetworks, settingOf, withoutLoss } from './setting'
 import type { Setting } from './setting'
 import type { Situation } from './situation'
-import { effortOf, timingOf, workOf } from './timing'
+import { seedsFor, timingOf, workOf } from './timing'
 
 export interface Question {
   /** What varies, in one sentence. */
@@ -251,10 +251,7 @@ function withFault(
   return { base: { ...setting.scenario, name, ...traffic, events: all, duration_s: over + healing }, healing }
 }
 
-/**
- * Builds a sweep document with one axis. `work` is the cost of one seed at all points, and decides the seeds and the
- * engine.
- */
+/** Builds a sweep document with one axis. `work` is the cost of one seed at all points, and decides the seeds. */
 function sweep(
   name: string,
   base: Scenario,
@@ -263,5 +260,13 @@ function sweep(
   work: number,
   protocols: readonly Protocol[],
 ): SweepDocument {
-  return { version: 1, name, base, axes: [axis], first_seed: 1, metrics, ...effortOf(work, protocols) }
+  return {
+    version: 1,
+    name,
+    base,
+    axes: [axis],
+    first_seed: 1,
+    metrics,
+    repetitions: seedsFor(work, protocols),
+  }
 }

@@ -1,7 +1,6 @@
-/** Decides how long the runs of a question last, how many seeds they get, and which engine is quicker. */
+/** Decides how long the runs of a question last, and how many seeds they get. */
 import { radioOf } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
-import type { SweepDocument } from '../document'
 import { isMobile, publishes } from './setting'
 import type { Setting } from './setting'
 
@@ -90,15 +89,11 @@ export const workOf = ({ scenario, extent, timeScale }: Setting, duration_s: num
   ('delay_s' in radioOf(scenario) ? 1 : MEDIUM_FACTOR)
 
 /**
- * The seeds and the engine for this `work` per seed. Each protocol that is not in the cache must first be compiled (see
- * docs/performance.md for the time), so a sweep is interpreted whenever that is quick enough.
+ * Returns the number of seeds for this `work` per seed. The server chooses the engine, and a small question stays small
+ * enough to be quick without compiled code.
  */
-export function effortOf(
-  work: number,
-  protocols: readonly Protocol[],
-): Pick<SweepDocument, 'repetitions' | 'method'> {
-  const interpreted = work * FEWEST_SEEDS <= WORK.interpreted || protocols.some(({ compiled }) => !compiled)
-  const affordable = Math.floor((interpreted ? WORK.interpreted : WORK.compiled) / work)
-  const repetitions = Math.max(FEWEST_SEEDS, Math.min(MOST_SEEDS, affordable))
-  return { repetitions, method: interpreted ? 'interpreted' : 'auto' }
+export function seedsFor(work: number, protocols: readonly Protocol[]): number {
+  const isSmall = work * FEWEST_SEEDS <= WORK.interpreted || protocols.some(({ compiled }) => !compiled)
+  const affordable = Math.floor((isSmall ? WORK.interpreted : WORK.compiled) / work)
+  return Math.max(FEWEST_SEEDS, Math.min(MOST_SEEDS, affordable))
 }
