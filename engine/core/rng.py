@@ -78,7 +78,8 @@ class Streams:
 
     def __init__(self, seed: int, purpose: str, n: int) -> None:
         self._seed, self._purpose = seed, purpose
-        self._keys = [stream_key(seed, purpose, v) for v in range(n)]
+        base = stream_base(seed, purpose)  # the keys are those of `stream_key`, which would hash n times
+        self._keys = [mix((base + v * GOLD) & MASK) for v in range(n)]
         self._computed = [0] * n  # how many numbers of each node have been computed
         self.rows: list[list[float]] = [[] for _ in range(n)]
         """The next numbers of each node in reverse order. Hot loops pop them without calling `next`."""

@@ -91,7 +91,7 @@ class Run(DeprecatedMembers):
             engine = "compiled" if state["simulation"]["compiled"] else "interpreted"
         self.protocol = spec = protocol(scenario.protocol.name)  # `blames_plugin` reads it
         made = setup.Setup(scenario, state, drawn=drawn, judged=judged)
-        super().__init__(made, made.simulate(engine, compiling, planned_s))
+        super().__init__(made, made.simulate(engine, compiling, planned_s, state and state["simulation"]))
         check_channels(scenario, spec, made.room)
         # Some protocols hold back their subscriptions until the first spanning tree is complete.
         self._tree_setup = None

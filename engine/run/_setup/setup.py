@@ -152,11 +152,13 @@ class Setup:
         engine: str | Callable[[Model], Simulation],
         compiling: Callable[[str], None] | None,
         planned_s: float | None = None,
+        saved: dict[str, Any] | None = None,
     ) -> Simulation:
         """Create the simulation at time 0 on the compiled or the interpreted engine. For the arguments, see `Run`.
 
         The compiled engine is tried if it was requested or promises to be faster. If it was not requested explicitly and
         cannot run the protocol, the interpreted engine is used. Raises ScenarioError if the run needs too much memory.
+        `saved` is the saved simulation that the caller will load, if any.
         """
         movement, planned, nodes = self.movement, self.schedule.planned, len(self.network.ids)
         spec, par = self.protocol, as_tuple(self.protocol, self.params | self._given_nodes)
@@ -218,7 +220,7 @@ class Setup:
         if compares_engines:
             code.note_interpreted(estimated_events)
         self.check_memory(compiled=False)
-        return InterpretedSimulation(model)
+        return InterpretedSimulation(model) if saved is None else snapshot.unloaded(model, saved)
 
 
 def _topics(spec: ProtocolSpec, scenario: Scenario, workload: Sequence[Command]) -> Channels:

@@ -1,14 +1,18 @@
 """Converts a simulation to plain data and back: the engine's checkpoint, the network, the losses and the delivery log."""
 
 from dataclasses import asdict
+from functools import partial
 from typing import Any
 
 from engine.commands.world import Burst
+from engine.core import storage
 from engine.core._medium.medium import M_SEQ
+from engine.core.simulator import Simulator
 from engine.radios.radio import LinkQuality
+from engine.run._environment.environment import Model
 from engine.run._environment.interventions import Interventions
 from engine.run._environment.live_network import LiveNetwork
-from engine.run._simulation.simulation import Simulation
+from engine.run._simulation.simulation import InterpretedSimulation, Simulation
 
 
 def save(simulation: Simulation, *, publications: bool = True) -> dict[str, Any]:
@@ -80,6 +84,20 @@ def network(saved: dict[str, Any], link_quality: LinkQuality | None) -> LiveNetw
     network = LiveNetwork.from_plain(saved["network"])
     network.link_quality = link_quality
     return network
+
+
+def unloaded(model: Model, saved: dict[str, Any]) -> InterpretedSimulation:
+    """Return an interpreted simulation for `load` to complete.
+
+    It takes over the nodes' saved state, because building their state at power-on would be most of the work of resuming.
+    """
+    # The outer lists are copied, so that `load` undoes what a new run writes into them, such as the wait for a tree.
+    columns = {path: list(column) for path, column in saved["sim"]["columns"].items()}
+    # An older snapshot may lack fields, and mobile radios get their first reach at power-on.
+    is_complete = all(f"{key}.{field.name}" in columns for key, field in storage.columns(model.spec))
+    if model.nodes_meet or not is_complete:
+        return InterpretedSimulation(model)
+    return InterpretedSimulation(model, model.new_engine(partial(Simulator, columns=columns)))
 
 
 def load(simulation: Simulation, saved: dict[str, Any]) -> None:
