@@ -148,6 +148,16 @@ if (MEASURING) {
       expect(await medianPreview(page, name)).toBeLessThanOrEqual(allowedMs)
     })
 
+  test('a preview on Leipzig is drawn within 500 ms while the run plays @slow', async ({ page }) => {
+    test.setTimeout(180_000)
+    await openSession(page, scenarioOf('first-visit'))
+    await settle(page, 23)
+    await speed(page, 1)
+    await play(page)
+    expect(await medianPreview(page, 'Leipzig while it plays')).toBeLessThanOrEqual(500)
+    expect(await page.evaluate(() => window.ringcast.playing)).toBe(true)
+  })
+
   test('a preview in the standalone HTML file is drawn, and its time is reported @slow', async ({
     page,
     staticHost,

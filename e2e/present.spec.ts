@@ -43,6 +43,14 @@ test('the key T starts Present mode, with large text and a spotlight that viewer
     })
     .toBeLessThan(12)
 
+  // The ring has that node too, but it has no place for the empty space of the map.
+  const onRing = page.getByRole('region', { name: 'Virtual ring' }).getByTestId('spotlight')
+  await expect(onRing).toBeVisible()
+  const map = (await page.locator('[data-picture=network]').boundingBox())!
+  await page.mouse.move(map.x + 4, map.y + 4)
+  await expect(onRing).toBeHidden()
+  await expect(lightOf(page)).toBeVisible()
+
   await page.keyboard.press('t')
   await expect(page.getByRole('combobox', { name: 'Speed' })).toBeVisible()
   await expect(light).toBeHidden()

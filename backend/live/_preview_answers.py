@@ -1,14 +1,17 @@
 """Decides whether a moment can be previewed, and turns the simulated copies of a run into the answer to `preview`.
 
-Above 100 nodes, previews need a paused run and try only one publisher, and above 500 nodes there are none. For both
-limits, a run also has at least one node for every 10 links, and for every 200 recorded commands, transmissions and
-receptions. The copy stops after 30,000 events or 60 s. After 30,000 events, there is no preview if a reachable subscriber
+Above 100 nodes, previews try only one publisher, and a watcher's previews need a paused run. Above 250 nodes, the owner's
+previews also need a paused run, and above 500 nodes there are none. For these limits, a run also has at least one node for
+every 10 links, and for every 200 recorded commands, transmissions and receptions.
+
+The copy stops after 30,000 events or 60 s. After 30,000 events, there is no preview if a reachable subscriber
 is still waiting. A watcher may use 5 % of a processor on average, and all watchers of a session together 15 %; further
 requests get the reason `busy`. Watchers get no preview until the presenter's lesson step has run.
 """
 
 from dataclasses import dataclass, field
 
+from backend.live._preview_limits import SMALL, previewers
 from backend.live.frames import positions_in
 from backend.live.messages import (
     MAX_SENDS,
@@ -32,9 +35,6 @@ from engine.run._records.untraced import why_untraced
 from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario
-
-SMALL, LARGEST = 100, 500
-"""The largest `copy_size` for previews while the run is playing, and for any previews."""
 
 SENTENCES: dict[NoPreviewReason, str] = {
     "too-large": "There is no preview, because it would take too long.",
@@ -68,18 +68,16 @@ def check_hidden_fault(run: Run, since_s: float = 0.0) -> None:
         raise Withheld("hidden-fault")
 
 
-def check_track(track: Track) -> None:
-    """Raise Withheld if the moment that the track shows cannot be previewed."""
+def check_track(track: Track, role: str) -> None:
+    """Raise Withheld if a viewer with this role cannot preview the moment that the track shows."""
     run = track.run
     if run.simulation.is_real:
         raise Withheld("testbed")
     check_hidden_fault(track.broadcast.main.present)
     if has_stopped(run):
         raise Withheld("error", "a rule has already raised it")
-    if (size := copy_size(run)) > LARGEST:
-        raise Withheld("too-large")
-    if size > SMALL and track.shared.playback.playing:
-        raise Withheld("playing")
+    if previewers(run, playing=track.shared.playback.playing) not in ("all", role):
+        raise Withheld("playing" if previewers(run, playing=False) == "all" else "too-large")
 
 
 @dataclass(frozen=True, eq=False)

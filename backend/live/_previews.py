@@ -167,7 +167,7 @@ class Previews:
             raise Withheld("busy")
         if self._session.must_wait():
             return None
-        check_track(track)
+        check_track(track, request.viewer.role)
         key, moment = message.model_dump_json(exclude={"ref"}), self._moments.get(track)
         if moment is not None and moment.key != Moment.key_of(track):
             moment = None

@@ -15,6 +15,7 @@ from pydantic import BaseModel
 
 from backend._catalogue.protocols import Protocol
 from backend.live import event_log, messages, run_messages
+from backend.live._preview_limits import previewers
 from backend.live.branches import Branches
 from backend.live.explanations import flooded, outlook_of
 from backend.live.frames import EVERY_LOSS, Frames, Shown
@@ -267,6 +268,7 @@ class Broadcast:
             flooded=flooded(run),
             special=listed_nodes(run) + special_nodes(run),
             waiting=waiting_nodes(run),
+            previews_for=previewers(run, playing=playback.playing),
             measuring=is_measuring(run),
             by_quality=required_quality(run) > 0,
             measured_at=measured_at(run),

@@ -163,8 +163,8 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                 track.broadcast.show(viewer, names, losses)
                 viewer.totals, viewer.tint = totals, tint
                 track.broadcast.meter.send(viewer)
-            case Point(x=x, y=y):
-                session.hall.point(viewer, x, y)
+            case Point(x=x, y=y, node=node):
+                session.hall.point(viewer, x, y, node)
             case Link():
                 first_command, present_s = track.shared.first_command, session.main.present.now
                 viewer.send(Linked(fragment=link_to_current_moment(session.run, first_command, present_s)))

@@ -67,9 +67,9 @@ class Hall:
 
     # --- following
 
-    def point(self, presenter: Viewer, x: float | None, y: float | None) -> None:
+    def point(self, presenter: Viewer, x: float | None, y: float | None, node: str | None = None) -> None:
         """Show everybody else where the presenter points."""
-        self._send(None, Pointed(x=x, y=y), "pointed", but=presenter)
+        self._send(None, Pointed(x=x, y=y, node=node), "pointed", but=presenter)
 
     def look(self, presenter: Viewer, box: list[float] | None, **view: Any) -> None:
         """Send the presenter's view to the other viewers, and keep it for later watchers. `view` has `Looked` fields."""

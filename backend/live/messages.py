@@ -253,6 +253,7 @@ class Point(Strict):
     type: Literal["point"]
     x: float | None
     y: float | None
+    node: Short | None = Field(default=None, description="the id of the node at that point, if any")
 
 
 Box = Annotated[list[float], Field(min_length=4, max_length=4, description="left, top, right, bottom")]
@@ -508,6 +509,9 @@ class Hunt(Outgoing):
     close: bool = Field(description="that guess has a node in common with the fault")
 
 
+Previewers = Literal["all", "owner", "nobody"]
+
+
 class RunState(Outgoing):
     """The current status of the run."""
 
@@ -582,6 +586,9 @@ class RunState(Outgoing):
     waiting: list[str] = Field(
         default=[],
         description="on a radio with a time scale above 1, the nodes that wait with a publication for a timer",
+    )
+    previews_for: Previewers = Field(
+        default="all", description="who may preview a run of this kind and size now; see also `NoPreview`"
     )
     measuring: bool = Field(
         False, description="nodes are still finding out which links are good enough to use"
@@ -1018,6 +1025,7 @@ class Pointed(Outgoing):
     type: Literal["pointed"] = "pointed"
     x: float | None
     y: float | None
+    node: str | None = Field(default=None, description="as in `point`")
 
 
 class Looked(Outgoing):

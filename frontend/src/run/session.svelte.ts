@@ -35,6 +35,13 @@ export type Lane = Omit<Summary['layers'][number], 'sign'> & { sign: Glyph; mean
 
 const now = (): number => performance.now() / 1000
 
+/** A point in the network's coordinates, and the id of the node there, if any. */
+export interface Spotlight {
+  x: number
+  y: number
+  node: string | null
+}
+
 class Session {
   readonly clock = new ReplayClock(matchMedia('(prefers-reduced-motion: reduce)').matches)
   readonly presenterMap: PresenterMap = new PresenterMap(
@@ -73,7 +80,7 @@ class Session {
   /** The timeline's mark at the first difference between the compared runs. */
   difference = $state.raw<Mark | null>(null)
   /** Where the owner points, in the network's coordinates. */
-  spotlight = $state.raw<{ x: number; y: number } | null>(null)
+  spotlight = $state.raw<Spotlight | null>(null)
   /** The presenter's question to the audience. */
   poll = $state.raw<Poll | null>(null)
   /** The presenter has asked to remove the poll, and the server has not answered yet. */
@@ -201,9 +208,9 @@ class Session {
   }
 
   /** Shows a spotlight at these coordinates to all viewers; null removes it. */
-  point(at: { x: number; y: number } | null): void {
+  point(at: Spotlight | null): void {
     this.spotlight = at
-    if (this.owner) run.send({ type: 'point', x: at?.x ?? null, y: at?.y ?? null })
+    if (this.owner) run.send({ type: 'point', x: at?.x ?? null, y: at?.y ?? null, node: at?.node ?? null })
   }
 
   /** Shows everybody the answers of the poll, or removes it. */
@@ -323,7 +330,8 @@ class Session {
         if (message.by === 'owner' && message.index !== null) this.diverged = true
         return
       case 'pointed':
-        this.spotlight = message.x === null || message.y === null ? null : { x: message.x, y: message.y }
+        this.spotlight =
+          message.x === null || message.y === null ? null : { x: message.x, y: message.y, node: message.node }
         return
       case 'looked':
         return this.presenterMap.receive(message)

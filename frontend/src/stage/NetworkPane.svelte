@@ -41,7 +41,13 @@
   /** The introduction, a poll and a phone's row for the card say what a click does. */
   const explains = $derived(!introduction.chapter && !session.poll && !ui.presenting && !media.phone)
   const size = $derived(shown.summary ? plural(nodeCount(shown.world), 'node') : '')
-  const previews = $derived(verb === 'Click' && !run.real && ui.lesson === null && !isPreviewOff())
+  /** Only the first run of a comparison is opened with the owner's token. */
+  const role = $derived(session.owner && shown === run ? 'owner' : 'watcher')
+  const isRefused = $derived(
+    !['all', role].includes(shown.state?.previews_for ?? 'all') ||
+      shown.previewed?.none?.reason === 'unsaved',
+  )
+  const previews = $derived(verb === 'Click' && !isRefused && ui.lesson === null && !isPreviewOff())
   const hint = $derived(
     previews
       ? `Point at a node or link to try it out. Click to ${acts ? 'act' : 'inspect it'}.`

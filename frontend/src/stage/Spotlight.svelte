@@ -6,7 +6,7 @@
   import { onTick } from '../state/animationLoop'
   import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
-  import { session } from '../run/session.svelte'
+  import { session, type Spotlight } from '../run/session.svelte'
 
   let { view }: { view: Picture } = $props()
 
@@ -17,19 +17,23 @@
   }
   /** Where the presenter's pointer is in this picture. It chooses among the positions of a node. */
   let own: Point = { x: 0, y: 0 }
-  const nearest = (distance: (spot: Spot) => number): Spot | undefined =>
-    view.spots().toSorted((a, b) => distance(a) - distance(b) || apart(a, own) - apart(b, own))[0]
+  const nearest = (spots: readonly Spot[]): Spot | undefined =>
+    spots.toSorted((a, b) => apart(a, own) - apart(b, own))[0]
+  /** On the map, the pointer means a node up to this distance from its rim, px. */
+  const REACH = 12
 
-  /** The network's coordinates at a point of the picture. In a structure, those of the nearest node. */
-  function worldAt(point: Point): Point | null {
-    if (view instanceof TopologyView) return view.worldAt(point.x, point.y)
-    const spot = nearest((other) => apart(other, point))
-    return spot ? onMap(spot) : null
+  /** Returns what the presenter points at. In a structure, that is the nearest node. */
+  function pointedAt(): Spotlight | null {
+    const spot = nearest(view.spots())
+    const node = run.world.ids[spot?.node ?? -1] ?? null
+    if (!(view instanceof TopologyView)) return spot ? { ...onMap(spot), node } : null
+    return { ...view.worldAt(own.x, own.y), node: spot && apart(spot, own) <= spot.r + REACH ? node : null }
   }
 
-  /** Converts the network's coordinates to a point of the picture. In a structure, that is the nearest node. */
-  function screenAt(point: Point): Point | null {
-    if (!(view instanceof TopologyView)) return nearest((spot) => apart(onMap(spot), point)) ?? null
+  /** Returns where the light is in this picture. A structure has no place for the empty space of the map. */
+  function screenAt(point: Spotlight): Point | null {
+    if (!(view instanceof TopologyView))
+      return nearest(view.spots().filter(({ node }) => run.world.ids[node] === point.node)) ?? null
     const [origin, other] = [view.worldAt(0, 0), view.worldAt(100, 100)]
     return {
       x: (100 * (point.x - origin.x)) / (other.x - origin.x),
@@ -46,7 +50,7 @@
     if (!ui.presenting || !session.owner) return
     const host = view.element
     let timer = 0
-    let pointer: Point | null = null
+    let pointer: Spotlight | null = null
     const send = (): void => {
       session.point(pointer)
       const sent = pointer
@@ -58,7 +62,7 @@
     const move = (e: PointerEvent): void => {
       const box = host.getBoundingClientRect()
       own = { x: e.clientX - box.left, y: e.clientY - box.top }
-      pointer = worldAt(own)
+      pointer = pointedAt()
       if (!timer) send()
     }
     const leave = (): void => {

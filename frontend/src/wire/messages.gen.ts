@@ -1358,6 +1358,8 @@ export interface Point {
   type: 'point';
   x: number | null;
   y: number | null;
+  /** the id of the node at that point, if any */
+  node?: string | null;
 }
 
 /** Where the owner points, for everybody else. */
@@ -1365,6 +1367,8 @@ export interface Pointed {
   type: 'pointed';
   x: number | null;
   y: number | null;
+  /** as in `point` */
+  node: string | null;
 }
 
 /** A question to all watchers. */
@@ -1904,6 +1908,8 @@ export interface RunState {
   special: SpecialNode[];
   /** on a radio with a time scale above 1, the nodes that wait with a publication for a timer */
   waiting: string[];
+  /** who may preview a run of this kind and size now; see also `NoPreview` */
+  previews_for: 'all' | 'owner' | 'nobody';
   /** nodes are still finding out which links are good enough to use */
   measuring: boolean;
   /** links are chosen by their measured quality, and not by a handshake alone */

@@ -232,9 +232,9 @@ export const SHAPES = {
 
   Play: {"type": {"is": ["play"]}},
 
-  Point: {"type": {"is": ["point"]}, "x": {"any": ["number", "null"]}, "y": {"any": ["number", "null"]}},
+  Point: {"type": {"is": ["point"]}, "x": {"any": ["number", "null"]}, "y": {"any": ["number", "null"]}, "node": {"any": ["string", "null"]}},
 
-  Pointed: {"type": {"is": ["pointed"]}, "x": {"any": ["number", "null"]}, "y": {"any": ["number", "null"]}},
+  Pointed: {"type": {"is": ["pointed"]}, "x": {"any": ["number", "null"]}, "y": {"any": ["number", "null"]}, "node": {"any": ["string", "null"]}},
 
   Poll: {"id": "string", "asked": "Ask", "votes": "number", "result": {"any": [{"list": "Tally"}, "null"]}, "waiting": "number"},
 
@@ -308,7 +308,7 @@ export const SHAPES = {
 
   RuleOutput: {"how": {"is": ["broadcast", "unicast", "send", "forward", "after", "timer", "deliver"]}, "to": {"any": ["string", "null"]}, "message": "MessageValue", "place": {"any": ["CodePlace", "null"]}},
 
-  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "hurrying": {"any": ["number", "null"]}, "achieved": "number", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "at_breakpoint": "boolean", "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "special": {"list": "SpecialNode"}, "waiting": {"list": "string"}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}},
+  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "hurrying": {"any": ["number", "null"]}, "achieved": "number", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "at_breakpoint": "boolean", "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "special": {"list": "SpecialNode"}, "waiting": {"list": "string"}, "previews_for": {"is": ["all", "owner", "nobody"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}},
 
   ScenarioAsked: {"scenario": {"map": "unknown"}},
 

@@ -5,7 +5,7 @@ import threading
 import pytest
 
 from backend import examples
-from backend.live import _preview_answers, _previews
+from backend.live import _preview_answers, _preview_limits, _previews
 from backend.live._preview_answers import Moment
 from engine.run._interactive import preview as _preview
 from engine.run._interactive.preview import Trial
@@ -186,18 +186,33 @@ def test_previews_count_towards_the_limit_on_messages(own_server):
         assert preview(owner, 9, node="0")["message"].startswith("too many messages")
 
 
-def test_a_large_run_must_be_paused_and_an_expensive_preview_is_refused(server, monkeypatch):
+def test_a_large_run_tries_one_publisher_and_an_expensive_preview_is_refused(server, monkeypatch):
     events = [subscribe("4"), publish("0", 50), publish("1", 51)]
     with server.viewer(paused_at(server, 2, events=events)) as owner:
         monkeypatch.setattr(_preview_answers, "SMALL", 4)
         assert [o["node"] for o in preview(owner, fail=["2"])["outcomes"]] == ["0"]
-        with monkeypatch.context() as patch:
-            patch.setattr(_preview, "MOST_EVENTS", 1)
-            assert reason(owner) == "too-large"
-        owner.send(type="play")
-        assert reason(owner) == "playing"
-        monkeypatch.setattr(_preview_answers, "LARGEST", 4)
+        monkeypatch.setattr(_preview, "MOST_EVENTS", 1)
         assert reason(owner) == "too-large"
+
+
+@pytest.mark.parametrize(
+    ("nodes", "announced", "reasons"),
+    [
+        (100, "all", [None, None]),
+        (101, "owner", [None, "playing"]),
+        (250, "owner", [None, "playing"]),
+        (251, "nobody", ["playing", "playing"]),
+        (501, "nobody", ["too-large", "too-large"]),
+    ],
+)
+def test_the_size_of_a_playing_run_decides_who_gets_a_preview(server, monkeypatch, nodes, announced, reasons):
+    monkeypatch.setattr(_preview_limits, "copy_size", lambda run: nodes)
+    session = paused_at(server, 2)
+    with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
+        assert reason(watcher) == (None if nodes <= 500 else "too-large")
+        owner.send(type="play")
+        assert watcher.until(lambda m: kind(m) == "run" and m["playing"])["previews_for"] == announced
+        assert [reason(owner), reason(watcher)] == reasons
 
 
 def test_impossible_requests_get_a_reason(server):
