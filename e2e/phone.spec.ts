@@ -22,6 +22,7 @@ test('on a phone a tap opens a card with the actions @slow', async ({ page }) =>
   const fail = page.getByRole('menuitem', { name: 'Switch off', exact: true })
   await expect(fail).toBeVisible()
   await expect(card(page).getByRole('menuitem', { name: 'Details' })).toBeVisible()
+  await expect(card(page).getByRole('menuitem', { name: 'Publish' })).toBeInViewport({ ratio: 1 })
   expect((await fail.boundingBox())?.height).toBeGreaterThanOrEqual(44)
   await fail.tap()
   await page.waitForFunction(() => window.ringcast.nodes().some((id) => !window.ringcast.node(id)?.alive))

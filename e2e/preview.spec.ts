@@ -5,13 +5,13 @@ import { violations } from './axe.ts'
 import { test } from './fixtures.ts'
 import { card, clickNode, expect, node, openSession, rested, speed, until } from './page.ts'
 import { missedMarks, sentence, story } from './story.ts'
-import { pause, play } from './time.ts'
+import { pause, play, timeButton } from './time.ts'
 
 const { scenario } = JSON.parse(
   readFileSync(new URL('../backend/examples/psvr-fig5.json', import.meta.url), 'utf8'),
-) as { scenario: { events: object[] } }
-/** The last publication comes from r, at 32 s. */
-const QUIET = { ...scenario, events: scenario.events.slice(0, 4), duration_s: 3600 }
+) as { scenario: object }
+/** The last publication comes from d, at 40 s, but only a publication from r depends on the link e–c. */
+const QUIET = { ...scenario, duration_s: 3600 }
 
 async function pointAt(page: Page, a: string, b?: string): Promise<void> {
   const at = b
@@ -37,7 +37,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
   await openSession(page, QUIET)
   await speed(page, 100)
   await play(page)
-  await until(page, () => window.ringcast.t > 45)
+  await until(page, () => window.ringcast.t > 55)
   await pause(page)
   await speed(page, 10)
   await rested(page)
@@ -46,6 +46,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
   await test.step('the finished route has faded', async () => {
     await expect.poll(() => routePixels(page)).toBe(0)
     await expect(legend).not.toContainText('got the publication')
+    await expect(legend).toContainText('subscription')
   })
 
   await test.step('a node shows the three transmissions of the paper', async () => {
@@ -93,6 +94,11 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
     await expect(sentence(page)).toHaveText('You cut e–c.')
     await page.mouse.move(5, 5)
     await expect(label).toContainText('From r: a misses it')
+    // On a phone, the sentence stands below the pictures, where it covers no node.
+    await page.setViewportSize({ width: 390, height: 844 })
+    await expect(page.locator('.cards').getByTestId('preview')).toContainText('From r: a misses it')
+    await expect(label).toHaveCount(1)
+    await page.setViewportSize({ width: 1440, height: 900 })
     await story(page).getByRole('button', { name: 'Publish from r' }).click()
     await expect(label).toHaveCount(0)
     await play(page)
@@ -102,10 +108,18 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
   await test.step('the preview returns, and heals with the network', async () => {
     await expect(label).toContainText('From r: reaches both subscribers')
     await pause(page)
+    await rested(page)
     await pointAt(page, 'd')
     await expect(label).toContainText('From d:')
     await page.keyboard.press('p')
     await until(page, () => window.ringcast.publications.at(-1)?.node === 'd')
+  })
+
+  await test.step('the preview returns under the resting pointer when that publication has finished', async () => {
+    await expect(label).toHaveCount(0)
+    await timeButton(page, 'Play').press('Enter') // a click would move the pointer
+    await expect(label).toContainText(/From d:.*Press P to publish/s)
+    await pause(page)
   })
 
   await test.step('a command that is confirmed late does not end the preview of the next node', async () => {

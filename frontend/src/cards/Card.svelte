@@ -44,13 +44,25 @@
     return latest.map(({ label, run }) => ({ label, run, disabled: true }))
   })
 
+  /** *Publish* stays on a phone, since a tap previews it. It stands first, so that its absence moves no other button. */
+  const items = $derived(
+    hasSecond ? [...first, ...kept] : [...second.filter(({ key }) => key === 'p'), ...first],
+  )
+
   $effect(() => {
     void [subject, picked.picture]
     if (media.phone || !card) return
     const follower = new Follower(card, () => pointed, shown)
     const update = (): void => follower.update(isHeld)
     untrack(update)
-    return onTick(update)
+    // A longer text must not move a button from under the pointer, not even for one frame.
+    const changes = new MutationObserver(update)
+    changes.observe(card, { subtree: true, childList: true, characterData: true })
+    const stop = onTick(update)
+    return () => {
+      changes.disconnect()
+      stop()
+    }
   })
 </script>
 
@@ -75,7 +87,7 @@
     </div>
     {@render preview?.(isHeld)}
     <div class="actions" data-testid="node-menu">
-      <ActionMenu label="Actions on {title}" items={hasSecond ? [...first, ...kept] : first} showsKey />
+      <ActionMenu label="Actions on {title}" {items} showsKey />
     </div>
     {@render children?.()}
   </div>
@@ -108,10 +120,13 @@
     margin-top: 2px;
     color: var(--ink-2);
   }
-  .floating .actions :global([role='menu']),
   .two .actions :global([role='menu']) {
     display: grid;
     grid-template-columns: 1fr 1fr;
+  }
+  .floating .actions :global(button) {
+    flex-basis: 0;
+    white-space: nowrap;
   }
   .actions :global(button:last-child:nth-child(odd)) {
     grid-column: 1 / -1;
@@ -136,7 +151,20 @@
     color: var(--ink-3);
   }
   .bar .actions :global(button) {
-    min-width: 78px;
+    min-width: 64px;
+  }
+  /* Three buttons leave little room, and a second line would move the pictures. */
+  .bar:not(.two) .head > * {
+    max-width: 100%;
+    overflow: hidden;
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+  @media (max-width: 374px) {
+    .bar .actions :global(button) {
+      min-width: 0;
+      font-size: var(--t0);
+    }
   }
   .bar.two .actions :global(button) {
     height: 36px;

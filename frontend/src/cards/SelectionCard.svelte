@@ -10,6 +10,7 @@
   import { ui } from '../state/openPanels.svelte'
   import { previewing } from '../state/previewing.svelte'
   import { media } from '../util/media.svelte'
+  import { called } from '../util/format'
   import Card from './Card.svelte'
   import PreviewSentence from './PreviewSentence.svelte'
   import { linkWords, nodeWords } from './words'
@@ -35,10 +36,11 @@
   })
 
   const ENDED = { parts: [], note: 'The preview has ended. The pictures show the real run.' }
+  const PAUSED = { parts: [], note: 'The preview returns after the real publication.' }
   /** The room of a preview that has ended stays until the pointer has left, so that the card keeps its size. */
   let hasRoom = false
   function sentenceOf(isHeld: boolean): typeof previewing.onCard {
-    const said = previewing.onCard ?? (isHeld && hasRoom ? ENDED : null)
+    const said = previewing.onCard ?? (isHeld && hasRoom ? (previewing.returns ? PAUSED : ENDED) : null)
     hasRoom = said !== null
     return said
   }
@@ -59,8 +61,8 @@
         main: true,
         aim: command === 'fail-node' ? aimAtSwitch : undefined,
       }))
-    const name = shown.world.names[downEnd] ?? ''
-    const label = name.length > 5 ? 'Switch it on' : `Switch ${name} on`
+    const name = called(shown.world.names[downEnd] ?? '')
+    const label = name.length > 7 ? 'Switch it on' : `Switch ${name} on`
     return actionsOn({ node: downEnd }, shown).failure.map(({ run }) => ({ label, run, main: true }))
   })
   const first = $derived([...main, details])

@@ -3,17 +3,21 @@
   import { onDestroy, untrack } from 'svelte'
   import { previewing } from '../state/previewing.svelte'
   import { sketches } from '../state/sketches.svelte'
+  import { media } from '../util/media.svelte'
   import { ask } from './asking.svelte'
   import { drawingOf } from './drawing'
   import Label from './Label.svelte'
   import { selected, watchSubject } from './subject.svelte'
   import { aloud, gistOf, textOf } from './words'
 
-  const wanted = $derived.by(watchSubject())
+  const watched = watchSubject()
+  const wanted = $derived.by(watched.wanted)
   const answer = $derived.by(ask(() => wanted))
   const source = $derived(wanted?.source)
-  /** After a fault, an open card also shows the sentence about the last publisher. */
-  const isOnCard = $derived(source === 'selection' || (source === 'fault' && selected() !== null))
+  /** After a fault, an open card also shows the sentence about the last publisher. On a phone, a label would hide nodes. */
+  const isOnCard = $derived(
+    source === 'selection' || (source === 'fault' && (selected() !== null || media.phone || media.flat)),
+  )
   const subject = $derived(JSON.stringify([wanted?.shown.session, wanted?.request]))
 
   /** A refresh that changes only the times of the hops must not repaint the pictures or move the label. */
@@ -31,6 +35,10 @@
     })
   })
 
+  $effect(() => {
+    const publisher = answer?.outcomes[0]?.node
+    if (publisher !== undefined) untrack(() => wanted && watched.promise(wanted, publisher))
+  })
   $effect(() => {
     void [result, source]
     sketches.preview = untrack(() => {

@@ -1,12 +1,14 @@
 /**
  * Chooses what is previewed: the node or link on which the pointer rests, or else the selection, or else the last
- * publisher after a fault in a quiet run. A preview gives way to the real run when the user gives a command.
+ * publisher after a fault in a quiet run. A preview gives way to the real run when the user gives a command, and to a real
+ * publication. It returns under a resting pointer when that publication has finished.
  */
 import { untrack } from 'svelte'
 import { hasFailed, isAlive } from '../canvas/failures'
 import { act, subscribes } from '../commands/actions'
 import { current } from '../lessons/lesson.svelte.js'
 import { allowsPreview } from '../lessons/previews'
+import { effectOf } from '../run/commands'
 import { idsAt } from '../run/model'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
@@ -21,6 +23,8 @@ import { afterFault } from './quiet'
 const REST_MS = 150
 /** A preview that has been shown for this long gives way to a real publication, ms. */
 const READ_MS = 5000
+/** How long the finished route of a real publication is shown, and how long an unfinished route can be shown, ms. */
+const [ROUTE_MS, LONGEST_MS] = [1500, 10_000]
 
 export type Wanted = Subject & Question & { source: 'pointer' | 'selection' | 'fault' }
 
@@ -52,30 +56,65 @@ export function selected(): Subject | null {
   return shown.selection && ui.drawer !== 'selection' ? { shown, hit: shown.selection } : null
 }
 
+const isUp = (node: number): boolean => node >= 0 && works({ shown: run, hit: { node } })
+
+/** Identifies the failure of a node, or of the link between two nodes, in this session. */
+const failureKey = (ids: readonly string[]): string => JSON.stringify([run.session, ids.toSorted()])
+
+/** Returns the key of the failure that the user has caused, unless the user has since published or caused another fault. */
+function ownFailure(): string {
+  const event = run.events
+    .slice(session.firstOwn)
+    .findLast((one) => one.do === 'publish' || effectOf(one) === 'fault')
+  if (event?.do === 'fail-link') return failureKey(event.link ?? [])
+  return event?.do === 'fail-node' ? failureKey([event.node ?? '']) : ''
+}
+
 /** Returns the last publisher that still works, or else a working node that does not subscribe, or -1. */
 function lastPublisher(): number {
-  const isUp = (node: number): boolean => node >= 0 && works({ shown: run, hit: { node } })
   const last = run.publications.map(({ node }) => run.indexOf(node)).findLast(isUp)
   return last ?? run.world.ids.findIndex((_, node) => isUp(node) && !subscribes(node))
 }
 
-/** Returns a getter for what to preview. Call it while a component is set up. */
-export function watchSubject(): () => Wanted | null {
+interface Watched {
+  wanted: () => Wanted | null
+  /** Notes the publisher that a preview shows, so that later previews of the same failure keep that publisher. */
+  promise: (wanted: Wanted, publisher: string) => void
+}
+
+/** Follows what to preview. Call it while a component is set up. */
+export function watchSubject(): Watched {
   const off = $derived(isOff())
   const chosen = $derived(selected())
   let rested = $state.raw<Subject | null>(null)
   let restsOnSwitch = $state(false)
   /** The preview of the selection has given way to the real run. */
   let hasYielded = $state(false)
+  /** The subject on which the pointer still rests while its preview gives way. */
+  let pointed: Subject | null = null
+  /** The real publication to which the preview has given way. */
+  let awaited = $state.raw<{ number: number | undefined } | null>(null)
+  /** The publisher that the latest preview of each failure has shown, by `failureKey`. */
+  const promised = new Map<string, string>()
+  /** The failure that is being previewed, and whether the server would by now choose another publisher for it. */
+  let promisedFor = ''
+  let isPinned = $state(false)
   let since = 0
   let pointedAt = 0
   /** A command's effect must stay visible, unless the pointer has moved on since, even before the server's answer. */
   const isCommandLater = (): boolean => session.commandSentAt >= pointedAt
 
+  /** Begins a new preview, which owes nothing to the previous preview. */
+  function begin(): void {
+    since = performance.now()
+    awaited = null
+    promisedFor = ''
+    isPinned = false
+  }
   /** Calls `then` after the pointer's rest, and returns a function that cancels this. */
   function rest(then: () => void): () => void {
     const timer = setTimeout(() => {
-      since = performance.now()
+      begin()
       performance.clearMarks('preview-rested')
       performance.mark('preview-rested')
       then()
@@ -85,6 +124,7 @@ export function watchSubject(): () => Wanted | null {
   $effect(() => {
     const subject = hovered()
     rested = null
+    pointed = subject
     pointedAt = performance.now()
     return subject ? rest(() => (rested = isCommandLater() ? null : subject)) : undefined
   })
@@ -102,19 +142,47 @@ export function watchSubject(): () => Wanted | null {
       )
     )
       rested = null
+    if (chosen && !isSame(pointed, chosen)) pointed = null
     hasYielded = false
-    since = performance.now()
+    begin()
   })
   const latest = $derived(run.publications.at(-1)?.number)
+  let publishedAt = -Infinity
   let before = untrack(() => ({ given: session.commandsGiven, latest }))
   $effect(() => {
     const [was, now] = [before, { given: session.commandsGiven, latest }]
     before = now
     const isCommanded = now.given !== was.given
-    if (!isCommanded && (now.latest === was.latest || performance.now() - since <= READ_MS)) return
+    const isPublished = now.latest !== was.latest
+    if (isPublished) publishedAt = performance.now()
+    const isRead = performance.now() - since > READ_MS || session.commandSentAt > since
+    if (!isCommanded && !(isPublished && isRead)) return
+    // The user's own publication may arrive before the confirmation of its command.
+    if (publishedAt >= session.commandSentAt && !untrack(() => awaited)) awaited = { number: now.latest }
     if (!isCommanded || isCommandLater()) rested = null
     restsOnSwitch = false
     hasYielded = true
+  })
+  const isTravelling = $derived(
+    run.publications.some(({ number, on_its_way }) => number === awaited?.number && on_its_way.length > 0),
+  )
+  const playing = $derived(run.state?.playing)
+  $effect(() => {
+    // A publication that is paused on its way stays on the pictures.
+    if (!awaited || (isTravelling && !playing)) return
+    const timer = setTimeout(
+      () => {
+        since = performance.now()
+        awaited = null
+        rested = pointed
+        restsOnSwitch = previewing.atSwitch
+      },
+      isTravelling ? LONGEST_MS : ROUTE_MS,
+    )
+    return () => clearTimeout(timer)
+  })
+  $effect(() => {
+    previewing.returns = awaited !== null && previewing.atSwitch
   })
 
   const aftermath = $derived.by(() => {
@@ -132,7 +200,16 @@ export function watchSubject(): () => Wanted | null {
       healedAt: summary.stopwatch.stop,
     })
   })
-  const publisher = $derived(aftermath ? lastPublisher() : -1)
+  /** Returns the publisher that the preview of a failure has shown, or -1 if there is none or it has failed. */
+  function promisedAt(key: string): number {
+    const node = run.indexOf(promised.get(key) ?? '')
+    return isUp(node) ? node : -1
+  }
+  const publisher = $derived.by(() => {
+    if (!aftermath) return -1
+    const node = promisedAt(ownFailure())
+    return node >= 0 ? node : lastPublisher()
+  })
   $effect(() => {
     const node = run.world.ids[publisher]
     if (node === undefined || !session.owner) return
@@ -144,7 +221,13 @@ export function watchSubject(): () => Wanted | null {
     const ids = idsAt(shown.world, hit)
     // For a failure, the server takes each publisher's own topic unless the user has chosen a topic.
     const topic = fails && run.channel === null ? {} : run.topic()
-    return { source, shown, hit, request: { ...(fails ? { fail: ids } : { node: ids[0]! }), ...topic } }
+    const node = !fails ? ids[0] : isPinned ? run.world.ids[promisedAt(failureKey(ids))] : undefined
+    return {
+      source,
+      shown,
+      hit,
+      request: { ...(fails && { fail: ids }), ...(node !== undefined && { node }), ...topic },
+    }
   }
   const wanted = $derived.by((): Wanted | null => {
     if (off) return null
@@ -156,5 +239,14 @@ export function watchSubject(): () => Wanted | null {
       ? wish('fault', { shown: run, hit: { node: publisher } })
       : null
   })
-  return () => wanted
+  return {
+    wanted: () => wanted,
+    promise({ request: { fail, node } }, shownPublisher) {
+      if (!fail || node !== undefined) return
+      const key = failureKey(fail)
+      if (key === promisedFor && promisedAt(key) >= 0) isPinned = promised.get(key) !== shownPublisher
+      else promised.set(key, shownPublisher)
+      promisedFor = key
+    },
+  }
 }

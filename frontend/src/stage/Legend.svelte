@@ -28,6 +28,9 @@
   const hasCorrupted = ({ summary, model }: Run): boolean =>
     Boolean(summary) && model.state.flags.some((flags) => flags & FLAG.alive && flags & FLAG.corrupted)
 
+  const hasSubscriptions = ({ protocol, state }: Run): boolean =>
+    Boolean(protocol?.messages.some(({ name, shape }) => shape === 'subscription' && state?.counts[name]))
+
   const marksWrong = ({ hunting }: Run): boolean => !hunting && ui.shows('control')
   const hasMap = $derived(panes.shown !== 'overlay')
   const hasTree = (shown: Run): boolean => shown.builds('tree') && (panes.shown !== 'network' || showsTree())
@@ -55,6 +58,7 @@
     ],
     ['failed', 'switched off', ({ summary, world }) => summary && summary.alive < nodeCount(world)],
     ['broker', 'broker', (shown) => shown.builds('brokers') && showsTree()],
+    ['sub', 'subscription', hasSubscriptions],
     ['root', 'root', hasTree],
     [
       'step',
