@@ -135,7 +135,7 @@ test('a card opens beside what was clicked, and Details opens the drawer @slow',
     await showDetails(page)
     await expect(card(page)).toHaveCount(0)
     await expect(drawer(page).getByRole('tab')).toHaveText(['Node 0', 'In flight', 'Events', 'Totals'])
-    await expect(drawer(page)).toContainText('It still counts 1 as a neighbour.')
+    await expect(drawer(page)).toContainText('It still counts node 1 as a neighbour.')
     await drawer(page)
       .getByRole('button', { name: /^Neighbours .*who set this/ })
       .click()
@@ -183,7 +183,7 @@ test('a click on a message offers Drop, Hold and Deliver now @slow', async ({ pa
 
   await test.step('Hold delays the message, and Details finds it in the list', async () => {
     await clickMessage(page, '0', '1')
-    await expect(card(page)).toHaveAccessibleName('PUB from 0 to 1')
+    await expect(card(page)).toHaveAccessibleName('PUB from node 0 to node 1')
     await expect(card(page)).toContainText(/due in 0\.5 s.*hops\s1/s)
     await expect(items(page)).toHaveText(['Drop', 'Details', 'Hold', 'Deliver now'])
     await menuItem(page, 'Hold')
@@ -193,7 +193,7 @@ test('a click on a message offers Drop, Hold and Deliver now @slow', async ({ pa
     await menuItem(page, 'Details')
     await expect(drawer(page).getByRole('listitem')).toContainText('held, in 1.5 s')
     await drawer(page).getByLabel('How long Hold delays a message').selectOption('Hold for 60 s')
-    await drawer(page).getByRole('button', { name: 'Hold PUB from 0 to 1' }).click()
+    await drawer(page).getByRole('button', { name: 'Hold PUB from node 0 to node 1' }).click()
     await expect(drawer(page).getByRole('listitem')).toContainText('held, in 61.5 s')
     await closeDrawer(page)
   })

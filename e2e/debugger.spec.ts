@@ -139,9 +139,9 @@ test('a dropped message runs no rule, and Undo returns to the latest rule @slow'
   await fromFileMenu(page, 'First PUB')
   await expect(said(page)).toHaveText(/^Node 0 got the command/)
   await showView(page, 'In flight')
-  await button(page, 'Deliver PUB from 0 to 1').click()
+  await button(page, 'Deliver PUB from node 0 to node 1').click()
   await expect(said(page)).toHaveText(/^Node 1 got PUB/)
-  await button(page, 'Drop PUB from 1 to 2').click()
+  await button(page, 'Drop PUB from node 1 to node 2').click()
   await expect(said(page)).toHaveText('No rule ran for the latest action.')
   await undo(page)
   await expect(said(page)).toHaveText(/^Node 1 got PUB/)
@@ -151,7 +151,9 @@ test('a counterexample runs to its failure and explains it @slow', async ({ page
   const events = [...LINE.events, { t: 4, do: 'fail-node', node: '1' }]
   const expected = { what: 'delivery', by_s: 8, node: '2', publication: 1 }
   await openSession(page, { ...LINE, events, expect: expected })
-  await expect(page.getByTestId('verdict')).toContainText('Node 2 should deliver what 0 publishes at 5 s')
+  await expect(page.getByTestId('verdict')).toContainText(
+    'Node 2 should deliver what node 0 publishes at 5 s',
+  )
   await button(page, 'Show me').click()
   await expect(page.getByTestId('verdict')).toContainText(
     'Node 2 has not delivered it to its application by 8 s.',
@@ -198,7 +200,7 @@ test.describe('with Python', () => {
     await append('; print("my secret")')
     await clickLineNumber(page, 'net.deliver(')
     await newRun(page, () => play(page))
-    await expect(said(page)).toHaveText('Node 2 got PUB from 1.')
+    await expect(said(page)).toHaveText('Node 2 got PUB from node 1.')
     await expect(status(page)).toContainText(
       'The run stopped after the rule that reached your breakpoint in line 77.',
     )
@@ -247,11 +249,11 @@ test.describe('with Python', () => {
       await expect(page.getByTestId('other-code')).toBeHidden()
       await append('; print("my code")')
       await showView(page, 'In flight')
-      await button(page, 'Deliver PUB from 1 to 2').click()
+      await button(page, 'Deliver PUB from node 1 to node 2').click()
       await expect(page.getByLabel('Printed by the code')).toContainText('my code')
-      await expect(said(page)).toHaveText('Node 2 got PUB from 1.')
+      await expect(said(page)).toHaveText('Node 2 got PUB from node 1.')
 
-      const [publishes, gets] = [/^Node 1 got the command/, 'Node 2 got PUB from 1.']
+      const [publishes, gets] = [/^Node 1 got the command/, 'Node 2 got PUB from node 1.']
       await timeButton(page, 'One rule back').click()
       await expect(said(page)).toHaveText(publishes)
       await timeButton(page, 'One rule forward').click()

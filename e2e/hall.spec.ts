@@ -197,6 +197,6 @@ test('a student finds the hidden fault in a shared run @slow', async ({ page, co
   expect(await node(student, 'G')).toMatchObject({ alive: true, wrong: false })
   await bar.getByRole('combobox').selectOption('Node G')
   await bar.getByRole('button', { name: 'Guess' }).click()
-  await expect(bar).toContainText('Found with 2 guesses. G had failed.')
+  await expect(bar).toContainText('Found with 2 guesses. Node G had failed.')
   await until(student, () => window.ringcast.node('G')?.alive === false)
 })

@@ -41,7 +41,7 @@ async function pauseAtBoth(page: Page, scenario: object = LINE): Promise<void> {
 test('a student holds, drops and delivers single copies, and undoes that @slow', async ({ page }) => {
   await pauseAtBoth(page)
   await rested(page)
-  const first = rows(page).filter({ has: button(page, 'Hold PUB from 1 to 2') })
+  const first = rows(page).filter({ has: button(page, 'Hold PUB from node 1 to node 2') })
   await first.hover()
   await expect
     .poll(async () => {
@@ -56,19 +56,21 @@ test('a student holds, drops and delivers single copies, and undoes that @slow',
     })
     .toBeLessThan(2)
 
-  await button(page, 'Hold PUB from 1 to 2').click()
+  await button(page, 'Hold PUB from node 1 to node 2').click()
   await expect(rows(page).last()).toContainText('held, in 1.25 s')
-  await button(page, 'Drop PUB from 1 to 0').dblclick()
+  await button(page, 'Drop PUB from node 1 to node 0').dblclick()
   await expect(rows(page)).toHaveCount(3)
-  await button(page, 'Deliver 2nd PUB from 1 to 2').click()
-  await expect(list(page).getByRole('status')).toHaveText('2nd PUB from 1 to 2 was delivered at once.')
+  await button(page, 'Deliver 2nd PUB from node 1 to node 2').click()
+  await expect(list(page).getByRole('status')).toHaveText(
+    '2nd PUB from node 1 to node 2 was delivered at once.',
+  )
   await until(page, () => window.ringcast.publications.map((p) => p.delivered).join() === '0,1')
 
   await page.keyboard.press('u')
-  await expect(button(page, 'Deliver 2nd PUB from 1 to 2')).toBeVisible()
+  await expect(button(page, 'Deliver 2nd PUB from node 1 to node 2')).toBeVisible()
   await expect(list(page).getByRole('status')).not.toContainText('delivered at once')
   await clickNode(page, '0')
-  await list(page).getByLabel('Only from and to 0').check()
+  await list(page).getByLabel('Only from and to node 0').check()
   await expect(rows(page)).toHaveCount(1)
 })
 
@@ -80,7 +82,7 @@ test('the list of messages in flight is read-only for a viewer and for a compare
   await showView(watcher, 'In flight')
   await expect(rows(watcher)).toHaveCount(4)
   await expect(rows(watcher).getByRole('button')).toHaveCount(0)
-  await button(page, 'Drop PUB from 1 to 0').click()
+  await button(page, 'Drop PUB from node 1 to node 0').click()
   await expect(rows(watcher)).toHaveCount(3)
   await watcher.close()
 

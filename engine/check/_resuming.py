@@ -7,6 +7,7 @@ from collections.abc import Callable
 from itertools import zip_longest
 from math import ceil
 
+from engine.check._names import called
 from engine.check.failure import Failure, Kind
 from engine.check.guard import Guard, NotLocal, TimeStands
 from engine.check.play import most_events
@@ -97,10 +98,10 @@ def _actions(run: Run) -> list[str]:
     def clause(record: Record) -> str:
         if record[0] == DELIVER:
             _, t, _, v, _, number = record
-            return f"{names[v]} delivers publication {number} at {t:.9g} s"
+            return f"{called(names[v])} delivers publication {number} at {t:.9g} s"
         _, t, _, _, v, to, kind, m = record
         values = ", ".join(text_of(x, 40) for x in arguments_of(m, names.__getitem__).values())
-        receiver = f" to {names[to]}" if to >= 0 else ""
-        return f"{names[v]} sends {run.protocol.messages[kind].name}({values}){receiver} at {t:.9g} s"
+        receiver = f" to {called(names[to])}" if to >= 0 else ""
+        return f"{called(names[v])} sends {run.protocol.messages[kind].name}({values}){receiver} at {t:.9g} s"
 
     return [clause(record) for record in run.drain() if record[0] in (SEND, DELIVER)]

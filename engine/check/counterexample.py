@@ -6,6 +6,7 @@ from itertools import groupby
 from math import inf
 from typing import Any
 
+from engine.check._names import called
 from engine.check._stand_ins import document_of, node_values, with_stand_ins
 from engine.check.case import Case, Event
 from engine.check.failure import EXPECTED, Failure
@@ -105,7 +106,8 @@ def _clause(event: Event) -> str:
     words = {
         **event,
         "link": ("→" if event.get("oneway") else "–").join(event.get("link", ())),
-        "links": " and ".join(event.get("links", ())),
+        "links": " and ".join(map(called, event.get("links", ()))),
+        **{field: called(event[field]) for field in ("node", "id", "from", "to") if field in event},
     }
     if event.get("node") == "*":
         words["node"] = "every node"

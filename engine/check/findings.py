@@ -15,6 +15,7 @@ from itertools import pairwise
 from math import inf
 from typing import Any
 
+from engine.check._names import called
 from engine.check.failure import Failure, Kind
 from engine.check.model import Expectation, Model, matches
 from engine.check.play import Delivery, Observed
@@ -112,7 +113,12 @@ class Findings:
             limit = f" within the deadline of {deadline - p.t:g} s{deadline_name}"
             late_clause = f"{limit}, but only after {arrival_times[0] - p.t:g} s" if arrival_times else ""
             yield Failure(
-                kind, f"{node} does not get {_named(p)}{late_clause}{though}", p.t, deadline, node, number
+                kind,
+                f"{called(node)} does not get {_named(p)}{late_clause}{though}",
+                p.t,
+                deadline,
+                node,
+                number,
             )
         elif len(arrival_times) > 1:
             copies_text = (
@@ -121,7 +127,12 @@ class Findings:
                 else f"{len(arrival_times)} copies of {_named(p)}"
             )
             yield Failure(
-                Kind.TWICE, f"{node} gets {copies_text}", p.t, int(arrival_times[-1]) + 1, node, number
+                Kind.TWICE,
+                f"{called(node)} gets {copies_text}",
+                p.t,
+                int(arrival_times[-1]) + 1,
+                node,
+                number,
             )
 
     def _is_served(self, last: float, t: float, deadline: float) -> bool:
@@ -182,7 +193,7 @@ class Findings:
                 continue
             t, node, number = delivery
             if not 1 <= number <= len(model.publications):
-                text = f"at {t:g} s {node} gets something that nobody has published"
+                text = f"at {t:g} s {called(node)} gets something that nobody has published"
                 yield Failure(Kind.UNWANTED, text, t, int(t) + 1, node)
                 continue
             p = model.publications[number - 1]
@@ -190,11 +201,11 @@ class Findings:
                 s for s in model.subscriptions if s.node == node and s.begin <= t and s.end >= p.t
             )
             if not any(matches(s.wanted, p.content) for s in current_subscriptions):
-                text = f"{node} gets {_named(p)} without a subscription"
+                text = f"{called(node)} gets {_named(p)} without a subscription"
                 yield Failure(Kind.UNWANTED, text, p.t, int(t) + 1, node, number)
             elif delivery in self._seen.altered and not self._may_be_altered(p, delivery):
                 # The failure has no publication, because a correct protocol does deliver this one to the node.
-                text = f"{node} gets {_named(p)} {wrongly(self._spec)}"
+                text = f"{called(node)} gets {_named(p)} {wrongly(self._spec)}"
                 yield Failure(Kind.UNWANTED, text, p.t, int(t) + 1, node)
 
     def _may_be_altered(self, p: Expectation, delivery: Delivery) -> bool:
@@ -257,4 +268,4 @@ def wrongly(spec: ProtocolSpec) -> str:
 
 def _named(p: Expectation) -> str:
     """Return a phrase that identifies a publication by its publisher, content and time."""
-    return f"what {p.node} publishes on {in_words(p.content)} at {p.t:g} s"
+    return f"what {called(p.node)} publishes on {in_words(p.content)} at {p.t:g} s"

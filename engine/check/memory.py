@@ -7,6 +7,7 @@ during a run.
 from collections.abc import Iterator
 from math import prod
 
+from engine.check._names import called
 from engine.check.domains import own_fields
 from engine.check.failure import Failure, Kind
 from engine.core.declare import ProtocolSpec
@@ -73,7 +74,7 @@ class MemoryWatch:
             if total > self.most:
                 largest = max(entry_counts, key=entry_counts.__getitem__)
                 text = (
-                    f"at {run.now:g} s {node} holds more than {self.most:,} entries (a number counts as 1, a whole "
+                    f"at {run.now:g} s {called(node)} holds more than {self.most:,} entries (a number counts as 1, a whole "
                     f"publication as 3), most of them in {largest}"
                 )
                 self.failure = Failure(Kind.MEMORY, text, run.now, run.now, node, limit=self.most)

@@ -9,6 +9,7 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from math import inf
 
+from engine.check._names import called
 from engine.check._resuming import difference
 from engine.check.budget import cost_from
 from engine.check.failure import EXPECTED, Kind
@@ -277,4 +278,4 @@ def _name(run: Run, node: str) -> str:
 
 def _named(run: Run, p: Publication) -> str:
     """Return a phrase that identifies a publication by its publisher and time."""
-    return f"what {run.network.names[p.node]} publishes at {p.t:g} s"
+    return f"what {called(run.network.names[p.node])} publishes at {p.t:g} s"

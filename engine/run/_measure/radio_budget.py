@@ -127,7 +127,8 @@ class RadioBudget:
         return WarningKind.BRIEFLY_ON.of(
             "The highest share of air time and the shortest battery life leave out "
             f"{plural(len(self.briefly_on), 'node')} with less than {least_on_s(self._period_s):,.4g} s of "
-            f"time switched on: {listed([names[v] for v in self.briefly_on])}."
+            f"time switched on: {'nodes' if self.briefly_on[1:] else 'node'} "
+            f"{listed([names[v] for v in self.briefly_on])}."
         )
 
     def of_duty_cycle(self, names: Sequence[str]) -> list[RunWarning]:

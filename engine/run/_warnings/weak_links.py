@@ -241,7 +241,8 @@ def _unreachable_nodes(network: Network, nodes: list[int], least: float) -> str:
     """Return the sentence that names these nodes as reachable only over links below the ratio `least`."""
     names = ", ".join(network.ids[v] for v in nodes[:8]) + (", …" if nodes[8:] else "")
     return (
-        f"{len(nodes):,} of {network.n:,} nodes {'are' if nodes[1:] else 'is'} practically unreachable ({names}): "
+        f"{len(nodes):,} of {network.n:,} nodes {'are' if nodes[1:] else 'is'} practically unreachable "
+        f"({'nodes' if nodes[1:] else 'node'} {names}): "
         f"every route there has a link that delivers less than {100 * least:.0f} % of its frames in a direction"
     )
 

@@ -17,13 +17,14 @@
   import { ui } from '../state/openPanels.svelte'
   import { picked } from '../state/picked.svelte'
   import type { MessageInFlight } from '../wire/messages.gen'
+  import { called } from '../util/format'
   import Card from './Card.svelte'
 
   // Each message gets a new card.
   const [message, clicked] = untrack(() => [picked.message!, picked.pointed!] as const)
   const { shown, start, due, seenAt } = message
   const { name, shape } = shown.kinds[message.kind] ?? { name: 'Message', shape: 'structure' }
-  const route = `from ${shown.world.names[message.from]} to ${shown.world.names[message.to]}`
+  const route = `from ${called(shown.world.names[message.from] ?? '')} to ${called(shown.world.names[message.to] ?? '')}`
 
   /** A string says why there is no row; null: the server has not answered yet. */
   let found = $state.raw<MessageInFlight | string | null>(null)

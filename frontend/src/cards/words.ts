@@ -8,7 +8,7 @@ import { contactsOf, flightSlot, hasFlag, FLAG, LINK } from '../run/model'
 import { longestLink } from '../run/radios'
 import { drawnRoots } from '../run/roots'
 import type { Run } from '../run/run.svelte'
-import { capitalise, andList, count, durationText, plural } from '../util/format'
+import { andList, called, capitalise, count, durationText, plural } from '../util/format'
 import { range } from '../util/lists'
 import { quantityText } from '../util/units'
 import { failedAt, lostPublications } from './failures'
@@ -73,9 +73,9 @@ function kindOf(v: number, shown: Described): string {
   const { home, broker } = shown.model.state
   if (builds(shown, 'brokers')) {
     if (broker[v] === v) return 'a broker'
-    return broker[v]! < 0 ? 'a client without a broker' : `a client of ${nameOf(shown, broker[v]!)}`
+    return broker[v]! < 0 ? 'a client without a broker' : `a client of ${called(nameOf(shown, broker[v]!))}`
   }
-  if (home[v] !== v) return `a client of ${nameOf(shown, home[v]!)}`
+  if (home[v] !== v) return `a client of ${called(nameOf(shown, home[v]!))}`
   return home.some((router, w) => router !== w) ? 'a router' : ''
 }
 
@@ -141,7 +141,8 @@ function placeOf(v: number, shown: Described): string {
       : own.length && `position${own.length > 1 ? 's' : ''} ${andList(own.map(String))}`
   if (root) return positions ? `${root}, ${positions}` : root
   return (
-    positions || (builds(shown, 'tree') && parent[v]! >= 0 ? `a child of ${nameOf(shown, parent[v]!)}` : '')
+    positions ||
+    (builds(shown, 'tree') && parent[v]! >= 0 ? `a child of ${called(nameOf(shown, parent[v]!))}` : '')
   )
 }
 
@@ -209,7 +210,7 @@ export function nodeHeadline(v: number, shown: Described): { headline: string; s
   let sentence = isAttached(v, shown) ? nodeWords(v, shown).sentence : `It has ${neighboursText(v, shown)}.`
   if (stale.length > MOST_LISTED) sentence = `It still counts ${stale.length} neighbours that are gone.`
   else if (stale.length)
-    sentence = `It still counts ${andList(stale)} as ${stale.length > 1 ? 'neighbours' : 'a neighbour'}.`
+    sentence = `It still counts ${called(...stale)} as ${stale.length > 1 ? 'neighbours' : 'a neighbour'}.`
   else if (hasFlag(shown.model, v, place & FLAG.anyWrong)) sentence = 'Some of its variables are wrong.'
   else if (hasFlag(shown.model, v, FLAG.anyWrong)) sentence = 'Some variables of its upper layers are wrong.'
   else if (kind && !headline.endsWith(kind)) sentence = `It is ${kind}.`
@@ -237,7 +238,7 @@ export function linkWords(k: number, shown: Described): Words {
   }
   if (kind === LinkKind.dead) return downWords(shown, [a, b], 'cut', 'No message gets across.')
   if (kind === LinkKind.oneway) {
-    const [from, to] = (byte & LINK.forth ? [a, b] : [b, a]).map((v) => nameOf(shown, v))
+    const [from, to] = (byte & LINK.forth ? [a, b] : [b, a]).map((v) => called(nameOf(shown, v)))
     return { note: 'one-way', sentence: `It works only from ${from} to ${to}.` }
   }
   const metres = longestLink({ ...world, from: Uint32Array.of(a), to: Uint32Array.of(b) })

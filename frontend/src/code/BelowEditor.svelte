@@ -8,7 +8,7 @@
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
   import Warning from '../ui/Warning.svelte'
-  import { plural } from '../util/format'
+  import { called, plural } from '../util/format'
   import CallFacts from './CallFacts.svelte'
   import { callText } from './calls'
   import Check from './check/Check.svelte'
@@ -140,7 +140,7 @@
         <span class="aloud">Event of this moment</span>
         <select value={calls.indexOf(call)} onchange={(e) => reading.choose(Number(e.currentTarget.value))}>
           {#each calls as { node }, k (k)}<option value={k}>
-              {k + 1} of {calls.length}: {name(node)}
+              {k + 1} of {calls.length}: {called(name(node))}
             </option>{/each}
           {#if more}<option disabled>{plural(more, 'more event')}</option>{/if}
         </select>

@@ -8,6 +8,7 @@
   import Popover from '../ui/Popover.svelte'
   import { media } from '../util/media.svelte'
   import type { Protocol } from '../wire/messages.gen'
+  import { called } from '../util/format'
   import { breakpoints } from './breakpoints.svelte'
   import { draft, originOf } from './edit/draft.svelte'
   import { TEMPLATES, isExercise } from './edit/origins'
@@ -95,7 +96,7 @@
         {:else}<p class="entry mute">Click a line number, or press F9, to set a breakpoint.</p>{/if}
         <label class="entry">
           <input type="checkbox" disabled={selected === null} bind:checked={stepping.onlySelected} />
-          Stop only at {selected === null ? 'the selected node' : run.name(selected)}
+          Stop only at {selected === null ? 'the selected node' : called(run.name(selected))}
         </label>
       {/if}
       {#if openFile.editing}

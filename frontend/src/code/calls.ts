@@ -1,5 +1,6 @@
 /** Describes in words what a node did in one event. */
 import type { LineValue, MessageValue, RuleCall, RuleOutput } from '../wire/messages.gen'
+import { called } from '../util/format'
 
 type NameOf = (id: string) => string
 
@@ -17,9 +18,9 @@ export function callText({ node, cause, sender, message, rule }: RuleCall, name:
     case 'own-message':
       return `${who} got its own ${what}.`
     case 'returned':
-      return `${who} got ${what} back: ${sender === null ? 'nobody acknowledged' : `${name(sender)} did not acknowledge`} it.`
+      return `${who} got ${what} back: ${sender === null ? 'nobody acknowledged' : `${called(name(sender))} did not acknowledge`} it.`
     default:
-      return `${who} got ${what}${sender === null ? '' : ` from ${name(sender)}`}.`
+      return `${who} got ${what}${sender === null ? '' : ` from ${called(name(sender))}`}.`
   }
 }
 
@@ -47,7 +48,7 @@ function outputWords({ how, to, message }: RuleOutput, name: NameOf): [string, s
   if (how === 'deliver') return ['delivered', `publication ${message.fields.at(-1)?.value}`]
   if (how === 'timer') return ['started a timer for', shortName(message.name)]
   if (how === 'after') return ['scheduled', message.name]
-  return [`sent ${message.name} to`, to === null ? 'all neighbours' : name(to)]
+  return [`sent ${message.name} to`, to === null ? 'all neighbours' : called(name(to))]
 }
 
 /** Returns the values and outputs of a rule call, grouped by the source line in `file` that produced them. */

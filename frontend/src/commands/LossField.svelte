@@ -6,6 +6,7 @@
   import type { Run } from '../run/run.svelte'
   import type { ScenarioEvent } from '../run/scenario'
   import { submit } from '../util/forms'
+  import { called } from '../util/format'
 
   let {
     shown = run,
@@ -67,7 +68,7 @@
     /> s
   </label>
   {#if link !== null}
-    {const [from, to] = $derived(namesAt(shown.world, { link }))}
+    {const [from, to] = $derived(namesAt(shown.world, { link }).map((name) => called(name)))}
     <select class="input" aria-label="Which direction" bind:value={way}>
       <option value="both">both ways</option>
       <option value="there">to {to}</option>

@@ -3,13 +3,18 @@ import { idsAt, isAway } from '../run/model'
 import { act } from './actions'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
+import { placeCalled } from '../util/format'
 
 /** The id of a node, or the ids of the two ends of a link. */
 export type Place = string[]
 
 export const nodePlace = (node: number): Place => idsAt(run.world, { node })
 export const linkPlace = (link: number): Place => idsAt(run.world, { link })
-export const placeName = (place: Place): string => place.map((id) => run.name(id)).join(' – ')
+export const placeName = (place: Place): string =>
+  placeCalled(
+    place.map((id) => run.name(id)),
+    ' – ',
+  )
 
 export const selectedPlace = (): Place | null => run.selection && idsAt(run.world, run.selection)
 

@@ -1,7 +1,7 @@
 /** Builds the table of metrics that compares runs, and marks the best values. The engine decides which runs may win. */
 import { minBy } from '../util/lists'
 import { capitalise, count, durationText, percentOf, plural } from '../util/format'
-import { eventTitle } from '../run/commands'
+import { titleWithNouns } from '../run/commands'
 import type { ScenarioEvent } from '../run/scenario'
 import { DELIVERY_RATIO, REACH, formatMeasure, measureOf, type Measure } from '../sweep/measures'
 import { isStarred, shareText } from '../sweep/standing'
@@ -180,7 +180,7 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
     rowOf(
       {
         key: `healed ${t}`,
-        label: cause ? `Healed after ${eventTitle(cause, name)}${others}` : 'Ready after the start',
+        label: cause ? `Healed after ${titleWithNouns(cause, name)}${others}` : 'Ready after the start',
         help: 'The time until the state of every node was correct.',
         state: (f) => healingState(after(t, f), shortest),
         value: (f) => timeToHeal(after(t, f)),
@@ -195,7 +195,7 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
       {
         key: `meanwhile ${t}`,
         label: cause
-          ? `Delivered while healing after ${eventTitle(cause, name)}`
+          ? `Delivered while healing after ${titleWithNouns(cause, name)}`
           : 'Delivered during the start-up',
         help: 'Deliveries of the publications that were sent before the state was correct.',
         better: 'more',

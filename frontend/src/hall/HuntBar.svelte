@@ -1,6 +1,6 @@
 <!-- Shows the bar above the run in which the user guesses a hidden fault, and afterwards the answer. -->
 <script lang="ts">
-  import { momentText, plural } from '../util/format'
+  import { called, momentText, plural } from '../util/format'
   import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
   import { run } from '../run/run.svelte'
@@ -18,9 +18,10 @@
   let dismissed = $state<number>()
 
   const answer = $derived.by(() => {
-    const [a, b] = (plant?.where ?? []).map((id) => run.name(id))
-    if (plant?.fault === 'one-way-link') return `${a} still heard ${b}, but ${b} no longer heard ${a}.`
-    return plant?.fault === 'silent-node' ? `${a} had failed.` : `${a} had a corrupted routing table.`
+    const [a, b] = (plant?.where ?? []).map((id) => called(run.name(id)))
+    const who = `Node ${run.name(plant?.where?.[0] ?? '')}`
+    if (plant?.fault === 'one-way-link') return `${who} still heard ${b}, but ${b} no longer heard ${a}.`
+    return plant?.fault === 'silent-node' ? `${who} had failed.` : `${who} had a corrupted routing table.`
   })
 
   $effect(() => {
@@ -56,7 +57,10 @@
       <div class="row">
         <select class="input" aria-label="Suspect" disabled={!selected} bind:value={suspect}>
           {#each suspects as place (place)}
-            <option value={place}>{place.length > 1 ? 'Link' : 'Node'} {placeName(place)}</option>
+            <option value={place}>
+              {place.length > 1 ? 'Link' : 'Node'}
+              {place.map((id) => run.name(id)).join(' – ')}
+            </option>
           {:else}<option value={undefined}>Select a node or link</option>{/each}
         </select>
         <button class="solid" disabled={!selected} onclick={() => suspect && guess(suspect)}>Guess</button>

@@ -6,7 +6,7 @@
   import { comparison } from '../state/comparison.svelte'
   import { run } from '../run/run.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import { clock, plural } from '../util/format'
+  import { called, clock, plural } from '../util/format'
   import { COMMANDS } from '../run/commands'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -91,7 +91,7 @@
   <GlyphIcon name={symbolOf(line, shown.protocol)} size={13} />
   <span title={text}>
     {#if !onlyNode && line.node >= 0 && SPOKEN.has(line.kind)}<b>
-        {shown.world.names[line.node]}
+        {called(shown.world.names[line.node] ?? '')}
       </b>{' '}{/if}{text}
   </span>
 {/snippet}

@@ -12,6 +12,7 @@
   import { titleOf } from '../state/node'
   import { opening } from '../state/open.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
+  import { called } from '../util/format'
   import Subject from './Subject.svelte'
 
   let { k }: { k: number } = $props()
@@ -19,7 +20,7 @@
   const GLYPHS: readonly Glyph[] = ['shortcut', 'tree', 'excluded', 'oneway', 'dead']
 
   const shown = $derived(comparison.inspected)
-  const [a, b] = $derived(namesAt(shown.world, { link: k }))
+  const [a, b] = $derived(namesAt(shown.world, { link: k }).map((name) => called(name)))
   // The model is not reactive. The summary follows it.
   const byte = $derived((void shown.summary, shown.model.state.link[k] ?? 0))
   const glyph = $derived((void shown.summary, GLYPHS[linkKind(shown.world, shown.model.state, k)] ?? 'dead'))

@@ -1,6 +1,6 @@
 <!-- Shows the latest publications and the totals of sent and lost messages. -->
 <script lang="ts">
-  import { count, plural } from '../util/format'
+  import { called, count, plural } from '../util/format'
   import { comparison } from '../state/comparison.svelte'
   import RadioTotals from '../radioUse/RadioTotals.svelte'
   import { run } from '../run/run.svelte'
@@ -45,7 +45,7 @@
               >
                 <GlyphIcon name="pub" size={13} />
                 <b>{p.id}</b>
-                <span class="who">{shown.name(p.node)}</span>
+                <span class="who">{called(shown.name(p.node))}</span>
                 <span class={['n', p.done && p.final && p.duplicates === 0 && 'ok']}>{reachedText(p)}</span>
                 <span class="cost help">{sendsText(p)}{hops(p.delivered)}</span>
                 {#if p.duplicates}<span class="dup help">{plural(p.duplicates, 'duplicate')}</span>{/if}

@@ -3,7 +3,7 @@
   import { momentText, plural } from '../util/format'
   import { notices } from '../state/notices.svelte'
   import { asEvent } from '../run/scenario'
-  import { eventTitle } from '../run/commands'
+  import { titleWithNouns } from '../run/commands'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Branch, Difference } from '../wire/messages.gen'
@@ -20,7 +20,7 @@
 
   /** Returns the descriptions of the commands that only one branch has. */
   const titles = ({ events }: Difference): string[] =>
-    events.map((event) => eventTitle(asEvent(event), (id) => run.name(id)))
+    events.map((event) => titleWithNouns(asEvent(event), (id) => run.name(id)))
 
   /** Returns the name of a branch, or a name made from its first differing command. */
   function nameOf({ name, only_there, only_here, leaves }: Branch): string {

@@ -3,10 +3,7 @@ import type { EventMark } from '../canvas/timeline/marks'
 import type { DeliveryRatio } from '../run/measures/deliveryRatio'
 import type { Mark } from '../run/model'
 import type { OwnMark } from '../state/openPanels.svelte'
-import { plural } from '../util/format'
-
-/** Puts "node" before a leading number, because "1 fails" would read as a count, like "2 nodes fail". */
-const withNoun = (label: string): string => label.replace(/^\d+ /, 'node $&')
+import { called, plural } from '../util/format'
 
 /** Labels the marks of commands. A mark that stands for exactly one action of the user gets the label of that action. */
 export const withOwnLabels = (commands: readonly Mark[], own: readonly OwnMark[]): Mark[] =>
@@ -14,7 +11,7 @@ export const withOwnLabels = (commands: readonly Mark[], own: readonly OwnMark[]
     const deed = own.find(
       ({ t, symbol, size }) => t === mark.t && symbol === mark.symbol && size === (mark.size ?? 1),
     )
-    return { ...mark, label: deed?.label ?? (mark.node < 0 ? mark.label : withNoun(mark.label)) }
+    return { ...mark, label: deed?.label ?? mark.label }
   })
 
 /**
@@ -32,9 +29,7 @@ export function eventMarks(
   const publications = times.map((t, i): EventMark => {
     const [publication, misses] = [first + i, missed[i] ?? 0]
     const publisher = publisherOf(publication)
-    const label = publisher
-      ? withNoun(`${publisher} publishes`)
-      : (byCommand.get(t)?.label ?? 'a publication')
+    const label = publisher ? `${called(publisher)} publishes` : (byCommand.get(t)?.label ?? 'a publication')
     const mark = { t, effect: 'none', node: byCommand.get(t)?.node ?? -1, publication } as const
     return misses
       ? {

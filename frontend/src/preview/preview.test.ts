@@ -59,6 +59,16 @@ describe('the words of a preview', () => {
     )
   })
 
+  it('put a noun before a numeric id, which would be read as a count', () => {
+    expect(said([{ node: '0', missed: ['11'] }])).toBe(
+      'Preview. From node 0: node 11 misses it, 3 transmissions.',
+    )
+    expect(said([{ node: '0', delivered: got('5') }])).toContain('reaches node 5,')
+    expect(said([{ node: '0', missed: ['4', '7'] }], ['2', '3'])).toBe(
+      'Preview. If you cut link 2–3 and node 0 publishes now, nodes 4 and 7 miss it.',
+    )
+  })
+
   it('do not blame a failure for the lack of subscribers', () => {
     expect(said([{}], ['e', 'c'])).toBe(
       'Preview. No delivery depends on e–c, because d has no subscriber to reach.',

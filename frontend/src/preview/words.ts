@@ -1,6 +1,6 @@
 /** Words the answer to a preview. */
 import type { PreviewText } from '../state/previewing.svelte'
-import { andList, count, plural } from '../util/format'
+import { called, count, placeCalled, plural } from '../util/format'
 import type { Previewed, PreviewOutcome } from '../wire/messages.gen'
 
 type Name = (id: string) => string
@@ -15,7 +15,7 @@ const reached = (o: PreviewOutcome): number => Object.keys(o.delivered).length
 /** Words the subscribers of an outcome that reaches all of them. */
 function everybody(outcome: PreviewOutcome, name: Name, noun: string): string {
   const k = reached(outcome)
-  if (k === 1) return name(Object.keys(outcome.delivered)[0]!)
+  if (k === 1) return called(name(Object.keys(outcome.delivered)[0]!))
   return k === 2 ? `both${noun}` : `all ${count(k)}${noun}`
 }
 
@@ -24,7 +24,9 @@ function troubles(outcome: PreviewOutcome, name: Name): string {
   const { missed, out_of_reach: cutOff, kept, on_its_way: awaited } = outcome
   const all = reached(outcome) + unreached(outcome)
   const who = (ids: string[]): string =>
-    ids.length > MOST_NAMED ? `${count(ids.length)} of ${plural(all, 'subscriber')}` : andList(ids.map(name))
+    ids.length > MOST_NAMED
+      ? `${count(ids.length)} of ${plural(all, 'subscriber')}`
+      : called(...ids.map(name))
   return [
     missed.length && `${who(missed)} ${missed.length > 1 ? 'miss' : 'misses'} it`,
     cutOff.length && `${who(cutOff)} ${cutOff.length > 1 ? 'are' : 'is'} out of reach`,
@@ -48,8 +50,8 @@ export function textOf(
 ): PreviewText {
   const [worst, ...others] = outcomes
   if (!worst) return { parts: [], note: none?.message ?? '' }
-  const from = name(worst.node)
-  const failing = fail.map(name).join('–')
+  const from = called(name(worst.node))
+  const failing = placeCalled(fail.map(name))
   if (failing && !reached(worst) && !unreached(worst)) {
     const nobody = fail.length > 1 ? 'no subscriber' : 'no other subscriber'
     return {
@@ -78,7 +80,7 @@ export function textOf(
       worst.hops.length &&
       isUntouched &&
       `No copy would be lost at ${failing}.`,
-    better && `From ${name(better.node)}, it would reach ${everybody(better, name, '')}.`,
+    better && `From ${called(name(better.node))}, it would reach ${everybody(better, name, '')}.`,
     worst.left_out && `The drawing leaves out ${plural(worst.left_out, 'hop')}.`,
     by_chance && 'This is one possible outcome.',
   ]

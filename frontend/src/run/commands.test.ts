@@ -2,12 +2,22 @@
 
 import { describe, expect, it } from 'vitest'
 import type { Protocol } from '../wire/messages.gen'
-import { COMMANDS, effectOf, fits, marks, sentenceOf, eventTitle } from './commands'
+import { COMMANDS, effectOf, fits, marks, sentenceOf, eventTitle, titleWithNouns } from './commands'
 import type { ScenarioEvent } from './scenario'
 
 const name = (id: string): string => id.toUpperCase()
 
 describe('a command', () => {
+  it.each<[ScenarioEvent, string]>([
+    [{ do: 'fail-node', node: '2' }, 'node 2 fails'],
+    [{ do: 'add-node', id: '7' }, 'node 7 joins'],
+    [{ do: 'attach', node: 'a', to: '3' }, 'A moves to node 3'],
+    [{ do: 'fail-link', link: ['2', '3'] }, 'link 2 – 3 fails'],
+    [{ do: 'fail-link', link: ['a', 'b'] }, 'A – B fails'],
+  ])('puts a noun before the numeric ids of %j', (event, title) => {
+    expect(titleWithNouns(event, name)).toBe(title)
+  })
+
   it.each<[ScenarioEvent, string, string]>([
     [{ do: 'fail-node', node: 'a' }, 'A failed', 'A fails'],
     [{ do: 'fail-node', nodes: 'b*' }, 'the group b* failed', 'the group b* fails'],

@@ -1,6 +1,6 @@
 /** Words commands for the web UI, from their declarations in engine/commands. */
 import type { Glyph } from './symbols'
-import { nameList, ordinal } from '../util/format'
+import { called, isAmbiguous, nameList, ordinal } from '../util/format'
 import { COMMANDS as DECLARED } from '../wire/commands.gen'
 import type { Protocol } from '../wire/messages.gen'
 import type { Effect, Mark } from './model'
@@ -115,6 +115,20 @@ export function eventTitle(event: ScenarioEvent, name: Name): string {
   return `${subject} ${present}`
 }
 
+/** Returns `sentenceOf` with a noun before each name that could be read as a number: "node 3", or "link 2 – 3". */
+export function sentenceWithNouns(event: ScenarioEvent, name: Name): Sentence {
+  const { id, link } = event
+  if (!link) return sentenceOf(id ? { ...event, id: called(id) } : event, (node) => called(name(node)))
+  const noun = link.map(name).some(isAmbiguous) ? 'link ' : ''
+  return sentenceOf(event, (node) => (node === link[0] ? noun : '') + name(node))
+}
+
+/** Returns `eventTitle` with the nouns of `sentenceWithNouns`. */
+export function titleWithNouns(event: ScenarioEvent, name: Name): string {
+  const { subject, present } = sentenceWithNouns(event, name)
+  return `${subject} ${present}`
+}
+
 /** Returns the declared effect of an event. Setting the loss to zero counts as a repair. */
 export const effectOf = (event: ScenarioEvent): Effect =>
   event.loss === 0 ? 'repair' : COMMANDS[event.do].effect
@@ -159,7 +173,7 @@ export function marks(
       t,
       symbol: COMMANDS[event.do].symbol,
       effect: effectOf(event),
-      label: eventTitle(event, name),
+      label: titleWithNouns(event, name),
       many: COMMANDS[event.do].many,
       node: event.node ? index(event.node) : -1,
       ...(event.duration_s === undefined ? {} : { end: t + event.duration_s }),

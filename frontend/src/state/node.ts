@@ -1,7 +1,7 @@
 /** Provides the symbol, description and title with which panels show a node. */
 import type { Glyph } from '../run/symbols'
 import type { Hit } from '../canvas/types'
-import { plural } from '../util/format'
+import { called, plural } from '../util/format'
 import { hasFlag, namesAt, FLAG, LINK } from '../run/model'
 import { drawnRoots } from '../run/roots'
 import { run } from '../run/run.svelte'
@@ -21,7 +21,7 @@ export function glyphOf(v: number, shown = run): Glyph {
 /** Describes a node for screen readers, such as "R202, 11 neighbours, all correct". */
 export function describeNode(v: number, shown: Run): string {
   const { world, state } = shown.model
-  const name = world.names[v] ?? ''
+  const name = called(world.names[v] ?? '')
   if (!hasFlag(shown.model, v, FLAG.alive)) return `${name}, failed`
   let neighbours = 0
   for (let k = 0; k < world.m; k++) {

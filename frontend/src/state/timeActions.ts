@@ -2,7 +2,7 @@
  * Implements the time controls, such as speed, steps and undo. `palette/timeCommands.ts` gives them their labels and
  * keys.
  */
-import { capitalise, momentText } from '../util/format'
+import { called, capitalise, momentText } from '../util/format'
 import { comparison } from './comparison.svelte'
 import { notices } from './notices.svelte'
 import { opening } from './open.svelte'
@@ -149,6 +149,6 @@ export function untilChoices(): Until[] {
 export function untilText({ what, name, t }: Pick<Until, 'what' | 'name' | 't'>): string {
   if (what === 'time') return momentText(t ?? 0)
   if (what === 'miss') return 'a delivery is missed'
-  if (what === 'receive') return `${run.name(name ?? '')} gets a publication`
+  if (what === 'receive') return `${called(run.name(name ?? ''))} gets a publication`
   return `${run.summary?.layers.find((layer) => layer.name === name)?.title ?? name} breaks`
 }

@@ -5,6 +5,7 @@
   import { notices, type Notice } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import { called } from '../util/format'
   import Note from './Note.svelte'
 
   /** Of the notices that it `skips`, only a button is shown. */
@@ -32,9 +33,9 @@
 {#if ui.placing}
   <Note glyph="move" data-testid="placing">
     <b>
-      {#if ui.placing.do === 'attach'}Click the new router of {placed}.
-      {:else if ui.placing.do === 'add-link'}Click the node to link with {placed}.
-      {:else if placed !== undefined}Click where {placed} should go.
+      {#if ui.placing.do === 'attach'}Click the new router of {called(placed ?? '')}.
+      {:else if ui.placing.do === 'add-link'}Click the node to link with {called(placed ?? '')}.
+      {:else if placed !== undefined}Click where {called(placed)} should go.
       {:else}Click where the new node should be.{/if}
     </b>
     {#if placed === undefined}

@@ -4,7 +4,7 @@ import type { Effect } from '../run/model'
 import type { CommandName, ScenarioEvent } from '../run/scenario'
 import { inWords } from '../run/topics'
 import type { OwnMark } from '../state/openPanels.svelte'
-import { capitalise, plural } from '../util/format'
+import { capitalise, isAmbiguous, plural } from '../util/format'
 import { followFailures } from './inVain'
 import { nodeList, nodeWords, plainText, say, type Name, type Words } from './words'
 
@@ -143,7 +143,7 @@ function whoOf({ events }: Deed, name: Name): string | Words | null {
   return valueOf(first, 'nodes', name)
 }
 
-export const linkText = (ends: readonly string[], name: Name, oneway = false): string =>
+const linkText = (ends: readonly string[], name: Name, oneway = false): string =>
   ends.map(name).join(oneway ? '→' : '–')
 
 /** Returns the words for a {field} of a clause, or null if the deed has no single value for it. */
@@ -158,7 +158,7 @@ function fieldOf(deed: Deed, field: string, name: Name): string | Words | null {
       const links = new Set(deed.events.map(({ link = [] }) => linkText(link, name, event.oneway)))
       if (links.size > 1) return plural(links.size, 'link')
       // "You cut 2–3" would read as a range of numbers.
-      const needsNoun = field === 'theLink' || /^\d+$/.test(name(event.link[0]))
+      const needsNoun = field === 'theLink' || event.link.map(name).some(isAmbiguous)
       return `${needsNoun ? 'the link ' : ''}${[...links].join()}`
     }
     case 'to':

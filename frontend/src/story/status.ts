@@ -2,8 +2,7 @@
 import { lastMinutes } from '../run/measures/deliveryRatio'
 import { isWrong, wordWhileWrong } from '../run/measures/headline'
 import type { Part, Summary } from '../run/measures/summary'
-import { andList, count, momentText, plural } from '../util/format'
-import { linkText } from './deeds'
+import { andList, count, momentText, placeCalled, plural } from '../util/format'
 import { missedBy } from '../run/measures/misses'
 import { INSTANT_S, lastingDeed, latestDeed, seconds, startedAt } from './plot'
 import { publicationDetails } from './publication'
@@ -17,6 +16,7 @@ const DOUBTS = {
   lossy: 'The radio loses messages, so the state may stay wrong.',
   overdue: 'This takes longer than it should.',
 }
+const COUNTING = 'Deliveries are counted as the run goes on.'
 const MOST_NAMED = 2
 const MOST_PARTITIONS = 3
 
@@ -110,7 +110,7 @@ function whileCorrect(scene: Scene, main: Told): State {
   const glyph = scene.topic === 'correct' ? 'ok' : 'forwards'
   // That the given layers are correct tells a student nothing about the student's own code.
   if (s.judgedUpTo && scene.facts.exercising)
-    return { glyph: 'unchecked', text: deliveryShare(scene) || 'Deliveries are counted as the run goes on.' }
+    return { glyph: 'unchecked', text: deliveryShare(scene) || COUNTING }
   if (s.judgedUpTo)
     return {
       glyph: 'unchecked',
@@ -120,7 +120,7 @@ function whileCorrect(scene: Scene, main: Told): State {
   const all = s.alive > 2 ? `All ${count(s.alive)} ${working}nodes` : `Both ${working}nodes`
   const correct = `${s.alive === 1 ? `The only ${working}node` : all} ${are(s.alive)} correct.`
   if (!main.key.startsWith('healed')) return { glyph, text: correct }
-  const links = scene.newTreeLinks.map((ends) => linkText(ends, scene.name))
+  const links = scene.newTreeLinks.map((ends) => placeCalled(ends.map(scene.name)))
   const isLucky = outlook?.state === 'unpromised' && s.stopwatch.cause?.effect === 'fault'
   const luck = main.helped
     ? 'This protocol does not promise to heal by itself.'
@@ -154,10 +154,8 @@ function stateOf(scene: Scene, main: Told): State {
     }
   }
   if (s.stopwatch.phase === 'unjudged') {
-    const why = moving
-      ? 'The layers are not checked while nodes move.'
-      : 'The layers of this protocol are not checked.'
-    return { glyph: 'unchecked', text: `${why} ${deliveryShare(scene)}`.trim() }
+    const text = joined(moving && 'The layers are not checked while nodes move.', deliveryShare(scene))
+    return { glyph: 'unchecked', text: text || (scene.protocol.services.includes('publish') ? COUNTING : '') }
   }
   if (isOutdated(scene)) return { glyph: 'unchecked', text: 'The layers are being checked.' }
   if (!s.checked || (scene.awaitsCheck && !isWrong(scene.facts)))

@@ -3,7 +3,7 @@
  */
 import type { Comparing } from '../compare/firstDifference.svelte'
 import { isWrong } from '../run/measures/headline'
-import { capitalise, count, momentText } from '../util/format'
+import { called, capitalise, count, momentText } from '../util/format'
 import { clauseOf } from './deeds'
 import { INSTANT_S, lastPublished, latestDeed, plotOf, seconds } from './plot'
 import type { Link, Scene, Status, Story, Told } from './scene'
@@ -140,6 +140,6 @@ export function tell(scene: Scene): Story {
   const status = statusOf(scene, main)
   const { offer } = scene
   if (!offer) return { main, status }
-  const link: Link = { label: `Publish from ${scene.name(offer.node)}`, run: offer.publish }
+  const link: Link = { label: `Publish from ${called(scene.name(offer.node))}`, run: offer.publish }
   return main.link ? { main, status: { ...status, link } } : { main: { ...main, link }, status }
 }

@@ -1,7 +1,7 @@
 /**
  * Builds sentences in which the names of nodes stay apart from the other words, so that they can be drawn like the nodes.
  */
-import { capitalise } from '../util/format'
+import { capitalise, isAmbiguous } from '../util/format'
 
 export interface NamedNode {
   id: string
@@ -20,7 +20,7 @@ export type Name = (id: string) => string
  * Returns whether a name needs "node" before it. A letter could be read as an article, and a number as a count or
  * position.
  */
-const needsNoun = (name: string): boolean => /^(.|\d+)$/u.test(name)
+const needsNoun = (name: string): boolean => /^.$/u.test(name) || isAmbiguous(name)
 
 export const nodeWords = (id: string, name: Name): Words => nodeList([id], name)
 

@@ -63,6 +63,17 @@ export const times = (x: number): string => `${x < 1 ? x.toFixed(1) : Math.round
 export const andList = (names: readonly string[]): string =>
   names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : (names[0] ?? '')
 
+/** Whether a node's name would be read as a count or as the pronoun. The server's `in_sentences` has the same rule. */
+export const isAmbiguous = (name: string): boolean => /^(\d+|I)$/.test(name)
+
+/** Names nodes in a sentence: "a", "node 11", or "nodes 3 and 11". */
+export const called = (...names: readonly string[]): string =>
+  (names.some(isAmbiguous) ? (names.length > 1 ? 'nodes ' : 'node ') : '') + andList(names)
+
+/** Names a node, or the link between two nodes: "a–b", or "link 2–3", which would otherwise be read as a range. */
+export const placeCalled = (names: readonly string[], dash = '–'): string =>
+  (names.some(isAmbiguous) ? (names.length > 1 ? 'link ' : 'node ') : '') + names.join(dash)
+
 /** Joins names, and shortens a long list to "a, b and 3 more". */
 export function nameList(names: readonly string[], most = 2): string {
   if (names.length <= most + 1) return names.join(', ')

@@ -114,7 +114,7 @@ def test_the_verdict_on_the_expected_delivery_of_a_scenario_ignores_interactive_
         "fails": True,
         "t": 11,
         "node": "1",
-        "should": "Node 1 should deliver what 0 publishes at 10 s exactly once.",
+        "should": "Node 1 should deliver what node 0 publishes at 10 s exactly once.",
         "happened": "Node 1 has not delivered it to its application by 11 s.",
     }
 

@@ -69,7 +69,7 @@ def test_a_node_that_is_on_for_a_moment_sets_no_extreme_and_is_reported(events, 
     assert report["radio_budget"]["nodes"]["air_time_share"][1] > 0.1
     assert (row["briefly_on"], report["radio_budget"]["briefly_on"]) == (1, ["1"])
     (warning,) = report["warnings"]
-    assert warning.endswith(f"1 node with less than {(600 - warmup_s) / 10:g} s of time switched on: 1.")
+    assert warning.endswith(f"1 node with less than {(600 - warmup_s) / 10:g} s of time switched on: node 1.")
     assert {moment_of(Results(run), name)["node"] for name in EXTREMES} <= {"0", "2"}
 
 

@@ -226,15 +226,15 @@ def test_link_selection_cuts_off_a_node_with_a_warning_only_if_its_sole_link_is_
     links = [list(link) for link in ("ab", "bc", "cd", "de", "ef", "fg", "gh", "ac")]
     run = run_on([*[[1, 1]] * 6, [ratio, ratio], [0.1, 0.1]], links=links)
     assert run.params["quality_in"] == threshold
-    assert [text[:43] for text in run.warnings()] == [
-        "1 of 8 nodes is practically unreachable (h)"
+    assert [text[:48] for text in run.warnings()] == [
+        "1 of 8 nodes is practically unreachable (node h)"
     ] * warnings
 
 
 @pytest.mark.parametrize("name", ["flooding", "psvr"])
 def test_a_warning_names_a_node_that_only_an_unusable_link_connects(name):
     (warning,) = run_on([[1, 1], [1, 1], [0.49, 0.04], [1, 1]], name, traced=True).warnings()
-    assert warning.startswith("1 of 4 nodes is practically unreachable (d)")
+    assert warning.startswith("1 of 4 nodes is practically unreachable (node d)")
 
 
 def test_a_threshold_that_partitions_the_network_gets_a_warning_with_better_values():

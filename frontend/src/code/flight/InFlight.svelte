@@ -7,7 +7,7 @@
   import { ui } from '../../state/openPanels.svelte'
   import { stepOver } from '../../state/timeActions'
   import Icon from '../../ui/Icon.svelte'
-  import { count, plural } from '../../util/format'
+  import { called, count, plural } from '../../util/format'
   import type { MessageInFlight } from '../../wire/messages.gen'
   import { flightList } from './list.svelte'
   import Marker from './Marker.svelte'
@@ -96,7 +96,9 @@
   >
     {#if selected !== null}
       <label class="check only">
-        <input type="checkbox" bind:checked={flightList.onlySelected} />Only from and to {run.name(selected)}
+        <input type="checkbox" bind:checked={flightList.onlySelected} />Only from and to {called(
+          run.name(selected),
+        )}
       </label>
     {/if}
     {#if playing}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { comparison } from '../../state/comparison.svelte'
-  import { ordinal } from '../../util/format'
+  import { called, ordinal } from '../../util/format'
   import type { MessageInFlight } from '../../wire/messages.gen'
   import { fieldsText } from '../calls'
   import { flightList } from './list.svelte'
@@ -54,7 +54,7 @@
       {#each actions as [action, label, title] (action)}
         <button
           class="outline"
-          aria-label="{label} {number}{name} from {from} to {to}"
+          aria-label="{label} {number}{name} from {called(from ?? '')} to {called(to ?? '')}"
           {title}
           onclick={(e) => click(e, action)}
         >

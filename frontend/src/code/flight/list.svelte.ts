@@ -1,6 +1,6 @@
 /** Fetches the messages in flight in the inspected track, and sends commands that deliver, hold or drop them. */
 import { untrack } from 'svelte'
-import { sentenceOf } from '../../run/commands'
+import { sentenceWithNouns } from '../../run/commands'
 import { run, type Run } from '../../run/run.svelte'
 import { session } from '../../run/session.svelte'
 import { comparison } from '../../state/comparison.svelte'
@@ -110,7 +110,7 @@ class FlightList {
     if (!row) return false
     const event = commandFor(row, action, this.holdS)
     const outcome = await session.command(event, row.seq)
-    const { subject, past } = sentenceOf(event, (id) => run.name(id))
+    const { subject, past } = sentenceWithNouns(event, (id) => run.name(id))
     if (outcome.ok) this.say(`${subject} ${past}.`)
     else this.say(`${capitalise(outcome.problem.message)}.`, true)
     return outcome.ok

@@ -1,9 +1,9 @@
 /** Words and groups the lines of the event log. */
 import type { Glyph } from '../symbols'
-import { plural } from '../../util/format'
+import { called, plural } from '../../util/format'
 import { sortBy } from '../../util/lists'
 import type { LossLine, Protocol, Publication } from '../../wire/messages.gen'
-import { COMMANDS, eventTitle } from '../commands'
+import { COMMANDS, titleWithNouns } from '../commands'
 import type { ScenarioEvent } from '../scenario'
 import { lossReasons } from './losses'
 import { reachedText, sendsText, soFar } from './outcome'
@@ -40,10 +40,10 @@ function reasonOf({ t, sender, node, reason }: LossLine, { world, events }: Name
 
 /** Returns the text of a log line. */
 export function textOf(line: LogLine, names: Names): string {
-  const node = (v: number): string => names.world.names[v] ?? ''
+  const node = (v: number): string => called(names.world.names[v] ?? '')
   switch (line.kind) {
     case 'command':
-      return eventTitle(line.event, (id) => names.name(id))
+      return titleWithNouns(line.event, (id) => names.name(id))
     case 'send': {
       const to = line.to >= 0 ? node(line.to) : line.over ? `its ${line.over} neighbours` : 'all neighbours'
       const fields = Object.entries(line.fields).map(([name, value]) => `${name.replace('_', ' ')} ${value}`)

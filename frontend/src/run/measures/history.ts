@@ -1,5 +1,5 @@
 /** Turns a run's events into causes, marks of the timeline and previews. */
-import { effectOf, marks, sentenceOf } from '../commands'
+import { effectOf, marks, sentenceWithNouns } from '../commands'
 import { FLAG } from '../model'
 import type { Effect, Mark, State } from '../model'
 import type { ScenarioEvent } from '../scenario'
@@ -23,7 +23,7 @@ export interface Cause {
 }
 
 export function causeOf(event: ScenarioEvent, names: Names): Cause {
-  const { subject, past } = sentenceOf(event, (id) => names.name(id))
+  const { subject, past } = sentenceWithNouns(event, (id) => names.name(id))
   return { t: event.t ?? 0, subject, past, effect: effectOf(event), spreads: SPREADS[event.do] }
 }
 
