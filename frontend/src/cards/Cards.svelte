@@ -6,7 +6,6 @@
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { picked } from '../state/picked.svelte'
-  import { previewing } from '../state/previewing.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import { embedding } from '../util/embedding'
   import { media } from '../util/media.svelte'
@@ -26,9 +25,6 @@
     media.phone &&
       !(ui.lesson || ui.parts || ui.source || ui.drawer || ui.presenting || session.poll || embedding),
   )
-
-  /** Without a card, the sentence of a phone's preview stands in this row. */
-  const said = $derived(target || previewing.onCard === 'awaited' ? null : previewing.onCard)
 
   $effect(() => {
     if (shown.selection) untrack(() => picked.releaseMessage())
@@ -51,15 +47,8 @@
   {:else if reserves && run.summary}
     <div class="idle">
       {@render children()}
-      <p class="mute" style:visibility={said && 'hidden'}>
-        Tap a node, link or message to {session.owner ? 'fail or ' : ''}inspect it.
-      </p>
+      <p class="mute">Tap a node, link or message to {session.owner ? 'fail or ' : ''}inspect it.</p>
     </div>
-  {/if}
-  {#if said}
-    {#await import('./PreviewSentence.svelte') then { default: PreviewSentence }}
-      {#if said}<div class="said" data-testid="preview"><PreviewSentence text={said} brief /></div>{/if}
-    {:catch}{/await}
   {/if}
 </div>
 
@@ -71,16 +60,6 @@
   }
   .reserved {
     min-height: 62px;
-  }
-  .said {
-    position: absolute;
-    inset: auto 0 0;
-    z-index: 5;
-    padding: 0 12px 6px;
-    background: color-mix(in srgb, var(--paper) 90%, transparent);
-    font-size: 12px;
-    text-align: center;
-    pointer-events: none;
   }
   .idle {
     flex: 1;

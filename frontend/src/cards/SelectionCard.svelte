@@ -12,6 +12,7 @@
   import { media } from '../util/media.svelte'
   import { called } from '../util/format'
   import Card from './Card.svelte'
+  import { pausedPreview } from './pausedPreview.svelte'
   import PreviewSentence from './PreviewSentence.svelte'
   import { linkWords, nodeWords } from './words'
 
@@ -40,7 +41,7 @@
   /** The room of a preview that has ended stays until the pointer has left, so that the card keeps its size. */
   let hasRoom = false
   function sentenceOf(isHeld: boolean): typeof previewing.onCard {
-    const said = previewing.onCard ?? (isHeld && hasRoom ? (previewing.returns ? PAUSED : ENDED) : null)
+    const said = previewing.onCard ?? (isHeld && hasRoom ? (pausedPreview.returns ? PAUSED : ENDED) : null)
     hasRoom = said !== null
     return said
   }

@@ -1,6 +1,7 @@
 <!-- Previews what a publication would do: it draws the route on the pictures, and shows and announces the sentence. -->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
+  import PreviewSentence from '../cards/PreviewSentence.svelte'
   import { previewing } from '../state/previewing.svelte'
   import { sketches } from '../state/sketches.svelte'
   import { media } from '../util/media.svelte'
@@ -74,7 +75,28 @@
   })
 </script>
 
-{#if wanted && text && !isOnCard}
+{#if text && isOnCard && !selected()}
+  <div class="said" data-testid="preview" {@attach (said) => document.querySelector('.cards')?.prepend(said)}>
+    <PreviewSentence {text} brief />
+  </div>
+{:else if wanted && text && !isOnCard}
   {#key subject}<Label {text} shown={wanted.shown} hit={wanted.hit} follows={source === 'pointer'} />{/key}
 {/if}
 <p class="aloud" aria-live="polite" data-testid="preview-aloud">{heard}</p>
+
+<style>
+  /* Without a card, the sentence stands in the row of the cards, and replaces the hint there. */
+  .said {
+    position: absolute;
+    inset: auto 0 0;
+    z-index: 5;
+    padding: 0 12px 6px;
+    background: color-mix(in srgb, var(--paper) 90%, transparent);
+    font-size: 12px;
+    text-align: center;
+    pointer-events: none;
+  }
+  :global(.cards > .said ~ .idle > p) {
+    visibility: hidden;
+  }
+</style>

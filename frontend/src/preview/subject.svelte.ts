@@ -5,6 +5,7 @@
  */
 import { untrack } from 'svelte'
 import { hasFailed, isAlive } from '../canvas/failures'
+import { pausedPreview } from '../cards/pausedPreview.svelte'
 import { act, subscribes } from '../commands/actions'
 import { current } from '../lessons/lesson.svelte.js'
 import { allowsPreview } from '../lessons/previews'
@@ -182,7 +183,7 @@ export function watchSubject(): Watched {
     return () => clearTimeout(timer)
   })
   $effect(() => {
-    previewing.returns = awaited !== null && previewing.atSwitch
+    pausedPreview.returns = awaited !== null && previewing.atSwitch
   })
 
   const aftermath = $derived.by(() => {

@@ -110,8 +110,8 @@ export function sentenceOf(event: ScenarioEvent, name: Name): Sentence {
 }
 
 /** Describes an event in the present tense, such as "A – B fails". */
-export function eventTitle(event: ScenarioEvent, name: Name): string {
-  const { subject, present } = sentenceOf(event, name)
+export function eventTitle(event: ScenarioEvent, name: Name, words = sentenceOf): string {
+  const { subject, present } = words(event, name)
   return `${subject} ${present}`
 }
 
@@ -124,10 +124,8 @@ export function sentenceWithNouns(event: ScenarioEvent, name: Name): Sentence {
 }
 
 /** Returns `eventTitle` with the nouns of `sentenceWithNouns`. */
-export function titleWithNouns(event: ScenarioEvent, name: Name): string {
-  const { subject, present } = sentenceWithNouns(event, name)
-  return `${subject} ${present}`
-}
+export const titleWithNouns = (event: ScenarioEvent, name: Name): string =>
+  eventTitle(event, name, sentenceWithNouns)
 
 /** Returns the declared effect of an event. Setting the loss to zero counts as a repair. */
 export const effectOf = (event: ScenarioEvent): Effect =>

@@ -29,11 +29,9 @@ export function isPreviewOff(): boolean {
 class Previewing {
   /** The pointer or the keyboard focus is on the *Switch off* of the selected node. */
   atSwitch = $state(false)
-  /** The preview at *Switch off* has given way to a real publication, and will return. */
-  returns = $state(false)
   /** The node or link on which the pointer rests, while it is previewed. */
   pointed = $state.raw<Subject | null>(null)
-  /** The text for the card of the selection, or on a phone for the row of the cards; 'awaited': it has been asked for. */
+  /** The text for the card of the selection; 'awaited': it has been asked for. */
   onCard = $state.raw<PreviewText | 'awaited' | null>(null)
   /** After a fault in a quiet run: the publisher that the story line offers, and the command that publishes. */
   offer = $state.raw<{ node: number; publish: () => void } | null>(null)
