@@ -1,11 +1,10 @@
 <!-- Shows the hint for placing a node, or else the latest notice. -->
 <script lang="ts">
-  import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { notices, type Notice } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
-  import { called } from '../util/format'
+  import Lazy from '../ui/Lazy.svelte'
   import Note from './Note.svelte'
 
   /** Of the notices that it `skips`, only a button is shown. */
@@ -19,7 +18,6 @@
     ),
   )
   const offer = $derived(notices.list.findLast(({ action }) => action))
-  const placed = $derived(run.world.names[ui.placing?.node ?? -1])
 
   const closed = (title: string): string => (/[.!?…:]$/.test(title) ? title : `${title}.`)
 
@@ -31,18 +29,7 @@
 </script>
 
 {#if ui.placing}
-  <Note glyph="move" data-testid="placing">
-    <b>
-      {#if ui.placing.do === 'attach'}Click the new router of {called(placed ?? '')}.
-      {:else if ui.placing.do === 'add-link'}Click the node to link with {called(placed ?? '')}.
-      {:else if placed !== undefined}Click where {called(placed)} should go.
-      {:else}Click where the new node should be.{/if}
-    </b>
-    {#if placed === undefined}
-      It is linked to {run.world.z ? 'all nodes in range' : 'the three nodes nearest to it'}.
-    {/if}
-    {#snippet actions()}<button class="link" onclick={() => (ui.placing = null)}>Cancel</button>{/snippet}
-  </Note>
+  <Lazy part={import('./Placing.svelte')} />
 {:else if notice}
   {const { id, title, text, problem, action, ofRun } = $derived(notice)}
   <Note
