@@ -123,9 +123,8 @@ class Job:
         run_s = inf
         if plan is None:
             sweep_to_time = _last_repetition(sweep) if earlier_rows else sweep
-            if (
-                earlier_rows
-            ):  # the whole sweep decides whether compiling pays, and not only the runs that are timed
+            # The whole sweep decides whether compiling pays, and not only the runs that are timed.
+            if earlier_rows:
                 self._in_thread(
                     lambda: load_code(sweep, lambda title: self._report_step(f"compiling {title}"))
                 )

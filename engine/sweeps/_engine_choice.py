@@ -20,6 +20,10 @@ COMPILING_EVENTS = 3_000_000
 million, depending on the scenario. A single run has a higher limit, because it can still change its engine."""
 MAX_POINTS = 200
 """The number of points from which the share of the runs that need some code is estimated."""
+MAX_SET_UP = 25
+"""The number of these points whose runs are set up to estimate their events."""
+COMMAND_WEIGHT = 4
+"""A copy of a publication is traced and logged, and is often repeated, so it costs as much as several timer events."""
 
 
 def code_name(sweep: Sweep, run: int) -> str:
@@ -53,7 +57,7 @@ def compiling_pays(sweep: Sweep, run: int) -> bool:
         stride += 1
     tried = sorted(k * stride % sweep.points * sweep.repetitions for k in range(count))
     alike = [other for other in tried if code_name(sweep, other) == name] or [run]
-    samples = dict.fromkeys((alike[0], alike[len(alike) // 2], alike[-1]))
+    samples = alike[:: -(-len(alike) // MAX_SET_UP)]
     runs_per_sample = sweep.runs * len(alike) / count / len(samples)
     events = 0.0
     for sample in samples:
@@ -69,4 +73,6 @@ def _events(sweep: Sweep, run: int) -> float:
     scenario = load_scenario(sweep.document(run))
     setup = Setup(scenario, None, drawn=False, judged=False)
     commands, network = len(setup.schedule.planned) + len(scenario.events), setup.first_network
-    return setup.events_per_s * scenario.duration_s + commands * (network.n + 2 * len(network.links))
+    return setup.events_per_s * scenario.duration_s + COMMAND_WEIGHT * commands * (
+        network.n + 2 * len(network.links)
+    )

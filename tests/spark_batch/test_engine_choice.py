@@ -75,8 +75,9 @@ def test_each_protocol_is_compiled_only_if_its_own_runs_are_long_enough(compiled
         {"repetitions": 10_000},
         {"axes": [{"path": "radio.loss", "from": 0.0, "to": 0.5, "count": 10_000}]},
         {"axes": [{"path": "duration_s", "values": [30.0, 60.0, 30_000.0]}]},
+        {"axes": [{"path": "duration_s", "values": [30.0, 30_000.0, 40.0, 50.0, 60.0]}]},
     ],
-    ids=["many seeds", "many points", "a long last point"],
+    ids=["many seeds", "many points", "a long last point", "a long second point"],
 )
 def test_a_large_sweep_is_compiled(compiled, large):
     worker_state.load_code(auto(**large))

@@ -108,7 +108,9 @@ class _Teller:
             event = None if end and end.reason else self.events.latest(t) or self.events.movement()
             if event:
                 sentence = f"{name} missed the publication {self.events.headline(event)}."
-            if end:
+            if end and end.reason and end.node == self.case.publisher:
+                sentence, text = f"{name} missed the publication: {end.reason}.", f"{text} {end.text}".strip()
+            elif end:
                 begin = f"{sentence} It" if event else f"{name} missed the publication, which"
                 sentence, text = f"{begin} got as far as {self._place(end)}.", f"{text} {end.text}".strip()
         step = self.describe.step("observed", t, observed.title.rstrip("."), text, [node, self.v])
@@ -152,7 +154,8 @@ class _Teller:
             return events.suspected(first.suspects)
         is_tested = False
         with suppress(TooLong):
-            if event := events.cause(until, [command for x in told for command in x.suspects]):
+            suspects = [command for x in told for command in x.suspects]
+            if event := events.cause(until, suspects, by_chance=isinstance(correction, Repeated)):
                 return event
             is_tested = not events.has_newcomer
         if isinstance(correction, Repeated):
@@ -166,8 +169,9 @@ class _Teller:
     def _headline(self, first: Told, told: list[Told], event: Event | None) -> str:
         """Return the words after "missed the publication": the event with its age, and its effect at the deciding node."""
         losses = sum(x.loss in NEEDS_NO_EVENT for x in told if x is not first)
+        is_lossy_event = event is not None and any(c.changes_loss for c in event.commands)
         more = "another copy was" if losses == 1 else f"{losses} other copies were"
-        more = f". On the way, {more} lost too" if losses else ""
+        more = f". On the way, {more} lost too" if losses and not is_lossy_event else ""
         if event is None:
             return f"because {first.clause}{more}"
         if first.loss in NEEDS_NO_EVENT:

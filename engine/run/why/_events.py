@@ -119,12 +119,12 @@ class Events:
 
     # --- finding the event
 
-    def cause(self, until: float, suspects: Sequence[Command]) -> Event | None:
+    def cause(self, until: float, suspects: Sequence[Command], *, by_chance: bool) -> Event | None:
         """Return the fewest commands without which a replay delivers. `suspects` and those up to `until` go first.
 
-        Raises TooLong.
+        `by_chance`: whether the miss may depend on the protocol's random numbers. Raises TooLong.
         """
-        search, changes = self._search, self._changes(until, suspects)
+        search, changes = self._search, self._changes(until, suspects, by_chance=by_chance)
 
         def works(some: Sequence[LeftOut]) -> bool:
             """Return whether the subscriber receives the publication if nothing but these commands is changed."""
@@ -193,17 +193,19 @@ class Events:
             )
         return None
 
-    def _changes(self, until: float, suspects: Sequence[Command]) -> list[LeftOut]:
+    def _changes(self, until: float, suspects: Sequence[Command], *, by_chance: bool) -> list[LeftOut]:
         """Return the changes that undo the commands: the suspects first, and then the latest up to time `until`."""
-        # With losses or movement, any old change gives the run another course, in which it may deliver by chance.
-        since = self._t - RECENT_S / 2 if self._is_lossy or self._run.scenario.mobility.moves else 0.0
-        # A new node cannot be left out, because later nodes and publications would get other numbers.
-        changes = [
-            change
-            for change in self._search.undoings()
-            if not isinstance(c := change.command, AddNode)
-            and (c in suspects or c.t >= since or c.changes_loss)
-        ]
+        by_chance |= self._is_lossy or self._run.scenario.mobility.moves
+
+        def is_worth_trying(c: Command) -> bool:
+            """Whether a replay without this command can show that it was the cause."""
+            if isinstance(c, AddNode):
+                return False  # later nodes and publications would get other numbers
+            # Any old change gives the run another course, in which it may deliver by chance.
+            is_recent = c.t >= self._t - RECENT_S / 2
+            return is_recent or c in suspects or c.changes_loss or not (by_chance or c.effect == "repair")
+
+        changes = [change for change in self._search.undoings() if is_worth_trying(change.command)]
         # A lossless radio delivers after many other events too, so it must not hide them.
         changes.sort(key=lambda x: (x.command.changes_loss, x.command not in suspects, x.command.t > until))
         return changes[:MOST_TOGETHER]
@@ -248,6 +250,8 @@ class Events:
         nodes, undoes = set(self._words.nodes(fault)), fault.do.replace("fail-", "restore-")
         for c in self._search.commands.values():
             is_own = c.do == undoes and nodes <= set(self._words.nodes(c) or nodes)
+            if getattr(c, "oneway", False):  # the other direction may still be cut
+                is_own &= getattr(fault, "oneway", False) and self._words.nodes(c) == self._words.nodes(fault)
             is_repair = (is_own and undoes != fault.do) or (c.do == "restore-all" and fault.do in _CUTS)
             if is_repair and fault.t <= c.t <= self._t:
                 return c

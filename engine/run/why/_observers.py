@@ -10,6 +10,7 @@ from engine.core._medium.transmissions import BEGIN, END, FIRST, NEXT, search_al
 from engine.core.frames_in_flight import FramesInFlight
 from engine.core.simulator import Simulator
 from engine.core.trace import COLLISION
+from engine.documents.field_types import as_printable
 
 REASON_LETTERS = 120
 
@@ -24,7 +25,7 @@ class Withheld(NamedTuple):
 
     def clause(self, names: Sequence[str], sender: str) -> str:
         """Return the reason as a clause that can follow "because". `sender` sent the copy that the node was handling."""
-        text = " ".join(self.reason.split()).rstrip(".")
+        text = as_printable(" ".join(self.reason.split())).rstrip(".")
         is_clause, words = "{node}" in text, {"{node}": names[self.node], "{sender}": sender}
         text = re.sub(r"\{node\}|\{sender\}", lambda field: words[field[0]], text)
         text = text if len(text) <= REASON_LETTERS else f"{text[: REASON_LETTERS - 1]}…"

@@ -165,6 +165,25 @@ def test_managed_flooding_gives_its_reasons(links, params, cure, words):
 
 
 @pytest.mark.slow
+def test_an_old_repair_that_only_changes_the_random_waits_is_not_blamed():
+    events = [subscribe(v) for v in ("3", "7", "9", "10", "12", "13")]
+    events += [
+        {"t": 3, "do": "fail-node", "node": "5"},
+        publish("10", 5),
+        {"t": 8, "do": "restore-node", "node": "5"},
+    ]
+    cause = headline(
+        "managed-flooding",
+        {"kind": "grid", "rows": 4, "cols": 4},
+        [*events, publish("0", 600)],
+        "3",
+        900,
+        seed=2,
+    )
+    assert "because the hop limit of 3 was used up" in cause["sentence"]
+
+
+@pytest.mark.slow
 def test_a_class_is_quoted_with_its_first_reason_also_from_a_timer(tmp_path, own_registry):
     (tmp_path / "picky.py").write_text(PICKY)
     register(tmp_path / "picky.py")
@@ -201,6 +220,7 @@ def test_a_collision_at_the_subscriber_names_both_senders():
         ("", "B did not pass it on"),
         ("too\nold.", "B did not pass it on: “too old”"),
         ("{node} distrusts {sender} and {other}", "B distrusts {node} and {other}"),
+        ("bad \ud83d\x1b", "B did not pass it on: “bad \ufffd\ufffd”"),
         ("x" * 500, f"B did not pass it on: “{'x' * 119}…”"),
     ],
 )
