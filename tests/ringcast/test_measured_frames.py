@@ -55,7 +55,7 @@ def test_link_delivery_ratios_affect_a_run_only_with_the_radio_model_measured():
     traffic = {"duration_s": 20, "events": [*events, {"t": 15, "do": "publish", "node": "a", "channel": "x"}]}
     plain = run(links[["src", "dst"]], **traffic)
     assert run(links, **traffic).report["digest"] == plain.report["digest"]
-    with pytest.warns(UserWarning, match=r"unreachable \(c\)|^DataFrame"):
+    with pytest.warns(UserWarning, match=r"unreachable \(node c\)|^DataFrame"):
         measured = run(links, radio={"kind": "measured"}, **traffic)
     assert (len(plain.deliveries), len(measured.deliveries)) == (2, 1)
 

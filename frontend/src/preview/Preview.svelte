@@ -37,8 +37,8 @@
   })
 
   $effect(() => {
-    const publisher = answer?.outcomes[0]?.node
-    if (publisher !== undefined) untrack(() => wanted && watched.promise(wanted, publisher))
+    const outcome = answer?.outcomes[0]
+    if (outcome) untrack(() => wanted && watched.promise(wanted, outcome))
   })
   $effect(() => {
     void [result, source]
@@ -87,14 +87,17 @@
 <style>
   /* Without a card, the sentence stands in the row of the cards, and replaces the hint there. */
   .said {
-    position: absolute;
-    inset: auto 0 0;
-    z-index: 5;
+    flex: 1;
     padding: 0 12px 6px;
-    background: color-mix(in srgb, var(--paper) 90%, transparent);
     font-size: 12px;
     text-align: center;
     pointer-events: none;
+  }
+  :global(.cards.reserved) > .said {
+    position: absolute;
+    inset: auto 0 0;
+    z-index: 5;
+    background: color-mix(in srgb, var(--paper) 90%, transparent);
   }
   :global(.cards > .said ~ .idle > p) {
     visibility: hidden;

@@ -17,6 +17,7 @@ import { comparison } from '../state/comparison.svelte'
 import { pictures } from '../state/hook'
 import { ui } from '../state/openPanels.svelte'
 import { isPreviewOff, previewing, type Subject } from '../state/previewing.svelte'
+import type { PreviewOutcome } from '../wire/messages.gen'
 import type { Question } from './asking.svelte'
 import { afterFault } from './quiet'
 
@@ -77,10 +78,12 @@ function lastPublisher(): number {
   return last ?? run.world.ids.findIndex((_, node) => isUp(node) && !subscribes(node))
 }
 
+type Promised = Pick<PreviewOutcome, 'node' | 'channel'>
+
 interface Watched {
   wanted: () => Wanted | null
   /** Notes the publisher that a preview shows, so that later previews of the same failure keep that publisher. */
-  promise: (wanted: Wanted, publisher: string) => void
+  promise: (wanted: Wanted, publication: Promised) => void
 }
 
 /** Follows what to preview. Call it while a component is set up. */
@@ -94,9 +97,9 @@ export function watchSubject(): Watched {
   /** The subject on which the pointer still rests while its preview gives way. */
   let pointed: Subject | null = null
   /** The real publication to which the preview has given way. */
-  let awaited = $state.raw<{ number: number | undefined } | null>(null)
-  /** The publisher that the latest preview of each failure has shown, by `failureKey`. */
-  const promised = new Map<string, string>()
+  let awaited = $state.raw<{ number: number | undefined; at: number } | null>(null)
+  /** The publisher and the topic that the latest preview of each failure has shown, by `failureKey`. */
+  const promised = new Map<string, Promised>()
   /** The failure that is being previewed, and whether the server would by now choose another publisher for it. */
   let promisedFor = ''
   let isPinned = $state(false)
@@ -159,7 +162,8 @@ export function watchSubject(): Watched {
     const isRead = performance.now() - since > READ_MS || session.commandSentAt > since
     if (!isCommanded && !(isPublished && isRead)) return
     // The user's own publication may arrive before the confirmation of its command.
-    if (publishedAt >= session.commandSentAt && !untrack(() => awaited)) awaited = { number: now.latest }
+    const isAwaited = (untrack(() => awaited)?.at ?? NaN) >= session.commandSentAt
+    if (publishedAt >= session.commandSentAt && !isAwaited) awaited = { number: now.latest, at: publishedAt }
     if (!isCommanded || isCommandLater()) rested = null
     restsOnSwitch = false
     hasYielded = true
@@ -203,7 +207,7 @@ export function watchSubject(): Watched {
   })
   /** Returns the publisher that the preview of a failure has shown, or -1 if there is none or it has failed. */
   function promisedAt(key: string): number {
-    const node = run.indexOf(promised.get(key) ?? '')
+    const node = run.indexOf(promised.get(key)?.node ?? '')
     return isUp(node) ? node : -1
   }
   const publisher = $derived.by(() => {
@@ -211,17 +215,19 @@ export function watchSubject(): Watched {
     const node = promisedAt(ownFailure())
     return node >= 0 ? node : lastPublisher()
   })
+  /** Returns the topic of the live preview: the topic that the user has chosen, or else the promised topic. */
+  const liveTopic = () => run.topic(run.channel === null ? promised.get(ownFailure())?.channel : undefined)
   $effect(() => {
     const node = run.world.ids[publisher]
     if (node === undefined || !session.owner) return
-    previewing.offer = { node: publisher, publish: () => void act({ do: 'publish', node, ...run.topic() }) }
+    previewing.offer = { node: publisher, publish: () => void act({ do: 'publish', node, ...liveTopic() }) }
     return () => (previewing.offer = null)
   })
 
   function wish(source: Wanted['source'], { shown, hit }: Subject, fails = 'link' in hit): Wanted {
     const ids = idsAt(shown.world, hit)
     // For a failure, the server takes each publisher's own topic unless the user has chosen a topic.
-    const topic = fails && run.channel === null ? {} : run.topic()
+    const topic = fails && run.channel === null ? {} : source === 'fault' ? liveTopic() : run.topic()
     const node = !fails ? ids[0] : isPinned ? run.world.ids[promisedAt(failureKey(ids))] : undefined
     return {
       source,
@@ -242,11 +248,11 @@ export function watchSubject(): Watched {
   })
   return {
     wanted: () => wanted,
-    promise({ request: { fail, node } }, shownPublisher) {
+    promise({ request: { fail, node } }, shown) {
       if (!fail || node !== undefined) return
       const key = failureKey(fail)
-      if (key === promisedFor && promisedAt(key) >= 0) isPinned = promised.get(key) !== shownPublisher
-      else promised.set(key, shownPublisher)
+      if (key === promisedFor && promisedAt(key) >= 0) isPinned = promised.get(key)?.node !== shown.node
+      else promised.set(key, { node: shown.node, channel: shown.channel })
       promisedFor = key
     },
   }

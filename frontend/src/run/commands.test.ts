@@ -14,6 +14,7 @@ describe('a command', () => {
     [{ do: 'attach', node: 'a', to: '3' }, 'A moves to node 3'],
     [{ do: 'fail-link', link: ['2', '3'] }, 'link 2 – 3 fails'],
     [{ do: 'fail-link', link: ['a', 'b'] }, 'A – B fails'],
+    [{ do: 'add-link', link: ['2', '3'] }, 'nodes 2 – 3 are linked'],
   ])('puts a noun before the numeric ids of %j', (event, title) => {
     expect(titleWithNouns(event, name)).toBe(title)
   })

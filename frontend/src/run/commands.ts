@@ -119,7 +119,7 @@ export function eventTitle(event: ScenarioEvent, name: Name, words = sentenceOf)
 export function sentenceWithNouns(event: ScenarioEvent, name: Name): Sentence {
   const { id, link } = event
   if (!link) return sentenceOf(id ? { ...event, id: called(id) } : event, (node) => called(name(node)))
-  const noun = link.map(name).some(isAmbiguous) ? 'link ' : ''
+  const noun = link.map(name).some(isAmbiguous) ? (event.do === 'add-link' ? 'nodes ' : 'link ') : ''
   return sentenceOf(event, (node) => (node === link[0] ? noun : '') + name(node))
 }
 

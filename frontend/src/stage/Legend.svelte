@@ -58,7 +58,6 @@
     ],
     ['failed', 'switched off', ({ summary, world }) => summary && summary.alive < nodeCount(world)],
     ['broker', 'broker', (shown) => shown.builds('brokers') && showsTree()],
-    ['sub', 'subscription', hasSubscriptions],
     ['root', 'root', hasTree],
     [
       'step',
@@ -67,6 +66,7 @@
         shown.builds('ring') && panes.shown !== 'network' && shown.publications.length && hasRoute(shown),
     ],
     ['tree', 'tree link', hasTree],
+    ['sub', 'subscription', hasSubscriptions],
     ['quality', 'link quality', ({ world }) => hasMap && world.quality],
   ]
   /** The symbols of a sketch follow the first symbol, so that they stay when the row is too short. */

@@ -32,8 +32,9 @@
 
   /** Returns where the light is in this picture. A structure has no place for the empty space of the map. */
   function screenAt(point: Spotlight): Point | null {
-    if (!(view instanceof TopologyView))
-      return nearest(view.spots().filter(({ node }) => run.world.ids[node] === point.node)) ?? null
+    // An older client names no node, but sends a node's exact position.
+    const isMeant = (spot: Spot) => run.world.ids[spot.node] === point.node || !apart(onMap(spot), point)
+    if (!(view instanceof TopologyView)) return nearest(view.spots().filter(isMeant)) ?? null
     const [origin, other] = [view.worldAt(0, 0), view.worldAt(100, 100)]
     return {
       x: (100 * (point.x - origin.x)) / (other.x - origin.x),

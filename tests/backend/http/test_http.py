@@ -363,7 +363,7 @@ def test_the_openapi_description_documents_the_responses_of_every_route(server: 
                     )
             if "{" in path:
                 assert "404" in answers, where
-            if method == "post" and not path.endswith(("/cancel", "/resume")):  # these have no body
+            if method == "post" and not path.endswith(("/cancel", "/resume", "/prepare")):  # no body
                 assert "413" in answers, where
                 assert route["requestBody"]["required"], where
 
