@@ -235,7 +235,11 @@ class _Teller:
             x.correction.node for x in told if x is not first and isinstance(x.correction, Restored)
         )
         if stale:
-            text += f" On the same route, {listed([self.names[w] for w in stale])} had wrong values too."
+            names = listed([self.names[w] for w in stale])
+            text += f" To reach {self.names[self.v]}, the values of {names} must be corrected too."
+        if isinstance(first.correction, Restored) and (lost := [hop for hop in self.hops if hop.lost]):
+            copies = "A copy was" if len(lost) == 1 else f"{len(lost)} copies were"
+            text += f" {copies} also lost: {how_lost(self.case, lost[0])}"
         return text
 
     def _add_ending(self, told: list[Told], steps: list[WhyStep]) -> str:

@@ -138,6 +138,7 @@ class Describer:
         to = self.v if onward is None else onward.to
         sender = NONE if decisive == NONE else self.hops[decisive].node
         text = f"{name} sent no copy to {self.names[to]}, because {clause}."
+        text = text.replace(f", because {name} did not pass it on", "", 1)  # a quoted reason follows at once
         step = self.step("omitted", t, f"{name} does not pass it on", text, [node, to, sender], (node, to))
         before = []
         for hop in copies_at(self.case, node)[:1]:
