@@ -16,7 +16,11 @@ const test = base.extend<{ wifi: FailingProxy }>({
     await wifi.dispose()
   },
 })
-test.use({ expectedErrors: [/WebSocket|ERR_CONNECTION|ERR_EMPTY_RESPONSE|Cross-Origin-Opener-Policy/] })
+test.use({
+  expectedErrors: [
+    /WebSocket|ERR_CONNECTION|ERR_SOCKET_NOT_CONNECTED|ERR_EMPTY_RESPONSE|Cross-Origin-Opener-Policy/,
+  ],
+})
 
 const poll = (page: Page): Locator => page.getByRole('region', { name: 'Question for the audience' })
 const outage = (page: Page): Locator => page.getByTestId('reconnecting')
