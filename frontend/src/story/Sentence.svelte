@@ -1,8 +1,12 @@
-<!-- Shows a sentence in which short names of nodes look like the nodes on the map. -->
+<!--
+  Shows a sentence in which short names of nodes look like the nodes on the map. A number keeps its visible noun, because
+  its symbol alone looks like a count or the number of a step.
+-->
 <script lang="ts">
   import { FLAG } from '../run/model'
   import { drawnRoots } from '../run/roots'
   import { run } from '../run/run.svelte'
+  import { isAmbiguous } from '../util/format'
   import type { Words } from './words'
 
   let { words }: { words: Words } = $props()
@@ -21,7 +25,7 @@
 
 {#each words as part, k (k)}
   {#if typeof part === 'string'}{part}{:else if run.world.n <= MOST_NODES && part.name.length <= MOST_LETTERS}<span
-      class="aloud"
+      class={{ aloud: !isAmbiguous(part.name) }}
     >
       {part.noun}
     </span><span class={['node', roleOf(part.id)]}>{part.name}</span>{:else}{part.noun}{part.name}{/if}

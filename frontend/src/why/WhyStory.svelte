@@ -9,7 +9,6 @@
   import Notices from '../story/Notices.svelte'
   import Reconnecting from '../story/Reconnecting.svelte'
   import Sentence from '../story/Sentence.svelte'
-  import { withNouns } from './account'
   import { explanation, wordsFor } from './explanation.svelte'
 
   /** Page Up and Page Down are the keys of a presenter's clicker. */
@@ -67,7 +66,7 @@
 >
   <div class="lines">
     <h2 aria-live="polite" {@attach fitSentence}>
-      {#if account}<Sentence words={withNouns(account.words)} />
+      {#if account}<Sentence words={account.words} />
       {:else if problem}There is no answer: {problem}.
       {:else}<span class="mute">
           Replaying the publication{row?.t === null ? ` to find out why ${wordsFor(row.node)} lacks it` : ''} …
@@ -146,6 +145,11 @@
   ol {
     margin: 0.4em 0 0 -5px;
     line-height: 1.3;
+  }
+  /* The titles share the room equally, so that only the long ones are shortened. */
+  li {
+    flex: 1;
+    max-width: max-content;
   }
   li:has([aria-current]) {
     flex: none;

@@ -5,7 +5,7 @@ import { boxAround, overlap } from '../canvas/room'
 import { secondsText } from '../util/format'
 import { plainText } from '../story/words'
 import type { Why, WhyBelief, WhyHop, WhyRow } from '../wire/messages.gen'
-import { accountOf, decimalsFor, entryAt, tilesOf, withNodes, withNouns, type Step } from './account'
+import { accountOf, decimalsFor, entryAt, tilesOf, withNodes, type Step } from './account'
 import { hopsShown, hopsUntil, linkLabel, nodeLabels, otherLosses } from './marks'
 import { placeCard, tailFor } from './placeCard'
 
@@ -54,11 +54,6 @@ test.each([
 ])('the times %j get the decimals that tell them apart', (times, texts) =>
   expect(times.map((t) => secondsText(t, decimalsFor(times)))).toEqual(texts),
 )
-
-test('only a numeric name keeps a visible noun', () => {
-  const [number, letter] = ['3', 'a'].map((id) => ({ id, name: id, noun: 'node ' }))
-  expect(withNouns([number!, letter!])).toEqual(['node ', { ...number, noun: '' }, letter])
-})
 
 test('the tiles do not repeat the variable', () => {
   const tiles = (believed: string, truth: string) => tilesOf({ label: 'label', believed, truth } as WhyBelief)

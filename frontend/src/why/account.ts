@@ -42,12 +42,6 @@ export function withNodes(text: string, ids: readonly string[], name: Name): Wor
   return [...words, text.slice(done)].filter((part) => part !== '')
 }
 
-/** Keeps the noun of a numeric name visible, because its symbol alone looks like a count or the number of a step. */
-export const withNouns = (words: Words): Words =>
-  words.flatMap((part) =>
-    typeof part !== 'string' && /^\d+$/.test(part.name) ? [part.noun, { ...part, noun: '' }] : [part],
-  )
-
 /** Returns how many decimals tell these times apart: one, or two if the second decimal makes a difference. */
 export function decimalsFor(times: readonly number[]): number {
   const distinct = (decimals: number): number => new Set(times.map((t) => secondsText(t, decimals))).size
