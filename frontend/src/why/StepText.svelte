@@ -144,6 +144,11 @@
   .words {
     flex: 1 1 auto;
     min-height: 0;
+    /* A shadow at the lower edge shows that more text follows. The first layer covers it at the end of the text. */
+    background:
+      linear-gradient(transparent, var(--panel) 40%) bottom / 100% 30px no-repeat local,
+      linear-gradient(transparent, color-mix(in srgb, var(--ink) 30%, transparent)) bottom / 100% 12px
+        no-repeat;
   }
   b {
     margin-right: 4px;

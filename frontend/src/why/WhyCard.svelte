@@ -143,7 +143,7 @@
   }
   @media (max-width: 640px) {
     .docked {
-      height: min(16.5em, 30dvh);
+      height: min(18em, 30dvh);
       margin-inline: 8px;
     }
   }

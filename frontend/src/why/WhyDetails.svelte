@@ -15,7 +15,7 @@
   const shown = $derived(comparison.inspected)
   const { why, row, hop, lit } = $derived(explanation)
   const data = $derived(shown.publications.find(({ number }) => number === ui.why)?.data)
-  const faults = $derived(why && faultsBefore(shown.events, why.t, nameOf))
+  const faults = $derived(why && faultsBefore(shown.events, why.t, nameOf, why.cause?.steps))
   /** The routing entry that decided the chosen hop, or the entry that the reason for a miss names. */
   const entry = $derived(why && entryAt(why, row, hop))
 </script>

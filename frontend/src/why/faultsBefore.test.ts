@@ -27,3 +27,10 @@ it.each([
 ])('names a fault of the minute before %d s only if it is the only one', (t, text) =>
   expect(faultsBefore(EVENTS, t, String)).toBe(text),
 )
+
+it.each([
+  [{ kind: 'lost', t: 6 }, ''],
+  [{ kind: 'fault', t: 4 }, '4.0 s after node G failed'],
+] as const)('names only a fault that is a step of the cause: %j', (step, text) =>
+  expect(faultsBefore(EVENTS, 8, String, [step])).toBe(text),
+)
