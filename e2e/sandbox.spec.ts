@@ -168,7 +168,16 @@ test('edited code reaches neither tokens, storage nor the server @firefox @slow'
     })
     await openEditor(page)
 
-    const edited = await play(page, prying(tapped.url))
+    const leftOut = page.getByText('Your latest edit has not run yet')
+    await test.step('Sweep on Spark says that it leaves out an edit that has not run', async () => {
+      await writeCode(page, '# not run')
+      await page.getByRole('button', { name: 'Sweep on Spark' }).click()
+      await expect(leftOut).toBeVisible()
+      await page.getByRole('button', { name: 'Back to the run' }).click()
+    })
+
+    const written = prying(tapped.url).trimStart()
+    const edited = await play(page, written)
     await expectConfined(page)
     await expect(page.locator('iframe')).toHaveAttribute('sandbox', 'allow-scripts')
 
@@ -184,12 +193,13 @@ test('edited code reaches neither tokens, storage nor the server @firefox @slow'
       }
       const [plugin, code] = await saved(/\.py$/)
       const [sweep, document] = await saved(/\.json$/)
-      expect(code).toBe(prying(tapped.url))
+      expect(code).toBe(written)
       expect(JSON.parse(document)).toMatchObject({ base: { topology: GRID.topology } })
       await expect(offer.getByRole('textbox', { name: 'Command' })).toHaveValue(
         `ringcast sweep ${sweep} --plugin ${plugin} --out ${sweep.replace('.json', '')}`,
       )
       await expect(page.getByRole('button', { name: 'Your own question' })).toBeHidden()
+      await expect(leftOut).toBeHidden()
       await page.getByRole('button', { name: 'Back to the run' }).click()
       await shows(page, edited)
     })

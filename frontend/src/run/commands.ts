@@ -1,6 +1,6 @@
 /** Words commands for the web UI, from their declarations in engine/commands. */
 import type { Glyph } from './symbols'
-import { called, isAmbiguous, nameList, ordinal } from '../util/format'
+import { isAmbiguous, nameList, ordinal } from '../util/format'
 import { COMMANDS as DECLARED } from '../wire/commands.gen'
 import type { Protocol } from '../wire/messages.gen'
 import type { Effect, Mark } from './model'
@@ -115,11 +115,15 @@ export function eventTitle(event: ScenarioEvent, name: Name, words = sentenceOf)
   return `${subject} ${present}`
 }
 
-/** Returns `sentenceOf` with a noun before each name that could be read as a number: "node 3", or "link 2 – 3". */
-export function sentenceWithNouns(event: ScenarioEvent, name: Name): Sentence {
+/**
+ * Returns `sentenceOf` with a noun before each name that needs one: "node 3", or "link 2 – 3". By default, these are the
+ * names that could be read as a number.
+ */
+export function sentenceWithNouns(event: ScenarioEvent, name: Name, needsNoun = isAmbiguous): Sentence {
   const { id, link } = event
+  const called = (text: string): string => (needsNoun(text) ? 'node ' : '') + text
   if (!link) return sentenceOf(id ? { ...event, id: called(id) } : event, (node) => called(name(node)))
-  const noun = link.map(name).some(isAmbiguous) ? (event.do === 'add-link' ? 'nodes ' : 'link ') : ''
+  const noun = link.map(name).some(needsNoun) ? (event.do === 'add-link' ? 'nodes ' : 'link ') : ''
   return sentenceOf(event, (node) => (node === link[0] ? noun : '') + name(node))
 }
 

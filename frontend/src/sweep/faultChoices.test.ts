@@ -10,9 +10,12 @@ const NETWORK = {
 
 it.each<[ScenarioEvent, string, string]>([
   [{ t: 9, do: 'fail-node', node: '7' }, 'A node fails', 'node 7'],
-  [{ do: 'fail-node', nodes: { role: 'router', count: 1 } }, 'A node fails', 'a random router'],
+  [{ do: 'fail-node', nodes: { role: 'router', count: 1 } }, 'A node fails', 'a random node'],
   [{ do: 'fail-link', link: ['8', '7'], oneway: false }, 'A link fails', 'link gate – 7'],
   [{ do: 'corrupt', layer: '*', node: '*' }, 'Memory is corrupted', 'every node'],
+  [{ do: 'corrupt', layer: '*', nodes: '*' }, 'Memory is corrupted', 'every node'],
+  [{ do: 'corrupt', layer: '*', nodes: ['7'] }, 'Memory is corrupted', 'node 7'],
+  [{ do: 'fail-node', nodes: ['7', '8'] }, '2 nodes fail', 'node 7, node gate'],
   [{ do: 'fail-link', link: ['7', '8'], oneway: true }, 'Link 7 → gate fails', 'link 7 → gate'],
 ])('shows the current fault %j as chosen', (fault, title, label) => {
   const { kinds, kind, target } = faultChoices(fault, NETWORK)

@@ -3,7 +3,7 @@ import { valueOf } from '../run/commands'
 import type { ScenarioEvent } from '../run/scenario'
 import { capitalise } from '../util/format'
 import { isSameValue } from './compositeAxes'
-import { eventText } from './questions/fault'
+import { eventText, RANDOM_NODE } from './questions/fault'
 import type { WrittenNetwork } from './writtenNetwork.svelte'
 
 export interface FaultKind {
@@ -14,7 +14,7 @@ export interface FaultKind {
 
 /** A longer menu would be slow. The JSON document can name any node or link. */
 const MOST_TARGETS = 5000
-const BY_ROLE = [{ nodes: { role: 'router', count: 1 } }, { nodes: { role: 'centre' } }] as const
+const BY_ROLE = [{ nodes: RANDOM_NODE.nodes }, { nodes: { role: 'centre' } }] as const
 
 /**
  * Returns the kinds of faults, and the indices of the kind and the target of `event`, which is always among them.
@@ -35,7 +35,9 @@ export function faultChoices(
     fault,
     label: fault.link
       ? `link ${valueOf(fault, 'link', nameOf)}`
-      : (valueOf(fault, fault.nodes ? 'nodes' : 'node', (id) => `node ${nameOf(id)}`) ?? ''),
+      : isSameValue(fault.nodes, RANDOM_NODE.nodes)
+        ? RANDOM_NODE.title
+        : (valueOf(fault, fault.nodes ? 'nodes' : 'node', (id) => `node ${nameOf(id)}`) ?? ''),
   })
   const kindOf = (title: string, fault: ScenarioEvent, places: readonly object[]): FaultKind => ({
     title,
@@ -50,9 +52,13 @@ export function faultChoices(
 
   // The order of a link's ends means nothing, unless only one direction fails.
   const reversed = current.link && !oneway && { ...current, link: [current.link[1], current.link[0]] }
+  // `nodes` can select one node or every node, as `node` does.
+  const { nodes: chosen, ...others } = current
+  const [node, second] = [chosen].flat()
+  const single = typeof node === 'string' && !second && { ...others, node }
   for (const [kind, { targets }] of kinds.entries()) {
-    const target = targets.findIndex(
-      ({ fault }) => isSameValue(fault, current) || isSameValue(fault, reversed),
+    const target = targets.findIndex(({ fault }) =>
+      [current, reversed, single].some((one) => isSameValue(fault, one)),
     )
     if (target < 0) continue
     targets[target] = targetOf(current)

@@ -1,23 +1,18 @@
 /** Words one run of a sweep: the cause, from the replay, and the value, from the stored row. */
-import { COMMANDS, sentenceOf } from '../run/commands'
+import { COMMANDS, sentenceOf, sentenceWithNouns } from '../run/commands'
 import { asEvent } from '../run/scenario'
 import { capitalise, plural } from '../util/format'
 import type { MetricMoment } from '../wire/messages.gen'
 import { formatMeasure } from './measures'
 import type { Measure } from './measures'
-import { withNouns } from './questions/fault'
 
 function causeText({ fault, more, cause }: MetricMoment, name: (id: string) => string): string {
   if (!fault) return cause
   const event = asEvent(fault)
-  const { subject, past } = sentenceOf(event, withNouns(event, name))
+  const { subject, past } = sentenceWithNouns(event, name, () => true)
   const template = COMMANDS[event.do].subject
   const isList = Array.isArray(event.nodes) && event.nodes.length > 1 && template.startsWith('[{node}]')
-  const who = isList
-    ? `Nodes ${sentenceOf(event, name).subject}`
-    : template === '{id}'
-      ? `Node ${subject}`
-      : capitalise(subject)
+  const who = isList ? `Nodes ${sentenceOf(event, name).subject}` : capitalise(subject)
   return `${who} ${past}${more ? `, with ${plural(more, 'other fault')}` : ''}.`
 }
 

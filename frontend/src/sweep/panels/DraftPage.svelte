@@ -1,11 +1,13 @@
 <!-- Shows the page for a new sweep: the cards of the start page, or a question that is ready to run. -->
 <script lang="ts">
   import { untrack } from 'svelte'
+  import { draft as code } from '../../code/edit/draft.svelte'
   import { run } from '../../run/run.svelte'
   import { opening } from '../../state/open.svelte'
   import { tick } from 'svelte'
   import { sweepPage } from '../../state/sweepPage.svelte'
   import Warning from '../../ui/Warning.svelte'
+  import { diversion } from '../../wire/diversion.svelte'
   import type { SweepAvailability } from '../../wire/messages.gen'
   import { sweepsApi } from '../api'
   import { draft } from '../draft.svelte'
@@ -24,6 +26,13 @@
   let page = $state<HTMLElement>()
   let width = $state(innerWidth)
   const fitting = (card: number): number => Math.max(1, Math.min(5, Math.floor((width - 32) / card)))
+  /** The editor has changes to the code of this run, which the run does not execute. */
+  const omitsEdit = $derived(
+    code.changed &&
+      (run.edited
+        ? diversion.code()?.text !== code.text
+        : [code.protocol, code.origin].includes(run.protocol?.name ?? '')),
+  )
 
   $effect(() => {
     if (draft.editing && draft.scenario.ofThisRun) untrack(() => opening.openPostponed())
@@ -73,6 +82,11 @@
       <Warning text={availability.refusal ?? availability.warning ?? ''} />
     {/if}
     {@render keyNotice()}
+    {#if omitsEdit}
+      <Warning
+        text="Your latest edit has not run yet, so these sweeps leave it out. To include it, press Run in Code first."
+      />
+    {/if}
     <Questions
       refused={Boolean(availability?.refusal)}
       jobs={earlier.jobs}

@@ -65,12 +65,19 @@
 
 <style>
   .fault {
-    display: grid;
-    grid-template-columns: repeat(2, minmax(0, 1fr));
+    display: flex;
+    flex-wrap: wrap;
     gap: 6px 10px;
   }
   h2 {
-    grid-column: 1 / -1;
+    width: 100%;
     margin: 0;
+  }
+  select {
+    flex: auto;
+    width: auto;
+    min-width: 0;
+    padding-block: 0;
+    text-overflow: ellipsis;
   }
 </style>

@@ -1,6 +1,6 @@
 /** Chooses the fault that a question about healing repeats: the latest fault of the run, or else a node failure. */
 import { sortBy } from '../../util/lists'
-import { COMMANDS, effectOf, eventTitle, fits } from '../../run/commands'
+import { COMMANDS, effectOf, eventTitle, fits, sentenceWithNouns } from '../../run/commands'
 import type { CommandName, ScenarioEvent } from '../../run/scenario'
 import { count, plural } from '../../util/format'
 import type { Protocol } from '../../wire/messages.gen'
@@ -21,9 +21,12 @@ export interface Fault {
   notes: string[]
 }
 
+/** The role leaves out clients, but sweeps say "node", because most networks have no clients. */
+export const RANDOM_NODE = { nodes: { role: 'router', count: 1 }, title: 'a random node' } as const
+
 export const RANDOM_FAILURE: Fault = {
   before: [],
-  events: [{ do: 'fail-node', nodes: { role: 'router', count: 1 } }],
+  events: [{ do: 'fail-node', nodes: RANDOM_NODE.nodes }],
   title: 'a random node fails',
   after: 'a node fails',
   at: NaN,
@@ -45,22 +48,15 @@ const time = ({ t = 0 }: ScenarioEvent): number => t
 /** A JSON document that the server has not checked yet may name an unknown command. */
 export const isFault = (event: ScenarioEvent): boolean => event.do in COMMANDS && effectOf(event) === 'fault'
 
-/** Returns the names for an event's sentence with a noun before them, so that an id cannot be read as a count. */
-export const withNouns =
-  ({ link, do: command }: ScenarioEvent, name: (id: string) => string) =>
-  (id: string): string =>
-    (!link ? 'node ' : id !== link[0] ? '' : command === 'add-link' ? 'nodes ' : 'link ') + name(id)
-
 /** Words an event, such as "node 3 fails" or "link 2 – 3 fails". */
-export function eventText(timed: ScenarioEvent, name = (id: string): string => id): string {
-  const { t: _, ...event } = timed
-  if (isSameValue([event], RANDOM_FAILURE.events)) return RANDOM_FAILURE.title
+export function eventText(event: ScenarioEvent, name = (id: string): string => id): string {
   const { nodes } = event
+  if (isSameValue(nodes, RANDOM_NODE.nodes))
+    return eventTitle({ ...event, nodes: [RANDOM_NODE.title] }, String)
   const { subject, many } = COMMANDS[event.do]
   if (Array.isArray(nodes) && nodes.length > 1 && subject.startsWith('[{node}]'))
     return `${count(nodes.length)} ${many}`
-  const title = eventTitle(event, withNouns(event, name))
-  return subject.startsWith('{id}') ? `node ${title}` : title
+  return eventTitle(event, name, () => sentenceWithNouns(event, name, () => true))
 }
 
 export const inOrder = (events: readonly ScenarioEvent[] = []): ScenarioEvent[] => sortBy(events, time)
