@@ -23,6 +23,8 @@ import { afterFault } from './quiet'
 
 /** How long the pointer rests before it gets a preview, ms. */
 const REST_MS = 150
+/** A click that comes sooner must not wait behind the copy of a playing run with more than `MANY_NODES` nodes, ms. */
+const [REST_ON_SWITCH_MS, MANY_NODES] = [500, 100]
 /** A preview that has been shown for this long gives way to a real publication, ms. */
 const READ_MS = 5000
 /** How long the finished route of a real publication is shown, and how long an unfinished route can be shown, ms. */
@@ -116,13 +118,13 @@ export function watchSubject(): Watched {
     isPinned = false
   }
   /** Calls `then` after the pointer's rest, and returns a function that cancels this. */
-  function rest(then: () => void): () => void {
+  function rest(then: () => void, ms = REST_MS): () => void {
     const timer = setTimeout(() => {
       begin()
       performance.clearMarks('preview-rested')
       performance.mark('preview-rested')
       then()
-    }, REST_MS)
+    }, ms)
     return () => clearTimeout(timer)
   }
   $effect(() => {
@@ -134,7 +136,9 @@ export function watchSubject(): Watched {
   })
   $effect(() => {
     restsOnSwitch = false
-    return previewing.atSwitch ? rest(() => (restsOnSwitch = true)) : undefined
+    if (!previewing.atSwitch) return
+    const isCostly = untrack(() => run.state?.playing && run.world.ids.length > MANY_NODES)
+    return rest(() => (restsOnSwitch = true), isCostly ? REST_ON_SWITCH_MS : REST_MS)
   })
   // The latest input wins, so that P and F act on a node that the arrow keys have selected.
   $effect(() => {
