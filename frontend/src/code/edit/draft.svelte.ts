@@ -1,4 +1,5 @@
 /** Holds the draft, which is the code in the editor. Each change is stored at once, and other tabs follow it. */
+import { editor } from '../../state/editor'
 import { inTab, readJson, saveText } from '../../util/storage'
 import { checksum, type ChangedCode } from './changeLink'
 import { KeptDrafts } from './keptDrafts'
@@ -137,3 +138,4 @@ class Draft {
 }
 
 export const draft = new Draft()
+editor.draft = draft

@@ -1,8 +1,8 @@
 <!-- Shows the page for a new sweep: the cards of the start page, or a question that is ready to run. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { draft as code } from '../../code/edit/draft.svelte'
   import { run } from '../../run/run.svelte'
+  import { editor } from '../../state/editor'
   import { opening } from '../../state/open.svelte'
   import { tick } from 'svelte'
   import { sweepPage } from '../../state/sweepPage.svelte'
@@ -26,9 +26,10 @@
   let page = $state<HTMLElement>()
   let width = $state(innerWidth)
   const fitting = (card: number): number => Math.max(1, Math.min(5, Math.floor((width - 32) / card)))
+  const code = editor.draft
   /** The editor has changes to the code of this run, which the run does not execute. */
   const omitsEdit = $derived(
-    code.changed &&
+    code?.changed &&
       (run.edited
         ? diversion.code()?.text !== code.text
         : [code.protocol, code.origin].includes(run.protocol?.name ?? '')),
