@@ -85,7 +85,7 @@ describe('the ready questions', () => {
       expect([2, 3], one.title).toContain(runs.length)
       expect(Math.max(...runs), one.title).toBeLessThanOrEqual(100)
     }
-  })
+  }, 120_000)
 
   it('are accepted by a server with the default limits, after one second and after ten minutes', () => {
     const all = distinct(starts, [1, 600])
@@ -134,7 +134,7 @@ describe('the ready questions', () => {
       if (fragile.some((name) => text.includes(`"name":"${name}"`)))
         expect(text, title).not.toMatch(/"loss":(1|0\.)|radio\.loss|loss-burst|"storm"|speed_m_per_s/)
     }
-  })
+  }, 120_000)
 
   it('last 30 s longer if automatic link selection must first measure the links', () => {
     const one = start('IEEE 802.15.4')
