@@ -192,7 +192,8 @@ def test_frames_and_log_show_the_publication_route_of_figure_5_of_the_psvr_paper
         assert delivered == ["b", "a"]
         viewer.until(lambda m: kind(m) == "log" and any(line["kind"] == "completion" for line in m["lines"]))
         log = [line for message in viewer.all("log") for line in message["lines"]]
-        lines = {line["kind"]: line for line in log}
+        # The run continues, so the log may already have lines about later publications.
+        lines = {line["kind"]: line for line in log if line.get("publication") == "p1"}
         assert (lines["publication"]["channel"], lines["publication"]["expected"]) == ("news", 2)
         assert lines["completion"]["seconds"] == pytest.approx(0.8)
         assert (lines["completion"]["messages"], lines["completion"]["duplicates"]) == (3, 0)
