@@ -9,6 +9,7 @@ from typing import Annotated, Any, Literal, TypeAlias, get_args
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
 from backend._catalogue.protocols import Protocol
+from engine.run._air.types import Air
 from engine.run._measure import outlook as outlooks
 
 VERSION = 1
@@ -718,6 +719,17 @@ class Publication(Outgoing):
         description="whether no copy is left. If so, `delivered`, `duplicates` and `messages` will not change "
         "again"
     )
+    is_broadcast: bool = Field(
+        default=False, description="whether a node has broadcast it", json_schema_extra={"x-optional": True}
+    )
+
+
+class AirNews(Outgoing):
+    """What is new about a publication's frames. It precedes the state frame with their sends."""
+
+    type: Literal["air"] = "air"
+    is_whole: bool = Field(description="false: append the lists to the lists that were sent before")
+    air: Air
 
 
 class LineOfNode(Outgoing):
@@ -955,6 +967,9 @@ class PreviewOutcome(Outgoing):
     finished: bool = Field(description="false: copies still travel, so `transmissions` is a lower bound")
     hops: list[PreviewHop] = Field(description="in the order of sending; only the first outcome has them")
     left_out: int = Field(description="the number of further hops, beyond the limit of 4,000")
+    air: Air | None = Field(
+        default=None, description="the frames, in the first outcome and only if a node would broadcast it"
+    )
 
 
 NoPreviewReason = Literal[
@@ -1196,6 +1211,7 @@ ServerMessage: TypeAlias = Annotated[
     | Compared
     | EventMessage
     | Publication
+    | AirNews
     | Log
     | Inspect
     | RadioUse

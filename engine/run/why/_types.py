@@ -5,6 +5,7 @@ from typing import Annotated, Literal, NotRequired
 from pydantic import Field
 from typing_extensions import TypedDict
 
+from engine.run._air.types import Air
 from engine.run.code._types import CodePlace
 
 
@@ -188,6 +189,7 @@ class Why(TypedDict):
         ),
     ]
     hops: Annotated[list[WhyHop], Field(description="in the order in which they ended")]
+    air: NotRequired[Annotated[Air | None, Field(default=None, description="the publication's frames")]]
     cause: NotRequired[
         Annotated[
             WhyCause | None,

@@ -10,6 +10,7 @@ import { inWords, parseTopic, topicsOf, type Topic } from './topics'
 import { isEdited } from '../wire/diversion.svelte'
 import { FrameError, apply, decode, type Frame, type Model } from './frames'
 import type {
+  Air,
   ClientMessage,
   EventMessage,
   History,
@@ -100,6 +101,8 @@ export class Run {
   world = $state.raw<World>(emptyWorld)
   state = $state.raw<RunState | null>(null)
   publications = $state.raw<Publication[]>([])
+  /** The frames of the latest publications that were watched from their start. */
+  airs = $state.raw<Air[]>([])
   inspect = $state.raw<Inspect | null>(null)
   /** The latest bytes, air time and energy, if `want` has asked for them. */
   radioUse = $state.raw<RadioUse | null>(null)

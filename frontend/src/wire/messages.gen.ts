@@ -1,6 +1,105 @@
 // Written by tools/gen_wire.py from the models in backend/. Do not edit.
 /* eslint-disable */
 
+/** The frames of one publication, and what became of them. Its own frames are in the order of their start. */
+export interface Air {
+  number: number;
+  t: number;
+  /** the publisher */
+  node: number;
+  /** whether frames occupy a shared medium */
+  has_air_time: boolean;
+  /** how much stronger than its rivals a frame must be; null: no fixed threshold */
+  capture_db: number | null;
+  frames: AirFrame[];
+  receptions: AirReception[];
+  losses: AirLoss[];
+  waits: AirWait[];
+  silences: AirSilence[];
+  /** the number of further messages, beyond the limit */
+  left_out: number;
+}
+
+/** One transmission. Each retry and each fragment is another frame. */
+export interface AirFrame {
+  sender: number;
+  /** -1: a broadcast */
+  to: number;
+  start: number;
+  /** without air time, when it is first due to arrive */
+  end: number;
+  /** its name, or `ACK` */
+  message: string;
+  /** it is other traffic, which caused a wait or a loss */
+  is_other: boolean;
+  /** 0: the first attempt */
+  retry: number;
+  /** 0: the whole message, or its first fragment */
+  fragment: number;
+}
+
+/** A node has missed a frame, or the acknowledgement of its own frame. */
+export interface AirLoss {
+  /** -1: the sender's radio gave up before sending */
+  frame: number;
+  sender: number;
+  node: number;
+  t: number;
+  /** a drop reason, such as `collision` */
+  reason: string;
+  /** it is a drop in the trace; false: only an attempt, a fragment or an ACK */
+  is_final: boolean;
+  /** the frame's power at the node; null: unknown */
+  dbm: number | null;
+  /** of a collision: the node's own frame, then the strongest */
+  rivals: AirRival[];
+}
+
+/** What is new about a publication's frames. It precedes the state frame with their sends. */
+export interface AirNews {
+  type: 'air';
+  /** false: append the lists to the lists that were sent before */
+  is_whole: boolean;
+  air: Air;
+}
+
+/** The nodes that got the publication from a frame at one time. */
+export interface AirReception {
+  frame: number;
+  t: number;
+  /** the nodes for which it was the first copy */
+  first: number[];
+  /** the nodes that already had a copy */
+  again: number[];
+}
+
+/** A frame that overlapped a lost frame. Its sender may be the receiver, which cannot listen while it sends. */
+export interface AirRival {
+  frame: number;
+  /** its power at the receiver; null: unknown */
+  dbm: number | null;
+  /** the earlier frame was too weak for the carrier sense of the later sender */
+  is_hidden: boolean;
+}
+
+/** A node's first call of `withhold`. The node may have sent the publication before, or may send it later. */
+export interface AirSilence {
+  node: number;
+  t: number;
+  /** the latest frame that it had received; -1: none */
+  frame: number;
+  /** a clause that can follow "because" */
+  reason: string;
+}
+
+/** A node that had the publication found the channel busy. */
+export interface AirWait {
+  node: number;
+  t: number;
+  /** the strongest frame on the air there */
+  frame: number;
+}
+
 /** Ask all watchers a question, which replaces any earlier question. */
 export interface Ask {
   type: 'ask';
@@ -1462,6 +1561,8 @@ export interface PreviewOutcome {
   hops: PreviewHop[];
   /** the number of further hops, beyond the limit of 4,000 */
   left_out: number;
+  /** the frames, in the first outcome and only if a node would broadcast it */
+  air: Air | null;
 }
 
 /** The answer to `preview`. A request that a later request has replaced gets no answer. */
@@ -1634,6 +1735,8 @@ export interface Publication {
   kept: string[];
   /** whether no copy is left. If so, `delivered`, `duplicates` and `messages` will not change again */
   final: boolean;
+  /** whether a node has broadcast it */
+  is_broadcast?: boolean;
 }
 
 /** The node published. */
@@ -2615,6 +2718,8 @@ export interface Why {
   rows: WhyRow[];
   /** in the order in which they ended */
   hops: WhyHop[];
+  /** the publication's frames */
+  air: Air | null;
   /** for the `subscriber` of the request, unless it has the publication */
   cause: WhyCause | null;
 }
@@ -2831,6 +2936,7 @@ export type ServerMessage =
   | Compared
   | EventMessage
   | Publication
+  | AirNews
   | Log
   | Inspect
   | RadioUse

@@ -2,6 +2,22 @@
 /* eslint-disable */
 
 export const SHAPES = {
+  Air: {"number": "number", "t": "number", "node": "number", "has_air_time": "boolean", "capture_db": {"any": ["number", "null"]}, "frames": {"list": "AirFrame"}, "receptions": {"list": "AirReception"}, "losses": {"list": "AirLoss"}, "waits": {"list": "AirWait"}, "silences": {"list": "AirSilence"}, "left_out": "number"},
+
+  AirFrame: {"sender": "number", "to": "number", "start": "number", "end": "number", "message": "string", "is_other": "boolean", "retry": "number", "fragment": "number"},
+
+  AirLoss: {"frame": "number", "sender": "number", "node": "number", "t": "number", "reason": "string", "is_final": "boolean", "dbm": {"any": ["number", "null"]}, "rivals": {"list": "AirRival"}},
+
+  AirNews: {"type": {"is": ["air"]}, "is_whole": "boolean", "air": "Air"},
+
+  AirReception: {"frame": "number", "t": "number", "first": {"list": "number"}, "again": {"list": "number"}},
+
+  AirRival: {"frame": "number", "dbm": {"any": ["number", "null"]}, "is_hidden": "boolean"},
+
+  AirSilence: {"node": "number", "t": "number", "frame": "number", "reason": "string"},
+
+  AirWait: {"node": "number", "t": "number", "frame": "number"},
+
   Ask: {"type": {"is": ["ask"]}, "question": "string", "about": {"is": ["link", "node", "option"]}, "options": {"list": "string"}},
 
   AssumptionCase: {"assumption": "string", "meaning": "string", "reason": "string", "counterexample": {"any": ["Demo", "null"]}},
@@ -248,7 +264,7 @@ export const SHAPES = {
 
   PreviewHop: {"t": "number", "sender": "number", "receiver": "number", "from_pos": "number", "to_pos": "number", "kind": "number", "lost": "string", "on_route": "boolean"},
 
-  PreviewOutcome: {"node": "string", "channel": "string", "delivered": {"map": "Delivered"}, "missed": {"list": "string"}, "kept": {"list": "string"}, "on_its_way": {"list": "string"}, "out_of_reach": {"list": "string"}, "transmissions": {"any": ["number", "null"]}, "finished": "boolean", "hops": {"list": "PreviewHop"}, "left_out": "number"},
+  PreviewOutcome: {"node": "string", "channel": "string", "delivered": {"map": "Delivered"}, "missed": {"list": "string"}, "kept": {"list": "string"}, "on_its_way": {"list": "string"}, "out_of_reach": {"list": "string"}, "transmissions": {"any": ["number", "null"]}, "finished": "boolean", "hops": {"list": "PreviewHop"}, "left_out": "number", "air": {"any": ["Air", "null"]}},
 
   Previewed: {"type": {"is": ["previewed"]}, "ref": "number", "t": "number", "outcomes": {"list": "PreviewOutcome"}, "by_chance": "boolean", "none": {"any": ["NoPreview", "null"]}},
 
@@ -270,7 +286,7 @@ export const SHAPES = {
 
   ProtocolSource: {"files": {"list": "SourceFile"}, "note": "string", "start": {"any": ["CodePlace", "null"]}},
 
-  Publication: {"type": {"is": ["publication"]}, "id": "string", "number": "number", "t": "number", "node": "string", "channel": "string", "data": "unknown", "expected": {"list": "string"}, "out_of_reach": {"list": "string"}, "delivered": {"map": "Delivered"}, "duplicates": "number", "messages": "number", "done": "boolean", "on_its_way": {"list": "string"}, "kept": {"list": "string"}, "final": "boolean"},
+  Publication: {"type": {"is": ["publication"]}, "id": "string", "number": "number", "t": "number", "node": "string", "channel": "string", "data": "unknown", "expected": {"list": "string"}, "out_of_reach": {"list": "string"}, "delivered": {"map": "Delivered"}, "duplicates": "number", "messages": "number", "done": "boolean", "on_its_way": {"list": "string"}, "kept": {"list": "string"}, "final": "boolean", "is_broadcast": {"any": ["undefined", "boolean"]}},
 
   PublicationLine: {"t": "number", "node": "number", "kind": {"is": ["publication"]}, "publication": "string", "channel": "string", "expected": "number"},
 
@@ -422,7 +438,7 @@ export const SHAPES = {
 
   Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "first_command": "number", "protocol": "Protocol", "selected": {"map": {"any": ["number", "string"]}}, "time_scale": "number", "columns": {"list": "string"}, "layers": {"list": "string"}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}, "poll": {"any": ["Poll", "null"]}, "closed_questions": {"list": "string"}, "real_commands": {"any": [{"list": "string"}, "null"]}},
 
-  Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "network": "WhyNetwork", "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}, "cause": {"any": ["WhyCause", "null"]}},
+  Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "network": "WhyNetwork", "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}, "air": {"any": ["Air", "null"]}, "cause": {"any": ["WhyCause", "null"]}},
 
   WhyBelief: {"layer": "string", "variable": "string", "label": "string", "about": {"any": ["string", "null"]}, "believed": "string", "truth": "string", "believed_positions": {"list": "number"}, "true_positions": {"list": "number"}, "since": {"any": ["number", "null"]}, "until": {"any": ["number", "null"]}},
 
