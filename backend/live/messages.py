@@ -419,6 +419,11 @@ class World(Outgoing):
         description="the heights in metres if links depend on a radio range, in which case a new node needs no "
         "`links`; otherwise null"
     )
+    range_m: float | None = Field(
+        description="the nominal range: the distance at which half of the frames arrive without shadowing, or else the "
+        "network's `range_m`; null if positions do not decide the links, or if no distance is short enough"
+    )
+    mobile: list[int] = Field(description="the indices of the mobile nodes, which `move-node` cannot move")
     links: list[int] = Field(description="the node indices of the links, as a flat list: a0, b0, a1, b1 …")
     removed: list[int] = Field(
         description="the indices of removed nodes. These nodes keep their indices, but are not drawn"

@@ -33,6 +33,8 @@ def world(run: Run, epoch: int) -> World:
         x=[_short(x) for x in network.x],
         y=[_short(y) for y in network.y],
         z=[_short(z) for z in network.z or [0.0] * len(network.ids)] if links_depend_on_position else None,
+        range_m=network.range_m if network.link_quality is None else run.scenario.radio.range_m(),
+        mobile=sorted(map(network.index, run.schedule.registry.moving)),
         links=[end for link in network.links for end in link],
         removed=sorted(network.removed_nodes),
         root=run.root,

@@ -20,6 +20,10 @@ export interface World {
   y: Float32Array
   /** Heights in metres, where links follow from a range; null: links are given. */
   z: readonly number[] | null
+  /** The nominal range of the radio, in the units of x and y, which are then metres; null: there is none. */
+  range_m?: number | null
+  /** The nodes that move by themselves. */
+  mobile?: readonly number[]
   from: Uint32Array
   to: Uint32Array
   /** Index of the designated root, -1 for none. */

@@ -15,6 +15,8 @@ describe('a converted network', () => {
       x: [0, 1, 2],
       y: [0, 0, 0],
       z: null,
+      range_m: null,
+      mobile: [],
       links: [0, 1, 1, 2],
       removed: [],
       root: 1,

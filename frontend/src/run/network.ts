@@ -38,6 +38,8 @@ export function toWorld(message: WorldMessage): World {
       ? { x: Float32Array.from(message.x), y: Float32Array.from(message.y) }
       : fanOut(message)),
     z: message.z,
+    range_m: message.range_m,
+    mobile: message.mobile,
     from,
     to,
     root: message.root,

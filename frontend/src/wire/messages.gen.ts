@@ -2877,6 +2877,10 @@ export interface World {
   y: number[];
   /** the heights in metres if links depend on a radio range, in which case a new node needs no `links`; otherwise null */
   z: number[] | null;
+  /** the nominal range: the distance at which half of the frames arrive without shadowing, or else the network's `range_m`; null if positions do not decide the links, or if no distance is short enough */
+  range_m: number | null;
+  /** the indices of the mobile nodes, which `move-node` cannot move */
+  mobile: number[];
   /** the node indices of the links, as a flat list: a0, b0, a1, b1 … */
   links: number[];
   /** the indices of removed nodes. These nodes keep their indices, but are not drawn */

@@ -456,6 +456,6 @@ export const SHAPES = {
 
   WhyStep: {"kind": {"is": ["fault", "belief", "omitted", "misdirected", "lost", "observed", "learns"]}, "t": "number", "title": "string", "text": "string", "nodes": {"list": "string"}, "link": {"any": [{"list": "string"}, "null"]}},
 
-  World: {"type": {"is": ["world"]}, "epoch": "number", "ids": {"list": "string"}, "names": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "z": {"any": [{"list": "number"}, "null"]}, "links": {"list": "number"}, "removed": {"list": "number"}, "root": "number", "channels": {"list": "string"}, "components": {"list": "number"}, "corners": {"list": "number"}, "quality": {"list": "number"}},
+  World: {"type": {"is": ["world"]}, "epoch": "number", "ids": {"list": "string"}, "names": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "z": {"any": [{"list": "number"}, "null"]}, "range_m": {"any": ["number", "null"]}, "mobile": {"list": "number"}, "links": {"list": "number"}, "removed": {"list": "number"}, "root": "number", "channels": {"list": "string"}, "components": {"list": "number"}, "corners": {"list": "number"}, "quality": {"list": "number"}},
 
 } as const;
