@@ -184,6 +184,7 @@ def messages_ts() -> str:
     out += _const("SECTION", sections)
     out += _const("CLOSE", closes)
     out += "export const DROP_REASONS = [" + ", ".join(f"'{r}'" for r in REASONS) + "] as const;\n"
+    out += f"export const KEPT_AIRS = {messages.KEPT_AIRS};\n"
     out += f"export const MIN_SPEED = {messages.MIN_SPEED:g};\nexport const MAX_SPEED = {messages.MAX_SPEED:g};\n"
     return out
 

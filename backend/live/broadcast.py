@@ -15,6 +15,7 @@ from pydantic import BaseModel
 
 from backend._catalogue.protocols import Protocol
 from backend.live import event_log, messages, run_messages
+from backend.live._air_stream import AirStream
 from backend.live._preview_limits import previewers
 from backend.live.branches import Branches
 from backend.live.explanations import flooded, outlook_of
@@ -88,7 +89,7 @@ class Broadcast:
 
         Call `resync` once the run has reached the moment to be shown.
         """
-        self.present = run
+        self.present, self._present_air = run, AirStream(run)
         branch = self.branches.current
         branch.curves = (
             branch.curves.until(run.now) if run.now else Curves()
@@ -105,6 +106,7 @@ class Broadcast:
         """
         self.run = run
         self.reader = TraceReader(run)
+        self._air = self._present_air if run is self.present else AirStream(run)
         self.meter = RadioMeter(run)
         self.frames.replace_run(run, self.present)
         self._run_state_due = self._episode_due = 0.0
@@ -164,8 +166,9 @@ class Broadcast:
                 **about,
             )
         )
-        viewer.send_frame(self.frames.for_newcomers(), full=True)
         self.trace()
+        self._air.emit()
+        viewer.send_frame(self.frames.for_newcomers(), full=True)
 
     def leave(self, viewer: Viewer) -> None:
         """Remove a viewer, so that it is sent nothing more."""
@@ -212,6 +215,7 @@ class Broadcast:
         run, message_types = self.run, self.run.protocol.messages
         selected_nodes = {viewer.selected for viewer in self.viewers if viewer.selected is not None}
         chosen_kinds = frozenset().union(*(viewer.show for viewer in self.viewers))
+        self._air.watch(self.viewers)
         # `watch` takes the kinds of message to record, and the nodes that viewers have selected.
         if self.replaying and (run.engine == "compiled" or not self.looks_back):
             run.watch("publications", selected_nodes if self.looks_back else ())
@@ -331,6 +335,7 @@ class Broadcast:
         """Send the history and a complete frame to a viewer that lagged. Post this when its queue has drained."""
         if viewer in self.viewers and viewer.wants_full:
             viewer.send(self._history(), "history")
+            self._air.emit()
             viewer.send_frame(self.frames.for_newcomers(), full=True)
 
     def resync(self, now: float, *, history: bool) -> None:
@@ -349,6 +354,7 @@ class Broadcast:
             self.send(self.frames.world)
         if history:
             self.send(self._history())
+        self._air.emit(again=True)
         for publication in self._latest_publications():
             self.send(publication)
         for viewer in self.viewers:
@@ -422,6 +428,7 @@ class Broadcast:
     def _read(self) -> TraceBatch:
         """Return the trace since the last call, and add its samples to the history curves unless the past is shown."""
         batch = self.reader.read()
+        self._air.read(batch.records)
         if not self.looks_back:
             for t, wrong in batch.samples:
                 self.branches.current.curves.add(t, wrong)
@@ -456,6 +463,8 @@ class Broadcast:
         """Send the next state frame to every viewer, preceded by `world` if the network has changed."""
         if self.frames.take():
             self.send(self.frames.world)
+        if not self.replaying:
+            self._air.emit()
         # The empty choice is always encoded, because that records the messages in flight for viewers who join later.
         choices: set[Shown] = {
             frozenset(),

@@ -19,6 +19,7 @@ MAX_SENDS = 4_000
 MAX_LINES = 60
 MAX_LOG = 400
 MAX_COMPARED = 3
+KEPT_AIRS = 4
 
 Short = Annotated[str, Field(max_length=200)]
 Ref = Annotated[int, Field(ge=0, le=2**53 - 1, description="chosen by the browser, repeated in the answer")]
@@ -45,6 +46,7 @@ class Hello(Strict):
     v: int = Field(description="the version of this protocol, 1")
     token: Short | None = None
     pieces: bool = Field(default=False, description="send long messages and frames as `pieces`")
+    air: bool = Field(default=False, description="send the frames of the latest publications as `air`")
     client: Short | None = Field(
         default=None,
         description="a random secret that stays the same when the client reconnects; the server then closes the "

@@ -50,7 +50,7 @@ class Viewer:
         self.connection = connection
         self.role = role
         self.stuck_s = stuck_s
-        self.wants_pieces = False
+        self.wants_pieces = self.wants_air = False
         self.client: str | None = None  # the same for each connection of a client that reconnects
         self.selected: int | None = None
         self.channel: str | None = None
@@ -95,7 +95,9 @@ class Viewer:
             return
         queued_frame_sizes = [len(item.data) for item in self._queue if isinstance(item.data, bytes)]
         if not full and (
-            len(queued_frame_sizes) >= MAX_FRAMES or sum(queued_frame_sizes) + len(data) > MAX_FRAME_BYTES
+            len(queued_frame_sizes) >= MAX_FRAMES
+            or sum(queued_frame_sizes) + len(data) > MAX_FRAME_BYTES
+            or self._bytes > MAX_BYTES / 2
         ):
             self.wants_full = self.lagging = True
             self._queue = deque(item for item in self._queue if not item.skippable)

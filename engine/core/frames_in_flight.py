@@ -69,6 +69,7 @@ class FramesInFlight:
         self.decay, self.fades, self.air_s = medium.DECAY, given.fades, given.air_s
         self._noise_floor_mw = given.noise_floor_mw
         self._arrived = NONE, NONE  # the sequence number and the sender of the latest frame that has ended
+        self._watch: Any = None  # a `MediumWatch`, while somebody watches
         self.fade_base = stream_base(sim.seed, "fading")
         self.chance = sim.streams[P_LOSS].next
         """The next random number of a node's radio, in [0, 1)."""
@@ -189,6 +190,8 @@ class FramesInFlight:
         The transmission lasts from `begin` to `end`. For an ACK, `begin` may be later than `now`. The loop has the effect
         of `meter.occupy`, but is faster for an idle radio.
         """
+        if self._watch is not None:
+            self._watch.transmitted(x, v, begin, end)
         sim = self.sim
         radio_s, early = sim.radio_s, begin > now
         until, pause_begin, pause_end = radio_s[BUSY_UNTIL], radio_s[PAUSE_BEGIN], radio_s[PAUSE_END]
@@ -242,9 +245,14 @@ class FramesInFlight:
         sim, (seq, sender) = self.sim, self._arrived
         if self._noise_floor_mw is None or sim.cause != seq or w != sender:
             return None
-        mean_mw = self.signal_mw[self.signal_index(sender, v)]
-        mw = mean_mw * medium.fading(self, sender, v, medium.fading_period(self, sim.now))
-        return 10.0 * log(mw / self._noise_floor_mw) / LN10
+        return 10.0 * log(self._power_mw(sender, v, sim.now) / self._noise_floor_mw) / LN10
+
+    def _power_mw(self, v: int, w: int, t: float) -> float:
+        """Return the faded power of node v's signal at node w at time t."""
+        signal = self.signal_index(v, w)
+        if signal == NONE:
+            return 0.0
+        return self.signal_mw[signal] * medium.fading(self, v, w, medium.fading_period(self, t))
 
     def channel_busy(self, v: int) -> bool:
         """Whether node v is sending or senses a carrier at this instant.
@@ -252,9 +260,11 @@ class FramesInFlight:
         The assessment of IEEE 802.15.4 looks back 128 µs, so it would always find the frame that is being handled. Here
         that MAC only adds its rule that a radio is busy while it follows a frame or turns around.
         """
-        if self.mac[STANDARD] and vars(self)["transceiver"][v][ieee802154.IDLE_AT] > self.sim.now:
-            return True
-        return medium.channel_busy(self, v, self.sim.now)
+        is_occupied = self.mac[STANDARD] and vars(self)["transceiver"][v][ieee802154.IDLE_AT] > self.sim.now
+        is_busy = bool(is_occupied) or medium.channel_busy(self, v, self.sim.now)
+        if is_busy and self._watch is not None:
+            self._watch.found_busy(v)
+        return is_busy
 
     # --- for the simulator
 

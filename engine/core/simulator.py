@@ -266,7 +266,7 @@ class Simulator(SimulatorState):
                     else:
                         event_queue.pop()
                         if j == FRAME_DUE and self.radio is not None:
-                            events += self.radio.play(kind, t)
+                            events += (self.radio._watch or self.radio).play(kind, t)
                         else:
                             self._handle_local(v, j, kind, m)
                     if len(words) >= most_words:

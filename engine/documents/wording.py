@@ -54,3 +54,8 @@ def one_of(name: object, known: Sequence[str], limit: int = 8) -> str:
 def plural(count: int, noun: str) -> str:
     """Format a count with its noun, as in `1 row` or `1,200 rows`."""
     return f"{count:,} {noun}{'' if count == 1 else 's'}"
+
+
+def in_sentences(names: Sequence[str]) -> list[str]:
+    """The names, with "node" before each name that is a number or would be read as the pronoun "I"."""
+    return [f"node {name}" if name.isdecimal() or name == "I" else name for name in names]

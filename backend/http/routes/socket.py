@@ -63,7 +63,7 @@ async def socket(server: Server, websocket: WebSocket, id: str) -> None:
             message = f"at most {server.settings.max_viewers} viewers can watch one session"
             raise Closing(message, Close.FULL)
         viewer = Viewer(websocket, "watcher" if hello.token is None else "owner", server.settings.stuck_s)
-        viewer.wants_pieces, viewer.client = hello.pieces, hello.client
+        viewer.wants_pieces, viewer.wants_air, viewer.client = hello.pieces, hello.air, hello.client
         await _serve(websocket, viewer, session, track)
     except Closing as closing:
         # Tell the client why the connection ends, unless it has disconnected already.

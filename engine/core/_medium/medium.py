@@ -266,7 +266,8 @@ def check_ack(net: Any, x: int, t: float) -> None:
     if frame[M_HEARD] == 1:
         e = net.offset[v] + frame[M_SLOT]
         w, back = net.link[e][L_NODE], net.link[e][L_BACK]
-        if reception_loss(net, w, v, back, t - net.radio[ACK_S], t, net.mac[ACK_BITS]) == NONE:
+        frame[M_REASON] = reception_loss(net, w, v, back, t - net.radio[ACK_S], t, net.mac[ACK_BITS])
+        if frame[M_REASON] == NONE:
             dequeue(net, x, t)
             return
     if frame[M_RETRIES] < net.mac[RETRIES]:

@@ -43,7 +43,10 @@ class AirRival(TypedDict):
 
 
 class AirLoss(TypedDict):
-    """A node has missed a frame, or the acknowledgement of its own frame."""
+    """A node has missed a frame, or the acknowledgement of its own frame.
+
+    The drop of a message repeats the loss of the attempt or fragment that caused it.
+    """
 
     frame: Annotated[int, Field(description="-1: the sender's radio gave up before sending")]
     sender: int
@@ -55,7 +58,8 @@ class AirLoss(TypedDict):
     ]
     dbm: Annotated[float | None, Field(description="the frame's power at the node; null: unknown")]
     rivals: Annotated[
-        list[AirRival], Field(description="of a collision: the node's own frame, then the strongest")
+        list[AirRival],
+        Field(description="of a collision: the node's own frame, then the strongest; at most eight"),
     ]
 
 

@@ -6,12 +6,16 @@ the rule of the report's delivery accounting (`engine.run._measure.books`), but 
 
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
+from functools import cached_property
 from itertools import chain
 from typing import Any
 
 from engine.commands.publish import Publish
 from engine.commands.request import Request
 from engine.core.declare import NONE
+from engine.core.trace import Record
+from engine.run._air.recorder import Recorder
+from engine.run._air.types import Air
 from engine.run._measure.books import _may_change
 from engine.run._measure.delivery_states import DeliveryState, awaited, is_travelling, states
 from engine.run._measure.held import HeldPublications
@@ -96,6 +100,7 @@ class Trial:
         This yields after about every `SLICE_EVENTS` events, so that the caller can do other work or give up.
         """
         run, held = self.run, HeldPublications()
+        self._recorder = Recorder(run)
         for command in commands:
             run.command(command)
         self.publication = p = run.publications[-1]
@@ -126,9 +131,19 @@ class Trial:
         """Return the delivery state of each subscriber."""
         return states(self.run, self.publication)
 
+    @cached_property
+    def _records(self) -> list[Record]:
+        return self.run.drain()
+
+    def air(self) -> Air | None:
+        """Return the publication's frames if a node has broadcast it."""
+        described = self._recorder.follow(self.publication.number)
+        self._recorder.read(self._records)
+        return described.air if described.is_broadcast else None
+
     def story(self) -> tuple[Story, set[int]]:
-        """Return the publication's hops, and the indices of the hops on the routes to its subscribers. Call it once."""
+        """Return the publication's hops, and the indices of the hops on the routes to its subscribers."""
         log = self.run.simulation.deliveries
-        story = read(self.run.drain(), log.kinds, self.publication.number, log)
+        story = read(self._records, log.kinds, self.publication.number, log)
         arrivals = (story.arrivals.get(v, NONE) for v in self.states())
         return story, {hop for last in arrivals for hop in story.way(last)}

@@ -18,6 +18,8 @@ from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import Record
+from engine.run._air.recorder import Recorder
+from engine.run._air.types import Air
 from engine.run._measure.delivery_states import DeliveryState, is_final, pending
 from engine.run._records.deliveries import Publication
 from engine.run._simulation.plugin_mistakes import has_stopped
@@ -28,7 +30,6 @@ from engine.run.run import Run
 from engine.run.why import _cause
 from engine.run.why._ending import watch_counters
 from engine.run.why._nearest import Frontier
-from engine.run.why._observers import watch_collisions, watch_withheld
 from engine.run.why._replays import CAN_BE_SAVED, Repeated, Replays, Saved, TooLong
 from engine.run.why.case import Case, Reason, decided_by
 from engine.run.why.departures import Departures
@@ -66,6 +67,8 @@ class Answer:
     """The links that were cut then, in at least one direction."""
     cause: _cause.Cause | None = None
     """The cause for the subscriber that was asked about."""
+    air: Air | None = None
+    """The publication's frames."""
 
     def decided_by(self, hop: int) -> tuple[Look, int] | None:
         """Return the sender's routing table at a hop, and the key of the entry that it followed; None if unknown."""
@@ -101,12 +104,8 @@ def why(
     missed = publication.missing()
     watch = TableWatch(run, publication.number, publication.channel, missed)
     sent_at = _watch_sends(run, publication.number, files or Files(run.protocol))
-    sim = run.simulation.interpreted().sim
-    counted, withheld, collided = (
-        watch_counters(sim),
-        watch_withheld(sim, publication.number),
-        watch_collisions(sim),
-    )
+    recorder = Recorder(run)
+    counted = watch_counters(recorder.sim)
     run.watch("publications")
     # Replay up to the publication, and record the failures and the network at that moment.
     events_at_start = run.events
@@ -116,11 +115,12 @@ def why(
     failed_nodes = tuple(v for v, alive in enumerate(run.simulation.sim.alive) if not alive)
     failed_links = tuple(sorted({(min(pair), max(pair)) for pair in run.simulation.cut}))
     network = NetworkMap.of(run.simulation)
-    records = run.drain()
+    records, described = run.drain(), recorder.follow(publication.number)
     # Replay the publication's spread, and collect the evidence from its trace.
     departures = _replay_publication(
         run, publication, now, events_at_start + MOST_EVENTS, records, missed - set(waiting or ())
     )
+    recorder.read(records)
     if waiting is None:
         waiting = _pending_at(start, run, publication.number, now)
     kinds = run.simulation.deliveries.kinds
@@ -139,8 +139,8 @@ def why(
         is_buffered=run.protocol.overlays.get("store", {}).keys() == {"publication"},
         counted=counted,
         _replay=(start, publication, run.now),
-        withheld=withheld,
-        collided=collided,
+        withheld=described.withheld,
+        collided={key: miss.rivals[0].frame.sender for key, miss in described.misses.items() if miss.rivals},
     )
     if missed - waiting.keys():
         with suppress(TooLong):
@@ -165,6 +165,7 @@ def why(
         failed_nodes,
         failed_links,
         cause,
+        described.air,
     )
 
 

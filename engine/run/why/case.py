@@ -9,8 +9,8 @@ from typing import Any
 
 from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
+from engine.run._air.notes import Withheld
 from engine.run._measure.delivery_states import DeliveryState
-from engine.run.why._observers import Withheld
 from engine.run.why.departures import Departures
 from engine.run.why.network_map import NetworkMap
 from engine.run.why.story import Hop, Story
@@ -157,7 +157,7 @@ def withheld_by(case: Case, node: int) -> tuple[str, int]:
         if h.to == node and not h.lost and h.end is not None and h.end <= withheld.t
     )
     k = case.story.received.get((withheld.event, node), next(earlier, NONE))
-    return withheld.clause(case.names, "another node" if k == NONE else case.names[hops[k].node]), k
+    return withheld.clause(case.names, NONE if k == NONE else hops[k].node), k
 
 
 def how_lost(case: Case, hop: Hop) -> str:

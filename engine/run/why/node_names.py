@@ -1,12 +1,8 @@
 """Formats node names for sentences, in which a bare number could be mistaken for a ring position or a time."""
 
 import re
-from collections.abc import Sequence
 
-
-def in_sentences(names: Sequence[str]) -> list[str]:
-    """The names, with "node" before each name that is a number or would be read as the pronoun "I"."""
-    return [f"node {name}" if name.isdecimal() or name == "I" else name for name in names]
+from engine.documents.wording import in_sentences as in_sentences
 
 
 def capitalised(text: str) -> str:

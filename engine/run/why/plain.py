@@ -62,6 +62,7 @@ def as_plain(answer: Answer) -> Why:
         "network": _network(answer),
         "rows": rows,
         "hops": [_hop(answer, k, output_index) for k in listed_hops],
+        "air": answer.air,
         "cause": answer.cause.plain if answer.cause else None,
     }
 

@@ -27,6 +27,7 @@ import type {
   World as WorldMessage,
 } from '../wire/messages.gen'
 import { Socket, type Link } from '../wire/socket'
+import { withNews } from './airs'
 import { Attachments } from './attachments'
 import { hasShown } from './counterexample'
 import { divideLayers } from './measures/healing'
@@ -343,6 +344,7 @@ export class Run {
     this.model.columns = message.columns
     this.model.curves = createCurves(message.layers)
     clearFlights(this.model.flights)
+    this.airs = []
     this.publications = message.publications.slice(-MOST_PUBLICATIONS)
     this.measures.jump(message.publications)
     if (!again) this.attachments.forget()
@@ -436,6 +438,9 @@ export class Run {
         return this.receiveEvent(message)
       case 'publication':
         return this.receivePublication(message)
+      case 'air':
+        this.airs = withNews(this.airs, message)
+        return
       case 'log':
         return this.measures.addLines(message.lines)
       case 'inspect':
@@ -457,6 +462,7 @@ export class Run {
     this.model.state.healing.since = NaN // who has learned what before is not known
     clearFlights(this.model.flights)
     this.publications = []
+    this.airs = []
     this.measures.jump()
     this.cleared = true
     for (const viewer of this.viewers) viewer.forget?.()

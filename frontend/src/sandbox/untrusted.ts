@@ -10,6 +10,7 @@ const MAX_COMPARED = 3
 
 /** The allowed message types. Audience messages are excluded: `led` would navigate, and a vote in a poll is stored. */
 const MESSAGES = new Map<ServerMessage['type'], Model>([
+  ['air', 'AirNews'],
   ['branches', 'Branches'],
   ['bye', 'Bye'],
   ['compared', 'Compared'],

@@ -2,8 +2,7 @@
 import { untrack } from 'svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
-import { asOwner, part } from '../wire/api'
-import { request } from '../wire/connection'
+import { fetchWhy } from '../wire/api'
 import type { Why } from '../wire/messages.gen'
 import { missedBy } from '../run/measures/misses'
 
@@ -21,17 +20,6 @@ let answers = $state.raw<ReadonlyMap<number, Why>>(new Map())
 const asked = new Set<string>()
 let askedAt = -Infinity
 let askedOn = ''
-
-/**
- * Fetches the explanation of a publication, without waiting for a busy server or showing an error. Returns null if there
- * is no answer, for example after an undo.
- */
-async function fetchWhy(id: string, number: number): Promise<Why | null> {
-  const path = `/api/sessions/${part(id)}/publications/${number}/why?background=true`
-  return request(path, asOwner(path))
-    .then((response) => (response.status === 200 ? (response.json() as Promise<Why>) : null))
-    .catch(() => null)
-}
 
 /**
  * Asks about the publication `wanted`, and returns a getter for all answers so far. Call it while a component is set up.

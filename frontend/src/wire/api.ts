@@ -335,3 +335,14 @@ export const api = {
   /** Reads a file of recorded movements: of these nodes, else of a network of its own. */
   movements: (file: MovementFile) => json<UploadedNetwork>('/api/mobility', post(file)),
 }
+
+/**
+ * Fetches the explanation of a publication, without waiting for a busy server or showing an error. Returns null if there
+ * is no answer, for example after an undo.
+ */
+export async function fetchWhy(id: string, number: number): Promise<Why | null> {
+  const path = `/api/sessions/${part(id)}/publications/${number}/why?background=true`
+  return ask(path, asOwner(path))
+    .then((response) => (response.status === 200 ? (response.json() as Promise<Why>) : null))
+    .catch(() => null)
+}

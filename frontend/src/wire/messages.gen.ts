@@ -38,7 +38,7 @@ export interface AirFrame {
   fragment: number;
 }
 
-/** A node has missed a frame, or the acknowledgement of its own frame. */
+/** A node has missed a frame, or the acknowledgement of its own frame. The drop of a message repeats the loss of the attempt or fragment that caused it. */
 export interface AirLoss {
   /** -1: the sender's radio gave up before sending */
   frame: number;
@@ -51,7 +51,7 @@ export interface AirLoss {
   is_final: boolean;
   /** the frame's power at the node; null: unknown */
   dbm: number | null;
-  /** of a collision: the node's own frame, then the strongest */
+  /** of a collision: the node's own frame, then the strongest; at most eight */
   rivals: AirRival[];
 }
 
@@ -871,6 +871,8 @@ export interface Hello {
   token?: string | null;
   /** send long messages and frames as `pieces` */
   pieces?: boolean;
+  /** send the frames of the latest publications as `air` */
+  air?: boolean;
   /** a random secret that stays the same when the client reconnects; the server then closes the client's earlier connection */
   client?: string | null;
 }
@@ -3004,5 +3006,6 @@ export const CLOSE = {
   ENDED: 4011,
 } as const;
 export const DROP_REASONS = ['loss', 'dead-link', 'dead-node', 'filtered', 'fading', 'collision', 'busy', 'command', 'too-long'] as const;
+export const KEPT_AIRS = 4;
 export const MIN_SPEED = 0.1;
 export const MAX_SPEED = 100;

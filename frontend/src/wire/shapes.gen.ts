@@ -148,7 +148,7 @@ export const SHAPES = {
 
   Health: {"ok": {"is": [true]}, "version": "string", "sessions": "number", "viewers": "number", "uptime_s": "number", "lan_url": {"any": ["string", "null"]}, "page_file": "boolean", "docs": "boolean"},
 
-  Hello: {"type": {"is": ["hello"]}, "v": "number", "token": {"any": ["string", "null"]}, "pieces": "boolean", "client": {"any": ["string", "null"]}},
+  Hello: {"type": {"is": ["hello"]}, "v": "number", "token": {"any": ["string", "null"]}, "pieces": "boolean", "air": "boolean", "client": {"any": ["string", "null"]}},
 
   History: {"type": {"is": ["history"]}, "t": {"list": "number"}, "wrong": {"list": {"list": "number"}}, "since": {"list": {"any": ["number", "null"]}}, "publications": "Reached", "attached": "Attached", "log": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "named": {"map": {"map": "unknown"}}},
 

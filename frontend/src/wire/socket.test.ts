@@ -75,6 +75,7 @@ describe('a connection', () => {
     last().onopen?.(new Event('open'))
     expect(JSON.parse(last().sent[0] ?? '')).toEqual({
       type: 'hello',
+      air: true,
       v: 1,
       token: 'secret',
       pieces: true,

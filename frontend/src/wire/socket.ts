@@ -135,7 +135,7 @@ export class Socket {
     socket.onopen = () => {
       this.hasOpened = true
       this.deadline = this.ticks + SILENT_TICKS
-      const hello: ClientMessage = { type: 'hello', v: WIRE_VERSION, token: this.token }
+      const hello: ClientMessage = { type: 'hello', v: WIRE_VERSION, token: this.token, air: true }
       if (this.isRemote) hello.client = this.client
       if (this.isRemote && !isLoopback(location.hostname)) hello.pieces = true
       socket.send(JSON.stringify(hello))

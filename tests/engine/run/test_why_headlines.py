@@ -3,8 +3,8 @@
 import pytest
 
 from engine.registry import register
+from engine.run._air.notes import Withheld
 from engine.run.why._command_words import span
-from engine.run.why._observers import Withheld
 from engine.run.why.answer import why
 from engine.run.why.plain import as_plain
 from tests.engine.run.test_why import again, cause_of
@@ -225,7 +225,7 @@ def test_a_collision_at_the_subscriber_names_both_senders():
     ],
 )
 def test_a_reason_stays_text(reason, clause):
-    assert Withheld(0, 0.0, 0, reason).clause(["B"], "{node}") == clause
+    assert Withheld(0, 0.0, 0, reason).clause(["B", "{node}"], 1) == clause
 
 
 def test_an_age_has_two_digits_and_no_exponent():

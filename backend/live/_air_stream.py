@@ -1,0 +1,74 @@
+"""Streams the frames of the latest publications to the viewers who want them, and records only while there is one."""
+
+from collections.abc import Sequence
+from typing import Any, cast
+
+from backend.live.messages import KEPT_AIRS, AirNews
+from backend.live.viewer import Viewer
+from engine.core.trace import Record
+from engine.run._air.recorder import Recorder
+from engine.run._air.types import Air
+from engine.run.run import Run
+
+LISTS = ("frames", "receptions", "losses", "waits", "silences")
+Progress = tuple[int, ...]
+"""The lengths of the `LISTS`, and the number of messages that were left out."""
+
+
+class AirStream:
+    """The descriptions of one run's latest publications, and how much of them each viewer has."""
+
+    def __init__(self, run: Run) -> None:
+        self.run = run
+        self._recorder: Recorder | None = None
+        self._published = 0
+        self._sent: dict[Viewer, dict[int, Progress]] = {}
+
+    def watch(self, viewers: Sequence[Viewer]) -> None:
+        """Start or stop recording, as these viewers need it. The compiled engine cannot be observed."""
+        self._sent = {viewer: self._sent.get(viewer, {}) for viewer in viewers if viewer.wants_air}
+        is_wanted = bool(self._sent) and not self.run.simulation.compiled
+        if is_wanted and self._recorder is None:
+            self._recorder, self._published = Recorder(self.run), len(self.run.publications)
+        elif not is_wanted and self._recorder is not None:
+            self._recorder.stop()
+            self._recorder = None
+
+    def read(self, records: list[Record]) -> None:
+        """Add the run's new trace records."""
+        if (recorder := self._recorder) is None:
+            return
+        latest = len(self.run.publications)
+        for number in range(max(self._published, latest - KEPT_AIRS), latest):
+            recorder.follow(number + 1)
+        self._published = latest
+        recorder.described = dict(list(recorder.described.items())[-KEPT_AIRS:])
+        if recorder.described:
+            recorder.read(records)
+
+    def emit(self, *, again: bool = False) -> None:
+        """Send each viewer what it lacks, unless it lags. `again` means that the viewers have forgotten everything."""
+        described = self._recorder.described.values() if self._recorder else ()
+        airs = {
+            one.air["number"]: one.air for one in described if one.is_broadcast or one.air["has_air_time"]
+        }
+        progress = {number: _progress(air) for number, air in airs.items()}
+        texts: dict[tuple[int, Progress | None], str] = {}
+        for viewer in self._sent:
+            sent = {} if again else self._sent[viewer]
+            self._sent[viewer] = sent if viewer.lagging else progress
+            for number, air in () if viewer.lagging else airs.items():
+                if (known := sent.get(number)) != progress[number]:
+                    if (number, known) not in texts:
+                        texts[number, known] = _news(air, known)
+                    viewer.send(texts[number, known])
+
+
+def _progress(air: Any) -> Progress:
+    return *(len(air[name]) for name in LISTS), air["left_out"]
+
+
+def _news(air: Any, known: Progress | None) -> str:
+    """Return the message with the items of `air` after the `known` items."""
+    new = {name: air[name][length:] for name, length in zip(LISTS, known or (), strict=False)}
+    return AirNews.model_construct(is_whole=known is None, air=cast(Air, air | new)).model_dump_json()

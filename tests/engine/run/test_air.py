@@ -1,0 +1,126 @@
+"""Tests the description of a publication's frames against the trace of an unobserved run, and against geometry."""
+
+from collections import Counter
+from math import log10
+
+import pytest
+
+from engine.core.contents import publications_in
+from engine.core.trace import AIRBORNE, DROP, FILTERED, REASONS, RECV, SEND
+from engine.run._air import description
+from engine.run._air.recorder import Recorder
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.engine.support import document_of, play, publish, subscribe
+
+STANDARD = {"kind": "log-distance", "mac": "ieee802.15.4"}
+RADIOS = {
+    "ideal": ({"loss": 0.2}, 1),
+    "unfair": ({"order": "random", "loss": 0.1}, 1),
+    "measured": ({"kind": "measured", "loss": 0.2}, 1),
+    "unit-disk": ({"kind": "unit-disk", "loss": 0.1}, 1),
+    "log-distance": ({"kind": "log-distance", "loss": 0.1}, 22),
+    "standard": ({**STANDARD, "loss": 0.1}, 22),
+    "fragments": ({**STANDARD, "payload_bytes": 250, "loss": 0.1}, 22),
+    "lora": ({"kind": "lora", "preset": "short-fast", "acks": True, "loss": 0.1}, 450),
+}
+LORA = {"kind": "lora", "shadowing_db": 0}
+
+
+def placed(places, links=()):
+    nodes = [{"id": name, "x": x, "y": y} for name, (x, y) in places.items()]
+    return {"kind": "explicit", "unit": "m", "nodes": nodes, "links": list(links)}
+
+
+def recorded(document):
+    """Return the finished run, and the description of each publication."""
+    run = Run(load_scenario(document))
+    recorder = Recorder(run)
+    run.advance(document["duration_s"])
+    airs = [recorder.follow(p.number).air for p in run.publications]
+    recorder.read(run.drain())
+    return run, airs
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("radio", RADIOS)
+@pytest.mark.parametrize("protocol", ["managed-flooding", "mpl", "shen"])
+def test_the_frames_agree_with_the_trace_of_a_run_that_nobody_watches(protocol, radio):
+    settings, step_m = RADIOS[radio]
+    places = {str(v): (v % 3 * step_m, v // 3 * step_m) for v in range(9)}
+    links = [[str(v), str(w)] for v in range(9) for w in range(v) if v - w in (3, min(1, v % 3))]
+    events = [*map(subscribe, "0268"), *(publish(v, 40) for v in "084")]
+    document = document_of(protocol, placed(places, links), events, 46, radio=settings)
+    (run, airs), plain = recorded(document), play(document)
+    assert run.digest == plain.digest
+    trace = plain.drain()
+    assert any(air["receptions"] for air in airs)
+    for air, p in zip(airs, plain.publications, strict=True):
+        sent = {r[2] for r in trace if r[0] == SEND and p.number in publications_in(r[7])}
+        records = [r for r in trace if r[0] in (SEND, AIRBORNE, RECV, DROP) and r[2] in sent]
+        frames, takes_off = air["frames"], AIRBORNE if air["has_air_time"] else SEND
+        assert [(f["start"], f["sender"], f["to"]) for f in frames if not f["is_other"]] == [
+            (r[1], r[4], r[5]) for r in records if r[0] == takes_off
+        ]
+        firsts = {r[3]: (r[1], r[4]) for r in reversed(records) if r[0] == RECV and r[3] != p.node}
+        assert firsts.keys() == p.hops.keys() - {p.node}
+        assert firsts == {
+            w: (r["t"], frames[r["frame"]]["sender"]) for r in air["receptions"] for w in r["first"]
+        }
+        assert [(x["t"], x["node"], x["sender"], x["reason"]) for x in air["losses"] if x["is_final"]] == [
+            (r[1], r[3], r[4], REASONS[r[6]]) for r in records if r[0] == DROP and r[6] != FILTERED
+        ]
+        for loss in air["losses"]:
+            assert loss["rivals"] or loss["reason"] != "collision" or "mac" in settings  # it may turn around
+            for rival in (frames[x["frame"]] for x in loss["rivals"]):
+                lost = frames[loss["frame"]]
+                assert max(lost["start"], rival["start"]) < min(lost["end"], rival["end"])
+        # Each retry follows a lost attempt or a lost ACK.
+        retries = Counter(
+            frozenset((f["sender"], f["to"])) for f in frames if f["retry"] and not f["is_other"]
+        )
+        assert retries <= Counter(
+            frozenset((x["sender"], x["node"])) for x in air["losses"] if not x["is_final"]
+        )
+
+
+def two_publishers(left_m, right_m, protocol="managed-flooding"):
+    places = {"A": (-left_m, 0), "B": (0, 0), "C": (right_m, 0)}
+    events = [subscribe("B"), publish("A", 1), publish("C", 1.3)]
+    return recorded(document_of(protocol, placed(places), events, 9, radio=LORA))[1]
+
+
+def test_hidden_terminals_collide_with_the_powers_that_their_distances_give():
+    air, _ = two_publishers(1000, 1100)
+    (loss,) = air["losses"]
+    (rival,) = loss["rivals"]
+    assert (loss["node"], loss["reason"], rival["is_hidden"], air["capture_db"]) == (1, "collision", True, 6)
+    assert loss["dbm"] - rival["dbm"] == pytest.approx(44.9 * log10(1.1), abs=0.02)
+    assert [(f["sender"], f["is_other"]) for f in air["frames"]] == [(0, False), (2, True)]
+
+
+@pytest.mark.parametrize("protocol", ["managed-flooding", "flooding"])
+def test_a_node_waits_for_other_traffic_that_its_protocol_or_its_radio_senses(protocol):
+    _, air = two_publishers(300, 300, protocol)
+    wait = air["waits"][0]
+    other = air["frames"][wait["frame"]]
+    assert (wait["node"], other["is_other"]) == (2, True)
+    assert other["sender"] == 0 or other["message"] == "HELLO"
+    assert other["start"] < wait["t"] < other["end"]
+
+
+def test_only_a_node_that_gives_a_reason_is_silent():
+    topology = placed({"P": (0, 0), "near": (100, 0), "far": (1100, 0)})
+    run, (air,) = recorded(document_of("managed-flooding", topology, [publish("P", 1)], 9, radio=LORA))
+    (silence,) = air["silences"]
+    assert silence["reason"] == "near heard far repeat it, and stayed silent"
+    assert (run.network.ids[silence["node"]], silence["t"]) == (
+        "near",
+        air["frames"][silence["frame"]]["end"],
+    )
+
+
+def test_messages_beyond_the_limit_are_counted(monkeypatch):
+    monkeypatch.setattr(description, "MOST_ITEMS", 4)
+    _, (air,) = recorded(document_of("flooding", {"kind": "line", "n": 10}, [publish("0", 5)], 6))
+    assert (len(air["frames"]), air["left_out"]) == (4, 6)
