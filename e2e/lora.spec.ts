@@ -39,7 +39,7 @@ test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is
     await entry(page, 'LoRa Long Fast').click()
     await expect(panel).toContainText('takes 0.68 s, and reaches 1.34 km')
     await newRun(page, () => panel.getByRole('button', { name: /^Start.*managed flooding/ }).click())
-    await expect(conditions(page)).toContainText('Managed flooding on a random network with a LoRa radio')
+    await expect(conditions(page)).toContainText('Managed flooding on a random network with LoRa Long Fast')
     await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('2')
   })
 

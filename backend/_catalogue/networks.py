@@ -37,6 +37,9 @@ class Drawing(BaseModel):
     x: list[float]
     y: list[float] = Field(description="the y coordinate, which increases downwards as on a screen")
     links: list[int] = Field(description="both ends of each link in turn")
+    unit_m: float | None = Field(
+        default=None, description="the metres in one unit of x and y; null: the positions are only a drawing"
+    )
 
 
 class BuiltinNetwork(BaseModel):
@@ -197,7 +200,10 @@ def _described(opened: OpenedFile, most_nodes: int, beginning: FilePreview) -> U
         read_as=file.read_as,
         needs_range=file.needs_range,
         drawing=Drawing(
-            x=list(network.x), y=list(network.y), links=[v for link in network.links for v in link]
+            x=list(network.x),
+            y=list(network.y),
+            links=[v for link in network.links for v in link],
+            unit_m=network.scale_m,
         ),
         weak_links=weak_links,
         workload=proposed_workload(network.n).model_dump(mode="json", exclude_defaults=True),

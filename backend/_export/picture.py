@@ -1,7 +1,7 @@
 """Draws a run as SVG with the web UI's symbols, for the documentation and notebooks. A style sheet adds the colours."""
 
 from collections.abc import Sequence
-from math import sqrt
+from math import floor, log10, sqrt
 from typing import Literal
 
 from engine.core.declare import NONE
@@ -82,13 +82,35 @@ def fitted(xs: Sequence[float], ys: Sequence[float]) -> list[Point]:
     return [(round(x), round(y)) for x, y in _fit(xs, ys, WIDTH, HEIGHT, MARGIN)]
 
 
+def scale_bar(xs: Sequence[float], ys: Sequence[float], unit_m: float | None) -> str:
+    """Return the SVG of a scale bar in the margin below the `fitted` nodes, or nothing if they have no real distances."""
+    span_x, span_y = max(xs) - min(xs), max(ys) - min(ys)
+    if not unit_m or not (span_x or span_y):
+        return ""
+    pixel_m = unit_m / _scale(span_x, span_y, WIDTH, HEIGHT, MARGIN)
+    most_m = pixel_m * WIDTH / 4
+    power = 10.0 ** floor(log10(most_m))
+    metres = power * next((digit for digit in (5, 2) if digit * power <= most_m), 1)
+    text = f"{metres:g} m" if metres < 1000 else f"{metres / 1000:g} km"
+    length = metres / pixel_m
+    return (
+        f'<path class="scale" d="M16 {HEIGHT - 9}v5h{length:.1f}v-5"/>'
+        f'<text x="{22 + length:.0f}" y="{HEIGHT - 3}">{text}</text>'
+    )
+
+
+def _scale(span_x: float, span_y: float, width: int, height: int, margin: int) -> float:
+    """Return the pixels per unit at which these spans fit a picture of this size."""
+    return min((width - 2 * margin) / (span_x or 1), (height - 2 * margin) / (span_y or 1))
+
+
 def _fit(
     xs: Sequence[float], ys: Sequence[float], width: int, height: int, margin: int
 ) -> list[tuple[float, float]]:
     """Return the coordinates, scaled and centred to fit a picture of this size. Link previews use this too."""
     left, top = min(xs), min(ys)
     span_x, span_y = max(xs) - left, max(ys) - top
-    scale = min((width - 2 * margin) / (span_x or 1), (height - 2 * margin) / (span_y or 1))
+    scale = _scale(span_x, span_y, width, height, margin)
     offset_x, offset_y = (width - scale * span_x) / 2, (height - scale * span_y) / 2
     return [
         (offset_x + scale * (x - left), offset_y + scale * (y - top)) for x, y in zip(xs, ys, strict=True)

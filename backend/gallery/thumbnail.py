@@ -34,6 +34,9 @@ class Thumbnail(BaseModel):
     structure: list[int] = Field(description="the links of the tree, or the steps of the ring")
     route: list[int] = Field(description="the links that a publication has crossed")
     is_ring: bool = Field(description="whether the points are the positions of a virtual ring")
+    unit_m: float | None = Field(
+        default=None, description="the metres in one unit of x and y; null: the positions are only a drawing"
+    )
 
 
 def of_scenario(scenario: Scenario) -> Thumbnail | None:
@@ -47,7 +50,9 @@ def of_scenario(scenario: Scenario) -> Thumbnail | None:
     symbols: list[Symbol] = ["subscriber" if node in subscribers else "forwards" for node in network.ids]
     links = [(v, w) for v in range(network.n) for w in network.neighbours(v)]
     # `home` gives the router of each client, and these pairs are drawn like links.
-    return _thumbnail(network.x, network.y, symbols, [*links, *enumerate(network.home or ())])
+    return _thumbnail(
+        network.x, network.y, symbols, [*links, *enumerate(network.home or ())], unit_m=network.scale_m
+    )
 
 
 def of_map(run: Run, publication: Publication | None, special: Iterable[int] = ()) -> Thumbnail:
@@ -69,7 +74,7 @@ def of_map(run: Run, publication: Publication | None, special: Iterable[int] = (
     # A transmission without a receiver (`NONE`) is a broadcast to all neighbours of the sender `v`.
     route = {(v, w) for _, v, to, _ in sends for w in (neighbours[v] if to == NONE else [to])}
     # A mobile node may have left the range of its sender since.
-    return _thumbnail(network.x, network.y, symbols, links, tree, route & links)
+    return _thumbnail(network.x, network.y, symbols, links, tree, route & links, unit_m=network.scale_m)
 
 
 def of_ring(run: Run, publication: Publication | None) -> Thumbnail:
@@ -130,6 +135,7 @@ def _thumbnail(
     route: Iterable[Pair] = (),
     *,
     is_ring: bool = False,
+    unit_m: float | None = None,
 ) -> Thumbnail:
     """Build a thumbnail, with the coordinates scaled to 0..`SIZE`. `structure` holds the tree links or the ring steps."""
     left, top = min(x), min(y)
@@ -142,6 +148,7 @@ def _thumbnail(
         structure=_lines(structure),
         route=_lines(route),
         is_ring=is_ring,
+        unit_m=unit_m and float(f"{unit_m / scale:.4g}"),
     )
 
 

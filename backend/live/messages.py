@@ -445,6 +445,9 @@ class World(Outgoing):
         description="the share of radio messages that get through, with two numbers for each link: forwards and "
         "backwards. 0 means unknown. The list is empty if no link has a known quality"
     )
+    unit_m: float | None = Field(
+        default=None, description="the metres in one unit of x and y; null: the positions are only a drawing"
+    )
 
 
 class Recovery(Outgoing):

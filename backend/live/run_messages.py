@@ -42,6 +42,7 @@ def world(run: Run, epoch: int) -> World:
         components=[len(component) for component in components(len(network.ids), network.neighbours())],
         corners=[] if movement is None else [x for corner in movement.corners for x in corner],
         quality=[round(q, 3) for pair in run.link_quality() for q in pair],
+        unit_m=network.scale_m,
     )
 
 

@@ -26,7 +26,7 @@ fill:none;stroke-linecap:round;stroke-linejoin:round;font:12px system-ui,sans-se
 .ringcast{--panel:#161a21;--line:#3d4552;--ink:#f0f2f5;--soft:#bac0cb;--pub:#ff6a9f;--tree:#c3c9d3}}
 .ringcast .panel{fill:var(--panel);stroke:var(--line)}
 .ringcast .link{stroke:var(--line)}
-.ringcast .tree{stroke:var(--tree);stroke-width:1.2}
+.ringcast .tree,.ringcast .scale{stroke:var(--tree);stroke-width:1.2}
 .ringcast .way{stroke:var(--pub);stroke-width:3}
 .ringcast .gone{stroke-dasharray:0 9}
 .ringcast g[class]{fill:var(--panel);stroke:var(--ink);stroke-width:.28}
@@ -48,7 +48,9 @@ def svg(played: Played) -> str | None:
     publication = run.publications[-1] if run.publications else None
     run.simulation.list_sends(run.publications[-1:])
     points = picture.fitted(*played.coordinates)
-    shapes = picture.shapes(run, publication, points)
+    shapes = picture.shapes(run, publication, points) + picture.scale_bar(
+        *played.coordinates, run.network.scale_m
+    )
     labels = "".join(
         _text("label", x + 9, y - 8, name, 10)
         for name, (x, y) in zip(run.network.names, points, strict=True)

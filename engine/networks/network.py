@@ -70,6 +70,11 @@ class Network:
         """The x, y and z of each node."""
         return list(zip(self.x, self.y, self.z or (0.0,) * self.n, strict=True))
 
+    @property
+    def scale_m(self) -> float | None:
+        """The metres in one unit of x and y, or None if the positions are only a drawing."""
+        return self.unit_m if self.metric else None
+
     def in_metres(self) -> Self:
         """The same network with x and y in metres, if they are in another unit."""
         if self.unit_m == 1:

@@ -228,3 +228,14 @@ def test_the_exhaustive_check_reports_its_search_bounds_and_refuses_invalid_opti
     for wrong in ({"nodes": 3}, {"exhaustive": 4}, {"exhaustive": True, "nodes": 2.5}, {"processes": 0}):
         with pytest.raises(ringcast.ScenarioError, match=[*wrong][-1]):
             ringcast.check("flooding", **wrong)
+
+
+def test_the_picture_of_a_network_with_real_distances_has_a_scale_bar():
+    nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 4, "y": 0}]
+    topology = {"kind": "explicit", "nodes": nodes, "links": [["a", "b"]]}
+    drawing, to_scale = (
+        ringcast.run(LINE, topology=topology | more, events=[])._repr_svg_() for more in ({}, {"unit": "km"})
+    )
+    assert 'class="scale"' not in drawing
+    # The link of 4 km is 492 pixels long.
+    assert all(part in to_scale for part in ("M34 200L526 200", "h123.0v", ">1 km<"))

@@ -50,6 +50,7 @@ class LiveNetwork:
         self.routers = sum(v == w for v, w in enumerate(self.home)) if routers is None else routers
         self.epoch = 1
         self.unit_m = 1.0  # of x and y
+        self.scale_m: float | None = None  # as `Network.scale_m`; not saved, because the scenario gives it
         self.moved: set[int] = set()  # only the links of these nodes can be out of range
         self.cables: set[tuple[int, int]] = set()  # links that hold at any distance
         self.removed: set[tuple[int, int]] = set()  # links that a command has removed

@@ -86,6 +86,7 @@ class Setup:
             self.network = LiveNetwork.of(initial_network, quality)
         else:
             self.network = snapshot.network(state["simulation"], quality)
+        self.network.scale_m = network.scale_m
         has_layout = drawn or knows_places(spec) or scenario.mobility.moves
         self.network.drawing = None if has_layout else cache(scenario.network)
         self.network.chosen = {

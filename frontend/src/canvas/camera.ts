@@ -1,5 +1,5 @@
 /**
- * Converts world coordinates to CSS pixels, slightly stretched to fill the pane.
+ * Converts world coordinates to CSS pixels. A network without real distances is slightly stretched to fill the pane.
  *
  * `screen = world × scale × aspect + offset`.
  */
@@ -88,6 +88,8 @@ export class Camera {
   version = 0
   /** The scale at which everything fits; limits are multiples of it. */
   fitted = 1
+  /** The largest stretch that `fit` may use; 1 keeps the proportions. */
+  stretch = STRETCH
   private flight: { from: Frame; to: Frame; start: number; lasts: number } | null = null
 
   screenX(wx: number): number {
@@ -114,7 +116,7 @@ export class Camera {
 
   /** Shows all of `box`. The move is animated over `lasts` ms, unless that is 0. */
   fit(box: Box, pad: Padding, now = 0, lasts = 0): void {
-    const to = fitFrame(box, this.width, this.height, pad)
+    const to = fitFrame(box, this.width, this.height, pad, this.stretch)
     this.fitted = to.scale
     if (to.ax !== this.ax || to.ay !== this.ay) {
       this.ax = to.ax

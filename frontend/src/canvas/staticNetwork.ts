@@ -10,6 +10,7 @@ import { mix, type Theme } from './theme'
 import { absorbState, noChanges } from './map/changes'
 import { paintLinks } from './map/links'
 import { paintNodes } from './map/nodes'
+import { paintScaleBar } from './map/scaleBar'
 import { createScene, project, type Scene } from './map/scene'
 import type { Padding } from './types'
 
@@ -25,13 +26,17 @@ function quiet(theme: Theme, tree: boolean): Theme {
 }
 
 /** Converts the network for the painting functions of the large picture. */
-export function columnsOf({ x, y, links, parent, roots }: StaticNetwork): { world: World; state: State } {
+export function columnsOf({ x, y, links, parent, roots, unit_m = null }: StaticNetwork): {
+  world: World
+  state: State
+} {
   const [n, m] = [x.length, links.length / 2]
   const world: World = {
     ...emptyWorld,
     epoch: 0,
     n,
     m,
+    unit_m,
     ...fanOut({ x, y }),
     from: Uint32Array.from({ length: m }, (_, k) => links[2 * k]!),
     to: Uint32Array.from({ length: m }, (_, k) => links[2 * k + 1]!),
@@ -69,11 +74,8 @@ export function paintStaticNetwork(
   camera.height = height
   const layout = new Layout()
   layout.setWorld(world, 0, false)
-  // The camera stretches a network to fill its frame. A ring stays round if its box already has the frame's shape.
-  const { box } = layout
-  const aspect = (width - padding.left - padding.right) / (height - padding.top - padding.bottom)
-  const more = still.is_ring ? (aspect * (box.bottom - box.top) - (box.right - box.left)) / 2 : 0
-  camera.fit({ ...box, left: box.left - more, right: box.right + more }, padding)
+  if (still.is_ring || still.unit_m) camera.stretch = 1
+  camera.fit(layout.box, padding)
   const scene = createScene(world, state, camera, layout, quiet(theme, Boolean(still.parent)))
   absorbState(scene, state, new Paths(), noChanges())
   project(scene)
@@ -81,4 +83,5 @@ export function paintStaticNetwork(
   const bounds = { left: 0, top: 0, right: width, bottom: height }
   paintLinks(ctx, scene, bounds)
   paintNodes(ctx, scene, bounds, null, true)
+  paintScaleBar(ctx, scene)
 }

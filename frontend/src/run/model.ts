@@ -18,6 +18,8 @@ export interface World {
   /** Drawing coordinates; y grows downwards. */
   x: Float32Array
   y: Float32Array
+  /** The metres in one unit of x and y; null: the positions are only a drawing. */
+  unit_m: number | null
   /** Heights in metres, where links follow from a range; null: links are given. */
   z: readonly number[] | null
   /** The nominal range of the radio, in the units of x and y, which are then metres; null: there is none. */

@@ -23,6 +23,7 @@ describe('a converted network', () => {
       channels: ['c'],
       components: [3],
       corners: [],
+      unit_m: null,
       quality: [0.5, 0.25, 0, 1],
     })
     expect([world.n, world.m]).toEqual([3, 2])

@@ -12,6 +12,7 @@ export const emptyWorld: World = {
   names: [],
   x: new Float32Array(),
   y: new Float32Array(),
+  unit_m: null,
   z: null,
   from: new Uint32Array(),
   to: new Uint32Array(),
@@ -37,6 +38,7 @@ export function toWorld(message: WorldMessage): World {
     ...(message.corners.length
       ? { x: Float32Array.from(message.x), y: Float32Array.from(message.y) }
       : fanOut(message)),
+    unit_m: message.unit_m,
     z: message.z,
     range_m: message.range_m,
     mobile: message.mobile,

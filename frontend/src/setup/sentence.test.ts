@@ -60,7 +60,10 @@ describe('the sentence in the header', () => {
     ['measured link losses', { kind: 'measured' }],
     ['an IEEE 802.15.4 radio', { kind: 'log-distance', mac: 'ieee802.15.4' }],
     ['a simple CSMA radio', { kind: 'log-distance' }],
-    ['a LoRa radio', { kind: 'lora' }],
+    ['LoRa Long Fast', { kind: 'lora' }],
+    ['LoRa Long Slow', { kind: 'lora', preset: 'long-slow', tx_dbm: 14, spreading_factor: null }],
+    ['LoRa MeshCore', { kind: 'lora', preset: 'meshcore' }],
+    ['a custom LoRa radio', { kind: 'lora', spreading_factor: 7 }],
     ['the unit-disk radio', { kind: 'unit-disk' }],
   ])('calls a radio "%s"', (phrase, radio) => expect(radioPhrase(radio)).toBe(phrase))
 })

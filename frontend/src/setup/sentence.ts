@@ -39,11 +39,19 @@ export function networkPhrase({ topology, name = '' }: Scenario, nodes: number):
   return GENERATED.get(topology.kind) ?? (ONE_WORD.test(name) ? name : plural(nodes, 'node'))
 }
 
-export function radioPhrase({ kind, loss, order = 'fifo', mac }: Radio): string {
+/** Names the preset of a LoRa radio, unless a setting replaces a part of the preset's modulation. */
+function loraPhrase({ preset = 'long-fast', ...radio }: Radio): string {
+  if (['spreading_factor', 'bandwidth_hz', 'coding_rate', 'preamble_symbols'].some((name) => radio[name]))
+    return 'a custom LoRa radio'
+  return `LoRa ${preset === 'meshcore' ? 'MeshCore' : String(preset).split('-').map(capitalise).join(' ')}`
+}
+
+export function radioPhrase(radio: Radio): string {
+  const { kind, loss, order = 'fifo', mac } = radio
   if (kind === 'measured') return 'measured link losses'
   if (mac === 'ieee802.15.4') return 'an IEEE 802.15.4 radio'
   if (kind === 'log-distance') return 'a simple CSMA radio'
-  if (kind === 'lora') return 'a LoRa radio'
+  if (kind === 'lora') return loraPhrase(radio)
   if (kind !== 'ideal') return `the ${kind} radio`
   if (order !== 'fifo') return 'an unfair scheduler'
   return loss ? `${Number((100 * Number(loss)).toPrecision(3))}\u00a0% loss` : 'an ideal radio'

@@ -250,7 +250,8 @@ export const api = {
   /** Returns the coordinates and links of a built-in network. */
   network: async (name: string): Promise<StaticNetwork> => {
     const { topology } = await json<BuiltinNetwork>(`/api/networks/${part(name)}`)
-    const { nodes, links } = topology as unknown as {
+    const { nodes, links, range_m } = topology as unknown as {
+      range_m?: number
       nodes: { id: string; x: number; y: number }[]
       links: [string, string][]
     }
@@ -259,6 +260,7 @@ export const api = {
       x: nodes.map(({ x }) => x),
       y: nodes.map(({ y }) => y),
       links: links.flat().map((id) => index.get(id) ?? 0),
+      unit_m: range_m ? 1 : null,
       parent: null,
       roots: [],
     }

@@ -508,6 +508,8 @@ export interface Drawing {
   y: number[];
   /** both ends of each link in turn */
   links: number[];
+  /** the metres in one unit of x and y; null: the positions are only a drawing */
+  unit_m: number | null;
 }
 
 /** Body of every error response. */
@@ -2498,6 +2500,8 @@ export interface Thumbnail {
   route: number[];
   /** whether the points are the positions of a virtual ring */
   is_ring: boolean;
+  /** the metres in one unit of x and y; null: the positions are only a drawing */
+  unit_m: number | null;
 }
 
 /** The cost of messages between distant nodes, counted in three categories. */
@@ -2897,6 +2901,8 @@ export interface World {
   corners: number[];
   /** the share of radio messages that get through, with two numbers for each link: forwards and backwards. 0 means unknown. The list is empty if no link has a known quality */
   quality: number[];
+  /** the metres in one unit of x and y; null: the positions are only a drawing */
+  unit_m: number | null;
 }
 
 export type ClientMessage =

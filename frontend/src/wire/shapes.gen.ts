@@ -96,7 +96,7 @@ export const SHAPES = {
 
   Done: {"type": {"is": ["done"]}, "ref": "number", "index": "number"},
 
-  Drawing: {"x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}},
+  Drawing: {"x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}, "unit_m": {"any": ["number", "null"]}},
 
   ErrorBody: {"error": "Problem", "preview": {"any": ["FilePreview", "null"]}},
 
@@ -408,7 +408,7 @@ export const SHAPES = {
 
   Tally: {"answer": {"list": "string"}, "votes": "number"},
 
-  Thumbnail: {"x": {"list": "number"}, "y": {"list": "number"}, "symbols": {"list": {"is": ["forwards", "subscriber", "broker", "special", "publisher", "delivered", "missed", "wrong", "failed"]}}, "links": {"list": "number"}, "structure": {"list": "number"}, "route": {"list": "number"}, "is_ring": "boolean"},
+  Thumbnail: {"x": {"list": "number"}, "y": {"list": "number"}, "symbols": {"list": {"is": ["forwards", "subscriber", "broker", "special", "publisher", "delivered", "missed", "wrong", "failed"]}}, "links": {"list": "number"}, "structure": {"list": "number"}, "route": {"list": "number"}, "is_ring": "boolean", "unit_m": {"any": ["number", "null"]}},
 
   Travel: {"overlay": "number", "underlay": "number", "access": "number"},
 
@@ -456,6 +456,6 @@ export const SHAPES = {
 
   WhyStep: {"kind": {"is": ["fault", "belief", "omitted", "misdirected", "lost", "observed", "learns"]}, "t": "number", "title": "string", "text": "string", "nodes": {"list": "string"}, "link": {"any": [{"list": "string"}, "null"]}},
 
-  World: {"type": {"is": ["world"]}, "epoch": "number", "ids": {"list": "string"}, "names": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "z": {"any": [{"list": "number"}, "null"]}, "range_m": {"any": ["number", "null"]}, "mobile": {"list": "number"}, "links": {"list": "number"}, "removed": {"list": "number"}, "root": "number", "channels": {"list": "string"}, "components": {"list": "number"}, "corners": {"list": "number"}, "quality": {"list": "number"}},
+  World: {"type": {"is": ["world"]}, "epoch": "number", "ids": {"list": "string"}, "names": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "z": {"any": [{"list": "number"}, "null"]}, "range_m": {"any": ["number", "null"]}, "mobile": {"list": "number"}, "links": {"list": "number"}, "removed": {"list": "number"}, "root": "number", "channels": {"list": "string"}, "components": {"list": "number"}, "corners": {"list": "number"}, "quality": {"list": "number"}, "unit_m": {"any": ["number", "null"]}},
 
 } as const;

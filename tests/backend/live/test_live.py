@@ -50,6 +50,21 @@ def test_mobile_clients_change_position_between_state_frames_while_routers_do_no
         assert stand == [True] * (len(before) - 4) + [False] * 4
 
 
+@pytest.mark.parametrize(
+    ("unit", "radio", "apart_m"),
+    [(None, "ideal", None), ("m", "ideal", 0.5), ("km", "ideal", 500), ("km", "lora", 500)],
+)
+def test_the_world_gives_the_scale_of_real_positions(
+    server: Serving, unit: str | None, radio: str, apart_m: float | None
+) -> None:
+    nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 0.5, "y": 0}]
+    topology = {"kind": "explicit", "nodes": nodes, "links": [["a", "b"]], "unit": unit}
+    session = server.create({"scenario": scenario(topology=topology, radio={"kind": radio}), "play": False})
+    with server.viewer(session) as viewer:
+        world = viewer.all("welcome")[0]["world"]
+        assert (world["unit_m"] and world["unit_m"] * world["x"][1]) == apart_m
+
+
 def test_frames_carry_the_coordinates_of_mobile_nodes(server: Serving) -> None:
     walk = {"kind": "waypoint", "speed_m_per_s": 8, "width_m": 110, "height_m": 90}
     topology = {"kind": "geometric", "n": 5, "side_m": 80, "range_m": 50}

@@ -17,6 +17,7 @@ import { keptFree, Labels, paintRings } from './labels'
 import { paintLinkMarks, paintLinks } from './links'
 import { namesToShow, type Focus } from './names'
 import { paintNodes, repaintNodes } from './nodes'
+import { paintScaleBar } from './scaleBar'
 import type { Scene, TintPainter } from './scene'
 import { sheetOf } from './sheet'
 import { collectMessages, messageSizes, paintTrails } from './traffic'
@@ -233,7 +234,7 @@ export class Painter {
     const { scene, paths, focus } = m
     const { messageSprites } = this
     paintLinkMarks(ctx, scene, focus)
-    const notes = paintLinkNotes(ctx, scene, focus.notes)
+    const notes = [...paintScaleBar(ctx, scene), ...paintLinkNotes(ctx, scene, focus.notes)]
     paintRings(ctx, scene, focus.hoveredNode, focus.node, m.focused)
     messageSprites.paint(ctx, scene.theme, ...messageSizes(scene))
     if (m.carried) paintCarried(ctx, scene, m.carried)

@@ -1,10 +1,11 @@
 /** Holds the camera and the layout of the map, and tracks whether the user has moved the camera. */
-import { Camera, fitFrame } from '../camera'
+import { Camera, fitFrame, STRETCH } from '../camera'
 import type { Box } from '../../util/box'
 import { Layout } from '../layout'
 import { haloRadius } from '../named'
 import type { Size } from '../surface'
 import type { Padding, Point } from '../types'
+import { SCALE_BAR_ROOM } from './scaleBar'
 import { nodeSize, widestReach } from './scene'
 import type { Places, World } from '../../run/model'
 
@@ -60,6 +61,7 @@ export class Viewpoint {
 
   setWorld(world: World, first: boolean): void {
     this.world = world
+    this.camera.stretch = world.unit_m ? 1 : STRETCH
     const glide = !first && world.n <= GLIDING && !this.reducedMotion()
     this.layout.setWorld(world, performance.now(), glide)
     if (!this.touched) this.refit(glide ? GLIDE : 0)
@@ -138,16 +140,17 @@ export class Viewpoint {
   /** The padding, widened where a node at the edge would be cut off. Nodes grow with the picture. */
   private roomForGlyphs(): Padding {
     const { camera, layout, padding } = this
-    const { scale, ax, ay } = fitFrame(layout.box, camera.width, camera.height, padding)
+    const { scale, ax, ay } = fitFrame(layout.box, camera.width, camera.height, padding, camera.stretch)
     if (!this.world) return padding
     const { r, font } = nodeSize(this.world, layout, scale * Math.sqrt(ax * ay), this.enlarged)
     // A named node has a caption below it, which is wider than the node.
     const side = (name: keyof Padding, caption: number): number =>
       Math.max(padding[name], font ? haloRadius(r) + caption * Math.min(1, r / 20) : widestReach(r))
+    const scaleBar = this.world.unit_m ? r + 4 + SCALE_BAR_ROOM * this.enlarged : 0
     return {
       top: side('top', 6),
       right: side('right', 26),
-      bottom: side('bottom', 34),
+      bottom: Math.max(side('bottom', 34), scaleBar),
       left: side('left', 26),
     }
   }

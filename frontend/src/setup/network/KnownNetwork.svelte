@@ -17,10 +17,10 @@
   const MOST_LINKS = 10_000
 
   const present = $derived.by((): StaticNetwork | null => {
-    const { x, y, from, to, m, corners } = run.world
+    const { x, y, from, to, m, corners, unit_m } = run.world
     // Where nodes move, the world lists every link that may ever exist.
     const links = corners?.length || m > MOST_LINKS ? [] : [...from].flatMap((v, k) => [v, to[k]!])
-    return x.length ? { x: [...x], y: [...y], links, parent: null, roots: [] } : null
+    return x.length ? { x: [...x], y: [...y], links, unit_m, parent: null, roots: [] } : null
   })
   /** The chosen radio would replace the range and the links of this built-in network. */
   const isRelinked = $derived(draft.radio.hasOwnRange && typeof entry?.range_m === 'number')

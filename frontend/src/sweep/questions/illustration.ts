@@ -21,8 +21,17 @@ export interface Illustration {
 const MOST_NODES = 300
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5))
 
-function plain(x: number[], y: number[], links: number[]): Thumbnail {
-  return { x, y, links, symbols: x.map(() => 'forwards'), structure: links, route: [], is_ring: false }
+function plain(x: number[], y: number[], links: number[], unit_m: number | null = null): Thumbnail {
+  return {
+    x,
+    y,
+    links,
+    symbols: x.map(() => 'forwards'),
+    structure: links,
+    route: [],
+    is_ring: false,
+    unit_m,
+  }
 }
 
 /** Returns `n` evenly spread nodes with links of about `degree` neighbours. A grid has four neighbours. */
@@ -122,6 +131,7 @@ export function illustrationOf({ base, axes }: SweepDocument, world: World | nul
           [...world.x],
           [...world.y],
           [...world.from].flatMap((v, k) => [v, world.to[k]!]),
+          world.unit_m,
         )
       : madeUp(20, undefined, 0)
   const faults = (base.events ?? []).filter(isFault)
