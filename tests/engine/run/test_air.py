@@ -49,7 +49,7 @@ def test_the_frames_agree_with_the_trace_of_a_run_that_nobody_watches(protocol, 
     settings, step_m = RADIOS[radio]
     places = {str(v): (v % 3 * step_m, v // 3 * step_m) for v in range(9)}
     links = [[str(v), str(w)] for v in range(9) for w in range(v) if v - w in (3, min(1, v % 3))]
-    events = [*map(subscribe, "0268"), *(publish(v, 40) for v in "084")]
+    events = [*map(subscribe, "0268"), *(publish(v, 40) for v in "084"), publish("1", 43)]
     document = document_of(protocol, placed(places, links), events, 46, radio=settings)
     (run, airs), plain = recorded(document), play(document)
     assert run.digest == plain.digest
