@@ -7,7 +7,6 @@ from collections.abc import Callable
 from itertools import zip_longest
 from math import ceil
 
-from engine.check._names import called
 from engine.check.failure import Failure, Kind
 from engine.check.guard import Guard, NotLocal, TimeStands
 from engine.check.play import most_events
@@ -15,6 +14,7 @@ from engine.core.contents import arguments_of
 from engine.core.errors import ScenarioError
 from engine.core.trace import DELIVER, SEND, Record
 from engine.core.value_text import text_of
+from engine.documents.wording import called
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario
 

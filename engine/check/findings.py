@@ -15,12 +15,12 @@ from itertools import pairwise
 from math import inf
 from typing import Any
 
-from engine.check._names import called
 from engine.check.failure import Failure, Kind
 from engine.check.model import Expectation, Model, matches
 from engine.check.play import Delivery, Observed
 from engine.core.declare import ProtocolSpec
 from engine.core.promises import Promise, Promises
+from engine.documents.wording import called
 
 CALM_S = (
     2.0  # judges do not see messages in flight, so their verdict counts only after it has lasted this long

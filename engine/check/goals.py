@@ -1,6 +1,5 @@
 """Describes the result of a check goal by goal, in a student's words. The goals of an exercise follow from its task."""
 
-from collections.abc import Sequence
 from typing import Any, Literal
 
 from pydantic import BaseModel, Field
@@ -11,6 +10,7 @@ from engine.check.counterexample import Counterexample
 from engine.check.failure import Kind
 from engine.check.task import Task
 from engine.core.promises import TITLES, Promise
+from engine.documents.wording import enumerated
 from engine.scenario.share_link import decode
 
 DELIVERY, BUDGET, MEMORY, LEASES = "delivery", "budget", "memory", "leases"
@@ -75,7 +75,7 @@ def goals_of(task: Task) -> list[Goal]:
     if task.times is None:
         return []
     faults = [TITLES[promise] for promise in task.promises if promise not in _WITHOUT_FAULTS]
-    when = "after faults" if len(faults) > _MOST_NAMED_FAULTS else f"after {_listed(faults, 'or')}"
+    when = "after faults" if len(faults) > _MOST_NAMED_FAULTS else f"after {enumerated(faults, 'or')}"
     titles = {
         DELIVERY: f"Every subscriber gets each publication exactly once{f', also {when}' * bool(faults)}."
     }
@@ -113,7 +113,7 @@ def wrong_delivery(found: Counterexample, broken: Promise, deliver_s: float) -> 
 
 def messages_sent(cost: Cost, budget: int) -> str:
     """Return the sentences that compare the message count with the budget, and say which messages are counted."""
-    kinds = _listed([f"{count:,} {name}" for name, count in cost.by_name.most_common()], "and")
+    kinds = enumerated([f"{count:,} {name}" for name, count in cost.by_name.most_common()], "and")
     detail = f" ({kinds})" if len(cost.by_name) > 1 and cost.by_name.total() == cost.sent else ""
     total = f". The built-in layers bring the total to {cost.sent:,}" * (cost.built_in > 0)
     return (
@@ -130,8 +130,3 @@ def memory_exceeded(found: Counterexample) -> str:
     when = f"After {made:,} publication{'s' * (made > 1)}" if made else "Before the first publication"
     # Reuse the end of the failure's text, which states the limit and names the largest attribute.
     return f"{when}, a node holds {failure.text.partition(' holds ')[2]}."
-
-
-def _listed(items: Sequence[str], word: str) -> str:
-    """Join items as in "a, b and c", with `word` before the last item."""
-    return f" {word} ".join(filter(None, (", ".join(items[:-1]), *items[-1:])))

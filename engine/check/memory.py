@@ -7,11 +7,11 @@ during a run.
 from collections.abc import Iterator
 from math import prod
 
-from engine.check._names import called
 from engine.check.domains import own_fields
 from engine.check.failure import Failure, Kind
 from engine.core.declare import ProtocolSpec
 from engine.core.source import global_names
+from engine.documents.wording import called
 from engine.run.run import Run
 
 ENTRIES_PER_S = 256

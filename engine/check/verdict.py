@@ -9,7 +9,6 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from math import inf
 
-from engine.check._names import called
 from engine.check._resuming import difference
 from engine.check.budget import cost_from
 from engine.check.failure import EXPECTED, Kind
@@ -17,6 +16,7 @@ from engine.check.findings import CALM_S, wrongly
 from engine.check.memory import MemoryWatch
 from engine.check.play import Delivery, Observed, play
 from engine.core.errors import ScenarioError
+from engine.documents.wording import called
 from engine.run._records.deliveries import Publication
 from engine.run.run import Run
 from engine.scenario.expectation import NAME, Expectation

@@ -56,6 +56,17 @@ def plural(count: int, noun: str) -> str:
     return f"{count:,} {noun}{'' if count == 1 else 's'}"
 
 
+def enumerated(items: Iterable[object], word: str = "and") -> str:
+    """Join items as in "a, b and c", with `word` before the last item."""
+    texts = list(map(str, items))
+    return f" {word} ".join(filter(None, (", ".join(texts[:-1]), *texts[-1:])))
+
+
+def called(name: str) -> str:
+    """Return a node's name, with "node" before it if it is a number or would be read as the pronoun "I"."""
+    return f"node {name}" if name.isdecimal() or name == "I" else name
+
+
 def in_sentences(names: Sequence[str]) -> list[str]:
-    """The names, with "node" before each name that is a number or would be read as the pronoun "I"."""
-    return [f"node {name}" if name.isdecimal() or name == "I" else name for name in names]
+    """Return what the nodes with these names are `called`."""
+    return list(map(called, names))

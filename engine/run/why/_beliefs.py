@@ -10,9 +10,9 @@ from typing import Any
 from engine.core.contents import Given, given_as
 from engine.core.declare import NONE, Field, fields
 from engine.core.value_text import text_of
+from engine.documents.wording import enumerated
 from engine.run import views
 from engine.run._simulation.simulation import Simulation
-from engine.run.why._command_words import listed
 from engine.run.why._replays import Restored
 from engine.run.why._variables import ABSENT, Place, value_at
 
@@ -130,14 +130,14 @@ class _Words:
             had = "had no position on the ring" if about == NONE else f"knew no position of {whom}"
             clause = f"{self.name} {had}, instead of {_at(true)}"
         else:
-            instead = _and(true) if true else "having no position"
+            instead = enumerated(true) if true else "having no position"
             clause = f"{self.name} believed {whom} to be at {_at(believed)} instead of {instead}"
         return Belief(
             place,
             "positions on the ring",
             who,
-            f"{name} is at {_and(believed)}" if believed else f"{name} has no position",
-            f"{name} belongs at {_and(true)}" if true else f"{name} has no position",
+            f"{name} is at {enumerated(believed)}" if believed else f"{name} has no position",
+            f"{name} belongs at {enumerated(true)}" if true else f"{name} has no position",
             clause,
             f"learns of {_at(true)}" if true else f"learns that {name} has no position",
             believed,
@@ -215,11 +215,6 @@ class _Words:
         return Belief(place, label, about, believed, true, clause, "learns the right value")
 
 
-def _and(numbers: Sequence[int]) -> str:
-    """Return a list such as "2, 6 and 8"."""
-    return listed(list(map(str, numbers)))
-
-
 def _at(positions: Sequence[int]) -> str:
     """Return "position 7" or "positions 2 and 6"."""
-    return f"position{'s' * (len(positions) > 1)} {_and(positions)}"
+    return f"position{'s' * (len(positions) > 1)} {enumerated(positions)}"

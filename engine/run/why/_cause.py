@@ -6,10 +6,11 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
 from engine.core.declare import NONE
+from engine.documents.wording import enumerated
 from engine.run.code.words import BRIEF_LETTERS
 from engine.run.run import Run
 from engine.run.why._beliefs import Belief
-from engine.run.why._command_words import NAMED_NODES, listed, span
+from engine.run.why._command_words import NAMED_NODES, span
 from engine.run.why._ending import Ending, copies_at, ending
 from engine.run.why._events import NAMED_EVENTS, Event, Events
 from engine.run.why._replays import (
@@ -131,7 +132,7 @@ class _Teller:
         steps = self.describe.belief_steps(first, period, event) if belief else [*first.before, first.step]
         first.step["text"] += self._others(first, told)
         also = self._also(first, event)
-        who = listed([self.names[w] for w in sorted([self.v, *also])])
+        who = enumerated([self.names[w] for w in sorted([self.v, *also])])
         sentence = f"{who} missed the publication {self._headline(first, told, event)}."
         sentence += self._add_ending(told, steps)
         earlier = [step for step in self._event_steps(event) if step not in steps]
@@ -235,7 +236,7 @@ class _Teller:
             x.correction.node for x in told if x is not first and isinstance(x.correction, Restored)
         )
         if stale:
-            names = listed([self.names[w] for w in stale])
+            names = enumerated([self.names[w] for w in stale])
             text += f" To reach {self.names[self.v]}, the values of {names} must be corrected too."
         if isinstance(first.correction, Restored) and (lost := [hop for hop in self.hops if hop.lost]):
             copies = "A copy was" if len(lost) == 1 else f"{len(lost)} copies were"

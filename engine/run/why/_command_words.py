@@ -8,6 +8,7 @@ from typing import Any
 
 from engine.commands.command import ANY, Command
 from engine.documents.content import in_words
+from engine.documents.wording import enumerated
 from engine.run.run import Run
 
 NAMED_NODES = 3
@@ -23,12 +24,6 @@ def span(seconds: float) -> str:
     """Return a duration with two significant digits, or from 10 s on with three or more."""
     rounded = round(seconds) if seconds >= 100 else float(f"{seconds:.{3 if seconds >= 10 else 2}g}")
     return f"{rounded:.9f}".rstrip("0").rstrip(".") + " s"
-
-
-def listed(words: Sequence[str]) -> str:
-    """Return a list such as "a, b and c"."""
-    *first, last = words
-    return f"{', '.join(first)} and {last}" if first else last
 
 
 class CommandWords:
@@ -72,7 +67,7 @@ class CommandWords:
         """Return the words for a command's link."""
         ends = self.nodes(command)[:2]
         if command.wording.past.startswith("were "):
-            return listed([self._names[w] for w in ends])
+            return enumerated([self._names[w] for w in ends])
         if getattr(command, "oneway", False):
             return "the link from " + " to ".join(self._names[w] for w in ends)
         return "the link " + "–".join(self._network.names[w] for w in ends)
@@ -94,7 +89,7 @@ class CommandWords:
             if len(names) == len(self._ids):
                 return "every node"
             return (
-                f"the group of {listed(names)}"
+                f"the group of {enumerated(names)}"
                 if 0 < len(names) <= NAMED_NODES
                 else f"a group of {len(names)} nodes"
             )

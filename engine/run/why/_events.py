@@ -18,8 +18,9 @@ from engine.commands.add_node import AddNode
 from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
 from engine.core.trace import REASONS
+from engine.documents.wording import enumerated
 from engine.run.run import Run
-from engine.run.why._command_words import CommandWords, listed, span
+from engine.run.why._command_words import CommandWords, span
 from engine.run.why._replays import BY_CHANCE, LeftOut, TooLong
 from engine.run.why._search import RECENT_S, Search, needed
 
@@ -224,12 +225,12 @@ class Events:
         for subject, did in map(self._phrase, commands[-NAMED_EVENTS:]):
             subjects.setdefault(did, []).append(subject)
         phrases = [
-            f"{listed(who)} {did.replace('was ', 'were ', len(who) > 1 and did.startswith('was '))}"
+            f"{enumerated(who)} {did.replace('was ', 'were ', len(who) > 1 and did.startswith('was '))}"
             for did, who in subjects.items()
         ]
         if (more := len(commands) - NAMED_EVENTS) > 0:
             phrases[-1] += f", after {'another event' if more == 1 else f'{more} other events'}"
-        return f"{'because' if event.is_cause else 'after'} {listed(phrases)}"
+        return f"{'because' if event.is_cause else 'after'} {enumerated(phrases)}"
 
     def _phrase(self, command: Command) -> tuple[str, str]:
         """Return a command's subject, and its predicate with its age and with the repair that has followed a failure."""
