@@ -68,12 +68,16 @@ def check_hidden_fault(run: Run, since_s: float = 0.0) -> None:
         raise Withheld("hidden-fault")
 
 
-def check_track(track: Track, role: str) -> None:
-    """Raise Withheld if a viewer with this role cannot preview the moment that the track shows."""
-    run = track.run
-    if run.simulation.is_real:
+def check_track(track: Track) -> None:
+    """Raise Withheld if the track allows no preview at all, not even of a moved node's links."""
+    if track.run.simulation.is_real:
         raise Withheld("testbed")
     check_hidden_fault(track.broadcast.main.present)
+
+
+def check_copy(track: Track, role: str) -> None:
+    """Raise Withheld if the moment that the track shows cannot be simulated for a viewer with this role."""
+    run = track.run
     if has_stopped(run):
         raise Withheld("error", "a rule has already raised it")
     if previewers(run, playing=track.shared.playback.playing) not in ("all", role):

@@ -16,10 +16,11 @@ from io import StringIO
 from typing import TypeVar
 from weakref import WeakKeyDictionary
 
-from backend.live._preview_answers import Moment, Withheld, answer, check_track
+from backend.live._preview_answers import Moment, Withheld, answer, check_copy, check_track
+from backend.live._preview_moves import move_commands, moved
 from backend.live.actor import Stopped
 from backend.live.clock import cpu_time
-from backend.live.messages import Preview, Previewed
+from backend.live.messages import Preview, Previewed, PreviewedMove
 from backend.live.session import Session
 from backend.live.track import Track
 from backend.live.viewer import Viewer
@@ -52,6 +53,8 @@ class _Request:
     track: Track
     message: Preview
     cost_s: float = 0.0
+    moved: PreviewedMove | None = None
+    """The links after the move, which are sent even if there is no preview of a publication."""
 
     def charge(self, work: Callable[[], T]) -> T:
         """Call `work` in any thread, and add its CPU time to the cost."""
@@ -85,7 +88,7 @@ class Previews:
     def request(self, track: Track, viewer: Viewer, message: Preview) -> None:
         """Replace the viewer's request, which keeps its place in the queue."""
         waiting, task = self._waiting[viewer.role], self._tasks.get(viewer.role)
-        if message.node is None and not message.fail:
+        if message.node is None and not message.fail and message.move is None:
             waiting.pop(viewer, None)
             return
         waiting[viewer] = _Request(viewer, track, message)
@@ -98,7 +101,8 @@ class Previews:
             request = next(iter(waiting.values()))
             viewer = request.viewer
             with suppress(_Replaced, Stopped):
-                reply = (await self._reply(request)).model_copy(update={"ref": request.message.ref})
+                reply = await self._reply(request)
+                reply = reply.model_copy(update={"ref": request.message.ref, "moved": request.moved})
                 viewer.send(request.charge(reply.model_dump_json), "previewed")
             # A later request of the same viewer goes to the end of the queue.
             if (latest := waiting.pop(viewer, request)) is not request:
@@ -115,7 +119,9 @@ class Previews:
     async def _reply(self, request: _Request) -> Previewed:
         """Return the preview, or the reason why there is none. Raises _Replaced or Stopped."""
         try:
-            moment, known, commands = await self._prepared(request)
+            if isinstance(prepared := await self._prepared(request), Previewed):
+                return prepared
+            moment, known, commands = prepared
             if (reply := moment.answers.get(known)) is None:
                 try:
                     reply = await self._simulated(request, moment, commands)
@@ -142,7 +148,7 @@ class Previews:
         if self._session.hall.awaits_answer(viewer):
             raise Withheld("question")
 
-    async def _prepared(self, request: _Request) -> tuple[Moment, str, list[Document]]:
+    async def _prepared(self, request: _Request) -> tuple[Moment, str, list[Document]] | Previewed:
         """Wait until the track shows the session's moment, and return the result of `_prepare`."""
         session = self._session
         # `Session.ask` would queue behind a replay, and so keep the owner's next seek from replacing that replay.
@@ -155,10 +161,10 @@ class Previews:
                 return prepared
             await asyncio.sleep(REPLAY_POLL_S)
 
-    def _prepare(self, request: _Request) -> tuple[Moment, str, list[Document]] | None:
+    def _prepare(self, request: _Request) -> tuple[Moment, str, list[Document]] | Previewed | None:
         """Return the moment shown, the key of the answer, and the `publish` commands to try; None during a replay.
 
-        Call this in the session's task. Raises _Replaced or Withheld.
+        A request without a publication gets its answer at once. Call this in the session's task. Raises _Replaced or Withheld.
         """
         track, message = request.track, request.message
         self._check(request)
@@ -167,7 +173,12 @@ class Previews:
             raise Withheld("busy")
         if self._session.must_wait():
             return None
-        check_track(track, request.viewer.role)
+        check_track(track)
+        if message.move is not None:
+            request.moved = moved(track.run, message.move)
+        if not message.publishes:
+            return Previewed(ref=0, t=track.run.now, outcomes=[], by_chance=False, none=None)
+        check_copy(track, request.viewer.role)
         key, moment = message.model_dump_json(exclude={"ref"}), self._moments.get(track)
         if moment is not None and moment.key != Moment.key_of(track):
             moment = None
@@ -186,11 +197,12 @@ class Previews:
     async def _simulated(self, request: _Request, moment: Moment, commands: list[Document]) -> Previewed:
         """Try each `publish` command on a copy of its own, and return the answer. Raises _Replaced or Withheld."""
         trials, resume = [], partial(Trial.resume, moment.scenario, moment.snapshot)
+        changes = [*move_commands(request.message.move), *failure(request.message.fail)]
         try:
             with _unnoticed():
                 for command in commands:
                     trials.append(trial := await self._session.load.build(partial(request.charge, resume)))
-                    slices = trial.simulate([*failure(request.message.fail), command])
+                    slices = trial.simulate([*changes, command])
                     while self._advance(request, slices):
                         await asyncio.sleep(0)
                 return request.charge(lambda: answer(moment.t, trials))

@@ -232,8 +232,16 @@ class Show(Strict):
     tint: Tint | None = Field(None, description="also send the value of this metric for each node")
 
 
+class PreviewMove(Strict):
+    """A move to try in a preview, with the fields of `move-node`."""
+
+    node: Short
+    x: float
+    y: float
+
+
 class Preview(Strict):
-    """Ask what a publication would do at the moment shown. Without `node` and `fail`, cancel the previous request."""
+    """Ask what a publication would do at the moment shown. Without `node`, `fail` and `move`, cancel the last request."""
 
     type: Literal["preview"]
     ref: Ref
@@ -248,6 +256,10 @@ class Preview(Strict):
     fail: list[Short] = Field(
         default=[], max_length=2, description="what fails first: the id of a node, or the ends of a link"
     )
+    move: PreviewMove | None = Field(
+        default=None, description="a node that moves before anything else happens"
+    )
+    publishes: bool = Field(default=True, description="false: answer only with the links after `move`")
 
 
 class Point(Strict):
@@ -998,6 +1010,30 @@ class NoPreview(Outgoing):
     message: str = Field(description="a complete sentence for the user")
 
 
+class PreviewedLink(Outgoing):
+    """A link that a moved node would have."""
+
+    node: int = Field(description="the index of the node at the other end")
+    dbm: float | None = Field(
+        description="the mean received power with shadowing; null if the radio has no powers"
+    )
+    margin_db: float | None = Field(
+        description="how far `dbm` is above the sensitivity, or above the power at which noise ends a link if that is higher"
+    )
+
+
+class PreviewedMove(Outgoing):
+    """What a move would change. Only links that work in both directions count, and clients are left out."""
+
+    links: list[PreviewedLink]
+    before: list[int] = Field(description="the indices of the nodes that the node is linked with now")
+    partitions: int = Field(description="the number of partitions now")
+    joined: int = Field(description="how many of these partitions the node would connect; 1: it joins none")
+    split: int = Field(
+        description="into how many partitions the node's partition would fall; 1: it stays whole"
+    )
+
+
 class Previewed(Outgoing):
     """The answer to `preview`. A request that a later request has replaced gets no answer."""
 
@@ -1008,7 +1044,8 @@ class Previewed(Outgoing):
         description="one for each publisher that was tried, the worst first"
     )
     by_chance: bool = Field(description="the radio loses messages at random, so this is one possible outcome")
-    none: NoPreview | None = Field(description="set if `outcomes` is empty")
+    none: NoPreview | None = Field(description="why `outcomes` is empty, if a publication was asked for")
+    moved: PreviewedMove | None = Field(default=None, description="the links after the request's `move`")
 
 
 class Done(Outgoing):

@@ -274,17 +274,20 @@ class Simulation(DeprecatedSimulation):
         """Return one status byte for each link (a, b).
 
         Bit 0: it works from a to b. Bit 1: it works from b to a. Bit 2: b accepts a. Bit 3: a accepts b.
-        Bit 4: the link was removed, is currently absent from its trace, or its mobile nodes are out of range. An
-        out-of-range link counts as working unless a command has failed it.
+        Bit 4: the link was removed, is currently absent from its trace, or its nodes are out of range. Between
+        mobile nodes, an out-of-range link counts as working unless a command has failed it.
         The result is empty in mobile networks that reuse neighbour slots, because they have too many links to show.
         """
         if self.movement is not None and self.movement.slots is not None:
             return b""
         found, network = self.link_states(), self.network
-        if self.nodes_meet or not (network.removed or network.removed_nodes or network.ratios):
+        if self.nodes_meet or not (
+            network.removed or network.removed_nodes or network.ratios or network.moved
+        ):
             return found
         return bytes(
-            byte | network.is_absent(link) << 4 for byte, link in zip(found, network.links, strict=True)
+            byte if byte & 3 else byte | (network.is_absent(link) or not network.can_link(*link)) << 4
+            for byte, link in zip(found, network.links, strict=True)
         )
 
     @abstractmethod

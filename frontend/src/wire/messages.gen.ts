@@ -1506,7 +1506,7 @@ export interface Prediction {
   right: number;
 }
 
-/** Ask what a publication would do at the moment shown. Without `node` and `fail`, cancel the previous request. */
+/** Ask what a publication would do at the moment shown. Without `node`, `fail` and `move`, cancel the last request. */
 export interface Preview {
   type: 'preview';
   /** chosen by the browser, repeated in the answer */
@@ -1519,6 +1519,10 @@ export interface Preview {
   content?: Record<string, unknown> | null;
   /** what fails first: the id of a node, or the ends of a link */
   fail?: string[];
+  /** a node that moves before anything else happens */
+  move?: PreviewMove | null;
+  /** false: answer only with the links after `move` */
+  publishes?: boolean;
 }
 
 /** A transmission to one receiver in a preview, with the same values as a send in a state frame. */
@@ -1539,6 +1543,13 @@ export interface PreviewHop {
   lost: string;
   /** whether it is a part of the route by which a subscriber first gets it */
   on_route: boolean;
+}
+
+/** A move to try in a preview, with the fields of `move-node`. */
+export interface PreviewMove {
+  node: string;
+  x: number;
+  y: number;
 }
 
 /** What would become of one publication. Nodes are ids, and each subscriber but the publisher is in one list. */
@@ -1579,8 +1590,33 @@ export interface Previewed {
   outcomes: PreviewOutcome[];
   /** the radio loses messages at random, so this is one possible outcome */
   by_chance: boolean;
-  /** set if `outcomes` is empty */
+  /** why `outcomes` is empty, if a publication was asked for */
   none: NoPreview | null;
+  /** the links after the request's `move` */
+  moved: PreviewedMove | null;
+}
+
+/** A link that a moved node would have. */
+export interface PreviewedLink {
+  /** the index of the node at the other end */
+  node: number;
+  /** the mean received power with shadowing; null if the radio has no powers */
+  dbm: number | null;
+  /** how far `dbm` is above the sensitivity, or above the power at which noise ends a link if that is higher */
+  margin_db: number | null;
+}
+
+/** What a move would change. Only links that work in both directions count, and clients are left out. */
+export interface PreviewedMove {
+  links: PreviewedLink[];
+  /** the indices of the nodes that the node is linked with now */
+  before: number[];
+  /** the number of partitions now */
+  partitions: number;
+  /** how many of these partitions the node would connect; 1: it joins none */
+  joined: number;
+  /** into how many partitions the node's partition would fall; 1: it stays whole */
+  split: number;
 }
 
 /** The text of one call of `print`, and the line of the call. */

@@ -260,13 +260,19 @@ export const SHAPES = {
 
   Prediction: {"question": "string", "options": {"list": "string"}, "right": "number"},
 
-  Preview: {"type": {"is": ["preview"]}, "ref": "number", "node": {"any": ["string", "null"]}, "channel": {"any": ["string", "null"]}, "content": {"any": [{"map": "unknown"}, "null"]}, "fail": {"list": "string"}},
+  Preview: {"type": {"is": ["preview"]}, "ref": "number", "node": {"any": ["string", "null"]}, "channel": {"any": ["string", "null"]}, "content": {"any": [{"map": "unknown"}, "null"]}, "fail": {"list": "string"}, "move": {"any": ["PreviewMove", "null"]}, "publishes": "boolean"},
 
   PreviewHop: {"t": "number", "sender": "number", "receiver": "number", "from_pos": "number", "to_pos": "number", "kind": "number", "lost": "string", "on_route": "boolean"},
 
+  PreviewMove: {"node": "string", "x": "number", "y": "number"},
+
   PreviewOutcome: {"node": "string", "channel": "string", "delivered": {"map": "Delivered"}, "missed": {"list": "string"}, "kept": {"list": "string"}, "on_its_way": {"list": "string"}, "out_of_reach": {"list": "string"}, "transmissions": {"any": ["number", "null"]}, "finished": "boolean", "hops": {"list": "PreviewHop"}, "left_out": "number", "air": {"any": ["Air", "null"]}},
 
-  Previewed: {"type": {"is": ["previewed"]}, "ref": "number", "t": "number", "outcomes": {"list": "PreviewOutcome"}, "by_chance": "boolean", "none": {"any": ["NoPreview", "null"]}},
+  Previewed: {"type": {"is": ["previewed"]}, "ref": "number", "t": "number", "outcomes": {"list": "PreviewOutcome"}, "by_chance": "boolean", "none": {"any": ["NoPreview", "null"]}, "moved": {"any": ["PreviewedMove", "null"]}},
+
+  PreviewedLink: {"node": "number", "dbm": {"any": ["number", "null"]}, "margin_db": {"any": ["number", "null"]}},
+
+  PreviewedMove: {"links": {"list": "PreviewedLink"}, "before": {"list": "number"}, "partitions": "number", "joined": "number", "split": "number"},
 
   Printed: {"line": "number", "text": "string"},
 
