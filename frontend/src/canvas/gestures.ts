@@ -9,6 +9,8 @@ export interface GestureTarget {
   doubleClick(at: Point): void
   /** Called when a drag begins. Returns true if the drag moves an object in the picture instead of the camera. */
   take?(at: Point, via: Via): boolean
+  /** Like `take`, but called when a finger has rested for a long press. */
+  hold?(at: Point): boolean
   /** Called with the new position of the dragged object. */
   carry?(at: Point): void
   /** Called when the dragged object is released; `done` is false if the drag was cancelled. */
@@ -21,6 +23,7 @@ export interface GestureTarget {
 
 /** A press that moves less than this many pixels is a click. */
 const SLACK = { mouse: 4, touch: 10 }
+const LONG_PRESS_MS = 450
 
 const viaOf = (e: PointerEvent): Via =>
   e.pointerType === 'touch' || e.pointerType === 'pen' ? 'touch' : 'mouse'
@@ -39,6 +42,7 @@ export function listen(host: HTMLElement, target: GestureTarget): () => void {
   let carrying = false
   let pinched = false
   let last: { at: Point; time: number } | null = null
+  let holding: ReturnType<typeof setTimeout> | undefined
   const stop = new AbortController()
   const { signal } = stop
 
@@ -54,9 +58,14 @@ export function listen(host: HTMLElement, target: GestureTarget): () => void {
   const down = (e: PointerEvent): void => {
     if (!ours(e) || (e.pointerType === 'mouse' && e.button !== 0)) return
     fingers.set(e.pointerId, place(e))
+    clearTimeout(holding)
     if (fingers.size === 1) {
       pressed = place(e)
       dragging = pinched = false
+      if (viaOf(e) === 'touch')
+        holding = setTimeout(() => {
+          if (pressed && !dragging && !signal.aborted) carrying = target.hold?.(pressed) ?? false
+        }, LONG_PRESS_MS)
     } else if (fingers.size === 2) {
       if (carrying) target.drop?.(false)
       carrying = false
@@ -85,7 +94,7 @@ export function listen(host: HTMLElement, target: GestureTarget): () => void {
       const slack = e.pointerType === 'touch' ? SLACK.touch : SLACK.mouse
       if (Math.hypot(at.x - pressed.x, at.y - pressed.y) < slack) return
       dragging = true
-      carrying = target.take?.(pressed, viaOf(e)) ?? false
+      carrying ||= target.take?.(pressed, viaOf(e)) ?? false
       if (!carrying) target.grab?.(true)
       target.point(null)
     }
@@ -97,8 +106,9 @@ export function listen(host: HTMLElement, target: GestureTarget): () => void {
   const up = (e: PointerEvent): void => {
     if (!fingers.delete(e.pointerId)) return
     if (fingers.size) return
-    if (carrying) target.drop?.(e.type === 'pointerup')
-    else if (dragging || pinched) target.grab?.(false)
+    // A long press that has not moved is a click.
+    if (carrying) target.drop?.(dragging && e.type === 'pointerup')
+    if (dragging || pinched) target.grab?.(false)
     else if (pressed && e.type === 'pointerup') {
       const again =
         last && e.timeStamp - last.time < 320 && Math.hypot(last.at.x - pressed.x, last.at.y - pressed.y) < 24
@@ -131,6 +141,7 @@ export function listen(host: HTMLElement, target: GestureTarget): () => void {
     signal,
     passive: false,
   })
+  host.addEventListener('contextmenu', (e) => carrying && e.preventDefault(), { signal })
   host.addEventListener('pointercancel', up, { signal })
   host.addEventListener('pointerleave', () => target.point(null), { signal })
   host.addEventListener('wheel', wheel, { signal, passive: false })

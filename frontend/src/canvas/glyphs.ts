@@ -112,6 +112,10 @@ export function glyph(name: Glyph, r: number): Part[] {
         { d: shape.circle(r * 2.1), fill: 'pub-soft', stroke: 'pub', width: 1.3, dash: [2, 2.6] },
         { d: shape.circle(r * 1.1), fill: 'ink' },
       ]
+    case 'possible-link':
+      return [{ d: shape.line(r), stroke: 'sub', width: 3.2 }]
+    case 'weak-link':
+      return [{ d: shape.line(r), stroke: 'sub', width: 1.8, dash: [4, 4] }]
     case 'route':
       return [{ d: shape.line(r), stroke: 'pub', width: 3.2 }]
     case 'possible-route':
@@ -287,6 +291,8 @@ export function glyphSvg(name: Glyph, size = 16): string {
     'step',
     'route',
     'possible-route',
+    'possible-link',
+    'weak-link',
     'excluded',
     'dead',
     'oneway',

@@ -2,6 +2,7 @@
 import type { Places, World } from '../run/model'
 import { ease } from './camera'
 import { boxOfPoints } from './grid'
+import type { Point } from './types'
 import { type Box } from '../util/box'
 
 const GLIDE = 420
@@ -26,6 +27,23 @@ export class Layout {
   private start = 0
   private lasts = GLIDE
   private straight = false
+  /** The node that the user is moving, and its position. */
+  lifted: (Point & { node: number }) | null = null
+  private hasLiftChanged = false
+
+  /** Holds a node at a position, or with null puts it back. */
+  lift(lifted: Layout['lifted']): void {
+    const node = this.lifted?.node ?? -1
+    this.put({ node, x: this.to.x[node]!, y: this.to.y[node]! })
+    this.put((this.lifted = lifted))
+    this.hasLiftChanged = true
+  }
+
+  private put(at: Layout['lifted']): void {
+    if (!at) return
+    this.x[at.node] = at.x
+    this.y[at.node] = at.y
+  }
 
   /** Adopts a new network. With `animate`, nodes glide from their old positions and new nodes grow. */
   setWorld(world: World, now: number, animate: boolean): void {
@@ -74,8 +92,10 @@ export class Layout {
 
   /** Advances the animation; true when a node has moved. */
   step(now: number): boolean {
-    const { from, to } = this
-    if (!from) return false
+    const { from, to, hasLiftChanged } = this
+    this.hasLiftChanged = false
+    this.put(this.lifted)
+    if (!from) return hasLiftChanged
     const passed = this.lasts > 0 ? Math.min(1, Math.max(0, (now - this.start) / this.lasts)) : 1
     const u = this.straight ? passed : ease(passed)
     for (let i = 0; i < this.x.length; i++) {
@@ -83,6 +103,7 @@ export class Layout {
       this.y[i] = from.y[i]! + (to.y[i]! - from.y[i]!) * u
       this.grown[i] = from.grown[i]! + (1 - from.grown[i]!) * u
     }
+    this.put(this.lifted)
     if (u >= 1) this.from = null
     return true
   }

@@ -76,6 +76,15 @@ export class TopologyView extends Picture<TopologyOptions> {
     this.quiet = quiet
   }
 
+  /** Draws a node without its links, at these world coordinates or where it is. The node -1 puts it back. */
+  lift(node: number, at?: Point): void {
+    const { layout } = this.view
+    if (node !== layout.lifted?.node) this.seen.state = -1
+    layout.lift(node < 0 ? null : { node, x: layout.x[node]!, y: layout.y[node]!, ...at })
+    const { x, y } = node < 0 ? (this.state?.places ?? this.world ?? layout) : layout
+    this.grid = new Grid(x, y, x.length)
+  }
+
   protected refocus(): void {
     this.painter.refocus()
   }
@@ -212,6 +221,7 @@ export class TopologyView extends Picture<TopologyOptions> {
     const fresh = this.scene === null
     const scene = (this.scene ??= createScene(world, state, view.camera, view.layout, this.theme))
     scene.quiet = this.quiet
+    scene.lifted = view.layout.lifted?.node
     scene.control = this.details.control
     scene.marked = this.marked
     const print = fingerprint(state)
@@ -231,25 +241,37 @@ export class TopologyView extends Picture<TopologyOptions> {
     } else painter.note(changes)
   }
 
-  /** Returns the handlers that drag a client to another router and set the cursor while the map is panned. */
+  /** Returns the handlers that drag a node, or a client to another router, and set the cursor while the map is panned. */
   protected override drags(): Partial<GestureTarget> {
+    /** From the pointer to the centre of the dragged node. */
+    let grip: Point | null = null
+    const lift = (at: Point, via: Via): boolean => {
+      const hit = this.pick(at.x, at.y, via)
+      if (!hit || !('node' in hit) || !this.options.onLift?.(hit.node, via)) return false
+      const { x, y } = this.screenOf(hit.node)
+      grip = { x: x - at.x, y: y - at.y }
+      return true
+    }
     return {
+      hold: (at) => lift(at, 'touch'),
       take: (at, via) => {
         const hit = this.pick(at.x, at.y, via)
         if (!this.options.onAttach || !this.scene || !hit || !('node' in hit)) return false
         const { node } = hit
-        if (this.scene.home[node] === node) return false
+        if (this.scene.home[node] === node) return via === 'mouse' && lift(at, via)
         this.carried = { node, at, router: this.scene.home[node]! }
         return true
       },
       carry: (at) => {
+        if (grip) this.options.onCarry?.({ x: at.x + grip.x, y: at.y + grip.y })
         if (!this.carried || !this.scene) return
         this.carried = { ...this.carried, at, router: nearestRouter(this.scene, at) }
         this.painter.refocus()
       },
       drop: (done) => {
         const { carried, scene } = this
-        this.carried = null
+        if (grip) this.options.onDrop?.(done)
+        this.carried = grip = null
         this.painter.refocus()
         if (done && carried && carried.router >= 0 && carried.router !== scene?.home[carried.node])
           this.options.onAttach?.(carried.node, carried.router)

@@ -46,6 +46,12 @@ export interface PictureOptions {
 export interface TopologyOptions extends PictureOptions {
   /** A client was dragged to another router. */
   onAttach?: (client: number, router: number) => void
+  /** A drag or a long press begins on a node. Returns false if the node cannot be moved, so that the map pans. */
+  onLift?: (node: number, via: Via) => boolean
+  /** The centre of that node was dragged to a point. */
+  onCarry?: (at: Point) => void
+  /** That node was released; `done` is false if the drag was cancelled. */
+  onDrop?: (done: boolean) => void
   /** The user moved the camera, for the first time or again. */
   onMove?: () => void
   padding?: Partial<Padding>

@@ -14,9 +14,11 @@
   let { children }: { children: Snippet } = $props()
 
   const shown = $derived(comparison.inspected)
+  /** A docked card stays during a drag, because the map would otherwise grow under the hand. */
+  const isInTheWay = $derived(ui.placing && !(ui.placing.via && media.phone))
   /** The subject of the card. There is none in a poll, where a viewer's click is a vote. */
   const target = $derived(
-    ui.drawer === 'selection' || ui.placing || (session.asksForPlace && !session.owner)
+    ui.drawer === 'selection' || isInTheWay || (session.asksForPlace && !session.owner)
       ? null
       : shown.selection,
   )

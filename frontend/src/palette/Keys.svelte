@@ -27,8 +27,9 @@
     [['←', '↑', '→', '↓'], 'To the next node in that direction (first focus the picture with Tab)'],
     [
       ['Enter'],
-      'To the actions of the selected node. When you move or link a node, the selected node becomes the target.',
+      'To the actions of the selected node. When you link a node, the selected node becomes the target.',
     ],
+    [['M', 'arrows'], 'Move the selected node, with Shift in small steps. Enter leaves it there.'],
     [['+', '−', '0'], 'Zoom in, zoom out, show everything'],
     [['Shift', 'arrows'], 'Pan'],
   ]

@@ -22,7 +22,7 @@ import type { Question } from './asking.svelte'
 import { afterFault } from './quiet'
 
 /** How long the pointer rests before it gets a preview, ms. */
-const REST_MS = 150
+export const REST_MS = 150
 /** A click that comes sooner must not wait behind the copy of a playing run with more than `MANY_NODES` nodes, ms. */
 const [REST_ON_SWITCH_MS, MANY_NODES] = [500, 100]
 /** A preview that has been shown for this long gives way to a real publication, ms. */
@@ -32,8 +32,9 @@ const [ROUTE_MS, LONGEST_MS] = [1500, 10_000]
 
 export type Wanted = Subject & Question & { source: 'pointer' | 'selection' | 'fault' }
 
-function isOff(): boolean {
-  if (!run.welcomed || run.state?.replaying !== null || isPreviewOff()) return true
+/** Whether no publication may be previewed. `isPlacing` is as in `isPreviewOff`. */
+export function isOff(isPlacing?: boolean): boolean {
+  if (!run.welcomed || run.state?.replaying !== null || isPreviewOff(isPlacing)) return true
   return ui.lesson !== null && current.lesson !== null && !allowsPreview(current.lesson)
 }
 

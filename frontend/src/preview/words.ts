@@ -37,6 +37,14 @@ function troubles(outcome: PreviewOutcome, name: Name): string {
     .join(', and ')
 }
 
+/** Says in a clause whom the publication reaches, or else who does not get it. */
+export function reachOf(outcome: PreviewOutcome, name: Name): PreviewText['parts'] {
+  if (unreached(outcome)) return [{ text: troubles(outcome, name), tone: 'miss' }]
+  if (!reached(outcome)) return [{ text: 'it has no subscriber to reach' }]
+  const noun = reached(outcome) > 1 ? ' subscribers' : ''
+  return [{ text: 'it reaches ' }, { text: everybody(outcome, name, ''), tone: 'pub' }, { text: noun }]
+}
+
 function cost({ transmissions, finished }: PreviewOutcome): string {
   if (transmissions === null) return ''
   return `, ${finished ? '' : 'at least '}${plural(transmissions, 'transmission').replace(' ', '\u00a0')}`

@@ -41,6 +41,8 @@ export type Glyph =
   | 'excluded'
   | 'dead'
   | 'oneway'
+  | 'possible-link'
+  | 'weak-link'
   | 'region'
   | 'quality'
   | 'storm'

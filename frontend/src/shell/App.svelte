@@ -173,10 +173,10 @@
     else ui.present(false)
   }
 
-  /** While a node is being placed, Enter puts it beside the selected one. */
+  /** While a node is being placed, Enter puts it beside the selected one. A lifted node handles Enter itself. */
   function placeByKey(e: KeyboardEvent): void {
     if (e.key !== ' ') clicked = false
-    if (e.key !== 'Enter' || !ui.placing || typing(e.target)) return
+    if (e.key !== 'Enter' || !ui.placing || ui.placing.do === 'move-node' || typing(e.target)) return
     e.preventDefault()
     e.stopPropagation()
     stage?.placeAtSelection()

@@ -1,7 +1,7 @@
 <!-- Shows the map of a run. In a comparison, an action on one map applies to all runs. -->
 <script lang="ts">
   import { onMount } from 'svelte'
-  import { act } from '../commands/actions'
+  import { act, isClient } from '../commands/actions'
   import { TopologyView } from '../canvas/map'
   import type { Hit, Padding, Point, Pointed, Via } from '../canvas/types'
   import { comparison } from '../state/comparison.svelte'
@@ -13,7 +13,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
-  import { ui } from '../state/openPanels.svelte'
+  import { ui, type Placing } from '../state/openPanels.svelte'
   import { isPreviewOff } from '../state/previewing.svelte'
   import { countOf, panes } from '../structure/panes.svelte'
   import PaneFrame from '../structure/PaneFrame.svelte'
@@ -47,13 +47,35 @@
     !['all', role].includes(shown.state?.previews_for ?? 'all') ||
       shown.previewed?.none?.reason === 'unsaved',
   )
-  const previews = $derived(verb === 'Click' && !isRefused && ui.lesson === null && !isPreviewOff())
+  const previews = $derived(verb === 'Click' && !isRefused && ui.lesson === null && !isPreviewOff(false))
+  /** Dragging moves a node only where positions decide the links. */
+  const drags = $derived(
+    acts && shown.world.z !== null && !run.real && shown.world.mobile?.length !== shown.world.n,
+  )
+  const dragHint = $derived(drags ? ` ${verb === 'Tap' ? 'Hold' : 'Drag'} a node to move it.` : '')
   const hint = $derived(
     previews
       ? `Point at a node or link to try it out. Click to ${acts ? 'act' : 'inspect it'}.`
       : `${verb} a node, link or message to ${acts ? 'fail or ' : ''}inspect it.`,
   )
-  const brief = $derived(`${verb} a node or link to ${acts ? 'fail' : 'inspect'} it.`)
+  const brief = $derived(`${verb} a node or link to ${acts ? 'fail' : 'inspect'} it.${dragHint}`)
+
+  /** The latest drag or click on this map that belongs to a move. */
+  let hand = $state.raw<{ of: Placing; at?: Point; isDropped?: boolean }>()
+  const ownHand = $derived(hand?.of === ui.placing ? hand : undefined)
+  const lifts = $derived(
+    ui.placing?.do === 'move-node' &&
+      (ui.placing.via ? ownHand !== undefined : shown === comparison.inspected),
+  )
+
+  /** Begins to drag a node, or returns false if it cannot be moved now. */
+  function lift(node: number, via: Via): boolean {
+    const isBusy =
+      ui.placing || ui.why !== null || introduction.chapter || session.poll || panes.holdsUnfolding
+    if (!drags || isBusy || isClient(node) || shown.world.mobile?.includes(node)) return false
+    hand = { of: (ui.placing = { do: 'move-node', node, via }) }
+    return true
+  }
 
   /** Returns the padding of the map, which is wider for a small network because its nodes are large. */
   function padding(nodes = shown.world.n): Padding {
@@ -66,6 +88,7 @@
   /** Handles a click on the map: completes a pending command, fails a node in the introduction, or selects what was hit. */
   function pick(hit: Pointed | null, at: Point, via: Via): void {
     const { placing } = ui
+    if (lifts) return void (hand = { of: placing, at, isDropped: true })
     if (placing) return drop(at, hit)
     if (introduction.chapter === 'fault') {
       const node = hit && 'node' in hit ? run.world.ids[hit.node] : undefined
@@ -89,6 +112,9 @@
       ...inputOf(shown),
       padding: padding(),
       onPick: pick,
+      onLift: lift,
+      onCarry: (at) => (hand = { ...hand!, at }),
+      onDrop: (done) => (done ? (hand = { ...hand!, isDropped: true }) : (ui.placing = null)),
       onAttach: (client, router) => {
         if (session.owner) void import('./placing').then(({ attach }) => attach(client, router))
       },
@@ -144,15 +170,26 @@
   {label}
   title={ui.parts && panes.shown !== 'both' && !ui.shows('count') ? '' : 'Network'}
   count={countOf(shown)}
-  hint={ui.why !== null ? 'The publication has come this far.' : ui.parts ? '' : explains ? hint : size}
+  hint={ui.why !== null
+    ? 'The publication has come this far.'
+    : ui.parts
+      ? ''
+      : explains
+        ? hint + dragHint
+        : size}
   brief={ui.parts ? '' : explains && !ui.drawer && ui.why === null ? brief : size}
   onfit={zoomed ? () => view?.fit() : null}
   {hidden}
 >
-  <div class={['host fill', ui.placing && 'placing']} bind:this={host}></div>
+  <div class={['host fill', ui.placing && (ui.placing.via ? 'dragging' : 'placing')]} bind:this={host}></div>
   <p id="{uid}-text" class="aloud">{text}</p>
   {#if opening.still && !run.summary}<StillNetwork name={opening.still} padding={padding(Infinity)} />{/if}
   {#if view && !hidden}<Annotations {view} />{/if}
+  {#if view && lifts}
+    {#await import('../move/LiftedNode.svelte') then { default: LiftedNode }}
+      {#key ui.placing}{#if lifts}<LiftedNode {view} {shown} hand={ownHand} />{/if}{/key}
+    {:catch}<MissingMarks />{/await}
+  {/if}
   {#if view && (introduction.chapter === 'fault' || introduction.isQuiet)}
     {#await import('../guide/MarkedNode.svelte') then { default: MarkedNode }}
       <MarkedNode find={(node) => view!.screenOf(node)} />
@@ -173,5 +210,8 @@
 <style>
   .host.placing :global(*) {
     cursor: crosshair !important;
+  }
+  .host.dragging :global(*) {
+    cursor: grabbing !important;
   }
 </style>

@@ -31,6 +31,11 @@
       )),
   )
 
+  // A node must follow the hand and the keys at once, so that code is loaded before the move begins.
+  $effect(() => {
+    if (previews) import('../move/LiftedNode.svelte').catch(() => {})
+  })
+
   export function placeAtSelection(): void {
     panes[0]?.placeAtSelection()
   }

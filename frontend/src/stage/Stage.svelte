@@ -77,7 +77,7 @@
       </div>{/if}
     {#if !explains && (!introduction.chapter || interrupted)}<div
         class="story"
-        hidden={!tells && !ui.placing}
+        hidden={!tells && !(ui.placing && !ui.placing.via)}
       >
         <Lazy part={import('../story/Story.svelte')} />
       </div>{/if}

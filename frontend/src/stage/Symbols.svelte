@@ -56,6 +56,8 @@
         ['tree', 'tree link; on a large map, wider with more nodes behind it'],
         ['shortcut', 'shortcut'],
         ['excluded', 'working link, not used'],
+        ['possible-link', 'would be a link of the dragged node'],
+        ['weak-link', 'would be a weak link, within 4 dB of the sensitivity'],
         ['oneway', 'works one way'],
         ['dead', 'failed'],
         ['quality', 'wider: more messages get through'],

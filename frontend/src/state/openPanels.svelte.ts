@@ -1,4 +1,5 @@
 /** Holds which panels and menus are open. */
+import type { Via } from '../canvas/types'
 import type { Mark } from '../run/model'
 import type { Tint } from '../run/tints'
 import type { CommandName } from '../run/scenario'
@@ -6,8 +7,8 @@ import { embedding } from '../util/embedding'
 import { media } from '../util/media.svelte'
 import type { LessonLabel, LessonStep, Until } from '../wire/messages.gen'
 
-/** A command that waits for a click on the picture. `node` is null for a new node. */
-export type Placing = { do: CommandName; node: number | null } | null
+/** A command that waits for a click on the picture. `node` is null for a new node. `via` is set while it is dragged. */
+export type Placing = { do: CommandName; node: number | null; via?: Via } | null
 
 /** What the stage draws: the map, the protocol's structure such as the ring, or both side by side. */
 export type Pane = 'network' | 'both' | 'overlay'

@@ -20,9 +20,9 @@ export interface PreviewText {
 }
 
 /** Whether a preview would give an answer away, or be in the way of something else. Lessons have their own rule. */
-export function isPreviewOff(): boolean {
+export function isPreviewOff(isPlacing = ui.placing !== null): boolean {
   if (!run.offers('publish') || run.hurrying) return true
-  if (introduction.chapter || ui.placing || ui.why !== null || picked.message) return true
+  if (introduction.chapter || isPlacing || ui.why !== null || picked.message) return true
   return Boolean(run.hunting || session.poll || session.moment?.question || session.followedStep)
 }
 

@@ -15,10 +15,12 @@ export interface ShownSketch {
 class Sketches {
   /** The explanation of a missed delivery, which replaces a preview. */
   why = $state.raw<ShownSketch | null>(null)
+  /** What moving the lifted node would do. */
+  move = $state.raw<ShownSketch | null>(null)
   preview = $state.raw<ShownSketch | null>(null)
 
   readonly current = $derived.by(() => {
-    const wanted = this.why ?? this.preview
+    const wanted = this.move ?? this.why ?? this.preview
     return wanted?.world === wanted?.shown.world ? wanted : null
   })
 

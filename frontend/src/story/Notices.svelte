@@ -28,7 +28,7 @@
   }
 </script>
 
-{#if ui.placing}
+{#if ui.placing && !ui.placing.via}
   <Lazy part={import('./Placing.svelte')} />
 {:else if notice}
   {const { id, title, text, problem, action, ofRun } = $derived(notice)}

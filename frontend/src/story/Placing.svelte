@@ -17,6 +17,8 @@
   </b>
   {#if placed === undefined}
     It is linked to {run.world.z ? 'all nodes in range' : 'the three nodes nearest to it'}.
+  {:else if ui.placing?.do === 'move-node' && !matchMedia('(hover: none)').matches}
+    You can also move it with the arrow keys, and press Enter.
   {/if}
   {#snippet actions()}<button class="link" onclick={() => (ui.placing = null)}>Cancel</button>{/snippet}
 </Note>

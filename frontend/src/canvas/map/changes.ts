@@ -25,7 +25,8 @@ export function absorbState(scene: Scene, state: State, paths: Paths, changes: C
   subtreeSizes(state.parent, scene.subtree)
   scene.failedLinks = []
   for (let k = 0; k < world.m; k++) {
-    const kind = linkKind(world, state, k)
+    const isLifted = world.from[k] === scene.lifted || world.to[k] === scene.lifted
+    const kind = isLifted ? LinkKind.away : linkKind(world, state, k)
     if (kind === LinkKind.dead || kind === LinkKind.oneway) scene.failedLinks.push(k)
     if (kind === scene.kind[k]) continue
     scene.kind[k] = kind

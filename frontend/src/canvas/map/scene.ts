@@ -41,6 +41,8 @@ export interface Scene {
   failedLinks: number[]
   /** The directions that still work, as one digit for each failed link. */
   cuts: string
+  /** The node that the user is moving, whose links a sketch draws. */
+  lifted?: number | undefined
   /** The network has mobile nodes. */
   walks: boolean
   /** Trails, deliveries and the healing wave are hidden. */

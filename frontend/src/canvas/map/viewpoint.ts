@@ -64,7 +64,8 @@ export class Viewpoint {
     this.camera.stretch = world.unit_m ? 1 : STRETCH
     const glide = !first && world.n <= GLIDING && !this.reducedMotion()
     this.layout.setWorld(world, performance.now(), glide)
-    if (!this.touched) this.refit(glide ? GLIDE : 0)
+    // A node that the user puts down must stay under the hand.
+    if (!this.touched && !this.layout.lifted) this.refit(glide ? GLIDE : 0)
   }
 
   /** Moves mobile nodes to their new positions. With `first`, they jump there, because no earlier position was shown. */
