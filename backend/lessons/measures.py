@@ -258,7 +258,11 @@ def _did(now: Moment, name: str) -> int:
 OF_NODE: dict[str, tuple[str, Callable[[Moment, int], Value]]] = {
     "positions": ("its positions on the ring", _positions),
     "parent": ("its parent in the tree", _parent),
-    "neighbours": ("how many nodes it reaches", lambda now, v: len(now.run.simulation.sim.peers[v])),
+    "neighbours": (
+        "its links, also those that are down",
+        lambda now, v: len(now.run.simulation.sim.peers[v]),
+    ),
+    "reaches": ("how many nodes it reaches now", lambda now, v: len(now.run.simulation.receivers(v))),
     "kept": ("publications that it keeps for others", _kept),
     "lacks": ("publications that it has missed, or that are kept for it", _lacks),
     "up": ("1 if it is switched on, else 0", lambda now, v: int(now.run.simulation.sim.alive[v])),

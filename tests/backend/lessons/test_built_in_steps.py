@@ -17,7 +17,7 @@ NEEDS = {
     r"\bunfolding": {"unfolding"},
     r"\bPress Ring": {"switch"},
     r"\btimeline": {"layers"},
-    r"\bin flight": {"messages"},
+    r"\b[Ii]n flight": {"messages"},
     r"\bhas healed|up to date": {"story"},
 }
 # A step may show one of these parts only if its text speaks of it. A challenge shows what its solution needs.
@@ -26,7 +26,7 @@ REASONS = {
     "unfolding": r"unfolding",
     "positions": r"position|farthest ahead",
     "layers": r"layer",
-    "messages": r"in flight|messages back",
+    "messages": r"[Ii]n flight|messages back",
     "switch": r"Press Ring",
     "legend": r"legend",
 }
@@ -109,4 +109,5 @@ def test_the_hashes_under_which_lesson_results_are_stored_are_unchanged_since_ve
     assert [title.rules for title in lessons.titles()] == [
         *("8034fad4", "df999b3b", "6c921ce5", "9da97060", "989bc259", "2a9bab72", "bec4ca48"),
         *("36d969d1", "80417d87", "970f6a12", "16dcb2fe", "c9ee7875", "f5bd5fd1", "7dda7a70"),
+        "3c626ad0",
     ]

@@ -57,8 +57,8 @@ def test_mobile_clients_change_position_between_state_frames_while_routers_do_no
 def test_the_world_gives_the_scale_of_real_positions(
     server: Serving, unit: str | None, radio: str, apart_m: float | None
 ) -> None:
-    nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 0.5, "y": 0}]
-    topology = {"kind": "explicit", "nodes": nodes, "links": [["a", "b"]], "unit": unit}
+    nodes = [{"id": "0", "x": 0, "y": 0}, {"id": "4", "x": 0.5, "y": 0}]
+    topology = {"kind": "explicit", "nodes": nodes, "links": [["0", "4"]], "unit": unit}
     session = server.create({"scenario": scenario(topology=topology, radio={"kind": radio}), "play": False})
     with server.viewer(session) as viewer:
         world = viewer.all("welcome")[0]["world"]
