@@ -154,6 +154,7 @@ class Broadcast:
                 first_command=self.first_command,
                 protocol=Protocol.model_validate(describe(run.protocol)),
                 selected=run.selected,
+                has_air_time=run.scenario.radio.shares_medium,
                 time_scale=run.scenario.radio.time_scale,
                 columns=list(self.frames.state.columns),
                 layers=run.layers,

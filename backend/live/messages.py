@@ -1211,6 +1211,7 @@ class Welcome(Outgoing):
     selected: dict[str, float | str] = Field(
         default={}, description="the parameters that automatic link selection has set"
     )
+    has_air_time: bool = Field(default=False, description="whether frames occupy a shared medium")
     time_scale: int = Field(
         default=1, description="the radio's factor for times that assume hops of milliseconds"
     )

@@ -109,6 +109,10 @@ class Description:
                 ],
             }
         )
+        if miss.locked_on is not None:
+            frames = [miss.frame, *(rival.frame for rival in miss.rivals)]
+            followed = (self.frame(one) for one in frames if (one.sender, one.start) == miss.locked_on)
+            self.air["losses"][-1]["locked_on"] = next(followed, NONE)
 
     def wait(self, node: int, t: float, frame: Transmission) -> None:
         """Add that a node waits for a frame to end, unless that is known."""

@@ -115,6 +115,9 @@ class MediumWatch:
         lost = miss.frame
         heard = self._heard(miss.node, others, lost.start) if miss.reason == COLLISION else []
         rivals = [Rival(one, self._dbm(mw), self._are_hidden(lost, one)) for one, mw in heard[:MOST_RIVALS]]
+        if self._is_standard and miss.reason == COLLISION:
+            receiver = self._radio.transceiver[miss.node]
+            miss = miss._replace(locked_on=(int(receiver[ieee802154.FOLLOWED]), receiver[ieee802154.SINCE]))
         return miss._replace(dbm=self._dbm(self._power_mw(lost.sender, miss.node, lost.end)), rivals=rivals)
 
     def _between(self, start: float, end: float) -> list[Transmission]:

@@ -48,6 +48,9 @@ class Miss(NamedTuple):
     is_retried: bool = False
     dbm: float | None = None
     rivals: Sequence[Rival] = ()
+    locked_on: tuple[int, float] | None = (
+        None  # the sender and start of the frame that the node last followed
+    )
 
 
 class Busy(NamedTuple):

@@ -4,7 +4,7 @@ Nodes are indices into the world, and times are virtual seconds since the start 
 in `Air.frames`. The lists only grow and their items never change, so a live session sends each item once.
 """
 
-from typing import Annotated
+from typing import Annotated, NotRequired
 
 from pydantic import Field
 from typing_extensions import TypedDict
@@ -60,6 +60,14 @@ class AirLoss(TypedDict):
     rivals: Annotated[
         list[AirRival],
         Field(description="of a collision: the node's own frame, then the strongest; at most eight"),
+    ]
+    locked_on: NotRequired[
+        Annotated[
+            int,
+            Field(
+                description="of an IEEE 802.15.4 collision: the frame that the node last followed; -1: no listed frame"
+            ),
+        ]
     ]
 
 

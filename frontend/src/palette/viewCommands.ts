@@ -24,9 +24,9 @@ export function viewCommands(): Command[] {
     ...group(LOOK, [
       !run.real &&
         !inSweep && {
-          label: 'Messages in flight',
+          label: comparison.inspected.hasAirTime ? 'Air view: messages in flight' : 'Messages in flight',
           icon: 'traffic',
-          words: 'packets queue',
+          words: 'packets queue collisions',
           keys: ['H'],
           featured: true,
           does: () => ui.toggleDrawer('flight'),

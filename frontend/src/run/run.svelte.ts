@@ -97,6 +97,7 @@ export class Run {
   selected = $state.raw<Welcome['selected']>({})
   /** The factor by which the radio stretches all times that assume hops of milliseconds. */
   timeScale = $state(1)
+  hasAirTime = $state(false)
   /** If the nodes are real processes, which cannot be paused or replayed: the commands that they can carry out. */
   real = $state.raw<string[] | null>(null)
   world = $state.raw<World>(emptyWorld)
@@ -336,6 +337,7 @@ export class Run {
     this.protocol = message.protocol
     this.selected = message.selected
     this.timeScale = this.measures.deliveryRatio.timeScale = message.time_scale
+    this.hasAirTime = message.has_air_time
     this.real = message.real_commands ?? null
     this.kinds = message.protocol.messages.map(({ name, shape }) => ({
       name,

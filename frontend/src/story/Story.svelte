@@ -131,6 +131,9 @@
         {/snippet}
       </Note>
     {/if}
+    {#if run.hasAirTime && run.publications.length && ui.drawer !== 'flight' && !ui.parts}
+      <button class="link" onclick={() => ui.openDrawer('flight')}>Air view</button>
+    {/if}
     {#if session.owner && run.live && !run.real && !run.looksBack && undoes() === 'command'}
       <button class="link" title={undoTitle(undone, (id) => run.name(id))} onclick={() => void undo()}>
         Undo

@@ -7,7 +7,7 @@
   import type { MessageHop } from '../wire/messages.gen'
   import { arrowsOf, causes, isLost, nearest, nodesOf, pathOf, step } from './diagram'
   import { seconds } from '../story/whyWords'
-  import { ticks } from './waterfall'
+  import { ticks } from '../util/ticks'
 
   interface Props {
     hops: readonly MessageHop[]

@@ -1,6 +1,12 @@
 <!-- Shows the contents of the card of *Why?*: what happened in this step, a belief beside the truth, and the buttons. -->
 <script lang="ts">
+  import AirChart from '../air/view/AirChart.svelte'
+  import { explainLoss } from '../air/view/lossWords'
+  import type { Spot } from '../air/view/pointing'
+  import { begin, tellingOf } from '../air/view/telling'
+  import { explainSpot } from '../air/view/words'
   import { session } from '../run/session.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import { opening } from '../state/open.svelte'
   import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -8,6 +14,7 @@
   import { capitalise, durationText } from '../util/format'
   import type { Why } from '../wire/messages.gen'
   import { beliefAt, tilesOf } from './account'
+  import { airOfStep } from './airOfStep'
   import { explanation, nameOf } from './explanation.svelte'
   import { inSentence, rowText, seconds } from '../story/whyWords'
 
@@ -18,6 +25,22 @@
   const isLast = $derived(index >= steps.length - 1)
   /** With a single miss, the drawer's routes are enough for choosing another subscriber. */
   const offersChoice = $derived(why.rows.filter(({ t }) => (t === null) === (row?.t === null)).length > 1)
+
+  const shown = $derived(comparison.inspected)
+  const telling = $derived(why.air && tellingOf(why.air, shown))
+  const chart = $derived(
+    why.air && step && !belief
+      ? airOfStep(
+          why.air,
+          step,
+          step.nodes.map((id) => shown.indexOf(id)),
+        )
+      : null,
+  )
+  const collision = $derived(
+    telling && chart?.loss?.reason === 'collision' && explainLoss(chart.loss, telling),
+  )
+  let spot = $state.raw<Spot | null>(null)
 </script>
 
 <div class="step">
@@ -32,7 +55,18 @@
     {#if step}
       <div class="told">
         <p class="head"><b>{step.title}</b> <span class="mute">at {explanation.timeText(step.t)}</span></p>
-        {#if step.text}<p>{step.text}</p>{/if}
+        {#if chart && telling}
+          <div class="caption">
+            <p style:visibility={spot && 'hidden'}>
+              {#if collision}<strong>{begin(collision.lead)}</strong> {collision.text}{:else}{step.text}{/if}
+            </p>
+            {#if spot}
+              {const { lead, text } = $derived(explainSpot(spot, telling))}
+              <p class="fill scroll"><strong>{lead}</strong> {text}</p>
+            {/if}
+          </div>
+          {#if collision}<p class="further mute">{step.text}</p>{/if}
+        {:else if step.text}<p>{step.text}</p>{/if}
         {#if why.cause && !why.cause.confirmed && index === account?.deciding}<p class="mute">
             {why.cause.note}
           </p>{/if}
@@ -50,7 +84,18 @@
           </p>
         {/if}
       </div>
-      {#if belief}
+      {#if chart && telling}
+        <div class="frames" aria-live="off">
+          <AirChart
+            {shown}
+            {telling}
+            rows={chart.rows}
+            marked={chart.marked}
+            isCompact
+            onpoint={(at) => (spot = at)}
+          />
+        </div>
+      {:else if belief}
         {const [variable, believed, truth] = $derived(tilesOf(belief))}
         {const holder = $derived(
           why.cause && step.kind === 'belief' ? why.cause.node : (step.nodes[0] ?? ''),
@@ -127,6 +172,16 @@
     display: grid;
     align-content: start;
     gap: 5px;
+  }
+  /* The sentence about a bar lies over the step's text, so that pointing neither resizes nor moves the card. */
+  .caption {
+    position: relative;
+    flex: none;
+    min-height: 4.3em;
+  }
+  .frames {
+    position: relative;
+    order: 2;
   }
   .head span {
     white-space: nowrap;
@@ -221,6 +276,9 @@
     }
     .told > :not(.head) {
       order: 1;
+    }
+    .told > p.further {
+      order: 3;
     }
     .words {
       gap: 5px;

@@ -3,7 +3,8 @@
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import type { Why } from '../wire/messages.gen'
   import { rowText, seconds } from '../story/whyWords'
-  import { barsOf, duration, missed, ticks } from './waterfall'
+  import { barsOf, duration, missed } from './waterfall'
+  import { ticks } from '../util/ticks'
 
   interface Props {
     why: Why

@@ -109,7 +109,7 @@
 
 {#if why && (step || isBelow)}
   <section
-    class={['popup', isBelow ? 'docked' : 'floating tailed']}
+    class={['popup', isBelow ? 'docked' : 'floating tailed', why.air?.has_air_time && 'with-chart']}
     aria-label="This step"
     data-testid="why-card"
     bind:this={card}
@@ -136,14 +136,17 @@
   }
   /* The fixed height keeps the pictures in place from step to step. */
   .docked {
-    height: min(11em, 36dvh);
+    height: min(11em + var(--chart, 0em), 36dvh);
     margin: 0 var(--inset) 6px;
     padding-block: 8px;
     box-shadow: none;
   }
+  .with-chart {
+    --chart: 2em;
+  }
   @media (max-width: 640px) {
     .docked {
-      height: min(18em, 30dvh);
+      height: calc(min(18em, 30dvh) + var(--chart, 0em));
       margin-inline: 8px;
     }
   }

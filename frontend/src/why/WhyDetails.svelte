@@ -42,7 +42,9 @@
     {/if}
     <div class="seg" role="group" aria-label="What to show">
       <button aria-pressed={view === 'routes'} onclick={() => (view = 'routes')}>Routes</button>
-      <button aria-pressed={view === 'messages'} onclick={() => (view = 'messages')}>Messages</button>
+      <button aria-pressed={view === 'messages'} onclick={() => (view = 'messages')}>
+        {why.air?.has_air_time ? 'Air' : 'Messages'}
+      </button>
     </div>
     {#if view === 'routes'}
       <Waterfall
@@ -55,6 +57,7 @@
       <p class="help">Each solid bar is one message. Pale bars are shared with a row above.</p>
     {:else}<Messages
         run={shown}
+        {row}
         {why}
         nameOf={wordsFor}
         {hop}
@@ -102,6 +105,7 @@
 
 <style>
   .scroll {
+    --least-chart: 220px;
     flex: 1;
     display: flex;
     flex-direction: column;

@@ -13,7 +13,7 @@
 
   /** Page Up and Page Down are the keys of a presenter's clicker. */
   const KEYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, PageUp: -1, PageDown: 1 }
-  const OWN_KEYS = 'input, select, textarea, dialog, [role=menu], #drawer, .code-view'
+  const OWN_KEYS = 'input, select, textarea, dialog, [role=menu], #drawer, .code-view, .air-chart'
 
   explanation.follow()
   const { account, steps, index, row, problem } = $derived(explanation)

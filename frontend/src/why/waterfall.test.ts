@@ -2,7 +2,8 @@
 
 import { expect, test } from 'vitest'
 import { question, seconds } from '../story/whyWords'
-import { barsOf, duration, ticks } from './waterfall'
+import { barsOf, duration } from './waterfall'
+import { ticks } from '../util/ticks'
 import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
 
 const hop = (sender: string, receiver: string, start: number, parent: number | null): WhyHop => ({

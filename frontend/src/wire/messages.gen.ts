@@ -53,6 +53,8 @@ export interface AirLoss {
   dbm: number | null;
   /** of a collision: the node's own frame, then the strongest; at most eight */
   rivals: AirRival[];
+  /** of an IEEE 802.15.4 collision: the frame that the node last followed; -1: no listed frame */
+  locked_on: number;
 }
 
 /** What is new about a publication's frames. It precedes the state frame with their sends. */
@@ -2707,6 +2709,8 @@ export interface Welcome {
   protocol: Protocol;
   /** the parameters that automatic link selection has set */
   selected: Record<string, number | string>;
+  /** whether frames occupy a shared medium */
+  has_air_time: boolean;
   /** the radio's factor for times that assume hops of milliseconds */
   time_scale: number;
   /** names of the node columns, in the order of their ids */

@@ -6,7 +6,7 @@ export const SHAPES = {
 
   AirFrame: {"sender": "number", "to": "number", "start": "number", "end": "number", "message": "string", "is_other": "boolean", "retry": "number", "fragment": "number"},
 
-  AirLoss: {"frame": "number", "sender": "number", "node": "number", "t": "number", "reason": "string", "is_final": "boolean", "dbm": {"any": ["number", "null"]}, "rivals": {"list": "AirRival"}},
+  AirLoss: {"frame": "number", "sender": "number", "node": "number", "t": "number", "reason": "string", "is_final": "boolean", "dbm": {"any": ["number", "null"]}, "rivals": {"list": "AirRival"}, "locked_on": "number"},
 
   AirNews: {"type": {"is": ["air"]}, "is_whole": "boolean", "air": "Air"},
 
@@ -442,7 +442,7 @@ export const SHAPES = {
 
   WayOut: {"label": "string", "change": {"map": "unknown"}},
 
-  Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "first_command": "number", "protocol": "Protocol", "selected": {"map": {"any": ["number", "string"]}}, "time_scale": "number", "columns": {"list": "string"}, "layers": {"list": "string"}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}, "poll": {"any": ["Poll", "null"]}, "closed_questions": {"list": "string"}, "real_commands": {"any": [{"list": "string"}, "null"]}},
+  Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "first_command": "number", "protocol": "Protocol", "selected": {"map": {"any": ["number", "string"]}}, "has_air_time": "boolean", "time_scale": "number", "columns": {"list": "string"}, "layers": {"list": "string"}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}, "poll": {"any": ["Poll", "null"]}, "closed_questions": {"list": "string"}, "real_commands": {"any": [{"list": "string"}, "null"]}},
 
   Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "network": "WhyNetwork", "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}, "air": {"any": ["Air", "null"]}, "cause": {"any": ["WhyCause", "null"]}},
 

@@ -99,6 +99,18 @@ def test_hidden_terminals_collide_with_the_powers_that_their_distances_give():
     assert [(f["sender"], f["is_other"]) for f in air["frames"]] == [(0, False), (2, True)]
 
 
+def test_a_standard_receiver_stays_locked_on_to_the_earlier_frame_although_the_later_is_stronger():
+    places = {"A": (-70, 0), "B": (0, 0), "C": (65, 0)}
+    events = [subscribe("B"), publish("A", 1), publish("C", 1.0001)]
+    radio = {**STANDARD, "shadowing_db": 0, "payload_bytes": 95}
+    _, air = recorded(document_of("managed-flooding", placed(places), events, 2, radio=radio))[1]
+    loss = next(x for x in air["losses"] if x["node"] == 1)
+    (rival,) = loss["rivals"]
+    assert air["frames"][rival["frame"]]["start"] < air["frames"][loss["frame"]]["start"]
+    assert loss["dbm"] > rival["dbm"]
+    assert loss["locked_on"] == rival["frame"]
+
+
 @pytest.mark.parametrize("protocol", ["managed-flooding", "flooding"])
 def test_a_node_waits_for_other_traffic_that_its_protocol_or_its_radio_senses(protocol):
     _, air = two_publishers(300, 300, protocol)

@@ -1,6 +1,10 @@
-<!-- Lists the messages in flight in a paused run. The owner can deliver, hold back or drop each of them. -->
+<!--
+  Lists the messages in flight in a paused run. The owner can deliver, hold back or drop each of them.
+  On a radio with air time, the air view takes the place of the list.
+-->
 <script lang="ts">
   import { onDestroy, tick } from 'svelte'
+  import LatestAir from '../../air/view/LatestAir.svelte'
   import { run } from '../../run/run.svelte'
   import { session } from '../../run/session.svelte'
   import { comparison } from '../../state/comparison.svelte'
@@ -73,102 +77,108 @@
   }
 </script>
 
-<section class="flight" aria-label="Messages in flight">
-  <div class="row">
-    <label class="quiet">
-      <span class="aloud">Which messages</span>
-      <select value={filter} onchange={(e) => (flightList.chosen = e.currentTarget.value as Filter)}>
-        {#each filters as [one, title] (one)}
-          <option value={one}>{title}{list ? ` (${count(countOf(one))})` : ''}</option>
-        {/each}
-      </select>
-      <Icon name="chevron" small />
-    </label>
-  </div>
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
-  <div
-    class="body scroll"
-    bind:this={body}
-    tabindex="0"
-    role="group"
-    aria-label="Messages in order of arrival"
-    aria-busy={!playing && !flightList.isCurrent}
-  >
-    {#if selected !== null}
-      <label class="check only">
-        <input type="checkbox" bind:checked={flightList.onlySelected} />Only from and to {called(
-          run.name(selected),
-        )}
-      </label>
-    {/if}
-    {#if playing}
-      <p class="empty">
-        The messages are listed while the run is paused.
-        {#if controls}<button class="link" onclick={() => session.pause()}>Pause it</button>{/if}
-      </p>
-    {:else if typeof flightList.list === 'string'}
-      <p class="empty" role="alert">The messages cannot be listed: {flightList.list}.</p>
-    {:else if list?.shared_medium}
-      <p class="empty">
+{#if shown.hasAirTime}
+  <section class="flight" aria-label="Messages in flight">
+    {#key shown.session}
+      <LatestAir {shown}>
         On this radio, the shared channel decides when a message arrives, so you cannot deliver, hold or drop
         it. The ideal radio allows that.
         {#if mayAct}<button class="link" onclick={() => (ui.setup = 'radio')}>Choose a radio</button>{/if}
-      </p>
-    {:else if list}
-      <ul>
-        {#each rows as row (keyOf(row))}
-          <Row
-            {row}
-            now={list.t}
-            {mayAct}
-            isPointed={row === pointedRow}
-            onpoint={(on) => (on || row === pointedRow) && (flightList.pointed = on ? keyOf(row) : '')}
-            onact={(action) => void act(row, action)}
-          />
-        {/each}
-      </ul>
-      {#if !rows.length}
+      </LatestAir>
+    {/key}
+  </section>
+{:else}
+  <section class="flight" aria-label="Messages in flight">
+    <div class="row">
+      <label class="quiet">
+        <span class="aloud">Which messages</span>
+        <select value={filter} onchange={(e) => (flightList.chosen = e.currentTarget.value as Filter)}>
+          {#each filters as [one, title] (one)}
+            <option value={one}>{title}{list ? ` (${count(countOf(one))})` : ''}</option>
+          {/each}
+        </select>
+        <Icon name="chevron" small />
+      </label>
+    </div>
+    <!-- svelte-ignore a11y_no_noninteractive_tabindex (what scrolls must be reached by keyboard) -->
+    <div
+      class="body scroll"
+      bind:this={body}
+      tabindex="0"
+      role="group"
+      aria-label="Messages in order of arrival"
+      aria-busy={!playing && !flightList.isCurrent}
+    >
+      {#if selected !== null}
+        <label class="check only">
+          <input type="checkbox" bind:checked={flightList.onlySelected} />Only from and to {called(
+            run.name(selected),
+          )}
+        </label>
+      {/if}
+      {#if playing}
         <p class="empty">
-          No {hidden ? 'such ' : ''}message is in flight.
-          {#if controls && (ui.shows('time') || ui.shows('layers'))}Step forward to the next message{run.offers(
-              'publish',
-            )
-              ? ', or select a node and publish'
-              : ''}.{/if}
+          The messages are listed while the run is paused.
+          {#if controls}<button class="link" onclick={() => session.pause()}>Pause it</button>{/if}
         </p>
+      {:else if typeof flightList.list === 'string'}
+        <p class="empty" role="alert">The messages cannot be listed: {flightList.list}.</p>
+      {:else if list}
+        <ul>
+          {#each rows as row (keyOf(row))}
+            <Row
+              {row}
+              now={list.t}
+              {mayAct}
+              isPointed={row === pointedRow}
+              onpoint={(on) => (on || row === pointedRow) && (flightList.pointed = on ? keyOf(row) : '')}
+              onact={(action) => void act(row, action)}
+            />
+          {/each}
+        </ul>
+        {#if !rows.length}
+          <p class="empty">
+            No {hidden ? 'such ' : ''}message is in flight.
+            {#if controls && (ui.shows('time') || ui.shows('layers'))}Step forward to the next message{run.offers(
+                'publish',
+              )
+                ? ', or select a node and publish'
+                : ''}.{/if}
+          </p>
+        {/if}
+        {#if list.matching > PAGE}
+          {const { offset, matching } = $derived(list)}
+          <p class="row mute">
+            <button class="ghost" disabled={!offset} onclick={() => turnTo(Math.max(0, offset - PAGE))}>
+              Earlier
+            </button>
+            {count(offset + 1)} to {count(offset + rows.length)} of {count(matching)}
+            <button class="ghost" disabled={offset + PAGE >= matching} onclick={() => turnTo(offset + PAGE)}>
+              Later
+            </button>
+          </p>
+        {/if}
+        {#if hidden > 0}
+          <p class="empty">
+            <button class="link" onclick={() => (flightList.chosen = 'all')}>
+              Show {plural(hidden, 'other message')}
+            </button>
+          </p>
+        {/if}
       {/if}
-      {#if list.matching > PAGE}
-        {const { offset, matching } = $derived(list)}
-        <p class="row mute">
-          <button class="ghost" disabled={!offset} onclick={() => turnTo(Math.max(0, offset - PAGE))}>
-            Earlier
-          </button>
-          {count(offset + 1)} to {count(offset + rows.length)} of {count(matching)}
-          <button class="ghost" disabled={offset + PAGE >= matching} onclick={() => turnTo(offset + PAGE)}>
-            Later
-          </button>
-        </p>
-      {/if}
-      {#if hidden > 0}
-        <p class="empty">
-          <button class="link" onclick={() => (flightList.chosen = 'all')}>
-            Show {plural(hidden, 'other message')}
-          </button>
-        </p>
-      {/if}
+    </div>
+    <p class={['status', note?.isError && 'error']} role="status">{note?.text || remark}</p>
+    {#if mayAct}
+      <label class="quiet">
+        <span class="aloud">How long Hold delays a message</span>
+        <select bind:value={flightList.holdS}>
+          {#each HOLDS_S as seconds (seconds)}<option value={seconds}>Hold for {seconds} s</option>{/each}
+        </select>
+        <Icon name="chevron" small />
+      </label>
     {/if}
-  </div>
-  <p class={['status', note?.isError && 'error']} role="status">{note?.text || remark}</p>
-  {#if mayAct}
-    <label class="quiet">
-      <span class="aloud">How long Hold delays a message</span>
-      <select bind:value={flightList.holdS}>
-        {#each HOLDS_S as seconds (seconds)}<option value={seconds}>Hold for {seconds} s</option>{/each}
-      </select>
-      <Icon name="chevron" small />
-    </label>
-  {/if}
-</section>
+  </section>
+{/if}
 {#if pointedRow}<Marker row={pointedRow} {shown} />{/if}
 
 <style>

@@ -1,0 +1,90 @@
+/** Tests the journey of somebody who finds out in the air view why two frames collided. */
+import { checkInBothThemes, violations } from './axe.ts'
+import { test } from './fixtures.ts'
+import { closeDrawer, drawer, expect, openSession, speed, until } from './page.ts'
+import { stepCard, whyDetails, whyLink } from './story.ts'
+import { pause, stepTo, timeButton } from './time.ts'
+
+/** A and C reach B but not each other. At B, their powers differ by 44.9 · log₁₀(1100 / 1000) = 1.86 dB. */
+const HIDDEN = {
+  version: 1,
+  topology: {
+    kind: 'explicit',
+    unit: 'm',
+    links: [],
+    nodes: [
+      { id: 'A', x: -1000, y: 0 },
+      { id: 'B', x: 0, y: 0 },
+      { id: 'C', x: 1100, y: 0 },
+    ],
+  },
+  radio: { kind: 'lora', shadowing_db: 0 },
+  protocol: { name: 'managed-flooding' },
+  events: [
+    { t: 0, do: 'subscribe', node: 'B', channel: 'news' },
+    { t: 1, do: 'publish', node: 'A', channel: 'news' },
+    { t: 1.3, do: 'publish', node: 'C', channel: 'news' },
+    { t: 6, do: 'publish', node: 'B', channel: 'news' },
+  ],
+}
+const COLLISION = /C cannot hear A sending.*At B, their signals differ by 1\.8\sdB.*6\sdB stronger/s
+
+test('the air view and the card of Why? explain a collision of hidden terminals @slow', async ({ page }) => {
+  const [chart, said] = [drawer(page).getByTestId('air-chart'), page.getByTestId('air-sentence')]
+  await openSession(page, HIDDEN)
+  await stepTo(page, 4)
+
+  await test.step('the mouse, the keys and the text form', async () => {
+    await page.getByRole('button', { name: 'Air view' }).click()
+    await expect(said).toContainText(COLLISION)
+    await expect(drawer(page).getByRole('listitem').filter({ hasText: /^B\./ })).toContainText(COLLISION)
+    await chart.locator('[data-bar=other]').hover()
+    await expect(said).toContainText('A sends other traffic')
+    await chart.press('Home')
+    await expect(said).toContainText(/C (waits|sends)/)
+    await checkInBothThemes(page, 'air view')
+    await chart.press('Escape')
+    await expect(said).toContainText(COLLISION)
+    await closeDrawer(page)
+  })
+
+  await test.step('the card covers no node, and the details keep the diagram', async () => {
+    await whyLink(page).click()
+    await expect(stepCard(page).locator('.caption')).toContainText(COLLISION)
+    await expect(stepCard(page).locator('.lane')).toHaveCount(3)
+    await expect(stepCard(page)).toHaveCSS('opacity', '1')
+    await until(page, () => {
+      const { left, right, top, bottom } = document
+        .querySelector('[data-testid=why-card]')!
+        .getBoundingClientRect()
+      const nodes = window.ringcast.drawnNodes()
+      return (
+        nodes.length === 3 &&
+        nodes.every(({ x, y, r }) => x + r < left || x - r > right || y + r < top || y - r > bottom)
+      )
+    })
+    const details = await whyDetails(page)
+    await details.getByRole('button', { name: 'Air', exact: true }).click()
+    await expect(said).toContainText(COLLISION)
+    expect(await violations(page)).toEqual([])
+    await details.getByLabel('Messages of').selectOption({ label: 'this publication, with their causes' })
+    await expect(details.getByTestId('diagram')).toBeVisible()
+    await page
+      .getByRole('button', { name: /^Back to/ })
+      .first()
+      .click()
+    await until(page, () => window.ringcast.present === null)
+  })
+
+  await test.step('a new publication waits until the pointer has left', async () => {
+    await speed(page, 5)
+    await page.getByRole('button', { name: 'Air view' }).click()
+    await chart.locator('[data-bar=send]').hover()
+    await timeButton(page, 'Play').press('Enter')
+    await until(page, () => window.ringcast.publications.length === 3)
+    await chart.locator('[data-bar=other]').hover()
+    await expect(said).toContainText('A sends other traffic')
+    await pause(page)
+    await expect(drawer(page).getByRole('heading')).toContainText('after B published')
+  })
+})

@@ -1,0 +1,70 @@
+/** Chooses the rows of a large network: the route to one node, and the nodes that interfered with that route. */
+import type { World } from '../../run/model'
+import type { Air } from '../../wire/messages.gen'
+import { partnersOf, type Row } from './rows'
+
+/** Up to this many nodes, every node has a row. */
+export const MOST_ROWS = 25
+
+type Links = Pick<World, 'n' | 'from' | 'to'>
+
+/** Adds an empty row for each of `nodes` that has no row. */
+export const withEmpty = (rows: readonly Row[], nodes: readonly number[]): Row[] => [
+  ...rows,
+  ...nodes
+    .filter((node) => !rows.some((row) => row.node === node))
+    .map((node) => ({ node, bars: [], source: null, omitted: 0 })),
+]
+
+/** Removes the other traffic that caused no wait and no loss in these rows. */
+export function withoutUnrelated(rows: readonly Row[], { frames }: Air): Row[] {
+  const bars = rows.flatMap((row) => row.bars)
+  const losses = bars.flatMap((bar) => (bar.kind === 'loss' ? bar.losses : []))
+  const waits = bars.flatMap((bar) => (bar.kind === 'wait' ? bar.busy : []))
+  const causes = new Set(
+    [...losses, ...losses.flatMap(({ rivals }) => rivals), ...waits].map(({ frame }) => frames[frame]),
+  )
+  return rows.map((row) => ({
+    ...row,
+    bars: row.bars.filter((bar) => bar.kind !== 'other' || causes.has(bar.frame)),
+  }))
+}
+
+/** Returns the wanted node that is the fewest hops from `start`, or `start` if there is none. */
+function nearest(start: number, { n, from, to }: Links, isWanted: (node: number) => boolean): number {
+  if (isWanted(start)) return start
+  const neighbours = Array.from({ length: n }, (): number[] => [])
+  from.forEach((a, k) => {
+    neighbours[a]?.push(to[k]!)
+    neighbours[to[k]!]?.push(a)
+  })
+  const seen = new Set([start])
+  for (const node of seen) {
+    if (isWanted(node)) return node
+    for (const next of neighbours[node] ?? []) seen.add(next)
+  }
+  return start
+}
+
+/**
+ * Returns the rows of the whole route to `target`, and of as many interferers as fit. If no copy came near the target, the
+ * route ends at `end`, which by default is the nearest node that got or lost a copy.
+ */
+export function routeRows(all: readonly Row[], air: Air, links: Links, target: number, end?: number): Row[] {
+  const byNode = new Map(all.map((row) => [row.node, row]))
+  const previous = (node: number): number | undefined => {
+    if (node === air.node) return node
+    const row = byNode.get(node)
+    return row?.source ?? row?.bars.find((bar) => bar.kind === 'loss')?.losses[0].sender
+  }
+  const chosen = new Set([target, end ?? nearest(target, links, (node) => previous(node) !== undefined)])
+  for (const node of chosen) chosen.add(previous(node) ?? air.node)
+  const bars = [...chosen].flatMap((node) => byNode.get(node)?.bars ?? [])
+  for (const kind of ['silent', 'loss', 'wait'])
+    for (const node of bars.flatMap((bar) => (bar.kind === kind ? partnersOf(bar, air) : [])))
+      if (chosen.size < MOST_ROWS) chosen.add(node)
+  return withEmpty(
+    all.filter(({ node }) => chosen.has(node)),
+    [target],
+  )
+}

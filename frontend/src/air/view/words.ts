@@ -1,0 +1,130 @@
+/** Words the air view: the labels of its bars, the sentence about a bar or a moment, and its text form. */
+import { ordinal, plural } from '../../util/format'
+import { maxBy } from '../../util/lists'
+import type { Air, AirLoss } from '../../wire/messages.gen'
+import { spanText } from './axis'
+import { explainLoss } from './lossWords'
+import type { Spot } from './pointing'
+import { isAck, partnersOf, type Bar, type BarOf, type Row } from './rows'
+import { begin, who, type Said, type Telling } from './telling'
+
+const MOST_NAMED = 4
+
+/** Words "B is sending", or "B and C are sending". */
+function sending(nodes: readonly number[], telling: Telling): string {
+  const subject = nodes.length > MOST_NAMED ? plural(nodes.length, 'node') : who(telling, ...nodes)
+  return `${subject} ${nodes.length > 1 ? 'are' : 'is'} sending`
+}
+
+export function frameTimeText({ frames }: Air): string {
+  const times = frames.filter(({ is_other }) => !is_other).map(({ start, end }) => end - start)
+  if (!times.length) return 'No frame has been sent.'
+  const [least, most] = [spanText(Math.min(...times)), spanText(Math.max(...times))]
+  return `A frame takes ${least === most ? least : `${least} to ${most}`}. Point at a moment.`
+}
+
+/** Returns the labels that a bar may have, the longest first. */
+export function labelsOf(bar: Bar, { names }: Telling): string[] {
+  if (bar.kind === 'hear') return [names[bar.frame.sender] ?? '']
+  if (bar.kind === 'other') return [bar.frame.message]
+  if (bar.kind !== 'send') return []
+  return bar.frame.retry ? ['retry', '↻'] : bar.rank === null ? [] : [ordinal(bar.rank)]
+}
+
+/** Returns the few words beside a loss. */
+export function remarkOn(bar: BarOf<'loss'>, telling: Telling): string {
+  const senders = partnersOf(bar, telling.air)
+  if (bar.losses[0].reason !== 'collision') return 'lost'
+  return senders.length === 2 ? `${who(telling, ...senders)} collide` : 'collision'
+}
+
+function explainSend({ node, frame, rank }: BarOf<'send'>, telling: Telling): Said {
+  const to = frame.to < 0 ? 'all neighbours' : who(telling, frame.to)
+  const what = frame.fragment ? `fragment ${frame.fragment + 1}` : 'it'
+  const lead = `${who(telling, node)} sends ${what} to ${to}`
+  const takes = `The frame takes ${spanText(frame.end - frame.start)}.`
+  if (frame.retry)
+    return {
+      lead: `${lead} again,`,
+      text: `because no acknowledgement (ACK) has arrived. This is its ${ordinal(frame.retry)} retry.`,
+    }
+  return rank === null
+    ? { lead: `${lead}.`, text: takes }
+    : { lead: `${lead},`, text: `as the ${ordinal(rank)} sender. ${takes}` }
+}
+
+function explainWait(bar: BarOf<'wait'>, telling: Telling): Said {
+  const { node, before, start, end } = bar
+  const lead = `${who(telling, node)} waits for ${spanText(end - start)}`
+  const others = partnersOf(bar, telling.air)
+  const busy = others.length ? ` It finds the channel busy, because ${sending(others, telling)}.` : ''
+  if (before.kind !== 'send')
+    return { lead, text: `and then ${before.kind === 'silent' ? 'stays silent' : 'gives up'}.${busy}` }
+  if (before.frame.retry) return { lead, text: `before it tries again, because no ACK arrives.${busy}` }
+  return {
+    lead,
+    text: `before it sends.${busy || ' The delay comes from its protocol, or from its radio’s queue and random backoff.'}`,
+  }
+}
+
+/** Of the frames that a bar joins, returns the strongest that was on the air at `t`, because it came closest to arriving. */
+function lossAt({ losses }: BarOf<'loss'>, { frames }: Air, t = NaN): AirLoss {
+  const then = losses.filter(
+    ({ frame }) => frames[frame] && frames[frame].start <= t && t <= frames[frame].end,
+  )
+  return maxBy(then.length ? then : losses, ({ dbm }) => dbm ?? 0)!
+}
+
+function clausesOf(bar: Bar, telling: Telling, t?: number): Said {
+  const node = who(telling, bar.node)
+  switch (bar.kind) {
+    case 'send':
+      return explainSend(bar, telling)
+    case 'wait':
+      return explainWait(bar, telling)
+    case 'loss':
+      return explainLoss(lossAt(bar, telling.air, t), telling)
+    case 'silent':
+      return { lead: `${node} does not send it.`, text: `${begin(bar.reason)}.` }
+    case 'hear':
+      return {
+        lead: `${node} hears ${who(telling, bar.frame.sender)}`,
+        text: bar.isFirst ? 'and gets its first copy.' : 'and gets another copy.',
+      }
+    default:
+      return isAck(bar.frame)
+        ? { lead: `${node} acknowledges a frame`, text: 'with an ACK.' }
+        : {
+            lead: `${node} sends other traffic (${bar.frame.message}),`,
+            text: 'which shares the channel with this publication.',
+          }
+  }
+}
+
+/** Explains a bar, at the time `t` if that is known. */
+export function explain(bar: Bar, telling: Telling, t?: number): Said {
+  const { lead, text } = clausesOf(bar, telling, t)
+  return { lead: begin(lead), text }
+}
+
+export function explainSpot({ bar, t }: Spot, telling: Telling): Said {
+  if (bar) return explain(bar, telling, t)
+  const senders = telling.air.frames
+    .filter(({ start, end }) => start <= t && t < end)
+    .map(({ sender }) => sender)
+  const after = t - telling.air.t
+  return {
+    lead: `${spanText(Math.abs(after), 3)} ${after < 0 ? 'before' : 'after'} publishing,`,
+    text: `${senders.length ? sending(senders, telling) : 'no frame of this publication is on the air'}.`,
+  }
+}
+
+/** Returns a row as text for screen readers. A wait follows from the times, unless the channel was busy. */
+export function rowText({ node, bars }: Row, telling: Telling): string {
+  const told = bars.filter((bar) => bar.kind !== 'wait' || bar.busy.length)
+  const sentences = told.map((bar) => {
+    const { lead, text } = explain(bar, telling)
+    return `At ${spanText(bar.start - telling.air.t, 3)}: ${lead} ${text}`
+  })
+  return `${begin(who(telling, node))}. ${sentences.join(' ') || 'It has neither sent nor heard a frame of this publication.'}`
+}
