@@ -284,7 +284,9 @@ const SINK: Partial<Record<Glyph, number>> = { wrong: 0.8, 'wrong-subscriber': 0
  * Returns a symbol as an inline `<svg>` with a 16 × 16 view box (line samples: 20 × 16), coloured by CSS variables.
  * Screen readers ignore it, because the text beside it says what it is.
  */
-export function glyphSvg(name: Glyph, size = 16): string {
+export function glyphSvg(symbol: Glyph | Part[], size = 16): string {
+  // A symbol that is given by its strokes has the box of a line sample.
+  const name = Array.isArray(symbol) ? 'tree' : symbol
   const wide = [
     'tree',
     'shortcut',
@@ -300,7 +302,7 @@ export function glyphSvg(name: Glyph, size = 16): string {
   ].includes(name)
   const half = wide ? 10 : 8
   const id = `hatch-${++hatches}`
-  const parts = glyph(name, ICON[name] ?? (wide ? 9 : 7))
+  const parts = Array.isArray(symbol) ? symbol : glyph(name, ICON[name] ?? (wide ? 9 : 7))
   const sink = SINK[name] ?? 0
   const body = parts.map((p) => partSvg(p, id)).join('')
   const defs = parts.some((p) => p.fill === 'hatch') ? hatchSvg(id) : ''

@@ -8,11 +8,12 @@ import { Grid } from './grid'
 import type { MessageSprites } from './messageSprites'
 import type { Curve } from './overlay/curve'
 import { Picture } from './picture'
+import type { Sketch } from './sketch/types'
 import { readTheme } from './theme'
 import { nearestRouter, type Carried } from './map/clients'
 import { absorbLooks, absorbState, noChanges } from './map/changes'
 import { drawnLink } from './map/links'
-import { Painter, type Moment } from './map/painter'
+import { Painter, type Broadcasts, type Moment } from './map/painter'
 import { nearestNode, pickAt } from './map/pick'
 import { createScene, haloOf, project, reachOf, type Scene, type TintPainter } from './map/scene'
 import { Viewpoint } from './map/viewpoint'
@@ -26,6 +27,7 @@ export class TopologyView extends Picture<TopologyOptions> {
   private readonly view: Viewpoint
   /** What is painted. The animation of a swap reads it. */
   scene: Scene | null = null
+  broadcasts: Broadcasts | undefined
   private grid = new Grid([], [], 0)
   private quiet = false
   private carried: Carried | null = null
@@ -83,6 +85,13 @@ export class TopologyView extends Picture<TopologyOptions> {
     layout.lift(node < 0 ? null : { node, x: layout.x[node]!, y: layout.y[node]!, ...at })
     const { x, y } = node < 0 ? (this.state?.places ?? this.world ?? layout) : layout
     this.grid = new Grid(x, y, x.length)
+  }
+
+  /** Draws a flood instead of the path of the real publication; null: none. */
+  setFlood(flood: Sketch | null): void {
+    this.paths.flood = flood
+    this.paths.version++
+    this.refocus()
   }
 
   protected refocus(): void {
@@ -170,7 +179,7 @@ export class TopologyView extends Picture<TopologyOptions> {
 
   frame(now: number, speed = 1): void {
     const wall = performance.now()
-    const { view, paths, painter } = this
+    const { view, paths, painter, broadcasts } = this
     const size = this.stage.size((this.world?.n ?? 0) > 3000 ? 1.5 : 3)
     if (painter.resize(size)) {
       view.resize(size)
@@ -179,6 +188,7 @@ export class TopologyView extends Picture<TopologyOptions> {
     if (!this.world || !this.state || size.width < 8 || size.height < 8) return
     const { panned, gliding } = view.step(wall)
     this.read(now)
+    broadcasts?.step(now, speed)
     this.absorb()
     const { scene } = this
     if (!scene) return
@@ -189,11 +199,12 @@ export class TopologyView extends Picture<TopologyOptions> {
     this.moment = {
       scene,
       paths,
+      broadcasts,
       flights: this.flights,
       kinds: this.kinds,
       now,
       speed: this.paceOf(speed),
-      labelOf: (slot) => this.labelOf(slot, now, speed),
+      labelOf: (slot) => (broadcasts?.hidesLabel(slot) ? undefined : this.labelOf(slot, now, speed)),
       wall,
       moved: gliding || panned,
       glided: gliding,

@@ -81,9 +81,12 @@ export class MessageSprites {
     this.count = this.places.length = 0
   }
 
-  /** Adds a message to paint. `size` is 1 in flight, and smaller as the message shrinks into its receiver. */
-  add(of: Shape, x: number, y: number, angle: number, size: number, slot = -1): void {
-    this.sprites[of].push(x, y, angle, size)
+  /**
+   * Adds a message to paint. `size` is 1 in flight, and smaller as the message shrinks into its receiver. A message without
+   * a shape is not painted, but can be selected.
+   */
+  add(of: Shape | null, x: number, y: number, angle: number, size: number, slot = -1): void {
+    if (of) this.sprites[of].push(x, y, angle, size)
     this.places.push(x, y, angle, slot)
     this.count++
   }

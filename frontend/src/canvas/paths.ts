@@ -50,6 +50,8 @@ export class Paths {
   strength = 1
   /** What is drawn instead of the paths and deliveries. */
   sketch: Sketch | null = null
+  /** What the map draws instead of the path of a publication that was broadcast. */
+  flood: Sketch | null = null
   private head = 0
   private size = 0
   /** Rises with every new hop or delivery. */
@@ -105,6 +107,10 @@ export class Paths {
   cover(sketch: Sketch | null): void {
     if (sketch !== this.sketch) this.version++
     this.sketch = sketch
+  }
+
+  get drawn(): Sketch | null {
+    return this.sketch ?? this.flood
   }
 
   private get isHidden(): boolean {
@@ -178,7 +184,7 @@ export class Paths {
 
   /** The node that published the current publication; -1: unknown. After a seek, the path may begin at a forwarder. */
   get publisher(): number {
-    if (this.sketch) return this.sketch.publisher
+    if (this.drawn) return this.drawn.publisher
     return this.published.find(({ number }) => number === this.current)?.node ?? -1
   }
 
@@ -205,7 +211,7 @@ export class Paths {
 
   /** The nodes that have received the current publication. */
   get delivered(): ReadonlySet<number> {
-    return this.got.get(this.current ?? -1) ?? NOBODY
+    return this.drawn?.delivered ?? this.got.get(this.current ?? -1) ?? NOBODY
   }
 
   /** Discards all paths and deliveries. */
@@ -237,7 +243,7 @@ export function shareOf({ start, end, lost }: Hop, now: number, reducedMotion: b
 }
 
 /** How long a message stays visible after a short flight, wall s. */
-const GLOW = 0.12
+export const GLOW = 0.12
 
 /** How long a token stays visible at a node, virtual s. A token is a message without a publication. */
 const REST = 1.5

@@ -23,7 +23,10 @@
 
   /** A refresh that changes only the times of the hops must not repaint the pictures or move the label. */
   const result = $derived(
-    answer && JSON.stringify(answer, (key, value) => (key === 't' || key === 'ref' ? 0 : value)),
+    answer &&
+      JSON.stringify(answer, (key, value) =>
+        ['t', 'start', 'end', 'number', 'ref'].includes(key) ? 0 : value,
+      ),
   )
   const text = $derived.by(() => {
     void [result, source]

@@ -1,4 +1,6 @@
 /** Turns the outcome of a preview into a sketch and its legend. */
+import { floodOf, hasBroadcast } from '../air/map/flood'
+import { FloodSketch } from '../air/map/sketch'
 import { isAlive, linkBetween } from '../canvas/failures'
 import { sketchOf, type NodeMark } from '../canvas/sketch/sketch'
 import type { SketchHop } from '../canvas/sketch/types'
@@ -53,8 +55,12 @@ export function drawingOf(
     ...marksOf(outcome.kept, 'kept for later'),
     ...marksOf(outcome.on_its_way, 'delayed'),
   ]
+  const route = new Set(outcome.hops.filter((hop) => hop.on_route).map((hop) => hop.receiver))
+  const onMap = hasBroadcast(outcome.air)
+    ? new FloodSketch(floodOf(outcome.air), { isHypothetical: true, route })
+    : undefined
   const gets = Object.entries(outcome.delivered).map(([id, { hops }], _, all): NodeMark => {
-    const text = hops === null || all.length > FEW_SUBSCRIBERS ? '' : `after ${plural(hops, 'hop')}`
+    const text = onMap || hops === null || all.length > FEW_SUBSCRIBERS ? '' : `after ${plural(hops, 'hop')}`
     return { node: shown.indexOf(id), look: 'gets', label: text ? { text, ink: 'pub' } : undefined }
   })
   const nodes: NodeMark[] = [
@@ -69,12 +75,13 @@ export function drawingOf(
     isHypothetical: true,
     hops,
     nodes,
+    onMap,
     cut: b === undefined ? undefined : linkBetween(world, a, b),
   })
   const legend: ShownSketch['legend'][number][] = [['possible-route', 'the route it would take']]
   if (gets.length) legend.push(['would-get', 'would get it'])
   if (misses.length) legend.push(['missed', 'would miss it'])
   const loss = hops.find((hop) => hop.loss)?.loss
-  if (loss) legend.push([loss, 'would be lost'])
+  if (loss && !onMap) legend.push([loss, 'would be lost'])
   return { shown, world, sketch: { ...sketch, marksHovered }, legend }
 }

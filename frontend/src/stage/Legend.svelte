@@ -72,7 +72,9 @@
   /** The symbols of a sketch follow the first symbol, so that they stay when the row is too short. */
   const used = $derived.by(() => {
     const own = SYMBOLS.filter(([, , isUsed]) => comparison.runs.some(isUsed))
-    return [...own.slice(0, 1), ...(sketches.current?.legend ?? []), ...own.slice(1)]
+    const floods = hasMap ? comparison.runs.flatMap((shown) => sketches.floodOf(shown)?.legend ?? []) : []
+    const all = [...own.slice(0, 1), ...(sketches.current?.legend ?? []), ...floods, ...own.slice(1)]
+    return [...new Map(all.map(([glyph, label]) => [label, glyph]))]
   })
   /** What the radio has lost in this run. */
   const lost = $derived(
@@ -92,7 +94,7 @@
 </script>
 
 <div class="key" data-testid="symbols" bind:clientWidth={width} {@attach hideWrapped}>
-  {#each used as [glyph, label] (glyph + label)}<span>
+  {#each used as [label, glyph] (label)}<span>
       <GlyphIcon name={glyph} size={16} />{label}
     </span>{/each}
   {#if lost.length}

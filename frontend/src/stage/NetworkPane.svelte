@@ -15,6 +15,8 @@
   import type { Run } from '../run/run.svelte'
   import { ui, type Placing } from '../state/openPanels.svelte'
   import { isPreviewOff } from '../state/previewing.svelte'
+  import { sketches } from '../state/sketches.svelte'
+  import { radioOf } from '../run/scenario'
   import { countOf, panes } from '../structure/panes.svelte'
   import PaneFrame from '../structure/PaneFrame.svelte'
   import Annotations from './Annotations.svelte'
@@ -76,6 +78,15 @@
     hand = { of: (ui.placing = { do: 'move-node', node, via }) }
     return true
   }
+
+  /** The code for broadcasts is loaded when a run first needs it, and then stays. */
+  let hadAir = false
+  const hasAir = $derived(
+    (hadAir ||=
+      radioOf(shown.scenario).kind !== 'ideal' ||
+      Boolean(sketches.of(shown)?.onMap) ||
+      shown.publications.some((p) => p.is_broadcast)),
+  )
 
   /** Returns the padding of the map, which is wider for a small network because its nodes are large. */
   function padding(nodes = shown.world.n): Padding {
@@ -170,13 +181,14 @@
   {label}
   title={ui.parts && panes.shown !== 'both' && !ui.shows('count') ? '' : 'Network'}
   count={countOf(shown)}
-  hint={ui.why !== null
-    ? 'The publication has come this far.'
-    : ui.parts
-      ? ''
-      : explains
-        ? hint + dragHint
-        : size}
+  hint={sketches.floodOf(shown)?.hint ||
+    (ui.why !== null
+      ? 'The publication has come this far.'
+      : ui.parts
+        ? ''
+        : explains
+          ? hint + dragHint
+          : size)}
   brief={ui.parts ? '' : explains && !ui.drawer && ui.why === null ? brief : size}
   onfit={zoomed ? () => view?.fit() : null}
   {hidden}
@@ -184,6 +196,12 @@
   <div class={['host fill', ui.placing && (ui.placing.via ? 'dragging' : 'placing')]} bind:this={host}></div>
   <p id="{uid}-text" class="aloud">{text}</p>
   {#if opening.still && !run.summary}<StillNetwork name={opening.still} padding={padding(Infinity)} />{/if}
+  {#if view && hasAir}
+    {#await import('../air/map/Floods.svelte') then { default: Floods }}<Floods
+        {view}
+        {shown}
+      />{:catch}<MissingMarks />{/await}
+  {/if}
   {#if view && !hidden}<Annotations {view} />{/if}
   {#if view && lifts}
     {#await import('../move/LiftedNode.svelte') then { default: LiftedNode }}

@@ -1,5 +1,7 @@
 <!-- Lists all symbols of the pictures, and lets the user choose which other messages to show. -->
 <script lang="ts">
+  import { FLOOD_SYMBOLS } from '../air/map/legend'
+  import type { LegendEntry } from '../state/sketches.svelte'
   import type { Glyph } from '../run/symbols'
   import { lossReasons } from '../run/measures/losses'
   import { comparison } from '../state/comparison.svelte'
@@ -25,7 +27,7 @@
     excluded: () => shown.builds('neighbourhood'),
   }
   const special = $derived(shown.state?.special?.at(-1))
-  const all = $derived<[string, [Glyph, string][]][]>([
+  const all = $derived<[string, LegendEntry[]][]>([
     [
       'Nodes',
       [
@@ -82,6 +84,17 @@
       ],
     ],
     [
+      'Broadcasts',
+      [
+        [FLOOD_SYMBOLS.rings, 'a frame on the air, up to its nominal range'],
+        [FLOOD_SYMBOLS.arcs, 'has broadcast the publication'],
+        [FLOOD_SYMBOLS.sent, 'has broadcast it, on a large map'],
+        [FLOOD_SYMBOLS.silent, 'stayed silent, on a large map'],
+        [FLOOD_SYMBOLS.copy, 'first copy; wider if the receiver passed it on'],
+        [FLOOD_SYMBOLS.lost, 'lost copy of a node that has no other copy'],
+      ],
+    ],
+    [
       'Lost messages',
       lossReasons
         .filter(({ reason }) => !['filtered', 'dead-link', 'command', 'too-long'].includes(reason))
@@ -89,7 +102,10 @@
     ],
   ])
   const known = $derived(
-    all.map(([title, list]) => [title, list.filter(([glyph]) => needs[glyph]?.() ?? true)] as const),
+    all.map(
+      ([title, list]) =>
+        [title, list.filter(([glyph]) => Array.isArray(glyph) || (needs[glyph]?.() ?? true))] as const,
+    ),
   )
   const extra = $derived(shown.protocol?.messages.filter((m) => m.shape === 'structure') ?? [])
 

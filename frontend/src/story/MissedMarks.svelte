@@ -10,6 +10,7 @@
   import { pictures } from '../state/hook'
   import { introduction } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { sketches } from '../state/sketches.svelte'
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
   import { inButtonOrder, missedSubscribers, type Missed } from '../run/measures/misses'
@@ -55,15 +56,21 @@
     return () => picture.setMissed([])
   })
 
+  /** `reason` says how the subscriber has lost its copy of the flood on the map, or is empty. */
+  type Mark = Missed & { reason: string }
+  function withReason(mark: Missed): Mark {
+    const flood = mark.count === 1 && !media.phone ? sketches.floodOf(shown) : undefined
+    return { ...mark, reason: flood?.lossAt(shown.indexOf(mark.id), mark.publication) ?? '' }
+  }
   const missText = ({ count, earlier }: Missed): string => `missed ${count}${earlier ? ' earlier' : ''}`
-  const labelOf = (mark: Missed): string => `${missText(mark)}${media.phone ? '' : ' · Why?'}`
-  function sizeOf(mark: Missed): { width: number; height: number } {
+  const labelOf = (mark: Mark): string => `${mark.reason || missText(mark)}${media.phone ? '' : ' · Why?'}`
+  function sizeOf(mark: Mark): { width: number; height: number } {
     const scale = ui.presenting ? 1.4 : 1
     return { width: Math.round((labelOf(mark).length * 6.7 + 18) * scale), height: 25 * scale }
   }
 
   let sides = new Map<string, number>()
-  let buttons = $state.raw<(Missed & Box)[]>([])
+  let buttons = $state.raw<(Mark & Box)[]>([])
 
   /** The boxes of these elements, in the picture's coordinates. */
   function boxesOf(elements: Iterable<Element>): Box[] {
@@ -93,11 +100,12 @@
     const cards = boxesOf(document.querySelectorAll('.card.floating'))
     const tried = inButtonOrder(missed, (id) => before.has(id))
     sides = new Map()
-    for (const mark of tried.slice(0, MOST_TRIED)) {
+    for (const mark of tried.slice(0, MOST_TRIED).map(withReason)) {
       const v = shown.indexOf(mark.id)
       const node = view.anchorOf({ node: v })
       const rooms = spots.map((spot) => (spot.node === v ? boxAround(spot, spot.r) : roomOfOther(spot)))
       const side = [
+        [...taken, ...cards, ...rooms, ...(sketches.floodOf(shown)?.boxes() ?? [])],
         [...taken, ...cards, ...rooms],
         [...taken, ...rooms],
       ]
@@ -118,7 +126,7 @@
         arrangedAt = performance.now()
       }
       const placed = [...sides].flatMap(([id, side]) => {
-        const mark = missed.find((one) => one.id === id)
+        const [mark] = missed.filter((one) => one.id === id).map(withReason)
         const node = view.anchorOf({ node: shown.indexOf(id) })
         return mark && node ? [{ ...mark, ...boxOnSide(node, side, sizeOf(mark), view.size) }] : []
       })
@@ -145,7 +153,7 @@
     style:width="{sizeOf(mark).width}px"
     style:height="{sizeOf(mark).height}px"
     style:font-size="{sizeOf(mark).height / 2}px"
-    aria-label="Node {shown.name(mark.id)} {missText(mark)} · Why?"
+    aria-label="Node {shown.name(mark.id)} {missText(mark)}{mark.reason && `, ${mark.reason}`} · Why?"
     data-testid="missed"
     onclick={() => explain(mark)}
   >

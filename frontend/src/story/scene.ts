@@ -40,6 +40,8 @@ export interface Scene {
   newTreeLinks: readonly (readonly string[])[]
   /** After a fault in a quiet run: the id of a publisher, and the command that publishes. */
   offer?: { node: string; publish: () => void } | null
+  /** Says how many nodes have sent a publication that was broadcast. */
+  spreadText?: ((publication: Publication) => string) | undefined
   disconnected: boolean
   comparing: Comparing | null
 }

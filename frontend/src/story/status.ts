@@ -233,6 +233,9 @@ export function statusOf(scene: Scene, main: Told): Status {
   // The partitions would give a hidden fault away, and while links are measured they are no news.
   const partitions =
     hunting || scene.topic === 'measuring' || isOutdated(scene) ? null : partitionsOf(summary)
+  const spread = (main.about && !lead && !hunting && scene.spreadText?.(main.about)) ?? ''
+  // After a single publication, the share of all deliveries says nothing new.
+  const isRepeated = spread && scene.publications.length === 1 && text === deliveryShare(scene)
   const lasting = lastingDeed(scene)
   const tellsMisses = missed > (main.missed ?? 0) && summary.stopwatch.phase !== 'unjudged'
   const lastMiss = scene.publications.findLast((p) => missedBy(p).length)
@@ -244,8 +247,9 @@ export function statusOf(scene: Scene, main: Told): Status {
     glyph: tellsMisses && glyph === 'forwards' ? 'missed' : glyph,
     lead,
     text: joined(
+      spread,
       ended && 'The run has reached its time limit.',
-      text,
+      !isRepeated && text,
       main.healing !== undefined && plainText(main.healing),
       partitions?.text ?? false,
       keptText(scene, main),

@@ -6,6 +6,7 @@ import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { ui } from '../state/openPanels.svelte'
 import { previewing } from '../state/previewing.svelte'
+import { sketches } from '../state/sketches.svelte'
 import { askWhy } from './answers.svelte'
 import { deedsOf, ownMarks } from './deeds'
 import type { Story } from './scene'
@@ -108,6 +109,7 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       unaware: summary.lost ? world.ids.filter((id) => has(id, FLAG.alive) && has(id, FLAG.wrong(0))) : [],
       newTreeLinks: newTreeLinks(),
       offer: offer && { node: world.ids[offer.node] ?? '', publish: offer.publish },
+      spreadText: sketches.floodOf(run)?.textOf,
       disconnected: run.outage !== null || run.link.state === 'closed',
       comparing: comparing(),
     })

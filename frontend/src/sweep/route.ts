@@ -1,4 +1,6 @@
-/** Draws the route of one delivery, without the other copies of its publication. */
+/** Draws the route of one delivery, without the other copies of its publication unless it was broadcast. */
+import { floodOf, hasBroadcast } from '../air/map/flood'
+import { FloodSketch } from '../air/map/sketch'
 import { sketchOf } from '../canvas/sketch/sketch'
 import type { Sketch } from '../canvas/sketch/types'
 import type { Why } from '../wire/messages.gen'
@@ -13,5 +15,7 @@ export function routeSketch(why: Why, subscriber: string, indexOf: (id: string) 
   })
   if (!hops.length || hops.some(({ from, to }) => from < 0 || to < 0)) return null
   const nodes = [{ node: indexOf(subscriber), look: 'gets' }] as const
-  return sketchOf({ publisher: indexOf(why.node), isHypothetical: false, hops, nodes })
+  const route = new Set(hops.map(({ to }) => to))
+  const onMap = hasBroadcast(why.air) ? new FloodSketch(floodOf(why.air), { route }) : undefined
+  return sketchOf({ publisher: indexOf(why.node), isHypothetical: false, hops, nodes, onMap })
 }

@@ -1,9 +1,9 @@
 <!-- Shows one of the pictures' symbols as an icon. -->
 <script lang="ts">
-  import { glyphSvg } from '../canvas/glyphs'
+  import { glyphSvg, type Part } from '../canvas/glyphs'
   import type { Glyph } from '../run/symbols'
 
-  let { name, size = 16 }: { name: Glyph; size?: number } = $props()
+  let { name, size = 16 }: { name: Glyph | Part[]; size?: number } = $props()
 </script>
 
 <!-- The markup is built from constants. -->

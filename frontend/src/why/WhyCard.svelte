@@ -44,7 +44,7 @@
     const sketch = sketchOfStep({ shown, why, row, step, t, isThen, lit }, (isMap, what) =>
       drawn.set(isMap, what),
     )
-    const legend: [Glyph, string][] = [['route', 'the route so far']]
+    const legend: [Glyph, string][] = sketch.onMap ? [] : [['route', 'the route so far']]
     if (marksActor(step)) legend.push(['decides', isDecision(step.kind) ? 'decides' : 'this step'])
     if (beliefAt(why, step)?.believed_positions.length) legend.push(['believed', 'what it believed'])
     if (row?.state === 'missed') legend.push(['missed', 'misses it'])

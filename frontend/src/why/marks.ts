@@ -1,4 +1,5 @@
 /** Draws a step of *Why?* on the map and the structures: the route so far, the deciding node, and the copy that is missing. */
+import { paintRings } from '../air/map/rings'
 import { linkBetween } from '../canvas/failures'
 import { showsAllNames } from '../canvas/map/scene'
 import { along, apart, straight, trace, type Curve } from '../canvas/overlay/curve'
@@ -16,6 +17,7 @@ import { minBy } from '../util/lists'
 import type { Why, WhyBelief, WhyHop, WhyRow } from '../wire/messages.gen'
 import { beliefAt, type Step } from './account'
 import { causes, isLost } from './diagram'
+import { floodOfStep, pointedFrames } from './flood'
 import { hopsTo } from './waterfall'
 
 export interface Scene {
@@ -65,11 +67,16 @@ export function hopsShown(why: Why, row: WhyRow | undefined): WhyHop[] {
 }
 
 /** Returns the words beside the nodes of a step, by id. */
-export function nodeLabels({ kind, title, nodes, link }: Step, row: WhyRow | undefined): [string, string][] {
+export function nodeLabels(
+  { kind, title, nodes, link }: Step,
+  row: WhyRow | undefined,
+  isSilent = false,
+): [string, string][] {
   const [actor] = nodes
   if (actor === undefined) return []
   if (kind === 'fault' && !link) return nodes.length === 1 ? [[actor, title]] : []
-  if (kind === 'omitted' && row?.kind === 'withheld') return [[actor, 'does not pass it on']]
+  if (kind === 'omitted' && row?.kind === 'withheld')
+    return [[actor, isSilent ? 'stays silent' : 'does not pass it on']]
   const senders = kind === 'lost' && link ? nodes.filter((id) => !link.includes(id)) : []
   return senders.map((id) => [id, 'sends at the same time'])
 }
@@ -252,7 +259,15 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
   const [actor, ...others] = step.nodes.map((id) => shown.indexOf(id)).filter((v) => v >= 0)
   const nodes = subscriberMarks(scene)
   const publisher = t >= why.t ? shown.indexOf(why.node) : -1
+  const onMap = floodOfStep(scene, way)
+  const onAir = pointedFrames(shown) ?? []
   const base = sketchOf({ publisher, isHypothetical: false, hops: until(way), nodes })
+  /** A flood has its own arrows, so only the subscribers are marked beside it. */
+  const withoutRoute = sketchOf({ publisher, isHypothetical: false, hops: [], nodes })
+  const floodIn = (sheet: Sheet): typeof onMap => (sheet.isMap ? onMap : undefined)
+  /** A flood marks a lost copy at its receiver, and not on the link. */
+  const marksLink = (sheet: Sheet): boolean =>
+    step.kind !== 'lost' || !floodIn(sheet)?.flood.losses.has(shown.indexOf(step.link?.[1] ?? ''))
   const gapLabel = linkLabel(step.kind, shown.name(row?.node ?? ''))
   const curvesOf = (sheet: Sheet, hops: SketchHop[]): Curve[] =>
     sheet.linesOf(hops).ways.map(({ curve }) => curve)
@@ -271,34 +286,43 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
     const nearest = gap && minBy(all, (at) => apart(at, gap.a))
     return nearest ? [nearest] : all
   }
+  function paintOthers(ctx: CanvasRenderingContext2D, sheet: Sheet): void {
+    const { theme } = sheet
+    if (sheet.scene) paintRings(ctx, sheet.scene, onAir)
+    // The routes to the other subscribers and to the other losses are thin.
+    ctx.beginPath()
+    for (const { curve, u } of sheet.linesOf([...until(hopsTo(why, why.rows)), ...until(toLosses, Infinity)])
+      .ways)
+      trace(ctx, curve, u)
+    stroke(ctx, theme.color.pub, 1.3)
+    for (const curve of curvesOf(sheet, lost)) {
+      ctx.beginPath()
+      trace(ctx, curve, 0.5)
+      stroke(ctx, theme.color.pub, 1.3)
+      paintCross(ctx, along(curve, 0.5), 4, theme.color['wrong-ink'])
+    }
+  }
 
   return {
     ...base,
+    onMap,
+    senders: onMap?.senders,
+    delivered: onMap?.delivered,
     below(ctx, sheet) {
       if (!sheet.isMap && !isThen) return
       const { theme } = sheet
-      paintVeil(ctx, sheet, actor ?? -1)
+      const flood = floodIn(sheet)
+      if (!flood) paintVeil(ctx, sheet, actor ?? -1)
       ctx.lineCap = 'round'
       if (lit)
         strokeCurves(ctx, curvesOf(sheet, until([lit], Infinity)), pale(theme, 'pub'), 1.4 * bandWidth(sheet))
-      // The routes to the other subscribers and to the other losses are thin.
-      ctx.beginPath()
-      for (const { curve, u } of sheet.linesOf([
-        ...until(hopsTo(why, why.rows)),
-        ...until(toLosses, Infinity),
-      ]).ways)
-        trace(ctx, curve, u)
-      stroke(ctx, theme.color.pub, 1.3)
-      for (const curve of curvesOf(sheet, lost)) {
-        ctx.beginPath()
-        trace(ctx, curve, 0.5)
-        stroke(ctx, theme.color.pub, 1.3)
-        paintCross(ctx, along(curve, 0.5), 4, theme.color['wrong-ink'])
-      }
+      if (flood) flood.below(ctx, sheet)
+      else paintOthers(ctx, sheet)
       const gap = lineOf(sheet, scene)
       if (marksActor(step)) for (const at of actorsIn(sheet, gap)) paintDecider(ctx, sheet, at)
-      base.below(ctx, sheet)
-      if (gap && gapLabel) paintGap(ctx, sheet, gap, step.kind, gapAt)
+      const marks = flood ? withoutRoute : base
+      marks.below(ctx, sheet)
+      if (gap && gapLabel && marksLink(sheet)) paintGap(ctx, sheet, gap, step.kind, gapAt)
       for (const curve of furtherGaps(sheet)) paintGap(ctx, sheet, curve, step.kind, gapAt)
     },
     above(ctx, sheet, taken) {
@@ -310,10 +334,11 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
       const actors = actorsIn(sheet, gap)
       const belief = beliefAt(why, step)
       const labels = belief ? paintBelief(ctx, sheet, scene, belief) : []
-      if (middle && gapLabel) labels.unshift([middle, { text: gapLabel, ink: 'wrong-ink' }])
+      if (middle && gapLabel && marksLink(sheet))
+        labels.unshift([middle, { text: gapLabel, ink: 'wrong-ink' }])
       if (middle && step.kind === 'fault')
         labels.push([middle, { text: step.title, ink: 'wrong-ink', framed: true }])
-      for (const [id, text] of sheet.isMap ? nodeLabels(step, row) : [])
+      for (const [id, text] of sheet.isMap ? nodeLabels(step, row, onMap?.flood.silent.has(actor ?? -1)) : [])
         for (const at of anchorsOf([id]))
           labels.push([
             { ...at, r: Math.max(at.r + 4, 13) },
@@ -336,9 +361,12 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
         const box = writeLabel(ctx, sheet, at, label, [...taken, ...boxes], lines)
         if (box) boxes.push(box)
       }
+      boxes.push(...(floodIn(sheet)?.above(ctx, sheet, [...taken, ...boxes]) ?? []))
       const ends = [why.node, row?.node ?? '', ...step.nodes, ...way.map(({ sender }) => sender)]
       const anchors = anchorsOf(ends)
-      const crosses = curvesOf(sheet, lost).map((curve) => boxAround(along(curve, 0.5), 6))
+      const crosses = curvesOf(sheet, floodIn(sheet) ? [] : lost).map((curve) =>
+        boxAround(along(curve, 0.5), 6),
+      )
       const points = lines.flatMap((curve) => ON_CURVE.map((u) => boxAround(along(curve, u), 8)))
       report(sheet.isMap, {
         subject: (marksActor(step) ? undefined : middle) ?? actors[0] ?? anchors[0],

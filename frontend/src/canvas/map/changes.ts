@@ -66,6 +66,8 @@ export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void 
       broker: serves[v] === 1,
     }
     const is = lookOf(state.flags[v]! & drawn & shown, standing)
+    // A named sender has the publisher's outline.
+    if (paths.drawn?.senders?.has(v)) standing.publisher = true
     const own = traitsOf(state.flags[v]! & (scene.walks ? ~0 : shown), v, standing, scene.marked)
     // The publisher's symbol replaces the triangle, so the publisher gets the small mark too.
     const hidesWrong = is === LOOK.publisher && (state.flags[v]! & shown & FLAG.anyWrong) !== 0

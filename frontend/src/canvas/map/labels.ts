@@ -45,7 +45,7 @@ export class Labels {
     scene: Scene,
     labels: readonly Name[],
     grid: Grid,
-    path: readonly Hop[],
+    path: readonly Pick<Hop, 'from' | 'to'>[],
     choose: boolean,
     notes: readonly Box[],
   ): Box[] {
@@ -90,7 +90,7 @@ export class Labels {
     width: number,
     taken: readonly Box[],
     grid: Grid,
-    path: readonly Hop[],
+    path: readonly Pick<Hop, 'from' | 'to'>[],
     before?: Place,
   ): Place {
     const { sx, sy, camera } = scene

@@ -62,8 +62,14 @@ export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: 
   const strokeByQuality = (which: number, plain: number): void => {
     strokeAll(which, color.chord, plain, level ? 0 : -1)
     if (!level) return
+    // Where the distance decides, nearly all links are good, and wide lines would look like wires.
     for (let l = 1; l <= LEVELS; l++)
-      strokeAll(which, color.link, qualityWidth(l / LEVELS, r) * (scene.font ? 1.2 : 0.6), l)
+      strokeAll(
+        which,
+        color.link,
+        qualityWidth(l / LEVELS, r) * (world.range_m ? 0.45 : scene.font ? 1.2 : 0.6),
+        l,
+      )
   }
 
   const thin = scene.font ? 0.7 + r / 24 : fancy ? Math.max(0.7, pixel / 1.4, r / 7) : pixel

@@ -20,7 +20,7 @@ import { paintNodes, repaintNodes } from './nodes'
 import { paintScaleBar } from './scaleBar'
 import type { Scene, TintPainter } from './scene'
 import { sheetOf } from './sheet'
-import { collectMessages, messageSizes, paintTrails } from './traffic'
+import { collectMessages, messageSizes, paintTrails, type Copies } from './traffic'
 import type { Walking } from './walking'
 import { paintWave, waveState } from './wave'
 import { nodeBoxes, paintLinkNotes, paintWords, shortcutWord } from './words'
@@ -29,10 +29,19 @@ const OVERSCAN = 64
 /** Milliseconds that a link takes at least. Browsers paint later, so most of that cannot be measured. */
 const LINK_MS = 0.003
 
+/** Draws broadcasts. Its code, in `air/map`, is loaded when a run needs it. */
+export interface Broadcasts extends Copies {
+  /** Chooses the flood for this virtual time and speed. */
+  step(now: number, speed: number): void
+  hidesLabel(slot: number): boolean
+  paint(ctx: CanvasRenderingContext2D, moment: Moment): void
+}
+
 /** Everything that is needed to paint one frame of the map. */
 export interface Moment {
   scene: Scene
   paths: Paths
+  broadcasts?: Broadcasts | undefined
   flights: Flights | null
   kinds: readonly MessageKind[]
   /** The kind of the message in a slot, if that message should carry its type. */
@@ -170,9 +179,9 @@ export class Painter {
   }
 
   private paintTrails({ scene, paths, now, moved, reducedMotion }: Moment): void {
-    const growing = now !== this.last.now && this.last.now <= paths.lastArrival
+    const growing = !paths.drawn && now !== this.last.now && this.last.now <= paths.lastArrival
     if (!this.stale.trails && !moved && !growing) return
-    const any = paths.path.length > 0 || paths.older.length > 0 || paths.sketch !== null
+    const any = paths.path.length > 0 || paths.older.length > 0 || paths.drawn !== null
     this.trails.show(any)
     if (any) this.trails.repaint((ctx) => paintTrails(ctx, scene, paths, now, reducedMotion))
     this.stale.trails = false
@@ -222,7 +231,17 @@ export class Painter {
     if (!changed && now === this.last.now && scene.state.version === this.last.version) return
     const before = messageSprites.count
     if (flights)
-      collectMessages(scene, messageSprites, flights, m.kinds, now, m.speed, m.paths.longest, m.reducedMotion)
+      collectMessages(
+        scene,
+        messageSprites,
+        flights,
+        m.kinds,
+        now,
+        m.speed,
+        m.paths.longest,
+        m.reducedMotion,
+        m.broadcasts,
+      )
     // Without a graphics card, showing a changed canvas takes the browser longer than painting it.
     if (!changed && !before && !messageSprites.count) return
     top.repaint((ctx) => this.drawTop(ctx, m, stale.places && m.settled, changed))
@@ -236,18 +255,19 @@ export class Painter {
     paintLinkMarks(ctx, scene, focus)
     const notes = [...paintScaleBar(ctx, scene), ...paintLinkNotes(ctx, scene, focus.notes)]
     paintRings(ctx, scene, focus.hoveredNode, focus.node, m.focused)
+    m.broadcasts?.paint(ctx, m)
     messageSprites.paint(ctx, scene.theme, ...messageSizes(scene))
     if (m.carried) paintCarried(ctx, scene, m.carried)
-    if (paths.sketch)
+    if (paths.drawn)
       notes.push(
-        ...paths.sketch.above(ctx, sheetOf(scene), [...notes, ...keptFree(scene), ...nodeBoxes(scene)]),
+        ...paths.drawn.above(ctx, sheetOf(scene), [...notes, ...keptFree(scene), ...nodeBoxes(scene)]),
       )
     const names = this.labels.paint(
       ctx,
       scene,
       namesToShow(scene, focus),
       m.grid,
-      paths.path,
+      paths.drawn?.hops ?? paths.path,
       choosePlaces,
       notes,
     )

@@ -13,6 +13,7 @@ export function sheetOf(scene: Scene): Sheet {
     theme,
     size: camera,
     isMap: true,
+    scene,
     namedRadius: font ? r : 0,
     anchorsOf: (v) => (Number.isFinite(sx[v]) ? [{ ...at(v), r: haloOf(scene, v) }] : []),
     curvesOf: (link) => (link >= 0 && link < world.m ? [drawnLink(scene, link).curve] : []),

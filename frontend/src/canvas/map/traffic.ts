@@ -8,6 +8,17 @@ import { stroke } from '../pen'
 import { DOTS, type Scene } from './scene'
 import { sheetOf } from './sheet'
 
+/** Takes over the copies of broadcasts, which get no symbol for each receiver. */
+export interface Copies {
+  clear(): void
+  /** Returns whether the message in a slot, which has come as far as (x, y), is such a copy. */
+  take(flights: Flights, slot: number, x: number, y: number): boolean
+  hidesLoss(from: number, to: number, of: MessageKind['shape']): boolean
+}
+
+export const trailWidth = ({ font, r }: Scene): number =>
+  3.2 * (font ? 0.6 + r / 30 : Math.min(1.4, Math.max(0.55, r / 3.9)))
+
 /** Paints the path of the current publication thick, older ones thin. */
 export function paintTrails(
   ctx: CanvasRenderingContext2D,
@@ -16,21 +27,21 @@ export function paintTrails(
   now: number,
   reducedMotion: boolean,
 ): void {
-  const { theme, r } = scene
-  if (paths.sketch) return paths.sketch.below(ctx, sheetOf(scene))
+  const { theme } = scene
+  if (paths.drawn) return paths.drawn.below(ctx, sheetOf(scene))
   if (scene.quiet) return
   ctx.globalAlpha = paths.strength
-  const size = scene.font ? 0.6 + r / 30 : Math.min(1.4, Math.max(0.55, r / 3.9))
+  const width = trailWidth(scene)
   ctx.lineCap = 'round'
   ctx.lineJoin = 'round'
   // Mobile nodes have long been elsewhere, and between named nodes a thin path would only stripe the links.
   for (const list of scene.walks || scene.font ? [] : paths.older) {
     traceHops(ctx, scene, list, now, reducedMotion)
-    stroke(ctx, theme.color.path, 1.1 * size)
+    stroke(ctx, theme.color.path, width / 2.9)
   }
   traceHops(ctx, scene, paths.path, now, reducedMotion)
-  stroke(ctx, theme.color.paper, 3.2 * size + 2)
-  stroke(ctx, theme.color.pub, 3.2 * size)
+  stroke(ctx, theme.color.paper, width + 2)
+  stroke(ctx, theme.color.pub, width)
   ctx.globalAlpha = 1
 }
 
@@ -81,12 +92,14 @@ export function collectMessages(
   speed: number,
   longest: number,
   reducedMotion: boolean,
+  copies?: Copies,
 ): void {
   const { sx, sy, world, r, font } = scene
   // Small messages keep to the right, so that opposite ones do not overlap.
   const lane = font ? 0 : Math.max(1.5, Math.min(4, r * 0.75))
   const [arrow] = messageSizes(scene)
   messageSprites.clear()
+  copies?.clear()
   visitFlights(flights, now, speed, longest, kinds, (k, u, strength) => {
     const a = flights.from[k]!
     const b = flights.to[k]!
@@ -98,7 +111,7 @@ export function collectMessages(
     const along = betweenRims(drawnAt(u, reducedMotion), Math.hypot(dx, dy), font && r)
     const x = sx[a]! + dx * along - Math.sin(angle) * aside
     const y = sy[a]! + dy * along + Math.cos(angle) * aside
-    messageSprites.add(of, x, y, angle, strength, k)
+    messageSprites.add(copies?.take(flights, k, x, y) ? null : of, x, y, angle, strength, k)
   })
   const { losses } = flights
   visitLosses(losses, now, speed, (k, u) => {
@@ -107,7 +120,7 @@ export function collectMessages(
     const angle = Math.atan2(sy[at]! - sy[other]!, sx[at]! - sx[other]!)
     const away = r + arrow + 2
     const of = kinds[losses.kind[k]!]?.shape ?? 'structure'
-    if (of === 'structure' && !scene.control) return
+    if ((of === 'structure' && !scene.control) || copies?.hidesLoss(other, at, of)) return
     const reason = LOSSES[losses.reason[k]!] ?? 'loss'
     messageSprites.burst(
       of,

@@ -27,6 +27,8 @@ export interface Plan {
   nodes: readonly NodeMark[]
   /** The link that would fail. */
   cut?: number | undefined
+  /** The flood that the map draws instead of the hops. */
+  onMap?: Sketch | undefined
 }
 
 /** More labels would hide the network. */
@@ -87,7 +89,7 @@ interface Look {
   above?: Painter
 }
 
-export function sketchOf({ publisher, isHypothetical, hops, nodes, cut }: Plan): Sketch {
+export function sketchOf({ publisher, isHypothetical, hops, nodes, cut, onMap }: Plan): Sketch {
   const [strong, faint] = [hops.filter((hop) => !hop.isFaint), hops.filter((hop) => hop.isFaint)]
   const marked = new Set(nodes.map(({ node }) => node))
   function paintMarks(ctx: CanvasRenderingContext2D, sheet: Sheet, layer: keyof Look): void {
@@ -99,17 +101,23 @@ export function sketchOf({ publisher, isHypothetical, hops, nodes, cut }: Plan):
     publisher,
     hops: strong,
     isHypothetical,
+    onMap,
+    senders: onMap?.senders,
+    delivered: onMap?.delivered,
     marks: (node) => marked.has(node),
     below(ctx, sheet) {
+      onMap?.below(ctx, sheet)
       for (const curve of cutCurves(sheet)) {
         ctx.beginPath()
         trace(ctx, curve)
         stroke(ctx, pale(sheet.theme, 'sub'), bandWidth(sheet))
         stroke(ctx, sheet.theme.color.ghost, 1.4, [5, 5])
       }
-      paintFaint(ctx, sheet, sheet.linesOf(faint))
-      paintRoute(ctx, sheet, sheet.linesOf(strong), isHypothetical)
-      for (const hop of hops) paintLoss(ctx, sheet, hop)
+      if (!onMap || !sheet.isMap) {
+        paintFaint(ctx, sheet, sheet.linesOf(faint))
+        paintRoute(ctx, sheet, sheet.linesOf(strong), isHypothetical)
+        for (const hop of hops) paintLoss(ctx, sheet, hop)
+      }
       paintMarks(ctx, sheet, 'below')
     },
     above(ctx, sheet, taken) {
@@ -124,7 +132,7 @@ export function sketchOf({ publisher, isHypothetical, hops, nodes, cut }: Plan):
         const box = at && writeLabel(ctx, sheet, at, mark.label!, [...taken, ...boxes], lines)
         if (box) boxes.push(box)
       }
-      return boxes
+      return [...boxes, ...(onMap?.above(ctx, sheet, [...taken, ...boxes]) ?? [])]
     },
   }
 }

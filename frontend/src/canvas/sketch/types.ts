@@ -4,6 +4,7 @@
  */
 import type { Loss } from '../../run/symbols'
 import type { Box } from '../../util/box'
+import type { Scene } from '../map/scene'
 import type { Curve } from '../overlay/curve'
 import type { Theme } from '../theme'
 import type { Anchor, Point } from '../types'
@@ -36,6 +37,8 @@ export interface Sheet {
   theme: Theme
   size: { width: number; height: number }
   isMap: boolean
+  /** Only the map has it. */
+  scene?: Scene
   /** The radius of the nodes if they have their names inside, and otherwise 0. */
   namedRadius: number
   /** Where a node is marked, with the radius of its halo. On a ring, a node may have several positions. */
@@ -52,6 +55,11 @@ export interface Sketch {
   hops: readonly SketchHop[]
   /** The sketch shows what would happen, so the pictures do not write "publishes". */
   isHypothetical: boolean
+  /** The nodes that are drawn as senders, and as having got the publication. */
+  senders?: ReadonlySet<number> | undefined
+  delivered?: ReadonlySet<number> | undefined
+  /** The flood that the map draws instead of the hops. */
+  onMap?: Sketch | undefined
   /** It has its own mark for what the pointer is on. */
   marksHovered?: boolean
   /** Paints above the links and below the nodes. */

@@ -1,6 +1,7 @@
 <!-- Shows the map or the structure of the chosen run, with the views of the stage. A click highlights a node or link. -->
 <script lang="ts">
   import { onMount } from 'svelte'
+  import Floods from '../../air/map/Floods.svelte'
   import { TopologyView } from '../../canvas/map'
   import type { Note } from '../../canvas/map/names'
   import { OverlayView } from '../../canvas/overlay'
@@ -188,6 +189,7 @@
   onfit={zoomed ? () => view?.fit() : null}
 >
   <div class="fill" bind:this={host}></div>
+  {#if view instanceof TopologyView}<Floods {view} shown={run} />{/if}
   <p id={uid} class="aloud">{hint} Arrow keys move from node to node.</p>
   {#if !structure}
     <p class="aloud" role="status">{run.node >= 0 && run.summary ? describeNode(run.node, run) : ''}</p>

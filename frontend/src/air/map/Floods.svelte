@@ -1,0 +1,114 @@
+<!-- Draws a run's broadcasts on its map, and describes them for the legend and the story line. -->
+<script lang="ts">
+  import { untrack } from 'svelte'
+  import type { TopologyView } from '../../canvas/map'
+  import type { Run } from '../../run/run.svelte'
+  import { radioOf } from '../../run/scenario'
+  import { sketches, type LegendEntry, type ShownFlood } from '../../state/sketches.svelte'
+  import { plural } from '../../util/format'
+  import { pointed } from '../pointed.svelte'
+  import { followAir } from '../source.svelte'
+  import { hasBroadcast, reasonOf } from './flood'
+  import { legendOf, spreadText } from './legend'
+  import { LiveFlood } from './live'
+  import { FloodSketch } from './sketch'
+
+  /** Neither ever changes. */
+  let { view, shown }: { view: TopologyView; shown: Run } = $props()
+
+  /** The publication that the map shows, and what its latest painting has found. */
+  let current = $state<number | null>(null)
+  let legend = $state.raw<LegendEntry[]>([])
+  let omitted = $state(0)
+
+  const broadcast = $derived.by(() => {
+    const numbers = new Set(shown.airs.filter(hasBroadcast).map(({ number }) => number))
+    // A publication that is not sent yet is drawn like the one before, so that the links do not flash in between.
+    for (const { number, is_broadcast, messages } of shown.publications)
+      if (is_broadcast || (!messages && numbers.has(number - 1))) numbers.add(number)
+    return numbers
+  })
+  /** The story line still tells a publication that has faded from the map. */
+  const wanted = $derived.by(() => {
+    const number = current ?? shown.publications.at(-1)?.number ?? -1
+    return broadcast.has(number) ? number : null
+  })
+  const followed = followAir(() => (wanted === null ? null : { shown, number: wanted }))
+  const airs = $derived.by(() => {
+    const { air } = followed
+    return air ? [air, ...shown.airs.filter(({ number }) => number !== air.number)] : shown.airs
+  })
+  /** On the ideal radio, several unicasts can leave together. A broadcast over an overlay is meant for its links. */
+  const controls = $derived.by(() => {
+    const kinds = radioOf(shown.scenario).kind === 'ideal' ? [] : (shown.protocol?.messages ?? [])
+    return new Set(kinds.flatMap(({ shape, over }, kind) => (shape === 'publication' || over ? [] : kind)))
+  })
+  const isPlaying = $derived(shown.state?.playing ?? false)
+  const known = $derived({ airs, broadcast, controls, isPlaying })
+  const moment = $derived(pointed.moment?.shown === shown ? pointed.moment : null)
+
+  const live = untrack(() => new LiveFlood(view, known, readMap))
+
+  function readMap(): void {
+    const flood = view.paths.sketch?.onMap ?? live.sketch
+    const entries = flood instanceof FloodSketch ? legendOf(flood) : []
+    if (entries.join() !== legend.join()) legend = entries
+    current = view.paths.current
+    omitted = isPlaying ? 0 : (live.sketch?.omitted ?? 0)
+  }
+
+  const hint = $derived.by(() => {
+    if (moment) return 'Rings show the frames that were on the air at the moment you point at.'
+    if (current === null || wanted === null) return ''
+    const { air, problem } = followed
+    if (problem) return 'The frames are not available, so the map shows only the known senders.'
+    if (air?.left_out) return `The map leaves out ${plural(air.left_out, 'later message')}.`
+    return omitted ? `Zoom in to see ${plural(omitted, 'more label')}.` : ''
+  })
+
+  const told: ShownFlood = {
+    get shown() {
+      return shown
+    },
+    get legend() {
+      return legend
+    },
+    get hint() {
+      return hint
+    },
+    get isPointed() {
+      return moment !== null
+    },
+    textOf(publication) {
+      const air = airs.find(({ number }) => number === publication.number)
+      return hasBroadcast(air) ? spreadText(air, publication, shown.state?.t ?? 0) : ''
+    },
+    lossAt(node, number) {
+      const losses = number === (moment?.air.number ?? current) && live.sketch?.flood.losses.get(node)
+      return losses ? reasonOf(losses).text : ''
+    },
+    boxes: () => live.sketch?.boxes ?? [],
+  }
+
+  $effect(() => {
+    live.known = known
+  })
+  $effect(() => {
+    const ids = moment && shown.publications.find(({ number }) => number === moment.air.number)?.delivered
+    const delivered = new Set(Object.keys(ids ?? {}).map((id) => shown.indexOf(id)))
+    live.pointing = moment && { ...moment, delivered }
+  })
+  $effect(() =>
+    untrack(() => {
+      const map = view
+      map.broadcasts = live
+      sketches.floods = [...sketches.floods, told]
+      return () => {
+        map.broadcasts = undefined
+        map.setFlood(null)
+        // During a teardown, state has its earlier value, so two maps that close together would restore each other.
+        queueMicrotask(() => (sketches.floods = sketches.floods.filter((one) => one !== told)))
+      }
+    }),
+  )
+</script>

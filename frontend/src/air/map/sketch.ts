@@ -1,0 +1,210 @@
+/** Paints a flood on the map. The live map, previews, *Why?* and exports all use this painter. */
+import { isAlive, isBlocked } from '../../canvas/failures'
+import { haloOf, reachOf, type Scene } from '../../canvas/map/scene'
+import { trailWidth } from '../../canvas/map/traffic'
+import { along, straight, trace, type Curve } from '../../canvas/overlay/curve'
+import { stroke, strokeCurves } from '../../canvas/pen'
+import { boxAround } from '../../canvas/room'
+import { bandWidth, paintRoute, pale } from '../../canvas/sketch/route'
+import type { Sheet, Sketch, SketchHop } from '../../canvas/sketch/types'
+import { fade, mix } from '../../canvas/theme'
+import type { Box } from '../../util/box'
+import { called } from '../../util/format'
+import { range } from '../../util/lists'
+import type { AirFrame } from '../../wire/messages.gen'
+import { ordinal } from '../spread'
+import { arrowOf, paintArrows, pointOf, stubOf } from './arrows'
+import { reasonOf, type Copy, type Flood } from './flood'
+import { arcsBox, paintArcs, paintDots, paintLossSigns } from './nodes'
+import { paintRings } from './rings'
+import { pointsOn, writeWords, type Word } from './words'
+
+export interface FloodStyle {
+  /** The frames that get rings. */
+  onAir?: readonly AirFrame[]
+  /** The flood is only possible, so its arrows are dashed. */
+  isHypothetical?: boolean
+  /** The map shows the network after the flood, so nothing is drawn on what has failed since. */
+  isLive?: boolean
+  /** The nodes whose first copies get strong arrows. By default, these are the senders. */
+  route?: ReadonlySet<number>
+  /** Words beside nodes, which replace "silent". An empty word leaves the room to the caller. */
+  notes?: ReadonlyMap<number, string>
+  /** A later copy that matters, and its label. */
+  repetition?: (Copy & { text: string }) | undefined
+  delivered?: ReadonlySet<number> | undefined
+  opacity?: number
+}
+
+/** With more nodes in sight, symbols get dots instead of arcs and words. */
+const MOST_WORDED = 40
+/** The reasons of so many nodes, and the senders of so many lost copies, are written out. */
+const [FEW_LOSERS, FEW_LOSSES] = [3, 4]
+
+const hopOf = (copy: Copy): SketchHop => ({ u: 1, ...copy, fromPos: -1, toPos: -1 })
+
+export class FloodSketch implements Sketch {
+  readonly publisher: number
+  readonly hops: SketchHop[]
+  readonly isHypothetical: boolean
+  readonly senders: ReadonlySet<number>
+  readonly delivered: ReadonlySet<number> | undefined
+  /** What the latest painting has found: whether words fit, how many had no room, and what must not be covered. */
+  isWorded = true
+  omitted = 0
+  boxes: Box[] = []
+  private visible: number[] = []
+  private arrows: Curve[] = []
+  private arrowWords: Word[] = []
+  private stubs: Curve[] = []
+
+  constructor(
+    readonly flood: Flood,
+    readonly style: FloodStyle = {},
+  ) {
+    this.publisher = flood.publisher
+    this.hops = [...flood.copies, ...flood.unicasts].map(hopOf)
+    this.isHypothetical = style.isHypothetical ?? false
+    this.senders = flood.broadcasters
+    this.delivered = style.delivered
+  }
+
+  marks = (v: number): boolean => this.senders.has(v) || this.flood.silent.has(v)
+
+  below(ctx: CanvasRenderingContext2D, sheet: Sheet): void {
+    const { scene } = sheet
+    if (!scene) return
+    const { sx, sy, camera, theme, state, world } = scene
+    const { onAir = [], isLive } = this.style
+    const inSight = range(world.n).filter(
+      (v) => sx[v]! > 0 && sy[v]! > 0 && sx[v]! < camera.width && sy[v]! < camera.height,
+    )
+    this.isWorded = scene.font > 0 || inSight.length <= MOST_WORDED
+    this.visible = inSight.filter((v) => !isLive || isAlive(state, v))
+    this.arrowWords = []
+    ctx.globalAlpha = this.style.opacity ?? 1
+    // A broadcast does not travel along links, so they recede.
+    if (this.senders.size || !this.flood.unicasts.length) {
+      ctx.fillStyle = fade(theme.color.paper, this.isWorded ? 0.5 : 0.3)
+      ctx.fillRect(0, 0, camera.width, camera.height)
+    }
+    paintRings(ctx, scene, onAir)
+    this.paintUnicasts(ctx, sheet, scene)
+    this.paintCopies(ctx, sheet, scene)
+    this.paintStubs(ctx, scene)
+    ctx.globalAlpha = 1
+  }
+
+  private drawable<T extends Copy>(scene: Scene, copies: readonly T[]): T[] {
+    const mayBeCut = this.style.isLive && scene.failedLinks.length > 0
+    return copies.filter(
+      ({ from, to }) =>
+        Number.isFinite(scene.sx[from]! + scene.sx[to]!) && !(mayBeCut && isBlocked(scene, from, to)),
+    )
+  }
+
+  /** Paints unicast hops as the map paints any other route. */
+  private paintUnicasts(ctx: CanvasRenderingContext2D, sheet: Sheet, scene: Scene): void {
+    const hops = this.drawable(scene, this.flood.unicasts)
+    if (!hops.length) return
+    if (!this.style.isLive) return paintRoute(ctx, sheet, sheet.linesOf(hops.map(hopOf)), this.isHypothetical)
+    ctx.lineCap = 'round'
+    ctx.beginPath()
+    for (const { from, to, u } of hops) trace(ctx, straight(pointOf(scene, from), pointOf(scene, to)), u)
+    stroke(ctx, scene.theme.color.pub, trailWidth(scene))
+  }
+
+  private paintCopies(ctx: CanvasRenderingContext2D, sheet: Sheet, scene: Scene): void {
+    const { flood, isWorded, isHypothetical } = this
+    const { route = flood.ranks, repetition } = this.style
+    const { theme, r } = scene
+    const { pub, paper } = theme.color
+    const curveOf = (copy: Copy): Curve =>
+      arrowOf(scene, copy, isWorded ? this.visible : [], (v) => isWorded && this.senders.has(v))
+    const copies = this.drawable(scene, flood.copies)
+    const strong = copies.filter(({ to }) => route.has(to)).map(curveOf)
+    const thin = copies.filter(({ to }) => !route.has(to)).map(curveOf)
+    const width = isWorded ? 1.4 + r / 11 : this.style.route ? 2 : r < 3 ? 1 : 1.4
+    const head = isWorded ? 7 + 0.45 * r : r < 2 ? 0 : 3 + r
+    const dash = isHypothetical ? [6, 4] : undefined
+    if (isHypothetical) strokeCurves(ctx, strong, pale(theme, 'pub'), bandWidth(sheet))
+    paintArrows(ctx, thin, mix(pub, paper, 0.3), Math.max(1, width / 2), 0.75 * head, dash)
+    paintArrows(ctx, strong, pub, isHypothetical ? 0.75 * width : width, head, dash)
+    this.arrows = [...strong, ...thin]
+    for (const copy of this.drawable(scene, repetition ? [repetition] : [])) {
+      const curve = curveOf(copy)
+      paintArrows(ctx, [curve], pub, 1.5 * width, 1.3 * head)
+      this.arrows.push(curve)
+      this.arrowWords.push({ at: { ...along(curve, 0.6), r: 6 }, text: copy.text, look: 'copy' })
+    }
+  }
+
+  /** Paints an amber arrow for each needed copy that was lost. */
+  private paintStubs(ctx: CanvasRenderingContext2D, scene: Scene): void {
+    const { theme, world, r } = scene
+    const losses = this.isWorded ? this.visible.flatMap((v) => this.flood.losses.get(v) ?? []) : []
+    const lost = this.drawable(
+      scene,
+      losses.map(({ sender, node }) => ({ from: sender, to: node })),
+    )
+    const isFew = lost.length <= FEW_LOSSES
+    this.stubs = lost.map((copy) => stubOf(scene, copy))
+    paintArrows(ctx, this.stubs, theme.color['wrong-ink'], isFew ? 1.3 + r / 16 : 1.3, 6 + 0.4 * r)
+    for (const [k, { from }] of isFew ? lost.entries() : []) {
+      const text = `from ${called(world.names[from] ?? '')}`
+      this.arrowWords.push({ at: { ...this.stubs[k]!.a, r: 2 }, text, look: 'loss' })
+    }
+  }
+
+  above(ctx: CanvasRenderingContext2D, { scene }: Sheet, taken: readonly Box[]): Box[] {
+    ctx.globalAlpha = this.style.opacity ?? 1
+    const boxes = scene ? this.paintNodes(ctx, scene, taken) : []
+    ctx.globalAlpha = 1
+    return boxes
+  }
+
+  private paintNodes(ctx: CanvasRenderingContext2D, scene: Scene, taken: readonly Box[]): Box[] {
+    const { flood, visible, isWorded, stubs } = this
+    const losers = visible.filter((v) => flood.losses.has(v))
+    const hasReasons = isWorded && losers.length <= FEW_LOSERS
+    if (!scene.font) paintDots(ctx, scene, flood, visible)
+    if (!hasReasons) paintLossSigns(ctx, scene, flood, losers)
+    this.omitted = 0
+    if (!isWorded) return (this.boxes = [])
+    const senders = visible.filter((v) => this.senders.has(v))
+    paintArcs(ctx, scene, senders)
+    const arcs = senders.map((v) => arcsBox(scene, v))
+    const nodes = visible.map((v) => pointOf(scene, v))
+    const words = [...this.nodeWords(scene, hasReasons ? losers : []), ...this.arrowWords]
+    const written = writeWords(ctx, scene, words, {
+      taken: [...taken, ...arcs],
+      arrows: [...this.arrows, ...stubs],
+      nodes,
+    })
+    this.omitted = words.length - written.length
+    this.boxes = [...written, ...stubs.flatMap(pointsOn).map((at) => boxAround(at, 2))]
+    return [...written, ...arcs]
+  }
+
+  /** Returns the words beside the nodes, the most important first. */
+  private nodeWords(scene: Scene, losers: readonly number[]): Word[] {
+    const { ranks, silent, losses } = this.flood
+    const beside = (v: number, text: string | undefined, look: Word['look']): Word[] => {
+      const r = look === 'loss' || scene.marked.roles.has(v) ? haloOf(scene, v) : reachOf(scene, v)
+      return text ? [{ at: { ...pointOf(scene, v), r }, text, look }] : []
+    }
+    return [
+      ...this.visible
+        .filter((v) => ranks.has(v))
+        .toSorted((v, w) => ranks.get(v)! - ranks.get(w)!)
+        .flatMap((v) => beside(v, ordinal(ranks.get(v)!), this.isHypothetical ? 'possibleRank' : 'rank')),
+      ...this.visible.flatMap((v) =>
+        beside(v, this.style.notes?.get(v) ?? (silent.has(v) ? 'silent' : ''), 'plain'),
+      ),
+      // The button beside a subscriber that has missed the publication gives the reason.
+      ...losers
+        .filter((v) => !this.style.isLive || !scene.marked.missed.has(v))
+        .flatMap((v) => beside(v, reasonOf(losses.get(v)!).text, 'loss')),
+    ]
+  }
+}

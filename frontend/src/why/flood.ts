@@ -1,0 +1,64 @@
+/** Chooses what a step of *Why?* shows of a publication that was broadcast. */
+import { carries, floodOf, framesAt, hasBroadcast } from '../air/map/flood'
+import { FloodSketch } from '../air/map/sketch'
+import { pointed } from '../air/pointed.svelte'
+import { spreadOf } from '../air/spread'
+import type { Run } from '../run/run.svelte'
+import { called } from '../util/format'
+import type { AirFrame, Why, WhyHop } from '../wire/messages.gen'
+import type { Step } from './account'
+
+/** The times of an explanation are rounded, s. */
+const ROUNDING_S = 1e-5
+
+/** Returns the frames of the moment at which the user points, if there is such a moment. */
+export function pointedFrames(shown: Run): AirFrame[] | undefined {
+  const { moment } = pointed
+  return moment?.shown === shown ? framesAt(moment.air, moment.t) : undefined
+}
+
+/** Returns the flood up to the time `t`, with strong arrows along `way`; undefined: no node has broadcast. */
+export function floodOfStep(
+  { shown, why, step, t }: { shown: Run; why: Why; step: Step; t: number },
+  way: readonly WhyHop[],
+): FloodSketch | undefined {
+  const { air } = why
+  if (!hasBroadcast(air)) return undefined
+  const until = t + ROUNDING_S
+  const [flood, final] = [floodOf(air, until), floodOf(air)]
+  const actor = shown.indexOf(step.nodes[0] ?? '')
+  // Of two colliding frames, the second is lost only after the step's moment.
+  const loser = step.kind === 'lost' ? shown.indexOf(step.link?.[1] ?? '') : -1
+  const losses = new Map([...flood.losses].filter(([v]) => final.losses.has(v)))
+  const lost = final.losses.get(loser)?.filter((loss) => loss.t <= until || flood.ranks.has(loss.sender))
+  if (lost?.length) losses.set(loser, lost)
+
+  const hasDecided = ({ ranks, silent }: typeof flood, v: number): boolean => ranks.has(v) || silent.has(v)
+  const waiting = flood.copies.filter(({ to }) => !hasDecided(flood, to) && hasDecided(final, to))
+  const notes = new Map(waiting.map(({ to }) => [to, 'waits']))
+  const { silent, firstCopies } = spreadOf(air, until)
+  const silence = step.kind === 'omitted' ? silent.get(actor) : undefined
+  if (silence) notes.set(actor, '')
+  const heard =
+    silence && silence.frame !== firstCopies.get(actor)?.frame ? air.frames[silence.frame] : undefined
+  const repetition = heard && {
+    from: heard.sender,
+    to: actor,
+    text: `${called(shown.world.names[heard.sender] ?? '')}’s repetition`,
+  }
+
+  const atStep = air.frames.filter(({ start, end }) => start <= until && t - ROUNDING_S <= end)
+  const involved = new Set([...step.nodes.map((id) => shown.indexOf(id)), heard?.sender])
+  const onAir = atStep.filter((frame) => involved.has(frame.sender) && (frame.to < 0 || !carries(frame)))
+  const served = why.rows.filter((row) => row.t !== null && why.t + row.t <= until)
+  return new FloodSketch(
+    { ...flood, losses },
+    {
+      onAir: pointedFrames(shown) ?? (air.has_air_time ? onAir : []),
+      route: new Set(way.map(({ receiver }) => shown.indexOf(receiver ?? ''))),
+      delivered: new Set(served.map(({ node }) => shown.indexOf(node))),
+      notes,
+      repetition,
+    },
+  )
+}
