@@ -35,6 +35,10 @@
   const hasMap = $derived(panes.shown !== 'overlay')
   const hasTree = (shown: Run): boolean => shown.builds('tree') && (panes.shown !== 'network' || showsTree())
 
+  const floods = $derived(
+    hasMap ? comparison.runs.flatMap((shown) => sketches.floodOf(shown)?.legend ?? []) : [],
+  )
+
   /** In the order in which they stay when the row is too short. */
   const SYMBOLS: [Glyph, string, isUsed: (shown: Run) => unknown][] = [
     ['subscriber', 'subscriber', ({ summary }) => summary?.subscribers],
@@ -67,12 +71,11 @@
     ],
     ['tree', 'tree link', hasTree],
     ['sub', 'subscription', hasSubscriptions],
-    ['quality', 'link quality', ({ world }) => hasMap && world.quality],
+    ['quality', 'link quality', ({ world }) => hasMap && !floods.length && world.quality],
   ]
   /** The symbols of a sketch follow the first symbol, so that they stay when the row is too short. */
   const used = $derived.by(() => {
     const own = SYMBOLS.filter(([, , isUsed]) => comparison.runs.some(isUsed))
-    const floods = hasMap ? comparison.runs.flatMap((shown) => sketches.floodOf(shown)?.legend ?? []) : []
     const all = [...own.slice(0, 1), ...(sketches.current?.legend ?? []), ...floods, ...own.slice(1)]
     return [...new Map(all.map(([glyph, label]) => [label, glyph]))]
   })
@@ -97,7 +100,7 @@
   {#each used as [label, glyph] (label)}<span>
       <GlyphIcon name={glyph} size={16} />{label}
     </span>{/each}
-  {#if lost.length}
+  {#if lost.length && !floods.length}
     <span title="Messages {lost.map(({ text }) => text).join(', ')}" data-testid="lost">
       {#each lost as { glyph, text } (glyph)}<span title={text}>
           <GlyphIcon name={glyph} size={16} />

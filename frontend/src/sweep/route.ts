@@ -16,6 +16,8 @@ export function routeSketch(why: Why, subscriber: string, indexOf: (id: string) 
   if (!hops.length || hops.some(({ from, to }) => from < 0 || to < 0)) return null
   const nodes = [{ node: indexOf(subscriber), look: 'gets' }] as const
   const route = new Set(hops.map(({ to }) => to))
-  const onMap = hasBroadcast(why.air) ? new FloodSketch(floodOf(why.air), { route }) : undefined
+  const onMap = hasBroadcast(why.air)
+    ? new FloodSketch(floodOf(why.air), { route, haloed: new Set([indexOf(subscriber)]) })
+    : undefined
   return sketchOf({ publisher: indexOf(why.node), isHypothetical: false, hops, nodes, onMap })
 }

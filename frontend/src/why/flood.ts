@@ -5,7 +5,7 @@ import { pointed } from '../air/pointed.svelte'
 import { spreadOf } from '../air/spread'
 import type { Run } from '../run/run.svelte'
 import { called } from '../util/format'
-import type { AirFrame, Why, WhyHop } from '../wire/messages.gen'
+import type { AirFrame, Why, WhyHop, WhyRow } from '../wire/messages.gen'
 import type { Step } from './account'
 
 /** The times of an explanation are rounded, s. */
@@ -19,7 +19,7 @@ export function pointedFrames(shown: Run): AirFrame[] | undefined {
 
 /** Returns the flood up to the time `t`, with strong arrows along `way`; undefined: no node has broadcast. */
 export function floodOfStep(
-  { shown, why, step, t }: { shown: Run; why: Why; step: Step; t: number },
+  { shown, why, row, step, t }: { shown: Run; why: Why; row: WhyRow | undefined; step: Step; t: number },
   way: readonly WhyHop[],
 ): FloodSketch | undefined {
   const { air } = why
@@ -33,12 +33,8 @@ export function floodOfStep(
   const lost = final.losses.get(loser)?.filter((loss) => loss.t <= until || flood.ranks.has(loss.sender))
   if (lost?.length) losses.set(loser, lost)
 
-  const hasDecided = ({ ranks, silent }: typeof flood, v: number): boolean => ranks.has(v) || silent.has(v)
-  const waiting = flood.copies.filter(({ to }) => !hasDecided(flood, to) && hasDecided(final, to))
-  const notes = new Map(waiting.map(({ to }) => [to, 'waits']))
   const { silent, firstCopies } = spreadOf(air, until)
   const silence = step.kind === 'omitted' ? silent.get(actor) : undefined
-  if (silence) notes.set(actor, '')
   const heard =
     silence && silence.frame !== firstCopies.get(actor)?.frame ? air.frames[silence.frame] : undefined
   const repetition = heard && {
@@ -50,14 +46,15 @@ export function floodOfStep(
   const atStep = air.frames.filter(({ start, end }) => start <= until && t - ROUNDING_S <= end)
   const involved = new Set([...step.nodes.map((id) => shown.indexOf(id)), heard?.sender])
   const onAir = atStep.filter((frame) => involved.has(frame.sender) && (frame.to < 0 || !carries(frame)))
-  const served = why.rows.filter((row) => row.t !== null && why.t + row.t <= until)
+  const served = why.rows.filter((one) => one.t !== null && why.t + one.t <= until)
   return new FloodSketch(
     { ...flood, losses },
     {
       onAir: pointedFrames(shown) ?? (air.has_air_time ? onAir : []),
       route: new Set(way.map(({ receiver }) => shown.indexOf(receiver ?? ''))),
       delivered: new Set(served.map(({ node }) => shown.indexOf(node))),
-      notes,
+      haloed: new Set([silence ? actor : -1, shown.indexOf(row?.node ?? '')]),
+      decider: silence && actor,
       repetition,
     },
   )

@@ -338,8 +338,11 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
         labels.unshift([middle, { text: gapLabel, ink: 'wrong-ink' }])
       if (middle && step.kind === 'fault')
         labels.push([middle, { text: step.title, ink: 'wrong-ink', framed: true }])
+      // The arrow of a lost copy names its sender already.
+      const lostThere = marksLink(sheet) ? [] : onMap?.flood.losses.get(shown.indexOf(step.link?.[1] ?? ''))
+      const hasArrow = (id: string): unknown => lostThere?.some(({ sender }) => sender === shown.indexOf(id))
       for (const [id, text] of sheet.isMap ? nodeLabels(step, row, onMap?.flood.silent.has(actor ?? -1)) : [])
-        for (const at of anchorsOf([id]))
+        for (const at of anchorsOf(hasArrow(id) ? [] : [id]))
           labels.push([
             { ...at, r: Math.max(at.r + 4, 13) },
             { text, ink: 'wrong-ink' },

@@ -9,7 +9,7 @@
   import { pointed } from '../pointed.svelte'
   import { followAir } from '../source.svelte'
   import { hasBroadcast, reasonOf } from './flood'
-  import { legendOf, spreadText } from './legend'
+  import { FLOOD_SYMBOLS, legendOf, spreadText } from './legend'
   import { LiveFlood } from './live'
   import { FloodSketch } from './sketch'
 
@@ -38,9 +38,11 @@
     const { air } = followed
     return air ? [air, ...shown.airs.filter(({ number }) => number !== air.number)] : shown.airs
   })
-  /** On the ideal radio, several unicasts can leave together. A broadcast over an overlay is meant for its links. */
+  /** Without air time, several unicasts can leave together. A broadcast over an overlay is meant for its links. */
   const controls = $derived.by(() => {
-    const kinds = radioOf(shown.scenario).kind === 'ideal' ? [] : (shown.protocol?.messages ?? [])
+    const kinds = ['ideal', 'measured'].includes(radioOf(shown.scenario).kind)
+      ? []
+      : (shown.protocol?.messages ?? [])
     return new Set(kinds.flatMap(({ shape, over }, kind) => (shape === 'publication' || over ? [] : kind)))
   })
   const isPlaying = $derived(shown.state?.playing ?? false)
@@ -52,6 +54,7 @@
   function readMap(): void {
     const flood = view.paths.sketch?.onMap ?? live.sketch
     const entries = flood instanceof FloodSketch ? legendOf(flood) : []
+    if (flood && live.hasDots) entries.push([FLOOD_SYMBOLS.flying, 'copy in flight'])
     if (entries.join() !== legend.join()) legend = entries
     current = view.paths.current
     omitted = isPlaying ? 0 : (live.sketch?.omitted ?? 0)

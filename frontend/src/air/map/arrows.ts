@@ -44,14 +44,19 @@ export function arrowOf(
   copy: Copy,
   others: readonly number[],
   hasArcs: (v: number) => boolean,
+  receiverReach: number,
 ): Curve {
   const { a, b, c } = around(scene, copy, others)
-  function rim(v: number, at: Point, gap: number): Point {
+  function rim(v: number, at: Point, plain: number): Point {
     const meetsArcs = hasArcs(v) && Math.abs(c.y - at.y) < Math.sin(ARC_ANGLE + 0.15) * apart(at, c)
-    const reach = meetsArcs ? arcRadii(scene, v)[1] + 3 : reachOf(scene, v) + gap
+    const reach = meetsArcs ? arcRadii(scene, v)[1] + 3 : plain
     return towards(at, c, Math.min(reach, 0.8 * apart(at, c)))
   }
-  return { a: rim(copy.from, a, -2), b: rim(copy.to, b, scene.font ? 3 : -1), c }
+  return {
+    a: rim(copy.from, a, reachOf(scene, copy.from) - 2),
+    b: rim(copy.to, b, receiverReach + (scene.font ? 3 : -1)),
+    c,
+  }
 }
 
 /** Returns the short arrow of a lost copy, which points at the receiver from the direction of the sender. */

@@ -6,7 +6,7 @@ import type { LegendEntry } from '../../state/sketches.svelte'
 import { count, plural } from '../../util/format'
 import type { Air, Publication } from '../../wire/messages.gen'
 import { spreadOf } from '../spread'
-import { INSTANT_S } from './flood'
+import { INSTANT_S, reasonOf } from './flood'
 import type { FloodSketch } from './sketch'
 
 const ARCS = 'M5.4 -3.4q1.8 3.4 0 6.8M8 -5q2.6 5 0 10M-5.4 -3.4q-1.8 3.4 0 6.8M-8 -5q-2.6 5 0 10'
@@ -19,13 +19,17 @@ export const FLOOD_SYMBOLS = {
   arcs: [{ d: shape.circle(3.4) + ARCS, stroke: 'pub', width: 1.3 }],
   sent: [{ d: shape.circle(3.6), fill: 'pub' }],
   silent: [{ d: shape.circle(4.4), fill: 'paper', stroke: 'pub', width: 1.5 }],
+  flying: [
+    { d: shape.line(9), stroke: 'chord' },
+    { d: shape.circle(2.4), fill: 'pub' },
+  ],
   copy: arrow('pub', -9),
   lost: arrow('wrong-ink', -3),
   rings: [{ d: [2.4, 5, 7.5].map((r) => shape.circle(r)).join(''), stroke: 'pub', width: 0.7 }],
 } satisfies Record<string, Part[]>
 
 /** Returns the legend of a flood as it was last painted. */
-export function legendOf({ flood, style, isWorded, isHypothetical }: FloodSketch): LegendEntry[] {
+export function legendOf({ flood, style, isWorded, isHypothetical, signed }: FloodSketch): LegendEntry[] {
   const [sent, silent, lost] = isHypothetical
     ? ['would send', 'would stay silent', 'would be lost']
     : ['sent', 'stayed silent', 'lost copy']
@@ -37,7 +41,13 @@ export function legendOf({ flood, style, isWorded, isHypothetical }: FloodSketch
     ['lost', lost, isWorded && flood.losses.size],
     ['rings', 'on the air', style.onAir?.length],
   ]
-  return entries.filter(([, , isUsed]) => isUsed).map(([name, text]) => [FLOOD_SYMBOLS[name], text])
+  const reasons = new Set(signed.map((v) => reasonOf(flood.losses.get(v)!)))
+  return [
+    ...entries
+      .filter(([, , isUsed]) => isUsed)
+      .map(([name, text]): LegendEntry => [FLOOD_SYMBOLS[name], text]),
+    ...[...reasons].map(({ glyph, text }): LegendEntry => [glyph, text]),
+  ]
 }
 
 /** Says how many nodes had sent a publication by the time `t`, and how many had stayed silent. */

@@ -4,6 +4,7 @@ import { LOOK, reachOf, type Scene } from '../../canvas/map/scene'
 import { paint } from '../../canvas/paint'
 import { circle, fill, stroke } from '../../canvas/pen'
 import { boxAround } from '../../canvas/room'
+import { fade } from '../../canvas/theme'
 import type { Box } from '../../util/box'
 import { ARC_ANGLE, arcRadii, pointOf, towards } from './arrows'
 import { reasonOf, type Flood } from './flood'
@@ -30,6 +31,20 @@ export function paintArcs(ctx: CanvasRenderingContext2D, scene: Scene, senders: 
 export function arcsBox(scene: Scene, v: number): Box {
   const [, radius] = arcRadii(scene, v)
   return boxAround(pointOf(scene, v), radius + 1, radius * Math.sin(ARC_ANGLE))
+}
+
+/** Greys the named nodes that have stayed silent, unless they show something else. */
+export function dimSilent(
+  ctx: CanvasRenderingContext2D,
+  { sx, sy, r, traits, serves, theme }: Scene,
+  { silent }: Flood,
+  visible: readonly number[],
+): void {
+  for (const v of visible) {
+    if (!silent.has(v) || traits[v] || serves[v]) continue
+    circle(ctx, sx[v]!, sy[v]!, r + 1.5)
+    fill(ctx, fade(theme.color.paper, 0.35))
+  }
 }
 
 /** Paints the dots on nodes that are drawn as symbols. A hollow dot is larger than a node that has done nothing. */

@@ -83,9 +83,14 @@ export class Ripples implements Copies {
     const leads = !this.leaders.has(key)
     if (leads) this.leaders.set(key, slot)
     const isOffered = !this.known.isPlaying && !this.isCovered
-    if (!leads || !isOffered) this.followers.add(slot)
+    // One pill names the transmission, unless rings show it.
+    if (!leads || !isOffered || this.ringed.has(f.from[slot]!)) this.followers.add(slot)
     if (isOffered) this.dots.push({ x, y, slot })
     return true
+  }
+
+  get hasDots(): boolean {
+    return this.dots.length > 0
   }
 
   hidesLabel(slot: number): boolean {

@@ -2,6 +2,7 @@
 import { isAlive, isBlocked } from '../../canvas/failures'
 import { haloOf, reachOf, type Scene } from '../../canvas/map/scene'
 import { trailWidth } from '../../canvas/map/traffic'
+import { TRAIT } from '../../canvas/named'
 import { along, straight, trace, type Curve } from '../../canvas/overlay/curve'
 import { stroke, strokeCurves } from '../../canvas/pen'
 import { boxAround } from '../../canvas/room'
@@ -15,7 +16,7 @@ import type { AirFrame } from '../../wire/messages.gen'
 import { ordinal } from '../spread'
 import { arrowOf, paintArrows, pointOf, stubOf } from './arrows'
 import { reasonOf, type Copy, type Flood } from './flood'
-import { arcsBox, paintArcs, paintDots, paintLossSigns } from './nodes'
+import { arcsBox, dimSilent, paintArcs, paintDots, paintLossSigns } from './nodes'
 import { paintRings } from './rings'
 import { pointsOn, writeWords, type Word } from './words'
 
@@ -28,8 +29,9 @@ export interface FloodStyle {
   isLive?: boolean
   /** The nodes whose first copies get strong arrows. By default, these are the senders. */
   route?: ReadonlySet<number>
-  /** Words beside nodes, which replace "silent". An empty word leaves the room to the caller. */
-  notes?: ReadonlyMap<number, string>
+  /** The nodes around which the caller paints halos, and the silent node that the caller labels. */
+  haloed?: ReadonlySet<number>
+  decider?: number | undefined
   /** A later copy that matters, and its label. */
   repetition?: (Copy & { text: string }) | undefined
   delivered?: ReadonlySet<number> | undefined
@@ -53,6 +55,8 @@ export class FloodSketch implements Sketch {
   isWorded = true
   omitted = 0
   boxes: Box[] = []
+  /** The nodes whose losses have a symbol instead of words. */
+  signed: number[] = []
   private visible: number[] = []
   private arrows: Curve[] = []
   private arrowWords: Word[] = []
@@ -95,6 +99,12 @@ export class FloodSketch implements Sketch {
     ctx.globalAlpha = 1
   }
 
+  /** How far a node reaches with its halo, if it has a halo, px. */
+  private reachOf(scene: Scene, v: number): number {
+    const hasHalo = this.style.haloed?.has(v) || scene.traits[v]! & (TRAIT.missed | TRAIT.special)
+    return hasHalo ? haloOf(scene, v) : reachOf(scene, v)
+  }
+
   private drawable<T extends Copy>(scene: Scene, copies: readonly T[]): T[] {
     const mayBeCut = this.style.isLive && scene.failedLinks.length > 0
     return copies.filter(
@@ -120,7 +130,13 @@ export class FloodSketch implements Sketch {
     const { theme, r } = scene
     const { pub, paper } = theme.color
     const curveOf = (copy: Copy): Curve =>
-      arrowOf(scene, copy, isWorded ? this.visible : [], (v) => isWorded && this.senders.has(v))
+      arrowOf(
+        scene,
+        copy,
+        isWorded ? this.visible : [],
+        (v) => isWorded && this.senders.has(v),
+        this.reachOf(scene, copy.to),
+      )
     const copies = this.drawable(scene, flood.copies)
     const strong = copies.filter(({ to }) => route.has(to)).map(curveOf)
     const thin = copies.filter(({ to }) => !route.has(to)).map(curveOf)
@@ -167,8 +183,10 @@ export class FloodSketch implements Sketch {
     const { flood, visible, isWorded, stubs } = this
     const losers = visible.filter((v) => flood.losses.has(v))
     const hasReasons = isWorded && losers.length <= FEW_LOSERS
-    if (!scene.font) paintDots(ctx, scene, flood, visible)
-    if (!hasReasons) paintLossSigns(ctx, scene, flood, losers)
+    if (scene.font) dimSilent(ctx, scene, flood, visible)
+    else paintDots(ctx, scene, flood, visible)
+    this.signed = hasReasons ? [] : losers
+    paintLossSigns(ctx, scene, flood, this.signed)
     this.omitted = 0
     if (!isWorded) return (this.boxes = [])
     const senders = visible.filter((v) => this.senders.has(v))
@@ -190,7 +208,7 @@ export class FloodSketch implements Sketch {
   private nodeWords(scene: Scene, losers: readonly number[]): Word[] {
     const { ranks, silent, losses } = this.flood
     const beside = (v: number, text: string | undefined, look: Word['look']): Word[] => {
-      const r = look === 'loss' || scene.marked.roles.has(v) ? haloOf(scene, v) : reachOf(scene, v)
+      const r = look === 'loss' ? haloOf(scene, v) : this.reachOf(scene, v)
       return text ? [{ at: { ...pointOf(scene, v), r }, text, look }] : []
     }
     return [
@@ -199,7 +217,7 @@ export class FloodSketch implements Sketch {
         .toSorted((v, w) => ranks.get(v)! - ranks.get(w)!)
         .flatMap((v) => beside(v, ordinal(ranks.get(v)!), this.isHypothetical ? 'possibleRank' : 'rank')),
       ...this.visible.flatMap((v) =>
-        beside(v, this.style.notes?.get(v) ?? (silent.has(v) ? 'silent' : ''), 'plain'),
+        beside(v, silent.has(v) && v !== this.style.decider ? 'silent' : '', 'plain'),
       ),
       // The button beside a subscriber that has missed the publication gives the reason.
       ...losers
