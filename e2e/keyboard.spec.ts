@@ -89,22 +89,16 @@ test('a node is moved without a pointer @slow', async ({ page }) => {
   const moved = await page.evaluate(() => window.ringcast.selected ?? '')
   await page.keyboard.press('m')
   await expect(page.getByText('Click where')).toBeVisible()
-  await page.keyboard.press('ArrowUp')
-  await page.keyboard.press('ArrowUp')
-  await page.waitForFunction((id) => window.ringcast.selected !== id, moved)
-  const target = await page.evaluate(() => window.ringcast.selected ?? '')
-  await rested(page) // the offset from the target is in pixels, so the camera must have stopped
-  await page.keyboard.press('Enter')
+  await expect(page.getByTestId('move')).toBeVisible()
+  await rested(page) // the steps are in pixels, so the camera must have stopped
+  const from = await page.evaluate((id) => window.ringcast.node(id)!.screen!, moved)
+  for (const key of ['ArrowUp', 'ArrowUp', 'ArrowRight', 'Shift+ArrowRight', 'Shift+ArrowRight', 'Enter'])
+    await page.keyboard.press(key)
   await expect(page.getByText('Click where')).toBeHidden()
   await until(page, () => window.ringcast.commands.includes('move-node'))
-  // It lies beside the node that the arrow keys selected, to the right of it and below.
-  await page.waitForFunction(
-    (ids) => {
-      const [a, b] = ids.map((id) => window.ringcast.node(id)?.screen)
-      return !!a && !!b && Math.hypot(a.x - b.x - 14, a.y - b.y - 14) < 3
-    },
-    [moved, target],
-  )
+  await rested(page)
+  const to = await page.evaluate((id) => window.ringcast.node(id)!.screen!, moved)
+  expect(Math.hypot(to.x - from.x - 24, to.y - from.y + 40)).toBeLessThan(3)
 })
 
 test('a node is found by its name, and arrow keys announce the node that they select @slow', async ({

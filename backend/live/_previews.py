@@ -164,7 +164,8 @@ class Previews:
     def _prepare(self, request: _Request) -> tuple[Moment, str, list[Document]] | Previewed | None:
         """Return the moment shown, the key of the answer, and the `publish` commands to try; None during a replay.
 
-        A request without a publication gets its answer at once. Call this in the session's task. Raises _Replaced or Withheld.
+        A request without a publication gets its answer at once.
+        Call this in the session's task. Raises _Replaced or Withheld.
         """
         track, message = request.track, request.message
         self._check(request)

@@ -1018,7 +1018,7 @@ class PreviewedLink(Outgoing):
         description="the mean received power with shadowing; null if the radio has no powers"
     )
     margin_db: float | None = Field(
-        description="how far `dbm` is above the sensitivity, or above the power at which noise ends a link if that is higher"
+        description="how far `dbm` is above the sensitivity, or above the least power of a link if that is higher"
     )
 
 

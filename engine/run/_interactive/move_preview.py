@@ -34,7 +34,7 @@ class MoveEffect(NamedTuple):
 
 
 def effect_of_move(run: Run, v: int, x: float, y: float) -> MoveEffect | None:
-    """Return what moving the static node v would change, or None for a client and where mobile nodes share neighbour slots."""
+    """Return what moving node v would change, or None for a client and where mobile nodes share neighbour slots."""
     network, simulation, radio = run.network, run.simulation, run.scenario.radio
     if network.home[v] != v or (simulation.movement is not None and simulation.movement.slots is not None):
         return None

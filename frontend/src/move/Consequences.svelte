@@ -3,6 +3,7 @@
   import { untrack } from 'svelte'
   import { isAlive } from '../canvas/failures'
   import type { TopologyView } from '../canvas/map'
+  import { namedInside } from '../canvas/map/names'
   import { along, straight } from '../canvas/overlay/curve'
   import { boxAround } from '../canvas/room'
   import type { Point, Via } from '../canvas/types'
@@ -38,6 +39,8 @@
   $effect(() => {
     const sketch = sketchOfMove({
       node,
+      inscription: () =>
+        namedInside(view.scene!, node) ? { name: nameOf(node), font: view.scene!.font } : null,
       nodes: world.n,
       origin: (): Point => {
         const { camera } = view.scene!
@@ -98,7 +101,7 @@
 {/snippet}
 
 <MoveCard {view} {node} isHeld={via !== undefined} {isResting} {obstacles}>
-  <p class="headline">{@render say(headline)}</p>
+  <p class="change">{@render say(headline)}</p>
   {#if outcome.length}<p>{@render say(outcome)}</p>{/if}
   {#if note}<p class="note">{note}</p>
   {:else if hasMoved && !answer && world.z}<p class="note">Hold it still to see the exact links.</p>{/if}
@@ -112,10 +115,10 @@
 <p class="aloud" aria-live="polite" data-testid="move-aloud">{heard}</p>
 
 <style>
-  .headline {
+  .change {
     font-size: 1.14em;
   }
-  .headline,
+  .change,
   .pub,
   .miss {
     font-weight: 650;

@@ -12,6 +12,7 @@
   import { act } from '../commands/actions'
   import type { Run } from '../run/run.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
   import Consequences from './Consequences.svelte'
   import { clamp, rounded } from './placement'
@@ -66,6 +67,8 @@
     if (isSent) return
     isSent = true
     const { world } = shown
+    // A warning about the partitions at the start would now contradict the map.
+    if ((prospect.answer?.moved?.joined ?? 1) > 1) notices.clearOffers()
     if (position && (await act({ do: 'move-node', node: id, ...position }))) outdated = world
     else end()
   }

@@ -72,7 +72,7 @@
     visibility: hidden;
     display: grid;
     gap: 0.3em;
-    width: 26em;
+    width: 27.5em;
     padding: 0.8em 1.05em;
     font-size: calc(14.5px * var(--scale, 1));
     line-height: 1.35;

@@ -39,11 +39,14 @@ export function estimate(model: { world: World; state: State }, node: number, at
   return { before, links: after.map((w) => ({ node: w, dbm: null, margin_db: null })) }
 }
 
-/** Returns the links that get a label. Of too many links, these are the strongest and the weakest. */
-export function labelled(links: readonly PreviewedLink[], nodes: number): PreviewedLink[] {
-  const half = nodes > 25 ? 3 : 4
+/** A narrower map has room for only two labels, px. */
+const NARROW = 480
+
+/** Returns the links that get a label, the weakest first. Of too many links, these are the weakest and the strongest. */
+export function labelled(links: readonly PreviewedLink[], nodes: number, width = Infinity): PreviewedLink[] {
+  const half = width < NARROW ? 1 : nodes > 25 ? 3 : 4
   return links
     .filter(({ dbm }) => dbm !== null)
-    .toSorted((a, b) => b.dbm! - a.dbm!)
+    .toSorted((a, b) => a.dbm! - b.dbm!)
     .filter((_, k, all) => k < half || k >= all.length - half)
 }

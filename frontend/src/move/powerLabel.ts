@@ -29,7 +29,7 @@ export function writePower(
   const hidden = 2 * Math.min(half / Math.abs(Math.cos(angle)), high / Math.abs(Math.sin(angle)))
   const isLong = apart(hand, end) - hand.r - end.r > Math.max(hidden + 24, 80)
   const on = isLong ? ON_LINK.map((u) => along(straight(hand, end), u)) : []
-  const behind = [8, 28].flatMap((gap) =>
+  const behind = [8, 28, 56].flatMap((gap) =>
     [0, 0.7, -0.7, 1.4, -1.4].map((turn) => ({
       x: end.x + Math.cos(angle + turn) * (end.r + gap + half),
       y: end.y + Math.sin(angle + turn) * (end.r + gap + high),

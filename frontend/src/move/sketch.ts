@@ -1,6 +1,6 @@
 /** Draws a move on the map: where the node was, the links that it would lose, and the links that it would have. */
 import { along, straight, type Curve } from '../canvas/overlay/curve'
-import { circle, fill, line, stroke, strokeCurves } from '../canvas/pen'
+import { circle, fill, line, setFont, stroke, strokeCurves } from '../canvas/pen'
 import { boxAround } from '../canvas/room'
 import { writeLabel, type Label } from '../canvas/sketch/labels'
 import type { Sheet, Sketch } from '../canvas/sketch/types'
@@ -12,6 +12,8 @@ import { writePower } from './powerLabel'
 
 export interface Move {
   node: number
+  /** The name and its size as they are written inside the node, if they are. */
+  inscription: () => { name: string; font: number } | null
   /** The number of nodes in the network. */
   nodes: number
   /** Where the node was, px. */
@@ -35,7 +37,7 @@ function paintCross(ctx: CanvasRenderingContext2D, { theme: { color } }: Sheet, 
 const linesTo = (sheet: Sheet, from: Point, nodes: readonly number[]): Curve[] =>
   nodes.flatMap((w) => sheet.anchorsOf(w)).map((end) => straight(from, end))
 
-export function sketchOfMove({ node, nodes, origin, found, route, onLabels }: Move): Sketch {
+export function sketchOfMove({ node, inscription, nodes, origin, found, route, onLabels }: Move): Sketch {
   const ghostOf = (sheet: Sheet): Anchor => ({ ...origin(), r: sheet.namedRadius || 6 })
   const crossesOf = (sheet: Sheet): Anchor[] =>
     linesTo(sheet, origin(), isExact(found) ? lostOf(found) : []).map((curve) => ({
@@ -43,25 +45,30 @@ export function sketchOfMove({ node, nodes, origin, found, route, onLabels }: Mo
       r: 4.5 + 0.26 * sheet.namedRadius,
     }))
   return {
+    ...route,
     publisher: route?.publisher ?? -1,
     // The route may use links that do not exist yet, so only the map can draw it.
     hops: [],
     isHypothetical: true,
     marksHovered: true,
-    marks: () => true,
+    marks: (v) => route?.marks(v) ?? false,
     below(ctx, sheet) {
       const [hand] = sheet.anchorsOf(node)
       if (!sheet.isMap || !hand) return
       const { color, dark } = sheet.theme
-      const ghost = ghostOf(sheet)
+      const [ghost, inside] = [ghostOf(sheet), inscription()]
+      route?.below(ctx, sheet)
       ctx.lineCap = 'butt'
       strokeCurves(ctx, linesTo(sheet, ghost, found.before), color.chord, 1, [3, 5])
       circle(ctx, ghost.x, ghost.y, ghost.r)
       fill(ctx, color.paper)
       stroke(ctx, color.ghost, 1.8, [5, 4])
+      if (inside) {
+        setFont(ctx, sheet.theme, 650, inside.font)
+        ctx.fillStyle = color['ink-3']
+        ctx.fillText(inside.name, ghost.x, ghost.y)
+      }
       for (const at of crossesOf(sheet)) paintCross(ctx, sheet, at)
-      route?.below(ctx, sheet)
-      ctx.lineCap = 'butt'
       for (const link of found.links) {
         const curves = linesTo(sheet, hand, [link.node])
         const strength = isExact(found) && !isWeak(link) ? Math.min(4.6, 2 + (link.margin_db ?? 5) / 5) : 2
@@ -84,7 +91,7 @@ export function sketchOfMove({ node, nodes, origin, found, route, onLabels }: Mo
       const boxes = [hand, ghost, ...crosses].map((at) => boxAround(at, at.r))
       const keep = (box: Box | undefined): unknown => box && boxes.push(box)
       let unlabelled = found.links.filter(({ dbm }) => dbm !== null).length
-      for (const link of labelled(found.links, nodes))
+      for (const link of labelled(found.links, nodes, sheet.size.width))
         for (const end of sheet.anchorsOf(link.node))
           if (keep(writePower(ctx, sheet, [hand, end], link, [...taken, ...boxes]))) unlabelled--
       boxes.push(...(route?.above(ctx, sheet, [...taken, ...boxes]) ?? []))
@@ -92,7 +99,7 @@ export function sketchOfMove({ node, nodes, origin, found, route, onLabels }: Mo
       const lines = [...linesTo(sheet, ghost, found.before), ...linesTo(sheet, hand, ends)]
       const write = (at: Anchor | undefined, text: string, ink: Label['ink'] = 'ink-2'): unknown =>
         at && keep(writeLabel(ctx, sheet, at, { text, ink }, [...taken, ...boxes], lines))
-      if (route) write(sheet.anchorsOf(route.publisher)[0], 'would publish', 'pub')
+      if (route && !route.onMap) write(sheet.anchorsOf(route.publisher)[0], 'would publish', 'pub')
       if (Math.hypot(hand.x - ghost.x, hand.y - ghost.y) > hand.r) write(ghost, 'was here')
       const loss = `would lose ${crosses.length > 1 ? `these ${crosses.length} links` : 'this link'}`
       crosses.some((at) => write(at, loss))

@@ -57,7 +57,7 @@ export function noteOf(found: Links, answer: Previewed | null, unlabelled: numbe
   return [
     answer?.none?.message,
     adapts && worst?.missed.length && 'The protocol may need time to adapt.',
-    answer?.by_chance && 'This is one possible outcome.',
+    answer?.by_chance && 'One possible outcome.',
     found.links.some(isWeak) && 'A few metres can break a weak link.',
     unlabelled && `${plural(unlabelled, 'link')} ${unlabelled > 1 ? 'have' : 'has'} no label.`,
     worst?.left_out && `The drawing leaves out ${plural(worst.left_out, 'hop')}.`,

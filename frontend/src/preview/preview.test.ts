@@ -28,6 +28,7 @@ function worded(outcomes: Partial<PreviewOutcome>[], fail: string[] = [], rest: 
     t: 0,
     by_chance: false,
     none: null,
+    moved: null,
     outcomes: outcomes.map((one) => ({ ...OUTCOME, ...one })),
     ...rest,
   }

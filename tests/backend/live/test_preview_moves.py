@@ -1,4 +1,4 @@
-"""Tests that the preview of a move equals what the move really does, and which answers remain where previews are limited."""
+"""Tests that the preview of a move equals what the move really does, and what remains where previews are limited."""
 
 from math import log10
 from random import Random
@@ -30,7 +30,7 @@ def row(xs, events=(), **more):
     """Return a scenario whose nodes a, b, c … lie on a line, with a range of 10 m."""
     nodes = [{"id": "abcdef"[v], "x": x, "y": 0} for v, x in enumerate(xs)]
     return document_of(
-        "flooding", {"kind": "explicit", "nodes": nodes, "range_m": 10}, list(events), 60, **more
+        "managed-flooding", {"kind": "explicit", "nodes": nodes, "range_m": 10}, list(events), 60, **more
     )
 
 

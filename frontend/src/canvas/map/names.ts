@@ -100,13 +100,15 @@ export const captionSize = (r: number): number => (r > 20 ? 14 : r > 16 ? 13 : 1
 
 /** Returns the caption of a node, such as "root" or "switched off", and its colour. */
 function captionOf(
-  { traits, marked, world, font }: Scene,
+  { traits, marked, world, font, lifted }: Scene,
   v: number,
   focus: Focus,
   fewRoots: boolean,
 ): Pick<Name, 'caption' | 'ink'> {
   const own = traits[v]!
   if (own & TRAIT.failed) return { caption: 'switched off', ink: 'ink-2' }
+  // While a node is moved, the labels of its links need the room.
+  if (lifted !== undefined) return { caption: '', ink: 'ink-2' }
   const role = marked.roles.get(v)
   const publishes = v === focus.publisher && !focus.sketch?.isHypothetical
   const words = [role, fewRoots && own & TRAIT.root && 'root', publishes && 'publishes'].filter(Boolean)
