@@ -8,6 +8,7 @@ import { pause, stepTo, timeButton } from './time.ts'
 /** A and C reach B but not each other. At B, their powers differ by 44.9 · log₁₀(1100 / 1000) = 1.86 dB. */
 const HIDDEN = {
   version: 1,
+  duration_s: 600,
   topology: {
     kind: 'explicit',
     unit: 'm',

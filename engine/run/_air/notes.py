@@ -48,9 +48,8 @@ class Miss(NamedTuple):
     is_retried: bool = False
     dbm: float | None = None
     rivals: Sequence[Rival] = ()
-    locked_on: tuple[int, float] | None = (
-        None  # the sender and start of the frame that the node last followed
-    )
+    locked_on: tuple[int, float] | None = None
+    """The sender and the start of the frame that an IEEE 802.15.4 receiver last followed."""
 
 
 class Busy(NamedTuple):

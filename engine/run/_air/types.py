@@ -65,7 +65,8 @@ class AirLoss(TypedDict):
         Annotated[
             int,
             Field(
-                description="of an IEEE 802.15.4 collision: the frame that the node last followed; -1: no listed frame"
+                description="of an IEEE 802.15.4 collision: the frame that the node last followed; -1: no listed frame",
+                json_schema_extra={"x-optional": True},
             ),
         ]
     ]

@@ -177,6 +177,8 @@
   .caption {
     position: relative;
     flex: none;
+  }
+  .caption p {
     min-height: 4.3em;
   }
   .frames {

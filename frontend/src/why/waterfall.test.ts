@@ -38,6 +38,7 @@ const why: Why = {
   expected: 2,
   out_of_reach: 0,
   ring: null,
+  air: null,
   cause: null,
   failed_nodes: [],
   failed_links: [],

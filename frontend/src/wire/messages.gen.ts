@@ -54,7 +54,7 @@ export interface AirLoss {
   /** of a collision: the node's own frame, then the strongest; at most eight */
   rivals: AirRival[];
   /** of an IEEE 802.15.4 collision: the frame that the node last followed; -1: no listed frame */
-  locked_on: number;
+  locked_on?: number;
 }
 
 /** What is new about a publication's frames. It precedes the state frame with their sends. */
@@ -1604,7 +1604,7 @@ export interface PreviewedLink {
   node: number;
   /** the mean received power with shadowing; null if the radio has no powers */
   dbm: number | null;
-  /** how far `dbm` is above the sensitivity, or above the power at which noise ends a link if that is higher */
+  /** how far `dbm` is above the sensitivity, or above the least power of a link if that is higher */
   margin_db: number | null;
 }
 

@@ -6,7 +6,7 @@ export const SHAPES = {
 
   AirFrame: {"sender": "number", "to": "number", "start": "number", "end": "number", "message": "string", "is_other": "boolean", "retry": "number", "fragment": "number"},
 
-  AirLoss: {"frame": "number", "sender": "number", "node": "number", "t": "number", "reason": "string", "is_final": "boolean", "dbm": {"any": ["number", "null"]}, "rivals": {"list": "AirRival"}, "locked_on": "number"},
+  AirLoss: {"frame": "number", "sender": "number", "node": "number", "t": "number", "reason": "string", "is_final": "boolean", "dbm": {"any": ["number", "null"]}, "rivals": {"list": "AirRival"}, "locked_on": {"any": ["undefined", "number"]}},
 
   AirNews: {"type": {"is": ["air"]}, "is_whole": "boolean", "air": "Air"},
 

@@ -35,8 +35,8 @@
   const { problem } = $derived(followed)
   /** The stream forgets the frames of older publications, which the user may still be reading. */
   let known: Air | null = null
-  const air = $derived(
-    (known = followed.air ?? (known?.number === number && known?.t === publication?.t ? known : null)),
+  const air = $derived.by(
+    () => (known = followed.air ?? (known?.number === number && known?.t === publication?.t ? known : null)),
   )
 
   // The model is not reactive. The summary follows it.
