@@ -234,7 +234,8 @@ export class TopologyView extends Picture<TopologyOptions> {
     scene.quiet = this.quiet
     scene.lifted = view.layout.lifted?.node
     scene.control = this.details.control
-    scene.marked = this.marked
+    // Earlier misses would be taken for the result of a move.
+    scene.marked = view.layout.lifted ? { ...this.marked, missed: new Set() } : this.marked
     const print = fingerprint(state)
     if (state.places && state.places !== this.places) {
       this.places = state.places

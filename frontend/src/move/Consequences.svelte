@@ -88,7 +88,7 @@
     const costOf = (v: number): number =>
       ends.includes(v) || route?.sketch.marks(v) ? 8 : Math.min(3, 60 / world.n)
     return [
-      ...view.spots().map((spot): [Box, number] => [boxAround(spot, spot.r + 8), costOf(spot.node)]),
+      ...view.spots().map((spot): [Box, number] => [boxAround(spot, 1.5 * spot.r + 8), costOf(spot.node)]),
       ...labels.map((box): [Box, number] => [box, 5]),
       ...ends.flatMap((w) => onLine(node, w, 2)),
       ...(route?.sketch.hops ?? []).flatMap(({ from, to }) => onLine(from, to, 0.4)),

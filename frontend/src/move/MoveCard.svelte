@@ -49,11 +49,17 @@
     leader.style.width = `${Math.max(0, Math.hypot(dx, dy) - at.r - 6)}px`
     leader.style.transform = `translate(${at.x}px, ${at.y}px) rotate(${Math.atan2(dy, dx)}rad) translateX(${at.r + 6}px)`
   }
+  onMount(() => {
+    // The line runs below the nodes and the labels.
+    const line = leader
+    view.element.querySelector('[data-layer=nodes]')?.before(line)
+    return () => line.remove()
+  })
   onMount(() => onTick(place))
 </script>
 
-<div class="leader" hidden={media.phone} bind:this={leader}></div>
 <div class={['move popup', media.phone && 'docked']} data-testid="move" aria-hidden="true" bind:this={card}>
+  <div class="leader" hidden={media.phone} bind:this={leader}></div>
   {@render children()}
 </div>
 
@@ -61,7 +67,6 @@
   .leader {
     position: absolute;
     inset: 0 auto auto 0;
-    z-index: 4;
     border-top: 1px solid var(--ink-3);
     transform-origin: 0 0;
     pointer-events: none;

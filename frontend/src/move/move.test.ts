@@ -66,7 +66,7 @@ it.each([
   'words a move from the neighbours %j to %j',
   (before, after, [partitions, joined, split], text) => {
     const found = { before: [...before], links: linksTo(...after), partitions, joined, split }
-    expect(plain(headlineOf('11', found))).toBe(`Here, node 11 would ${text}`)
+    expect(plain(headlineOf('11', found)).replace(/\s/g, ' ')).toBe(`Here, node 11 would ${text}`)
   },
 )
 

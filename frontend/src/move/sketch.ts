@@ -1,5 +1,5 @@
 /** Draws a move on the map: where the node was, the links that it would lose, and the links that it would have. */
-import { along, straight, type Curve } from '../canvas/overlay/curve'
+import { along, apart, straight, type Curve } from '../canvas/overlay/curve'
 import { circle, fill, line, setFont, stroke, strokeCurves } from '../canvas/pen'
 import { boxAround } from '../canvas/room'
 import { writeLabel, type Label } from '../canvas/sketch/labels'
@@ -7,6 +7,7 @@ import type { Sheet, Sketch } from '../canvas/sketch/types'
 import type { Anchor, Point } from '../canvas/types'
 import type { ShownSketch } from '../state/sketches.svelte'
 import type { Box } from '../util/box'
+import { range } from '../util/lists'
 import { isExact, isWeak, labelled, lostOf, type Links } from './links'
 import { writePower } from './powerLabel'
 
@@ -24,6 +25,9 @@ export interface Move {
   /** Gets the boxes of all texts, and the number of links whose power is not written. */
   onLabels: (boxes: Box[], unlabelled: number) => void
 }
+
+/** Among more nodes, a label may cover the nodes that the lifted node has no link with. */
+const FEW = 40
 
 function paintCross(ctx: CanvasRenderingContext2D, { theme: { color } }: Sheet, { x, y, r }: Anchor): void {
   circle(ctx, x, y, r)
@@ -44,6 +48,13 @@ export function sketchOfMove({ node, inscription, nodes, origin, found, route, o
       ...along(curve, 0.5),
       r: 4.5 + 0.26 * sheet.namedRadius,
     }))
+  /** Ends the link to node w before the arrowhead of a first copy, which it would otherwise hide. */
+  function clearOfHeads({ namedRadius }: Sheet, curve: Curve, w: number): Curve {
+    const share = Math.min(0.4, (1.85 * namedRadius) / (apart(curve.a, curve.b) || 1))
+    const cut = (a: number, b: number): number =>
+      route?.onMap?.hops.some(({ from, to }) => from === a && to === b) ? share : 0
+    return straight(along(curve, cut(w, node)), along(curve, 1 - cut(node, w)))
+  }
   return {
     ...route,
     publisher: route?.publisher ?? -1,
@@ -70,7 +81,7 @@ export function sketchOfMove({ node, inscription, nodes, origin, found, route, o
       }
       for (const at of crossesOf(sheet)) paintCross(ctx, sheet, at)
       for (const link of found.links) {
-        const curves = linesTo(sheet, hand, [link.node])
+        const curves = linesTo(sheet, hand, [link.node]).map((curve) => clearOfHeads(sheet, curve, link.node))
         const strength = isExact(found) && !isWeak(link) ? Math.min(4.6, 2 + (link.margin_db ?? 5) / 5) : 2
         const width = strength * (0.65 + sheet.namedRadius / 68)
         strokeCurves(ctx, curves, color.paper, width + 1)
@@ -90,16 +101,23 @@ export function sketchOfMove({ node, inscription, nodes, origin, found, route, o
       const [ghost, crosses] = [ghostOf(sheet), crossesOf(sheet)]
       const boxes = [hand, ghost, ...crosses].map((at) => boxAround(at, at.r))
       const keep = (box: Box | undefined): unknown => box && boxes.push(box)
+      const labelRoute = (): unknown => boxes.push(...(route?.above(ctx, sheet, [...taken, ...boxes]) ?? []))
+      // A flood paints dots on symbols, which must not lie above a label.
+      if (!sheet.namedRadius) labelRoute()
+      const ends = found.links.map((link) => link.node)
+      const symbols = (nodes > FEW ? ends : range(nodes))
+        .flatMap((w) => sheet.anchorsOf(w))
+        .map((at) => boxAround(at, 7))
       let unlabelled = found.links.filter(({ dbm }) => dbm !== null).length
       for (const link of labelled(found.links, nodes, sheet.size.width))
         for (const end of sheet.anchorsOf(link.node))
-          if (keep(writePower(ctx, sheet, [hand, end], link, [...taken, ...boxes]))) unlabelled--
-      boxes.push(...(route?.above(ctx, sheet, [...taken, ...boxes]) ?? []))
-      const ends = found.links.map((link) => link.node)
+          if (keep(writePower(ctx, sheet, [hand, end], link, [...taken, ...symbols, ...boxes]))) unlabelled--
+      if (sheet.namedRadius) labelRoute()
       const lines = [...linesTo(sheet, ghost, found.before), ...linesTo(sheet, hand, ends)]
       const write = (at: Anchor | undefined, text: string, ink: Label['ink'] = 'ink-2'): unknown =>
         at && keep(writeLabel(ctx, sheet, at, { text, ink }, [...taken, ...boxes], lines))
-      if (route && !route.onMap) write(sheet.anchorsOf(route.publisher)[0], 'would publish', 'pub')
+      if (route && !(route.onMap && sheet.namedRadius))
+        write(sheet.anchorsOf(route.publisher)[0], 'would publish', 'pub')
       if (Math.hypot(hand.x - ghost.x, hand.y - ghost.y) > hand.r) write(ghost, 'was here')
       const loss = `would lose ${crosses.length > 1 ? `these ${crosses.length} links` : 'this link'}`
       crosses.some((at) => write(at, loss))

@@ -38,7 +38,7 @@ export function headlineOf(name: string, found: Links): Sentence {
     ]
   const change =
     now !== was
-      ? `link ${nodes}${was ? ` instead of ${count(was)}` : ''}`
+      ? `link ${nodes}${was ? ` instead of\u00a0${count(was)}` : ''}`
       : lostOf(found).length
         ? `still link ${nodes}`
         : `keep its ${now > 1 ? plural(now, 'link') : 'link'}`

@@ -188,7 +188,9 @@
         ? ''
         : explains
           ? hint + dragHint
-          : size)}
+          : media.phone && drags && !introduction.chapter && !session.poll
+            ? dragHint
+            : size)}
   brief={ui.parts ? '' : explains && !ui.drawer && ui.why === null ? brief : size}
   onfit={zoomed ? () => view?.fit() : null}
   {hidden}

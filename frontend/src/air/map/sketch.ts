@@ -83,7 +83,8 @@ export class FloodSketch implements Sketch {
     const inSight = range(world.n).filter(
       (v) => sx[v]! > 0 && sy[v]! > 0 && sx[v]! < camera.width && sy[v]! < camera.height,
     )
-    this.isWorded = scene.font > 0 || inSight.length <= MOST_WORDED
+    // Between symbols, the links of a lifted node need the room for their labels.
+    this.isWorded = scene.font > 0 || (inSight.length <= MOST_WORDED && scene.lifted === undefined)
     this.visible = inSight.filter((v) => !isLive || isAlive(state, v))
     this.arrowWords = []
     ctx.globalAlpha = this.style.opacity ?? 1
