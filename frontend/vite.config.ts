@@ -12,7 +12,15 @@ const builds: Record<string, BuildOptions> = {
     emptyOutDir: true,
     // With preloading, the first script would list every module that can be loaded later.
     modulePreload: false,
-    rolldownOptions: { output: { assetFileNames: 'assets/[hash][extname]' } },
+    rolldownOptions: {
+      output: { assetFileNames: 'assets/[hash][extname]' },
+      // Svelte's package does not declare this, so the first script would hold the bindings that only later parts use.
+      treeshake: {
+        moduleSideEffects: [
+          { test: /svelte[\\/]src[\\/]internal[\\/]client[\\/]dom[\\/]/, sideEffects: false },
+        ],
+      },
+    },
   },
   // Both become parts of one file, so there is nothing to load later.
   page: {

@@ -12,6 +12,7 @@
   import type { Run } from '../run/run.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { comparable } from './known'
+  import { headlineOf } from '../run/measures/headlineWords'
   import { newsOf } from './news'
   import { shownNumber, shownPublication } from './shownPublication'
 
@@ -42,7 +43,7 @@
     comparison.runs.every((one) => one.summary?.parts.length === of.summary?.parts.length),
   )
   const deliveries = $derived(publication && comparable(publication, comparison.runs.map(shownPublication)))
-  const news = $derived(newsOf(of.headline, deliveries, roomy, sameParts))
+  const news = $derived(newsOf(of.headline && headlineOf(of.headline.facts), deliveries, roomy, sameParts))
 
   function askWhy(): void {
     comparison.inspect(of)

@@ -1,7 +1,8 @@
 /** Tests the short status in the header of a compared run. */
 
 import { expect, it } from 'vitest'
-import { headlineOf, type Facts, type Headline } from '../run/measures/headline'
+import type { Facts } from '../run/measures/headline'
+import { headlineOf, type Headline } from '../run/measures/headlineWords'
 import { quietFacts } from '../run/measures/headlineFixture'
 import type { Deliveries } from '../run/measures/outcome'
 import type { Summary } from '../run/measures/summary'

@@ -1,5 +1,6 @@
 /** Words the status in the header of a compared run, so that a run that fails does not just look cheap. */
-import type { Headline, Topic } from '../run/measures/headline'
+import type { Topic } from '../run/measures/headline'
+import type { Headline } from '../run/measures/headlineWords'
 import { outcomeOf, reachedText, type Deliveries } from '../run/measures/outcome'
 
 const CALM: readonly Topic[] = ['correct', 'partlyJudged', 'unjudged', 'moving', 'replaying']

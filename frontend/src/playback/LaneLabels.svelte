@@ -5,6 +5,7 @@
   import { countedFrom } from '../run/measures/stopwatch'
   import { run } from '../run/run.svelte'
   import { session, type Lane } from '../run/session.svelte'
+  import { runLabels } from './runLabels'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import { clock, count, durationText, percentOf, plural, secondsText } from '../util/format'
 
@@ -12,7 +13,7 @@
 
   // A node that uses no link yet is correct by itself, which deserves no tick.
   const layers = $derived<Lane[]>(
-    session.lanes?.labels() ??
+    (session.lanes && runLabels()) ??
       (run.summary?.layers ?? []).map((layer) =>
         layer.sign === 'ok' && run.headline?.topic === 'measuring'
           ? { ...layer, sign: 'unchecked' as const, since: null }

@@ -71,7 +71,7 @@
     const stops = [
       run.addViewer({
         history: () => {
-          made.setCurves(lanes?.curves ?? run.model.curves)
+          made.setCurves(lanes ?? run.model.curves)
           made.setDelivery(run.measures.deliveryRatio)
           made.setTimeScale(run.timeScale)
           made.setMarks(marks())

@@ -31,7 +31,7 @@ import { withNews } from './airs'
 import { Attachments } from './attachments'
 import { hasShown } from './counterexample'
 import { divideLayers } from './measures/healing'
-import { factsOf, headlineOf, type Headline } from './measures/headline'
+import { factsOf, topicOf, type Ranked } from './measures/headline'
 import { previewEvent } from './measures/history'
 import { Measures } from './measures/measures.svelte'
 import { clearFlights, createCurves, createFlights, createState, LINK } from './model'
@@ -142,12 +142,13 @@ export class Run {
   readonly delivery = $derived(this.measures.delivery)
   readonly log = $derived(this.measures.log)
   readonly facts = $derived(this.summary && factsOf(this.summary, this))
-  readonly headline = $derived.by((): Headline | null => {
+  readonly headline = $derived.by((): Ranked | null => {
     const isCut = this.outage !== null || this.link.state === 'closed'
     const stopped = isCut ? { stopped: 'the connection is lost' } : {}
     // A compared run shares the scenario, but the checker's verdict is about the main run.
     const compared = this === run && !this.changed ? {} : { failure: '' }
-    return this.facts && headlineOf({ ...this.facts, ...stopped, ...compared })
+    const facts = this.facts && { ...this.facts, ...stopped, ...compared }
+    return facts && { topic: topicOf(facts), facts }
   })
   /** A hidden fault has yet to be found, so nothing says which nodes are wrong. */
   readonly hunting = $derived(this.state?.hunt?.state === 'open')

@@ -76,7 +76,7 @@ class Session {
   /** The runs that the server simulates beside the main run. */
   compared = $state.raw<ComparedInfo[]>([])
   /** The timeline's lanes for the compared runs, which replace the lanes for the layers of the main run. */
-  lanes = $state.raw<{ curves: Curves; labels: () => Lane[] } | null>(null)
+  lanes = $state.raw<Curves | null>(null)
   /** The timeline's mark at the first difference between the compared runs. */
   difference = $state.raw<Mark | null>(null)
   /** Where the owner points, in the network's coordinates. */

@@ -1,10 +1,9 @@
 /** Manages the tracks of the session: the main `run`, and the compared runs, each with its own connection. */
 import { untrack } from 'svelte'
 import { onTick } from './animationLoop'
-import { headlineOf, headlineText, type Headline } from '../run/measures/headline'
 import { sameLink } from '../run/network'
 import { Run, run, type Selection } from '../run/run.svelte'
-import { session, type Lane } from '../run/session.svelte'
+import { session } from '../run/session.svelte'
 import type { ComparedInfo } from '../wire/messages.gen'
 import { isBehind } from './behind'
 import { RunLanes } from './lanes'
@@ -40,11 +39,6 @@ class Comparison {
   /** Returns why a track has stopped, or '' if it has not. */
   problemOf(shown: Run): string {
     return session.compared.find(({ id }) => id === shown.session)?.problem ?? ''
-  }
-
-  headlineOf(shown: Run): Headline | null {
-    const stopped = this.problemOf(shown)
-    return stopped && shown.facts ? headlineOf({ ...shown.facts, stopped }) : shown.headline
   }
 
   titleOf(shown: Run): string {
@@ -112,7 +106,7 @@ class Comparison {
           this.titles,
           this.runs.map(({ model }) => model.curves),
         )
-        session.lanes = { curves: lanes.curves, labels: () => this.labels() }
+        session.lanes = lanes.curves
       }
       lanes.update()
     })
@@ -121,24 +115,6 @@ class Comparison {
       stopViewing()
       session.lanes = null
     }
-  }
-
-  /** Returns the label of each run's lane, with the symbol of its headline. */
-  private labels(): Lane[] {
-    return this.runs.map((one, k) => {
-      const { session: id, summary } = one
-      const layers = summary?.layers ?? []
-      const wrong = layers.reduce((sum, layer) => sum + layer.wrong, 0)
-      const headline = this.headlineOf(one)
-      return {
-        name: id, // titles may be equal
-        title: this.titles[k] ?? '',
-        wrong,
-        since: wrong || !summary?.checked ? null : Math.max(...layers.map(({ since }) => since ?? 0)),
-        sign: headline?.glyph ?? 'unchecked',
-        meaning: headline ? headlineText(headline) : 'Starting',
-      }
-    })
   }
 }
 

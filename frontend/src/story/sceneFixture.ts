@@ -1,7 +1,7 @@
 /** Builds scenes for tests from what the server sends, and checks the grammar of the story's sentences. */
 import { addSample } from '../run/frames'
 import { DeliveryRatio } from '../run/measures/deliveryRatio'
-import { factsOf, headlineOf, type Facts } from '../run/measures/headline'
+import { factsOf, topicOf, type Facts } from '../run/measures/headline'
 import { divideLayers } from '../run/measures/healing'
 import { readingOf } from '../run/measures/stopwatch'
 import { summarise } from '../run/measures/summary'
@@ -16,7 +16,7 @@ import { plainText } from './words'
 
 export const sceneWith = (facts: Facts, more: Partial<Scene> = {}): Scene => ({
   facts,
-  topic: headlineOf(facts).topic,
+  topic: topicOf(facts),
   protocol: { overlays: { neighbourhood: {}, tree: {}, ring: {} }, services: ['publish', 'subscribe'] },
   name: (id) => id,
   deeds: [],

@@ -1,6 +1,6 @@
 /** Checks the story at moments of real runs and of all examples against their scenarios and their final reports. */
 import { describe, expect, it } from 'vitest'
-import { headlineOf } from '../run/measures/headline'
+import { headlineOf } from '../run/measures/headlineWords'
 import { count } from '../util/format'
 import { printedBy } from '../util/pythonFixture'
 import type { Publication, Why } from '../wire/messages.gen'

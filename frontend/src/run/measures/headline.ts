@@ -1,22 +1,13 @@
 /**
- * Chooses the headline, which names the most important state of a run in a word or two. The story line, the timeline and
+ * Chooses the topic of the headline, which is the most important state of a run. The story line, the timeline and
  * the headers of compared runs all build on it, so they cannot contradict each other.
  */
-import { clock, count, durationText, plural } from '../../util/format'
 import type { Outlook, Publication, RunState, Verdict } from '../../wire/messages.gen'
 import { failureText } from '../counterexample'
 import { stopsOrStarts } from '../mobility'
 import type { Scenario } from '../scenario'
-import type { Glyph } from '../symbols'
-import {
-  awaitedText,
-  deliveredShare,
-  lastMinutes,
-  type DeliveryCounts,
-  type DeliveryRatio,
-} from './deliveryRatio'
+import type { DeliveryCounts, DeliveryRatio } from './deliveryRatio'
 import { outcomeOf } from './outcome'
-import { countedFrom } from './stopwatch'
 import type { Summary } from './summary'
 
 export interface Facts {
@@ -51,142 +42,43 @@ export interface Facts {
   ended: boolean
 }
 
-export interface Headline {
-  topic: Topic
-  word: string
-  detail: string
-  glyph: Glyph
-  /** The number that `word` or `detail` names. */
-  figure?: { value: string; unit: string }
-}
-type Statement = Omit<Headline, 'topic'>
-type Rule = (facts: Facts) => Statement | false
-
-const NO_FIGURE = { value: '', unit: '' }
-const plain = (word: string, detail: string, glyph: Glyph): Statement => ({
-  word,
-  detail,
-  glyph,
-  figure: NO_FIGURE,
-})
-const counted = (k: number, one: string, more: string, detail: string, glyph: Glyph): Statement => ({
-  word: k === 1 ? one : more,
-  detail,
-  glyph,
-  figure: { value: count(k), unit: '' },
-})
-
-/** In the order of priority: the first rule that applies makes the headline. "All correct" needs all of them to fail. */
+/** In the order of priority: the first rule that applies gives the topic. "All correct" needs all of them to fail. */
 const RULES = {
-  replaying: ({ replaying }) =>
-    replaying !== null && plain('Replaying', `the run up to ${clock(replaying, 2)}`, 'unchecked'),
-  stopped: ({ stopped }) =>
-    stopped.includes('message storm')
-      ? plain('Message storm', 'the messages multiplied, so the run was stopped', 'bad')
-      : stopped !== '' && plain('Run stopped', stopped, 'bad'),
-  // A counterexample states the count at its failure, and pauses just before it.
-  storm: ({ storm, failure }) =>
-    storm > 0 &&
-    plain(
-      'Message storm',
-      failure
-        ? 'one publication is sent again and again'
-        : `one publication has caused ${count(storm)} transmissions so far`,
-      'bad',
-    ),
-  empty: ({ summary }) => !summary.alive && plain('No node works', 'switch a node on to continue', 'failed'),
-  moving: (f) => f.moving && isUnjudged(f) && shareOfDeliveries('Nodes move', f),
+  replaying: (f) => f.replaying !== null,
+  stopped: (f) => f.stopped !== '',
+  storm: (f) => f.storm > 0,
+  empty: (f) => !f.summary.alive,
+  moving: (f) => f.moving && isUnjudged(f),
   // A fault in a network that stays connected matters more than the links that may yet be added to it.
-  measuring: ({ measuring, byQuality, hunting, summary: s }) =>
-    measuring &&
-    (s.parts.length > 1 || s.stopwatch.phase !== 'healing' || !s.stopwatch.cause) &&
-    plain(
-      byQuality ? 'Measuring links' : 'Finding neighbours',
-      hunting
-        ? 'a fault was hidden'
-        : `${count(s.parts[0]?.size ?? 0)} of ${plural(s.alive, 'node')} connected so far`,
-      'unchecked',
-    ),
-  spreading: (f) => {
-    const { stopwatch, lost } = f.summary
-    const state = f.outlook?.state
-    return (
-      isWrong(f) &&
-      stopwatch.cause?.spreads !== undefined &&
-      (state === 'promised' || (state === 'lossy' && !lost)) && {
-        word: `${stopwatch.cause.spreads} spreading`,
-        detail: since(f),
-        glyph: 'learning',
-      }
-    )
-  },
-  // In a counterexample, "Healing" would hide that the failure is the point of the run.
-  wrong: (f) =>
+  measuring: ({ measuring, summary: s }) =>
+    measuring && (s.parts.length > 1 || s.stopwatch.phase !== 'healing' || !s.stopwatch.cause),
+  spreading: (f) =>
     isWrong(f) &&
-    f.failure === '' &&
-    !(startsWithLoss(f) && f.missed + f.missedLatest > 0) && {
-      word: wordWhileWrong(f),
-      detail: f.summary.stopwatch.phase === 'growing' ? progress(f.summary) : since(f),
-      glyph: 'bad',
-    },
-  missed: (f) =>
-    f.missed + f.missedLatest > 0 &&
-    counted(
-      Math.max(f.missed, f.missedLatest),
-      'Delivery missed',
-      'Deliveries missed',
-      `${f.missed ? `in ${lastMinutes(f.timeScale)}` : 'of the latest publication'}${split(f) || settled(f)}`,
-      'missed',
-    ),
-  duplicates: (f) =>
-    f.duplicates > 0 &&
-    counted(
-      f.duplicates,
-      'Duplicate delivery',
-      'Duplicate deliveries',
-      `of the latest publication${settled(f)}`,
-      'duplicates',
-    ),
-  failure: ({ failure }) => failure !== '' && plain('Counterexample', failure, 'bad'),
+    f.summary.stopwatch.cause?.spreads !== undefined &&
+    (f.outlook?.state === 'promised' || (f.outlook?.state === 'lossy' && !f.summary.lost)),
+  // In a counterexample, "Healing" would hide that the failure is the point of the run.
+  wrong: (f) => isWrong(f) && f.failure === '' && !(startsWithLoss(f) && f.missed + f.missedLatest > 0),
+  missed: (f) => f.missed + f.missedLatest > 0,
+  duplicates: (f) => f.duplicates > 0,
+  failure: (f) => f.failure !== '',
   // The partitions would give the hidden fault away.
-  hunting: ({ hunting }) => hunting && plain('Find the fault', 'a fault was hidden', 'unchecked'),
-  partitions: (f) => {
-    const s = f.summary
-    if (s.parts.length < 2) return false
-    const isolated = s.parts.filter(({ size }) => size === 1).length
-    const others = settled(f)
-    return isolated >= s.parts.length - 1
-      ? counted(isolated, 'Isolated node', 'Isolated nodes', `without a usable link${others}`, 'dead')
-      : counted(s.parts.length, '', 'Partitions', `that cannot reach each other${others}`, 'dead')
-  },
-  ended: ({ ended }) => ended && plain('Run ended', 'it has reached its time limit', 'halt'),
-  unjudged: (f) =>
-    (isUnjudged(f) || (f.exercising && f.summary.judgedUpTo !== undefined)) &&
-    shareOfDeliveries('Running', f),
-  partlyJudged: (f) =>
-    f.summary.judgedUpTo !== undefined && {
-      word: `${f.summary.judgedUpTo} correct`,
-      detail: `after ${causeOf(f)}; higher layers are not checked`,
-      glyph: 'unchecked',
-    },
-} satisfies Record<string, Rule>
+  hunting: (f) => f.hunting,
+  partitions: (f) => f.summary.parts.length > 1,
+  ended: (f) => f.ended,
+  unjudged: (f) => isUnjudged(f) || (f.exercising && f.summary.judgedUpTo !== undefined),
+  partlyJudged: (f) => f.summary.judgedUpTo !== undefined,
+} satisfies Record<string, (facts: Facts) => boolean>
 
 export type Topic = keyof typeof RULES | 'correct'
 
-/** Returns the headline of the first rule that applies, or "All correct". */
-export function headlineOf(facts: Facts): Headline {
-  for (const [topic, rule] of Object.entries(RULES) as [Topic, Rule][]) {
-    const statement = rule(facts)
-    if (statement) return { topic, ...statement }
-  }
-  return { topic: 'correct', word: 'All correct', detail: `after ${causeOf(facts)}`, glyph: 'ok' }
+/** A topic, with the facts from which it was chosen. */
+export interface Ranked {
+  topic: Topic
+  facts: Facts
 }
 
-/** The headline in one line, without the stopwatch's time. */
-export function headlineText({ word, detail, figure }: Headline): string {
-  const number = figure?.value ? `${figure.value}${figure.unit && ` ${figure.unit}`} ` : ''
-  return `${word}: ${number}${detail}`
-}
+export const topicOf = (facts: Facts): Topic =>
+  (Object.keys(RULES) as (keyof typeof RULES)[]).find((topic) => RULES[topic](facts)) ?? 'correct'
 
 const isUnjudged = ({ summary }: Facts): boolean => summary.stopwatch.phase === 'unjudged'
 
@@ -210,78 +102,6 @@ export function wordWhileWrong(f: Facts, topic?: Topic): string {
   if (state === 'promised') return fault ? 'Healing' : 'Updating'
   if (state === 'lossy') return 'Disturbed'
   return fault ? 'Damaged' : 'Still wrong'
-}
-
-/** Why there is no delivery ratio, by the short words of the Delivery lane. */
-const WITHOUT_RATIO: Record<string, string> = {
-  'no publication': 'nothing has been published yet',
-  'on its way': 'a publication is on its way',
-  kept: 'a publication is kept for later',
-  'no subscribers': 'recent publications had no subscriber in reach',
-}
-
-/**
- * Explains why there is no delivery ratio. A student's code may keep a publication in its variables, so the engine waits
- * a while after the last message.
- */
-const whyNoRatio = (delivery: string, exercising: boolean, timeScale?: number): string =>
-  exercising && delivery === 'on its way'
-    ? 'a publication has not reached every subscriber'
-    : (WITHOUT_RATIO[delivery] ?? `nothing was published in ${lastMinutes(timeScale)}`)
-
-/** Returns a headline with the delivery ratio, or with the reason why there is none. */
-const shareOfDeliveries = (word: string, { delivery, exercising, timeScale }: Facts): Statement =>
-  typeof delivery === 'string'
-    ? plain(word, whyNoRatio(delivery, exercising, timeScale), 'unchecked')
-    : {
-        word,
-        detail: `of recent deliveries to subscribers in reach arrived${awaitedText(delivery)}`,
-        glyph: 'unchecked',
-        figure: deliveredShare(delivery),
-      }
-
-/** Words what started the stopwatch, such as "a failed" or "the start". */
-function firstCause({ summary, outlook, hunting }: Facts): string {
-  const { cause, start } = summary.stopwatch
-  if (cause) return `${cause.subject} ${cause.past}`
-  if (!start) return 'the start'
-  const isRadio = outlook?.state === 'lossy' && !hunting
-  return `${isRadio ? 'a lost message or a change of links' : 'errors appeared'} at ${clock(start, 0)}`
-}
-
-/** Words what started the stopwatch, and counts the changes that followed. */
-function causeOf(f: Facts): string {
-  const { more } = f.summary.stopwatch
-  return `${firstCause(f)}${more ? `, followed by ${plural(more, 'more change')}` : ''}`
-}
-
-const since = (f: Facts): string => `since ${causeOf(f)}`
-
-/**
- * Returns a clause about the partitions for a headline of missed deliveries; '' if they would give a hidden fault away.
- */
-const split = ({ summary: { parts }, hunting }: Facts): string =>
-  parts.length > 1 && !hunting ? `; the network has ${count(parts.length)} partitions` : ''
-
-/** Returns a clause with the time to heal, for a headline whose main number is something else; '' if there is none. */
-function settled(f: Facts): string {
-  const { stopwatch, judgedUpTo } = f.summary
-  const { cause, restart, stop } = stopwatch
-  const took = (stop ?? 0) - countedFrom(stopwatch)
-  if (!cause || took <= 0 || judgedUpTo) return ''
-  const after = restart === undefined ? causeOf(f) : `the change at ${clock(restart, 0)}`
-  return `; nodes correct ${durationText(took)} after ${after}`
-}
-
-/** Describes the progress of the start-up, such as "4 of 6 nodes in the tree". */
-function progress({ layers, joined, alive, parts }: Summary): string {
-  const layer = layers.findLast(({ wrong }) => wrong > 0)
-  const hasTree = layers.some(({ name }) => name === 'tree')
-  const growsTree = joined < alive && hasTree
-  if (layer && !growsTree) return `${layer.title}: ${plural(layer.wrong, 'value')} still to correct`
-  if (!hasTree) return `${plural(alive, 'node')} switched on`
-  const trees = parts.length > 1 ? `the trees of ${count(parts.length)} partitions` : 'the tree'
-  return `${count(joined)} of ${plural(alive, 'node')} in ${trees}`
 }
 
 /** Flooding sends a publication at most twice over each link. A storm has sent it many times as often, and goes on. */
