@@ -1,7 +1,8 @@
 /** Tests the reading of a scenario's mobility. */
 
 import { expect, it } from 'vitest'
-import { movesUntil, stopsOrStarts, suggestField } from './mobility'
+import { movesUntil, stopsOrStarts } from './mobility'
+import { suggestField } from './mobilityField'
 import type { Scenario, ScenarioEvent } from './scenario'
 
 const scenario = (kind: string, events: ScenarioEvent[] = []): Scenario => ({

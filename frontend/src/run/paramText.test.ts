@@ -1,7 +1,8 @@
 /** Tests how the typed values of parameters are read. */
 import { expect, test } from 'vitest'
 import type { Param } from '../wire/messages.gen'
-import { paramText, paramValue, readParam } from './paramText'
+import { paramText, paramValue } from './paramText'
+import { readParam } from './paramInput'
 
 const param = (fields: Partial<Param>): Param => ({ name: 'p', lo: 0, hi: 9, ...fields }) as Param
 const SET = param({ kind: 'node', is_set: true })

@@ -3,7 +3,8 @@
 import { expect, it } from 'vitest'
 import { boxAround } from '../canvas/room'
 import type { Publication } from '../wire/messages.gen'
-import { hasSubscriptions, inButtonOrder, missedSubscribers } from '../run/measures/misses'
+import { hasSubscriptions } from '../run/measures/misses'
+import { inButtonOrder, missedSubscribers } from '../run/measures/markedMisses'
 import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
 const published = (number: number, t: number, got: string[], on_its_way: string[] = []): Publication =>

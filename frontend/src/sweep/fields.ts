@@ -1,6 +1,7 @@
 /** Finds the fields of a scenario that a sweep can vary, from the schema and the protocol. */
 import { mobilityOf } from '../run/mobility'
-import { isNumeric, paramValue } from '../run/paramText'
+import { paramValue } from '../run/paramText'
+import { isNumeric } from '../run/paramInput'
 import { isSelectable, radioOf } from '../run/scenario'
 import type { Scenario } from '../run/scenario'
 import { fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
