@@ -10,6 +10,7 @@ import { goToStep, openLesson } from './setup.ts'
 import { story } from './story.ts'
 import { visibleControls } from './uncovered.ts'
 
+const ARROW_STEP_PX = 20
 const FOLDER = resolve(import.meta.dirname, '../backend/lessons')
 const NAMES = readdirSync(FOLDER)
   .filter((file) => file.endsWith('.md'))
@@ -100,6 +101,49 @@ test.describe('lessons', () => {
         timeout: 30_000,
       },
     )
+  })
+
+  test('moving a hidden terminal solves its challenge, by mouse and by keyboard @slow', async ({ page }) => {
+    await page.goto('/#lesson.hidden-terminals.3')
+    const challenge = page.getByTestId('challenge')
+    const runIt = challenge.getByRole('button', { name: 'Run it' })
+    const map = page.getByRole('application')
+    const moves = () =>
+      page.evaluate(() => window.ringcast.commands.filter((name) => name === 'move-node').length)
+    /** Returns where A is drawn, and the distance to a point that is 570 m closer to B. */
+    async function start(): Promise<{ x: number; y: number; dx: number }> {
+      await expect.poll(moves).toBe(0)
+      await expect(runIt).toBeEnabled()
+      await rested(page)
+      const [a, b] = [(await node(page, 'A')).screen!, (await node(page, 'B')).screen!]
+      return { ...a, dx: 0.3 * (b.x - a.x) }
+    }
+    async function publish(): Promise<void> {
+      await expect.poll(moves).toBe(1)
+      await rested(page)
+      await clickNode(page, 'P')
+      await menuItem(page, 'Publish')
+      await runIt.click()
+      await expect(challenge).toHaveAttribute('data-state', 'solved', { timeout: 60_000 })
+    }
+
+    await live(page)
+    const { x, y, dx } = await start()
+    await page.mouse.move(x, y)
+    await page.mouse.down()
+    await page.mouse.move(x + dx, y, { steps: 5 })
+    await expect(page.getByText(/If P then publishes, it reaches all 3/).first()).toBeAttached()
+    await page.mouse.up()
+    await publish()
+
+    await challenge.getByRole('button', { name: 'Try again' }).click()
+    await start()
+    await clickNode(page, 'A')
+    await map.press('m')
+    await expect(page.getByText('Move A to see its new links').first()).toBeAttached()
+    for (let px = 0; px < dx; px += ARROW_STEP_PX) await page.keyboard.press('ArrowRight')
+    await page.keyboard.press('Enter')
+    await publish()
   })
 
   test('on a phone, a failing attempt is refused and can be tried again @slow', async ({ page }) => {
