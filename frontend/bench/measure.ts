@@ -2,7 +2,8 @@
  * Times the pictures in a real browser, and weighs what a visitor loads first: `npm run bench:page`.
  *
  * Prints one line per result with its limit; exits with 1 when one is missed. After `--`, the names of some parts
- * (pictures, start, editor) choose only these. `--before FILE` also starts an earlier ringcast.html, and prints the ratio.
+ * (pictures, floods, start, editor) choose only these. `--before FILE` also starts an earlier ringcast.html, and prints the ratio.
+ * `--beside FOLDER` does the same for the floods, with another checkout that is set up and built.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -14,6 +15,7 @@ import { ARGUMENTS, findBrowser } from '../../e2e/browser.ts'
 import { Server } from '../../e2e/server.ts'
 import { PAGE_FILE } from '../../e2e/staticHost.ts'
 import { watchCpu, type Cpu } from './cpu.ts'
+import { timeFloods } from './floods.ts'
 import { timeEditor, timeStart, type Timed } from './python.ts'
 import { timeSeeks } from './seek.ts'
 
@@ -22,7 +24,7 @@ const STARTS = 3
 /** The first screen's script may not grow. */
 const FIRST_SCRIPT_KB = 417.955
 const { values: options, positionals } = parseArgs({
-  options: { before: { type: 'string' } },
+  options: { before: { type: 'string' }, beside: { type: 'string' } },
   allowPositionals: true,
 })
 let missed = false
@@ -202,7 +204,16 @@ async function editor(browser: Browser): Promise<void> {
   for (const [name, check] of checks) note(`${name}: ${inWords(check)}`)
 }
 
-const PARTS = new Map(Object.entries({ pictures, start, editor }))
+/** Measures what a frame costs during floods, and compares it with the checkout that `--beside` names. */
+async function floods(browser: Browser): Promise<void> {
+  const checkouts = [resolve(root, '..'), ...(options.beside ? [resolve(options.beside)] : [])]
+  for await (const [network, [now = 0, before]] of timeFloods(browser, checkouts)) {
+    process.stdout.write(`floods on ${network}: ${now.toFixed(1)} ms of CPU a frame\n`)
+    if (before) report(`    beside ${before.toFixed(1)} ms`, (100 * now) / before, 120, '%')
+  }
+}
+
+const PARTS = new Map(Object.entries({ pictures, floods, start, editor }))
 
 /** Prints a usage error, and exits with status 2. */
 function refuse(message: string): never {
@@ -214,7 +225,7 @@ const parts = (positionals.length ? positionals : [...PARTS.keys()]).map(
   (name) =>
     PARTS.get(name) ?? refuse(`there is no part "${name}". Choose from: ${[...PARTS.keys()].join(', ')}`),
 )
-if (parts.some((part) => part !== pictures) && !existsSync(PAGE_FILE))
+if (parts.some((part) => part === start || part === editor) && !existsSync(PAGE_FILE))
   refuse('build the one file first: make page')
 if (options.before && !existsSync(options.before)) refuse(`there is no file ${options.before}`)
 const found = await findBrowser()
