@@ -15,8 +15,9 @@ import {
   showDetails,
   until,
 } from './page.ts'
+import { textsOf } from './pictures.ts'
 import { entry, openParameters, selectProtocol, startRun } from './setup.ts'
-import { sentence } from './story.ts'
+import { sentence, status } from './story.ts'
 
 const NODES = `name,lat,lon
 Mill,52.500,13.400
@@ -66,6 +67,10 @@ test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is
     await clickNode(page, 'Mill')
     await menuItem(page, 'Publish')
     await expect(sentence(page)).toContainText('Lake missed your publication')
+    await expect(status(page)).toContainText(/\d nodes sent it, and \d stayed silent/)
+    await expect
+      .poll(() => textsOf(page, 'network'))
+      .toEqual(expect.arrayContaining(['1st', '2nd', 'silent']))
     await clickNode(page, 'Tower')
     await expect(card(page)).toContainText('2 copies of the latest publication, and has stayed silent')
   })
