@@ -45,6 +45,7 @@
       drawn.set(isMap, what),
     )
     const legend: [Glyph, string][] = sketch.onMap ? [] : [['route', 'the route so far']]
+    if (sketch.delivered?.size) legend.push(['delivered', 'got the publication'])
     if (marksActor(step)) legend.push(['decides', isDecision(step.kind) ? 'decides' : 'this step'])
     if (beliefAt(why, step)?.believed_positions.length) legend.push(['believed', 'what it believed'])
     if (row?.state === 'missed') legend.push(['missed', 'misses it'])

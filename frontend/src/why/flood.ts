@@ -17,6 +17,13 @@ export function pointedFrames(shown: Run): AirFrame[] | undefined {
   return moment?.shown === shown ? framesAt(moment.air, moment.t) : undefined
 }
 
+/** Says that the frame which silenced a node did not serve the subscribers behind that node. */
+function reachText(sender: string, silent: string, [first, ...others]: string[]): string {
+  if (first === undefined) return ''
+  const rest = others.length > 1 ? `${others.length} other subscribers` : others[0]
+  return `The frame from ${sender} reaches ${silent}, but ${rest ? `neither ${first} nor ${rest}` : `not ${first}`}.`
+}
+
 /** Returns the flood up to the time `t`, with strong arrows along `way`; undefined: no node has broadcast. */
 export function floodOfStep(
   { shown, why, row, step, t }: { shown: Run; why: Why; row: WhyRow | undefined; step: Step; t: number },
@@ -24,6 +31,7 @@ export function floodOfStep(
 ): FloodSketch | undefined {
   const { air } = why
   if (!hasBroadcast(air)) return undefined
+  const name = (v: number): string => called(shown.world.names[v] ?? '')
   const until = t + ROUNDING_S
   const [flood, final] = [floodOf(air, until), floodOf(air)]
   const actor = shown.indexOf(step.nodes[0] ?? '')
@@ -40,8 +48,13 @@ export function floodOfStep(
   const repetition = heard && {
     from: heard.sender,
     to: actor,
-    text: `${called(shown.world.names[heard.sender] ?? '')}’s repetition`,
+    text: `${name(heard.sender)}’s repetition`,
   }
+
+  const unreached = [row?.node ?? '', ...(why.cause?.also ?? [])]
+    .map((id) => shown.indexOf(id))
+    .filter((v) => v >= 0 && !firstCopies.has(v))
+  const hint = heard && reachText(name(heard.sender), name(actor), unreached.map(name))
 
   const atStep = air.frames.filter(({ start, end }) => start <= until && t - ROUNDING_S <= end)
   const involved = new Set([...step.nodes.map((id) => shown.indexOf(id)), heard?.sender])
@@ -56,6 +69,7 @@ export function floodOfStep(
       haloed: new Set([silence ? actor : -1, shown.indexOf(row?.node ?? '')]),
       decider: silence && actor,
       repetition,
+      hint,
     },
   )
 }

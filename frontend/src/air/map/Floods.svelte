@@ -20,6 +20,7 @@
   let current = $state<number | null>(null)
   let legend = $state.raw<LegendEntry[]>([])
   let omitted = $state(0)
+  let remark = $state('')
 
   const broadcast = $derived.by(() => {
     const numbers = new Set(shown.airs.filter(hasBroadcast).map(({ number }) => number))
@@ -52,18 +53,20 @@
   const live = untrack(() => new LiveFlood(view, known, readMap))
 
   function readMap(): void {
-    const flood = view.paths.sketch?.onMap ?? live.sketch
-    const entries = flood instanceof FloodSketch ? legendOf(flood) : []
+    const onMap = view.paths.sketch?.onMap
+    const flood = onMap instanceof FloodSketch ? onMap : live.sketch
+    const entries = flood ? legendOf(flood) : []
     if (flood && live.hasDots) entries.push([FLOOD_SYMBOLS.flying, 'copy in flight'])
     if (entries.join() !== legend.join()) legend = entries
     current = view.paths.current
-    omitted = isPlaying ? 0 : (live.sketch?.omitted ?? 0)
+    omitted = isPlaying ? 0 : (flood?.omitted ?? 0)
+    remark = flood?.style.hint ?? ''
   }
 
   const hint = $derived.by(() => {
     if (moment) return 'Rings show the frames that were on the air at the moment you point at.'
-    if (current === null || wanted === null) return ''
-    const { air, problem } = followed
+    if (remark) return remark
+    const { air, problem } = current === null ? { air: null, problem: '' } : followed
     if (problem) return 'The frames are not available, so the map shows only the known senders.'
     if (air?.left_out) return `The map leaves out ${plural(air.left_out, 'later message')}.`
     return omitted ? `Zoom in to see ${plural(omitted, 'more label')}.` : ''

@@ -29,14 +29,21 @@ export const FLOOD_SYMBOLS = {
 } satisfies Record<string, Part[]>
 
 /** Returns the legend of a flood as it was last painted. */
-export function legendOf({ flood, style, isWorded, isHypothetical, signed }: FloodSketch): LegendEntry[] {
+export function legendOf({
+  flood,
+  style,
+  isWorded,
+  saysSilent,
+  isHypothetical,
+  signed,
+}: FloodSketch): LegendEntry[] {
   const [sent, silent, lost] = isHypothetical
     ? ['would send', 'would stay silent', 'would be lost']
     : ['sent', 'stayed silent', 'lost copy']
   const entries: [keyof typeof FLOOD_SYMBOLS, string, isUsed: unknown][] = [
     ['arcs', flood.ranks.size ? `${sent}, in this order` : sent, isWorded && flood.broadcasters.size],
     ['sent', sent, !isWorded && flood.broadcasters.size],
-    ['silent', silent, !isWorded && flood.silent.size],
+    ['silent', silent, !saysSilent && flood.silent.size],
     ['copy', 'first copy', flood.copies.length],
     ['lost', lost, isWorded && flood.losses.size],
     ['rings', 'on the air', style.onAir?.length],

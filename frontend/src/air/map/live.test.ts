@@ -36,7 +36,17 @@ const AIR: Air = {
   frames: [frame(0, 1), frame(1, 3)],
   receptions: [{ frame: 0, t: 2, first: [1, 2], again: [] }],
   losses: [
-    { frame: 1, sender: 1, node: 3, t: 4, reason: 'collision', is_final: true, dbm: null, rivals: [] },
+    {
+      frame: 1,
+      sender: 1,
+      node: 3,
+      t: 4,
+      reason: 'collision',
+      is_final: true,
+      dbm: null,
+      locked_on: -1,
+      rivals: [],
+    },
   ],
   waits: [],
   silences: [{ node: 2, t: 4, frame: 1, reason: '' }],

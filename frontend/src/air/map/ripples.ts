@@ -118,7 +118,7 @@ export class Ripples implements Copies {
     }
     ctx.globalAlpha = 1
     for (const { x, y, slot } of this.dots) {
-      circle(ctx, x, y, scene.font ? 1.5 + scene.r / 9 : 1.2)
+      circle(ctx, x, y, Math.min(3.5, 0.4 + scene.r / 3.5))
       fill(ctx, inkOf(slot))
     }
   }

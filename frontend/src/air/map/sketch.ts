@@ -36,10 +36,14 @@ export interface FloodStyle {
   repetition?: (Copy & { text: string }) | undefined
   delivered?: ReadonlySet<number> | undefined
   opacity?: number
+  /** A sentence for the row above the map. */
+  hint?: string | undefined
 }
 
 /** With more nodes in sight, symbols get dots instead of arcs and words. */
 const MOST_WORDED = 40
+/** Among more symbols, whose names need room too, only its hollow dot shows that a node is silent. */
+const FEW_SYMBOLS = 15
 /** The reasons of so many nodes, and the senders of so many lost copies, are written out. */
 const [FEW_LOSERS, FEW_LOSSES] = [3, 4]
 
@@ -53,6 +57,7 @@ export class FloodSketch implements Sketch {
   readonly delivered: ReadonlySet<number> | undefined
   /** What the latest painting has found: whether words fit, how many had no room, and what must not be covered. */
   isWorded = true
+  saysSilent = true
   omitted = 0
   boxes: Box[] = []
   /** The nodes whose losses have a symbol instead of words. */
@@ -85,12 +90,13 @@ export class FloodSketch implements Sketch {
     )
     // Between symbols, the links of a lifted node need the room for their labels.
     this.isWorded = scene.font > 0 || (inSight.length <= MOST_WORDED && scene.lifted === undefined)
+    this.saysSilent = scene.font > 0 || (this.isWorded && inSight.length <= FEW_SYMBOLS)
     this.visible = inSight.filter((v) => !isLive || isAlive(state, v))
     this.arrowWords = []
     ctx.globalAlpha = this.style.opacity ?? 1
-    // A broadcast does not travel along links, so they recede.
-    if (this.senders.size || !this.flood.unicasts.length) {
-      ctx.fillStyle = fade(theme.color.paper, this.isWorded ? 0.5 : 0.3)
+    // A broadcast does not travel along links, so they recede. On a large map, they are faint already.
+    if (this.isWorded && (this.senders.size || !this.flood.unicasts.length)) {
+      ctx.fillStyle = fade(theme.color.paper, 0.5)
       ctx.fillRect(0, 0, camera.width, camera.height)
     }
     paintRings(ctx, scene, onAir)
@@ -218,7 +224,7 @@ export class FloodSketch implements Sketch {
         .toSorted((v, w) => ranks.get(v)! - ranks.get(w)!)
         .flatMap((v) => beside(v, ordinal(ranks.get(v)!), this.isHypothetical ? 'possibleRank' : 'rank')),
       ...this.visible.flatMap((v) =>
-        beside(v, silent.has(v) && v !== this.style.decider ? 'silent' : '', 'plain'),
+        beside(v, this.saysSilent && silent.has(v) && v !== this.style.decider ? 'silent' : '', 'plain'),
       ),
       // The button beside a subscriber that has missed the publication gives the reason.
       ...losers
