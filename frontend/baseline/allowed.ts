@@ -24,6 +24,8 @@ export const IN_STYLES = [
   ['field-sizing', 'scrollbar-color', 'scrollbar-width', 'text-wrap'],
   // Either phones or computers have no use for these.
   ['-webkit-tap-highlight-color', 'cursor', 'resize'],
+  // Safari lacks it, but never forces colours either.
+  ['forced-color-adjust'],
   // The build repeats it with the prefix that Safari needs.
   ['text-decoration'],
 ].flat()
