@@ -21,8 +21,8 @@ const MOTES = {
   name: 'motes',
   topology: {
     kind: 'explicit',
-    range_m: 5,
-    nodes: ['a', 'b', 'c', 'd', 'e'].map((id, k) => ({ id, x: 4 * k, y: (k % 2) * 2 })),
+    range_m: 6,
+    nodes: ['a', 'b', 'c', 'd', 'e'].map((id, k) => ({ id, x: 4 * k, y: (k % 2) * 3 })),
   },
   protocol: { name: 'psvr' },
   duration_s: 600,

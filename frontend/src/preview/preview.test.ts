@@ -20,6 +20,7 @@ const OUTCOME: PreviewOutcome = {
   finished: true,
   hops: [],
   left_out: 0,
+  air: null,
 }
 function worded(outcomes: Partial<PreviewOutcome>[], fail: string[] = [], rest: Partial<Previewed> = {}) {
   const answer: Previewed = {
