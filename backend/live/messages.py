@@ -434,10 +434,13 @@ class World(Outgoing):
         "`links`; otherwise null"
     )
     range_m: float | None = Field(
+        default=None,
         description="the nominal range: the distance at which half of the frames arrive without shadowing, or else the "
-        "network's `range_m`; null if positions do not decide the links, or if no distance is short enough"
+        "network's `range_m`; null if positions do not decide the links, or if no distance is short enough",
     )
-    mobile: list[int] = Field(description="the indices of the mobile nodes, which `move-node` cannot move")
+    mobile: list[int] = Field(
+        default=[], description="the indices of the mobile nodes, which `move-node` cannot move"
+    )
     links: list[int] = Field(description="the node indices of the links, as a flat list: a0, b0, a1, b1 …")
     removed: list[int] = Field(
         description="the indices of removed nodes. These nodes keep their indices, but are not drawn"
