@@ -13,6 +13,7 @@ from backend.live.messages import MAX_LINES, Line
 from engine.core.trace import (
     AIRBORNE,
     COMMAND,
+    DEAD_LINK,
     DELIVER,
     DROP,
     FILTERED,
@@ -22,7 +23,6 @@ from engine.core.trace import (
     Record,
 )
 from engine.run.run import Run
-from engine.run.views import _is_out_of_contact
 
 TRAFFIC = ("publication", "subscription")
 """Shapes of the messages that every viewer sees."""
@@ -77,11 +77,7 @@ class TraceReader:
                 # A drop record has the message kind at index 5 and the reason at index 6. A broadcast on an overlay
                 # (`spread`) also reaches nodes outside it. That they filter it out is not a loss.
                 is_overheard = record[6] == FILTERED and record[5] in self.spread
-                if (
-                    record[5] in traffic
-                    and not is_overheard
-                    and not _is_out_of_contact(self.run.simulation, record)
-                ):
+                if record[5] in traffic and not is_overheard and not self._is_out_of_contact(record):
                     batch.traffic.append(record)
             elif code == DELIVER:
                 batch.traffic.append(record)
@@ -101,6 +97,19 @@ class TraceReader:
             self._sampled = 1
         batch.lines = [*self._layers.read(batch.samples), *self._traffic_lines(batch.traffic)]
         return batch
+
+    def _is_out_of_contact(self, drop: Record) -> bool:
+        """Whether a drop record only means that, by the network's recorded link trace, two nodes had no link at that time.
+
+        The map shows no link between such nodes, so the drop is not shown as a loss.
+        """
+        # A drop record has the receiver and the sender at indices 3 and 4, and the reason at index 6.
+        network, (receiver, sender) = self.run.network, drop[3:5]
+        return (
+            drop[6] == DEAD_LINK
+            and network.is_silent(sender, receiver)
+            and network.is_silent(receiver, sender)
+        )
 
     def _traffic_lines(self, records: list[Record]) -> list[Line]:
         """Return log lines for at most MAX_LINES records, preferring those with the lowest `_rank`."""

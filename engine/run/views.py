@@ -7,7 +7,7 @@ from typing import Any
 from engine.core._warning_kinds import RunWarning, WarningKind, texts
 from engine.core.contents import Call
 from engine.core.declare import NONE, Kind, Layer, Role, fields
-from engine.core.trace import BY_COMMAND, DEAD_LINK, REASONS, Record
+from engine.core.trace import BY_COMMAND, REASONS
 from engine.run._simulation.simulation import Simulation
 from engine.run._warnings import link_limit
 
@@ -31,18 +31,6 @@ def receivers(simulation: Simulation, v: int, kind: int) -> list[int]:
         own_parent, *their_parents = simulation.parents([v, *reach])
         return [w for w, parent in zip(reach, their_parents, strict=True) if w == own_parent or parent == v]
     return reach
-
-
-def _is_out_of_contact(simulation: Simulation, drop: Record) -> bool:
-    """Whether a drop record only means that, by the network's recorded link trace, two nodes had no link at that time.
-
-    The map shows no link between such nodes, so the drop is not shown as a loss.
-    """
-    # A drop record has the receiver and the sender at indices 3 and 4, and the reason at index 6.
-    network, (receiver, sender) = simulation.network, drop[3:5]
-    return (
-        drop[6] == DEAD_LINK and network.is_silent(sender, receiver) and network.is_silent(receiver, sender)
-    )
 
 
 def wrong_bits(simulation: Simulation) -> list[int]:

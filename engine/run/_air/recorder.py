@@ -6,14 +6,13 @@ from operator import itemgetter
 
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
-from engine.core.trace import AIRBORNE, DROP, FILTERED, RECV, SEND, Record
+from engine.core.trace import AIRBORNE, DEAD_LINK, DEAD_NODE, DROP, FILTERED, RECV, SEND, Record
 from engine.documents.wording import in_sentences
 from engine.run._air.description import Description
 from engine.run._air.medium_watch import MediumWatch
 from engine.run._air.notes import NOTE, Busy, Miss, Transmission, Withheld
 from engine.run._air.types import Air
 from engine.run.run import Run
-from engine.run.views import _is_out_of_contact
 
 
 class Recorder:
@@ -63,6 +62,7 @@ class Recorder:
     def read(self, records: Iterable[Record]) -> None:
         """Add the next records of the trace to the descriptions."""
         kinds = self._kinds
+        handlers = {SEND: self._send, AIRBORNE: self._airborne, DROP: self._drop, NOTE: self._note}
         wanted = (
             record
             for record in records
@@ -77,10 +77,7 @@ class Recorder:
                 for description in self._carried_by(seq):
                     description.receive(seq, t, nodes)
             else:
-                handle = {SEND: self._send, AIRBORNE: self._airborne, DROP: self._drop, NOTE: self._note}[
-                    code
-                ]
-                handle(list(group))
+                handlers[code](list(group))
 
     def _carried_by(self, seq: int) -> list[Description]:
         return [description for description in self.described.values() if seq in description.sent]
@@ -101,10 +98,11 @@ class Recorder:
                 description.frame_of(seq, end)
 
     def _drop(self, records: list[Record]) -> None:
-        for record in records:
-            _, t, seq, w, _, _, reason = record
-            if reason != FILTERED and not _is_out_of_contact(self.run.simulation, record):
-                for description in self._carried_by(seq):
+        """Add the losses. The engine also drops a broadcast for former neighbours, which is no loss."""
+        for _, t, seq, w, v, _, reason in records:
+            for description in self._carried_by(seq):
+                is_dead = reason in (DEAD_LINK, DEAD_NODE) and description.sent[seq].to == NONE
+                if reason != FILTERED and not (is_dead and self.run.network.is_gone(v, w)):
                     description.drop(seq, t, w, reason)
 
     def _note(self, records: list[Record]) -> None:

@@ -171,6 +171,10 @@ class LiveNetwork:
         # The range needs checking only if one of the two nodes has moved.
         return pair in self.cables or self.moved.isdisjoint(pair) or self.in_reach(a, b)
 
+    def is_gone(self, a: int, b: int) -> bool:
+        """Whether the link between two nodes is absent or out of range, so that the map does not show it."""
+        return self.is_absent((a, b)) or not self.can_link(a, b)
+
     def move(self, v: int, x: float, y: float) -> None:
         """Set the position of node v. The caller must update its links."""
         self.x[v], self.y[v] = x, y

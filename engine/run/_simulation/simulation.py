@@ -286,7 +286,7 @@ class Simulation(DeprecatedSimulation):
         ):
             return found
         return bytes(
-            byte if byte & 3 else byte | (network.is_absent(link) or not network.can_link(*link)) << 4
+            byte if byte & 3 else byte | network.is_gone(*link) << 4
             for byte, link in zip(found, network.links, strict=True)
         )
 

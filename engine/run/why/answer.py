@@ -116,11 +116,11 @@ def why(
     failed_links = tuple(sorted({(min(pair), max(pair)) for pair in run.simulation.cut}))
     network = NetworkMap.of(run.simulation)
     records, described = run.drain(), recorder.follow(publication.number)
+    recorder.read(records)
     # Replay the publication's spread, and collect the evidence from its trace.
     departures = _replay_publication(
-        run, publication, now, events_at_start + MOST_EVENTS, records, missed - set(waiting or ())
+        recorder, publication, now, events_at_start + MOST_EVENTS, records, missed - set(waiting or ())
     )
-    recorder.read(records)
     if waiting is None:
         waiting = _pending_at(start, run, publication.number, now)
     kinds = run.simulation.deliveries.kinds
@@ -197,20 +197,29 @@ def _pending_at(start: Start, replay: Run, number: int, now: float) -> dict[int,
 
 
 def _replay_publication(
-    run: Run, publication: Publication, now: float, last_event: int, records: list[Record], missed: set[int]
+    recorder: Recorder,
+    publication: Publication,
+    now: float,
+    last_event: int,
+    records: list[Record],
+    missed: set[int],
 ) -> Departures:
     """Simulate until the publication stops spreading or `now` is reached, and append the trace to `records`.
 
     The replay continues while a copy may still reach a subscriber in `missed`, but at most until the run has simulated
     `last_event` events. Return the failures and unsubscriptions of nodes during that time.
     """
+    run = recorder.run
     departures, replayed = Departures(), run.publications[publication.number - 1]
     kinds, end = run.simulation.deliveries.kinds, min(now, publication.last)
     departures.note(run.simulation, publication, missed)
 
     def advance(t: float) -> bool:
         """Simulate until time t within the remaining event budget. Return False if the budget ran out."""
-        return _advance(run, t, max(1, last_event - run.events))
+        has_arrived, new = _advance(run, t, max(1, last_event - run.events)), run.drain()
+        recorder.read(new)  # before a later command changes the links
+        records.extend(new)
+        return has_arrived
 
     def waiting() -> set[int]:
         """Return the subscribers in `missed` whose deliveries are still pending."""
@@ -225,7 +234,6 @@ def _replay_publication(
             pending_before = waiting()
             advance(next_command_t)
             departures.note(run.simulation, publication, pending_before)
-        records += run.drain()
         if has_stopped(run):
             break
         # Extend the replay in short steps while a delivery is pending or a message is in flight.

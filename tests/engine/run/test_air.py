@@ -136,3 +136,19 @@ def test_messages_beyond_the_limit_are_counted(monkeypatch):
     monkeypatch.setattr(description, "MOST_ITEMS", 4)
     _, (air,) = recorded(document_of("flooding", {"kind": "line", "n": 10}, [publish("0", 5)], 6))
     assert (len(air["frames"]), air["left_out"]) == (4, 6)
+
+
+@pytest.mark.parametrize(
+    ("command", "reasons"),
+    [
+        ({"do": "move-node", "node": "B", "x": 2500, "y": 0}, []),
+        ({"do": "remove-link", "link": ["A", "B"]}, []),
+        ({"do": "remove-node", "node": "B"}, []),
+        ({"do": "fail-link", "link": ["A", "B"]}, ["dead-link"]),
+        ({"do": "fail-node", "node": "B"}, ["dead-node"]),
+    ],
+)
+def test_a_former_neighbour_does_not_lose_a_broadcast(command, reasons):
+    topology, events = placed({"A": (0, 0), "B": (900, 0)}), [{"t": 1, **command}, publish("A", 2)]
+    _, (air,) = recorded(document_of("managed-flooding", topology, events, 5, radio=LORA))
+    assert [loss["reason"] for loss in air["losses"]] == reasons
