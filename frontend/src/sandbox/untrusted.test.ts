@@ -19,6 +19,11 @@ describe('output from the sandbox', () => {
     expect(() => body({ ...CREATED, id: '/../real' }, '/api/sessions')).toThrow('not an id')
   })
 
+  it('may answer a request for a preview', () => {
+    const said = { type: 'previewed', ref: 1, t: 2, outcomes: [], by_chance: false, none: null, moved: null }
+    expect(message(said)).toEqual(said)
+  })
+
   it.each(['led', 'polled', 'pointed', 'looked', 'constructor'])(
     'is dropped if its message type is %s',
     (type) => {

@@ -21,6 +21,7 @@ const MESSAGES = new Map<ServerMessage['type'], Model>([
   ['history', 'History'],
   ['inspect', 'Inspect'],
   ['log', 'Log'],
+  ['previewed', 'Previewed'],
   ['publication', 'Publication'],
   ['radio-use', 'RadioUse'],
   ['run', 'RunState'],
