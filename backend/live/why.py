@@ -18,7 +18,7 @@ from backend.live.track import Track
 from engine.core.declare import Layer
 from engine.core.errors import ScenarioError
 from engine.plugins.blame import HYPOTHETICAL
-from engine.run._measure.delivery_states import DeliveryState, pending
+from engine.run._measure.delivery_states import DeliveryState, is_travelling, pending
 from engine.run._records.deliveries import Publication
 from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run.code.files import Files
@@ -81,6 +81,7 @@ class Question:
     files: Files | None = None
     subscriber: int | None = None
     """The subscriber for which further replays confirm the cause."""
+    is_travelling: bool = False
 
     @classmethod
     def about(cls, track: Track, number: int, subscriber: str | None = None) -> Question:
@@ -102,7 +103,8 @@ class Question:
             hops={},
         )
         past = Past(run.scenario, track.snapshots)
-        return cls(publication, copy, past, run.now, pending(run, publication), shown_files(track), v)
+        waiting, travels = pending(run, publication), is_travelling(run, publication)
+        return cls(publication, copy, past, run.now, waiting, shown_files(track), v, travels)
 
     def answer(self) -> Why:
         """Replay the publication, and return its explanation as plain data. For a worker thread. Raises ScenarioError."""
@@ -178,6 +180,7 @@ class Kept:
     subscriber: int | None = None
     only_at: float | None = None
     """The run's time at the question, if the answer may change once the run continues."""
+    is_travelling: bool = False
 
     def fits(self, question: Question) -> bool:
         """Whether the question is about the same publication in the same state, so that the answer still holds."""
@@ -188,6 +191,7 @@ class Kept:
             new.delivered,
         )
         same &= self.subscriber == question.subscriber and self.only_at in (None, question.now)
+        same &= self.is_travelling == question.is_travelling  # further nodes may have stayed silent
         return same and self.waiting == question.waiting and self.publication() is question.publication
 
 
@@ -226,7 +230,7 @@ class Answers:
         if all(hop["end"] is not None for hop in answer["hops"]):
             only_at = question.now if _may_learn(answer, question.now) else None
             asked = ref(question.publication), question.copy, question.waiting
-            self._kept.append(Kept(*asked, answer, question.subscriber, only_at))
+            self._kept.append(Kept(*asked, answer, question.subscriber, only_at, question.is_travelling))
         return answer
 
     def _cached(self, question: Question) -> Why | None:

@@ -55,7 +55,7 @@ class Description:
                     "to": one.to,
                     "start": one.start,
                     "end": one.end,
-                    "message": "ACK" if one.kind == NONE else self._message_names[one.kind],
+                    "message": "" if one.kind == NONE else self._message_names[one.kind],
                     "is_other": not is_own,
                     "retry": one.retry,
                     "fragment": one.fragment,

@@ -21,7 +21,7 @@ from engine.core._medium.medium import (
     M_STATE,
 )
 from engine.core.declare import NONE
-from engine.core.trace import BUSY, COLLISION, DROP, Record
+from engine.core.trace import BUSY, COLLISION, DEAD_NODE, DROP, Record
 from engine.run._air.notes import NOTE, Busy, Miss, Rival, Transmission
 
 MOST_RIVALS = 8
@@ -88,6 +88,8 @@ class MediumWatch:
                 losses = list(self._losses(frame, ended, trace[first:] if events else None))
                 others = [one for one in self._between(ended.start, t) if one is not ended] if losses else []
                 trace[first:first] = [(NOTE, t, self._measured(miss, others)) for miss in losses]
+        elif state == medium.CANCELLED:
+            trace += [(NOTE, t, miss) for miss in self._aborted(frame[M_SEQ], t)]
         return events
 
     # --- what was lost
@@ -109,6 +111,13 @@ class MediumWatch:
             for signal in range(radio.signals_at[ended.sender], radio.signals_at[ended.sender + 1]):
                 if radio.reassembly[signal] < 0:
                     yield Miss(ended, radio.signal_to[signal], ~radio.reassembly[signal])
+
+    def _aborted(self, seq: int, t: float) -> Iterator[Miss]:
+        """Yield the losses of a frame that would have ended now, but whose sender has failed."""
+        for one in self._recent:
+            if (one.seq, one.end) == (seq, t) and one.kind != NONE:
+                for w in self._sim.receiver_nodes[one.sender] if one.to == NONE else [one.to]:
+                    yield Miss(one, w, DEAD_NODE, is_retried=True)
 
     def _measured(self, miss: Miss, others: list[Transmission]) -> Miss:
         """Return the loss with its power, and a collision with its rivals among the `others`."""

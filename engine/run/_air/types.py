@@ -17,7 +17,7 @@ class AirFrame(TypedDict):
     to: Annotated[int, Field(description="-1: a broadcast")]
     start: float
     end: Annotated[float, Field(description="without air time, when it is first due to arrive")]
-    message: Annotated[str, Field(description="its name, or `ACK`")]
+    message: Annotated[str, Field(description="its name; empty: the radio's own acknowledgement (ACK)")]
     is_other: Annotated[bool, Field(description="it is other traffic, which caused a wait or a loss")]
     retry: Annotated[int, Field(description="0: the first attempt")]
     fragment: Annotated[int, Field(description="0: the whole message, or its first fragment")]

@@ -20,7 +20,7 @@ from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import Record
 from engine.run._air.recorder import Recorder
 from engine.run._air.types import Air
-from engine.run._measure.delivery_states import DeliveryState, is_final, pending
+from engine.run._measure.delivery_states import DeliveryState, is_final, is_travelling, pending
 from engine.run._records.deliveries import Publication
 from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run._simulation.simulation import Simulation
@@ -225,6 +225,11 @@ def _replay_publication(
         """Return the subscribers in `missed` whose deliveries are still pending."""
         return missed & pending(run, replayed).keys() if missed else set()
 
+    def may_withhold() -> bool:
+        """Whether a node of a flood may still decide, at a timer, to stay silent."""
+        is_flood = recorder.described[publication.number].is_broadcast
+        return is_flood and not run.protocol.nodes.declares_state and is_travelling(run, replayed)
+
     while run.events < last_event:
         next_command_t = run.schedule.due
         if next_command_t is None or next_command_t > end:
@@ -238,7 +243,9 @@ def _replay_publication(
             break
         # Extend the replay in short steps while a delivery is pending or a message is in flight.
         if run.now >= end:
-            if end >= now or not (waiting() or read(records, kinds, publication.number).under_way()):
+            if end >= now or not (
+                waiting() or may_withhold() or read(records, kinds, publication.number).under_way()
+            ):
                 break
             end = min(now, end + run._scaled(SETTLE_S))
     return departures

@@ -15,9 +15,9 @@ export interface FollowedAir {
 const MOST_NODES = 2000
 /** The stream gets this long to bring the frames. */
 const SETTLE_MS = 120
-/** The pause between two replays of a publication that is still spreading, or whose replay has failed. */
+/** The pause between two replays of a publication that is still spreading. Each failure doubles it. */
 const APART_MS = 1500
-const TRIES = 3
+const TRIES = 5
 
 /** Several views ask for the same replay, so each run keeps its latest request. */
 const requests = new WeakMap<Run, { key: string; answer: Promise<Air | null> }>()
@@ -38,6 +38,12 @@ function obstacleOf({ real, world }: Run): string {
   return world.n > MOST_NODES ? 'Frames are not recorded in a network of this size.' : ''
 }
 
+/** Losses at a failed node or link would give a hidden fault away. */
+const withoutFaults = (air: Air): Air => ({
+  ...air,
+  losses: air.losses.filter(({ reason }) => !reason.startsWith('dead-')),
+})
+
 /** Follows the publication that `wanted` names. Call it while a component or an effect is set up. */
 export function followAir(wanted: () => { shown: Run; number: number } | null): FollowedAir {
   const shown = $derived(wanted()?.shown)
@@ -48,7 +54,10 @@ export function followAir(wanted: () => { shown: Run; number: number } | null): 
     shown && publication ? `${shown.session} ${session.branches.id} ${number} ${publication.t}` : '',
   )
   /** It changes whenever a replay may give another answer. */
-  const state = $derived(`${name} ${shown?.events.length} ${publication?.final ? '' : shown?.present}`)
+  const state = $derived.by(() => {
+    const pausedAt = publication?.final || shown?.state?.playing ? null : shown?.present
+    return JSON.stringify([name, publication, pausedAt, shown?.events.length, shown?.events.at(-1)])
+  })
   const streamed = $derived(shown?.airs.find((air) => air.number === number))
   const isStreamed = $derived(!!streamed && number > (shown?.publications.at(-1)?.number ?? 0) - KEPT_AIRS)
   const obstacle = $derived(shown && !streamed ? obstacleOf(shown) : '')
@@ -58,7 +67,7 @@ export function followAir(wanted: () => { shown: Run; number: number } | null): 
 
   let replayed = $state.raw({ name: '', state: '', air: null as Air | null, failures: 0 })
   const known = $derived(replayed.name === name ? replayed : null)
-  const isDue = $derived(!known || (known.failures < TRIES && (known.failures > 0 || known.state !== state)))
+  const isDue = $derived(!known || known.state !== state || (known.failures > 0 && known.failures < TRIES))
   $effect(() => {
     if (!canAsk || !isDue) return
     const [asked, before] = [name, known]
@@ -69,14 +78,15 @@ export function followAir(wanted: () => { shown: Run; number: number } | null): 
       const failures = air ? 0 : (before?.failures ?? 0) + 1
       if (isWanted) replayed = { name: asked, state: at, air: air ?? before?.air ?? null, failures }
     }
-    const timer = setTimeout(() => untrack(ask), before ? APART_MS : SETTLE_MS)
+    const timer = setTimeout(() => untrack(ask), before ? APART_MS * 2 ** before.failures : SETTLE_MS)
     return () => {
       isWanted = false
       clearTimeout(timer)
     }
   })
 
-  const air = $derived((isStreamed ? null : known?.air) ?? streamed ?? null)
+  const whole = $derived((isStreamed ? null : known?.air) ?? streamed ?? null)
+  const air = $derived(whole && shown?.hunting ? withoutFaults(whole) : whole)
   return {
     get air() {
       return air

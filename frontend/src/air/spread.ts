@@ -26,8 +26,3 @@ export function spreadOf(air: Air, until = Infinity): Spread {
   )
   return { senders, firstCopies, silent: new Map(silences.map((one) => [one.node, one])), needed }
 }
-
-const ORDINALS = new Intl.PluralRules('en', { type: 'ordinal' })
-const ENDINGS: Partial<Record<Intl.LDMLPluralRule, string>> = { one: 'st', two: 'nd', few: 'rd' }
-
-export const ordinal = (rank: number): string => `${rank}${ENDINGS[ORDINALS.select(rank)] ?? 'th'}`

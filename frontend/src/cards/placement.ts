@@ -46,7 +46,7 @@ const CHOICES: readonly Choice[] = [true, false].flatMap((inPane) =>
   ),
 )
 
-const clamp = (x: number, least: number, most: number): number => Math.max(least, Math.min(most, x))
+export const clamp = (x: number, least: number, most: number): number => Math.max(least, Math.min(most, x))
 /** Whether a card on this side lies beside its subject, and not above or below it. */
 const isLevel = (side: Side): boolean => side === 'left' || side === 'right'
 

@@ -15,7 +15,8 @@
   import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
   import Consequences from './Consequences.svelte'
-  import { clamp, rounded } from './placement'
+  import { clamp } from '../cards/placement'
+  import { rounded } from './placement'
   import { watchProspect } from './prospect.svelte'
 
   /** `hand`: where the node is dragged or clicked to, px, and whether it is to stay there. */

@@ -2,11 +2,11 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte'
   import type { TopologyView } from '../canvas/map'
-  import { covers } from '../cards/placement'
+  import { clamp, covers } from '../cards/placement'
   import { onTick } from '../state/animationLoop'
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
-  import { bestBearing, boxAt, clamp, type Bearing } from './placement'
+  import { bestBearing, boxAt, type Bearing } from './placement'
 
   interface Props {
     view: TopologyView

@@ -1,7 +1,7 @@
 /** Chooses where the card of a lifted node lies. It may keep its distance, because the node's links must stay visible. */
 import { boxAround, overlap } from '../canvas/room'
 import type { Anchor, Point } from '../canvas/types'
-import { covers } from '../cards/placement'
+import { clamp, covers } from '../cards/placement'
 import type { Box } from '../util/box'
 
 interface Size {
@@ -19,8 +19,6 @@ const BEARINGS: Bearing[] = [24, 70, 120, 190, 270].flatMap((gap) =>
   Array.from({ length: 16 }, (_, k) => ({ angle: ((k - 4) * Math.PI) / 8, gap })),
 )
 const MARGIN = 6
-
-export const clamp = (x: number, least: number, most: number): number => Math.max(least, Math.min(most, x))
 
 /** Returns the box of the card, moved inside the picture. */
 export function boxAt({ angle, gap }: Bearing, node: Anchor, card: Size, picture: Size): Box {

@@ -7,5 +7,5 @@ export function withNews(airs: readonly Air[], { air, is_whole }: AirNews): Air[
     for (const list of ['frames', 'receptions', 'losses', 'waits', 'silences'] as const)
       air = { ...air, [list]: [...old[list], ...air[list]] }
   // A view may hold on to an older publication, which it shows until a replay has confirmed its frames.
-  return [...airs.filter((one) => one !== old && one.number > air.number - 2 * KEPT_AIRS), air]
+  return [...airs.filter((one) => one !== old), air].slice(-2 * KEPT_AIRS)
 }

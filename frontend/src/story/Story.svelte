@@ -5,6 +5,7 @@
 <script lang="ts">
   import type { Comparing } from '../compare/firstDifference.svelte'
   import { isCounterexample } from '../run/counterexample'
+  import { missedBy } from '../run/measures/misses'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
@@ -131,7 +132,7 @@
         {/snippet}
       </Note>
     {/if}
-    {#if run.hasAirTime && run.publications.length && ui.drawer !== 'flight' && !ui.parts}
+    {#if run.hasAirTime && ui.drawer !== 'flight' && !ui.parts && run.publications.some((p) => missedBy(p).length)}
       <button class="link" onclick={() => ui.openDrawer('flight')}>Air view</button>
     {/if}
     {#if session.owner && run.live && !run.real && !run.looksBack && undoes() === 'command'}

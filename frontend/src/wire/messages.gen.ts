@@ -28,7 +28,7 @@ export interface AirFrame {
   start: number;
   /** without air time, when it is first due to arrive */
   end: number;
-  /** its name, or `ACK` */
+  /** its name; empty: the radio's own acknowledgement (ACK) */
   message: string;
   /** it is other traffic, which caused a wait or a loss */
   is_other: boolean;

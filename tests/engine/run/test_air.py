@@ -5,12 +5,15 @@ from math import log10
 
 import pytest
 
+from engine import registry
 from engine.core.contents import publications_in
 from engine.core.trace import AIRBORNE, DROP, FILTERED, REASONS, RECV, SEND
 from engine.run._air import description
 from engine.run._air.recorder import Recorder
 from engine.run.run import Run
+from engine.run.why.answer import why
 from engine.scenario.scenario import load_scenario
+from ringcast import Protocol, Publication, message
 from tests.engine.support import document_of, play, publish, subscribe
 
 STANDARD = {"kind": "log-distance", "mac": "ieee802.15.4"}
@@ -152,3 +155,31 @@ def test_a_former_neighbour_does_not_lose_a_broadcast(command, reasons):
     topology, events = placed({"A": (0, 0), "B": (900, 0)}), [{"t": 1, **command}, publish("A", 2)]
     _, (air,) = recorded(document_of("managed-flooding", topology, events, 5, radio=LORA))
     assert [loss["reason"] for loss in air["losses"]] == reasons
+
+
+def test_a_frame_is_lost_if_its_sender_fails_meanwhile():
+    topology, events = (
+        placed({"A": (0, 0), "B": (900, 0)}),
+        [publish("A", 1), {"t": 1.4, "do": "fail-node", "node": "A"}],
+    )
+    _, (air,) = recorded(document_of("managed-flooding", topology, events, 5, radio=LORA))
+    assert [(loss["node"], loss["reason"]) for loss in air["losses"]] == [(1, "dead-node")]
+
+
+class Hesitant(Protocol):
+    def publish(self, p: Publication):
+        self.all.data(p)
+
+    @message
+    def data(self, sender, p: Publication):
+        self.after(0.8, self.decide, p)
+
+    def decide(self, p):
+        self.withhold(p, "too late")
+
+
+def test_a_replay_waits_for_nodes_that_stay_silent_after_the_last_frame(own_registry):
+    registry.register(Hesitant)
+    run = play(document_of("hesitant", {"kind": "line", "n": 3}, [publish("1", 1)], 9))
+    air = why(lambda t: Run(run.scenario), run.publications[0], run.now).air
+    assert [silence["node"] for silence in air["silences"]] == [0, 2]

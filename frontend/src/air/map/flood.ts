@@ -30,7 +30,7 @@ const LOST_AT = 0.8
 /** The map has a sign on the failed node or link already. */
 const SIGNED = ['dead-node', 'dead-link']
 
-export const carries = ({ is_other, message }: AirFrame): boolean => !is_other && message !== 'ACK'
+export const carries = ({ is_other }: AirFrame): boolean => !is_other
 
 export const hasBroadcast = (air: Air | null | undefined): air is Air =>
   air?.frames.some((frame) => frame.to < 0 && carries(frame)) ?? false

@@ -29,7 +29,7 @@ test.each<[string, Rivals, Case]>([
   ['A and B start only 10 ms apart', [[frame(1, 0.01), -100]], { hears: true }],
   ['its carrier sense misses that frame', [[LATE, -100]], { hears: true }],
   ['carrier sense is off', [[LATE, -100]], { listens: false }],
-  ['B sends an ACK without listening', [[{ ...LATE, message: 'ACK' }, -100]], {}],
+  ['B sends an ACK without listening', [[{ ...LATE, message: '' }, -100]], {}],
   ['K is itself sending', [[frame(3, 0.5), null]], {}],
   ['differ by 5.9 dB. One would have to be 6 dB stronger', [[LATE, -105.98]], {}],
   ['A’s signal is 10 dB weaker than B’s', [[LATE, -90]], {}],

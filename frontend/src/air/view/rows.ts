@@ -24,7 +24,7 @@ export interface Row {
   omitted: number
 }
 
-export const isAck = ({ message }: AirFrame): boolean => message === 'ACK'
+export const isAck = ({ message }: AirFrame): boolean => message === ''
 export const overlaps = (a: Pick<Bar, 'start' | 'end'>, b: Pick<Bar, 'start' | 'end'>): boolean =>
   a.start < b.end && b.start < a.end
 
@@ -46,7 +46,7 @@ function eventBars(air: Air, until: number): Bar[] {
   for (const frame of air.frames) {
     if (frame.start > until) continue
     const bar = { node: frame.sender, start: frame.start, end: Math.min(frame.end, until), frame }
-    if (frame.is_other || isAck(frame)) bars.push({ ...bar, kind: 'other' })
+    if (frame.is_other) bars.push({ ...bar, kind: 'other' })
     else {
       bars.push({ ...bar, kind: 'send', rank: ranks.get(frame.sender) ?? null })
       ranks.delete(frame.sender)

@@ -26,7 +26,7 @@ export function frameTimeText({ frames }: Air): string {
 /** Returns the labels that a bar may have, the longest first. */
 export function labelsOf(bar: Bar, { names }: Telling): string[] {
   if (bar.kind === 'hear') return [names[bar.frame.sender] ?? '']
-  if (bar.kind === 'other') return [bar.frame.message]
+  if (bar.kind === 'other') return [isAck(bar.frame) ? 'ACK' : bar.frame.message]
   if (bar.kind !== 'send') return []
   return bar.frame.retry ? ['retry', '↻'] : bar.rank === null ? [] : [ordinal(bar.rank)]
 }
