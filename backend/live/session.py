@@ -173,9 +173,9 @@ class Session(Actor):
             await self._begin()
             while True:
                 await self.handle_inbox()
-                busy = False
-                # The main run advances only when the compared runs have caught up with it.
-                if not self.comparison.is_behind():
+                # The main run advances only when the compared runs have caught up, so it then needs another iteration.
+                busy = self.comparison.is_behind()
+                if not busy:
                     await self.main.end_fast_forward(self.playback.goal if self.playback.replaying else None)
                     if self.breakpoints is not None:
                         await self.breakpoints.check()

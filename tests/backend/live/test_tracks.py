@@ -176,3 +176,16 @@ def test_the_id_of_a_removed_comparison_run_is_never_reused(own_server):
     assert protocols() == [None, "shen", None, None]
     compare(OTHERS[:2])
     assert protocols() == [None, "shen", None, "flooding"]
+
+
+@pytest.mark.slow
+def test_a_step_ends_although_the_compared_run_needs_more_slices_than_the_main_run(own_server):
+    server = own_server(slice_s=0.0001)
+    session = server.create(
+        topology={"kind": "grid", "rows": 8, "cols": 8}, protocol={"name": "flooding"}, compare=[PSVR]
+    )
+    with server.viewer(session) as owner:
+        for t in (1.0, 2.0):
+            owner.send(type="step", what="second")
+            state = owner.until(lambda m, t=t: kind(m) == "run" and m["t"] >= t)
+            assert (state["t"], state["playing"]) == (t, False)
