@@ -31,7 +31,7 @@ def fit_warnings(scenario: Scenario, network: Network) -> list[RunWarning]:
     reach, parts = f"This radio reaches about {radio.range_m() or 0:,.0f} m", network.components()
     if len(parts) > 1:
         found += WarningKind.RADIO_RANGE.of(
-            f"{reach}, so the network falls into {len(parts):,} partitions; the largest has {len(parts[0]):,} of "
+            f"{reach}, so the network starts with {len(parts):,} partitions; the largest has {len(parts[0]):,} of "
             f"{network.n:,} nodes. Raise radio.tx_dbm, or lower radio.exponent if the antennas are raised"
         )
     if is_clique(network) and network.n >= CLIQUE_NODES and not isinstance(scenario.topology, Explicit):
