@@ -169,9 +169,12 @@ class _Teller:
 
     def _headline(self, first: Told, told: list[Told], event: Event | None) -> str:
         """Return the words after "missed the publication": the event with its age, and its effect at the deciding node."""
-        losses = sum(x.loss in NEEDS_NO_EVENT for x in told if x is not first)
+        losses = [x for x in told if x is not first and x.loss in NEEDS_NO_EVENT]
         is_lossy_event = event is not None and any(c.changes_loss for c in event.commands)
-        more = "another copy was" if losses == 1 else f"{losses} other copies were"
+        copies, verb = (
+            ("another copy", "was") if len(losses) == 1 else (f"{len(losses)} other copies", "were")
+        )
+        more = f"{copies} {verb if all(x.is_real for x in losses) else 'would have been'}"
         more = f". On the way, {more} lost too" if losses and not is_lossy_event else ""
         if event is None:
             return f"because {first.clause}{more}"

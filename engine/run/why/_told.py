@@ -67,6 +67,8 @@ class Told:
     before: list[WhyStep] = field(default_factory=list)
     suspects: list[Command] = field(default_factory=list)
     """The command that the correction leaves out, or that can have caused the loss."""
+    is_real: bool = True
+    """False for a loss that happens only after other corrections."""
 
 
 class Period(NamedTuple):
@@ -121,6 +123,7 @@ class Describer:
         if how == "dead-node":
             is_removed = hop is not None and saved.to in self.case.left.removed_at(hop.end or 0.0).nodes
             clause = f"{node} sent the copy to {to}, which {'had been removed' if is_removed else 'was off'}"
+        clause += "" if is_real else " in the corrected replay"
         text = how_lost(self.case, hop) if hop and is_real else f"{clause[0].upper()}{clause[1:]}."
         t = self.replays.publication.t if hop is None else hop.end or hop.sent
         suspects = self._fault_of_loss(saved, how, t)
@@ -128,7 +131,9 @@ class Describer:
         if how == "dead-link" and not (suspects or is_linked):
             effect += ", which was out of range"
         step = self.step("lost", t, f"The copy to {to} is lost", text, [*link, other], link)
-        return Told(saved, clause, step, saved.to, loss=how, effect=effect, suspects=suspects)
+        return Told(
+            saved, clause, step, saved.to, loss=how, effect=effect, suspects=suspects, is_real=is_real
+        )
 
     def _told_withheld(self, repeated: Repeated) -> Told:
         """Describe how a node got the publication, and its own reason for not passing it on."""

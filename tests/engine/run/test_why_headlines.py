@@ -7,6 +7,7 @@ from engine.run._air.notes import Withheld
 from engine.run.why._command_words import span
 from engine.run.why.answer import why
 from engine.run.why.plain import as_plain
+from tests.engine.run.test_air import placed
 from tests.engine.run.test_why import again, cause_of
 from tests.engine.run.test_why_ending import linked
 from tests.engine.run.why_facts import Facts
@@ -231,3 +232,22 @@ def test_a_reason_stays_text(reason, clause):
 def test_an_age_has_two_digits_and_no_exponent():
     ages = [span(x) for x in (50.01 - 50, 0.00004, 0.527, 5.0, 9.97, 100.2, 1234.6)]
     assert ages == ["0.01 s", "0.00004 s", "0.53 s", "5 s", "10 s", "100 s", "1235 s"]
+
+
+@pytest.mark.slow
+def test_a_loss_that_only_a_corrected_replay_has_is_not_told_as_a_fact():
+    """The frames of B and C collide at F, so F never sends in the real run."""
+    places = {
+        "A": (700, 1000),
+        "B": (1400, 1850),
+        "C": (1400, 150),
+        "D": (2100, 1000),
+        "E": (100, 1100),
+        "F": (50, 800),
+    }
+    events = [subscribe("D"), publish("B", 20), publish("C", 20)]
+    run = play(document_of("managed-flooding", placed(places), events, 40, seed=2, radio={"kind": "lora"}))
+    p = run.publications[1]
+    assert p.messages == 1
+    cause = why(again(run), p, run.now, subscriber=3).cause.plain
+    assert cause["sentence"].endswith("collided at F. On the way, another copy would have been lost too.")
