@@ -77,6 +77,7 @@ function worldOf(g: Graph): World {
     root: g.root,
     channels: ['weather'],
     z: null,
+    unit_m: null,
     quality: null,
   }
 }

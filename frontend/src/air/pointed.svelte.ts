@@ -12,6 +12,8 @@ export interface PointedMoment {
 
 class Pointed {
   moment = $state.raw<PointedMoment | null>(null)
+  /** The publication in the drawer's air view, which the map then shows too. */
+  chart = $state.raw<Pick<PointedMoment, 'shown' | 'air'> | null>(null)
 }
 
 export const pointed = new Pointed()

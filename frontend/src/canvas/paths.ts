@@ -46,6 +46,8 @@ export class Paths {
   private showsOlder = true
   /** The factor by which a finished path stays longer; Infinity: it never fades. */
   lingers = 1
+  /** A publication that ended before a node was moved. It is shown only if it is chosen. */
+  outdated: number | undefined
   /** The opacity of the paths, 0 … 1. */
   strength = 1
   /** What is drawn instead of the paths and deliveries. */
@@ -95,7 +97,8 @@ export class Paths {
   /** Sets the opacity from the age of the latest path. A path that the user has chosen does not fade. */
   private fade(now: number): void {
     const began = this.published.find(({ number }) => number === this.latest)?.t ?? -Infinity
-    const age = (now - Math.max(began, this.lastArrival)) / this.lingers
+    const age =
+      this.latest === this.outdated ? Infinity : (now - Math.max(began, this.lastArrival)) / this.lingers
     const stays = this.chosen !== null || this.latest === null
     // Each step repaints the picture, so there are few steps.
     const strength = stays ? 1 : Math.ceil(8 * Math.max(0, Math.min(1, 1 - (age - STAYS_S) / FADES_S))) / 8

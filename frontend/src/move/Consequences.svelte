@@ -1,6 +1,7 @@
 <!-- Shows what moving a node would do: on the map, on a card, and to a screen reader. -->
 <script lang="ts">
   import { untrack } from 'svelte'
+  import { hasShadowing } from '../air/caveats'
   import { isAlive } from '../canvas/failures'
   import type { TopologyView } from '../canvas/map'
   import { namedInside } from '../canvas/map/names'
@@ -9,6 +10,7 @@
   import type { Point, Via } from '../canvas/types'
   import { drawingOf } from '../preview/drawing'
   import type { Run } from '../run/run.svelte'
+  import { radioOf } from '../run/scenario'
   import { sketches } from '../state/sketches.svelte'
   import type { Box } from '../util/box'
   import { called } from '../util/format'
@@ -61,7 +63,15 @@
     return hasMoved ? headlineOf(nameOf(node), found) : [{ text: `Move ${who} to see its new links` }]
   })
   const outcome = $derived(answer ? outcomeOf(answer, (id) => shown.name(id)) : [])
-  const note = $derived(noteOf(found, answer, answer ? unlabelled : 0, shown.builds('neighbourhood')))
+  const note = $derived(
+    noteOf(
+      found,
+      answer,
+      answer ? unlabelled : 0,
+      shown.builds('neighbourhood'),
+      hasShadowing(radioOf(shown.scenario)),
+    ),
+  )
 
   /** A screen reader hears nothing while the node moves, and no refresh of an answer in a playing run. */
   let heard = $state('')

@@ -84,6 +84,7 @@ it('says what is estimated, refused or left out', () => {
     moved: null,
   }
   expect(noteOf(found, answer, 2, false)).toBe('Pause first. 2 links have no label.')
+  expect(noteOf(found, answer, 0, false, true)).toContain('Shadowing changes every 5')
 })
 
 it('places the card clear of the node and of obstacles, also at the edge', () => {

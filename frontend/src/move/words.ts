@@ -52,13 +52,21 @@ export function outcomeOf({ outcomes: [worst] }: Previewed, name: (id: string) =
 }
 
 /** Returns the reservations about an answer. `adapts`: the protocol repairs its routes after a change. */
-export function noteOf(found: Links, answer: Previewed | null, unlabelled: number, adapts: boolean): string {
+export function noteOf(
+  found: Links,
+  answer: Previewed | null,
+  unlabelled: number,
+  adapts: boolean,
+  hasShadowing = false,
+): string {
   const worst = answer?.outcomes[0]
   return [
     answer?.none?.message,
     adapts && worst?.missed.length && 'The protocol may need time to adapt.',
     answer?.by_chance && 'One possible outcome.',
-    found.links.some(isWeak) && 'A few metres can break a weak link.',
+    answer && hasShadowing
+      ? 'Shadowing changes every 5\u00a0m, so a small move can change the links.'
+      : found.links.some(isWeak) && 'A few metres can break a weak link.',
     unlabelled && `${plural(unlabelled, 'link')} ${unlabelled > 1 ? 'have' : 'has'} no label.`,
     worst?.left_out && `The drawing leaves out ${plural(worst.left_out, 'hop')}.`,
   ]

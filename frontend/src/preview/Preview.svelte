@@ -8,7 +8,7 @@
   import { ask } from './asking.svelte'
   import { drawingOf } from './drawing'
   import Label from './Label.svelte'
-  import { selected, watchSubject } from './subject.svelte'
+  import { isCharted, selected, watchSubject } from './subject.svelte'
   import { aloud, gistOf, textOf } from './words'
 
   const watched = watchSubject()
@@ -18,6 +18,10 @@
   /** After a fault, an open card also shows the sentence about the last publisher. On a phone, a label would hide nodes. */
   const isOnCard = $derived(
     source === 'selection' || (source === 'fault' && (selected() !== null || media.phone || media.flat)),
+  )
+  /** An open air view keeps the map, so a selected node gets only its sentence. */
+  const isDrawn = $derived(
+    wanted?.source !== 'selection' || Boolean(wanted.request.fail) || !isCharted(wanted.shown),
   )
   const subject = $derived(JSON.stringify([wanted?.shown.session, wanted?.request]))
 
@@ -44,10 +48,10 @@
     if (outcome) untrack(() => wanted && watched.promise(wanted, outcome))
   })
   $effect(() => {
-    void [result, source]
+    void [result, source, isDrawn]
     sketches.preview = untrack(() => {
       const [outcome] = answer?.outcomes ?? []
-      if (!wanted || !outcome) return null
+      if (!wanted || !outcome || !isDrawn) return null
       return drawingOf(wanted.shown, outcome, wanted.request.fail ?? [], source === 'pointer')
     })
     return () => (sketches.preview = null)

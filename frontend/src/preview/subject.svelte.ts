@@ -11,12 +11,13 @@ import { current } from '../lessons/lesson.svelte.js'
 import { allowsPreview } from '../lessons/previews'
 import { effectOf } from '../run/commands'
 import { idsAt } from '../run/model'
-import { run } from '../run/run.svelte'
+import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { comparison } from '../state/comparison.svelte'
 import { pictures } from '../state/hook'
 import { ui } from '../state/openPanels.svelte'
 import { isPreviewOff, previewing, type Subject } from '../state/previewing.svelte'
+import { sketches } from '../state/sketches.svelte'
 import type { PreviewOutcome } from '../wire/messages.gen'
 import type { Question } from './asking.svelte'
 import { afterFault } from './quiet'
@@ -60,6 +61,9 @@ export function selected(): Subject | null {
   const shown = comparison.inspected
   return shown.selection && ui.drawer !== 'selection' ? { shown, hit: shown.selection } : null
 }
+
+/** Whether the map shows the publication of an open air view. */
+export const isCharted = (shown: Run): boolean => typeof sketches.floodOf(shown)?.charted === 'number'
 
 const isUp = (node: number): boolean => node >= 0 && works({ shown: run, hit: { node } })
 
@@ -247,7 +251,7 @@ export function watchSubject(): Watched {
     if (isSelected && restsOnSwitch) return wish('selection', chosen, true)
     if (rested && works(rested)) return wish(isSame(rested, chosen) ? 'selection' : 'pointer', rested)
     if (isSelected && !hasYielded) return wish('selection', chosen)
-    return aftermath === 'live' && publisher >= 0
+    return aftermath === 'live' && publisher >= 0 && !isCharted(run)
       ? wish('fault', { shown: run, hit: { node: publisher } })
       : null
   })

@@ -157,5 +157,5 @@ export function followPage(view: () => Picture | undefined, shown: () => Run, tr
     if (paths) paths.lingers = ui.parts ? Infinity : shown().timeScale
   })
   $effect(() => view()?.setSketch(sketches.of(shown())))
-  $effect(() => view()?.paths.choose(run.shownPublication))
+  $effect(() => view()?.paths.choose(run.shownPublication ?? sketches.floodOf(shown())?.charted ?? null))
 }

@@ -16,6 +16,8 @@ export interface ShownFlood {
   readonly hint: string
   /** The map shows a moment of the air view, which replaces a preview. */
   readonly isPointed: boolean
+  /** The number of the publication that the map keeps for an open air view. */
+  readonly charted: number | null
   /** Says how many nodes have sent a publication. */
   textOf(publication: Publication): string
   /** Says how a node has lost the publication with this number. */

@@ -10,6 +10,7 @@
   import { pictures } from '../state/hook'
   import { introduction } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { previewing } from '../state/previewing.svelte'
   import { sketches } from '../state/sketches.svelte'
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
@@ -36,9 +37,11 @@
     if (watch && !watch.start) started = { session: shown.session, t: watch.stop ?? 0 }
     return started.session === shown.session ? started.t : 0
   })
+  /** A previewed flood marks its own misses. The preview after a fault comes unasked, so it removes no button. */
+  const isPreviewed = $derived(sketches.of(shown)?.onMap?.isHypothetical && !previewing.isLive)
   const missed = $derived(
     missedSubscribers(
-      run.hurrying || introduction.chapter || ui.why !== null ? [] : shown.publications,
+      run.hurrying || introduction.chapter || ui.why !== null || isPreviewed ? [] : shown.publications,
       second,
       startedAt,
       shown.timeScale,
@@ -63,7 +66,8 @@
     return { ...mark, reason: flood?.lossAt(shown.indexOf(mark.id), mark.publication) ?? '' }
   }
   const missText = ({ count, earlier }: Missed): string => `missed ${count}${earlier ? ' earlier' : ''}`
-  const labelOf = (mark: Mark): string => `${mark.reason || missText(mark)}${media.phone ? '' : ' · Why?'}`
+  /** On a phone's map, the whole label would rarely have room. */
+  const labelOf = (mark: Mark): string => (media.phone ? 'Why?' : `${mark.reason || missText(mark)} · Why?`)
   function sizeOf(mark: Mark): { width: number; height: number } {
     const scale = ui.presenting ? 1.4 : 1
     return { width: Math.round((labelOf(mark).length * 6.7 + 18) * scale), height: 25 * scale }

@@ -185,6 +185,12 @@
     position: relative;
     order: 2;
   }
+  /* On a phone, the card has a fixed height, and a long text would push the chart out. */
+  @media (max-width: 640px) {
+    .frames {
+      order: 0;
+    }
+  }
   .head span {
     white-space: nowrap;
   }

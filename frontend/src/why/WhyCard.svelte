@@ -146,6 +146,9 @@
     --chart: 2em;
   }
   @media (max-width: 640px) {
+    .with-chart {
+      --chart: 3.5em;
+    }
     .docked {
       height: calc(min(18em, 30dvh) + var(--chart, 0em));
       margin-inline: 8px;

@@ -6,6 +6,9 @@
   import { radioOf } from '../../run/scenario'
   import { sketches, type LegendEntry, type ShownFlood } from '../../state/sketches.svelte'
   import { plural } from '../../util/format'
+  import { media } from '../../util/media.svelte'
+  import type { Air } from '../../wire/messages.gen'
+  import { hasShadowing, movesSince, ringsText } from '../caveats'
   import { pointed } from '../pointed.svelte'
   import { followAir } from '../source.svelte'
   import { hasBroadcast, reasonOf } from './flood'
@@ -21,6 +24,7 @@
   let legend = $state.raw<LegendEntry[]>([])
   let omitted = $state(0)
   let remark = $state('')
+  let hasRings = $state(false)
 
   const broadcast = $derived.by(() => {
     const numbers = new Set(shown.airs.filter(hasBroadcast).map(({ number }) => number))
@@ -35,8 +39,9 @@
     return broadcast.has(number) ? number : null
   })
   const followed = followAir(() => (wanted === null ? null : { shown, number: wanted }))
+  const chart = $derived(pointed.chart?.shown === shown ? pointed.chart.air : null)
   const airs = $derived.by(() => {
-    const { air } = followed
+    const air = followed.air ?? chart
     return air ? [air, ...shown.airs.filter(({ number }) => number !== air.number)] : shown.airs
   })
   /** Without air time, several unicasts can leave together. A broadcast over an overlay is meant for its links. */
@@ -49,26 +54,35 @@
   const isPlaying = $derived(shown.state?.playing ?? false)
   const known = $derived({ airs, broadcast, controls, isPlaying })
   const moment = $derived(pointed.moment?.shown === shown ? pointed.moment : null)
+  const isOutdated = (air: Air): boolean => movesSince(air, shown).isOutdated
+  const charted = $derived(chart && !isOutdated(chart) ? chart.number : null)
 
   const live = untrack(() => new LiveFlood(view, known, readMap))
 
   function readMap(): void {
     const onMap = view.paths.sketch?.onMap
     const flood = onMap instanceof FloodSketch ? onMap : live.sketch
-    const entries = flood ? legendOf(flood) : []
+    const entries = flood ? legendOf(flood, Boolean(shown.world.range_m)) : []
     if (flood && live.hasDots) entries.push([FLOOD_SYMBOLS.flying, 'copy in flight'])
     if (entries.join() !== legend.join()) legend = entries
     current = view.paths.current
     omitted = isPlaying ? 0 : (flood?.omitted ?? 0)
+    hasRings = Boolean(flood?.style.onAir?.length)
     remark = flood?.style.hint ?? ''
   }
 
   const hint = $derived.by(() => {
-    if (moment) return 'Rings show the frames that were on the air at the moment you point at.'
+    const radio = radioOf(shown.scenario)
+    const drawn = moment?.air ?? airs.find(({ number }) => number === current)
+    const moved = drawn && movesSince(drawn, shown).text
+    if (moved) return moved
+    if (moment)
+      return shown.world.range_m ? ringsText(radio, media.phone) : 'Rings show the frames of that moment.'
     if (remark) return remark
     const { air, problem } = current === null ? { air: null, problem: '' } : followed
     if (problem) return 'The frames are not available, so the map shows only the known senders.'
     if (air?.left_out) return `The map leaves out ${plural(air.left_out, 'later message')}.`
+    if (hasRings && !isPlaying && hasShadowing(radio)) return ringsText(radio, media.phone)
     return omitted ? `Zoom in to see ${plural(omitted, 'more label')}.` : ''
   })
 
@@ -85,6 +99,9 @@
     get isPointed() {
       return moment !== null
     },
+    get charted() {
+      return charted
+    },
     textOf(publication) {
       const air = airs.find(({ number }) => number === publication.number)
       return hasBroadcast(air) ? spreadText(air, publication, shown.state?.t ?? 0) : ''
@@ -98,6 +115,12 @@
 
   $effect(() => {
     live.known = known
+    live.charted = charted
+  })
+  $effect(() => {
+    const { paths } = view
+    const latest = airs.find(({ number }) => number === shown.publications.at(-1)?.number)
+    paths.outdated = latest && isOutdated(latest) ? latest.number : undefined
   })
   $effect(() => {
     const ids = moment && shown.publications.find(({ number }) => number === moment.air.number)?.delivered

@@ -21,6 +21,8 @@ export interface Flood {
   silent: ReadonlySet<number>
   /** For each node without a copy, the latest copy that it has lost from each sender. */
   losses: ReadonlyMap<number, AirLoss[]>
+  /** The frames that the losses refer to. */
+  frames: readonly AirFrame[]
 }
 
 /** Times that differ by less are the same moment, because some messages round them, s. */
@@ -59,6 +61,7 @@ export function floodOf(air: Air, t = Infinity): Flood {
   const latest = new Map(lost.map((loss) => [`${loss.sender} ${loss.node}`, loss]))
   return {
     publisher: air.node,
+    frames: air.frames,
     ranks: broadcasters.size ? senders : new Map(),
     broadcasters,
     copies,
@@ -77,7 +80,20 @@ export const sendersOnly = (publisher: number, senders: Iterable<number>): Flood
   unicasts: [],
   silent: new Set(),
   losses: new Map(),
+  frames: [],
 })
+
+/** Returns the strongest rival of each loss if it is other traffic, and no lost copy comes from the same sender. */
+export function rivalsOf({ frames }: Flood, losses: readonly AirLoss[]): Copy[] {
+  const found = new Map<string, Copy>()
+  for (const { node, rivals } of losses) {
+    const rival = frames[rivals[0]?.frame ?? -1]
+    if (rival?.is_other && rival.sender !== node)
+      found.set(`${rival.sender} ${node}`, { from: rival.sender, to: node })
+  }
+  for (const { sender, node } of losses) found.delete(`${sender} ${node}`)
+  return [...found.values()]
+}
 
 /** Returns the symbol and the words for a node's losses. Distant senders are often too weak, so other reasons come first. */
 export function reasonOf(losses: readonly AirLoss[]): (typeof lossReasons)[number] {

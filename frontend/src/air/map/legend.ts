@@ -29,14 +29,10 @@ export const FLOOD_SYMBOLS = {
 } satisfies Record<string, Part[]>
 
 /** Returns the legend of a flood as it was last painted. */
-export function legendOf({
-  flood,
-  style,
-  isWorded,
-  saysSilent,
-  isHypothetical,
-  signed,
-}: FloodSketch): LegendEntry[] {
+export function legendOf(
+  { flood, style, isWorded, saysSilent, isHypothetical, signed }: FloodSketch,
+  hasRange = false,
+): LegendEntry[] {
   const [sent, silent, lost] = isHypothetical
     ? ['would send', 'would stay silent', 'would be lost']
     : ['sent', 'stayed silent', 'lost copy']
@@ -46,7 +42,7 @@ export function legendOf({
     ['silent', silent, !saysSilent && flood.silent.size],
     ['copy', 'first copy', flood.copies.length],
     ['lost', lost, isWorded && flood.losses.size],
-    ['rings', 'on the air', style.onAir?.length],
+    ['rings', hasRange ? 'on the air, nominal range' : 'on the air', style.onAir?.length],
   ]
   const reasons = new Set(signed.map((v) => reasonOf(flood.losses.get(v)!)))
   return [
@@ -65,9 +61,12 @@ export function spreadText(air: Air, p: Publication, t: number): string {
   const sent = `${plural(senders.size, 'node')} ${have(senders.size)}sent it`
   if (air.left_out) return `At least ${sent}.`
   const { arrived, expected, missed } = outcomeOf(p)
+  const inReach = p.out_of_reach.length ? ' in reach' : ''
   return (
     (silent.size ? `${sent}, and ${count(silent.size)} ${have(silent.size)}stayed silent.` : `${sent}.`) +
     // Without a miss, the sentence above has this count.
-    (missed && arrived ? ` It ${have(1)}reached ${count(arrived)} of ${plural(expected, 'subscriber')}.` : '')
+    (missed && arrived
+      ? ` It ${have(1)}reached ${count(arrived)} of ${plural(expected, 'subscriber')}${inReach}.`
+      : '')
   )
 }

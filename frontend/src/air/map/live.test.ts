@@ -107,6 +107,27 @@ it('shows the publication of a pointed moment, even if it was unicast, and then 
   expect(drawnAt(9)).toMatchObject({ rings: [], arrows: ['0>1', '0>2'] })
 })
 
+it('draws a flood from before a move only if it is chosen', () => {
+  const { view, drawnAt } = withCopies(AIR)
+  view.paths.outdated = 1
+  expect(drawnAt(5).arrows).toHaveLength(2)
+  view.paths.choose(null)
+  expect(drawnAt(5)).toMatchObject({ arrows: [], routes: new Set() })
+})
+
+it('draws the unicasts of an open air view from their frames', () => {
+  const { live, drawnAt } = mapOf(WORLD, [other(frame(3, 6, 1))])
+  live.known.broadcast = new Set()
+  live.charted = 2
+  expect([...drawnAt(99).routes]).toEqual(['3>1'])
+})
+
+it('names the sender of the other traffic in a collision', () => {
+  const frames = [...AIR.frames, { ...frame(2, 3), is_other: true }]
+  const losses = [{ ...AIR.losses[0]!, rivals: [{ frame: 2, dbm: null, is_hidden: true }] }]
+  expect(mapOf(WORLD, [{ ...AIR, frames, losses }]).drawnAt(5).texts).toContain('other traffic from c')
+})
+
 it('shows only the senders if the frames are unknown', () => {
   const { live, drawnAt } = withCopies(AIR)
   live.known.airs = []
@@ -132,9 +153,11 @@ it('words who has sent a publication', () => {
     delivered: { b: {} },
     on_its_way: [],
     kept: [],
+    out_of_reach: [],
     final: true,
   } as unknown as Publication
   expect(spreadText(AIR, p, 9)).toBe('2 nodes sent it, and 1 stayed silent. It reached 1 of 2 subscribers.')
   expect(spreadText(AIR, { ...p, final: false, on_its_way: ['d'] }, 2)).toBe('1 node has sent it.')
+  expect(spreadText(AIR, { ...p, out_of_reach: ['c'] }, 9)).toContain('1 of 2 subscribers in reach.')
   expect(spreadText({ ...AIR, left_out: 3 }, p, 9)).toBe('At least 2 nodes sent it.')
 })

@@ -26,6 +26,8 @@ function eventsUntil({ frames, receptions, losses, silences }: Air, t: number): 
 
 export class LiveFlood extends Ripples implements Broadcasts {
   pointing: Pointing | null = null
+  /** The publication of an open air view. */
+  charted: number | null = null
   sketch: FloodSketch | null = null
   private drawnFrom: unknown[] = []
 
@@ -58,8 +60,11 @@ export class LiveFlood extends Ripples implements Broadcasts {
         paths.lastArrival = Math.max(paths.lastArrival, frames.findLast((one) => one.start <= now)?.end ?? t)
     this.isCovered = pointing !== null || paths.sketch?.onMap?.isHypothetical === false
     const number = paths.current ?? -1
-    const isShown = !paths.sketch && !view.scene?.quiet && (pointing !== null || known.broadcast.has(number))
     const air = pointing?.air ?? known.airs.find((one) => one.number === number)
+    // After a jump in time, only the frames have the route of a unicast publication.
+    const lacksPath = number === this.charted && !paths.path.length && Boolean(air?.frames.length)
+    const isShown =
+      !paths.sketch && !view.scene?.quiet && (pointing !== null || lacksPath || known.broadcast.has(number))
     const onAir = !isShown ? [] : pointing ? framesAt(pointing.air, pointing.t) : this.onAir(now, speed)
     const until = Math.max(now, pointing?.t ?? 0)
     const hops = isShown && !air ? paths.path.filter(({ start }) => start <= now) : []

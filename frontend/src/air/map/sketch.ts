@@ -14,7 +14,7 @@ import { called, ordinal } from '../../util/format'
 import { range } from '../../util/lists'
 import type { AirFrame } from '../../wire/messages.gen'
 import { arrowOf, paintArrows, pointOf, stubOf } from './arrows'
-import { reasonOf, type Copy, type Flood } from './flood'
+import { reasonOf, rivalsOf, type Copy, type Flood } from './flood'
 import { arcsBox, dimSilent, paintArcs, paintDots, paintLossSigns } from './nodes'
 import { paintRings } from './rings'
 import { pointsOn, writeWords, type Word } from './words'
@@ -161,7 +161,7 @@ export class FloodSketch implements Sketch {
     }
   }
 
-  /** Paints an amber arrow for each needed copy that was lost. */
+  /** Paints an amber arrow for each needed copy that was lost. If these are few, other traffic gets grey arrows. */
   private paintStubs(ctx: CanvasRenderingContext2D, scene: Scene): void {
     const { theme, world, r } = scene
     const losses = this.isWorded ? this.visible.flatMap((v) => this.flood.losses.get(v) ?? []) : []
@@ -175,6 +175,13 @@ export class FloodSketch implements Sketch {
     for (const [k, { from }] of isFew ? lost.entries() : []) {
       const text = `from ${called(world.names[from] ?? '')}`
       this.arrowWords.push({ at: { ...this.stubs[k]!.a, r: 2 }, text, look: 'loss' })
+    }
+    for (const rival of isFew ? this.drawable(scene, rivalsOf(this.flood, losses)) : []) {
+      const stub = stubOf(scene, rival)
+      paintArrows(ctx, [stub], theme.color['ink-2'], 1.3 + r / 16, 6 + 0.4 * r, [5, 4])
+      this.stubs.push(stub)
+      const text = `other traffic from ${called(world.names[rival.from] ?? '')}`
+      this.arrowWords.push({ at: { ...stub.a, r: 2 }, text, look: 'plain' })
     }
   }
 

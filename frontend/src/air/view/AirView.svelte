@@ -20,10 +20,12 @@
     /** The node whose route a large network shows, and where that route ended if it is known. */
     target: number
     end?: number | undefined
+    /** It stands below the chart, where a change moves no bar. */
+    remark?: string | null | undefined
     footnote?: Snippet
     onpick?: (bar: Bar) => void
   }
-  let { shown, air, until, subscribers, target, end, footnote, onpick }: Props = $props()
+  let { shown, air, until, subscribers, target, end, remark, footnote, onpick }: Props = $props()
 
   let spot = $state.raw<Spot | null>(null)
 
@@ -72,6 +74,7 @@
 <div class="rows scroll" bind:this={scroller}>
   <AirChart {shown} {telling} {rows} {rest} {subscribers} {marked} {onpick} onpoint={(at) => (spot = at)} />
   <p class="help" data-testid="air-omitted">
+    {remark}
     {#if rest.length}
       The last row stands for {plural(rest.length, 'other node')} that took part. These nodes sent {plural(
         inRest('send'),

@@ -8,6 +8,7 @@
   import { called, secondsText } from '../../util/format'
   import { sortBy } from '../../util/lists'
   import type { Air, Publication } from '../../wire/messages.gen'
+  import { countText, movesSince } from '../caveats'
   import { pointed } from '../pointed.svelte'
   import { followAir } from '../source.svelte'
   import AirView from './AirView.svelte'
@@ -43,6 +44,13 @@
   const now = $derived((void shown.summary, void shown.state, shown.model.state.t))
   const last = $derived(air ? endOf(air) : 0)
   const until = $derived(Math.min(now, last))
+  const moved = $derived(air && movesSince(air, shown).text)
+  const counted = $derived(air && publication && countText(air, publication, until))
+
+  $effect(() => {
+    pointed.chart = air && { shown, air }
+    return () => (pointed.chart = null)
+  })
 
   /** The subscribers without the publication come first, and then the slowest. */
   const subscribers = $derived(
@@ -69,6 +77,7 @@
       <span class="mute">at {secondsText(publication.t)}</span>
     </h2>
     {#if air}
+      {#if moved}<p><b>{moved}</b></p>{/if}
       <p class="mute">{frameTimeText(air)}</p>
       {#if shown.world.n > MOST_ROWS}
         <label class="quiet">
@@ -90,6 +99,7 @@
           {until}
           {subscribers}
           {target}
+          remark={counted}
           footnote={children}
         />{/if}
     {:else if problem}<p role="alert">{problem}</p>

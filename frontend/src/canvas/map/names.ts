@@ -109,7 +109,8 @@ function captionOf(
   if (own & TRAIT.failed) return { caption: 'switched off', ink: 'ink-2' }
   // While a node is moved, the labels of its links need the room.
   if (lifted !== undefined) return { caption: '', ink: 'ink-2' }
-  const role = marked.roles.get(v)
+  // A role such as "waits" would seem to belong to a previewed flood.
+  const role = focus.sketch?.onMap?.isHypothetical ? '' : marked.roles.get(v)
   const publishes = v === focus.publisher && !focus.sketch?.isHypothetical
   const words = [role, fewRoots && own & TRAIT.root && 'root', publishes && 'publishes'].filter(Boolean)
   // The page writes below a subscriber that it missed a publication.

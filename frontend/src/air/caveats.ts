@@ -1,0 +1,54 @@
+/** Words where the picture of a publication's frames differs from the map's links, its positions or the run's counts. */
+import type { Run } from '../run/run.svelte'
+import type { Radio } from '../run/scenario'
+import { andList, called, count, plural } from '../util/format'
+import type { Air, Publication } from '../wire/messages.gen'
+import { carries, INSTANT_S } from './map/flood'
+
+const MOST_NAMED = 2
+
+/** These radios have shadowing by default. */
+export const hasShadowing = (radio: Radio): boolean =>
+  ['lora', 'log-distance'].includes(radio.kind) && radio['shadowing_db'] !== 0
+
+/** A phone has room only for the brief text. */
+export const ringsText = (radio: Radio, isBrief: boolean): string =>
+  isBrief && hasShadowing(radio)
+    ? 'Rings: nominal range. Real links differ.'
+    : `Rings show a frame’s nominal range.${hasShadowing(radio) ? ' With shadowing, real links differ.' : ''}`
+
+/** Says which nodes were moved after a frame had begun. `isOutdated`: a node was moved after the last frame. */
+export function movesSince(
+  air: Air,
+  shown: Pick<Run, 'events' | 'name'> & { state: { t: number } | null },
+): { text: string; isOutdated: boolean } {
+  const frames = air.frames.filter(carries)
+  const [first, now] = [frames[0]?.start ?? Infinity, shown.state?.t ?? 0]
+  const moves = shown.events.filter(
+    ({ do: command, t = 0 }) => command === 'move-node' && t > first + INSTANT_S && t <= now + INSTANT_S,
+  )
+  if (!moves.length) return { text: '', isOutdated: false }
+  const later = moves.filter(({ t = 0 }) => frames.every(({ end }) => end <= t + INSTANT_S))
+  const isOutdated = later.length > 0
+  const names = [...new Set((isOutdated ? later : moves).map(({ node = '' }) => shown.name(node)))]
+  const who = names.length > MOST_NAMED ? plural(names.length, 'node') : called(...names)
+  const moved = `${who} ${names.length > 1 ? 'were' : 'was'} moved`
+  return { text: `${isOutdated ? 'These' : 'Some'} frames are from before ${moved}.`, isOutdated }
+}
+
+/** Explains why the number of frames up to `until` is not the number of transmissions; empty: they agree. */
+export function countText(air: Air, p: Pick<Publication, 'messages' | 'final'>, until: number): string {
+  const frames = air.frames.filter((one) => carries(one) && (p.final || one.start <= until + INSTANT_S))
+  const retries = frames.filter(({ retry }) => retry).length
+  const fragments = frames.filter(({ retry, fragment }) => fragment && !retry).length
+  const unsent = air.left_out ? 0 : p.messages - (frames.length - retries - fragments)
+  const extras = [
+    retries && plural(retries, 'retry', 'retries'),
+    fragments && plural(fragments, 'further fragment'),
+  ].filter((text) => text !== 0)
+  const fate = p.final ? 'never went on the air' : `${unsent > 1 ? 'have' : 'has'} not been on the air so far`
+  const text =
+    (extras.length ? ` The ${plural(frames.length, 'frame')} include ${andList(extras)}.` : '') +
+    (unsent > 0 ? ` Of ${plural(p.messages, 'transmission')}, ${count(unsent)} ${fate}.` : '')
+  return text && `${text.trim()} Each message that is handed to a radio counts as one transmission.`
+}
