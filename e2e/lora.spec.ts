@@ -68,9 +68,12 @@ test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is
     await menuItem(page, 'Publish')
     await expect(sentence(page)).toContainText('Lake missed your publication')
     await expect(status(page)).toContainText(/\d nodes sent it, and \d stayed silent/)
+    // The flood fades while the run continues, unless the air view is open.
+    await page.getByRole('button', { name: 'Air view' }).click()
     await expect
       .poll(() => textsOf(page, 'network'))
       .toEqual(expect.arrayContaining(['1st', '2nd', 'silent']))
+    await page.getByRole('button', { name: 'Close the drawer' }).click()
     await clickNode(page, 'Tower')
     await expect(card(page)).toContainText('2 copies of the latest publication, and has stayed silent')
   })

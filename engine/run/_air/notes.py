@@ -38,7 +38,8 @@ class Rival(NamedTuple):
 class Miss(NamedTuple):
     """A node has missed a transmission.
 
-    If `is_drop` is set, its drop record follows at once. If `is_retried` is set, the sender notices the loss.
+    If `is_drop` is set, its drop record follows at once. `is_retried` marks a loss that counts even after an earlier
+    loss of the same message: that of another attempt, or of a frame whose sender has failed.
     """
 
     frame: Transmission

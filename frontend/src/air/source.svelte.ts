@@ -78,7 +78,10 @@ export function followAir(wanted: () => { shown: Run; number: number } | null): 
       const failures = air ? 0 : (before?.failures ?? 0) + 1
       if (isWanted) replayed = { name: asked, state: at, air: air ?? before?.air ?? null, failures }
     }
-    const timer = setTimeout(() => untrack(ask), before ? APART_MS * 2 ** before.failures : SETTLE_MS)
+    const timer = setTimeout(
+      () => untrack(ask),
+      before ? APART_MS * 2 ** Math.min(before.failures, TRIES - 1) : SETTLE_MS,
+    )
     return () => {
       isWanted = false
       clearTimeout(timer)

@@ -36,7 +36,7 @@ class Previewing {
   /** After a fault in a quiet run: the publisher that the story line offers, and the command that publishes. */
   offer = $state.raw<{ node: number; publish: () => void } | null>(null)
   /** The preview shows the publisher of `offer`. */
-  isLive = false
+  isLive = $state(false)
 }
 
 export const previewing = new Previewing()

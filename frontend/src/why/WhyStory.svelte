@@ -9,12 +9,15 @@
   import Notices from '../story/Notices.svelte'
   import Reconnecting from '../story/Reconnecting.svelte'
   import Sentence from '../story/Sentence.svelte'
+  import { media } from '../util/media.svelte'
   import { explanation, wordsFor } from './explanation.svelte'
 
   /** Page Up and Page Down are the keys of a presenter's clicker. */
   const KEYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1, PageUp: -1, PageDown: 1 }
   const OWN_KEYS = 'input, select, textarea, dialog, [role=menu], #drawer, .code-view, .air-chart'
 
+  // A phone has no room for both the air view and the card, which has its own chart.
+  if (media.phone) ui.closeDrawer('flight')
   explanation.follow()
   const { account, steps, index, row, problem } = $derived(explanation)
 

@@ -54,7 +54,10 @@
   const isPlaying = $derived(shown.state?.playing ?? false)
   const known = $derived({ airs, broadcast, controls, isPlaying })
   const moment = $derived(pointed.moment?.shown === shown ? pointed.moment : null)
-  const isOutdated = (air: Air): boolean => movesSince(air, shown).isOutdated
+  const isSpreading = (air: Air): boolean =>
+    shown.publications.some(({ number, on_its_way }) => number === air.number && on_its_way.length > 0)
+  const isOutdated = (air: Air): boolean =>
+    !isSpreading(air) && hasBroadcast(air) && movesSince(air, shown).isOutdated
   const charted = $derived(chart && !isOutdated(chart) ? chart.number : null)
 
   const live = untrack(() => new LiveFlood(view, known, readMap))

@@ -18,7 +18,7 @@ function sending(nodes: readonly number[], telling: Telling): string {
 
 export function frameTimeText({ frames }: Air): string {
   const times = frames.filter(({ is_other }) => !is_other).map(({ start, end }) => end - start)
-  if (!times.length) return 'No frame has been sent.'
+  if (!times.length) return 'No frame has been sent up to this moment.'
   const [least, most] = [spanText(Math.min(...times)), spanText(Math.max(...times))]
   return `A frame takes ${least === most ? least : `${least} to ${most}`}. Point at a moment.`
 }
