@@ -196,6 +196,14 @@ def _pending_at(start: Start, replay: Run, number: int, now: float) -> dict[int,
     return pending(replay, replay.publications[number - 1])
 
 
+def _may_withhold(recorder: Recorder, p: Publication) -> bool:
+    """Whether a node of a flood still holds the publication, and may decide at a timer to stay silent."""
+    run = recorder.run
+    if not recorder.described[p.number].is_broadcast or run.protocol.nodes.declares_state:
+        return False
+    return is_travelling(run, p) and (p.number in run.copies or p.number in run._held_by_nodes())
+
+
 def _replay_publication(
     recorder: Recorder,
     publication: Publication,
@@ -225,11 +233,6 @@ def _replay_publication(
         """Return the subscribers in `missed` whose deliveries are still pending."""
         return missed & pending(run, replayed).keys() if missed else set()
 
-    def may_withhold() -> bool:
-        """Whether a node of a flood may still decide, at a timer, to stay silent."""
-        is_flood = recorder.described[publication.number].is_broadcast
-        return is_flood and not run.protocol.nodes.declares_state and is_travelling(run, replayed)
-
     while run.events < last_event:
         next_command_t = run.schedule.due
         if next_command_t is None or next_command_t > end:
@@ -244,7 +247,9 @@ def _replay_publication(
         # Extend the replay in short steps while a delivery is pending or a message is in flight.
         if run.now >= end:
             if end >= now or not (
-                waiting() or may_withhold() or read(records, kinds, publication.number).under_way()
+                waiting()
+                or _may_withhold(recorder, replayed)
+                or read(records, kinds, publication.number).under_way()
             ):
                 break
             end = min(now, end + run._scaled(SETTLE_S))
