@@ -69,6 +69,8 @@ def attach(network: Network, homes: Sequence[int]) -> Network:
         optional_fields["quality"] = tuple(quality_by_link[link] for link in sorted_links(quality_by_link))
     if network.z is not None:
         optional_fields["z"] = (*network.z, *(network.z[home] for home in homes))
+    if network.roles:
+        optional_fields["roles"] = (*network.roles, *(None for _ in homes))
     # The clients follow the routers in node order. In `home`, each router is its own router.
     return replace(
         network,
