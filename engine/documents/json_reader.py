@@ -11,6 +11,7 @@ import math
 from typing import Any
 
 from engine.core.errors import ScenarioError
+from engine.documents._device_info import refuse_device_info
 from engine.documents.code import refuse_python
 from engine.documents.limits import MAX_DEPTH, MAX_DOCUMENT
 from engine.documents.text import decoded
@@ -43,7 +44,9 @@ def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
 
 def text_of(data: bytes | str, what: str, max_size: int = MAX_DOCUMENT) -> str:
     """Decode a document, and discard the note about a guessed encoding. Raises ScenarioError like `decoded`."""
-    return decoded(data, what, max_size)[0]
+    text = decoded(data, what, max_size)[0]
+    refuse_device_info(text, what)
+    return text
 
 
 def parse_json(

@@ -110,7 +110,9 @@ class Attempt(Generic[T]):
             return self.outcome
         topology = self.result.network.topology
         nodes = {(node.id, node.x, node.y, node.z) for node in topology.nodes}
-        other_fields = topology.model_copy(update={"nodes": (), "links": ()})
+        # Signals come from the same column in every reading, but their order follows that of the links.
+        ignored = dict.fromkeys(("nodes", "links", "snr", "rssi", "unusable"))
+        other_fields = topology.model_copy(update=ignored)
         return nodes, set(map(frozenset, topology.links)), other_fields, self.result.mobility
 
     @property

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from engine.documents.wording import listed
+from engine.networks.explicit import SIGNALS
 from engine.networks.formats.geography import LATITUDE, LONGITUDE
 from engine.networks.formats.titles import is_delivery_ratio, is_loss, may_be_ratio
 
@@ -61,6 +62,7 @@ class Unused:
     of_links: dict[str, None] = field(default_factory=dict)
     parts: dict[str, None] = field(default_factory=dict)
     is_directed: bool = False
+    has_signals: bool = False  # they keep their direction
 
     def node(self, fields: Mapping[str, Any], used: Collection[str], *, has_place: bool = False) -> None:
         """Record the names of a node's attributes that are not among `used`.
@@ -73,7 +75,9 @@ class Unused:
     def link(self, fields: Mapping[str, Any], used: Collection[str] = ()) -> None:
         """Record a link's unused attributes. A weight of 1 does not count, because programs write it by default."""
         for key, value in fields.items():
-            if key not in used and not (key in _WEIGHTS and number_in(value) == 1):
+            if key.lower() in SIGNALS and key.lower() in used:
+                self.has_signals = True
+            elif key not in used and not (key in _WEIGHTS and number_in(value) == 1):
                 self.of_links[key] = None
 
     def part(self, name: str) -> None:
@@ -93,7 +97,9 @@ class Unused:
             if names
         ]
         notes += _link_advice(self.of_links)
-        return ["directions left out: every link works both ways", *notes] if self.is_directed else notes
+        if self.is_directed and not self.has_signals:
+            notes.insert(0, "directions left out: every link works both ways")
+        return notes
 
 
 def _link_advice(

@@ -3,6 +3,7 @@
 import re
 from dataclasses import replace
 
+from engine.networks.formats._node_lists import NODE_LISTS
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.freifunk import FREIFUNK
@@ -32,7 +33,7 @@ def _read(content: Content) -> NetworkFile:
     json_format = next(
         (
             json_format
-            for json_format in (TOPOLOGY_JSON, FREIFUNK, ZIGBEE2MQTT)
+            for json_format in (TOPOLOGY_JSON, FREIFUNK, ZIGBEE2MQTT, *NODE_LISTS)
             if json_format.recognises(plain_json)
         ),
         NETJSON,

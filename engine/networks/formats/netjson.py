@@ -5,6 +5,7 @@ Links name their ends by id, or by the index in the list of nodes. A position is
 
 import json
 
+from engine.networks.formats._node_lists import NODE_LISTS
 from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.freifunk import FREIFUNK
@@ -16,7 +17,7 @@ from engine.networks.network import Network
 
 def _recognises(content: Content) -> bool:
     """Accept any JSON that no other format claims. The reader reports an error if it holds no graph."""
-    others = (TOPOLOGY_JSON, FREIFUNK, ZIGBEE2MQTT)
+    others = (TOPOLOGY_JSON, FREIFUNK, ZIGBEE2MQTT, *NODE_LISTS)
     return content.json is not None and not any(form.recognises(content) for form in others)
 
 

@@ -1,0 +1,81 @@
+"""Keeps the secret keys in the output of `meshtastic --info` away from all readers.
+
+Errors, notes and previews quote their input, and the table readers can make nodes of any text. The output is therefore
+replaced by its node list, or refused without a quotation, before a format is chosen.
+"""
+
+import json
+import re
+from contextlib import suppress
+from typing import Any
+
+from engine.core.errors import ScenarioError
+from engine.documents.text import decoded
+
+_MARKS = (
+    *("Connected to radio\n", "My info: {", "Nodes in mesh: {", "Preferences: {", "Module preferences: {"),
+    *('"privateKey": "', '"wifiPsk": "', "PRIMARY psk=", "SECONDARY psk=", "Primary channel URL: "),
+    *("Complete URL (includes all channels)", "# start of Meshtastic configure yaml"),
+)
+"""Each section has a mark, so that a part of the output is recognised too. The last is that of `--export-config`."""
+_COLOUR = re.compile(r"\x1b\[[0-9;?]*+[A-Za-z]")
+_COMMENTS = re.compile(r"\A(?:\s*+(?://.*+|#.*+|/\*(?s:.*?)\*/))*+")
+_KEPT = {
+    *("num", "snr", "user", "longName", "role", "position"),
+    *("latitudeI", "longitudeI", "latitude", "longitude", "altitude", "precisionBits"),
+}
+_HIDDEN = "settings that may contain secret keys"
+_REMEDY = "the whole output of one call of a current meshtastic --info, opened as a network"
+
+
+def refuse_device_info(text: str, what: str) -> None:
+    """Raise ScenarioError if a document that should not be a network is such output."""
+    if _is_device_info(text):
+        raise ScenarioError(what, _HIDDEN, _REMEDY, "this is the output of Meshtastic's command line")
+
+
+def node_list_in(data: bytes, what: str) -> bytes | None:
+    """Return the node list as JSON, or None if the data is no such output. Raises ScenarioError if it has no list."""
+    # The marks and the list are ASCII, so this finds them in any encoding, even if other bytes are damaged.
+    text = data.translate(None, b"\0\r").decode("ascii", "ignore")
+    if not _is_device_info(text):
+        return None
+    with suppress(ScenarioError):
+        text = decoded(data, what, len(data))[0]
+    before, *lists = re.split(r"Nodes in mesh:(?=\s*+\{)", _COLOUR.sub("", text))
+    problem = "several lists of Meshtastic nodes" if lists[1:] else "no complete list of Meshtastic nodes"
+    with suppress(ValueError, RecursionError):
+        [start] = lists or [before]
+        nodes = json.JSONDecoder().raw_decode(start.lstrip())[0]
+        if is_node_list(nodes):
+            kept = {node: _needed(entry) for node, entry in nodes.items()}
+            return json.dumps(kept, indent=1).encode()
+        if nodes == {}:
+            problem = "the list of Meshtastic nodes is empty"
+    raise ScenarioError(what, _HIDDEN, _REMEDY, problem)
+
+
+def is_node_list(tree: object) -> bool:
+    """Whether JSON data is a list of Meshtastic nodes. A few ids may lack the `!`, because each node chooses its id."""
+    return (
+        isinstance(tree, dict)
+        and any(node.startswith("!") for node in tree)
+        and all(isinstance(entry, dict) and "num" in entry for entry in tree.values())
+    )
+
+
+def _needed(entry: dict[str, Any]) -> dict[str, Any]:
+    """Return only the known fields. If lines are missing, settings can appear to be part of a node."""
+    return {key: _needed(x) if isinstance(x, dict) else x for key, x in entry.items() if key in _KEPT}
+
+
+def _is_device_info(text: str) -> bool:
+    """Whether the text has a mark, and is not a JSON document that merely mentions it."""
+    text = _COLOUR.sub("", text)
+    if not any(mark in text for mark in _MARKS):
+        return False
+    try:
+        json.loads(_COMMENTS.sub("", text))
+    except (ValueError, RecursionError):
+        return True
+    return False

@@ -1,0 +1,107 @@
+"""Collects the signals of links and the values of nodes, which all formats give under the same names.
+
+A reader does not know the radio, and most radios need none of these values. An unusable value is therefore no error
+here. It is recorded in the topology's `unusable`, and a radio that needs its column refuses to run.
+"""
+
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field
+from statistics import fmean
+from typing import Any, NamedTuple
+
+from pydantic import ValidationError
+from pydantic_core import PydanticCustomError
+
+from engine.documents.field_types import Number, as_printable
+from engine.networks.explicit import OWN_KEYS, SIGNALS, NodeSpec
+from engine.networks.formats.cells import MISSING, number_in
+
+_UNITS = {"snr": "db", "rssi": "dbm", "tx_dbm": "dbm", "gain_dbi": "dbi", "antenna_height_m": "m"}
+_RANGES = {"snr": Number(-200, 200, "dB"), "rssi": Number(-200, 0, "dBm")}
+
+
+class _Unusable(NamedTuple):
+    """A value of a node or of a link, which cannot be used. `reason` says where it is, and what is allowed."""
+
+    owner: frozenset[str]
+    reason: str
+
+
+@dataclass
+class RadioValues:
+    """The values read so far. Names ignore case, and `where` is the location in the file."""
+
+    of_nodes: dict[str, dict[str, Any]] = field(default_factory=dict)
+    signals: dict[str, dict[tuple[str, str], list[float]]] = field(default_factory=dict)
+    unusable: dict[str, list[_Unusable]] = field(default_factory=dict)
+
+    def node(self, node: str, fields: Mapping[str, Any], where: str) -> None:
+        """Record the power, gain, height and role among a node's fields."""
+        for key, value in self._usable(fields, OWN_KEYS, (node,), where):
+            self.of_nodes.setdefault(node, {})[key] = value
+
+    def link(self, source: str, target: str, fields: Mapping[str, Any], where: str) -> None:
+        """Record the signal that `target` hears from `source`."""
+        if source != target:
+            for key, value in self._usable(fields, SIGNALS, (source, target), where):
+                self.signals.setdefault(key, {}).setdefault((source, target), []).append(value)
+
+    def finish(self, nodes: Iterable[str], links: list[tuple[str, str]], notes: list[str]) -> dict[str, Any]:
+        """Return the fields `snr`, `rssi` and `unusable` of a topology with these nodes and links, and add notes."""
+        fields: dict[str, Any] = {}
+        signals = [key for key in SIGNALS if links and (key in self.signals or key in self.unusable)]
+        if signals[1:]:
+            notes.append("rssi was left out, because the links also have snr")
+        if signals and signals[0] in self.signals:
+            fields[signals[0]] = self._pairs(signals[0], links, notes)
+        if not self.unusable:
+            return fields
+        # The values of nodes and links that were left out do not matter.
+        kept = {*map(frozenset, links), *(frozenset([node]) for node in nodes)}
+        for key in (*signals[:1], *OWN_KEYS):
+            if reasons := [value.reason for value in self.unusable.get(key, ()) if value.owner in kept]:
+                notes.append(f"unusable values of {key} left out: {len(reasons):,}; {reasons[0]}")
+                if key != "role":
+                    fields.setdefault("unusable", {})[key] = reasons[0]
+        return fields
+
+    def _pairs(
+        self, key: str, links: list[tuple[str, str]], notes: list[str]
+    ) -> tuple[tuple[float | None, float | None], ...]:
+        """Return each link's mean signal there and back."""
+        heard = self.signals[key]
+        means = {ends: round(fmean(values), 4) for ends, values in heard.items()}
+        pairs = tuple((means.get((a, b)), means.get((b, a))) for a, b in links)
+        gaps = [pair.count(None) for pair in pairs]
+        counts = {
+            f"directions with several values of {key}, averaged": sum(len(x) > 1 for x in heard.values()),
+            f"directions without {key}, which get the path loss of the opposite direction": gaps.count(1),
+            f"links without {key} in either direction": gaps.count(2),
+        }
+        notes += [f"{what}: {count:,}" for what, count in counts.items() if count]
+        return pairs
+
+    def _usable(
+        self, fields: Mapping[str, Any], keys: tuple[str, ...], owner: tuple[str, ...], where: str
+    ) -> Iterator[tuple[str, Any]]:
+        """Yield the usable values that `fields` has under `keys`, and record the unusable values."""
+        for name, raw in fields.items():
+            if (key := name.lower()) not in keys or str(raw).strip().lower() in MISSING:
+                continue
+            try:
+                yield key, _checked(key, raw)
+            except (ValidationError, PydanticCustomError) as error:
+                context = error.errors()[0]["ctx"] if isinstance(error, ValidationError) else error.context
+                reason = f'{where[:200]} has "{str(raw)[:40]}" instead of {(context or {})["allowed"]}'
+                self.unusable.setdefault(key, []).append(_Unusable(frozenset(owner), as_printable(reason)))
+
+
+def _checked(key: str, value: object) -> object:
+    """Return the value of a cell or attribute, which may end with its column's unit. Raises pydantic's errors."""
+    if isinstance(value, str):
+        text = value.strip().lower()
+        value = text if key == "role" else number_in(text.removesuffix(_UNITS[key]).rstrip())
+        value = text if value is None else value
+    if key in SIGNALS:
+        return _RANGES[key].check(value)
+    return getattr(NodeSpec.model_validate({"id": "node", key: value}), key)
