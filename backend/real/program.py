@@ -13,6 +13,7 @@ from engine.core import storage
 from engine.core.declare import ALL_NODES, NONE, Env, Param, ProtocolSpec, Role
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
+from engine.networks.node_choice import is_role
 from engine.run._environment.inputs import ALL_WANTS, VALUES, _is_input
 from engine.scenario._parameters import names_in
 
@@ -64,7 +65,7 @@ def node_id(spec: ProtocolSpec, name: str, nodes: int) -> int:
 def _named_nodes(spec: ProtocolSpec, p: Param, value: Any, nodes: int) -> tuple[Any, Any]:
     """Return a class's node or set of nodes as neighbours compare it, and as `st.par` has it. Raises ScenarioError."""
     path, names = f"protocol.params.{p.name}", sorted(set(names_in(p, value)))
-    if not names and value != ():
+    if (not names and value != ()) or (p.chooses_nodes and any(map(is_role, names))):
         allowed = f"names, as in --param {p.name}={'A,B' if p.chooses_nodes else 'A'}"
         raise ScenarioError(path, value, allowed, _UNKNOWN_NODES)
     try:

@@ -14,7 +14,7 @@ from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.core.rng import Stream
 from engine.documents.field_types import Part, Time
-from engine.networks.node_choice import REST, draw
+from engine.networks.node_choice import draw, is_pattern, is_role, with_role
 from engine.radios.radio import Radio
 
 ANY = "*"
@@ -146,7 +146,7 @@ class Command(Part):
             registry.check_link(link, f"{path}.link")
 
     def named(self, registry: NodeRegistry, seed: int, index: int, path: str) -> Self:
-        """Return this command with `nodes` resolved to a list of ids, if it is a count, a share or a prefix of ids.
+        """Return this command with `nodes` resolved to a list of ids, if it is a count, a share or a pattern.
 
         The ids are chosen among all nodes that exist now. Raises ScenarioError.
         """
@@ -155,11 +155,17 @@ class Command(Part):
             return self
         # The scenario's seed and the command's index among its events make the random choice reproducible.
         stream = Stream(seed, "nodes of a command", index)
+
+        def selected(entry: Any) -> list[str]:
+            if isinstance(entry, str) and is_role(entry):
+                return with_role(entry, registry._roles(), f"{path}.nodes")
+            return draw(entry, registry.ids(), stream, f"{path}.nodes")
+
         if not isinstance(choice, tuple):
-            nodes = draw(choice, registry.ids(), stream, f"{path}.nodes")
-        elif patterns := [x for x in choice if x.endswith(REST) and x not in registry.ids()]:
+            nodes = selected(choice)
+        elif patterns := [x for x in choice if is_pattern(x, ()) and not registry.has(x)]:
             nodes = [x for x in choice if x not in patterns]
-            matched = (x for p in patterns for x in draw(p, registry.ids(), stream, f"{path}.nodes"))
+            matched = (x for p in patterns for x in selected(p))
             nodes += [x for x in dict.fromkeys(matched) if x not in choice]
         else:
             return self

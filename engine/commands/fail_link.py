@@ -53,7 +53,10 @@ class RestoreLink(Command):
         """Raise ScenarioError if the link is down only because of the network's link trace, which this cannot override."""
         a, b = map(simulation.network.index, self.link)
         if simulation.is_down_by_trace_alone(directions((a, b), self.oneway)):
-            allowed, problem = "a link that was cut", "the trace of the network keeps this link down"
+            allowed, problem = (
+                "a link that was cut",
+                "the trace of the network keeps this link down, or its signal is too weak",
+            )
             raise ScenarioError(f"{path}.link", list(self.link), allowed, problem)
 
     def apply(self, simulation: World, index: int) -> None:

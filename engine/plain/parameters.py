@@ -173,7 +173,8 @@ def _of_nodes(p: Param) -> Param:
         return p if given is None else p._replace(default=str(given))
     is_listed = isinstance(given, Set | list | tuple) and all(map(_is_name, given))
     remedy = 'Give names, such as {"A", "B"} or frozenset(), or a pattern, such as "s*"'
-    _check_default(p, NodeId, is_listed or (isinstance(given, str) and given.endswith("*")), remedy)
+    is_pattern = isinstance(given, str) and (given.endswith("*") or given.startswith("role:"))
+    _check_default(p, NodeId, is_listed or is_pattern, remedy)
     return p._replace(default=tuple(sorted({*map(str, given)}))) if is_listed else p
 
 

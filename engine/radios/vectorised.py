@@ -5,6 +5,7 @@ IEEE 754 fixes the result of each operation. A loop that runs until convergence 
 not converged. Arrays are needed because a network of a few hundred nodes has tens of thousands of pairs.
 """
 
+from itertools import pairwise
 from typing import Any, TypeAlias
 
 import numpy as np
@@ -107,6 +108,15 @@ def survival(decay: Array, hazard: Array) -> Array:
 def milliwatts(dbm: Array) -> Array:
     """Convert each power from dBm to milliwatts."""
     return exp(dbm / 10.0 * LN10)
+
+
+def _by_sender(n: int, sender: Array, receiver: Array, mw: Array) -> list[list[tuple[int, float]]]:
+    """Return for each of n senders the list of (receiver, power), sorted by receiver."""
+    order = np.argsort(sender.astype(np.int64) * n + receiver)
+    signals = list(zip(receiver[order].tolist(), mw[order].tolist(), strict=True))
+    # Cut the sorted list into one slice for each sender.
+    ends = np.cumsum(np.bincount(sender, minlength=n)).tolist()
+    return [signals[begin:end] for begin, end in pairwise([0, *ends])]
 
 
 def pairs_within(

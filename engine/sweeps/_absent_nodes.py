@@ -20,7 +20,7 @@ from engine.commands.remove_node import RemoveNode
 from engine.commands.storm import Storm
 from engine.commands.subscribe import Subscribe
 from engine.layers.leaving import LEAVE_S
-from engine.networks.node_choice import REST
+from engine.networks.node_choice import REST, is_pattern
 from engine.run._measure.radio_budget import least_on_s
 from engine.sweeps._timelines import Timeline, timelines
 from engine.sweeps.grid import Sweep
@@ -119,7 +119,7 @@ def _ids(command: NodeCommand) -> Sequence[str]:
 
 def _listed(choice: object) -> Sequence[str]:
     """Return the ids in a choice of nodes if it is a list without patterns, and otherwise nothing."""
-    return choice if isinstance(choice, tuple) and not any(x.endswith(REST) for x in choice) else ()
+    return choice if isinstance(choice, tuple) and not any(is_pattern(x, ()) for x in choice) else ()
 
 
 def _restores_all(command: RestoreNode) -> bool:

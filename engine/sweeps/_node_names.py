@@ -11,7 +11,7 @@ from engine.commands.add_node import AddNode
 from engine.core.errors import ScenarioError
 from engine.networks._node_count import node_count
 from engine.networks.network import Network
-from engine.networks.node_choice import REST
+from engine.networks.node_choice import is_pattern
 from engine.registry import protocol
 from engine.scenario._parameters import names_in
 from engine.scenario.scenario import Scenario, load_scenario
@@ -58,7 +58,7 @@ class _Networks:
                 continue
             for name in map(str, names_in(p, value)):
                 # A set of nodes may list nodes that join later, and patterns.
-                if p.chooses_nodes and (name in joining or name.endswith(REST)):
+                if p.chooses_nodes and (name in joining or is_pattern(name, ())):
                     continue
                 # A class may use a node's name instead of its id.
                 if self._networks and not any(name in x.ids or name in x.names for x in self._networks):

@@ -7,7 +7,7 @@ from engine.commands.add_node import AddNode
 from engine.core.declare import ProtocolSpec
 from engine.core.rng import Stream
 from engine.networks.network import Network, central_node
-from engine.networks.node_choice import REST, ShareOfNodes, choose, is_pattern
+from engine.networks.node_choice import ShareOfNodes, choose, is_pattern, is_role, matches
 from engine.run._environment.live_network import LiveNetwork
 from engine.scenario._parameters import is_one_name, names_in, renamed
 from engine.scenario.scenario import Scenario
@@ -32,13 +32,13 @@ class ChosenNodes:
         joining = {e.id for e in scenario.events if isinstance(e, AddNode)}
         entries, known = choice if isinstance(choice, tuple) else (), {*network.ids, *joining}
         patterns = [choice] if isinstance(choice, str) else [x for x in entries if is_pattern(x, known)]
-        self._prefixes = tuple(x.removesuffix(REST) for x in patterns)
+        self._patterns, self._sites = patterns, scenario._sites()
         candidates = network.ids if isinstance(choice, int) and choice > len(routers) else routers
 
         def at_start(pattern: str) -> list[str]:
             """Return the matching routers, or else clients. `choose` refuses a pattern that matches no node at all."""
             for nodes in (routers, network.ids, joining):
-                if found := [x for x in nodes if x.startswith(pattern.removesuffix(REST))]:
+                if found := [x for x in nodes if self._matches(pattern, x)]:
                     return [] if nodes is joining else found
             return [pattern]
 
@@ -52,9 +52,13 @@ class ChosenNodes:
         stream = Stream(scenario.seed, name)
         self._at_start = frozenset(choose(choice, network, stream, f"protocol.params.{name}", candidates))
 
+    def _matches(self, pattern: str, node: str) -> bool:
+        return matches(pattern, node, self._sites.role(node) if is_role(pattern) else None)
+
     def _names(self, node: str) -> bool:
         """Return whether the choice is a pattern or a list that matches this node id."""
-        return node.startswith(self._prefixes) or (isinstance(self._choice, tuple) and node in self._choice)
+        is_listed = isinstance(self._choice, tuple) and node in self._choice
+        return is_listed or any(self._matches(pattern, node) for pattern in self._patterns)
 
     def __contains__(self, v: Any) -> bool:
         """Return whether the node with index v is selected, whether it existed at the start or joined later."""

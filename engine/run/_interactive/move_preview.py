@@ -10,6 +10,8 @@ from typing import NamedTuple
 
 from engine.networks.network import components
 from engine.radios.propagation import TYPICAL_BYTES, Propagation
+from engine.radios.scalar import milliwatts
+from engine.run._simulation.powers import link_signals
 from engine.run.run import Run
 
 BOTH_WAYS, AWAY = 0b11, 0b10000
@@ -78,6 +80,16 @@ def _heard_at(run: Run, v: int, x: float, y: float) -> dict[int, float]:
         pairs = enumerate(others, v * len(others))
         return {w: float(reach.mean_mw[k]) for k, w in pairs if reach.near[k] and is_intact(w)}
     candidates = sorted({*simulation.peers(v), *network.within_range(v)})
+    if network.own is not None:
+        # The move decides anew which directions are silent. The weaker direction gives a link's power.
+        return {
+            w: milliwatts(min(signal.dbm for signal in signals))
+            for w in candidates
+            if network.can_link(v, w)
+            and simulation.cut.isdisjoint(((v, w), (w, v)))
+            and (signals := link_signals(run.scenario, network, v, w))
+            and all(signal.works for signal in signals)
+        }
     heard = [w for w in candidates if network.can_link(v, w) and is_intact(w)]
     if not isinstance(radio, Propagation):
         return dict.fromkeys(heard, 0.0)

@@ -138,8 +138,8 @@ def weak_routes(made: Setup) -> list[str]:
         return []
     if spec.has_routing and made.params[ROUTE_METRIC.name] == "etx":
         return []
-    # A link's quality is a pair of delivery ratios, one for each direction. The forward direction is counted.
-    if not (weak_links := sum(there < USABLE for there, _ in network.quality or ())):
+    # A link's quality is a pair of delivery ratios, one for each direction. The worse direction is counted.
+    if not (weak_links := sum(min(ratios) < USABLE for ratios in network.quality or ())):
         return []
     remedy = f' Set "{ROUTE_METRIC.title}" to the expected number of transmissions.' * spec.has_routing
     return [

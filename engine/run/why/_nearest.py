@@ -18,7 +18,8 @@ class Frontier:
         self._senders: dict[int, list[int]] = {}  # by receiver, over working links
         for link in sorted(case.network.links if case.network else ()):
             for a, b in (link, link[::-1]):
-                if (a, b) not in simulation.cut and (a in self.holders or simulation.sim.alive[a]):
+                is_open = (a, b) not in simulation.cut and not simulation.network.is_silent(a, b)
+                if is_open and (a in self.holders or simulation.sim.alive[a]):
                     self._senders.setdefault(b, []).append(a)
         self._sent = {(hop.node, hop.to) for hop in hops}
         self._lost: dict[int, dict[Saved, str]] = {}  # by receiver

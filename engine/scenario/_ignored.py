@@ -1,0 +1,53 @@
+"""Warns about the links, signals and values of nodes that a scenario's radio does not use."""
+
+from collections.abc import Iterator
+
+from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.networks.explicit import SIGNALS, Explicit
+from engine.radios._own_mesh import NEW_SITE, used_fields
+from engine.radios._sites import Sites
+from engine.scenario.scenario import Scenario
+
+HEIGHT = "antenna_height_m"
+
+
+def ignored_warnings(scenario: Scenario) -> list[RunWarning]:
+    """Return a warning for each kind of data that the radio leaves out."""
+    return [RunWarning(WarningKind.IGNORED_DATA, text, subject) for subject, text in _ignored(scenario)]
+
+
+def _ignored(scenario: Scenario) -> Iterator[tuple[str, str]]:
+    """Yield the subject and the text of each warning."""
+    radio, topology = scenario.radio, scenario.topology
+    used = used_fields(radio, topology)
+    has_signals = any(key in used for key in SIGNALS)
+    if HEIGHT not in used and Sites(radio, topology).has(HEIGHT):
+        beside_signals = f"{HEIGHT} is ignored, because the links' signals include the heights. {NEW_SITE}"
+        yield (
+            "heights",
+            beside_signals if has_signals else f"The radio {radio.kind} ignores {HEIGHT}. Only lora uses it",
+        )
+    if not isinstance(topology, Explicit):
+        return
+    if not used and (keys := [key for key in topology.radio_fields() if key not in (HEIGHT, "role")]):
+        yield (
+            "powers",
+            f"The radio {radio.kind} has no powers, so it ignores {', '.join(keys)}. Choose lora or log-distance",
+        )
+    if has_signals:
+        if count := (topology.snr or topology.rssi or ()).count((None, None)):
+            yield (
+                "links",
+                f"The radio leaves out the links without {used[0]}: {count:,} of {len(topology.links):,}",
+            )
+    elif radio.needs_metres and topology.links:
+        yield (
+            "links",
+            (
+                f"The radio {radio.kind} replaces the listed links ({len(topology.links):,}) with links that follow from "
+                "the positions. To keep the listed links, give them an snr or rssi"
+            ),
+        )
+    if getattr(radio, "_uses_heights", False) and any(node.z for node in topology.nodes):
+        as_distance = f"z only lengthens distances. For an antenna's height above the ground, use {HEIGHT}"
+        yield "z", "z is ignored, because the links have signals" if has_signals else as_distance
