@@ -141,13 +141,18 @@ _CHANGED: dict[str, list[Entry]] = {
         names(_UNUSED, "set_losses", instead="simulation.set_loss(…)"),
         exported,
     ],
+    "engine.compiled.frames_in_flight": [names(_UNUSED, "bits_on_air"), exported],
     "engine.compiled.storage": [
         names(_COMPILED, "longest", instead="Column.longest"),
         # The lambda postpones the import of the adapter.
         decorated(lambda cls: resolve_name(f"{_COMPILED}:with_old_methods")(cls), "Column"),  # noqa: PLW0108
     ],
     "engine.compiled.underlay": [names(_COMPILED, "report_no_route", instead="start_hop")],
-    "engine.core._medium.medium": [names(_CALLS, "bits_of", instead="engine.core._medium.meter.frame_sizes")],
+    "engine.core._medium.medium": [
+        names(_UNUSED, "bits_on_air"),
+        exported,
+        names(_CALLS, "bits_of", instead="engine.core._medium.meter.frame_sizes"),
+    ],
     "engine.core._nodes": [class_constant("DeclaredNodes.sees_corruption", value=True)],
     "engine.core.checked_port": [names(_SENTENCES, "ONCE"), exported],
     "engine.core.declare": [

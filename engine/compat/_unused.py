@@ -5,6 +5,7 @@ from math import inf
 from typing import Any
 
 from engine.commands.command import Command
+from engine.core._medium import ieee802154, medium
 from engine.core.contents import NodeObjects
 from engine.core.declare import Input, Int, ProtocolSpec, Role
 from engine.plugins.class_hash import _Description
@@ -19,6 +20,11 @@ from engine.run.why.story import Hop
 
 WANTS = Input("subscribed channels", 0, "channels")
 FILTERS = Int("Channels of a subscriber", 0, "channels")
+
+
+def bits_on_air(net: Any, x: int) -> int:
+    """Return the number of bits in the current transmission of frame x."""
+    return ieee802154.bits_on_air(net, x) if net.mac[medium.STANDARD] else int(net.frames[x][medium.M_BITS])
 
 
 def link_loss(simulation: Any, v: int, w: int) -> Any:

@@ -72,13 +72,16 @@ NO_ROUTES = "@inlined\ndef prefetch_hops(net):\n    pass\n"
 NO_SHARED_MEDIUM = "@inlined\ndef end_flight(st, net, x):\n    pass\n"
 SHARED_MEDIUM = """
 from engine.compiled.frames_in_flight import (
-    M_HOPS, M_PUBLICATION, bits_on_air, continue_frame, finish_transmission, frame_loss, return_frame, trace_airborne,
+    M_HOPS, M_PUBLICATION, continue_frame, finish_transmission, frame_loss, return_frame, trace_airborne,
 )
 from engine.compiled.kernel import nearly_full as arrays_nearly_full
-from engine.core._medium.medium import ACKS, BIT_S, DELAYED, M_KIND, M_NODE, M_REASON, M_RECEIVED, M_SEQ, M_SLOT
-from engine.core._medium.medium import M_STATE, ON_AIR, air_time_s
-from engine.core._medium.transmissions import lacks_room
+from engine.core._medium.medium import ACKS, DELAYED, M_KIND, M_NODE, M_REASON, M_RECEIVED, M_SEQ, M_SLOT
+from engine.core._medium.medium import M_STATE, ON_AIR
+from engine.core._medium.transmissions import lacks_room, latest_end
 """
+_SLEEPING = (
+    "from engine.core._medium.low_power_listening import continue_frame, finish_transmission, frame_loss\n"
+)
 
 
 @dataclass
@@ -102,6 +105,7 @@ class Stack:
     truth: Any = None
     advance: Any = None
     source: str = field(default="", repr=False)
+    sleeps: bool = False  # whether the shared medium has low-power listening
     _snapshot: Snapshot = field(init=False, repr=False)  # of all that the code reads
     _net_scope: dict[str, Any] = field(init=False, repr=False)  # its copy of `_NET_SCOPE`
     _made_with: tuple[Any, ...] = field(init=False, repr=False)  # the rules, and numba's settings
@@ -112,35 +116,37 @@ class Stack:
         return not (self.advance.ready or machine_code.is_in(self.place))
 
 
-_stacks: dict[tuple[str, tuple[str, ...], bool], Stack] = {}
+_stacks: dict[tuple[str, tuple[str, ...], bool, bool], Stack] = {}
 _by_net: dict[type, Stack] = {}
 _first_keys: WeakKeyDictionary[Any, str] = WeakKeyDictionary()
 _making = RLock()  # numba's settings are global
 
 
-def stack_of(spec: ProtocolSpec, parameters: tuple[str, ...], *, shared: bool = False) -> Stack:
+def stack_of(
+    spec: ProtocolSpec, parameters: tuple[str, ...], *, shared: bool = False, sleeps: bool = False
+) -> Stack:
     """Return the generated code for a protocol with these parameter names.
 
     It is generated once per process, and again when something that it depends on has changed.
-    `shared`: whether frames share a medium (engine.core._medium.medium). Raises OutsideSubset.
+    `shared`: whether frames share a medium (engine.core._medium.medium). `sleeps`: whether its radios sleep.
+    Raises OutsideSubset.
     """
-    key = (spec.name, parameters, shared)
+    key = (spec.name, parameters, shared, sleeps)
     with _making:
         stack, made_with = _stacks.get(key), (spec.rules, numba_settings())
         if not (
             stack and stack.spec is spec and stack._made_with == made_with and stack._snapshot.is_current()
         ):
             subset.check(spec)
-            stack = _stacks[key] = _make(spec, parameters, shared)
+            stack = _stacks[key] = _make(spec, parameters, shared, sleeps)
             stack._made_with = made_with
         return stack
 
 
-def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stack:
+def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool, sleeps: bool) -> Stack:
     """Generate and load the Python module that joins a protocol's rules with the event loop, and return its `Stack`.
 
-    `parameters` are the names of the protocol's parameters, and `shared` says whether frames share a radio medium.
-    Machine code is made only at the first call of `Stack.advance`.
+    The arguments are those of `stack_of`. Machine code is made only at the first call of `Stack.advance`.
     """
     kinds = {m.type: k for k, m in enumerate(spec.messages)}
     field_names = [int_fields(m) for m in spec.message_types]
@@ -155,7 +161,10 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
     sending |= {k for k, m in enumerate(spec.messages) if m.is_far}
     # `net` has the arrays of the shared medium and of routing only if they are needed (a tuple times False is empty).
     more_fields = shared * frames_in_flight.FIELDS + spec.has_far_messages * underlay.FIELDS
-    stack = Stack(spec, kinds, field_names, lists, gates, width, judged, truths, sending, shared)
+    more_fields += sleeps * frames_in_flight._SLEEP_FIELDS
+    stack = Stack(
+        spec, kinds, field_names, lists, gates, width, judged, truths, sending, shared, sleeps=sleeps
+    )
     # These are the globals of the generated module. The generators below add the protocol's rules to them.
     scope: dict[str, Any] = {
         "Any": Any,
@@ -195,7 +204,7 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool) -> Stac
         _prefetch(stack),
         _take_sample(stack, scope),
         _copied(event_loop),
-        SHARED_MEDIUM + _copied(frames_in_flight) if shared else NO_SHARED_MEDIUM,
+        SHARED_MEDIUM + sleeps * _SLEEPING + _copied(frames_in_flight) if shared else NO_SHARED_MEDIUM,
     ]
     stack.source = "\n".join(source_parts)
     imported = _imported(stack.source)
@@ -766,8 +775,8 @@ def _now(net: Any) -> Any:
 # --- `net`, for the medium
 
 
-def _provide(name: str, function: Callable[..., Any]) -> None:
-    """Make `function(net, …)` callable as the method `net.name(…)` in compiled code.
+def _provide(name: str, function: Callable[..., Any], asleep: Callable[..., Any] | None = None) -> None:
+    """Make `function(net, …)` callable as `net.name(…)` in compiled code. `asleep` replaces it for sleeping radios.
 
     numba needs a fixed number of arguments, so there is an overload each for one, two and seven arguments after `net`.
     """
@@ -775,7 +784,7 @@ def _provide(name: str, function: Callable[..., Any]) -> None:
     def of_one(net: Any, a: Any) -> Any:
         """Give numba the stack's copy of `function` as the implementation, or None if `net` is some other named tuple."""
         stack = _by_net.get(net.instance_class)
-        return stack and stack._net_scope[function.__name__]
+        return stack and stack._net_scope[(asleep if asleep and stack.sleeps else function).__name__]
 
     def of_two(net: Any, a: Any, b: Any) -> Any:
         """Do the same as `of_one` for a method with two arguments."""
@@ -799,4 +808,6 @@ _provide("count_transmission", frames_in_flight.count_transmission)
 _provide("note_too_long", note_too_long)
 _provide("report_loss", frames_in_flight.report_loss)
 _provide("link_loss", frames_in_flight.link_loss)
+_provide("link_works", frames_in_flight._link_works)
+_provide("enqueue", frames_in_flight.enqueue, frames_in_flight._enqueue_asleep)
 _provide("in_reach", frames_in_flight.in_reach)

@@ -64,10 +64,9 @@ from engine.compiled.kernel import (
     uniform,
 )
 from engine.compiled.memory import prefetch, prefetch_row, view
-from engine.core._medium import ieee802154, medium
+from engine.core._medium import ieee802154, low_power_listening, medium
 from engine.core._medium.medium import (
     ACKS,
-    BIT_S,
     DELAYED,
     FIFO,
     FRAME_DUE,
@@ -84,11 +83,10 @@ from engine.core._medium.medium import (
     ORDER,
     STANDARD,
     UNUSED,
-    air_time_s,
     scheduler_delay_s,
 )
 from engine.core._medium.meter import BYTE, HEARD_S, SENT_S, note_too_long, occupy
-from engine.core._medium.transmissions import lacks_room
+from engine.core._medium.transmissions import lacks_room, latest_end
 from engine.core.declare import NONE
 from engine.core.rng import GOLD, P_LOSS
 from engine.core.source import reachable
@@ -102,6 +100,7 @@ FIELDS = (
     *("signals_at", "signal_to", "signal_mw", "mean_mw", "link_mw", "link_hazard", "link_period"),
 )
 """Fields of `net` besides those of `kernel`; see engine.core.frames_in_flight."""
+_SLEEP_FIELDS = ("wake_ups", "locks")
 M_PUBLICATION, M_HOPS, FRAME_WIDTH = 12, 13, 14  # of `frames`, besides those of the medium; and its width
 SENDING_ROW = 1  # behind the frames in flight and the row of a local message
 GUIDE_SHIFT = 44  # leaves the exponent of a float and eight bits of its mantissa
@@ -110,12 +109,19 @@ _GOLD = np.uint64(GOLD)
 inlined(occupy)
 not_inlined(note_too_long)
 
-_RULES = ("enqueue", "continue_frame", "bits_on_air", "frame_loss", "finish_transmission")
-let_compile(reachable([getattr(rules, name) for rules in (medium, ieee802154) for name in _RULES]))
-let_compile((scheduler_delay_s, lacks_room))
+_RULES = ("enqueue", "continue_frame", "frame_loss", "finish_transmission")
+_MACS = (medium, ieee802154, low_power_listening)
+let_compile(reachable([getattr(rules, name) for rules in _MACS for name in _RULES]))
+let_compile((scheduler_delay_s, lacks_room, latest_end))
 
 
-# --- the rules that the nodes follow
+# --- the rules that the nodes follow. Sleeping radios get code of their own, so other radios do not compile their rules.
+
+
+@inlined
+def _enqueue_asleep(net: Any, x: int, t: float) -> None:
+    """Do the work of `enqueue` for a sleeping radio."""
+    low_power_listening.enqueue(net, x, t)
 
 
 @inlined
@@ -133,12 +139,6 @@ def continue_frame(net: Any, x: int, t: float) -> int:
     if net.mac[STANDARD] == 1:
         return ieee802154.continue_frame(net, x, t)
     return medium.continue_frame(net, x, t)
-
-
-@inlined
-def bits_on_air(net: Any, x: int) -> int:
-    """Return the number of bits in the current transmission of frame x."""
-    return ieee802154.bits_on_air(net, x) if net.mac[STANDARD] == 1 else medium.bits_on_air(net, x)
 
 
 @inlined
@@ -265,6 +265,12 @@ def link_loss(net: Any, e: int, v: int) -> int:
 
 
 @inlined
+def _link_works(net: Any, e: int, v: int) -> bool:
+    """Return whether link e works, and the node at its end is switched on."""
+    return bool(net.link[e][L_WORKS] == WORKS)
+
+
+@inlined
 def in_reach(net: Any, e: int, v: int) -> bool:
     """Return whether the node at the end of link e is in range, which can change if nodes are mobile."""
     return bool(net.link[e][L_WORKS] != AWAY)
@@ -335,7 +341,7 @@ def queue_frame(net: Any, f: int, numbers: int, carries: int) -> None:
     v, j = row[F_NODE], row[F_SLOT]
     if net.mac[ORDER] == FIFO:
         prefetch_signals(net, v)
-        enqueue(net, new_flight(net, row, j, numbers, carries), t)
+        net.enqueue(new_flight(net, row, j, numbers, carries), t)
         return
     for e in range(net.offset[v], net.offset[v + 1]):
         if is_addressed(net, e, v, j):
@@ -439,7 +445,7 @@ def end_flight(st: Any, net: Any, x: int) -> None:
     # The result 0 means that no transmission has ended, so nothing is received in this step.
     if continue_frame(net, place, t) == 0:
         if frame[M_STATE] == ON_AIR:
-            trace_airborne(net, place, t + air_time_s(net.air_s, net.radio[BIT_S], bits_on_air(net, place)))
+            trace_airborne(net, place, latest_end(net))
         return
     v, j, kind, seq = frame[M_NODE], frame[M_SLOT], frame[M_KIND], frame[M_SEQ]
     # A delayed frame is a copy for one receiver that bypasses the MAC, and so has no collisions or acknowledgements.

@@ -8,6 +8,8 @@ from typing import Any
 
 from engine.core._medium import ieee802154 as rules
 from engine.documents.field_types import WholeNumber
+from engine.radios._mac_choice import MacSettings
+from engine.radios._sleep import OWN_SETTINGS
 from engine.radios.scalar import exp
 
 NAME = "ieee802.15.4"
@@ -36,6 +38,8 @@ RANGES = {
     "overhead_bytes": WholeNumber(15, 64, "bytes"),  # from one short address to two long ones with security
 }
 """Settings with a narrower range."""
+
+_SETTINGS = MacSettings("IEEE 802.15.4", OWN_SETTINGS, FIXED, DEFAULTS, RANGES)
 
 
 def bit_error_rate(ratio: float) -> float:
@@ -69,8 +73,4 @@ def slow_hop_s(backoffs: int, overhead_bits: int, payload_bits: int) -> float:
 
 def schema_of_settings() -> dict[str, dict[str, Any]]:
     """Return the JSON Schema constraints and defaults that the standard changes, by setting."""
-    schemas = {name: {"const": value, "default": value} for name, value in FIXED.items()}
-    schemas |= {name: allowed.limits() for name, allowed in RANGES.items()}
-    for name, value in DEFAULTS.items():
-        schemas.setdefault(name, {})["default"] = value
-    return schemas
+    return _SETTINGS._replace(refused=()).schemas()

@@ -74,6 +74,20 @@ class Radio(Variant):
         """Return the time for which a frame of this size is on the air. A radio without a bit rate has the default rate."""
         return default_air_time_s(frame_bytes, getattr(self, "bitrate_bps", BITRATE_BPS))
 
+    def channel_time_s(self, frame_bytes: int, *, is_broadcast: bool = True) -> float:
+        """Return the mean time for which a frame of this size occupies the channel. A sleeping radio repeats its frames."""
+        return self.air_time_s(frame_bytes)
+
+    @property
+    def sleeps(self) -> bool:
+        """Whether the radio is off between short wake-ups."""
+        return False
+
+    @property
+    def idle_on_share(self) -> float:
+        """The share of the time for which the radio of an idle node is on."""
+        return 1.0
+
     @property
     def slot_s(self) -> float:
         """The time in which a node notices that a neighbour has begun to send. It is the unit of a protocol's backoff."""

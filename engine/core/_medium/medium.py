@@ -14,8 +14,8 @@ probability); the hazards of a frame's bits add up to h, and the frame survives 
 is answered by an ACK, which can be lost like any frame. Without an ACK the frame is sent again. A node that sends
 receives nothing.
 
-`engine.core._medium.ieee802154` has other rules for the same queues and signals. An unfair scheduler on an ideal radio
-needs none of this: each receiver gets a frame of its own, delayed by itself.
+`ieee802154` and `low_power_listening` have other rules for the same queues and signals. An unfair scheduler on an ideal
+radio needs none of this: each receiver gets a frame of its own, delayed by itself.
 
 Powers are in milliwatts, times in seconds. Only + − × / decide, so a run is the same on every machine.
 Source: the radio of Castalia, which the papers' authors used: additive interference, one ratio for each stretch of time.
@@ -73,11 +73,14 @@ class Physical(NamedTuple):
     min_delay_s: float = 0.0
     max_delay_s: float = 0.0
     detection_s: float = 0.0  # carrier sense notices only the signals that began at least this long ago
+    wake_interval_s: float = 0.0
+    wake_check_s: float = 0.0
 
 
 # Columns of `radio`, in the order of Physical.
 (NOISE, SENSITIVITY, CARRIER_SENSE, BIT_S, JITTER_S, BACKOFF_S) = range(6)
 (COHERENCE_S, TURNAROUND_S, ACK_S, MIN_DELAY_S, MAX_DELAY_S, DETECTION_S) = range(6, 12)
+(WAKE_INTERVAL_S, WAKE_CHECK_S) = range(12, 14)
 
 
 class Mac(NamedTuple):
@@ -94,11 +97,13 @@ class Mac(NamedTuple):
     payload_bits: int = 0
     ack_bits: int = 0
     standard: int = 0  # 1: the rules of IEEE 802.15.4
+    sleeps: int = 0  # 1: the rules of low-power listening
+    phase_lock: int = 0
 
 
 # Columns of `mac`, in the order of Mac.
 (CSMA, BACKOFFS, ACKS, RETRIES, QUEUE_SIZE, ORDER) = range(6)
-(OVERHEAD_BITS, FIELD_BITS, PAYLOAD_BITS, ACK_BITS, STANDARD) = range(6, 11)
+(OVERHEAD_BITS, FIELD_BITS, PAYLOAD_BITS, ACK_BITS, STANDARD, SLEEPS, PHASE_LOCK) = range(6, 13)
 
 
 class Medium(NamedTuple):
@@ -109,6 +114,7 @@ class Medium(NamedTuple):
     `qualities` maps mean powers to the shares of frames that arrive without interference. If it is None, all frames arrive.
     `noise_floor_mw` is the noise against which a node measures a signal, or None if the powers are only placeholders.
     `air_s` has the air time for each possible size of a frame in bytes. It is empty if every bit takes `radio.bit_s`.
+    `phase_seed` decides when sleeping radios wake.
     """
 
     radio: Physical
@@ -120,6 +126,7 @@ class Medium(NamedTuple):
     qualities: Callable[[Sequence[float]], list[float]] | None = None
     noise_floor_mw: float | None = None
     air_s: Sequence[float] = ()
+    phase_seed: int = 0
 
     def ratio_index(self, ratio: float) -> int:
         """Return the index in `bit_hazards` for this signal to noise ratio."""
@@ -289,11 +296,6 @@ def dequeue(net: Any, x: int, t: float) -> None:
     following = leave_queue(net, x)
     if following != NONE:
         schedule_attempt(net, following, t)
-
-
-def bits_on_air(net: Any, x: int) -> int:
-    """Return the size of frame x in bits. This MAC does not fragment frames."""
-    return net.frames[x][M_BITS]
 
 
 def channel_busy(net: Any, v: int, t: float) -> bool:

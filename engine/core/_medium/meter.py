@@ -7,6 +7,7 @@ only once, so `occupy` sums up the time that would count twice.
 
 Where air time is proportional to size, the bytes also give the time spent sending and hearing. A medium with a table of air
 times has further rows, which sum these seconds frame by frame, and note the frames that were too long for the table.
+Sleeping radios sum their seconds train by train.
 
 Both tables have a row for each name below and a column for each node: lists in one engine, arrays in the other.
 """
@@ -32,7 +33,9 @@ TRAFFIC_ROWS = 4
 # PAUSE_BEGIN, PAUSE_END: the silence before the latest one that was counted before it began, as an ACK may be.
 SWITCHED, OVERLAP, BUSY_UNTIL, PAUSE_BEGIN, PAUSE_END = range(5)
 RADIO_ROWS = 5
-SENT_S, HEARD_S = RADIO_ROWS, RADIO_ROWS + 1  # only on a medium with a table of air times
+SENT_S, HEARD_S = RADIO_ROWS, RADIO_ROWS + 1  # only with a table of air times, or with sleeping radios
+# Only with sleeping radios. LISTENED_S: apart from idle wake-ups. TRAINS_S: the trains of the node and of its neighbours.
+LISTENED_S, TRAINS_S = RADIO_ROWS + 2, RADIO_ROWS + 3
 
 
 class Meter(NamedTuple):
@@ -52,6 +55,8 @@ class Meter(NamedTuple):
 
 def further_rows(spec: ProtocolSpec, medium: Medium | None) -> tuple[int, int]:
     """Return the numbers of rows that this medium adds to `traffic` and to `radio_s`."""
+    if medium is not None and medium.mac.sleeps:
+        return 0, 4
     return (len(spec.messages), 2) if medium is not None and medium.air_s else (0, 0)
 
 

@@ -1,0 +1,80 @@
+"""Defines the settings and the timing of low-power listening, whose rules are in `engine.core._medium`."""
+
+from typing import Annotated
+
+from pydantic import Field
+
+from engine.core._medium.low_power_listening import MAX_LEAD_S, MIN_LEAD_S, awake_s
+from engine.core._medium.medium import Medium
+from engine.documents.field_types import Boolean, Number
+from engine.radios._mac_choice import SIMPLE, MacChoice, MacSettings
+
+NAME = "low-power-listening"
+OWN_SETTINGS = ("wake_interval_s", "wake_check_s", "phase_lock")
+TIME_SCALE = 50  # for every interval, so that a sweep over the interval changes nothing else
+SLOW_HOP_INTERVALS = 12  # an estimate
+
+MACS = {
+    SIMPLE: MacSettings("the simple CSMA", refused=OWN_SETTINGS),
+    NAME: MacSettings(
+        "low-power listening",
+        refused=("jitter_s", "backoff_s"),
+        fixed={"acks": True, "carrier_sense": True, "turnaround_s": 0.000192},
+        defaults={"backoffs": 5, "retries": 7, "queue": 16},
+        protocol_hints={"period_factor": float(TIME_SCALE), "timeout_factor": 2.0 * TIME_SCALE},
+    ),
+}
+
+
+class MaySleep(MacChoice):
+    """A radio whose MACs include low-power listening."""
+
+    macs = MACS
+
+    wake_interval_s: Annotated[float, Number(0.03, 0.5, "seconds")] = Field(
+        default=0.125, description="the time between two wake-ups of a sleeping radio"
+    )
+    wake_check_s: Annotated[float, Number(0.0001, 0.005, "seconds")] = Field(
+        default=0.00084, description="how long a sleeping radio listens at each wake-up"
+    )
+    phase_lock: Boolean = Field(
+        default=True, description="learn from an ACK when a neighbour wakes, and send to it just before"
+    )
+
+    @property
+    def sleeps(self) -> bool:
+        """Whether the MAC is low-power listening."""
+        return self.mac == NAME
+
+    @property
+    def idle_on_share(self) -> float:
+        """The share of the time for which the radio of an idle node is on."""
+        return self.wake_check_s / self.wake_interval_s if self.sleeps else super().idle_on_share
+
+    @property
+    def time_scale(self) -> int:
+        """The factor for all fixed times that assume hops of milliseconds."""
+        return TIME_SCALE if self.sleeps else super().time_scale
+
+    @property
+    def slow_hop_s(self) -> float:
+        """The time that a message takes to a neighbour when the channel is busy."""
+        return SLOW_HOP_INTERVALS * self.wake_interval_s if self.sleeps else super().slow_hop_s
+
+    def channel_time_s(self, frame_bytes: int, *, is_broadcast: bool = True) -> float:
+        """Return the mean duration of a frame's train if the radio sleeps, and otherwise the frame's air time."""
+        frame_s = self.air_time_s(frame_bytes)
+        if not self.sleeps:
+            return frame_s
+        unicast_s = (MIN_LEAD_S + MAX_LEAD_S if self.phase_lock else self.wake_interval_s) / 2
+        return (self.wake_interval_s if is_broadcast else unicast_s) + awake_s(frame_s)
+
+    def _with_sleep(self, medium: Medium, seed: int) -> Medium:
+        """Return the medium with low-power listening, if `mac` selects it."""
+        if not self.sleeps:
+            return medium
+        return medium._replace(
+            radio=medium.radio._replace(wake_interval_s=self.wake_interval_s, wake_check_s=self.wake_check_s),
+            mac=medium.mac._replace(sleeps=1, phase_lock=int(self.phase_lock)),
+            phase_seed=seed,
+        )
