@@ -97,7 +97,8 @@ class Run:
 
         nodes = pd.Index(self._played.nodes, name="node", tupleize_cols=False)
         table = pd.DataFrame(self._played.radio_use(), index=nodes)
-        return table.astype({"air_time_share": "float64", "battery_days": "float64"})
+        may_be_missing = ("air_time_share", "battery_days", "radio_on_share", "channel_utilisation")
+        return table.astype(dict.fromkeys(may_be_missing, "float64"))
 
     @cached_property
     def nodes(self) -> dict[Hashable, Any]:

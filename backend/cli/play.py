@@ -164,14 +164,19 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
 
 
 def _budget_notes(report: Report) -> list[str]:
-    """Return a note on the highest share of air time and the shortest battery life, if the radio limits either."""
+    """Return a note on the busiest node and the shortest battery life, if the radio sleeps or limits either."""
     budget = report["radio_budget"]
     busiest, first_empty = budget["busiest"], budget["first_empty"]
-    if busiest is None or (budget["duty_cycle"] in (None, 1) and first_empty is None):
+    awake, mean = budget["most_awake"], budget["mean_radio_on_share"]
+    if awake and mean and mean < 1:
+        text = (
+            f"note: The radios were on for {percent(mean)} of the time on average, "
+            f"and for {percent(awake['radio_on_share'])} at the busiest node, node {awake['node']}."
+        )
+    elif busiest is None or (budget["duty_cycle"] in (None, 1) and first_empty is None):
         return []
-    text = (
-        f"note: Node {busiest['node']} sent the most, for {percent(busiest['air_time_share'])} of the time."
-    )
+    else:
+        text = f"note: Node {busiest['node']} sent the most, for {percent(busiest['air_time_share'])} of the time."
     if first_empty is not None:
         days = first_empty["battery_days"]
         text += f" Node {first_empty['node']} has the shortest projected battery life, {days:,.1f} days."

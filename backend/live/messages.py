@@ -917,6 +917,7 @@ class Usage(Outgoing):
     listening_s: float
     energy_j: float = Field(description="the energy for sending and receiving")
     listening_j: float
+    sleeping_s: float = 0.0
 
 
 class NodeBudget(Outgoing):

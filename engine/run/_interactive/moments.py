@@ -254,10 +254,10 @@ def _busiest(
     return _at(begin_s, f"Node {network.names[v]} was the busiest.") | {"node": network.ids[v]}
 
 
-def _highest_share(results: Results) -> list[float]:
-    """Return each node's share of time spent sending, with 0 for all nodes but the busiest node that counts."""
-    budget = results.window.radio_budget
-    return [(share or 0.0) * (v == budget.busiest) for v, share in enumerate(budget.shares)]
+def _counted(results: Results, shares: list[float | None]) -> list[float]:
+    """Return each node's share, with 0 for the nodes that were not on long enough to count."""
+    counted = results.window.radio_budget.counted(shares)
+    return [counted.get(v, 0.0) for v in range(len(shares))]
 
 
 def _first_empty(results: Results, _: str) -> MetricMoment | None:
@@ -289,5 +289,7 @@ _SEARCHES: dict[str, Search] = {
     "most air time": partial(_busiest, lambda r: r.radio_use.air_time_s),
     "most energy": partial(_busiest, lambda r: r.radio_use.energy_j),
     "first empty": _first_empty,
-    "highest share": partial(_busiest, _highest_share),
+    "highest share": partial(_busiest, lambda r: _counted(r, r.window.radio_budget.shares)),
+    "highest utilisation": partial(_busiest, lambda r: _counted(r, r.window.radio_budget.utilisations)),
+    "most awake": partial(_busiest, lambda r: _counted(r, r.window.radio_budget.on_shares)),
 }

@@ -2628,6 +2628,7 @@ export interface Usage {
   /** the energy for sending and receiving */
   energy_j: number;
   listening_j: number;
+  sleeping_s: number;
 }
 
 /** An entry of the node's state that a rule has changed. Values have the same notation as message fields. */

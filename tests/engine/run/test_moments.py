@@ -86,7 +86,10 @@ def expected_moment(report, column):
         return {"t": report["end_s"] if since_s is None else max(0, since_s - 0.1)}
 
     def busiest(field):
-        return {"t": WARMUP_S, "node": nodes["node"][nodes[field].index(max(nodes[field]))]}
+        values = (nodes | report["radio_budget"]["nodes"])[field]
+        left_out = () if field in nodes else report["radio_budget"].get("briefly_on", ())
+        by_node = {v: x or 0 for v, x in zip(nodes["node"], values, strict=True) if v not in left_out}
+        return {"t": WARMUP_S, "node": max(by_node, key=by_node.get)}
 
     readings = {
         "delivery_ratio delivered": lambda: first(missed),
@@ -108,6 +111,8 @@ def expected_moment(report, column):
         "most_bytes": lambda: busiest("bytes"),
         "most_air_time_s": lambda: busiest("air_time_s"),
         "most_energy_j": lambda: busiest("energy_j"),
+        "most_channel_utilisation": lambda: busiest("channel_utilisation"),
+        "most_radio_on_share": lambda: busiest("radio_on_share"),
         "least_battery_days": lambda: {"t": WARMUP_S, "node": None},  # these radios have no battery
         "most_air_time_share": lambda: {
             "t": WARMUP_S,
@@ -117,7 +122,10 @@ def expected_moment(report, column):
         "overflows events end_s": lambda: {"t": 0},
         "all_messages_per_publication messages_per_publication messages sent_by upkeep_per_s upkeep bytes bytes_for "
         "subscription_upkeep_per_s transmissions_per_subscription air_time_s energy_j listening_j sent travel dropped "
-        "count mean briefly_on": lambda: {"t": WARMUP_S, "publication": None},
+        "count mean briefly_on mean_channel_utilisation mean_radio_on_share": lambda: {
+            "t": WARMUP_S,
+            "publication": None,
+        },
     }
     return next((read() for names, read in readings.items() if name in names.split()), None)
 
