@@ -50,6 +50,7 @@ export function radioPhrase(radio: Radio): string {
   const { kind, loss, order = 'fifo', mac } = radio
   if (kind === 'measured') return 'measured link losses'
   if (mac === 'ieee802.15.4') return 'an IEEE 802.15.4 radio'
+  if (mac === 'low-power-listening') return 'sleeping radios'
   if (kind === 'log-distance') return 'a simple CSMA radio'
   if (kind === 'lora') return loraPhrase(radio)
   if (kind !== 'ideal') return `the ${kind} radio`

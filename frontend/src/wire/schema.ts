@@ -6,8 +6,17 @@ import { capitalise } from '../util/format'
 import { checkNumber } from '../util/numberRange'
 import type { NumberRange } from '../util/numberRange'
 
+/** Where the constants of `if` hold, `then` changes the properties, and otherwise `else`. `false` removes a property. */
+interface Branch {
+  if?: Schema
+  then?: Branch
+  else?: Branch
+  properties?: Record<string, Schema | false>
+  protocol_hints?: ProtocolHints
+}
+
 /** The parts of a JSON schema that forms read. */
-export interface Schema {
+export interface Schema extends Branch {
   type?: string
   const?: unknown
   enum?: unknown[]
@@ -23,12 +32,8 @@ export interface Schema {
   oneOf?: Schema[]
   discriminator?: { mapping: Record<string, string>; propertyName: string }
   $ref?: string
-  /** Where the constants of `if` hold, `then` changes the properties. */
-  if?: Schema
-  then?: Schema
   /** Keywords of ours. */
   presets?: Preset[]
-  protocol_hints?: ProtocolHints
   needs_metres?: boolean
   needs_quality?: boolean
   /** Set if the engine scales generated networks to the radio. */
@@ -177,14 +182,20 @@ export function variants(schema: Schema, property: Schema | undefined): Variant[
   })
 }
 
-/** The fields of a variant with these values, which can fix others or change their defaults and ranges. */
+/** Returns the branch of a schema's conditions that applies to these values, or the schema if it has no conditions. */
+export function branchFor(values: Record<string, unknown>, branch: Branch = {}): Branch {
+  if (!branch.if) return branch
+  const holds = Object.entries(branch.if.properties ?? {}).every(([name, s]) => values[name] === s.const)
+  return branchFor(values, holds ? branch.then : branch.else)
+}
+
+/** The fields of a variant with these values, which can fix or remove others, or change their defaults and ranges. */
 export function fieldsWith(variant: Variant | undefined, values: Record<string, unknown>): SchemaField[] {
-  const { if: condition, then: changes, properties = {} } = variant?.schema ?? {}
-  const holds = Object.entries(condition?.properties ?? {}).every(([name, s]) => values[name] === s.const)
-  if (!changes || !holds) return variant?.fields ?? []
-  return Object.entries(properties).flatMap(
-    ([name, schema]) => fieldOf(name, { ...schema, ...changes.properties?.[name] }) ?? [],
-  )
+  const { properties: changes = {} } = branchFor(values, variant?.schema)
+  return Object.entries(variant?.schema.properties ?? {}).flatMap(([name, schema]) => {
+    const change = changes[name]
+    return (change !== false && fieldOf(name, { ...schema, ...change })) || []
+  })
 }
 
 export const resolve = (schema: Schema, ref: string): Schema | undefined =>
