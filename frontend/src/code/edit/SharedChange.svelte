@@ -12,6 +12,7 @@
   import { draft } from './draft.svelte'
   import { advice, difference } from './extensions'
   import { restore } from './origins'
+  import { isRewrite } from './patch'
   import PythonState from './PythonState.svelte'
   import { trial } from './trial.svelte'
 
@@ -30,6 +31,7 @@
     return {
       change,
       fits: text !== null,
+      replaces: text !== null && isRewrite(base, text),
       isExact,
       original,
       before: text === null ? side(1) : base,
@@ -39,13 +41,13 @@
   type Read = Awaited<ReturnType<typeof read>>
 
   /** Returns an attachment that shows the difference in a read-only editor. */
-  const show = ({ before, after }: Read) =>
+  const show = ({ before, after, replaces }: Read) =>
     function (parent: HTMLElement): () => void {
       const extensions = [python('The changed code'), readOnly]
       const view = new EditorView({
         parent,
         doc: after,
-        extensions: [extensions, before === after ? [] : difference(before)],
+        extensions: [extensions, before === after || replaces ? [] : difference(before)],
       })
       return () => view.destroy()
     }
@@ -84,9 +86,11 @@
         <b class="mono">{shared.change.file}</b>
         {shared.before === shared.after
           ? 'is the same as its original.'
-          : shared.before
-            ? 'differs from its original in these lines.'
-            : 'has no original here.'}
+          : shared.replaces
+            ? 'replaces its original with this code.'
+            : shared.before
+              ? 'differs from its original in these lines.'
+              : 'has no original here.'}
         It runs only if you choose to: in your browser, without access to the network or to your data. Your own
         drafts are kept.
       {/if}

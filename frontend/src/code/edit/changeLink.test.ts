@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { crc32, deflateRawSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { MAX_TEXT, changedText, checksum, decodeChange, encodeChange } from './changeLink'
-import { applyPatch, makePatch } from './patch'
+import { applyPatch, isRewrite, makePatch } from './patch'
 
 const PSVR = readFileSync(new URL('../../../../engine/protocols/psvr.py', import.meta.url), 'utf8')
 const RUN = 's1.abc'
@@ -77,4 +77,13 @@ test('code over the size limit is rejected when encoding, decoding and patching'
   await expect(decodeChange(linkOf({ t: 'x'.repeat(20_000_000) }))).rejects.toThrow('at most 100,000')
   const change = await decodeChange(linkOf({ p: [['a\n', '', long, '']], h: 1 }))
   expect(() => changedText(change, 'a')).toThrow('at most 100,000')
+})
+
+it('a subclass in place of the original is a rewrite, but an edit or an appended subclass is not', () => {
+  const original = 'class A:\n\n  x = 1\n\n  y = 2\n\n  z = 3\n'
+  const subclass = 'class B(A):\n\n  x = 1\n'
+  expect(isRewrite(original, subclass)).toBe(true)
+  expect(isRewrite(original, original + subclass)).toBe(false)
+  expect(isRewrite(original, original.replace('2', '4'))).toBe(false)
+  expect(isRewrite('', subclass)).toBe(false)
 })

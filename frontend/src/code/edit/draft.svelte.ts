@@ -4,7 +4,7 @@ import { inTab, readJson, saveText } from '../../util/storage'
 import { checksum, type ChangedCode } from './changeLink'
 import { KeptDrafts } from './keptDrafts'
 import { isExercise, originalOf } from './origins'
-import { applyPatch, makePatch } from './patch'
+import { applyPatch, isRewrite, makePatch } from './patch'
 
 const CHOICE = 'ringcast.editing'
 const FROM_LINK = /^link\.\w+\./
@@ -82,9 +82,11 @@ class Draft {
   begin(name: string, original: string, file = 'my-protocol.py'): void {
     this.asked++
     // The code of a link opens with its changes, because they are what its author wants to show.
-    if (name !== this.name) Object.assign(this, { beforeReset: null, showsDifference: FROM_LINK.test(name) })
+    const isOther = name !== this.name
+    if (isOther) Object.assign(this, { beforeReset: null, showsDifference: FROM_LINK.test(name) })
     Object.assign(this, { name, file, original })
     this.restore()
+    if (isOther && isRewrite(original, this.text)) this.showsDifference = false
   }
 
   /** Opens the code of a link as a draft of its own. `base` is the version of the original that it was made from. */
@@ -93,6 +95,7 @@ class Draft {
     const name = isOwn ? origin : `link.${checksum(text).toString(36)}.${origin}`
     this.protocol = ''
     this.begin(name, original, file)
+    if (isRewrite(original, text)) this.showsDifference = false
     if (!this.kept.read(name)) this.write(text, base)
   }
 

@@ -15,6 +15,12 @@ function onlyPlace(text: string, part: string): number {
   return at === text.lastIndexOf(part) ? at : -1
 }
 
+/** Whether `text` keeps less than half of the original's lines, as a subclass does. Deleted lines would bury it in a diff. */
+export function isRewrite(original: string, text: string): boolean {
+  const [lines, kept] = [linesOf(original).filter((line) => line.trim()), new Set(linesOf(text))]
+  return 2 * lines.filter((line) => kept.has(line)).length < lines.length
+}
+
 export function makePatch(original: string, text: string): Hunk[] {
   const [a, b] = [linesOf(original), linesOf(text)]
   // `diff` compares characters, so each line becomes one.
