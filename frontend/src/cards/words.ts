@@ -14,7 +14,7 @@ import { quantityText } from '../util/units'
 import { failedAt, lostPublications } from './failures'
 
 export type Described = Pick<Run, 'model' | 'protocol' | 'events' | 'kinds' | 'log' | 'hunting' | 'state'> &
-  Partial<Pick<Run, 'timeScale'>>
+  Partial<Pick<Run, 'timeScale' | 'inspect'>>
 
 /** `note` stands beside the title. */
 export interface Words {
@@ -150,7 +150,10 @@ function placeOf(v: number, shown: Described): string {
 function activityOf(v: number, shown: Described): string {
   const { world, state } = shown.model
   if (hasFlag(shown.model, v, FLAG.subscriber)) {
-    const channels = world.channels.filter((_, c) => (state.wants[v]! >> c) & 1)
+    // State frames have only the first 32 channels.
+    const inspected = shown.inspect?.node === world.ids[v] ? shown.inspect!.subscriptions : []
+    const channels =
+      world.channels.length > 32 ? inspected : world.channels.filter((_, c) => (state.wants[v]! >> c) & 1)
     if (shown.protocol?.by_content || !channels.length) return 'subscribes'
     return `subscribes to ${channels.length > 1 ? plural(channels.length, 'channel') : channels[0]}`
   }

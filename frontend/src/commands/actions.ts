@@ -42,14 +42,14 @@ export const isClient = (v: number): boolean => (run.model.state.home[v] ?? v) !
 
 /**
  * Returns whether node v subscribes to the channel. In a content-based protocol, only the inspected node's filters are
- * known, so any subscription counts for the other nodes.
+ * known, so any subscription counts for the other nodes. State frames have only the first 32 channels.
  */
 export function subscribes(v: number, channel = run.defaultChannel()): boolean {
-  if (run.protocol?.by_content) {
-    if (run.inspect?.node === run.world.ids[v]) return run.inspect?.subscriptions.includes(channel) ?? false
-    return hasFlag(run.model, v, FLAG.subscriber)
-  }
   const c = run.world.channels.indexOf(channel)
+  if (run.protocol?.by_content || c > 31) {
+    if (run.inspect?.node === run.world.ids[v]) return run.inspect?.subscriptions.includes(channel) ?? false
+    return Boolean(run.protocol?.by_content) && hasFlag(run.model, v, FLAG.subscriber)
+  }
   return c >= 0 && (((run.model.state.wants[v] ?? 0) >> c) & 1) === 1
 }
 
