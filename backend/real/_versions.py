@@ -19,6 +19,7 @@ CROWDED_VERSION = "2.3.0"
 """The version of the hellos that nodes send if `max_neighbours` can limit their links."""
 LATER_PARAMETERS = {
     "brokers": {"recent": 256},
+    "managed-flooding": {"drop_above": 1.0},
     "psvr": {"early_renewals": 0, "free_copies": 2, "spare_subs": 256},
     "ringps": {"early_renewals": 0},
     "shen": {"recent": 256, "spare_subs": 256},

@@ -114,6 +114,9 @@ def was_lost(case: Case, v: int) -> Reason | None:
 
 def was_withheld(case: Case, v: int) -> Reason | None:
     """Explain the miss by a node's own reason, if v got the publication in the replay in which that node passed it on."""
+    if not case.story.hops and case.publisher in case.withheld:
+        title, clause = f"{case.names[case.publisher]} never sent it.", withheld_by(case, case.publisher)[0]
+        return Reason("withheld", title, f"That was because {clause}.", (case.publisher,))
     if (node := case.withheld_from.get(v)) is None:
         return None
     clause, hop = withheld_by(case, node)

@@ -174,7 +174,8 @@ def test_a_publication_travels_exactly_while_a_node_has_it_in_its_queue_or_on_th
 
 
 def test_its_metrics_are_declared_for_bytecode_without_columns():
-    assert registry.protocol(NAME).own_names(Count) == [*ringcast.ManagedFlooding.metrics] == ["withdrawn"]
+    declared = sorted(ringcast.ManagedFlooding.metrics)
+    assert registry.protocol(NAME).own_names(Count) == declared == ["over_duty_cycle", "withdrawn"]
 
 
 def test_a_snapshot_keeps_the_waiting_frames():
