@@ -28,7 +28,10 @@ def network_of(document: dict[str, Any]) -> SweepNetwork:
 
     A network that is small enough also gets the data for a drawing, with the correct spanning tree if that is predictable.
     """
-    scenario = load_scenario({key: document[key] for key in FIELDS if key in document})
+    kept = {key: document[key] for key in FIELDS if key in document}
+    if kept.get("radio", {}).get("nodes"):  # these settings may name nodes that join later
+        kept["events"] = [event for event in document.get("events", ()) if event.get("do") == "add-node"]
+    scenario = load_scenario(kept)
     network_without_layout = scenario.network(drawn=False)
     answer = SweepNetwork(facts=facts(network_without_layout), depth=None, picture=None)
     if network_without_layout.n > MAX_NODES or len(network_without_layout.links) > MAX_LINKS:

@@ -201,9 +201,10 @@ def own_mesh(radio: Radio, topology: Source, seed: int) -> OwnMesh | None:
     """Return the powers, or None if the radio uses no signal and no value of a single node. Raises ScenarioError."""
     if not isinstance(radio, Propagation):
         return None
-    for cached in radio._latest_mesh:
-        if cached.radio is radio and cached.topology is topology and cached.seed == seed:
-            return cached
+    mesh: OwnMesh
+    for mesh in radio._latest_mesh:
+        if mesh.radio is radio and mesh.topology is topology and mesh.seed == seed:
+            return mesh
     used = used_fields(radio, topology)
     for key, value in (getattr(topology, "unusable", None) or {}).items():
         if key in used:
@@ -213,7 +214,6 @@ def own_mesh(radio: Radio, topology: Source, seed: int) -> OwnMesh | None:
             raise ScenarioError(
                 "topology", value, allowed, f"this radio needs {key}, which has an unusable value"
             )
-    mesh: OwnMesh
     if isinstance(topology, Explicit) and used[0] in SIGNALS:
         mesh = _Measured(radio, topology, seed)
     else:

@@ -119,6 +119,7 @@ def _try(sweep: Sweep, values: Mapping[str, Any], networks: _Networks) -> None:
         scenario = load_checked(varied(sweep.base, {**values, "seed": sweep.first_seed}))
         if sweep.method == "routes":
             check_routes(scenario)
+        scenario._own_mesh()  # this refuses signals that cannot be converted to the radio's settings
         networks.check(scenario)
     except ScenarioError as error:
         # Without axis values, the error must be in the part `base` of the sweep document.

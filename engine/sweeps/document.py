@@ -78,8 +78,20 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
         _check(sweep, document)
     if not document.metrics:
         names = metrics.default_metrics(sweep.protocols, routes=sweep.method == "routes")
+        # In a real mesh, the delivery ratio favours the setting that cuts off the most subscribers.
+        if "delivery_ratio" in names and _has_own_mesh(sweep):
+            names.insert(0, "delivery_of_published")
         sweep = replace(sweep, metrics=tuple(names))
     return sweep if checked else _with_plugins(sweep)
+
+
+def _has_own_mesh(sweep: Sweep) -> bool:
+    """Return whether the first or the last run uses signals of links, or values of single nodes."""
+    documents = (sweep.document(number) for number in (0, sweep.runs - 1))
+    with suppress(ScenarioError):
+        # The default radio has no powers, so its scenarios need not be loaded.
+        return any("radio" in x and load_scenario(x)._own_mesh() for x in documents)
+    return False
 
 
 def _with_text_infinities(axes: Any) -> Any:

@@ -129,9 +129,22 @@ def test_a_sweep_over_radio_models_keeps_a_setting_that_is_loras_default():
     assert [radio.tx_dbm for radio in radios] == [22, 22]
 
 
-def test_the_web_ui_offers_every_preset():
+def test_the_web_ui_offers_the_usual_presets_as_radios():
     offered = [lora(**preset.settings).preset for preset in LoRa.presets]
-    assert offered == LoRa.model_json_schema()["properties"]["preset"]["enum"]
+    assert offered == ["long-fast", "short-fast", "medium-fast", "long-slow", "meshcore"]
+
+
+def test_the_settings_offer_every_preset_of_the_firmware():
+    # The kHz, coding rate and spreading factor in `modemPresetToParams` of Meshtastic 2.8.0.
+    firmware = {
+        "short-turbo": (500, 5, 7), "short-fast": (250, 5, 7), "short-slow": (250, 5, 8), "medium-fast": (250, 5, 9),
+        "medium-slow": (250, 5, 10), "medium-turbo": (500, 5, 9), "long-turbo": (500, 8, 11), "long-fast": (250, 5, 11),
+        "long-moderate": (125, 8, 11), "long-slow": (125, 8, 12), "lite-fast": (125, 5, 9), "lite-slow": (125, 5, 10),
+        "narrow-fast": (62.5, 6, 7), "narrow-slow": (62.5, 6, 8), "tiny-fast": (15.6, 5, 7), "tiny-slow": (15.6, 6, 8),
+    }  # fmt: skip
+    assert {*LoRa.model_json_schema()["properties"]["preset"]["enum"]} == {*firmware, "meshcore"}
+    for name, (khz, rate, factor) in firmware.items():
+        assert lora(preset=name).modulation == (factor, 1000 * khz, rate, 16)
 
 
 def test_long_fast_reaches_as_far_as_in_meshtasticator():
