@@ -29,7 +29,7 @@ from backend.live.state_machine import Playback, State
 from backend.live.trace_reader import TraceBatch, TraceReader
 from backend.live.viewer import Viewer
 from engine import ENGINE_VERSION
-from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.core._warning_kinds import RunWarning
 from engine.core.errors import ScenarioError
 from engine.registry import describe
 from engine.run import views
@@ -312,8 +312,7 @@ class Broadcast:
             self._warned_of, self._warnings = cache_key, self.run._warnings(horizon_s, is_live=True)
         untraced = why_untraced(self.run.protocol, self.run.publications[-LATEST_PUBLICATIONS:])
         found = current_warnings(self.run, untraced, self.meter._limited_budget(), self._warnings)
-        # The meter words the duty cycle without the changing shares, so that viewers announce it only once.
-        return [self.meter.warnings()[0] if x.kind is WarningKind.DUTY_CYCLE else x.text for x in found]
+        return self.meter._announced(found)
 
     def _history(self) -> messages.History:
         """Return the `history` message of the present run, with a complete event log."""
@@ -560,9 +559,11 @@ class Broadcast:
     def _inspect(self, v: int, channel: str | None) -> str:
         """Return the `inspect` message about node v as JSON."""
         lines, usage = self.reader.node_lines(v), self.meter.of(v)
-        return run_messages.inspect(
-            self.run, v, channel, lines, usage, self.meter.budget_of(v)
-        ).model_dump_json()
+        return (
+            run_messages.inspect(self.run, v, channel, lines, usage, self.meter.budget_of(v))
+            .model_copy(update={"sleep": self.meter._sleep()})
+            .model_dump_json()
+        )
 
 
 def _progress(run: Run, p: Publication) -> Progress:

@@ -23,7 +23,7 @@ KEPT_AIRS = 4
 
 Short = Annotated[str, Field(max_length=200)]
 Ref = Annotated[int, Field(ge=0, le=2**53 - 1, description="chosen by the browser, repeated in the answer")]
-Tint = Literal["bytes", "air_time_s", "energy_j"]
+Tint = Literal["bytes", "air_time_s", "energy_j", "radio_on_share"]
 Pane = Annotated[
     Literal["network", "both", "overlay"] | None,
     Field(description="whether the owner sees the map, the protocol's structure or both; null: the default"),
@@ -907,7 +907,10 @@ class Table(Outgoing):
 
 
 class Usage(Outgoing):
-    """The bytes, air time and energy that one node or all nodes have used since the start, as in the run report."""
+    """The bytes, air time and energy that one node or all nodes have used, as in the run report.
+
+    Sleeping radios are counted after the warm-up, and other radios from the start.
+    """
 
     bytes: int = Field(description="the bytes sent")
     publication_bytes: int
@@ -921,11 +924,35 @@ class Usage(Outgoing):
 
 
 class NodeBudget(Outgoing):
-    """A node's share of time spent sending since the start, and its projected battery life, as in the run report."""
+    """A node's share of time spent sending, and its projected battery life, as in the run report."""
 
     node: str = Field(description="id")
     air_time_share: float = Field(description="from 0 to 1, of the time in which the node was switched on")
     battery_days: float | None = Field(description="null without the radio's `battery_mah`")
+    radio_on_share: float | None = Field(
+        default=None,
+        exclude_if=lambda share: share is None,
+        json_schema_extra={"x-optional": True},
+        description="from 0 to 1; only if the radios sleep",
+    )
+
+
+class SleepingRadios(Outgoing):
+    """How long sleeping radios have been on since the warm-up, as in the run report."""
+
+    warmup_s: float
+    mean_radio_on_share: float | None = Field(description="null until a node has been on after the warm-up")
+    most_awake: NodeBudget | None
+    is_overloaded: bool = Field(description="if so, the radio times and battery lives are not validated")
+
+
+def _sleeping() -> Any:
+    return Field(
+        default=None,
+        exclude_if=lambda sleep: sleep is None,
+        json_schema_extra={"x-optional": True},
+        description="only if the radios sleep",
+    )
 
 
 class RadioUse(Outgoing):
@@ -943,6 +970,7 @@ class RadioUse(Outgoing):
         default=None, description="of the node with the shortest battery life"
     )
     warnings: list[str] = Field(default=[], description="about the duty cycle and the projected battery life")
+    sleep: SleepingRadios | None = _sleeping()
 
 
 class Inspect(Outgoing):
@@ -960,6 +988,7 @@ class Inspect(Outgoing):
     messages: list[Line] = Field(description="the node's latest log lines, newest last")
     radio_use: Usage
     budget: NodeBudget | None = Field(default=None, description="null if the node has never been switched on")
+    sleep: SleepingRadios | None = _sleeping()
 
 
 class PreviewHop(Outgoing):

@@ -212,6 +212,8 @@ def test_every_front_end_gives_the_same_warnings(kind, server, tmp_path, capsys)
         announced = viewer.all("welcome")[0]["run"]["warnings"]
     if kind is Kind.DUTY_CYCLE:  # the announcement leaves out the share, which changes all the time
         assert ["duty_cycle allows" in text for text in announced] == [True]
+    elif kind is Kind.SLEEP_OVERLOAD:  # and likewise the load
+        assert ["overloaded" in text and "not validated" in text for text in announced] == [True]
     else:
         assert announced == ([] if kind in OF_FINAL_RESULTS else texts)
 

@@ -154,6 +154,17 @@ class Figures(TypedDict):
     most_bytes: Annotated[int, Field(description="the most bytes that one node has sent")]
     air_time_s: Annotated[float, Field(description="the total transmission time of all nodes")]
     energy_j: Annotated[float, Field(description="the energy that all nodes have used to send and receive")]
+    is_overloaded: NotRequired[
+        Annotated[
+            bool | None,
+            Field(
+                default=None,
+                exclude_if=lambda value: value is None,
+                json_schema_extra={"x-optional": True},
+                description="only if sleeping radios are overloaded, so that their times are not validated",
+            ),
+        ]
+    ]
     own_metrics: NotRequired[
         Annotated[
             dict[str, OwnMetricFigure] | None,

@@ -11,7 +11,7 @@
   import { sweepPage } from '../state/sweepPage.svelte'
   import { api } from '../wire/api'
   import { rowsOf, type ComparedFigures } from './figures'
-  import { findingOf, inWords, marksOf, notesOf, totalsOf, worthFrom } from './findings'
+  import { findingOf, inWords, lifeOf, marksOf, notesOf, totalsOf, worthFrom } from './findings'
   import { questionOf } from './question'
 
   let { runs }: { runs: readonly ComparedFigures[] } = $props()
@@ -23,7 +23,7 @@
       theme.name,
     ),
   )
-  const finding = $derived(findingOf(runs))
+  const finding = $derived(`${findingOf(runs)} ${lifeOf(runs)}`.trim())
   const totals = $derived(totalsOf(runs))
   const worth = $derived(worthFrom(runs))
   const warmup = $derived(runs[0]?.figures.warmup_s ?? 0)

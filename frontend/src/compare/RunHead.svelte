@@ -1,4 +1,4 @@
-<!-- Shows the title of a compared run above its map, with the number of transmissions that the publication took. -->
+<!-- Shows the title of a compared run above its map, with its battery life or the transmissions that the publication took. -->
 <script lang="ts">
   import { protocolColors } from '../canvas/protocolColors'
   import { theme } from '../util/theme.svelte'
@@ -13,6 +13,8 @@
   import { comparison } from '../state/comparison.svelte'
   import { comparable } from './known'
   import { headlineOf } from '../run/measures/headlineWords'
+  import { latestFigures } from './latestFigures.svelte'
+  import { lifeFigureOf } from './lifeFigure'
   import { newsOf } from './news'
   import { shownNumber, shownPublication } from './shownPublication'
 
@@ -29,6 +31,7 @@
   const figure = $derived(
     number === undefined ? sent : publication && isTraced(publication) ? publication.messages : undefined,
   )
+  const life = $derived(lifeFigureOf(latestFigures(), comparison.runs.indexOf(of)))
   /** Why the server refuses this run's socket. The first run's reason is in the banner. */
   const refusal = $derived(of !== run && of.link.state === 'waiting' ? capitalise(of.link.reason) : '')
   /** Why the run has stopped, or what it could not do. */
@@ -43,7 +46,9 @@
     comparison.runs.every((one) => one.summary?.parts.length === of.summary?.parts.length),
   )
   const deliveries = $derived(publication && comparable(publication, comparison.runs.map(shownPublication)))
-  const news = $derived(newsOf(of.headline && headlineOf(of.headline.facts), deliveries, roomy, sameParts))
+  const news = $derived(
+    life?.doubt || newsOf(of.headline && headlineOf(of.headline.facts), deliveries, roomy, sameParts),
+  )
 
   function askWhy(): void {
     comparison.inspect(of)
@@ -71,22 +76,25 @@
           <Icon name="close" small />
         </button>
       {/if}
+      {#if publication && life}<button class="link" onclick={askWhy}>Why?</button>{/if}
     </div>
     {#if problem}<p class="amber">{problem}</p>{/if}
     {#if news || (!roomy && !problem)}
       <p class={['amber', !roomy && 'brief']} data-testid="news">{news}</p>
     {:else if !problem}
-      <p class="mute">{of.protocol?.summary ?? ''}</p>
+      <p class="mute">{life?.mean ?? of.protocol?.summary ?? ''}</p>
     {/if}
   </div>
-  <p class="figure">
+  <p class={['figure', life && 'life']}>
     {#if behind}
       <b aria-hidden="true">…</b>
       <span>catching up</span>
     {:else}
-      <b>{figure === undefined ? '–' : count(figure)}</b>
-      <span>{soFar(figure === 1 ? 'transmission' : 'transmissions', publication?.final ?? false)}</span>
-      {#if publication}<button class="link" onclick={askWhy}>Why?</button>{/if}
+      <b>{life?.value ?? (figure === undefined ? '–' : count(figure))}</b>
+      <span>
+        {life?.label ?? soFar(figure === 1 ? 'transmission' : 'transmissions', publication?.final ?? false)}
+      </span>
+      {#if publication && !life}<button class="link" onclick={askWhy}>Why?</button>{/if}
     {/if}
   </p>
 </header>
@@ -148,6 +156,21 @@
     letter-spacing: -0.03em;
     line-height: 1;
   }
+  .life {
+    flex: 0 1 auto;
+    font-size: var(--t0);
+  }
+  .life b {
+    --figure: 4vw;
+    --t6: 32px;
+    white-space: nowrap;
+  }
+  .large .life b {
+    --t6: 64px;
+  }
+  .title .link {
+    margin-left: 6px;
+  }
   .large {
     --figure: 7vw;
     --t6: 104px;
@@ -158,7 +181,7 @@
       min-height: 44px;
       padding: 4px 14px 0;
     }
-    .figure {
+    .figure:not(.life) {
       display: flex;
       align-items: baseline;
       gap: 6px;

@@ -4,7 +4,8 @@ import { describe, expect, test } from 'vitest'
 import { measureOf } from '../sweep/measures'
 import type { Figures, Protocol, Standing } from '../wire/messages.gen'
 import { rowsOf, type ComparedFigures } from './figures'
-import { findingOf, inWords, marksOf, notesOf, totalsOf, worthFrom } from './findings'
+import { findingOf, inWords, lifeOf, marksOf, notesOf, totalsOf, worthFrom } from './findings'
+import { lifeFigureOf } from './lifeFigure'
 import { questionOf } from './question'
 
 /** As measured on the Leipzig mesh, with a router that fails at 80 s. */
@@ -453,4 +454,57 @@ test('a run that has finished a publication shows its values while the other run
   expect(notesOf(runs)).toContain(
     'The cost and delays of PSVR 2 cover the publications that it has finished.',
   )
+})
+
+const asleep = (
+  title: string,
+  days: number | null,
+  on: number,
+  more: Partial<Figures> = {},
+): ComparedFigures => {
+  const shares = { most_radio_on_share: on, mean_radio_on_share: on / 2 }
+  const metrics = { ...METRICS, ...shares, ...(days ? { least_battery_days: days } : {}) }
+  return { title, figures: { ...FIGURES, metrics, ...more } }
+}
+
+describe('sleeping radios', () => {
+  const [tree, flood] = [asleep('Tree', 224, 0.025), asleep('Flood', 116, 0.048)]
+  const lazy = asleep('Lazy', 800, 0.007, reaching(70))
+  const wins = 'The first battery lasts 1.9 times as long with Tree as with Flood'
+  const barred = 'Lazy reaches too few subscribers to win on battery life.'
+
+  test.each([
+    [[flood, tree], `${wins}.`],
+    [[lazy, tree], barred],
+    [[lazy, flood, tree], `${wins}. ${barred}`],
+    [
+      [flood, asleep('Tree', 224, 0.025, reaching(133))],
+      `${wins}, but Tree reaches 95 % of all subscribers, against 100 %.`,
+    ],
+    [
+      [tree, asleep('Flood', 116, 0.048, { is_overloaded: true })],
+      `${wins}. Not validated: the channel is overloaded.`,
+    ],
+    [[tree, asleep('Ring', 220, 0.025)], 'The first battery lasts about as long with Tree as with Ring.'],
+    [
+      [asleep('Tree', null, 0.02), asleep('Flood', null, 0.05)],
+      'The busiest radio is on 2.5 times as long with Flood as with Tree.',
+    ],
+    [[flood, asleep('Tree', 224, 0.025, { kept: 1 })], ''],
+    [[psvr, flooding], ''],
+  ])('the comparison of their lives obeys the rule for rankings (%#)', (runs, text) => {
+    expect(lifeOf(runs)).toBe(text)
+  })
+
+  test('the head of a run that delivers too little says so beside its battery life', () => {
+    expect(lifeFigureOf([lazy, tree], 1)).toMatchObject({
+      value: '224 days',
+      mean: 'radio on 1.25 %, on average',
+      doubt: '',
+    })
+    expect(lifeFigureOf([lazy, tree], 0)).toMatchObject({
+      value: '800 days*',
+      doubt: '* It reaches 50 % of all subscribers, against 100 %.',
+    })
+  })
 })

@@ -71,6 +71,7 @@ export const differInReachability = (runs: readonly ComparedFigures[]): boolean 
 /** Returns a value with its unit. Delays are shown in seconds, and totals with a prefix that suits their size. */
 function textOf(value: number, { unit, group }: Measure): string {
   if (!unit) return number(value)
+  if (unit === '%') return quantityText(100 * value, unit)
   return unit === 's' && group === 'Outcome' ? seconds(value) : quantityText(value, unit)
 }
 
@@ -113,6 +114,12 @@ export const metricsOf = (runs: readonly ComparedFigures[]): string[] => [
   ...(differInReachability(runs) ? [REACH] : []),
   ...Object.keys(runs[0]?.figures.metrics ?? {}),
 ]
+
+export const BATTERY = 'least_battery_days'
+
+/** Returns the metric that says how long sleeping radios last, or undefined if no radio sleeps. */
+export const lifeMetricOf = (runs: readonly ComparedFigures[]): string | undefined =>
+  [BATTERY, 'most_radio_on_share'].find((key) => metricsOf(runs).includes(key))
 
 /** Returns whether this run has stopped, which shows in a time earlier than that of another run. */
 export const hasStopped = ({ t }: Figures, runs: readonly ComparedFigures[]): boolean =>

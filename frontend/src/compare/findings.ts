@@ -1,9 +1,10 @@
 /** Words the conclusions from the table that compares runs. A sentence that names a winner carries its caveat. */
 import { andList, count, momentText, plural } from '../util/format'
+import { OVERLOADED } from '../radioUse/sleeping'
 import { REACH, measureOf } from '../sweep/measures'
 import { STARRED, butOf, caveatOf, concerning, keeping, shareText } from '../sweep/standing'
 import type { Standing } from '../wire/messages.gen'
-import { differInReachability, hasStopped, metricRow } from './figures'
+import { BATTERY, differInReachability, hasStopped, lifeMetricOf, metricRow } from './figures'
 import type { Cell, ComparedFigures, Row } from './figures'
 
 const PARTS = [
@@ -58,7 +59,42 @@ export function findingOf(runs: readonly ComparedFigures[]): string {
   const but = butOf(behind)
   const whom =
     !but && runs.every(missesNobody) ? 'every connected subscriber' : 'about equally many subscribers'
-  return `${all} reach ${whom}${but}.${savingOf(runs)}`
+  return `${all} reach ${whom}${but}.${lifeMetricOf(runs) ? '' : savingOf(runs)}`
+}
+
+/** Below this ratio, two batteries last about equally long. */
+const CLEAR_RATIO = 1.05
+
+/** Compares the run whose sleeping radios last longest with the next run. */
+function lifeClause(isBattery: boolean, first: Valued, next: Valued): string {
+  const subject = isBattery ? 'The first battery lasts' : 'The busiest radio is on'
+  const [more, less] = isBattery ? [first, next] : [next, first]
+  const ratio = more.value / less.value
+  if (!first.best || ratio < CLEAR_RATIO)
+    return `${subject} about as long with ${first.name} as with ${next.name}${butOf([first, next])}.`
+  const times = ratio < 10 ? ratio.toFixed(1) : count(ratio)
+  return `${subject} ${times} times as long with ${more.name} as with ${less.name}${butOf([first], false)}.`
+}
+
+/**
+ * Says with which run the first battery lasts longest, or without batteries how long the busiest radio is on. It is empty
+ * unless radios sleep and the metrics are final.
+ */
+export function lifeOf(runs: readonly ComparedFigures[]): string {
+  const key = lifeMetricOf(runs)
+  if (!key || !finalRow(REACH, runs)?.some(({ value }) => value)) return ''
+  const isBattery = key === BATTERY
+  const ranked = finalRow(key, runs)?.toSorted((a, b) => (isBattery ? -1 : 1) * (a.value - b.value)) ?? []
+  const k = ranked.findIndex(({ starred }) => !starred)
+  const [first, next] = [ranked[k], ranked[k + 1]]
+  if (!first) return ''
+  const barred = `${andList(ranked.slice(0, k).map(({ name }) => name))} ${k > 1 ? 'reach' : 'reaches'}`
+  const sentences = [
+    next && lifeClause(isBattery, first, next),
+    k && `${barred} too few subscribers to win on ${isBattery ? 'battery life' : 'time with the radio on'}.`,
+    runs.some(({ figures }) => figures.is_overloaded) && OVERLOADED,
+  ]
+  return sentences.filter(Boolean).join(' ')
 }
 
 /** Names the runs with the highest reach, and gives the share of all subscribers for each run. */
@@ -162,6 +198,9 @@ export function notesOf(runs: readonly ComparedFigures[]): string[] {
     ...(differInReachability(runs)
       ? ['The runs differ in who is reachable, so rows that count only reachable subscribers are not ranked.']
       : []),
+    ...runs
+      .filter(({ figures }) => figures.is_overloaded)
+      .map(({ title }) => `${title} overloads the channel, so its radio times and delays are not validated.`),
     ...stopped.map(
       ({ title, figures }) => `${title} has stopped at ${momentText(figures.t)}, and is not compared.`,
     ),

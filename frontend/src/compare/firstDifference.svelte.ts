@@ -1,12 +1,15 @@
 /** Follows where the compared runs first differ, and marks that on the timeline. */
 import { onMount, untrack } from 'svelte'
+import { anySleeps } from '../radioUse/sleeping'
 import { causeOf } from '../run/measures/history'
 import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { comparison } from '../state/comparison.svelte'
 import { andList } from '../util/format'
 import { firstDifference, sameSoFar } from './difference'
+import { lifeOf } from './findings'
 import { knownSoFar, type Known } from './known'
+import { EVERY_MS, latestFigures, watchFigures } from './latestFigures.svelte'
 import { shownPublication } from './shownPublication'
 
 const EVERY_S = 1
@@ -21,6 +24,8 @@ export interface Comparing {
   text: string
   /** What the runs have done with the publication shown, if all of them have it. */
   known?: Known | null
+  /** How long sleeping radios last in the runs, as sentences; empty: unknown. */
+  life?: string
 }
 
 /** Returns a getter for how the runs differ, which gives null for a single run. Call it while a component is set up. */
@@ -92,10 +97,22 @@ export function watchDifference(): () => Comparing | null {
       comparison.runs.map((one) => ({ title: comparison.titleOf(one), publication: shownPublication(one) })),
     ),
   )
+  const sleeps = $derived(anySleeps(run.scenario))
+  // An audience asks less often, because the server counts again for each request.
+  const everyMs = $derived(EVERY_MS * (session.owner ? 1 : Math.ceil((run.state?.viewers || 1) / 10)))
+  $effect(() => (sleeps && !waiting ? watchFigures(everyMs) : undefined))
+  const life = $derived(lifeOf(latestFigures()))
+
   const comparing = $derived.by((): Comparing | null => {
     if (!comparison.compares) return null
     if (!waiting)
-      return { t: difference?.t ?? null, behind: '', text: difference?.text ?? sameSoFar(observed), known }
+      return {
+        t: difference?.t ?? null,
+        behind: '',
+        text: difference?.text ?? sameSoFar(observed),
+        known,
+        life,
+      }
     const names = behind.every(Boolean) ? andList(behind) : 'the other runs'
     return { t: null, behind: names, text: 'Runs are compared only up to a time that all have reached.' }
   })

@@ -135,10 +135,12 @@
     <details>
       <summary class="flex-row">
         <span class="subheading">Radio</span>
-        {quantityText(bytes, 'B')} · {quantityText(air_time_s, 's')} · {quantityText(energy_j, 'J')}
+        {quantityText(bytes, 'B')} · {quantityText(air_time_s, 's')} · {facts.budget?.radio_on_share
+          ? `on ${quantityText(100 * facts.budget.radio_on_share, '%')}`
+          : quantityText(energy_j, 'J')}
         <Icon name="chevron" small />
       </summary>
-      <RadioFacts usage={facts.radio_use} budget={facts.budget} />
+      <RadioFacts usage={facts.radio_use} budget={facts.budget} sleep={facts.sleep} />
     </details>
   </section>
   {#if facts.name !== id}<section class="help">

@@ -91,17 +91,19 @@ function lookCommands(): Command[] {
     ...group(
       TINT,
       [
-        ...(Object.keys(TINTS) as Tint[]).map((tint) => ({
-          label: `Colour by ${TINTS[tint].label.toLowerCase()}`,
-          does: () => (ui.tint = tint),
-        })),
+        ...(Object.keys(TINTS) as Tint[])
+          .filter((tint) => TINTS[tint].label)
+          .map((tint) => ({
+            label: `Colour by ${TINTS[tint].label.toLowerCase()}`,
+            does: () => (ui.tint = tint),
+          })),
         {
           label: 'Remove the colours',
           idle: ui.tint ? '' : 'The nodes have none',
           does: () => (ui.tint = null),
         },
       ],
-      { icon: 'eye', words: 'tint color heat map' },
+      { icon: 'eye', words: 'tint color heat map battery' },
     ),
   ]
 }

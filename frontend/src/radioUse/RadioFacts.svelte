@@ -2,8 +2,10 @@
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { quantityText } from '../util/units'
-  import type { NodeBudget, Usage } from '../wire/messages.gen'
-  import { TINTS } from '../run/tints'
+  import type { NodeBudget, SleepingRadios, Usage } from '../wire/messages.gen'
+  import { TINTS, tintText } from '../run/tints'
+  import Warning from '../ui/Warning.svelte'
+  import { OVERLOADED, periodText } from './sleeping'
 
   interface Props {
     usage: Usage
@@ -12,12 +14,16 @@
     busiest?: string
     /** The battery that is empty first and the name of its node, if `usage` is that of all nodes. */
     firstEmpty?: NodeBudget | null
+    /** Given if the radios sleep. If `usage` is that of all nodes, `most_awake` has the name of its node. */
+    sleep?: SleepingRadios | null | undefined
     /** Further terms and values. */
     children?: Snippet
   }
-  let { usage, budget, busiest, firstEmpty = budget, children }: Props = $props()
+  let { usage, budget, busiest, firstEmpty = budget, sleep, children }: Props = $props()
 
   const where = $derived(busiest ? ` at node ${busiest}` : '')
+  const isTotal = $derived(busiest !== undefined)
+  const onShare = $derived(isTotal ? sleep?.mean_radio_on_share : budget?.radio_on_share)
 </script>
 
 <dl data-testid="radio-use">
@@ -37,14 +43,29 @@
   {/if}
   <dt title="From the currents in the data sheet of a typical chip for this radio">{TINTS.energy_j.title}</dt>
   <dd>{quantityText(usage.energy_j, 'J')}</dd>
-  <dt title="These radios never sleep: they listen for the rest of the time">Energy to listen</dt>
+  <dt title="While the radio is on, but neither sends nor receives">Energy to listen</dt>
   <dd>{quantityText(usage.listening_j, 'J')}</dd>
+  {#if sleep}
+    <dt>Time asleep</dt>
+    <dd>{quantityText(usage.sleeping_s, 's')}</dd>
+  {/if}
+  {#if onShare}
+    <dt title="Of the time in which the node was switched on">{TINTS.radio_on_share.title}</dt>
+    <dd>{tintText('radio_on_share', onShare)}{isTotal ? ' on average' : ''}</dd>
+  {/if}
+  {#if isTotal && sleep?.most_awake?.radio_on_share}
+    <dt class="part">highest share</dt>
+    <dd>{tintText('radio_on_share', sleep.most_awake.radio_on_share)} at node {sleep.most_awake.node}</dd>
+  {/if}
   {#if firstEmpty?.battery_days}
     <dt title="Projected from the mean current so far">{busiest ? 'Shortest battery' : 'Battery'} life</dt>
     <dd>{quantityText(firstEmpty.battery_days, 'days')}{busiest && ` at node ${firstEmpty.node}`}</dd>
   {/if}
   {@render children?.()}
 </dl>
+{#if sleep?.warmup_s}<p class="help">{periodText(sleep)}</p>{/if}
+<!-- The totals have the full warning. -->
+{#if sleep?.is_overloaded && !isTotal}<Warning text={OVERLOADED} />{/if}
 
 <style>
   dl {

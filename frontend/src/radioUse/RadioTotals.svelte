@@ -5,9 +5,13 @@
   import Warning from '../ui/Warning.svelte'
   import { warningText } from '../util/format'
   import { quantityText } from '../util/units'
+  import type { NodeBudget } from '../wire/messages.gen'
   import RadioFacts from './RadioFacts.svelte'
 
   let { shown }: { shown: Run } = $props()
+
+  const named = (budget: NodeBudget | null): NodeBudget | null =>
+    budget && { ...budget, node: shown.name(budget.node) }
 
   $effect(() => {
     const track = shown
@@ -17,12 +21,13 @@
 </script>
 
 {#if shown.radioUse}
-  {const { total, busiest, most_energy_j, budget, first_empty, warnings } = $derived(shown.radioUse)}
+  {const { total, busiest, most_energy_j, budget, first_empty, sleep, warnings } = $derived(shown.radioUse)}
   <RadioFacts
     usage={total}
     {budget}
     busiest={budget ? shown.name(budget.node) : ''}
-    firstEmpty={first_empty && { ...first_empty, node: shown.name(first_empty.node) }}
+    firstEmpty={named(first_empty)}
+    sleep={sleep && { ...sleep, most_awake: named(sleep.most_awake) }}
   >
     {#if most_energy_j}
       <dt title="The busiest node, by its energy to send and receive">Most energy</dt>

@@ -1,21 +1,39 @@
 <!-- Tints the maps of all tracks on one scale while it is shown, and explains the colours. -->
 <script lang="ts">
+  import { paintBatteryMark } from '../canvas/map/batteryMark'
+  import type { TintPainter } from '../canvas/map/scene'
+  import { run, type Run } from '../run/run.svelte'
   import { middleOf, paintTint, tintColors } from '../canvas/map/tint'
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { tinting } from '../state/picture.svelte'
   import { theme } from '../util/theme.svelte'
   import Icon from '../ui/Icon.svelte'
-  import { quantityText } from '../util/units'
-  import { scaleText, TINTS, topOf, type Tint } from '../run/tints'
+  import { scaleText, TINTS, tintText, topOf, type Tint } from '../run/tints'
+  import { anySleeps, periodText } from './sleeping'
 
-  let { tint }: { tint: Tint } = $props()
+  let { tint: chosen }: { tint: Tint } = $props()
 
+  const tint = $derived(chosen === 'energy_j' && anySleeps(run.scenario) ? 'radio_on_share' : chosen)
   const values = $derived(
     new Map(comparison.runs.map((one) => [one, one.radioUse?.tint === tint ? one.radioUse.values : []])),
   )
   const top = $derived(topOf([...values.values()]))
   const counted = $derived([...values.values()].some(({ length }) => length))
+  const period = $derived(comparison.runs.map((one) => periodText(one.radioUse?.sleep)).find(Boolean))
+
+  /** Returns the painter of a track's tint, which on sleeping radios also marks the battery that empties first. */
+  function painterOf(shown: Run, own: readonly number[], end: number): TintPainter {
+    const paint: TintPainter = (ctx, scene) => paintTint(ctx, scene, own, end)
+    const { sleep, first_empty } = shown.radioUse ?? {}
+    const marked = first_empty ?? sleep?.most_awake
+    // While all radios have been on equally long, no node is the first.
+    if (tint !== 'radio_on_share' || !marked?.radio_on_share || new Set(own).size < 2) return paint
+    const share = tintText(tint, marked.radio_on_share) + (sleep?.is_overloaded ? ', not validated' : '')
+    const text = `${first_empty ? 'empties first' : 'sleeps least'}: radio on ${share}`
+    paint.above = (ctx, scene, taken) => paintBatteryMark(ctx, scene, shown.indexOf(marked.node), text, taken)
+    return paint
+  }
 
   $effect(() => {
     const { runs } = comparison
@@ -26,7 +44,7 @@
     const [byRun, end] = [values, top]
     tinting.now = {
       caption: scaleText(tint, end),
-      of: (shown) => (ctx, scene) => paintTint(ctx, scene, byRun.get(shown) ?? [], end),
+      of: (shown) => painterOf(shown, byRun.get(shown) ?? [], end),
     }
     return () => (tinting.now = null)
   })
@@ -38,12 +56,13 @@
     <i style:background="linear-gradient(to right, {tintColors(theme.name === 'dark').join()})"></i>
     <span>0</span>
     {#each [middleOf(top), top] as value, k (k)}
-      <span>{counted ? quantityText(value, TINTS[tint].unit) : '…'}</span>
+      <span>{counted ? tintText(tint, value) : '…'}</span>
     {/each}
   </span>
   <button class="icon" aria-label="Remove the tint" title="Remove the tint" onclick={() => (ui.tint = null)}>
     <Icon name="close" small />
   </button>
+  {#if period}<span class="period">{period}</span>{/if}
 </div>
 
 <style>
@@ -79,5 +98,10 @@
   .icon {
     width: 28px;
     height: 28px;
+  }
+  @media (max-width: 1100px) {
+    .period {
+      display: none;
+    }
   }
 </style>

@@ -33,7 +33,9 @@
     const keys = warnings.map(keyOf)
     if (shown.keys.some((key) => !keys.includes(key))) {
       untrack(() => notices.dismiss(shown.id))
-      for (const key of shown.keys) if (!keys.includes(key)) said.delete(key)
+      // A load near the limit crosses it with every publication.
+      for (const key of shown.keys)
+        if (!keys.includes(key) && !key.startsWith('The channel is overloaded')) said.delete(key)
       shown.keys = []
     }
     const fresh = warnings.filter((text) => !said.has(keyOf(text)))

@@ -81,7 +81,7 @@ function inThePast(scene: Scene, present: number): Story {
 }
 
 /** Returns the story of a comparison: the viewer's last action, and where the runs first differ. */
-function compared(scene: Scene, { t, behind, text, known }: Comparing): Story {
+function compared(scene: Scene, { t, behind, text, known, life }: Comparing): Story {
   const deed = latestDeed(scene)
   const mine = lastPublished(scene, deed)
   // The head of each run tells what has become of a publication there.
@@ -95,14 +95,16 @@ function compared(scene: Scene, { t, behind, text, known }: Comparing): Story {
       : `the runs first differ at ${momentText(t)}`
   // The result of another publication would read as the consequence of the viewer's action.
   const fits = known && t === null && (mine ? known.t === mine.t : !deed?.own || known.t >= deed.t)
-  const state = fits ? [known.text] : sentence(result)
+  const state = life ? [life] : fits ? [known.text] : sentence(result)
+  const link = t !== null && scene.owner ? { label: 'Go there', t } : undefined
+  const status = noted(t === null ? 'unchecked' : 'differs', text)
   return {
     main: {
-      key: `compared ${deed?.from} ${mine?.number} ${t} ${mine && known?.finished}`,
+      key: `compared ${deed?.from} ${mine?.number} ${t} ${mine && known?.finished} ${!life}`,
       words: action ? say`${sentence(action)} ${state}` : state,
-      link: t !== null && scene.owner ? { label: 'Go there', t } : undefined,
+      link: life ? undefined : link,
     },
-    status: noted(t === null ? 'unchecked' : 'differs', text),
+    status: life ? { ...status, link } : status,
   }
 }
 

@@ -688,6 +688,8 @@ export interface Figures {
   air_time_s: number;
   /** the energy that all nodes have used to send and receive */
   energy_j: number;
+  /** only if sleeping radios are overloaded, so that their times are not validated */
+  is_overloaded?: boolean | null;
   /** the protocol's own metrics, if it has any, by column name, such as count.retries */
   own_metrics?: Record<string, OwnMetricFigure> | null;
   /** after power-on and each of the latest faults, in order */
@@ -942,6 +944,8 @@ export interface Inspect {
   radio_use: Usage;
   /** null if the node has never been switched on */
   budget: NodeBudget | null;
+  /** only if the radios sleep */
+  sleep?: SleepingRadios | null;
 }
 
 /** A sweep on this server and its progress. */
@@ -1324,7 +1328,7 @@ export interface NoPreview {
   message: string;
 }
 
-/** A node's share of time spent sending since the start, and its projected battery life, as in the run report. */
+/** A node's share of time spent sending, and its projected battery life, as in the run report. */
 export interface NodeBudget {
   /** id */
   node: string;
@@ -1332,6 +1336,8 @@ export interface NodeBudget {
   air_time_share: number;
   /** null without the radio's `battery_mah` */
   battery_days: number | null;
+  /** from 0 to 1; only if the radios sleep */
+  radio_on_share?: number | null;
 }
 
 /** Why a choice is unavailable. */
@@ -1814,7 +1820,7 @@ export interface RadioUse {
   /** id of the node that has the highest `energy_j` */
   busiest: string;
   most_energy_j: number;
-  tint: 'bytes' | 'air_time_s' | 'energy_j' | null;
+  tint: 'bytes' | 'air_time_s' | 'energy_j' | 'radio_on_share' | null;
   /** the values of `tint`, by node index; empty without `tint` */
   values: number[];
   /** of the node with the highest share */
@@ -1823,6 +1829,8 @@ export interface RadioUse {
   first_empty: NodeBudget | null;
   /** about the duty cycle and the projected battery life */
   warnings: string[];
+  /** only if the radios sleep */
+  sleep?: SleepingRadios | null;
 }
 
 /** What became of the latest publications, at most 2,000, in the order of their numbers. */
@@ -2188,7 +2196,7 @@ export interface Show {
   /** send `radio-use` messages */
   totals?: boolean;
   /** also send the value of this metric for each node */
-  tint?: 'bytes' | 'air_time_s' | 'energy_j' | null;
+  tint?: 'bytes' | 'air_time_s' | 'energy_j' | 'radio_on_share' | null;
 }
 
 /** The step of a lesson that the owner shows. Watchers get its text from GET /api/lessons/{name}. */
@@ -2199,6 +2207,16 @@ export interface ShownStep {
   step: number;
   /** whether the step has run, so that its result is shown */
   has_run: boolean;
+}
+
+/** How long sleeping radios have been on since the warm-up, as in the run report. */
+export interface SleepingRadios {
+  warmup_s: number;
+  /** null until a node has been on after the warm-up */
+  mean_radio_on_share: number | null;
+  most_awake: NodeBudget | null;
+  /** if so, the radio times and battery lives are not validated */
+  is_overloaded: boolean;
 }
 
 /** A file of a protocol or of one of its layers. */
@@ -2615,7 +2633,7 @@ export interface UploadedNetwork {
   mobility: Record<string, unknown> | null;
 }
 
-/** The bytes, air time and energy that one node or all nodes have used since the start, as in the run report. */
+/** The bytes, air time and energy that one node or all nodes have used, as in the run report. Sleeping radios are counted after the warm-up, and other radios from the start. */
 export interface Usage {
   /** the bytes sent */
   bytes: number;

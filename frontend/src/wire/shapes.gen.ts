@@ -118,7 +118,7 @@ export const SHAPES = {
 
   FieldValue: {"name": "string", "value": "string"},
 
-  Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "standing": "Standing", "settled": "SettledDeliveries", "metrics": {"map": {"any": ["number", "null"]}}, "preliminary": {"any": ["undefined", {"any": [{"map": {"any": ["number", "null"]}}, "null"]}]}, "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "delay_p95_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "own_metrics": {"any": ["undefined", {"any": [{"map": "OwnMetricFigure"}, "null"]}]}, "healings": {"list": "HealingFigures"}},
+  Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "standing": "Standing", "settled": "SettledDeliveries", "metrics": {"map": {"any": ["number", "null"]}}, "preliminary": {"any": ["undefined", {"any": [{"map": {"any": ["number", "null"]}}, "null"]}]}, "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "delay_p95_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "is_overloaded": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "own_metrics": {"any": ["undefined", {"any": [{"map": "OwnMetricFigure"}, "null"]}]}, "healings": {"list": "HealingFigures"}},
 
   FileCandidate: {"format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "size": "string", "read_as": "string", "sample": "string"},
 
@@ -156,7 +156,7 @@ export const SHAPES = {
 
   InFlight: {"t": "number", "shared_medium": "boolean", "counts": {"map": "number"}, "held": "number", "matching": "number", "offset": "number", "messages": {"list": "MessageInFlight"}},
 
-  Inspect: {"type": {"is": ["inspect"]}, "node": "string", "t": "number", "name": "string", "layers": {"list": "LayerFacts"}, "subscriptions": {"list": "string"}, "table": {"any": ["Table", "null"]}, "messages": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "radio_use": "Usage", "budget": {"any": ["NodeBudget", "null"]}},
+  Inspect: {"type": {"is": ["inspect"]}, "node": "string", "t": "number", "name": "string", "layers": {"list": "LayerFacts"}, "subscriptions": {"list": "string"}, "table": {"any": ["Table", "null"]}, "messages": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "radio_use": "Usage", "budget": {"any": ["NodeBudget", "null"]}, "sleep": {"any": ["undefined", {"any": ["SleepingRadios", "null"]}]}},
 
   Job: {"id": "string", "name": "string", "state": {"is": ["queued", "running", "done", "failed", "cancelled"]}, "made": "string", "runs": "number", "points": "number", "done": "number", "failed": "number", "per_s": {"any": ["number", "null"]}, "left_s": {"any": ["number", "null"]}, "doing": {"any": ["string", "null"]}, "queue_place": {"any": ["number", "null"]}, "reason": {"any": ["string", "null"]}, "summary_version": "number", "yours": "boolean", "engine": "string", "outdated": "boolean", "format_warning": {"any": ["string", "null"]}},
 
@@ -220,7 +220,7 @@ export const SHAPES = {
 
   NoPreview: {"reason": {"is": ["too-large", "playing", "testbed", "hidden-fault", "question", "unsaved", "error", "refused", "busy"]}, "message": "string"},
 
-  NodeBudget: {"node": "string", "air_time_share": "number", "battery_days": {"any": ["number", "null"]}},
+  NodeBudget: {"node": "string", "air_time_share": "number", "battery_days": {"any": ["number", "null"]}, "radio_on_share": {"any": ["undefined", {"any": ["number", "null"]}]}},
 
   Obstacle: {"reason": "string", "way_out": "string"},
 
@@ -300,7 +300,7 @@ export const SHAPES = {
 
   RadioSummary: {"summary": "string", "range_m": {"any": ["number", "null"]}},
 
-  RadioUse: {"type": {"is": ["radio-use"]}, "t": "number", "total": "Usage", "busiest": "string", "most_energy_j": "number", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j"]}, "null"]}, "values": {"list": "number"}, "budget": {"any": ["NodeBudget", "null"]}, "first_empty": {"any": ["NodeBudget", "null"]}, "warnings": {"list": "string"}},
+  RadioUse: {"type": {"is": ["radio-use"]}, "t": "number", "total": "Usage", "busiest": "string", "most_energy_j": "number", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j", "radio_on_share"]}, "null"]}, "values": {"list": "number"}, "budget": {"any": ["NodeBudget", "null"]}, "first_empty": {"any": ["NodeBudget", "null"]}, "warnings": {"list": "string"}, "sleep": {"any": ["undefined", {"any": ["SleepingRadios", "null"]}]}},
 
   Reached: {"first": "number", "t": {"list": "number"}, "expected": {"list": "number"}, "reached": {"list": "number"}, "on_its_way": {"list": "number"}, "kept": {"list": "number"}},
 
@@ -352,9 +352,11 @@ export const SHAPES = {
 
   ShortLink: {"hash": "string", "path": "string", "kept_until": "string"},
 
-  Show: {"type": {"is": ["show"]}, "messages": {"list": "string"}, "losses": "boolean", "totals": "boolean", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j"]}, "null"]}},
+  Show: {"type": {"is": ["show"]}, "messages": {"list": "string"}, "losses": "boolean", "totals": "boolean", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j", "radio_on_share"]}, "null"]}},
 
   ShownStep: {"name": "string", "step": "number", "has_run": "boolean"},
+
+  SleepingRadios: {"warmup_s": "number", "mean_radio_on_share": {"any": ["number", "null"]}, "most_awake": {"any": ["NodeBudget", "null"]}, "is_overloaded": "boolean"},
 
   SourceFile: {"file": "string", "text": "string", "layers": {"list": "string"}},
 

@@ -125,7 +125,7 @@ export class Painter {
 
   setTint(tint: TintPainter | null): void {
     this.tint = tint
-    this.tintStale = true
+    this.tintStale = this.stale.places = true
   }
 
   /** Marks the canvases that these changes affect for repainting. */
@@ -258,6 +258,7 @@ export class Painter {
     m.broadcasts?.paint(ctx, m)
     messageSprites.paint(ctx, scene.theme, ...messageSizes(scene))
     if (m.carried) paintCarried(ctx, scene, m.carried)
+    notes.push(...(this.tint?.above?.(ctx, scene, notes) ?? []))
     if (paths.drawn)
       notes.push(
         ...paths.drawn.above(ctx, sheetOf(scene), [...notes, ...keptFree(scene), ...nodeBoxes(scene)]),

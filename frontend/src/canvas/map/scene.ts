@@ -1,6 +1,7 @@
 /**
  * Defines the scene of the map, which holds the state and the screen positions, and chooses each node's symbol and size.
  */
+import type { Box } from '../../util/box'
 import { FLAG, type State, type World } from '../../run/model'
 import type { Camera } from '../camera'
 import { glyph } from '../glyphs'
@@ -56,7 +57,11 @@ export interface Scene {
 }
 
 /** Paints a value for each node, above links and paths and below the nodes. */
-export type TintPainter = (ctx: CanvasRenderingContext2D, scene: Scene) => void
+export interface TintPainter {
+  (ctx: CanvasRenderingContext2D, scene: Scene): void
+  /** Paints labels above the nodes, and returns their boxes. */
+  above?: (ctx: CanvasRenderingContext2D, scene: Scene, taken: readonly Box[]) => Box[]
+}
 
 export function createScene(world: World, state: State, camera: Camera, layout: Layout, theme: Theme): Scene {
   const { n, m } = world

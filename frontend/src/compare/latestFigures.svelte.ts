@@ -1,0 +1,54 @@
+/** Fetches the metrics of the compared runs, for all views that show them. */
+import { untrack } from 'svelte'
+import { run } from '../run/run.svelte'
+import { comparison } from '../state/comparison.svelte'
+import { api } from '../wire/api'
+import type { Figures } from '../wire/messages.gen'
+import type { ComparedFigures } from './figures'
+
+export const EVERY_MS = 2000
+
+/** The latest metrics, and the timeline on which they were requested. */
+let answer = $state.raw<{ runs: Record<string, Figures>; timeline: string } | null>(null)
+/** Identifies the moment of the latest request, so that the same moment is not requested twice. */
+let asked = ''
+let asking = false
+let watchers = 0
+/** Changes with the compared runs, and with each jump in time. */
+const timeline = $derived([run.state?.jumps, ...comparison.runs.map(({ session }) => session)].join())
+
+/** Fetches the metrics, unless a request is under way or this moment has been fetched already. */
+async function ask(): Promise<void> {
+  const [moment, before] = [[run.state?.t, run.state?.events, timeline].join(), timeline]
+  if (moment === asked || asking) return
+  ;[asked, asking] = [moment, true]
+  try {
+    answer = { runs: (await api.comparison(run.session)).runs, timeline: before }
+  } catch {
+    asked = '' // the next try may do better
+  }
+  asking = false
+}
+
+/** Keeps the metrics up to date. Call it in an effect, and return its result. */
+export function watchFigures(everyMs = EVERY_MS): () => void {
+  void timeline
+  untrack(() => {
+    if (!watchers++) [answer, asked] = [null, '']
+    void ask()
+  })
+  const timer = setInterval(() => void ask(), everyMs)
+  return () => {
+    watchers--
+    clearInterval(timer)
+  }
+}
+
+/** Returns the metrics of all runs, or an empty list while some are missing. */
+export function latestFigures(): ComparedFigures[] {
+  const found = comparison.runs.flatMap(({ session }, k) => {
+    const figures = answer?.timeline === timeline ? answer.runs[session] : undefined
+    return figures ? [{ title: comparison.titles[k] ?? '', figures }] : []
+  })
+  return found.length === comparison.runs.length ? found : []
+}

@@ -1,0 +1,58 @@
+"""Tests the live figures of sleeping radios against the report, and their warning about an overload."""
+
+import pytest
+
+from backend.live.radio_meter import RadioMeter
+from engine.run._measure.figures import figures
+from engine.run._measure.warning_list import current_warnings
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.engine.support import document_of, play, publish
+
+CLUSTER = {
+    "kind": "explicit",
+    "nodes": [{"id": v, "x": k, "y": 0} for k, v in enumerate("abcdef")],
+    "range_m": 10,
+}
+
+
+def flooding(times, warmup_s=0, **radio):
+    radio = {"kind": "unit-disk", "mac": "low-power-listening"} | radio
+    document = document_of("flooding", CLUSTER, [publish("a", t) for t in times], 300, radio=radio)
+    return document | {
+        "protocol": {"name": "flooding", "params": {"hello_s": 50, "hello_timeout_s": 300}},
+        "warmup_s": warmup_s,
+    }
+
+
+def test_the_meter_and_the_comparison_equal_the_report_after_the_warmup():
+    run = play(flooding([150, 160, 170, 250], warmup_s=200, battery_mah=2500))
+    report, found = run_report(run), RadioMeter(run)._message("radio_on_share")
+    budget, metrics = report["radio_budget"], figures(run)["metrics"]
+    assert found.values == pytest.approx(budget["nodes"]["radio_on_share"])
+    assert found.total.model_dump() == pytest.approx(report["radio_use"]["total"])
+    assert 590 < found.total.sleeping_s < 600  # six nodes for 100 s
+    assert found.first_empty.model_dump(exclude={"radio_on_share"}) == budget["first_empty"]
+    assert found.sleep.most_awake.node == budget["most_awake"]["node"]
+    assert found.sleep.mean_radio_on_share == pytest.approx(budget["mean_radio_on_share"])
+    assert metrics["least_battery_days"] == pytest.approx(budget["first_empty"]["battery_days"])
+
+
+def test_a_comparison_without_batteries_has_the_time_with_the_radio_on():
+    metrics = figures(play(flooding([])))["metrics"]
+    assert "least_battery_days" not in metrics
+    assert metrics["most_radio_on_share"] >= metrics["mean_radio_on_share"] > 0.00084 / 0.125
+
+
+def test_a_lasting_overload_is_announced_in_the_same_words_but_a_busy_second_is_not():
+    run, said = Run(load_scenario(flooding([200 + 0.5 * k for k in range(90)], warmup_s=200))), []
+    for t, warns in [(100, False), (202, False), (235, True), (240, True)]:
+        run.advance(t)
+        meter = RadioMeter(run)
+        assert bool(meter._budget().of_load(run.network.names)) == (t > 200)
+        said += meter._announced(current_warnings(run, "", meter._limited_budget(), []))
+        found = meter._message(None)
+        assert found.sleep.is_overloaded == bool(found.warnings) == ("is_overloaded" in figures(run)) == warns
+    assert said == [said[0]] * 2
+    assert "not validated" in said[0]
