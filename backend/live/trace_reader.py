@@ -101,14 +101,15 @@ class TraceReader:
     def _is_out_of_contact(self, drop: Record) -> bool:
         """Whether a drop record only means that, by the network's recorded link trace, two nodes had no link at that time.
 
-        The map shows no link between such nodes, so the drop is not shown as a loss.
+        The map shows no link between such nodes, so the drop is not shown as a loss. The same holds for the silent
+        direction of a link whose signal works only one way.
         """
         # A drop record has the receiver and the sender at indices 3 and 4, and the reason at index 6.
         network, (receiver, sender) = self.run.network, drop[3:5]
         return (
             drop[6] == DEAD_LINK
             and network.is_silent(sender, receiver)
-            and network.is_silent(receiver, sender)
+            and (network.is_silent(receiver, sender) or network.is_too_weak(sender, receiver))
         )
 
     def _traffic_lines(self, records: list[Record]) -> list[Line]:

@@ -98,11 +98,14 @@ class Recorder:
                 description.frame_of(seq, end)
 
     def _drop(self, records: list[Record]) -> None:
-        """Add the losses. The engine also drops a broadcast for former neighbours, which is no loss."""
+        """Add the losses. The engine also drops a broadcast for neighbours out of its range, which is no loss."""
+        network = self.run.network
         for _, t, seq, w, v, _, reason in records:
             for description in self._carried_by(seq):
                 is_dead = reason in (DEAD_LINK, DEAD_NODE) and description.sent[seq].to == NONE
-                if reason != FILTERED and not (is_dead and self.run.network.is_gone(v, w)):
+                if reason != FILTERED and not (
+                    is_dead and (network.is_gone(v, w) or network.is_too_weak(v, w))
+                ):
                     description.drop(seq, t, w, reason)
 
     def _note(self, records: list[Record]) -> None:

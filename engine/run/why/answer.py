@@ -125,6 +125,10 @@ def why(
         waiting = _pending_at(start, run, publication.number, now)
     kinds = run.simulation.deliveries.kinds
     story = read(records, kinds, publication.number, run.simulation.deliveries)
+    # The engine closes the deaf direction of a one-way link like a failed link, but the cause is the weak signal.
+    for hop in story.hops:
+        if hop.outcome == "dead-link" and run.network.is_too_weak(hop.node, hop.to):
+            hop.outcome = "fading"
     case = Case(
         story,
         publication.node,

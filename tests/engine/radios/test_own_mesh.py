@@ -119,10 +119,11 @@ def test_a_deaf_direction_disturbs_but_takes_no_receiving_time():
     assert "exponent" not in run.warnings()[0]
 
 
-def test_why_does_not_blame_a_direction_that_is_deaf():
+def test_why_does_not_take_a_deaf_direction_for_a_failed_link():
     given = mesh(pair(snr=[[0, -19]]), [subscribe("a"), publish("b", 1)])
     answer = why(lambda t: play(given, t), play(given).publications[0], 200, subscriber=0)
     assert Frontier(answer.case, answer.simulation).links(0) == []
+    assert ([hop.outcome for hop in answer.story.hops], answer.air["losses"]) == (["fading"], [])
 
 
 def test_with_signals_a_move_changes_only_the_drawing():
