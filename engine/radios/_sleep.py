@@ -57,6 +57,11 @@ class MaySleep(MacChoice):
         return TIME_SCALE if self.sleeps else super().time_scale
 
     @property
+    def slot_s(self) -> float:
+        """The unit of a protocol's backoff. It is scaled like other times, so that a backoff can outlast a train."""
+        return self.time_scale * super().slot_s
+
+    @property
     def slow_hop_s(self) -> float:
         """The time that a message takes to a neighbour when the channel is busy."""
         return SLOW_HOP_INTERVALS * self.wake_interval_s if self.sleeps else super().slow_hop_s

@@ -5,6 +5,7 @@ later and has the negative numbers, so that the cases of the other protocols, wh
 """
 
 from collections.abc import Sequence
+from functools import partial
 from math import log10
 from random import Random
 from typing import Any
@@ -29,6 +30,7 @@ NAMES = [spec.name for spec in protocols().values() if spec.compiled and spec.na
 RADIOS = ("ideal", "measured", "ideal", "unfair", "unit-disk", "log-distance")
 ROUND = len(NAMES) * len(RADIOS)
 FIRST_LORA = 1_000_000  # cases at least this far from 0 use LoRa
+FIRST_ASLEEP = 2_000_000  # or, from here on, sleeping radios
 KINDS = (
     "subscribe", "unsubscribe", "publish", "publish", "fail-node", "restore-node", "fail-link", "restore-link",
     "partition", "restore-all", "set-loss", "move-node", "add-node", "attach", "corrupt", "corrupt", "corrupt-messages",
@@ -155,6 +157,16 @@ def under_the_standard(r: Random, radio: Document) -> Document:
     return (
         free | sizes | {"mac": "ieee802.15.4", "tx_dbm": radio["tx_dbm"] - 8, "backoffs": r.choice([0, 2, 5])}
     )
+
+
+def asleep(r: Random, radio: Document) -> Document:
+    """Convert a radio to low-power listening."""
+    free = {name: value for name, value in radio.items() if name not in ("carrier_sense", "acks", "jitter_s")}
+    waking = {
+        "wake_interval_s": r.choice([0.03, 0.03, 0.125, 0.5]),
+        "wake_check_s": r.choice([0.00084, 0.005]),
+    }
+    return free | waking | {"mac": "low-power-listening", "phase_lock": r.random() < 0.8}
 
 
 def any_mobility(r: Random, network: Network, spec: ProtocolSpec) -> Document:
@@ -343,17 +355,19 @@ def name_of(number: int) -> str:
 
 def radio_of(number: int) -> str:
     """Return the kind of radio that case `number` uses."""
+    if abs(number) >= FIRST_ASLEEP:
+        return Random(f"radio {number}").choice(["unit-disk", "log-distance"])
     if abs(number) >= FIRST_LORA:
         return "lora"
     return RADIOS[(number if number < 0 else number // len(NAMES)) % len(RADIOS)]
 
 
-def lora_cases(rounds: int) -> list[int]:
-    """Return the numbers of this many cases on LoRa for each protocol."""
-    return [
-        *range(-FIRST_LORA, -FIRST_LORA - rounds, -1),
-        *range(FIRST_LORA, FIRST_LORA + rounds * len(NAMES)),
-    ]
+def cases_from(first: int, rounds: int) -> list[int]:
+    """Return the numbers of this many cases for each protocol, from `FIRST_LORA` or `FIRST_ASLEEP` on."""
+    return [*range(-first, -first - rounds, -1), *range(first, first + rounds * len(NAMES))]
+
+
+lora_cases, sleeping_cases = partial(cases_from, FIRST_LORA), partial(cases_from, FIRST_ASLEEP)
 
 
 def has_medium(number: int) -> bool:
@@ -368,7 +382,9 @@ def case(number: int) -> tuple[Document, float, Document]:
     calm = r.random() < 0.4  # few faults and much time, so that publications find their way
     duration = r.choice([25.0, 40.0] if calm else [2.0, 5.0, 12.0, 30.0]) * (0.5 if network.n > 25 else 1.0)
     radio = any_radio(r, radio_of(number), network, calm)
-    if radio["kind"] == "log-distance" and (own := Random(f"mac {number}")).random() < 0.5:
+    if abs(number) >= FIRST_ASLEEP:
+        radio = asleep(r, radio)
+    elif radio["kind"] == "log-distance" and (own := Random(f"mac {number}")).random() < 0.5:
         radio = under_the_standard(own, radio)
     network = TypeAdapter(AnyRadio).validate_python(radio).linked(network, seed)
     clients = {"count": r.randint(1, 6)} if network.home is None and r.random() < 0.15 else None

@@ -5,7 +5,7 @@ import pytest
 from engine.registry import protocol
 from engine.scenario.scenario import load_scenario
 from tests.engine import bounds, cases
-from tests.engine.random_scenarios import NAMES, has_medium, lora_cases, name_of
+from tests.engine.random_scenarios import NAMES, has_medium, lora_cases, name_of, sleeping_cases
 from tests.engine.run.test_full_tables import CASES, WAYS, at_once, start, stop
 from tests.pinned.runs import RADIOS, document, outcome, pins
 
@@ -15,7 +15,11 @@ BOUNDS_WITH_MEDIUM = ("psvr", "spine", "aodv")
 
 def numbers(name):
     """Return the numbers of the random scenarios that use this protocol."""
-    return [number for number in (*range(-110, 2000), *lora_cases(18)) if name_of(number) == name]
+    return [
+        number
+        for number in (*range(-110, 2000), *lora_cases(18), *sleeping_cases(18))
+        if name_of(number) == name
+    ]
 
 
 @pytest.mark.parametrize("name", [*NAMES, "mpl"])

@@ -8,7 +8,7 @@ from engine.registry import protocols
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine import bounds, cases, random_scenarios
-from tests.engine.random_scenarios import NAMES, ROUND, has_medium, lora_cases, name_of
+from tests.engine.random_scenarios import NAMES, ROUND, has_medium, lora_cases, name_of, sleeping_cases
 from tests.engine.support import publish, scenario, slow_unless, subscribe
 from tests.pinned.runs import RADIOS
 
@@ -27,6 +27,14 @@ def kind_of(radio):
 )
 def test_both_engines_agree_on_random_scenarios(number: int) -> None:
     assert not cases.compare(number)
+
+
+@pytest.mark.slow
+def test_both_engines_agree_on_random_scenarios_with_sleeping_radios() -> None:
+    counts = cases.play_all([k for k in sleeping_cases(16) if name_of(k) == "psvr"], cases.compare)
+    assert not counts["failed"]
+    covered = ("fail-node", "add-node", "mobility waypoint", "events on unit-disk", "events on log-distance")
+    assert all(counts[name] for name in covered)
 
 
 @pytest.mark.slow
