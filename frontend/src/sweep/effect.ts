@@ -15,6 +15,13 @@ import type { Cell } from './results'
 
 type Shape = 'rise' | 'fall' | 'lowest' | 'highest' | 'vary' | 'flat' | 'open'
 
+const EFFECTS: Partial<Record<Shape, string>> = {
+  rise: 'raises',
+  fall: 'lowers',
+  highest: 'first raises and then lowers',
+  lowest: 'first lowers and then raises',
+}
+
 /** Sorts a non-empty line of cells along x, and returns it with its first, last, lowest and highest cell. */
 function extremesOf(line: readonly Cell[], x: Dimension) {
   const along = sortBy(line, ({ xi }) => Number(x.values[xi]) || 0)
@@ -115,8 +122,8 @@ export function effectOf(
     return lines.every(({ shape }) => shape === 'flat')
       ? { text: `${named(x)} hardly changes ${it} ${there(lines)}`, open: false }
       : { text: `${NOT_YET} whether ${named(x)} matters`, open: true }
-  const all = (shape: Shape): boolean => clear.every((line) => line.shape === shape)
-  const way = all('rise') ? 'raises' : all('fall') ? 'lowers' : ''
+  const first = clear[0]!.shape
+  const way = clear.every(({ shape }) => shape === first) && EFFECTS[first]
   const does = way
     ? `${named(x).replace(/^(the )?/, (the) => (the ? 'a higher ' : 'higher '))} ${way}`
     : `${named(x)} changes`

@@ -86,6 +86,15 @@ describe('a comparison', () => {
       'Higher mean degree lowers hops per delivery with every protocol.',
     ]))
 
+  it.each([
+    [[2, 6, 3], [3, 7, 4], 'Higher mean degree first raises and then lowers'],
+    [[6, 2, 5], [7, 3, 6], 'Higher mean degree first lowers and then raises'],
+    [[2, 6, 3], [7, 3, 6], 'Mean degree changes'],
+  ])('describes a turning point only if the lines %j and %j share it', (a, b, words) => {
+    const cells = [a, b].flatMap((means, si) => means.map((mean, xi) => cell(xi, si, mean)))
+    expect(find(cells)).toContain(`${words} hops per delivery with every protocol.`)
+  })
+
   it('names no winner while the means leave out runs that did not heal', () => {
     const lucky = { ...cell(0, 0, 1), spread: { ...around(1, 0.1, 5), unhealed: 55 } }
     const never = { ...cell(1, 0, null), spread: { ...around(null, 0, 0), unhealed: 60 } }
