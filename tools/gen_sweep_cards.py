@@ -13,6 +13,7 @@ from functools import cache
 from typing import Any
 
 from backend.research import _lora_comparison as lora
+from backend.research import _wake_interval as wake
 from backend.research import system_sweeps as sweeps
 from backend.research.figures.systems_runs import Point, standings_in
 from backend.settings import ROOT
@@ -166,6 +167,31 @@ def _by_routers() -> Card:
     }
 
 
+def _by_wake_interval() -> Card:
+    intervals = list(dict.fromkeys(row["wake_interval_s"] for row in _rows(wake.FILE)))
+
+    def days(protocol: str) -> list[float]:
+        return [
+            _mean(wake.FILE, series=protocol, wake_interval_s=x, metric="least_battery_days")
+            for x in intervals
+        ]
+
+    flooding = days("flooding")
+    most, best = max(zip(flooding, intervals, strict=True))
+    return {
+        "name": wake.FILE,
+        "title": "Does sleeping longer pay?",
+        "sentence": f"Only up to a point: flooding lasts {most:.0f} days at {best}\xa0s, "
+        f"and {flooding[-1]:.0f} at {intervals[-1]}\xa0s.",
+        "picture": _lines(
+            "Battery life by wake-up interval",
+            [f"{intervals[0]} s", f"{intervals[-1]} s"],
+            ["flooding", "single-tree"],
+            days,
+        ),
+    }
+
+
 def cards() -> list[Card]:
     """Return the cards in the order of the start page."""
     return [
@@ -173,6 +199,7 @@ def cards() -> list[Card]:
               "On 36 nodes, PSVR\xa02 needs {psvr2} bytes, and flooding {flooding}."),
         _by_rate(),
         _by_routers(),
+        _by_wake_interval(),
         _bars(sweeps.ROOT, "What if the root fails?", "delivered",
               "Flooding still delivers {flooding}, and PSVR delivers {psvr}."),
         _bars(sweeps.LOSSY, "What if links lose 30\xa0%?", "delivered",

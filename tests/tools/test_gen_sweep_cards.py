@@ -4,6 +4,7 @@ import pytest
 
 from backend import examples
 from backend.research import _lora_comparison as lora
+from backend.research import _wake_interval as wake
 from engine.sweeps import load_sweep
 from tools import gen_sweep_cards
 
@@ -16,7 +17,8 @@ def test_the_generated_cards_are_up_to_date():
 
 
 def test_every_sweep_with_published_results_has_a_card_with_its_own_title():
-    published = {row["sweep"] for row in gen_sweep_cards._rows("systems")} | {"everybody-walks", "lora-hops"}
+    published = {row["sweep"] for row in gen_sweep_cards._rows("systems")}
+    published |= {"everybody-walks", "lora-hops", "wake-interval"}
     assert set(CARDS) == published <= set(examples.SWEEPS)
     assert len({card["title"] for card in CARDS.values()}) == len(CARDS)
 
@@ -37,6 +39,7 @@ def test_every_sweep_with_published_results_has_a_card_with_its_own_title():
         ("protocols-weak-filtered", "nodes select their links", "link_selection", None),
         ("lora-hops", "all 30 nodes", "topology.n", 30),
         ("lora-hops", "LoRa", "radio.kind", "lora"),
+        ("wake-interval", "sleeping", "radio.mac", "low-power-listening"),
     ],
 )
 def test_a_card_names_the_setting_of_its_sweep(name, words, path, value):
@@ -72,6 +75,26 @@ def test_the_lora_card_has_results_that_its_sweep_still_gives():
     for found in lora.with_routers(lora.router_counts()[1]):
         stored = gen_sweep_cards._mean(lora.DATA.stem, metric=found.metric, **found.axes)
         assert found.mean == pytest.approx(stored, rel=1e-5), "python -m backend.research._lora_comparison"
+
+
+@pytest.mark.parametrize("protocol", ["flooding", "single-tree"])
+def test_sleeping_longer_stops_paying_although_no_point_is_overloaded_or_delivers_little(protocol):
+    def column(metric, name="mean"):
+        rows = gen_sweep_cards._rows(wake.FILE)
+        return [float(row[name]) for row in rows if (row["series"], row["metric"]) == (protocol, metric)]
+
+    assert column("warned", "wake_interval_s") == examples.document(wake.FILE)["axes"][0]["values"]
+    assert not any(column("warned"))
+    assert min(column("delivered")) >= 95
+    shortest, *_, longest = column("least_battery_days", "ci95_high")
+    assert max(column("least_battery_days", "ci95_low")) > max(shortest, longest)
+
+
+@pytest.mark.slow
+def test_the_card_of_the_wake_interval_has_results_that_its_sweep_still_gives():
+    for found in wake.measured(point=8):  # flooding at 0.125 s
+        stored = gen_sweep_cards._mean(wake.FILE, series=found.series, metric=found.metric, **found.axes)
+        assert found.mean == pytest.approx(stored, rel=1e-5), "python -m backend.research._wake_interval"
 
 
 @pytest.mark.parametrize(("share", "text"), [(100, "100"), (99.979, "99.9"), (99.29, "99.3"), (98.6, "99")])
