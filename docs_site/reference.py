@@ -1,5 +1,7 @@
 """Generates the reference of the scenario document and the run report, from their models."""
 
+import json
+from collections.abc import Mapping
 from inspect import cleandoc
 from types import NoneType
 from typing import get_args, get_origin
@@ -8,6 +10,7 @@ from backend._compat.http_models import as_model
 from docs_site.field_table import Links, Model, default, fields, meaning, models
 from docs_site.markup import blocks, plain, table
 from engine.commands.node_command import NodesByRole
+from engine.radios._mac_choice import MacChoice
 from engine.run._measure.report_types import Report
 from engine.scenario.scenario import Scenario
 
@@ -56,7 +59,9 @@ def _kind(kind: Model, earlier: list[Model]) -> str:
     """Return the section for one kind, such as a radio. It links to an earlier kind instead of repeating its fields."""
     rows, inherited = _rows(kind), ""
     for other in earlier:
-        if len(shared := _rows(other)) >= MANY_ROWS and set(shared) <= set(rows):
+        # Radios differ in their MACs, so each lists that field itself.
+        shared = {row for row in _rows(other) if row[0] != "`mac`"}
+        if len(shared) >= MANY_ROWS and shared <= set(rows):
             rows = [row for row in rows if row not in shared]
             inherited = f"It has all the fields of [`{_tag(other)}`](#{_tag(other)}), and also these fields:"
     entries = [
@@ -67,7 +72,23 @@ def _kind(kind: Model, earlier: list[Model]) -> str:
         for name, field in fields(kind).items()
         for model in models(field)
     ]
-    return blocks(f"### `{_tag(kind)}`", _summary(kind), inherited, _table(rows), *entries)
+    return blocks(f"### `{_tag(kind)}`", _summary(kind), inherited, _table(rows), _macs(kind), *entries)
+
+
+def _macs(kind: Model) -> str:
+    """Return a table of how each value of a radio's `mac` changes its other fields, or "" without that choice."""
+    if not issubclass(kind, MacChoice):
+        return ""
+
+    def listed(values: Mapping[str, object]) -> list[str]:
+        return [f"`{name}` {json.dumps(value).removesuffix('.0')}" for name, value in values.items()]
+
+    rows = []
+    for name, mac in kind.macs.items():
+        limits = [f"`{field}` {x.low} to {x.high}" for field, x in mac.ranges.items()]
+        cells = listed(mac.defaults), listed(mac.fixed) + limits, [f"`{field}`" for field in mac.refused]
+        rows.append((f"`{name}`", *(", ".join(cell) or "–" for cell in cells)))
+    return table(("`mac`", "other defaults", "fixed or limited", "refused"), rows)
 
 
 def _rows(model: Model) -> list[tuple[str, str, str]]:
