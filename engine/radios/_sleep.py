@@ -13,6 +13,15 @@ NAME = "low-power-listening"
 OWN_SETTINGS = ("wake_interval_s", "wake_check_s", "phase_lock")
 TIME_SCALE = 50  # for every interval, so that a sweep over the interval changes nothing else
 SLOW_HOP_INTERVALS = 12  # an estimate
+START_UP_S = 2_000.0
+PRESET = {"mac": NAME, "battery_mah": 2_500.0}
+_HINTS = {
+    "period_factor": float(TIME_SCALE),
+    "timeout_factor": 2.0 * TIME_SCALE,
+    # The brokers' silence is a timeout without that role, and AODV's timeouts are not given in seconds.
+    "factors": {"silence_s": 2.0 * TIME_SCALE, "timeout_factor": float(TIME_SCALE)},
+    "start_up_s": START_UP_S,
+}
 
 MACS = {
     SIMPLE: MacSettings("the simple CSMA", refused=OWN_SETTINGS),
@@ -21,9 +30,11 @@ MACS = {
         refused=("jitter_s", "backoff_s"),
         fixed={"acks": True, "carrier_sense": True, "turnaround_s": 0.000192},
         defaults={"backoffs": 5, "retries": 7, "queue": 16},
-        protocol_hints={"period_factor": float(TIME_SCALE), "timeout_factor": 2.0 * TIME_SCALE},
+        protocol_hints=_HINTS,
     ),
 }
+MACS_WITH_WEAK_LINKS = MACS | {NAME: MACS[NAME]._replace(protocol_hints=_HINTS | {"start_up_s": 3_000.0})}
+"""Link selection lengthens the start-up, because nodes first measure their links for over 20 hello periods."""
 
 
 class MaySleep(MacChoice):

@@ -35,6 +35,8 @@ class ProtocolHints(NamedTuple):
     period_factor: float = 1.0  # for all periods, so that frames collide less often
     timeout_factor: float = 1.0  # for parameters with the role `timeout`
     values: dict[str, float] = {}  # noqa: RUF012 (by the role of the parameter)
+    factors: dict[str, float] = {}  # noqa: RUF012 (by name, for parameters that need another factor)
+    start_up_s: float = 0.0  # the warm-up that proposed scenarios get, because the periods are so long
 
 
 class Radio(Variant):

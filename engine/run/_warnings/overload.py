@@ -3,18 +3,22 @@
 The load is what the nodes try to send, because what they do send cannot exceed the channel's capacity. It is estimated from
 counters that every run keeps, so the simulation does no extra work. Only if it is too high does `periodic_sends` observe
 which messages are periodic. If it finds none, as with timers that restart themselves, all control messages count.
+With sleeping radios, a frame counts with its whole train, which is far longer for a broadcast than for a unicast.
 """
 
 from collections.abc import Callable, Collection, Mapping
 from math import ceil, floor, inf, log10
+from operator import add
 from typing import Any
 
 from engine.core._medium.meter import frame_sizes
 from engine.core.declare import Param, ProtocolSpec
 from engine.core.trace import BUSY
+from engine.radios.radio import Radio
 from engine.radios.shared_medium import SharedMedium
 from engine.run._setup.setup import Setup
-from engine.run._simulation.energy import RadioUse, radio_use
+from engine.run._setup.suited_timers import longer_timers
+from engine.run._simulation.energy import RadioUse, _read_meter, radio_use
 from engine.run._simulation.simulation import Simulation
 from engine.run._warnings.periodic_sends import Period, Periods
 
@@ -27,6 +31,7 @@ NOTICEABLE = 0.2
 SHORTEST_S = 5.0
 """A shorter run shows only the burst at the start."""
 OTHER_REMEDY = "Use a protocol without periodic messages, such as managed-flooding, or a faster radio"
+SLEEPING_REMEDY = "Shorten radio.wake_interval_s, or use a protocol with fewer periodic messages"
 
 
 def overload_warnings(
@@ -40,7 +45,9 @@ def overload_warnings(
     if not simulation.radio.shares_medium or now < SHORTEST_S:
         return []
     use = radio_use(simulation)
-    busy = [v for v, s in enumerate(use.receiving_s) if s + use.air_time_s[v] > NOTICEABLE * now]
+    # A radio that sleeps receives only a small part of the trains around it.
+    occupied_s = _read_meter(simulation).get("trains_s") or map(add, use.receiving_s, use.air_time_s)
+    busy = [v for v, seconds in enumerate(occupied_s) if seconds > NOTICEABLE * now]
     if not busy:
         return []
     messages = simulation.spec.messages
@@ -49,11 +56,13 @@ def overload_warnings(
     # Declared timers maintain a structure, but the timers of a class may also be what spreads its publications.
     suspects = control if simulation.spec.nodes.declares_timers else sent
     if all(
-        sum(_loads(simulation, use, kinds, busy)[1].values()) <= OVERLOAD for kinds in (control, suspects)
+        sum(_loads(simulation, use, dict.fromkeys(kinds, 1.0), busy)[1].values()) <= OVERLOAD
+        for kinds in (control, suspects)
     ):
         return []
     periods = {kind: found for kind, found in observe().items() if kind in suspects}
-    v, loads = _loads(simulation, use, periods or control, busy)
+    shares = {kind: found[0].broadcast_share for kind, found in periods.items()}
+    v, loads = _loads(simulation, use, shares or dict.fromkeys(control), busy)
     if (load := sum(loads.values())) <= OVERLOAD:
         return []
     # Each kind gets an equal part of the target, and the kinds that need more have their periods raised.
@@ -62,7 +71,10 @@ def overload_warnings(
         for period in periods.get(kind, ()) if share * len(loads) > TARGET else ():
             factors[period] = max(factors.get(period, 1.0), share * len(loads) / TARGET)
     worst = messages[max(loads, key=loads.__getitem__)].name
-    advice = _advice(simulation.spec, params, factors) if periods else f"Send {worst} less often"
+    spec, radio = simulation.spec, simulation.radio
+    advice = _sleeping_advice(spec, radio, params, factors) or (
+        _advice(spec, radio, params, factors) if periods else f"Send {worst} less often"
+    )
     return [
         f"{'Periodic' if periods else 'Control'} messages, mostly {worst}, overload the channel: they need about "
         f"{100 * load:,.0f} % of the air time around node {simulation.network.names[v]}, so many frames are lost. {advice}"
@@ -70,9 +82,12 @@ def overload_warnings(
 
 
 def _loads(
-    simulation: Simulation, use: RadioUse, kinds: Collection[int], busy: list[int]
+    simulation: Simulation, use: RadioUse, kinds: Mapping[int, float | None], busy: list[int]
 ) -> tuple[int, dict[int, float]]:
-    """Return the most loaded of the `busy` nodes, and the share of the air time that each kind needs around it."""
+    """Return the most loaded of the `busy` nodes, and the share of the air time that each kind needs around it.
+
+    `kinds` has the share of broadcasts among the messages of each kind, or None if that is unknown.
+    """
     sim, messages = simulation.sim, simulation.spec.messages
     counts, sent_by = sim.counts, sim.sent_by
     has_publications = any(messages[kind].shape == "publication" for kind in kinds)
@@ -91,27 +106,37 @@ def _loads(
     weights = {v: max(sum(sizes[w] for w in nodes), mean * len(nodes)) for v, nodes in around.items()}
     v = max(busy, key=weights.__getitem__)
     share = weights[v] / max(1, sum(sizes)) / sim.now
-    air_s = {kind: simulation.radio.air_time_s(max(mean_bytes, least_bytes[kind][1])) for kind in kinds}
-    return v, {kind: share * counts[kind] * air_s[kind] for kind in kinds}
+    mean_s = sum(use.air_time_s) / max(1.0, sum(sent_by) * sent_share)
+
+    def frame_s(kind: int) -> float:
+        """Return the mean time for which a frame of this kind occupies the channel."""
+        size, broadcasts = max(mean_bytes, least_bytes[kind][1]), kinds[kind]
+        short_s, long_s = (simulation.radio.channel_time_s(size, is_broadcast=x) for x in (False, True))
+        if broadcasts is None:
+            return min(long_s, max(short_s, mean_s))
+        return short_s + broadcasts * (long_s - short_s)
+
+    return v, {kind: share * counts[kind] * frame_s(kind) for kind in kinds}
 
 
 def expected_overload(made: Setup) -> list[str]:
-    """Return a warning if the periodic messages of the protocol's lowest layer would overload this slow radio.
+    """Return a warning if the periodic messages of the protocol's lowest layer would overload a slow or sleeping radio.
 
     The run has not started, so the load follows from the period and the degrees instead of the counters.
     """
     radio, spec = made.scenario.radio, made.protocol
     # The timers of the lowest layer, such as hellos, send whether or not anything has changed.
     names = next((layer.every.values() for layer in spec.layers if layer.every), ())
-    if not isinstance(radio, SharedMedium) or radio.usual_range_m is None or not names:
+    if not isinstance(radio, SharedMedium) or not (radio.usual_range_m or radio.sleeps) or not names:
         return []
     name = min(names, key=made.params.__getitem__)
     # A hello that lists a few neighbours is about as long as a publication.
-    frame_s = radio.publication_s
+    frame_s = radio.channel_time_s(radio.overhead_bytes + radio.payload_bytes)
     if (1 + max(map(len, made.first_network.adjacency))) * frame_s <= OVERLOAD * made.params[name]:
         return []
+    frame = "broadcast" if radio.sleeps else "frame"
     return [
-        f"{spec.title} sends control messages every {made.params[name]:g} s, and a frame takes about {frame_s:.2g} s "
+        f"{spec.title} sends control messages every {made.params[name]:g} s, and a {frame} takes about {frame_s:.2g} s "
         "on this radio. They would overload the channel, so many publications would be lost."
     ]
 
@@ -119,24 +144,48 @@ def expected_overload(made: Setup) -> list[str]:
 # --- the advice
 
 
-def _advice(spec: ProtocolSpec, params: Mapping[str, Any], factors: Mapping[Period, float]) -> str:
+def _sleeping_advice(
+    spec: ProtocolSpec, radio: Radio, params: Mapping[str, Any], periods: Collection[Period]
+) -> str:
+    """Return the advice to use the timers for sleeping radios, or "" if that would raise none of these `periods`.
+
+    It names all timers, because upper layers hardly send while hellos fill the channel, and would overload it next.
+    """
+    longer = longer_timers(spec, radio, params) if radio.sleeps and spec.nodes.declares_timers else {}
+    if not longer or (periods and not any(period.name in longer for period in periods)):
+        return ""
+    return (
+        f"{_raising(spec, longer)}. The start-up then takes up to {radio.protocol_hints.start_up_s:g} s, "
+        "so set warmup_s to that time, and publish after it"
+    )
+
+
+def _advice(
+    spec: ProtocolSpec, radio: Radio, params: Mapping[str, Any], factors: Mapping[Period, float]
+) -> str:
     """Return how to raise these periods and the timeouts that depend on them, or what else to do."""
     declared = {p.name: p for p in spec.all_params()}
     values: dict[str, float] = {}
-    for (name, seconds), factor in factors.items():
+    for (name, seconds, _), factor in factors.items():
         longest_s = _longest_s(declared.get(name))
         # The longest period that is allowed will do if it ends the overload with a margin.
         if seconds * factor * TARGET > longest_s * NOTICEABLE:
             return (
                 f"{name} would have to be about {_rounded_up(seconds * factor):g} s, but can be at most "
-                f"{longest_s:g} s. {OTHER_REMEDY}"
+                f"{longest_s:g} s. {SLEEPING_REMEDY if radio.sleeps else OTHER_REMEDY}"
             )
         values[name] = min(longest_s, max(values.get(name, 0.0), _rounded_up(seconds * factor)))
     for p in declared.values():
         if p.multiple_of in values and p.name not in values:
             scaled_s = params[p.name] * values[p.multiple_of] / params[p.multiple_of]
             values[p.name] = min(p.hi, _rounded_up(scaled_s))
-    *first, last = (f"{name} to {seconds:g} s" for name, seconds in values.items())
+    return _raising(spec, values)
+
+
+def _raising(spec: ProtocolSpec, values: Mapping[str, float]) -> str:
+    """Return the advice to raise parameters to these values, which are seconds unless declared without a unit."""
+    plain = {p.name for p in spec.all_params() if not p.unit and spec.nodes.declares_timers}
+    *first, last = (f"{name} to {x:g}{' s' * (name not in plain)}" for name, x in values.items())
     return f"Raise {', '.join(first)}{' and ' * bool(first)}{last}"
 
 

@@ -7,6 +7,7 @@ a later event at its own node. A timer that sends nothing during the observation
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, nullcontext, redirect_stderr, suppress
 from io import StringIO
+from statistics import fmean
 from typing import Any, NamedTuple
 from warnings import catch_warnings
 
@@ -23,6 +24,8 @@ class Period(NamedTuple):
 
     name: str
     seconds: float
+    broadcast_share: float = 1.0
+    """The share of broadcasts among the messages of the kind that it sends. It is observed only if radios sleep."""
 
 
 Periods = dict[int, list[Period]]
@@ -41,10 +44,13 @@ def periodic_sends(simulation: Simulation, copy: Callable[[], Simulation]) -> Pe
         return {}
     sent: dict[Period, set[int]] = {}
     parameters: dict[Period, str] = {}
+    broadcasts: dict[int, list[bool]] = {}
     with _shielded() if spec.origin else nullcontext():
         copied = copy().interpreted()
         if copied.spec.origin == spec.origin:  # another plug-in may have been registered under the same name
             nodes = {period: v for (v, _), period in _class_timers(copied).items()}
+            if copied.radio.sleeps:
+                _watch_broadcasts(copied, broadcasts)
             _observe(copied, sent)
             parameters = {x: _parameter_of(copied, v, x) for x, v in nodes.items() if sent.get(x)}
     # Publications follow the workload if publishing sends them, even if a timer sends them again.
@@ -52,7 +58,8 @@ def periodic_sends(simulation: Simulation, copy: Callable[[], Simulation]) -> Pe
     periods: Periods = {}
     for period, kinds in sent.items():
         for kind in sorted(kinds - workload):
-            periods.setdefault(kind, []).append(period._replace(name=parameters.get(period, period.name)))
+            name, share = parameters.get(period, period.name), fmean(broadcasts.get(kind, [True]))
+            periods.setdefault(kind, []).append(Period(name, period.seconds, share))
     return periods
 
 
@@ -76,6 +83,19 @@ def _class_timers(simulation: Simulation) -> dict[tuple[int, Any], Period]:
         for m, call in simulation.spec.nodes.timers(simulation.sim.st, v).items()
         if is_alive and call.period_s is not None
     }
+
+
+def _watch_broadcasts(simulation: InterpretedSimulation, broadcasts: dict[int, list[bool]]) -> None:
+    """From now on, record under each message's kind whether it is a broadcast."""
+    sim = simulation.sim
+    port: Any = type(sim.net)
+
+    class WatchedPort(port):  # type: ignore[misc]
+        def unicast(self, v: int, j: int, m: Any) -> None:
+            super().unicast(v, j, m)
+            broadcasts.setdefault(sim.kinds[type(m)], []).append(j == -1)
+
+    sim.net = WatchedPort(sim)
 
 
 def _observe(simulation: InterpretedSimulation, sent: dict[Period, set[int]]) -> None:

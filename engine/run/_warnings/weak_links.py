@@ -79,7 +79,8 @@ def longer_wait(made: Setup) -> str:
     threshold = made.selected.get(made.protocol.name_of(Role.QUALITY_IN))
     if threshold is None or not needs_weak_link(made.first_network, made.scenario.radio, threshold):
         return ""
-    return " The network needs a weak link, and nodes can take a minute or more to accept it."
+    wait = "an hour" if made.scenario.radio.sleeps else "a minute"
+    return f" The network needs a weak link, and nodes can take {wait} or more to accept it."
 
 
 def waiting_s(made: Setup) -> int:
