@@ -32,7 +32,7 @@ from engine.run._measure import figure_types
 from engine.run._measure.metrics import METRICS
 from engine.run.code import _types as code_types
 from engine.run.why import _types as why_types
-from engine.scenario.proposal import proposed_workload
+from engine.scenario.proposal import _SLEEPING_RATE_PER_S, proposed_workload
 
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
 
@@ -209,7 +209,11 @@ def sample_traffic() -> dict[str, Any]:
         workload = proposed_workload(nodes)
         counts = {"subscribers": workload.subscribers, "publishers": workload.publishers}
         sizes.setdefault((workload.subscribers, workload.publishers), {"from_nodes": nodes, **counts})
-    return {"workload": proposed_workload(1).model_dump(exclude_unset=True), "sizes": list(sizes.values())}
+    return {
+        "workload": proposed_workload(1).model_dump(exclude_unset=True),
+        "sleeping_rate_per_s": _SLEEPING_RATE_PER_S,
+        "sizes": list(sizes.values()),
+    }
 
 
 def generate() -> dict[Path, str]:

@@ -14,6 +14,10 @@ from engine.scenario.workload import Workload
 
 def adapted(document: dict[str, Any], scenario: Scenario) -> tuple[dict[str, Any], list[str]]:
     """Return the top-level fields with which default sizes, traffic and duration suit the radio, and notes on them."""
+    if scenario.radio.sleeps:
+        # The set-up panel moves the traffic itself, because only it knows the previous radio.
+        note = f"The run hurries through a start-up of {scenario.warmup_s:,g} s, which the metrics leave out."
+        return {}, [note] if scenario.warmup_s else []
     topology, workload, scale = scenario.topology, scenario.workload, scenario.radio.time_scale
     change: dict[str, Any] = {}
     notes = []

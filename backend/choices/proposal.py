@@ -13,9 +13,9 @@ from backend.choices import _slow_radio, links
 from backend.choices.answers import Chosen, Proposal, WayOut
 from backend.choices.power import suitable_power
 from backend.choices.remedies import (
-    WITHOUT_HELLOS,
-    WITHOUT_WEAK_LINKS,
     Remedy,
+    _for_overload,
+    _for_weak_links,
     check_measured,
     label,
     remedy_for,
@@ -104,11 +104,11 @@ def _proposal(
         )
     if route_warnings := links.weak_routes(setup):
         proposal.warnings += route_warnings
-        proposal.way_out = _way_out(document, WITHOUT_WEAK_LINKS, chosen, settings)
+        proposal.way_out = _way_out(document, _for_weak_links(scenario.radio), chosen, settings)
     proposal.notes += _slow_radio.single_hop(setup)
     if overload := expected_overload(setup):
         proposal.warnings += overload
-        proposal.way_out = _way_out(document, WITHOUT_HELLOS, chosen, settings)
+        proposal.way_out = _way_out(document, _for_overload(scenario), chosen, settings)
     if narrower := _slow_radio.narrower(document, setup):
         # A narrower network is denser, so even a protocol that has just been chosen may have to be replaced.
         proposal.way_out = _way_out(document, narrower, "radio", settings)
@@ -179,7 +179,7 @@ def _way_out(
             remedy = remedy_for(error, scenario, chosen)
         else:
             if chosen != "protocol" and expected_overload(setup):
-                remedy = WITHOUT_HELLOS
+                remedy = _for_overload(scenario)
                 continue
             change |= _with_later_traffic(document | change, setup)
             return WayOut(label=label(applied), change=change | _with_power(document | change, power))

@@ -7,19 +7,20 @@ from backend.choices.answers import Chosen
 from engine.core.errors import ScenarioError
 from engine.networks.network import Network
 from engine.networks.random_networks import Geometric
+from engine.radios._sleep import OWN_SETTINGS
 from engine.radios.ideal import IdealRadio
 from engine.radios.radio import Radio
 from engine.registry import protocol
+from engine.run._setup.suited_timers import longer_timers
+from engine.scenario.proposal import MARGIN as MARGIN
 from engine.scenario.proposal import (
-    DURATION_S,
     MEAN_DEGREE,
     NODES,
     PROTOCOL,
     SLOW_PROTOCOL,
+    _traffic_on,
     proposed_topology,
-    proposed_workload,
 )
-from engine.scenario.proposal import MARGIN as MARGIN
 from engine.scenario.scenario import Scenario
 
 MEASURED_NETWORK = {"name": "Leipzig mesh", "topology": {"kind": "builtin", "name": "leipzig"}}
@@ -38,6 +39,22 @@ class Remedy(NamedTuple):
 
 WITHOUT_WEAK_LINKS = Remedy("", "with the unit-disk radio", {"radio": {"kind": "unit-disk"}})
 WITHOUT_HELLOS = Remedy("", "with managed flooding", {"protocol": {"name": SLOW_PROTOCOL}})
+
+
+def _for_weak_links(radio: Radio) -> Remedy:
+    """Return the remedy for routes over weak links. Sleeping radios keep their wake-ups and their battery."""
+    if not radio.sleeps:
+        return WITHOUT_WEAK_LINKS
+    kept = radio.model_dump(include={"mac", "battery_mah", "board_ma", *OWN_SETTINGS})
+    return Remedy("", "without path loss", {"radio": {"kind": "unit-disk", **kept}})
+
+
+def _for_overload(scenario: Scenario) -> Remedy:
+    """Return the remedy for too many periodic messages: the periods for sleeping radios, or a protocol without hellos."""
+    name, params = scenario.protocol.name, scenario.protocol.params
+    if scenario.radio.sleeps and (longer := longer_timers(protocol(name), scenario.radio, params)):
+        return Remedy("", "with longer periods", {"protocol": {"name": name, "params": params | longer}})
+    return WITHOUT_HELLOS
 
 
 def check_measured(radio: Radio, network: Network) -> None:
@@ -168,9 +185,9 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
         "mobility": {"kind": "static"},
     }
     if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
-        scale = scenario.radio.time_scale
-        change["workload"] = proposed_workload(NODES, scale).model_dump(mode="json", exclude_defaults=True)
-        change["duration_s"] = max(scenario.duration_s, scale * DURATION_S)
+        workload, duration_s = _traffic_on(scenario.radio, NODES)
+        change["workload"] = workload.model_dump(mode="json", exclude_defaults=True)
+        change["duration_s"] = max(scenario.duration_s, duration_s)
     without_traffic = " without automatic traffic" if scenario.workload else ""
     traffic_phrase = " with sample traffic" if change["workload"] else without_traffic
     mobility = scenario.mobility.model_dump(mode="json")

@@ -25,6 +25,7 @@ from backend._system.outputs import FILE, is_stream, output_file
 from backend._system.terminal import clear_progress, gigabytes, seconds, show_progress
 from backend.cli.commands import add_command
 from backend.cli.documents import list_formats, print_notes, print_reading
+from engine import registry
 from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.json_reader import parse_json
@@ -35,6 +36,7 @@ from engine.radios.ideal import IdealRadio
 from engine.radios.registry import load_radio
 from engine.run._measure.radio_budget import percent
 from engine.run._measure.report_types import Report
+from engine.run._setup.suited_timers import longer_timers
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.expectation import NAME
@@ -276,7 +278,19 @@ def read_scenario(
         scenario = scenario.model_copy(
             update={"protocol": load_part(ProtocolChoice, {"name": protocol}, "protocol")}
         )
+    # Periods that a document has written are never scaled.
+    if scenario.radio.sleeps and (name is None or protocol is not None):
+        scenario = _with_longer_timers(scenario)
     return scenario._with_default_side()
+
+
+def _with_longer_timers(scenario: Scenario) -> Scenario:
+    """Return the scenario with the timers that suit its radio instead of the defaults, and print them."""
+    name = scenario.protocol.name
+    params = longer_timers(registry.protocol(name), scenario.radio, {})
+    values = ", ".join(f"{key} = {value:g}" for key, value in params.items())
+    print_notes([f"The radios sleep, so {name} runs with {values}."] if params else [])
+    return scenario.model_copy(update={"protocol": ProtocolChoice(name=name, params=params)})
 
 
 def _read_document(name: str) -> Scenario:

@@ -3,11 +3,14 @@
 The start-up lasts until all layers have been correct once, but the wait for that is limited. Subscriptions and the
 changes of a trace never end the hurry, and neither do publications of the workload while the start-up lasts. Every other
 command does, because its author wants to see it. Only the pace changes, so the digest stays the same.
+
+With sleeping radios, all waits and speeds are stretched, and the start-up includes the scenario's warm-up.
 """
 
 from engine.commands.change_links import ChangeLinks
 from engine.commands.publish import Publish
 from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.radios._sleep import START_UP_S, TIME_SCALE
 from engine.run._measure.link_measurement import measured_at, required_quality
 from engine.run.run import Run
 
@@ -24,10 +27,18 @@ LEAD_S = 0.5
 """The usual speed returns this long before that command."""
 SPEEDS = ((0.0, 10.0), (10.0, 25.0), (30.0, 50.0), (80.0, 100.0))
 """Pairs of a virtual time and the speed from then on. The beginning stays visible, and 180 s take under 4 s."""
+_SLEEPING_SPEED = 1_000.0
+
+
+def _starts_slowly(run: Run) -> bool:
+    """Return whether the radios sleep, or the run has their long warm-up, as in a comparison with them."""
+    return run.scenario.radio.sleeps or run.scenario.warmup_s >= START_UP_S
 
 
 def hurrying_speed(run: Run) -> float:
     """Return the speed, in virtual seconds per second, at which the run hurries at its current time."""
+    if _starts_slowly(run):
+        return _SLEEPING_SPEED
     if required_quality(run) > 0 and run.now < measured_at(run):
         return SPEEDS[-1][1]  # there is little to see before the nodes use their links
     return max(speed for since, speed in SPEEDS if since <= run.now)
@@ -50,12 +61,16 @@ class Hurry:
         deadline = measurement_end + AFTER_MEASURING_S
         if not run.scenario.radio.shares_medium:
             deadline = max(SETTLE_S, deadline)
+        earliest, scale = measurement_end, run.scenario.radio.time_scale
+        if _starts_slowly(run):
+            deadline = run.scenario.warmup_s or run.scenario.radio.protocol_hints.start_up_s
+            earliest, scale = run.scenario.warmup_s or earliest, TIME_SCALE
         # While nodes move, the layers may never be correct. `run.since` has None for each layer that is incorrect.
         is_correct = run.scenario.mobility.moves or (run.now > 0 and None not in run.since)
-        self._has_started |= run.now >= (measurement_end if is_correct else deadline)
+        self._has_started |= run.now >= (earliest if is_correct else deadline)
         next_command_t = run.schedule.due
         # If no command is due soon, only the start-up decides.
-        if next_command_t is None or next_command_t > deadline + AHEAD_S * run.scenario.radio.time_scale:
+        if next_command_t is None or next_command_t > deadline + AHEAD_S * scale:
             return None if self._has_started else deadline
         index, command = run.schedule.peek()
         # A negative index marks a command of the generated workload. The cases below do not end the fast-forward.

@@ -9,7 +9,7 @@ from engine.core._medium.medium import Medium, Physical
 from engine.documents.variant import Preset
 from engine.networks.network import Position
 from engine.radios._mac_choice import HintsByMac
-from engine.radios._sleep import MaySleep
+from engine.radios._sleep import PRESET, MaySleep
 
 
 class UnitDisk(MaySleep):
@@ -21,6 +21,12 @@ class UnitDisk(MaySleep):
             "Unit disk",
             "One channel: linked nodes hear each other, two frames at once destroy each other.",
             {},
+        ),
+        Preset(
+            "Sleeping radios",
+            "Battery-powered nodes on the unit disk. A radio wakes eight times a second, so a broadcast is "
+            "repeated until all neighbours have woken.",
+            PRESET,
         ),
     )
     protocol_hints = HintsByMac(period_factor=2.0, timeout_factor=2.0)

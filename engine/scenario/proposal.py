@@ -21,6 +21,8 @@ DURATION_S = 300.0
 MOST_PUBLISHERS = 3
 START_S = 30.0  # by then most networks have built their ring
 RATE_PER_S = 0.1
+_SLEEPING_RATE_PER_S = 0.05  # at the usual rate, flooding would overload sleeping radios
+_SLEEPING_DURATION_S = 1_000.0  # after the warm-up; it covers two lease periods
 SLOW_PROTOCOL = "managed-flooding"
 """The protocol for a radio with a long range, whose channel is too slow for hellos."""
 NODES, MEAN_DEGREE = 40, 8
@@ -44,6 +46,15 @@ def proposed_workload(nodes: int, time_scale: int = 1) -> Workload:
     )
 
 
+def _traffic_on(radio: Radio, nodes: int) -> tuple[Workload, float]:
+    """Return the sample workload and the duration that suit a radio. Publications begin after the radio's start-up."""
+    if not radio.sleeps:
+        return proposed_workload(nodes, radio.time_scale), DURATION_S * radio.time_scale
+    start_up_s = radio.protocol_hints.start_up_s
+    timing = {"rate_per_s": _SLEEPING_RATE_PER_S, "start_s": start_up_s + START_S}
+    return proposed_workload(nodes).model_copy(update=timing), start_up_s + _SLEEPING_DURATION_S
+
+
 def proposed_topology(radio: Radio) -> Geometric:
     """Return a random network of several hops that suits the radio's range."""
     topology = Geometric(kind="geometric", n=NODES, mean_degree=MEAN_DEGREE)
@@ -60,18 +71,20 @@ def proposed_scenario(
     """Return a five-minute scenario with PSVR 2 on this topology.
 
     By default the radio is ideal, unless `measured` is set or the network has a lossy trace; then it is the radio
-    `measured`. A slow radio gets a longer scenario with managed flooding.
+    `measured`. LoRa gets a longer scenario with managed flooding, and sleeping radios get a warm-up.
     """
     network = topology.build(1, drawn=False)
     if radio is None:
         is_measured = measured or network.has_lossy_trace
         radio = Measured(kind="measured", delay_s=0.12) if is_measured else IdealRadio(delay_s=0.12)
+    workload, duration_s = _traffic_on(radio, network.n)
     return Scenario(
         version=1,
         topology=topology,
         radio=radio,
         mobility=mobility or Static(),
         protocol=ProtocolChoice(name=SLOW_PROTOCOL if radio.usual_range_m else PROTOCOL),
-        workload=proposed_workload(network.n, radio.time_scale),
-        duration_s=DURATION_S * radio.time_scale,
+        workload=workload,
+        duration_s=duration_s,
+        warmup_s=radio.protocol_hints.start_up_s,
     )

@@ -34,7 +34,7 @@ function triangle(protocol: object = RING, events: ScenarioEvent[] = []): Descri
 
 describe('the texts about a node', () => {
   it('do not call a relay the sender of a publication', () => {
-    const shown = { ...triangle(), timeScale: 10 }
+    const shown = { ...triangle(), hopScale: 10 }
     for (const from of [0, 1]) pushFlight(shown.model.flights, 10 + from, 0.5, from, from + 1, -1, -1, 1, 0)
     expect(nodeWords(1, shown).sentence).toContain('It has transmitted a copy of the latest publication.')
   })

@@ -14,7 +14,7 @@ import { quantityText } from '../util/units'
 import { failedAt, lostPublications } from './failures'
 
 export type Described = Pick<Run, 'model' | 'protocol' | 'events' | 'kinds' | 'log' | 'hunting' | 'state'> &
-  Partial<Pick<Run, 'timeScale' | 'inspect'>>
+  Partial<Pick<Run, 'hopScale' | 'inspect'>>
 
 /** `note` stands beside the title. */
 export interface Words {
@@ -167,8 +167,8 @@ function neighboursText(v: number, shown: Described): string {
 }
 
 /** On a slow radio, a further sentence on what v has done with the latest publication that the map has shown. */
-function relayText(v: number, { model, state, timeScale = 1 }: Described): string {
-  if (timeScale === 1) return ''
+function relayText(v: number, { model, state, hopScale = 1 }: Described): string {
+  if (hopScale === 1) return ''
   if (state?.waiting.includes(model.world.ids[v]!)) return ' It is waiting to send a publication.'
   const { flights } = model
   const slots = range(flights.size).map((i) => flightSlot(flights, i))

@@ -6,6 +6,7 @@
   import { partsOf } from '../setup/network/reach'
   import { radioModels, radioName } from '../run/radios'
   import { radioOf } from '../run/scenario'
+  import { retimed } from '../run/startUp'
   import { suited } from '../run/suited'
   import { download } from '../state/files'
   import { opening } from '../state/open.svelte'
@@ -42,9 +43,10 @@
     const title = editor.title.trim() || BLANK.title
     const drawn = withTopology(toTopology(editor.drawing), title)
     const protocols = run.protocol ? [run.protocol] : []
-    const fresh = suited(drawn, onDrawnLinks(drawn, models), { protocols, models })
+    const change = onDrawnLinks(drawn, models)
+    const fresh = { ...drawn, ...change, protocol: suited(drawn, change, { protocols, models }).protocol }
     const quiet = withNodeParams(fresh, run.scenario, run.protocol?.params ?? [], names)
-    return traffic && publishes ? withTraffic(quiet, names.length) : quiet
+    return retimed(traffic && publishes ? withTraffic(quiet, names.length) : quiet, 0, models)
   })
 
   /** The settings that are taken over from the current run, as text. */

@@ -206,7 +206,7 @@ export function watchSubject(): Watched {
     return afterFault({
       t: Math.max(summary.t, state.t),
       speed: state.speed,
-      timeScale: run.timeScale,
+      timeScale: run.hopScale,
       events: run.events,
       hasWorkload: Boolean(run.scenario?.workload),
       latest: run.publications.at(-1),

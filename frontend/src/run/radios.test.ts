@@ -1,7 +1,16 @@
 /** Tests the names of radios, and the adaptation of protocol timers to a radio. */
 
 import { describe, expect, it } from 'vitest'
-import { companions, edited, longestLink, powerFor, radioLabel, radioModels, radioName } from './radios'
+import {
+  companions,
+  edited,
+  hintsOf,
+  longestLink,
+  powerFor,
+  radioLabel,
+  radioModels,
+  radioName,
+} from './radios'
 import { radioOf } from './scenario'
 import { SCHEMA } from '../wire/schemaFixture'
 import type { Param, Protocol } from '../wire/messages.gen'
@@ -38,7 +47,11 @@ const protocol = {
 const models = radioModels(SCHEMA)
 const model = (kind: string) => models.find(({ name }) => name === kind)
 const asked = (now: Record<string, unknown>, from: string, to: string) =>
-  companions(protocol, now, model(from), model(to)).map((c) => [c.param.name, c.from, c.to])
+  companions(protocol, now, hintsOf({ kind: from }, models), hintsOf({ kind: to }, models)).map((c) => [
+    c.param.name,
+    c.from,
+    c.to,
+  ])
 
 describe('adapting protocol parameters to a radio', () => {
   it('lengthens periods and timeouts within their ranges, and leaves quality thresholds alone', () => {
@@ -58,7 +71,7 @@ describe('adapting protocol parameters to a radio', () => {
     expect(asked(slow, 'log-distance', 'log-distance')).toEqual([])
     expect(asked(slow, 'log-distance', 'ideal')).toEqual([
       ['hello_s', 4, 1],
-      ['hello_timeout_s', 20, 2],
+      ['hello_timeout_s', 20, 3],
     ])
   })
 })

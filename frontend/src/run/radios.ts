@@ -1,7 +1,8 @@
 /** Reads the radio models from the scenario's schema, and adapts a protocol's timers to a radio. */
 import { capitalise } from '../util/format'
-import { fieldsWith, valuesOf, variants } from '../wire/schema'
+import { branchFor, fieldsWith, valuesOf, variants } from '../wire/schema'
 import type { Preset, ProtocolHints, Schema, Variant } from '../wire/schema'
+import { sleeps } from './scenario'
 import type { Radio } from './scenario'
 import type { World } from './model'
 import type { Param, Protocol } from '../wire/messages.gen'
@@ -28,10 +29,10 @@ export function presetOf(radio: Radio, models: readonly Variant[]): RadioPreset 
   )
 }
 
-/** Returns the title of the radio's preset, or else of its model. */
+/** Returns the title of the radio's preset, or else of its model. Sleeping radios keep their name. */
 export const radioName = (radio: Radio, models: readonly Variant[]): string =>
   presetOf(radio, models)?.title ??
-  models.find(({ name }) => name === radio.kind)?.title ??
+  (sleeps(radio) ? 'Sleeping radios' : models.find(({ name }) => name === radio.kind)?.title) ??
   capitalise(radio.kind)
 
 /** Like `radioName`, but a preset keeps its name when only its transmit power was adapted, and a loss is named. */
@@ -88,8 +89,14 @@ export interface Companion {
 
 const NO_HINTS: ProtocolHints = { period_factor: 1, timeout_factor: 1, values: {} }
 
+/** Returns the hints of a radio, which may depend on its MAC. */
+export function hintsOf(radio: Radio, models: readonly Variant[]): ProtocolHints {
+  const schema = models.find(({ name }) => name === radio.kind)?.schema
+  return branchFor(radio, schema).protocol_hints ?? schema?.protocol_hints ?? NO_HINTS
+}
+
 /**
- * The timers that the protocol should change for this radio model, compared with how they are set now.
+ * The timers that the protocol should change for a radio with the hints `to`, compared with how they are set now.
  *
  * On one channel every timer runs slower by the same factor, which keeps leases longer than periods. Back on an ideal
  * radio they are as fast as before. The thresholds for weak links are left to the engine's automatic link selection.
@@ -97,23 +104,27 @@ const NO_HINTS: ProtocolHints = { period_factor: 1, timeout_factor: 1, values: {
 export function companions(
   protocol: Protocol | null,
   now: Readonly<Record<string, unknown>>,
-  from: Variant | undefined,
-  to: Variant | undefined,
+  from: ProtocolHints | undefined,
+  to: ProtocolHints,
 ): Companion[] {
-  const [before, after] = [from, to].map((model) => model?.schema.protocol_hints ?? NO_HINTS)
+  if (JSON.stringify(from) === JSON.stringify(to)) return []
   return (protocol?.params ?? []).flatMap((param) => {
     const is = paramValue(now, param)
-    const suits = suitable(param, is, before ?? NO_HINTS, after ?? NO_HINTS)
+    const suits = suitable(param, is, from ?? NO_HINTS, to)
     return suits === null || suits === is ? [] : [{ param, from: is, to: suits }]
   })
 }
 
 /** Returns a timer's value `is`, rescaled from one radio to another, or null if the parameter is not a time. */
 function suitable(param: Param, is: unknown, from: ProtocolHints, to: ProtocolHints): number | null {
-  if (param.kind !== 'float' || param.unit !== 's' || typeof is !== 'number') return null
-  const factor = param.role === 'timeout' ? 'timeout_factor' : 'period_factor'
-  // A timer at its default was never adapted to the old radio, as in a scenario from a file.
-  const adaptedBy = is === param.default && from !== to ? 1 : from[factor]
-  const scaled = Number(((is * to[factor]) / adaptedBy).toPrecision(6))
-  return Math.min(param.hi, Math.max(param.lo, scaled))
+  const factor = (hints: ProtocolHints): number =>
+    hints.factors?.[param.name] ??
+    (param.unit === 's' ? hints[param.role === 'timeout' ? 'timeout_factor' : 'period_factor'] : 1)
+  if (param.kind !== 'float' || typeof is !== 'number' || factor(from) * factor(to) === 1) return null
+  const scaled = (value: number, hints: ProtocolHints): number =>
+    Math.min(param.hi, Math.max(param.lo, Number((value * factor(hints)).toPrecision(6))))
+  // A timer at its default was never adapted to the old radio, as in a scenario from a file. An adapted default may
+  // have been cut off at its limit, so dividing would not restore it.
+  const usual = Number(param.default)
+  return scaled(is === usual || is === scaled(usual, from) ? usual : is / factor(from), to)
 }

@@ -37,7 +37,7 @@ import { Measures } from './measures/measures.svelte'
 import { clearFlights, createCurves, createFlights, createState, LINK } from './model'
 import type { MessageKind, World } from './model'
 import { carryOver, emptyWorld, sameLink, toWorld } from './network'
-import { radioOf, asEvent, asScenario, type Scenario, type ScenarioEvent } from './scenario'
+import { radioOf, asEvent, asScenario, sleeps, type Scenario, type ScenarioEvent } from './scenario'
 
 /** Called when the model changes. */
 export interface Viewer {
@@ -135,6 +135,8 @@ export class Run {
   /** The session shows a moment of the past. */
   readonly looksBack = $derived(this.state !== null && this.state.present !== null)
   /** Whether a new run is going faster than `state.speed` through its start-up. */
+  /** The factor for the time that a publication travels. Sleeping radios have long periods, but quick hops. */
+  readonly hopScale = $derived(sleeps(radioOf(this.scenario)) ? 1 : this.timeScale)
   readonly hurrying = $derived(Boolean(this.state?.hurrying))
   /** The latest simulated time, even while a past moment is shown. */
   readonly present = $derived(this.state?.present ?? this.state?.t ?? 0)

@@ -105,3 +105,5 @@ export function radioOf(scenario: Scenario | null): Radio {
   const radio = scenario?.radio
   return { kind: 'ideal', ...(typeof radio === 'object' && radio !== null ? radio : {}) }
 }
+
+export const sleeps = (radio: Radio): boolean => radio['mac'] === 'low-power-listening'

@@ -5,8 +5,11 @@
  * user has changed, and reads everything else from the base. The order of the changes therefore does not matter.
  */
 import { fits } from '../run/commands'
+import { lastingUntil } from '../run/lastingUntil'
 import { run } from '../run/run.svelte'
-import type { Scenario } from '../run/scenario'
+import type { Radio, Scenario } from '../run/scenario'
+import { retimed, startUpOf } from '../run/startUp'
+import { withSuitedRivals } from '../run/suited'
 import { withChange } from '../state/nextScenario'
 import type { Setup } from '../state/openPanels.svelte'
 import { checkNumber, SEED } from '../util/numberRange'
@@ -51,7 +54,20 @@ export class Draft {
     this.mobility = new MobilityChoice(offers.mobilities, this.network)
     this.radio = new RadioChoice(offers.models, base)
     this.protocol = new ProtocolChoice(offers, base, this.radio)
-    this.traffic = new TrafficChoice(offers.traffic, base, () => this.nodes)
+    const timed = (): Scenario | null => this.onRadio(base(), this.radio.radio)
+    this.traffic = new TrafficChoice(offers.traffic, timed, () => this.nodes, offers.models)
+  }
+
+  /** Returns the base with this radio (null: its own), and with times and compared protocols that suit the radio. */
+  private onRadio(base: Scenario | null, radio: Radio | null): Scenario | null {
+    if (!base) return null
+    const { models } = this.offers
+    const next = retimed(
+      { ...base, ...(radio && { radio }) },
+      this.fresh ? 0 : startUpOf(base, models),
+      models,
+    )
+    return withSuitedRivals(base, next, this.offers)
   }
 
   /** The base if it has another network than the present run. Its sample traffic needs a protocol with publications. */
@@ -94,14 +110,16 @@ export class Draft {
     const change: Partial<Scenario> = {
       protocol: { name: protocol.name, params },
       seed: this.seed.value ?? 1,
-      ...(radio && { radio }),
       ...this.protocol.change,
       ...this.traffic.change,
       ...this.mobility.change,
     }
-    if (!this.fresh) return withChange(change, this.repeats, protocol)
-    const events = (this.fresh.events ?? []).filter((event) => fits(event, protocol))
-    return { ...this.fresh, ...change, events }
+    const { fresh } = this
+    const base = fresh
+      ? { ...fresh, events: (fresh.events ?? []).filter((event) => fits(event, protocol)) }
+      : withChange({}, this.repeats, protocol)
+    const timed = this.onRadio(base, radio)
+    return timed && lastingUntil({ ...timed, ...change }, fresh ? 0 : run.present)
   }
 
   /** Whether the other sections are as in the present run, so that what is known about that run holds for this section. */

@@ -1,5 +1,5 @@
 /** Builds the sentence in the header that says what is simulated, such as "PSVR on Fig. 5 with an ideal radio". */
-import { radioOf } from '../run/scenario'
+import { radioOf, sleeps } from '../run/scenario'
 import type { Radio, Scenario } from '../run/scenario'
 import type { Described } from '../state/titles'
 import { capitalise, plural } from '../util/format'
@@ -50,7 +50,7 @@ export function radioPhrase(radio: Radio): string {
   const { kind, loss, order = 'fifo', mac } = radio
   if (kind === 'measured') return 'measured link losses'
   if (mac === 'ieee802.15.4') return 'an IEEE 802.15.4 radio'
-  if (mac === 'low-power-listening') return 'sleeping radios'
+  if (sleeps(radio)) return 'sleeping radios'
   if (kind === 'log-distance') return 'a simple CSMA radio'
   if (kind === 'lora') return loraPhrase(radio)
   if (kind !== 'ideal') return `the ${kind} radio`

@@ -5,6 +5,7 @@ import { radioOf } from '../run/scenario'
 import type { RadioPreset } from '../run/radios'
 import type { Scenario, Variant } from '../run/scenario'
 import { session } from '../run/session.svelte'
+import { retimed, startUpOf } from '../run/startUp'
 import { withTopology } from '../state/nextScenario'
 import { opening } from '../state/open.svelte'
 import { ui } from '../state/openPanels.svelte'
@@ -137,7 +138,8 @@ export class Starter {
     const { section, main, variant, fitsPower } = rival
     this.problem = this.refusal = null
     const events = (main.events ?? []).filter((event) => fits(event, rival.protocol))
-    const scenario = { ...main, ...variant, events, compare: [] }
+    const { models } = this.draft.offers
+    const scenario = retimed({ ...main, ...variant, events, compare: [] }, startUpOf(main, models), models)
     const verdict = await this.preflight.start.after((isWanted) =>
       verdictOn({ scenario, chosen: section, fit_power: fitsPower }, isWanted),
     )
@@ -146,11 +148,10 @@ export class Starter {
     // A compared run may have its own radio, but it shares the traffic of the main run.
     const radio = section === 'radio' && (verdict.change['radio'] as Variant['radio'])
     const compare = [...earlier, radio ? { ...variant, radio } : variant]
-    if (restarts)
-      await this.open(
-        { ...main, ...(section === 'protocol' && verdict.change), compare },
-        comparedWith(rival),
-      )
+    const both = { ...main, ...(section === 'protocol' && verdict.change), compare }
+    // The shared traffic has to wait for a compared run with sleeping radios.
+    const timed = retimed(both, startUpOf(main, models), models)
+    if (restarts || timed !== both) await this.open(timed, comparedWith(rival))
     else {
       const outcome = await session.compare(compare)
       if (!outcome.ok) this.problem = outcome.problem

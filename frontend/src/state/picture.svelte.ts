@@ -154,7 +154,7 @@ export function followPage(view: () => Picture | undefined, shown: () => Run, tr
   // A lesson's text refers to the route for as long as its step is shown.
   $effect(() => {
     const paths = view()?.paths
-    if (paths) paths.lingers = ui.parts ? Infinity : shown().timeScale
+    if (paths) paths.lingers = ui.parts ? Infinity : shown().hopScale
   })
   $effect(() => view()?.setSketch(sketches.of(shown())))
   $effect(() => view()?.paths.choose(run.shownPublication ?? sketches.floodOf(shown())?.charted ?? null))

@@ -61,7 +61,7 @@ export const fork = (): Promise<void> => go('fork', 'The run cannot continue fro
 
 export function replaySlowly(): void {
   session.withShownCode(() => {
-    session.speed(Math.max(SLOW, run.timeScale / 10))
+    session.speed(Math.max(SLOW, run.hopScale / 10))
     session.play()
   })
 }

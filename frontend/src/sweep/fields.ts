@@ -2,7 +2,7 @@
 import { mobilityOf } from '../run/mobility'
 import { paramValue } from '../run/paramText'
 import { isNumeric } from '../run/paramInput'
-import { isSelectable, radioOf } from '../run/scenario'
+import { isSelectable, radioOf, sleeps } from '../run/scenario'
 import type { Scenario } from '../run/scenario'
 import { fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
 import type { Schema, SchemaField } from '../wire/schema'
@@ -10,6 +10,7 @@ import type { CatalogueEntry, Param, Protocol } from '../wire/messages.gen'
 import { valueText, valueAt } from './document'
 import type { Option, PlainAxis, Value } from './document'
 import { radioModels } from '../run/radios'
+import { startingParams } from '../run/suited'
 import { isSameValue, networkOptions, radioOptions } from './compositeAxes'
 import { eventText } from './questions/fault'
 
@@ -78,7 +79,7 @@ export function fieldsToVary(
   return [
     compositeField('topology', 'Network', networkOptions(base, schema, networks), NETWORKS_HELP),
     ...fields('topology', 'Network', part('topology', base.topology.kind), base),
-    ...(protocols.length > 1 ? [protocolField(base, protocols)] : []),
+    ...(protocols.length > 1 ? [protocolField(base, protocols, schema)] : []),
     ...(protocol?.params ?? []).flatMap(
       (p) => (protocol && paramField(p, protocol, base, nodes, selected)) ?? [],
     ),
@@ -151,7 +152,7 @@ function compositeField(path: string, title: string, options: Option[], help: st
 const kindOf = (protocol: Protocol | undefined): string =>
   `${protocol?.by_content} ${protocol && 'brokers' in protocol.overlays}`
 
-function protocolField(base: Scenario, protocols: readonly Protocol[]): SweepField {
+function protocolField(base: Scenario, protocols: readonly Protocol[], schema: Schema): SweepField {
   const own = base.protocol
   const kind = kindOf(protocols.find(({ name }) => name === own.name))
   return {
@@ -160,10 +161,12 @@ function protocolField(base: Scenario, protocols: readonly Protocol[]): SweepFie
     title: 'Protocol',
     group: 'Protocol',
     kind: 'options',
-    // The protocol of the base scenario keeps its parameters.
+    // The protocol of the base scenario keeps its parameters. Default periods would overload sleeping radios.
     options: protocols.map((protocol) => {
       const { name, title } = protocol
-      const value = name === own.name && own.params ? { name, params: own.params } : { name }
+      const suited = sleeps(radioOf(base)) && startingParams(protocol, base, radioModels(schema))
+      const params = name === own.name ? own.params : suited
+      const value = params ? { name, params } : { name }
       return { value, label: title, usual: kindOf(protocol) === kind }
     }),
     base: own,

@@ -1,6 +1,7 @@
 /** Chooses the duration of a sweep's runs, and checks or supplies their traffic. `scale` is the radio's time scale. */
 import type { Protocol } from '../wire/messages.gen'
 import { TRAFFIC } from '../wire/traffic.gen'
+import { radioOf, sleeps } from '../run/scenario'
 import type { Scenario } from '../run/scenario'
 
 /** After the last event, virtual s: time to heal. */
@@ -21,6 +22,8 @@ export function usualDuration(scenario: Scenario, scale = 1): number {
   const ends = events.map(({ t = 0, duration_s: lasts = 0 }) => t + lasts)
   const last = Math.max(0, ...ends)
   const needed = Math.max(SHORTEST_S * scale, Math.ceil(Math.max(last, warmup_s) + AFTER_S * scale))
+  // After the warm-up of sleeping radios, the rest of a short scenario would cover only a few periods.
+  if (!workload && sleeps(radioOf(scenario))) return needed
   // Traffic goes on until the end.
   return workload || last >= duration_s ? Math.max(duration_s, last && needed) : Math.min(duration_s, needed)
 }

@@ -58,6 +58,10 @@ export interface ProtocolHints {
   timeout_factor: number
   /** Of parameters, where the protocol has them. */
   values: Record<string, number>
+  /** By name, for parameters that need another factor. */
+  factors?: Record<string, number>
+  /** The warm-up that a scenario needs with such long periods. */
+  start_up_s?: number
 }
 
 export interface SchemaField extends Required<NumberRange> {

@@ -10,6 +10,7 @@ export const TRAFFIC = {
     "rate_per_s": 0.1,
     "start_s": 30.0
   },
+  "sleeping_rate_per_s": 0.05,
   "sizes": [
     {
       "from_nodes": 1,

@@ -245,7 +245,8 @@ def test_a_publication_is_delivered_on_every_network_and_radio(user, network):
             if any("overload the channel" in warning for warning in proposal.warnings):
                 document = user.suited(document, proposal.way_out.change)
             scale = load_scenario(document).radio.time_scale
-            share = delivered(document, 56 if radio["kind"] in ("log-distance", "lora") else 20, scale=scale)
+            at_s = document.get("warmup_s", 0) + (56 if radio["kind"] in ("log-distance", "lora") else 20)
+            share = delivered(document, at_s, scale=scale)
             assert share > (0.0 if proposal.warnings else 0.5), title
 
 

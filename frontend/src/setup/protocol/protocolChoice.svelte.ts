@@ -1,6 +1,6 @@
 /** Holds the protocol of the next run. Its parameters adapt to the radio, unless the user has set them. */
 import { isNumeric } from '../../run/paramInput'
-import { companions } from '../../run/radios'
+import { companions, hintsOf } from '../../run/radios'
 import type { Companion } from '../../run/radios'
 import { run } from '../../run/run.svelte'
 import { isSelectable } from '../../run/scenario'
@@ -186,7 +186,8 @@ export class ProtocolChoice {
 
   /** Returns the parameter changes that adapt a protocol to a radio. A null `radio` means that the radio stays. */
   private companionsOf(protocol: Protocol, radio: Radio | null): Companion[] {
-    const [from, to] = [this.radio.before, radio ?? this.radio.before].map((r) => this.radio.modelOf(r.kind))
+    const from = hintsOf(this.radio.before, this.catalogue.models)
+    const to = radio ? hintsOf(radio, this.catalogue.models) : from
     if (protocol.name !== this.before.name) return companions(protocol, {}, undefined, to)
     return radio ? companions(protocol, this.base()?.protocol.params ?? {}, from, to) : []
   }

@@ -2,8 +2,9 @@
 import { sampleWorkload, servedAmong } from '../../run/sampleTraffic'
 import { TRAFFIC_S } from '../../run/scenario'
 import type { Scenario } from '../../run/scenario'
+import { retimed } from '../../run/startUp'
 import { allValid, changed, valuesOf } from '../../wire/schema'
-import type { SchemaField } from '../../wire/schema'
+import type { SchemaField, Variant } from '../../wire/schema'
 
 type Values = Record<string, unknown>
 
@@ -16,15 +17,20 @@ export class TrafficChoice {
     readonly fields: readonly SchemaField[],
     private readonly base: () => Scenario | null,
     private readonly nodes: () => number,
+    private readonly models: readonly Variant[],
   ) {}
 
   private readonly before = $derived.by(() => (this.base()?.['workload'] ?? null) as Values | null)
   readonly isAutomatic = $derived(this.switched ?? this.before !== null)
-  private readonly sample = $derived.by(() => ({
-    ...sampleWorkload(servedAmong(this.base(), this.nodes())),
-    end_s: TRAFFIC_S,
-  }))
-  readonly values = $derived.by(() => this.edited ?? valuesOf(this.fields, this.before ?? this.sample))
+  private readonly sample = $derived.by((): Values => {
+    const base = this.base()
+    const workload = { ...sampleWorkload(servedAmong(base, this.nodes())), end_s: TRAFFIC_S }
+    return base
+      ? (retimed({ ...base, workload, warmup_s: 0 }, 0, this.models)['workload'] as Values)
+      : workload
+  })
+  private readonly inherited = $derived.by(() => valuesOf(this.fields, this.before ?? this.sample))
+  readonly values = $derived.by(() => ({ ...this.inherited, ...this.edited }))
   readonly isChanged = $derived(
     this.isAutomatic ? this.before === null || this.edited !== null : this.before !== null,
   )
@@ -43,6 +49,8 @@ export class TrafficChoice {
 
   edit(values: Values): void {
     this.switched = true
-    this.edited = values
+    // Untouched times and rates keep following the radio, which may be chosen later.
+    const follows = (name: string): boolean => name.endsWith('_s') && values[name] === this.inherited[name]
+    this.edited = Object.fromEntries(Object.entries(values).filter(([name]) => !follows(name)))
   }
 }

@@ -1,9 +1,10 @@
 /** Chooses the protocols that a question compares with the protocol of the run. */
+import { radioOf, sleeps } from '../../run/scenario'
 import type { Scenario } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
 import { isSameValue } from '../compositeAxes'
 import { usesContent } from './roles'
-import { publishes } from './setting'
+import { keeping, publishes } from './setting'
 import type { Situation } from './situation'
 
 export interface Contender {
@@ -36,10 +37,18 @@ export function contendersOf(
         return value ? [[name, value]] : []
       }),
     )
+  // The question runs on the ideal radio, where the long periods of sleeping radios would be unfair.
+  const awake = (other: Protocol, value: Scenario['protocol']): Scenario['protocol'] =>
+    sleeps(radioOf(scenario))
+      ? keeping(
+          { scenario: { ...scenario, protocol: value }, protocol: other },
+          ({ kind }) => kind !== 'float',
+        )
+      : value
   const chosen = [{ protocol, value: own }]
   for (const { protocol: value } of scenario.compare ?? [])
     if (value && !isSameValue(value, scenario.protocol) && !chosen.some((c) => isSameValue(c.value, value)))
-      chosen.push(...named(value.name).map((other) => ({ protocol: other, value })))
+      chosen.push(...named(value.name).map((other) => ({ protocol: other, value: awake(other, value) })))
   const compares = chosen.length > 1 && chosen.some((c) => c.protocol.stabilises)
   const relative = able.find((p) => p.family === protocol.family && p.stabilises && p.name !== protocol.name)
   const preferred = [relative?.name ?? '', ...USUAL].flatMap(named)

@@ -167,7 +167,7 @@ function withIdealRadio(setting: Setting, protocol: Protocol, note: string): Set
 }
 
 /** Returns the scenario's protocol setting with only the parameters that `keeps` accepts. */
-function keeping(
+export function keeping(
   { scenario, protocol }: Pick<Situation, 'scenario' | 'protocol'>,
   keeps: (param: Param) => boolean,
 ): Scenario['protocol'] {

@@ -1,0 +1,122 @@
+"""Tests the periods, traffic and start-up that the set-up panel, the command line and warnings give sleeping radios."""
+
+import json
+import re
+
+import pytest
+
+from backend.choices.proposal import propose
+from backend.cli import main
+from backend.live.hurry import Hurry, hurrying_speed
+from backend.live.start import usual_speed
+from engine.registry import BUILT_IN
+from engine.run._setup.suited_timers import longer_timers
+from engine.run.batch import results
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.backend.choices.pickers import EXAMPLES, PLAIN, RADIOS, SETTINGS, pickers
+from tests.engine.support import long_unless, play
+
+ASLEEP = RADIOS["Sleeping radios"]
+NETWORK = {"kind": "geometric", "n": 20, "mean_degree": 6}
+HELLOS = {"hello_s": 50, "hello_timeout_s": 300}
+
+
+def document(name, params=None, start_s=30, traffic_s=30, **radio):
+    workload = {"publishers": 2, "subscribers": 4, "rate_per_s": 0.05, "start_s": start_s}
+    return {
+        "version": 1,
+        "topology": NETWORK,
+        "radio": ASLEEP | radio,
+        "protocol": {"name": name, "params": params or {}},
+        "workload": workload if BUILT_IN[name].services else None,
+        "warmup_s": start_s,
+        "duration_s": start_s + traffic_s,
+    }
+
+
+def overloads(asked):
+    return [text for text in play(asked).warnings() if "overload the channel" in text]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name",
+    [
+        long_unless(name in ("psvr", "flooding"), name)
+        for name in BUILT_IN
+        if name not in ("mpl", "managed-flooding")
+    ],
+)
+def test_the_advised_periods_end_the_overload_and_deliver(name):
+    (warning,) = overloads(document(name))
+    params = {key: float(value) for key, value in re.findall(r"(\w+_\w+) to (\d+(?:\.\d+)?)", warning)}
+    start_s = int(re.search(r"takes up to (\d+) s", warning)[1])
+    row = results(play(document(name, params, start_s, 400)))
+    assert row["warnings"] is None
+    assert not BUILT_IN[name].services or row["delivered"] > 0.9 * row["expected"]
+
+
+@pytest.mark.slow
+def test_periodic_unicasts_count_with_their_short_trains():
+    """Each node tells its parent every 2 s. As broadcasts, seven such trains would need 7 · 0.125 / 2 = 44 %."""
+    asked = document("single-tree", HELLOS | {"beacon_s": 50, "tell_s": 2}, 300, 300)
+    asked["workload"]["rate_per_s"] = 1
+    assert overloads(asked) == []
+
+
+def test_the_panel_warns_of_short_periods_and_offers_longer_periods():
+    asked = document("flooding")
+    proposal = propose(asked, "protocol", SETTINGS)
+    assert "a broadcast takes about 0.13 s" in proposal.warnings[0]
+    assert proposal.way_out.label == "Start with longer periods"
+    assert HELLOS.items() <= proposal.way_out.change["protocol"]["params"].items()
+    assert propose(asked | proposal.way_out.change, "radio", SETTINGS).warnings == []
+
+
+@pytest.mark.slow
+def test_the_panel_adapts_periods_and_times_and_restores_them_for_another_radio():
+    with pickers() as user:
+        asleep = user.changed(PLAIN | {"compare": [{"protocol": {"name": "flooding"}}]}, "radio", ASLEEP)
+        assert HELLOS.items() <= asleep["compare"][0]["protocol"]["params"].items()
+        for name, spec in BUILT_IN.items():
+            chosen = user.changed(asleep, "protocol", name)
+            assert chosen["protocol"]["params"] == longer_timers(spec, load_scenario(asleep).radio, {})
+            assert user.changed(chosen, "radio", RADIOS["Ideal"])["protocol"]["params"] == {}
+
+        busy = user.changed(asleep, "network", NETWORK)
+        assert (busy["warmup_s"], busy["duration_s"]) == (2000, 5600)
+        assert {"start_s": 2030, "subscribe_s": 2, "rate_per_s": 0.05}.items() <= busy["workload"].items()
+        steps = [("workload", {"publishers": 2}), ("radio", ASLEEP)]
+        assert user.request(PLAIN, *steps) == user.request(PLAIN, *reversed(steps))
+
+        for before in (EXAMPLES["first-visit"], user.changed(PLAIN, "network", NETWORK)):
+            back = user.changed(user.changed(before, "radio", ASLEEP), "radio", RADIOS["Ideal"])
+            for part in ("workload", "events", "duration_s", "warmup_s"):
+                assert getattr(load_scenario(back), part) == getattr(load_scenario(before), part)
+
+
+def test_a_session_hurries_through_the_warm_up_and_then_shows_single_trains():
+    asked = document("flooding", HELLOS, 2000) | {"topology": {"kind": "line", "n": 4}}
+    asked["events"] = [{"t": 2000, "do": "publish", "node": "0", "channel": "c1"}]
+    run, hurry, wall_s = Run(load_scenario(asked)), Hurry(), 0.0
+    while (limit := hurry.limit(run)) is not None:
+        until = min(limit, run.now + 100)
+        wall_s += (until - run.now) / hurrying_speed(run)
+        run.advance(until)
+    assert run.now == 1999.5
+    assert wall_s < 4
+    assert usual_speed(run.scenario) == 1
+
+
+@pytest.mark.slow
+def test_the_command_line_proposes_a_scenario_that_delivers(capsys):
+    assert (
+        main(["run", "--topology", "mesh-17", "--protocol", "single-tree", "--radio", json.dumps(ASLEEP)])
+        == 0
+    )
+    out, err = capsys.readouterr()
+    report = json.loads(out)
+    assert "hello_s = 50, hello_timeout_s = 300" in err
+    assert report["warnings"] == []
+    assert report["delivery"]["delivered"] > 0.95 * report["delivery"]["expected"] > 100
