@@ -11,6 +11,7 @@ from docs_site.field_table import Links, Model, default, fields, meaning, models
 from docs_site.markup import blocks, plain, table
 from engine.commands.node_command import NodesByRole
 from engine.radios._mac_choice import MacChoice
+from engine.radios._sites import NodeSettings
 from engine.run._measure.report_types import Report
 from engine.scenario.scenario import Scenario
 
@@ -23,13 +24,15 @@ SECTIONS: Links = {
     model: f"see [`{name}`](#{name})"
     for name, field in reversed(fields(Scenario).items())  # `compare` repeats earlier parts
     for model in models(field)
-}
+} | {NodeSettings: "see [Values of single nodes](#values-of-single-nodes)"}
 
 
 def scenario(name: str = "") -> str:
     """The table of the document's own fields; with a name, the section of that field."""
     if not name:
         return _table(_rows(Scenario))
+    if name == "radio.nodes":
+        return _table(_rows(NodeSettings))
     kinds = models(fields(Scenario)[name])
     if len(kinds) == 1:
         return _table(_rows(kinds[0]))
@@ -71,6 +74,7 @@ def _kind(kind: Model, earlier: list[Model]) -> str:
         )
         for name, field in fields(kind).items()
         for model in models(field)
+        if model not in SECTIONS
     ]
     return blocks(f"### `{_tag(kind)}`", _summary(kind), inherited, _table(rows), _macs(kind), *entries)
 

@@ -201,8 +201,8 @@ def own_mesh(radio: Radio, topology: Source, seed: int) -> OwnMesh | None:
     """Return the powers, or None if the radio uses no signal and no value of a single node. Raises ScenarioError."""
     if not isinstance(radio, Propagation):
         return None
-    mesh: OwnMesh
-    for mesh in radio._latest_mesh:
+    latest: list[OwnMesh] = radio._latest_mesh
+    for mesh in latest:
         if mesh.radio is radio and mesh.topology is topology and mesh.seed == seed:
             return mesh
     used = used_fields(radio, topology)
@@ -220,5 +220,5 @@ def own_mesh(radio: Radio, topology: Source, seed: int) -> OwnMesh | None:
         mesh = _Modelled(radio, topology, seed)
         if not any(map(mesh.sites.has, used)):
             return None
-    radio._latest_mesh[:] = [mesh]
+    latest[:] = [mesh]
     return mesh

@@ -109,7 +109,8 @@ CASES = {
     Kind.TRACE_TIMES: line(topology=explicit(10, trace=TRACE)),
     Kind.WILDCARDS: line(events=[subscribe("2", "farm/#")]),
     Kind.SIMILAR_CHANNELS: line(events=[subscribe("2", "News"), publish("0", 0.5, "news")]),
-    Kind.POSITIONS: line(topology=explicit(0.5, unit="m"), radio={"kind": "log-distance"}),
+    Kind.POSITIONS: line(topology=explicit(0.5, unit="m", links=[]), radio={"kind": "log-distance"}),
+    Kind.IGNORED_DATA: line("silent", topology=explicit(300, unit="m"), radio=LORA),
     Kind.CODE: line("compares"),
     Kind.PROTOCOL_CHECK: line(params={"hello_s": 2}),
     Kind.REPLACED_PROTOCOL: line("mpl"),
@@ -127,13 +128,13 @@ CASES = {
         "hash", topology=ROUTERS, clients={"at": ["0"], "count": 1}, mobility=LEAVES, duration_s=2
     ),
     Kind.DEFAULT_RATE: line(
-        "silent", topology=explicit(300, unit="m"), radio=LORA, workload=LOAD, duration_s=4
+        "silent", topology=explicit(300, unit="m", links=[]), radio=LORA, workload=LOAD, duration_s=4
     ),
-    Kind.RADIO_RANGE: line("silent", topology=explicit(90_000, unit="m"), radio=LORA),
+    Kind.RADIO_RANGE: line("silent", topology=explicit(90_000, unit="m", links=[]), radio=LORA),
     Kind.LONG_FRAMES: one_percent(payload_bytes=250),
     Kind.OVERLOAD: line(radio=SLOW | {"bitrate_bps": 1000}, duration_s=6),
     Kind.NO_CARRIER_SENSE: line("listens", radio={"kind": "unit-disk", "carrier_sense": False}),
-    Kind.NO_ACKS: line("retries", topology=explicit(300, unit="m"), radio=LORA),
+    Kind.NO_ACKS: line("retries", topology=explicit(300, unit="m", links=[]), radio=LORA),
     Kind.NO_EFFECT: line(events=[DROP]),
     Kind.UNTRACED: line("batches", [publish("0", 0.5)]),
     Kind.DUTY_CYCLE: one_percent(duty_cycle=0.005),
@@ -251,7 +252,7 @@ def test_a_session_and_its_report_read_the_same_current_warnings(server, monkeyp
     ],
 )
 def test_a_class_gets_no_warning_if_the_radio_has_what_it_uses(protocol, radio):
-    document = line(protocol, topology=explicit(300, unit="m"), radio=radio)
+    document = line(protocol, topology=explicit(300, unit="m", links=[]), radio=radio)
     assert ringcast.run(with_plugin(document)).report["warnings"] == []
 
 

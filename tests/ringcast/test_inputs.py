@@ -26,7 +26,7 @@ FILES = {
     "pair.csv": "id,x,y\na,0,0\nb,10,0\n",
     "bare-pair.csv": "0,0,a\n10,0,b\n",
     "bare-walk.csv": "b,10,0,0\nb,5000,0,5\n",
-    "neighbours.csv": "node,heard,rssi\na,c,-60\nc,b,-70\n",
+    "neighbours.csv": "node,heard,level\na,c,-60\nc,b,-70\n",
     "lists.txt": "a c d\nd b\n",
     "trace.k7": '{"channels": [11, 26]}\ndatetime,src,dst,channel,mean_rssi,pdr,tx_count\n'
     + "".join(
@@ -318,9 +318,8 @@ def test_the_radio_range_is_inferred_from_the_positions_of_a_graph_for_static_an
         with warnings.catch_warnings(record=True, action="always") as caught:
             run = ringcast.run(graph, mobility=mobility, **fields, **traffic(0, 1, 2))
         assert hops(run).keys() == reached
-        assert ["longest link" in str(w.message) for w in caught] == [True] * bool(
-            mobility and kind != "log-distance"
-        )
+        words = "replaces the listed links" if kind == "log-distance" else mobility and "longest link"
+        assert [words in str(w.message) for w in caught] == [True] * bool(words)
         ranged = ringcast.run(graph, range_m=20, mobility=mobility, **fields, **traffic(0, 1, 2))
         assert ranged.digest == run.digest
 
@@ -330,7 +329,10 @@ def test_mobile_nodes_need_an_explicit_radio_range_if_none_can_be_inferred_from_
     with pytest.raises(ringcast.ScenarioError, match=r"mobile nodes need a range.*range_m"):
         ringcast.run(graph, mobility=WALK, **traffic(0, 1))
     assert hops(ringcast.run(graph, mobility=WALK, range_m=40, **traffic(0, 1, 2))) == {1: 1}
-    with pytest.warns(UserWarning, match="spans at most 2 m"):
+    with (
+        pytest.warns(UserWarning, match="spans at most 2 m"),
+        pytest.warns(UserWarning, match="replaces the listed"),
+    ):
         ringcast.run(placed(graph, -1, 0, 1), radio={"kind": "log-distance"}, **traffic(0, 1))
 
 

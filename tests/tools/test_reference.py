@@ -43,6 +43,7 @@ PLACES = {
     "Expectation": "`expect`",
     "GeoOrigin": "`explicit`",
     "LinkTrace": "`explicit`",
+    "NodeSettings": "Values of single nodes",
     "NodeSpec": "`explicit`",
     "NodesByRole": "Roles",
     "ProtocolChoice": "`protocol`",
