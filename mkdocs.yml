@@ -29,6 +29,7 @@ nav:
       - trust.md
       - Side by side: side-by-side.md
       - Stabilisation: stabilisation.md
+      - sleep.md
       - sweeps.md
       - Notebook: notebooks/a-sweep.md
       - From PSVR to PSVR 2: psvr2.md

@@ -1,6 +1,8 @@
 """Tests whole runs on sleeping radios: their settings, times, battery life, load, snapshots and engines."""
 
 import json
+import re
+from pathlib import Path
 from random import Random
 
 import pytest
@@ -132,6 +134,14 @@ def test_a_run_that_is_resumed_before_its_first_sample_has_the_same_report():
     run = play(document_of("psvr", {"kind": "line", "n": 3}, [], 1, radio=ASLEEP))
     assert not run.samples
     assert run_report(Run.resume(run.snapshot())) == run_report(run)
+
+
+@pytest.mark.slow
+def test_the_program_of_the_guide_prints_what_the_guide_shows(capsys):
+    page = (Path(__file__).parents[3] / "docs" / "sleep.md").read_text("utf-8")
+    blocks = dict(re.findall(r"```(\w+)\n(.*?)```", page, re.DOTALL))
+    exec(blocks["python"], {})
+    assert capsys.readouterr().out == blocks["text"]
 
 
 def slowed(name, factor):
