@@ -21,6 +21,7 @@ from engine.core.trace import REASONS
 from engine.documents.wording import enumerated
 from engine.run.run import Run
 from engine.run.why._command_words import CommandWords, span
+from engine.run.why._references import in_periods
 from engine.run.why._replays import BY_CHANCE, LeftOut, TooLong
 from engine.run.why._search import RECENT_S, Search, needed
 
@@ -101,7 +102,9 @@ def _latest_movement(
         movers += [v] if v not in movers else []
     ended = t if halt is None and ended == until else ended + halted_s
     return (
-        (max(began + halted_s, min(went, ended)), ended, movers) if movers and ended >= t - RECENT_S else None
+        (max(began + halted_s, min(went, ended)), ended, movers)
+        if movers and ended >= t - in_periods(run, RECENT_S)
+        else None
     )
 
 
@@ -113,7 +116,8 @@ class Events:
         self._t = search.replays.publication.t
         dropped = run.simulation.sim.dropped
         self.has_newcomer = any(
-            isinstance(c, AddNode) and c.t >= self._t - RECENT_S for c in search.commands.values()
+            isinstance(c, AddNode) and c.t >= self._t - self._search.recent_s
+            for c in search.commands.values()
         )
         """Whether a node has joined recently, which no replay can undo."""
         self._is_lossy = any(dropped[REASONS.index(how)] for how in BY_CHANCE)
@@ -148,12 +152,16 @@ class Events:
         changes = (
             x for x in self._search.undoings() if x.earlier_t is None and x.command.do not in ("halt", "go")
         )
-        return next((Event([x]) for x in changes if self._t - RECENT_S <= x.command.t <= until), None)
+        return next(
+            (Event([x]) for x in changes if self._t - self._search.recent_s <= x.command.t <= until), None
+        )
 
     def movement(self) -> Event | None:
         """Return the movement of the nodes, or the changes of a link trace, if they went on until recently."""
         commands = [c for c in self._search.commands.values() if c.t <= self._t]
-        if traced := [c.t for c in commands if isinstance(c, ChangeLinks) and c.t >= self._t - RECENT_S]:
+        if traced := [
+            c.t for c in commands if isinstance(c, ChangeLinks) and c.t >= self._t - self._search.recent_s
+        ]:
             phrase, text = (
                 f"{self._after(traced[-1])} the links changed",
                 "The network follows a trace of its links.",
@@ -189,7 +197,7 @@ class Events:
             phrase = "after earlier messages had been lost on the radio"
             return Event(
                 condition=Condition(
-                    phrase, max(0.0, self._t - RECENT_S), "Messages get lost", text, _OUT_OF_DATE
+                    phrase, max(0.0, self._t - self._search.recent_s), "Messages get lost", text, _OUT_OF_DATE
                 )
             )
         return None
@@ -203,7 +211,7 @@ class Events:
             if isinstance(c, AddNode):
                 return False  # later nodes and publications would get other numbers
             # Any old change gives the run another course, in which it may deliver by chance.
-            is_recent = c.t >= self._t - RECENT_S / 2
+            is_recent = c.t >= self._t - self._search.recent_s / 2
             return is_recent or c in suspects or c.changes_loss or not (by_chance or c.effect == "repair")
 
         changes = [change for change in self._search.undoings() if is_worth_trying(change.command)]

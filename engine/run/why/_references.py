@@ -31,6 +31,11 @@ class Reference:
     route: list[int]
 
 
+def in_periods(run: Run, seconds: float) -> float:
+    """Stretch a time that assumes periods of about a second, if the radios sleep and so need longer periods."""
+    return run._scaled(seconds) if run.scenario.radio.sleeps else seconds
+
+
 def references(replays: Replays, v: int, commands: dict[int, Command]) -> Iterator[Reference]:
     """Yield the healed run, the run without faults, and the run a little later. `commands` are the run's, by index.
 
@@ -44,7 +49,7 @@ def references(replays: Replays, v: int, commands: dict[int, Command]) -> Iterat
     ):
         with suppress(PluginError, ProtocolBug, ScenarioError):
             if (run := _until_publication(replays, first_fault_s)) is not None:
-                yield _reference(replays, run, v, ahead_s, commands)
+                yield _reference(replays, run, v, in_periods(run, ahead_s), commands)
 
 
 def _until_publication(replays: Replays, first_fault_s: float | None) -> Run | None:

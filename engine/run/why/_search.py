@@ -18,7 +18,7 @@ from engine.commands.command import Command
 from engine.commands.subscribe import Subscribe
 from engine.core.declare import NONE
 from engine.run.run import Run
-from engine.run.why._references import Reference, references
+from engine.run.why._references import Reference, in_periods, references
 from engine.run.why._replays import (
     BY_CHANCE,
     CAN_BE_SAVED,
@@ -50,6 +50,7 @@ class Search:
 
     def __init__(self, replays: Replays, case: Case, run: Run, v: int) -> None:
         self.replays, self.case, self.v, self._id = replays, case, v, run.network.ids[v]
+        self.recent_s = in_periods(run, RECENT_S)
         self.commands: dict[int, Command] = {k: run._executed(k) for k in run.applied}
         """The commands of the run so far, by index."""
         for index in self.commands:
@@ -126,8 +127,8 @@ class Search:
         for index, command in reversed(self.commands.items()):
             if isinstance(command, Subscribe):
                 # If a subscription's age cannot even be doubled, it is as new as the network itself.
-                if command.node == self._id and 0.0 <= t - command.t < min(command.t, RECENT_S):
-                    yield LeftOut(self.v, index, command, max(0.0, command.t - RECENT_S / 2))
+                if command.node == self._id and 0.0 <= t - command.t < min(command.t, self.recent_s):
+                    yield LeftOut(self.v, index, command, max(0.0, command.t - self.recent_s / 2))
             elif (
                 command.disturbs
                 and not command.service

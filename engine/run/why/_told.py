@@ -16,6 +16,7 @@ from engine.run.why._beliefs import Belief, beliefs
 from engine.run.why._command_words import CommandWords, moment, span
 from engine.run.why._ending import copies_at
 from engine.run.why._events import Event
+from engine.run.why._references import in_periods
 from engine.run.why._replays import (
     BY_CHANCE,
     Correction,
@@ -190,12 +191,13 @@ class Describer:
         changes = []
         self.replays.events_left = WORDING_EVENTS
         # The replay begins late enough for half of its budget to reach the deciding moment.
-        before_s = min(AROUND_S, WORDING_EVENTS / 3 / max(1.0, self.run.events_per_s))
+        around_s = in_periods(self.run, AROUND_S)
+        before_s = min(around_s, WORDING_EVENTS / 3 / max(1.0, self.run.events_per_s))
         with suppress(TooLong, PluginError):
             run = self.replays.before(max(0.0, t - before_s))
             changes = ChangeWatch(run, [v], read).changes[v]
             run.watch("none")
-            self.replays.advance(run, min(self.now, t + AROUND_S))
+            self.replays.advance(run, min(self.now, t + around_s))
         since = max((c.t for c in changes if c.t < t or (c.t == t and c.command is not None)), default=None)
         right = {0: as_text(restored.source.value(v, place))}
         later = [c for c in changes if c.t > t]
