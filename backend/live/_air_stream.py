@@ -71,4 +71,6 @@ def _progress(air: Any) -> Progress:
 def _news(air: Any, known: Progress | None) -> str:
     """Return the message with the items of `air` after the `known` items."""
     new = {name: air[name][length:] for name, length in zip(LISTS, known or (), strict=False)}
+    if known is not None:
+        air = {name: value for name, value in air.items() if name != "sleep"}
     return AirNews.model_construct(is_whole=known is None, air=cast(Air, air | new)).model_dump_json()

@@ -61,6 +61,10 @@ class Description:
                     "fragment": one.fragment,
                 }
             )
+            if is_own and one.woken:
+                self.air["frames"][k]["woken"] = [
+                    {"node": w, "start": start, "end": end} for w, start, end in one.woken
+                ]
         return k
 
     def frame_of(self, seq: int, end: float) -> int:
@@ -109,6 +113,8 @@ class Description:
                 ],
             }
         )
+        if miss.judged is not None:
+            self.air["losses"][-1]["judged"] = list(miss.judged)
         if miss.locked_on is not None:
             frames = [miss.frame, *(rival.frame for rival in miss.rivals)]
             followed = (self.frame(one) for one in frames if (one.sender, one.start) == miss.locked_on)

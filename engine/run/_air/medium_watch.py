@@ -80,17 +80,25 @@ class MediumWatch:
         events: int = self._radio.play(x, t)
         if frame[M_KIND] not in self._kinds:
             return events
-        if state == medium.WAITING and (frame[M_BACKOFFS] > backoffs or frame[M_REASON] == BUSY):
+        if state == medium.WAITING and self._was_busy(frame, backoffs):
             self.found_busy(frame[M_NODE], frame[M_SEQ])
         elif state in (medium.ON_AIR, medium.AWAITING_ACK, medium.ACK_ON_AIR):
-            ended = next((one for one in self._recent if one.end == t and one.seq == frame[M_SEQ]), None)
+            ended = next(self._ended(frame[M_SEQ], state, t), None)
             if ended is not None:
                 losses = list(self._losses(frame, ended, trace[first:] if events else None))
                 others = [one for one in self._between(ended.start, t) if one is not ended] if losses else []
-                trace[first:first] = [(NOTE, t, self._measured(miss, others)) for miss in losses]
+                trace[first:first] = [(NOTE, t, self._measured(frame, miss, others)) for miss in losses]
         elif state == medium.CANCELLED:
             trace += [(NOTE, t, miss) for miss in self._aborted(frame[M_SEQ], t)]
         return events
+
+    def _was_busy(self, frame: list[int], backoffs: int) -> bool:
+        """Whether the attempt that the frame has just made, after so many `backoffs`, found the channel busy."""
+        return frame[M_BACKOFFS] > backoffs or frame[M_REASON] == BUSY
+
+    def _ended(self, seq: int, state: int, t: float) -> Iterator[Transmission]:
+        """Yield the transmission of a message, or its ACK, that a step from this state has ended."""
+        return (one for one in self._recent if one.end == t and one.seq == seq)
 
     # --- what was lost
 
@@ -119,15 +127,16 @@ class MediumWatch:
                 for w in self._sim.receiver_nodes[one.sender] if one.to == NONE else [one.to]:
                     yield Miss(one, w, DEAD_NODE, is_retried=True)
 
-    def _measured(self, miss: Miss, others: list[Transmission]) -> Miss:
+    def _measured(self, frame: list[int], miss: Miss, others: list[Transmission]) -> Miss:
         """Return the loss with its power, and a collision with its rivals among the `others`."""
         lost = miss.frame
-        heard = self._heard(miss.node, others, lost.start) if miss.reason == COLLISION else []
+        start, end = miss.judged or (lost.start, lost.end)
+        heard = self._heard(miss.node, others, start) if miss.reason == COLLISION else []
         rivals = [Rival(one, self._dbm(mw), self._are_hidden(lost, one)) for one, mw in heard[:MOST_RIVALS]]
         if self._is_standard and miss.reason == COLLISION:
             receiver = self._radio.transceiver[miss.node]
             miss = miss._replace(locked_on=(int(receiver[ieee802154.FOLLOWED]), receiver[ieee802154.SINCE]))
-        return miss._replace(dbm=self._dbm(self._power_mw(lost.sender, miss.node, lost.end)), rivals=rivals)
+        return miss._replace(dbm=self._dbm(self._power_mw(lost.sender, miss.node, end)), rivals=rivals)
 
     def _between(self, start: float, end: float) -> list[Transmission]:
         """Return the transmissions that began before `end` and ended after `start`."""

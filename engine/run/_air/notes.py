@@ -25,6 +25,8 @@ class Transmission(NamedTuple):
     end: float
     retry: int = 0
     fragment: int = 0
+    woken: tuple[tuple[int, float, float], ...] = ()
+    """See `AirFrame`."""
 
 
 class Rival(NamedTuple):
@@ -51,6 +53,8 @@ class Miss(NamedTuple):
     rivals: Sequence[Rival] = ()
     locked_on: tuple[int, float] | None = None
     """The sender and the start of the frame that an IEEE 802.15.4 receiver last followed."""
+    judged: tuple[float, float] | None = None
+    """The start and the end of the copy that a sleeping radio tried to receive."""
 
 
 class Busy(NamedTuple):

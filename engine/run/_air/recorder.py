@@ -11,6 +11,7 @@ from engine.documents.wording import in_sentences
 from engine.run._air.description import Description
 from engine.run._air.medium_watch import MediumWatch
 from engine.run._air.notes import NOTE, Busy, Miss, Transmission, Withheld
+from engine.run._air.sleep_watch import SleepWatch, sleep_of
 from engine.run._air.types import Air
 from engine.run.run import Run
 
@@ -32,7 +33,9 @@ class Recorder:
 
         sim.on_withheld = note
         if sim.radio is not None and sim.shares_medium:
-            sim.radio._watch = MediumWatch(sim.radio, self._kinds)
+            sim.radio._watch = (SleepWatch if run.scenario.radio.sleeps else MediumWatch)(
+                sim.radio, self._kinds
+            )
 
     def stop(self) -> None:
         """Stop observing the run."""
@@ -56,6 +59,8 @@ class Recorder:
             "silences": [],
             "left_out": 0,
         }
+        if self.sim.shares_medium and self.run.scenario.radio.sleeps:
+            air["sleep"] = sleep_of(self.sim.radio, p.t)
         self.described[number] = Description(air, [m.name for m in self.run.protocol.messages])
         return self.described[number]
 

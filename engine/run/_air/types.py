@@ -10,6 +10,25 @@ from pydantic import Field
 from typing_extensions import TypedDict
 
 
+class AirWoken(TypedDict):
+    """A sleeping radio wakes during a transmission, and stays on to receive a copy."""
+
+    node: int
+    start: float
+    end: float
+
+
+class AirSleep(TypedDict):
+    """When sleeping radios wake."""
+
+    interval_s: float
+    check_s: Annotated[float, Field(description="how long a radio listens if nobody sends")]
+    wake_ups: Annotated[list[float], Field(description="by node: its first wake-up from the publication on")]
+    off: Annotated[
+        list[int], Field(description="the nodes that were switched off when the description began")
+    ]
+
+
 class AirFrame(TypedDict):
     """One transmission. Each retry and each fragment is another frame."""
 
@@ -21,6 +40,15 @@ class AirFrame(TypedDict):
     is_other: Annotated[bool, Field(description="it is other traffic, which caused a wait or a loss")]
     retry: Annotated[int, Field(description="0: the first attempt")]
     fragment: Annotated[int, Field(description="0: the whole message, or its first fragment")]
+    woken: NotRequired[
+        Annotated[
+            list[AirWoken],
+            Field(
+                description="the sleeping neighbours that wake while the frame is repeated",
+                json_schema_extra={"x-optional": True},
+            ),
+        ]
+    ]
 
 
 class AirReception(TypedDict):
@@ -60,6 +88,15 @@ class AirLoss(TypedDict):
     rivals: Annotated[
         list[AirRival],
         Field(description="of a collision: the node's own frame, then the strongest; at most eight"),
+    ]
+    judged: NotRequired[
+        Annotated[
+            list[float],
+            Field(
+                description="the start and the end of the copy that a sleeping radio tried to receive",
+                json_schema_extra={"x-optional": True},
+            ),
+        ]
     ]
     locked_on: NotRequired[
         Annotated[
@@ -106,3 +143,12 @@ class Air(TypedDict):
     waits: list[AirWait]
     silences: list[AirSilence]
     left_out: Annotated[int, Field(description="the number of further messages, beyond the limit")]
+    sleep: NotRequired[
+        Annotated[
+            AirSleep,
+            Field(
+                description="only if the radios sleep; a live session sends it once",
+                json_schema_extra={"x-optional": True},
+            ),
+        ]
+    ]

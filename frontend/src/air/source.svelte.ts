@@ -38,10 +38,17 @@ function obstacleOf({ real, world }: Run): string {
   return world.n > MOST_NODES ? 'Frames are not recorded in a network of this size.' : ''
 }
 
-/** Losses at a failed node or link would give a hidden fault away. */
+/** Losses at a failed node or link would give a hidden fault away, and so would the wake-ups that are missing. */
 const withoutFaults = (air: Air): Air => ({
   ...air,
   losses: air.losses.filter(({ reason }) => !reason.startsWith('dead-')),
+  ...(air.sleep && {
+    sleep: { ...air.sleep, off: [] },
+    frames: air.frames.map((one) => ({
+      ...one,
+      woken: one.woken?.filter(({ node }) => one.to < 0 || node === one.to) ?? [],
+    })),
+  }),
 })
 
 /** Follows the publication that `wanted` names. Call it while a component or an effect is set up. */

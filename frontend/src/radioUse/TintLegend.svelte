@@ -30,8 +30,10 @@
     // While all radios have been on equally long, no node is the first.
     if (tint !== 'radio_on_share' || !marked?.radio_on_share || new Set(own).size < 2) return paint
     const share = tintText(tint, marked.radio_on_share) + (sleep?.is_overloaded ? ', not validated' : '')
-    const text = `${first_empty ? 'empties first' : 'sleeps least'}: radio on ${share}`
-    paint.above = (ctx, scene, taken) => paintBatteryMark(ctx, scene, shown.indexOf(marked.node), text, taken)
+    const lead = first_empty ? 'empties first' : 'sleeps least'
+    const texts = [`${lead}: radio on ${share}`, lead, '']
+    paint.above = (ctx, scene, taken) =>
+      paintBatteryMark(ctx, scene, shown.indexOf(marked.node), texts, taken)
     return paint
   }
 

@@ -96,7 +96,7 @@ function compared(scene: Scene, { t, behind, text, known, life }: Comparing): St
   // The result of another publication would read as the consequence of the viewer's action.
   const fits = known && t === null && (mine ? known.t === mine.t : !deed?.own || known.t >= deed.t)
   const state = life ? [life] : fits ? [known.text] : sentence(result)
-  const link = t !== null && scene.owner ? { label: 'Go there', t } : undefined
+  const link: Link | undefined = t !== null && scene.owner ? { label: 'Go there', t } : undefined
   const status = noted(t === null ? 'unchecked' : 'differs', text)
   return {
     main: {

@@ -29,9 +29,13 @@ export function airOfStep(
   const until = Math.max(t + SLACK_S, ...(loss?.rivals ?? []).map(({ frame }) => air.frames[frame]?.end ?? t))
   const all = rowsOf(air, until, loss)
   const actor = all.find(({ node }) => node === nodes[0])
+  // A sleeping radio hears one copy, but passes it to its protocol when the sender has stopped.
+  const handledAt = (bar: Bar): number => (air.sleep && bar.kind === 'hear' ? bar.frame.end : bar.end)
   const marked = loss
     ? all.flatMap(({ bars }) => bars).find((bar) => bar.kind === 'loss' && bar.losses.includes(loss))
-    : actor?.bars.find((bar) => bar.kind === (kind === 'omitted' ? 'silent' : 'hear') && isThen(bar.end))
+    : actor?.bars.find(
+        (bar) => bar.kind === (kind === 'omitted' ? 'silent' : 'hear') && isThen(handledAt(bar)),
+      )
   if (!marked) return null
   const wanted = new Set([marked.node, nodes[0], ...partnersOf(marked, air), loss ? null : actor?.source])
   const chosen = new Set([...wanted].filter((node) => typeof node === 'number').slice(0, MOST_ROWS))

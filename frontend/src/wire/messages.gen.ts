@@ -18,6 +18,8 @@ export interface Air {
   silences: AirSilence[];
   /** the number of further messages, beyond the limit */
   left_out: number;
+  /** only if the radios sleep; a live session sends it once */
+  sleep?: AirSleep;
 }
 
 /** One transmission. Each retry and each fragment is another frame. */
@@ -36,6 +38,8 @@ export interface AirFrame {
   retry: number;
   /** 0: the whole message, or its first fragment */
   fragment: number;
+  /** the sleeping neighbours that wake while the frame is repeated */
+  woken?: AirWoken[];
 }
 
 /** A node has missed a frame, or the acknowledgement of its own frame. The drop of a message repeats the loss of the attempt or fragment that caused it. */
@@ -53,6 +57,8 @@ export interface AirLoss {
   dbm: number | null;
   /** of a collision: the node's own frame, then the strongest; at most eight */
   rivals: AirRival[];
+  /** the start and the end of the copy that a sleeping radio tried to receive */
+  judged?: number[];
   /** of an IEEE 802.15.4 collision: the frame that the node last followed; -1: no listed frame */
   locked_on?: number;
 }
@@ -94,12 +100,30 @@ export interface AirSilence {
   reason: string;
 }
 
+/** When sleeping radios wake. */
+export interface AirSleep {
+  interval_s: number;
+  /** how long a radio listens if nobody sends */
+  check_s: number;
+  /** by node: its first wake-up from the publication on */
+  wake_ups: number[];
+  /** the nodes that were switched off when the description began */
+  off: number[];
+}
+
 /** A node that had the publication found the channel busy. */
 export interface AirWait {
   node: number;
   t: number;
   /** the strongest frame on the air there */
   frame: number;
+}
+
+/** A sleeping radio wakes during a transmission, and stays on to receive a copy. */
+export interface AirWoken {
+  node: number;
+  start: number;
+  end: number;
 }
 
 /** Ask all watchers a question, which replaces any earlier question. */

@@ -2,11 +2,11 @@
 /* eslint-disable */
 
 export const SHAPES = {
-  Air: {"number": "number", "t": "number", "node": "number", "has_air_time": "boolean", "capture_db": {"any": ["number", "null"]}, "frames": {"list": "AirFrame"}, "receptions": {"list": "AirReception"}, "losses": {"list": "AirLoss"}, "waits": {"list": "AirWait"}, "silences": {"list": "AirSilence"}, "left_out": "number"},
+  Air: {"number": "number", "t": "number", "node": "number", "has_air_time": "boolean", "capture_db": {"any": ["number", "null"]}, "frames": {"list": "AirFrame"}, "receptions": {"list": "AirReception"}, "losses": {"list": "AirLoss"}, "waits": {"list": "AirWait"}, "silences": {"list": "AirSilence"}, "left_out": "number", "sleep": {"any": ["undefined", "AirSleep"]}},
 
-  AirFrame: {"sender": "number", "to": "number", "start": "number", "end": "number", "message": "string", "is_other": "boolean", "retry": "number", "fragment": "number"},
+  AirFrame: {"sender": "number", "to": "number", "start": "number", "end": "number", "message": "string", "is_other": "boolean", "retry": "number", "fragment": "number", "woken": {"any": ["undefined", {"list": "AirWoken"}]}},
 
-  AirLoss: {"frame": "number", "sender": "number", "node": "number", "t": "number", "reason": "string", "is_final": "boolean", "dbm": {"any": ["number", "null"]}, "rivals": {"list": "AirRival"}, "locked_on": {"any": ["undefined", "number"]}},
+  AirLoss: {"frame": "number", "sender": "number", "node": "number", "t": "number", "reason": "string", "is_final": "boolean", "dbm": {"any": ["number", "null"]}, "rivals": {"list": "AirRival"}, "judged": {"any": ["undefined", {"list": "number"}]}, "locked_on": {"any": ["undefined", "number"]}},
 
   AirNews: {"type": {"is": ["air"]}, "is_whole": "boolean", "air": "Air"},
 
@@ -16,7 +16,11 @@ export const SHAPES = {
 
   AirSilence: {"node": "number", "t": "number", "frame": "number", "reason": "string"},
 
+  AirSleep: {"interval_s": "number", "check_s": "number", "wake_ups": {"list": "number"}, "off": {"list": "number"}},
+
   AirWait: {"node": "number", "t": "number", "frame": "number"},
+
+  AirWoken: {"node": "number", "start": "number", "end": "number"},
 
   Ask: {"type": {"is": ["ask"]}, "question": "string", "about": {"is": ["link", "node", "option"]}, "options": {"list": "string"}},
 

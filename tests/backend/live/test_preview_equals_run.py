@@ -21,7 +21,13 @@ from tests.engine.plain.test_tools import LINE, loaded
 from tests.engine.support import document_of, long_unless, play, publish, slow_unless, subscribe
 
 NAMES = [name for name, spec in protocols().items() if "publish" in spec.services]
-RADIOS = [{"kind": "ideal"}, {"kind": "ideal", "loss": 0.2}, {"kind": "unit-disk"}, {"kind": "log-distance"}]
+RADIOS = [
+    {"kind": "ideal"},
+    {"kind": "ideal", "loss": 0.2},
+    {"kind": "unit-disk"},
+    {"kind": "log-distance"},
+    {"kind": "unit-disk", "mac": "low-power-listening", "wake_interval_s": 0.03},
+]
 
 
 def previewed(run, commands):

@@ -21,6 +21,7 @@ RADIOS = {
     "unit-disk": ({"kind": "unit-disk"}, 20),
     "log-distance": ({"kind": "log-distance", "fading_db": 2}, 30),
     "802.15.4": ({"kind": "log-distance", "mac": "ieee802.15.4"}, 50),
+    "sleeping": ({"kind": "log-distance", "mac": "low-power-listening"}, 30),
     "lora": ({"kind": "lora"}, 1200),
 }
 """Each radio with a distance at which neighbours are usually linked, m."""

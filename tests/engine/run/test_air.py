@@ -25,6 +25,11 @@ RADIOS = {
     "log-distance": ({"kind": "log-distance", "loss": 0.1}, 22),
     "standard": ({**STANDARD, "loss": 0.1}, 22),
     "fragments": ({**STANDARD, "payload_bytes": 250, "loss": 0.1}, 22),
+    "sleeping": (
+        {"kind": "unit-disk", "mac": "low-power-listening", "wake_interval_s": 0.03, "loss": 0.1},
+        1,
+    ),
+    "sleeping-signals": ({"kind": "log-distance", "mac": "low-power-listening", "wake_interval_s": 0.03}, 22),
     "lora": ({"kind": "lora", "preset": "short-fast", "acks": True, "loss": 0.1}, 450),
 }
 LORA = {"kind": "lora", "shadowing_db": 0}
@@ -74,10 +79,12 @@ def test_the_frames_agree_with_the_trace_of_a_run_that_nobody_watches(protocol, 
             (r[1], r[3], r[4], REASONS[r[6]]) for r in records if r[0] == DROP and r[6] != FILTERED
         ]
         for loss in air["losses"]:
-            assert loss["rivals"] or loss["reason"] != "collision" or "mac" in settings  # it may turn around
+            may_turn_around = settings.get("mac") == STANDARD["mac"]
+            assert loss["rivals"] or loss["reason"] != "collision" or may_turn_around
             for rival in (frames[x["frame"]] for x in loss["rivals"]):
                 lost = frames[loss["frame"]]
-                assert max(lost["start"], rival["start"]) < min(lost["end"], rival["end"])
+                start, end = loss.get("judged", (lost["start"], lost["end"]))
+                assert max(start, rival["start"]) < min(end, rival["end"])
         # Each retry follows a lost attempt or a lost ACK.
         retries = Counter(
             frozenset((f["sender"], f["to"])) for f in frames if f["retry"] and not f["is_other"]

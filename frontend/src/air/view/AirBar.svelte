@@ -3,7 +3,7 @@
   import type { Bar } from './rows'
 
   interface Props {
-    kind: Bar['kind'] | 'busy' | 'cut'
+    kind: Bar['kind'] | 'busy' | 'cut' | 'wake'
     width: number
     /** Without it, the bar stands in the text. */
     left?: number
@@ -55,8 +55,12 @@
     color: color-mix(in srgb, var(--pub) 55%, var(--ink));
   }
   .hear.narrow {
-    inset-block: 7px;
+    inset-block: var(--narrow-inset, 7px);
     background: color-mix(in srgb, var(--pub) 45%, var(--panel));
+  }
+  .wake {
+    height: 8px;
+    background: var(--ink-3);
   }
   .other {
     border: 1px solid var(--ink-3);
@@ -72,6 +76,7 @@
     color: var(--ink-2);
   }
   .wait {
+    opacity: var(--waiting, 1);
     z-index: 0;
     background: linear-gradient(90deg, var(--ink-2) 50%, transparent 0) 0 50% / 4px 1.5px repeat-x;
   }
@@ -92,6 +97,7 @@
     outline: 1.5px solid var(--ink);
   }
   .wait.on {
+    opacity: 1;
     background-size: 4px 3px;
   }
   .loss.on {

@@ -3,8 +3,9 @@
   then shows. Screen readers get the rows as a list.
 -->
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte'
+  import { onDestroy, untrack, type Snippet } from 'svelte'
   import type { Run } from '../../run/run.svelte'
+  import type { Air } from '../../wire/messages.gen'
   import { pointed, type PointedMoment } from '../pointed.svelte'
   import AirBar from './AirBar.svelte'
   import AirLegend from './AirLegend.svelte'
@@ -26,6 +27,10 @@
     marked?: Bar | undefined
     /** In a card, the chart has lower rows and no legend. */
     isCompact?: boolean
+    /** The charts of a comparison have one axis, which fits all their bars and the wake-ups of `air`, and one legend. */
+    shared?: { bars: readonly Bar[]; air: Air; hasRest: boolean; isFirst: boolean } | undefined
+    /** A heading. */
+    children?: Snippet
     onpoint: (spot: Spot | null) => void
     onpick?: ((bar: Bar) => void) | undefined
   }
@@ -37,6 +42,8 @@
     subscribers = [],
     marked,
     isCompact,
+    shared,
+    children,
     onpoint,
     onpick,
   }: Props = $props()
@@ -47,11 +54,15 @@
   let lanes: HTMLElement
 
   const { air, names } = $derived(telling)
-  const rowPx = $derived(isCompact ? 22 : 24)
-  const letters = $derived(Math.max(rest.length ? 4 : 1, ...rows.map(({ node }) => names[node]?.length ?? 0)))
-  const bars = $derived(rows.flatMap((row) => row.bars))
+  const rowPx = $derived(shared ? 18 : isCompact ? 22 : 24)
+  const letters = $derived(
+    Math.max(rest.length || shared?.hasRest ? 4 : 1, ...rows.map(({ node }) => names[node]?.length ?? 0)),
+  )
+  const bars = $derived(shared?.bars ?? rows.flatMap((row) => row.bars))
   const first = $derived(air.frames.find(({ is_other }) => !is_other))
-  const axis = $derived(axisOf(bars, air.t, first ? first.end - first.start : 0.001, Math.max(100, width)))
+  const { sleep } = $derived(shared?.air ?? air)
+  const frame_s = $derived(sleep?.interval_s ?? (first ? first.end - first.start : 0.001))
+  const axis = $derived({ ...axisOf(bars, air.t, frame_s, Math.max(100, width)), isAsleep: !!sleep })
   const places = $derived(new Map(rows.map(({ node }, k) => [node, k])))
   const restSends = $derived(
     unionOf(rest.flatMap((row) => row.bars.filter(({ kind, start }) => kind === 'send' && start < axis.end))),
@@ -100,6 +111,15 @@
   }
 </script>
 
+{#snippet legend()}<AirLegend
+    bars={isCompact ? [] : bars}
+    {names}
+    {axis}
+    air={shared?.air ?? air}
+  />{/snippet}
+
+{#if sleep && (shared?.isFirst ?? true)}{@render legend()}{/if}
+{@render children?.()}
 <!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions (arrow keys go from bar to bar) -->
 <div
   class="air-chart"
@@ -108,6 +128,8 @@
   aria-label="Frames in time. The left and right keys go from event to event, and up and down from node to node."
   data-testid="air-chart"
   style:--row="{rowPx}px"
+  style:--narrow-inset={sleep ? '3px' : null}
+  style:--waiting={sleep ? 0.5 : null}
   style:--edge={isCompact ? '0px' : '8px'}
   style:--names="{Math.min(88, 19 + 7 * letters)}px"
   onpointermove={(e) => (hovered = e.pointerType === 'touch' ? null : spotOf(e, MOUSE_PX))}
@@ -147,7 +169,7 @@
     {/if}
     <div class="plot" bind:this={plot} bind:clientWidth={width}>
       {#each axis.cuts as cut, k (k)}<AirBar kind="cut" {...boxOf(cut, axis)} />{/each}
-      {#each axis.ticks as { x, label } (label)}<hr style:left="{x}px" />{/each}
+      {#each sleep ? [] : axis.ticks as { x, label } (label)}<hr style:left="{x}px" />{/each}
       {#if spot}<hr class="moment" style:left="{axis.x(spot.t)}px" />{/if}
     </div>
   </div>
@@ -155,7 +177,7 @@
 <ol class="aloud" aria-label="What each node did, with the times after publishing">
   {#each rows as row (row.node)}<li>{rowText(row, telling)}</li>{/each}
 </ol>
-<AirLegend bars={isCompact ? [] : bars} {names} hasCuts={axis.cuts.length > 0} />
+{#if !sleep}{@render legend()}{/if}
 
 <style>
   .air-chart {

@@ -4,6 +4,7 @@
   import { boxOf, type Axis } from './axis'
   import type { Telling } from './telling'
   import type { Bar, Row } from './rows'
+  import { wakeUpsOf } from './sleep'
   import { labelsOf, remarkOn } from './words'
 
   interface Props {
@@ -21,6 +22,9 @@
 
   const LETTER_PX = 7
   const name = $derived(telling.names[row.node] ?? '')
+  const wakeUps = $derived(
+    wakeUpsOf(row, telling.air, axis).map((t) => `M${Math.floor(axis.x(t)) + 0.5} 0v8`),
+  )
 
   /** The words beside a lost copy that the node needed, on the side that has room for them. */
   const remark = $derived.by(() => {
@@ -47,6 +51,7 @@
     {name}
   </span>
   <div class="bars">
+    {#if wakeUps.length}<svg data-bar="wake"><path d={wakeUps.join('')} /></svg>{/if}
     {#each row.bars as bar, k (k)}
       {const box = $derived(boxOf(bar, axis))}
       {const label = $derived(
@@ -108,6 +113,13 @@
   }
   .bars {
     position: relative;
+  }
+  svg {
+    position: absolute;
+    top: calc(50% - 4px);
+    width: 100%;
+    height: 8px;
+    stroke: var(--ink-3);
   }
   b {
     position: absolute;

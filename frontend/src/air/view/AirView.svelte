@@ -1,21 +1,27 @@
 <!-- Shows the air view of one publication: the chart, what it leaves out, and a sentence about what is pointed at. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
+  import { protocolColors } from '../../canvas/protocolColors'
   import type { Run } from '../../run/run.svelte'
-  import { count, plural } from '../../util/format'
-  import { range, sumBy } from '../../util/lists'
+  import { comparison } from '../../state/comparison.svelte'
+  import { range } from '../../util/lists'
+  import { theme } from '../../util/theme.svelte'
   import type { Air } from '../../wire/messages.gen'
   import AirChart from './AirChart.svelte'
-  import { MOST_ROWS, routeRows, withEmpty, withoutUnrelated } from './choice'
+  import { MOST_ROWS, routeRows, rowsAt, withoutUnrelated } from './choice'
+  import type { Track } from './compared.svelte'
   import type { Spot } from './pointing'
   import { rowsOf, type Bar } from './rows'
+  import { trainsOf } from './sleep'
   import { tellingOf } from './telling'
-  import { explain, explainSpot } from './words'
+  import { explain, explainSpot, omittedText } from './words'
 
   interface Props {
     shown: Run
     air: Air
     until?: number
+    /** The compared runs, including this run, whose charts share their rows and their axis. */
+    tracks?: readonly Track[]
     subscribers: readonly number[]
     /** The node whose route a large network shows, and where that route ended if it is known. */
     target: number
@@ -25,29 +31,38 @@
     footnote?: Snippet
     onpick?: (bar: Bar) => void
   }
-  let { shown, air, until, subscribers, target, end, remark, footnote, onpick }: Props = $props()
+  let { shown, air, until, tracks = [], subscribers, target, end, remark, footnote, onpick }: Props = $props()
 
-  let spot = $state.raw<Spot | null>(null)
+  /** What is pointed at in each chart. */
+  let spots = $state.raw<{ of: Run; spot: Spot }[]>([])
+  const { of: pointedRun, spot } = $derived(spots.at(-1) ?? { of: shown, spot: null })
+  function point(of: Run, at: Spot | null): void {
+    if (at || spots.some((one) => one.of === of))
+      spots = [...spots.filter((one) => one.of !== of), ...(at ? [{ of, spot: at }] : [])]
+  }
 
   const latest = $derived.by(() => {
-    const [all, { world }] = [rowsOf(air, until), shown]
-    const rows =
-      world.n > MOST_ROWS
-        ? routeRows(all, air, world, target, end)
-        : withEmpty(
-            all,
-            range(world.n).filter((node) => !world.removed?.has(node)),
-          )
-    return {
-      rows: withoutUnrelated(rows, air),
-      rest: all.filter((row) => !rows.includes(row)),
-      telling: tellingOf(air, shown),
-      until,
-    }
+    const { world } = shown
+    const found = (tracks.length > 1 ? tracks : [{ shown, air }]).map((track) => ({
+      ...track,
+      all: rowsOf(track.air, until),
+    }))
+    const chosen = found.flatMap((one) =>
+      world.n > MOST_ROWS ? routeRows(one.all, one.air, one.shown.world, target, end) : one.all,
+    )
+    const idle = world.n > MOST_ROWS ? [] : range(world.n).filter((node) => !world.removed?.has(node))
+    const nodes = [...new Set([...chosen.map(({ node }) => node), ...idle])]
+    const charts = found.map((one) => ({
+      shown: one.shown,
+      rows: withoutUnrelated(rowsAt(one.all, nodes), one.air),
+      rest: one.all.filter(({ node }) => !nodes.includes(node)),
+      telling: tellingOf(one.air, one.shown),
+    }))
+    return { ...charts.find((chart) => chart.shown === shown)!, charts, until }
   })
   /** While the run plays, new frames would move the bars away under the pointer. */
   let held: typeof latest | undefined
-  const { rows, rest, telling } = $derived.by(() => {
+  const { rows, telling, charts } = $derived.by(() => {
     const isSame = held?.telling.air.t === air.t && (held.until ?? 0) <= (until ?? 0)
     return (held = held && spot && isSame && shown.state?.playing ? held : latest)
   })
@@ -65,27 +80,64 @@
     if (lane && !scroller.matches(':hover, :focus-within'))
       scroller.scrollTop = lane.offsetTop + 2.5 * lane.offsetHeight - scroller.clientHeight
   })
-  const said = $derived(spot ? explainSpot(spot, telling) : marked && explain(marked, telling))
-  const omitted = $derived(sumBy(rows, (row) => row.omitted))
-  const inRest = (kind: Bar['kind']): number =>
-    sumBy(rest, ({ bars }) => bars.filter((bar) => bar.kind === kind).length)
+  const said = $derived(
+    spot
+      ? explainSpot(spot, charts.find((chart) => chart.shown === pointedRun)?.telling ?? telling)
+      : marked && explain(marked, telling),
+  )
+  const shared = $derived(
+    charts.length > 1
+      ? {
+          bars: charts.flatMap((chart) => chart.rows.flatMap(({ bars }) => bars)),
+          air: telling.air,
+          hasRest: charts.some(({ rest }) => rest.length),
+        }
+      : undefined,
+  )
+  const colors = $derived(
+    protocolColors(
+      comparison.runs.map(({ protocol }) => protocol?.name ?? ''),
+      theme.name,
+    ),
+  )
 </script>
 
 <div class="rows scroll" bind:this={scroller}>
-  <AirChart {shown} {telling} {rows} {rest} {subscribers} {marked} {onpick} onpoint={(at) => (spot = at)} />
-  <p class="help" data-testid="air-omitted">
-    {remark}
-    {#if rest.length}
-      The last row stands for {plural(rest.length, 'other node')} that took part. These nodes sent {plural(
-        inRest('send'),
-        'frame',
-      )}{inRest('silent') ? `, and ${count(inRest('silent'))} stayed silent` : ''}.
-    {/if}
-    {#if omitted}{plural(omitted, 'further copy', 'further copies')}, heard or lost, {omitted === 1
-        ? 'is'
-        : 'are'} not shown.{/if}
-    {#if air.left_out}{plural(air.left_out, 'later message was', 'later messages were')} not recorded.{/if}
-  </p>
+  {#each charts as chart, k (chart.shown)}
+    {const isOwn = $derived(chart.shown === shown)}
+    <AirChart
+      shown={chart.shown}
+      telling={chart.telling}
+      rows={chart.rows}
+      rest={chart.rest}
+      {subscribers}
+      {onpick}
+      marked={isOwn ? marked : undefined}
+      shared={shared && { ...shared, isFirst: !k }}
+      onpoint={(at) => point(chart.shown, at)}
+    >
+      {#if air.sleep}
+        {const { lead, text } = $derived(trainsOf(chart.telling.air, until))}
+        <p class="trains" data-testid="air-trains">
+          {#if shared}<b style:color={colors[comparison.runs.indexOf(chart.shown)]}>
+              {comparison.titleOf(chart.shown)}:
+            </b>{/if}
+          <b>{lead}</b>
+          {text}
+        </p>
+      {/if}
+    </AirChart>
+  {/each}
+  {#each charts as chart (chart.shown)}
+    {const text = $derived(
+      [chart.shown === shown && remark, omittedText(chart.rows, chart.rest, chart.telling.air)]
+        .filter(Boolean)
+        .join(' '),
+    )}
+    <p class="help" data-testid="air-omitted">
+      {shared && text && `${comparison.titleOf(chart.shown)}: `}{text}
+    </p>
+  {/each}
   {#if footnote}<p class="help">{@render footnote()}</p>{/if}
 </div>
 <p class="said" aria-live={spot || !shown.state?.playing ? 'polite' : 'off'} data-testid="air-sentence">
@@ -104,6 +156,11 @@
   }
   .help {
     margin-top: 6px;
+  }
+  .trains {
+    margin: 6px 4px 2px;
+    color: var(--ink-2);
+    font-size: var(--t0);
   }
   .said {
     flex: none;

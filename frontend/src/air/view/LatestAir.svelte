@@ -13,6 +13,7 @@
   import { followAir } from '../source.svelte'
   import AirView from './AirView.svelte'
   import { MOST_ROWS } from './choice'
+  import { followCompared } from './compared.svelte'
   import { endOf } from './rows'
   import { frameTimeText } from './words'
 
@@ -40,9 +41,11 @@
     () => (known = followed.air ?? (known?.number === number && known?.t === publication?.t ? known : null)),
   )
 
+  const tracks = followCompared(() => air && { shown, air })
+
   // The model is not reactive. The summary follows it.
   const now = $derived((void shown.summary, void shown.state, shown.model.state.t))
-  const last = $derived(air ? endOf(air) : 0)
+  const last = $derived(Math.max(air ? endOf(air) : 0, ...tracks().map((track) => endOf(track.air))))
   const until = $derived(Math.min(now, last))
   const moved = $derived(air && movesSince(air, shown).text)
   const counted = $derived(air && publication && countText(air, publication, until))
@@ -78,7 +81,7 @@
     </h2>
     {#if air}
       {#if moved}<p><b>{moved}</b></p>{/if}
-      <p class="mute">{frameTimeText(air)}</p>
+      {#if !air.sleep}<p class="mute">{frameTimeText(air)}</p>{/if}
       {#if shown.world.n > MOST_ROWS}
         <label class="quiet">
           <span class="mute">Route and interferers of</span>
@@ -93,10 +96,11 @@
           <Icon name="chevron" small />
         </label>
       {/if}
-      {#if air.frames.length + air.losses.length + air.silences.length}<AirView
+      {#if air.sleep || air.frames.length + air.losses.length + air.silences.length}<AirView
           {shown}
           {air}
           {until}
+          tracks={tracks()}
           {subscribers}
           {target}
           remark={counted}

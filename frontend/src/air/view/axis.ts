@@ -19,6 +19,8 @@ export interface Span {
 
 export interface Axis extends Span {
   width: number
+  /** The radios sleep, so that receptions must stand out among the wake-ups. */
+  isAsleep?: boolean
   x: (t: number) => number
   timeAt: (x: number) => number
   /** The pauses that are shortened. */
@@ -100,8 +102,11 @@ export function axisOf(bars: readonly Bar[], zero: number, frame_s: number, widt
 }
 
 /** Returns the left edge and the width of a bar, px. */
-export function boxOf(bar: Span & { kind?: Bar['kind'] }, { x }: Axis): { left: number; width: number } {
+export function boxOf(
+  bar: Span & { kind?: Bar['kind'] },
+  { x, isAsleep }: Axis,
+): { left: number; width: number } {
   const left = x(bar.start)
-  const least = bar.kind === 'wait' ? 0 : bar.kind === 'loss' ? 5 : 2
+  const least = bar.kind === 'wait' ? 0 : bar.kind === 'loss' ? 5 : isAsleep ? 3 : 2
   return { left, width: bar.kind === 'silent' ? SILENT_PX : Math.max(least, x(bar.end) - left) }
 }

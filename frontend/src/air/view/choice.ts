@@ -16,6 +16,15 @@ export const withEmpty = (rows: readonly Row[], nodes: readonly number[]): Row[]
     .map((node) => ({ node, bars: [], source: null, omitted: 0 })),
 ]
 
+/** Returns the rows of these nodes in this order, so that compared charts can share their rows. */
+export const rowsAt = (all: readonly Row[], nodes: readonly number[]): Row[] =>
+  nodes.flatMap((node) =>
+    withEmpty(
+      all.filter((row) => row.node === node),
+      [node],
+    ),
+  )
+
 /** Removes the other traffic that caused no wait and no loss in these rows. */
 export function withoutUnrelated(rows: readonly Row[], { frames }: Air): Row[] {
   const bars = rows.flatMap((row) => row.bars)

@@ -63,7 +63,7 @@ function whyTooWeak({ node, sender, dbm }: AirLoss, rivals: readonly Rival[], te
   const [strongest, capture] = [rivals[0]!, telling.air.capture_db]
   const at = `At ${who(telling, node)},`
   if (dbm === null || strongest.dbm === null)
-    return `${at} the frames overlap, which destroys the frame from ${who(telling, sender)}.`
+    return `${at} the frames overlap${telling.air.sleep ? ' during its wake-up' : ''}, which destroys the frame from ${who(telling, sender)}.`
   const [single, total] = [dbm - strongest.dbm, dbm - peakDbm(rivals)]
   const signal = `${at} ${who(telling, sender)}’s signal is`
   const againstOne = `${signal} ${compared(single)} ${who(telling, strongest.sender)}’s`

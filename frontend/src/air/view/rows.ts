@@ -25,6 +25,9 @@ export interface Row {
 }
 
 export const isAck = ({ message }: AirFrame): boolean => message === ''
+/** Whether a sleeping radio has woken during a unicast to another node. */
+export const isOverheard = (bar: Bar): boolean =>
+  bar.kind === 'hear' && bar.frame.to >= 0 && bar.frame.to !== bar.node
 export const overlaps = (a: Pick<Bar, 'start' | 'end'>, b: Pick<Bar, 'start' | 'end'>): boolean =>
   a.start < b.end && b.start < a.end
 
@@ -51,16 +54,23 @@ function eventBars(air: Air, until: number): Bar[] {
       bars.push({ ...bar, kind: 'send', rank: ranks.get(frame.sender) ?? null })
       ranks.delete(frame.sender)
     }
+    for (const woken of frame.woken ?? []) {
+      const heard: Bar = { kind: 'hear', ...woken, frame, isFirst: false }
+      if (isOverheard(heard) && woken.start <= until) bars.push(heard)
+    }
   }
   for (const { frame: k, t, first, again } of air.receptions) {
     const frame = air.frames[k]
     if (!frame || t > until) continue
-    for (const [place, node] of [...first, ...again].entries())
-      bars.push({ kind: 'hear', node, start: frame.start, end: t, frame, isFirst: place < first.length })
+    for (const [place, node] of [...first, ...again].entries()) {
+      const span = frame.woken?.find((one) => one.node === node) ?? { node, start: frame.start, end: t }
+      bars.push({ kind: 'hear', ...span, frame, isFirst: place < first.length })
+    }
   }
   for (const loss of air.losses) {
     if (loss.t > until) continue
-    const { start, end } = air.frames[loss.frame] ?? { start: loss.t, end: loss.t }
+    const lost = air.frames[loss.frame]
+    const [start = loss.t, end = loss.t] = loss.judged ?? [lost?.start, lost?.end]
     bars.push({ kind: 'loss', node: loss.frame < 0 ? loss.sender : loss.node, start, end, losses: [loss] })
   }
   for (const { node, t, reason, frame } of silent.values())
@@ -94,7 +104,8 @@ function waitsIn(bars: readonly Bar[], air: Air, found: readonly AirWait[]): Bar
       const busy = found.filter(({ t }) => t >= start && t <= bar.start)
       waits.push({ kind: 'wait', node: bar.node, start, end: bar.start, busy, before: bar })
     }
-    if (isDecision(bar) || (bar.kind === 'hear' && (bar.isFirst || bar.frame.to >= 0))) start = bar.end
+    if (isDecision(bar) || (bar.kind === 'hear' && (bar.isFirst || bar.frame.to === bar.node)))
+      start = bar.end
   }
   return waits
 }
@@ -102,6 +113,7 @@ function waitsIn(bars: readonly Bar[], air: Air, found: readonly AirWait[]): Bar
 /**
  * Returns the rows of the nodes that took part up to `until`, in the order in which they sent, stayed silent or lost the
  * publication. A broadcast that a node heard or lost after its decision is omitted, unless the loss is `kept`.
+ * Sleeping radios keep the broadcasts that they heard, because each costs them time awake.
  */
 export function rowsOf(air: Air, until = Infinity, kept?: AirLoss): Row[] {
   const busyAt = new Map(groupsOf(air.waits, ({ node }) => node).map((group) => [group[0].node, group]))
@@ -111,7 +123,8 @@ export function rowsOf(air: Air, until = Infinity, kept?: AirLoss): Row[] {
     const first = heard.find(({ isFirst }) => isFirst)
     const decided = all.find(isDecision)?.start ?? first?.end ?? Infinity
     const matters = (bar: Bar): boolean => {
-      if (bar.kind === 'hear') return bar.isFirst || bar.frame.to >= 0 || bar.end <= decided
+      if (isOverheard(bar)) return !all.some((own) => own.kind === 'send' && overlaps(own, bar))
+      if (bar.kind === 'hear') return !!air.sleep || bar.isFirst || bar.frame.to >= 0 || bar.end <= decided
       if (bar.kind !== 'loss' || bar.losses[0] === kept) return true
       const isBroadcast = air.frames[bar.losses[0].frame]?.to === -1
       return !isBroadcast || (bar.end <= decided && !heard.some((other) => overlaps(bar, other)))

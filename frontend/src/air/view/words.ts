@@ -1,11 +1,11 @@
 /** Words the air view: the labels of its bars, the sentence about a bar or a moment, and its text form. */
-import { ordinal, plural } from '../../util/format'
-import { maxBy } from '../../util/lists'
+import { count, ordinal, plural } from '../../util/format'
+import { maxBy, sumBy } from '../../util/lists'
 import type { Air, AirLoss } from '../../wire/messages.gen'
 import { spanText } from './axis'
 import { explainLoss } from './lossWords'
 import type { Spot } from './pointing'
-import { isAck, partnersOf, type Bar, type BarOf, type Row } from './rows'
+import { isAck, isOverheard, partnersOf, type Bar, type BarOf, type Row } from './rows'
 import { begin, who, type Said, type Telling } from './telling'
 
 const MOST_NAMED = 4
@@ -21,6 +21,22 @@ export function frameTimeText({ frames }: Air): string {
   if (!times.length) return 'No frame has been sent up to this moment.'
   const [least, most] = [spanText(Math.min(...times)), spanText(Math.max(...times))]
   return `A frame takes ${least === most ? least : `${least} to ${most}`}. Point at a moment.`
+}
+
+/** Says what a chart with these `rows` leaves out, and what its last row sums up. */
+export function omittedText(rows: readonly Row[], rest: readonly Row[], { left_out }: Air): string {
+  const omitted = sumBy(rows, (row) => row.omitted)
+  const inRest = (kind: Bar['kind']): number =>
+    sumBy(rest, ({ bars }) => bars.filter((bar) => bar.kind === kind).length)
+  const silent = inRest('silent') ? `, and ${count(inRest('silent'))} stayed silent` : ''
+  const sentences = [
+    rest.length && `The last row stands for ${plural(rest.length, 'other node')} that took part.`,
+    rest.length && `These nodes sent ${plural(inRest('send'), 'frame')}${silent}.`,
+    omitted &&
+      `${plural(omitted, 'further copy', 'further copies')}, heard or lost, ${omitted === 1 ? 'is' : 'are'} not shown.`,
+    left_out && `${plural(left_out, 'later message was', 'later messages were')} not recorded.`,
+  ]
+  return sentences.filter(Boolean).join(' ')
 }
 
 /** Returns the labels that a bar may have, the longest first. */
@@ -42,7 +58,10 @@ function explainSend({ node, frame, rank }: BarOf<'send'>, telling: Telling): Sa
   const to = frame.to < 0 ? 'all neighbours' : who(telling, frame.to)
   const what = frame.fragment ? `fragment ${frame.fragment + 1}` : 'it'
   const lead = `${who(telling, node)} sends ${what} to ${to}`
-  const takes = `The frame takes ${spanText(frame.end - frame.start)}.`
+  const span = spanText(frame.end - frame.start)
+  const takes = telling.air.sleep
+    ? `It repeats the frame for ${span}, to meet the wake-up of ${frame.to < 0 ? 'every neighbour' : to}.`
+    : `The frame takes ${span}.`
   if (frame.retry)
     return {
       lead: `${lead} again,`,
@@ -55,15 +74,19 @@ function explainSend({ node, frame, rank }: BarOf<'send'>, telling: Telling): Sa
 
 function explainWait(bar: BarOf<'wait'>, telling: Telling): Said {
   const { node, before, start, end } = bar
-  const lead = `${who(telling, node)} waits for ${spanText(end - start)}`
+  const lead = `${who(telling, node)} waits${telling.air.sleep ? ' asleep' : ''} for ${spanText(end - start)}`
   const others = partnersOf(bar, telling.air)
   const busy = others.length ? ` It finds the channel busy, because ${sending(others, telling)}.` : ''
   if (before.kind !== 'send')
     return { lead, text: `and then ${before.kind === 'silent' ? 'stays silent' : 'gives up'}.${busy}` }
   if (before.frame.retry) return { lead, text: `before it tries again, because no ACK arrives.${busy}` }
+  const aims =
+    telling.air.sleep && before.frame.to >= 0
+      ? ' A radio that knows when its receiver wakes also waits for that.'
+      : ''
   return {
     lead,
-    text: `before it sends.${busy || ' The delay comes from its protocol, or from its radio’s queue and random backoff.'}`,
+    text: `before it sends.${busy || ' The delay comes from its protocol, or from its radio’s queue and random backoff.'}${aims}`,
   }
 }
 
@@ -87,8 +110,13 @@ function clausesOf(bar: Bar, telling: Telling, t?: number): Said {
     case 'silent':
       return { lead: `${node} does not send it.`, text: `${begin(bar.reason)}.` }
     case 'hear':
+      if (isOverheard(bar))
+        return {
+          lead: `${node} wakes while ${who(telling, bar.frame.sender)} sends to ${who(telling, bar.frame.to)},`,
+          text: `and stays on for ${spanText(bar.end - bar.start)} in vain.`,
+        }
       return {
-        lead: `${node} hears ${who(telling, bar.frame.sender)}`,
+        lead: `${node} ${telling.air.sleep ? 'wakes, ' : ''}hears ${who(telling, bar.frame.sender)}`,
         text: bar.isFirst ? 'and gets its first copy.' : 'and gets another copy.',
       }
     default:

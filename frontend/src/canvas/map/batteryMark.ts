@@ -11,25 +11,34 @@ import { nodeBoxes } from './words'
 const DIRECTIONS = [0, 8, 12, 4, 14, 2, 10, 6, 15, 1, 9, 7, 13, 3, 11, 5].map((k) => (k * Math.PI) / 8)
 const DISTANCES = [20, 36, 56, 84, 120, 170]
 /** The room that a node's tint needs around the node, px. */
-const MARGIN = 9
+const MARGIN = 6
+
+interface Place {
+  box: Box
+  half: Point
+  cost: number
+}
 
 const clamp = (x: number, least: number, most: number): number => Math.max(least, Math.min(most, x))
 
 /** Returns the nearest box inside the picture that covers the fewest `taken` boxes. */
-function place({ camera }: Scene, at: Point, reach: number, half: Point, taken: readonly Box[]): Box {
+function place({ camera }: Scene, at: Point, reach: number, half: Point, taken: readonly Box[]): Place {
   const middles = DISTANCES.flatMap((distance) =>
     DIRECTIONS.map((angle) => ({
       x: clamp(at.x + Math.cos(angle) * (reach + distance + half.x), half.x + 4, camera.width - half.x - 4),
       y: clamp(at.y + Math.sin(angle) * (reach + distance + half.y), half.y + 4, camera.height - half.y - 4),
     })),
   )
-  const best = minBy(middles, (middle) => {
-    const box = boxAround(middle, half.x + MARGIN, half.y + MARGIN)
-    return (
-      taken.filter((other) => overlap(box, other)).length + 9 * Number(overlap(box, boxAround(at, reach)))
-    )
+  const places = middles.map((middle) => {
+    const room = boxAround(middle, half.x + MARGIN, half.y + MARGIN)
+    const covered = taken.filter((other) => overlap(room, other)).length
+    return {
+      box: boxAround(middle, half.x, half.y),
+      half,
+      cost: covered + 9 * Number(overlap(room, boxAround(at, reach))),
+    }
   })
-  return boxAround(best ?? at, half.x, half.y)
+  return minBy(places, ({ cost }) => cost)!
 }
 
 /** Paints a nearly empty battery, which is 17 units wide. */
@@ -44,12 +53,12 @@ function paintBattery(ctx: CanvasRenderingContext2D, x: number, y: number, unit:
   ctx.fill()
 }
 
-/** Paints the label of node v if the node is in sight, and returns the room that the label has taken. */
+/** Labels node v, if it is in sight, with the first of the `texts` that has room. Returns the label's box. */
 export function paintBatteryMark(
   ctx: CanvasRenderingContext2D,
   scene: Scene,
   v: number,
-  text: string,
+  texts: readonly string[],
   taken: readonly Box[],
 ): Box[] {
   const { theme, camera } = scene
@@ -57,8 +66,12 @@ export function paintBatteryMark(
   if (!(at.x >= 0 && at.x <= camera.width && at.y >= 0 && at.y <= camera.height)) return []
   const [unit, ink, reach] = [theme.scale, theme.color['wrong-ink'], reachOf(scene, v)]
   setFont(ctx, theme, 650, 12 * unit)
-  const half = { x: ctx.measureText(text).width / 2 + 22 * unit, y: 12 * unit }
-  const box = place(scene, at, reach, half, [...taken, ...keptFree(scene), ...nodeBoxes(scene)])
+  const occupied = [...taken, ...keptFree(scene), ...nodeBoxes(scene)]
+  const labels = texts.map((text) => {
+    const half = { x: ctx.measureText(text).width / 2 + (text ? 22 : 19) * unit, y: 12 * unit }
+    return { text, ...place(scene, at, reach, half, occupied) }
+  })
+  const { text, box, half } = minBy(labels, ({ cost }) => cost)!
   const { x, y } = middleOf(box)
   const [dx, dy] = [clamp(at.x, box.left + half.y, box.right - half.y) - at.x, y - at.y]
   const start = Math.min(1, (reach - 2) / Math.hypot(dx, dy))
