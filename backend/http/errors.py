@@ -68,9 +68,11 @@ def first_problem(problems: list[Any], whole: str = "body") -> Problem:
             path=whole, value="", allowed=f"valid JSON ({reported['ctx']['error']})", message="not JSON"
         )
     allowed = {"missing": "a value", "extra_forbidden": "only the fields of the API's description"}
+    # A body that was not sent as JSON may be any file, also a file with secret keys.
+    is_quoted = reported["type"] != "missing" and not isinstance(reported["input"], bytes)
     return Problem(
         path=path_of(field_path) if field_path else whole,
-        value="" if reported["type"] == "missing" else shown(reported["input"]),
+        value=shown(reported["input"]) if is_quoted else "",
         allowed=allowed.get(reported["type"], reported["msg"]),
         message={"missing": "missing", "extra_forbidden": "unknown field"}.get(
             reported["type"], "not allowed"

@@ -30,7 +30,7 @@ _REMEDY = "the whole output of one call of a current meshtastic --info, opened a
 
 def refuse_device_info(text: str, what: str) -> None:
     """Raise ScenarioError if a document that should not be a network is such output."""
-    if _is_device_info(text):
+    if _has_mark(text) and not _is_json(text):
         raise ScenarioError(what, _HIDDEN, _REMEDY, "this is the output of Meshtastic's command line")
 
 
@@ -38,10 +38,12 @@ def node_list_in(data: bytes, what: str) -> bytes | None:
     """Return the node list as JSON, or None if the data is no such output. Raises ScenarioError if it has no list."""
     # The marks and the list are ASCII, so this finds them in any encoding, even if other bytes are damaged.
     text = data.translate(None, b"\0\r").decode("ascii", "ignore")
-    if not _is_device_info(text):
+    if not _has_mark(text):
         return None
     with suppress(ScenarioError):
         text = decoded(data, what, len(data))[0]
+    if _is_json(text):
+        return None
     before, *lists = re.split(r"Nodes in mesh:(?=\s*+\{)", _COLOUR.sub("", text))
     problem = "several lists of Meshtastic nodes" if lists[1:] else "no complete list of Meshtastic nodes"
     with suppress(ValueError, RecursionError):
@@ -69,13 +71,15 @@ def _needed(entry: dict[str, Any]) -> dict[str, Any]:
     return {key: _needed(x) if isinstance(x, dict) else x for key, x in entry.items() if key in _KEPT}
 
 
-def _is_device_info(text: str) -> bool:
-    """Whether the text has a mark, and is not a JSON document that merely mentions it."""
+def _has_mark(text: str) -> bool:
     text = _COLOUR.sub("", text)
-    if not any(mark in text for mark in _MARKS):
-        return False
+    return any(mark in text for mark in _MARKS)
+
+
+def _is_json(text: str) -> bool:
+    """Whether the text is a JSON document, perhaps below a comment. A name in it may contain any mark."""
     try:
         json.loads(_COMMENTS.sub("", text))
     except (ValueError, RecursionError):
-        return True
-    return False
+        return False
+    return True

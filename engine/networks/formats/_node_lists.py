@@ -94,7 +94,7 @@ def _read_meshcore(content: Content) -> NetworkFile:
         raise ScenarioError(content.name, "other content", allowed, "no list of MeshCore contacts")
     entries, nodes, unused = _entries(content), {}, Unused()
     for entry in entries:
-        node, role = str(entry["public_key"])[:12], _MESHCORE_ROLES.get(str(entry.get("type")))
+        node, role = str(entry["public_key"])[:12], _MESHCORE_ROLES.get(str(plain_id(entry.get("type"))))
         name, latitude, longitude = map(entry.get, ("adv_name", "adv_lat", "adv_lon"))
         nodes[node] = _Node(node, name, latitude, longitude, {"role": role} | entry)
         unused.node(entry, ("public_key", "adv_name", "adv_lat", "adv_lon", "type", *OWN_KEYS))
@@ -117,7 +117,7 @@ def _read_geojson(content: Content) -> NetworkFile:
     points = [feature for feature in features if _part(feature, "geometry").get("type") == "Point"]
     if not points:
         allowed = "a GeoJSON FeatureCollection with a Point for each node"
-        raise ScenarioError(content.name, plural(len(features), "feature"), allowed, "no points")
+        raise ScenarioError(content.name, plural(len(features), "feature"), allowed, "no GeoJSON points")
     properties = [{key.lower(): x for key, x in _part(point, "properties").items()} for point in points]
     # RFC 7946 puts the id beside the properties, but many programs write it among them.
     sources = ((points, "id"), (properties, "id"), (properties, "name"))
