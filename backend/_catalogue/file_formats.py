@@ -10,6 +10,7 @@ from pydantic import BaseModel, Field
 from backend.errors import ErrorBody, FileCandidate, FilePreview, Problem
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
+from engine.networks.explicit import OWN_KEYS, SIGNALS
 from engine.networks.formats.choice import Question
 from engine.networks.formats.format import COLUMNS as ROLES
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
@@ -124,7 +125,8 @@ def _roles(content: Content, columns: Sequence[str]) -> dict[str, int]:
     try:
         table = table_of(content.chosen(chosen, None))
         # A table without coordinates lists links, so its columns for link states and delivery ratios count too.
-        return table.columns if table.is_placed else with_measures(without_odd_ratios(table), table.columns)
+        roles = table.columns if table.is_placed else with_measures(without_odd_ratios(table), table.columns)
+        return roles | table.exactly((*SIGNALS, *OWN_KEYS), roles.values(), bool(chosen))
     except ScenarioError:
         return {role: k for k, role in enumerate(chosen) if role != "-"}
 

@@ -15,7 +15,7 @@ from engine.documents.validation import load_part
 from engine.documents.wording import one_of
 from engine.mobility.trace import Trace
 from engine.networks.builtin import Builtin, catalogue
-from engine.networks.explicit import Explicit
+from engine.networks.explicit import OWN_KEYS, SIGNALS, Explicit
 from engine.networks.formats.range_offer import OFFER
 from engine.networks.link_trace import LinkTrace
 from engine.networks.topology import Topology
@@ -76,7 +76,8 @@ def load_network(given: Input) -> Loaded:
         loaded = Loaded(file.topology, mobility, file.notes, file.read_as, file.format, file.lacks_ids)
         if range_m is None:
             return loaded
-        return loaded._replace(topology=with_range(file.topology, range_m), notes=without_offer(file.notes))
+        notes = (*without_offer(file.notes), *notes_on_range(file.topology))
+        return loaded._replace(topology=with_range(file.topology, range_m), notes=notes)
     if entry is None:
         raise _missing(name)
     for option, value in options.items():
@@ -99,6 +100,12 @@ def load_movements(given: Input, topology: Topology, seed: int) -> Loaded:
     return Loaded(topology, file.mobility, file.notes, file.network.read_as)
 
 
+def notes_on_range(topology: Explicit) -> list[str]:
+    """Return a note if a range would discard the signals of links."""
+    keys = [key for key in SIGNALS if getattr(topology, key)]
+    return [f"{key} was left out, because the range replaces the links" for key in keys]
+
+
 def with_range(topology: Explicit, range_m: float) -> Explicit:
     """Return the topology with its links replaced by those within the radio range `range_m`. Raises ScenarioError."""
     nodes = topology.nodes
@@ -112,7 +119,10 @@ def with_range(topology: Explicit, range_m: float) -> Explicit:
             v.model_copy(update={"x": x, "y": y})
             for v, x, y in zip(nodes, in_metres.x, in_metres.y, strict=True)
         )
-    return Explicit(kind="explicit", nodes=nodes, range_m=range_m, quality=None, origin=topology.origin)
+    unusable = {key: reason for key, reason in (topology.unusable or {}).items() if key in OWN_KEYS} or None
+    return Explicit(
+        kind="explicit", nodes=nodes, range_m=range_m, quality=None, origin=topology.origin, unusable=unusable
+    )
 
 
 def _with_timing(topology: Explicit, timing: dict[str, float], name: str) -> Explicit:

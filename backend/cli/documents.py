@@ -75,6 +75,8 @@ def _topology(args: argparse.Namespace) -> int:
             print_notes(
                 ["the trace was left out: this format has each link that exists at some time, and no changes"]
             )
+        if args.to != "json" and network.source and (fields := network.source.radio_fields()):
+            print_notes([f"left out, because only --to json keeps them: {', '.join(fields)}"])
         if mobility is not None:
             print_notes(["the movements were left out: --to writes the nodes at their initial positions"])
         return 0

@@ -8,11 +8,13 @@ from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING, Any
 
-from backend.python.labels import Labels, builtin
+from backend.python.labels import Labels, builtin, text_of
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import is_printable
 from engine.documents.limits import MAX_ID
+from engine.networks.explicit import SIGNALS
+from engine.networks.formats._radio_values import RadioValues
 from engine.networks.formats.attributes import Unused, _link_advice
 from engine.run import views
 from engine.run._simulation.simulation import Simulation
@@ -50,15 +52,36 @@ def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, An
     ids = {label: node_id for node_id, label in by_id.items()}
     links = [[ids[a], ids[b]] for a, b in _links(graph, path)]
     unit = {"unit": "m"} if all("x" in node for node in nodes) else {}
-    return {"kind": "explicit", "nodes": nodes, "links": links, **unit}
+    of_nodes, of_links = _radio_values(graph, [])
+    nodes = [node | of_nodes.get(node_id, {}) for node_id, node in zip(by_id, nodes, strict=True)]
+    return {"kind": "explicit", "nodes": nodes, "links": links, **unit, **of_links}
+
+
+def _radio_values(graph: nx.Graph[Any], notes: list[str]) -> tuple[dict[str, dict[str, Any]], dict[str, Any]]:
+    """Return the values of the nodes by id, and the topology's fields for signals. Remarks are added to `notes`."""
+    values, ids = RadioValues(), {label: text_of(label) for label in graph}
+    for label, data in graph.nodes(data=True):
+        values.node(ids[label], _plain(data), f"node {ids[label]}")
+    for a, b, data in graph.edges(data=True):
+        values.link(ids[a], ids[b], _plain(data), f"the edge from {ids[a]} to {ids[b]}")
+    links = [(ids[a], ids[b]) for a, b in _links(graph, "topology")]
+    fields = values.finish(ids.values(), links, notes)
+    return values.of_nodes, fields | {key: list(map(list, fields[key])) for key in SIGNALS if key in fields}
+
+
+def _plain(attributes: dict[Any, Any]) -> dict[str, Any]:
+    return {str(name): builtin(value) for name, value in attributes.items()}
 
 
 def ignored_link_properties(graph: nx.Graph[Any]) -> list[str]:
-    """Return notes on the edge attributes that look like properties of links, because `as_topology` ignores them."""
-    unused = Unused()
+    """Return notes on missing or unusable radio values, and on ignored attributes that look like properties of links."""
+    unused, notes = Unused(), list[str]()
+    _radio_values(graph, notes)
     for *_, data in graph.edges(data=True):
-        unused.link({str(name): builtin(value) for name, value in data.items()})
-    return _link_advice(unused.of_links, "networkx.to_pandas_edgelist(graph) with a column pdr or loss")
+        unused.link(_plain(data), SIGNALS)
+    return notes + _link_advice(
+        unused.of_links, "networkx.to_pandas_edgelist(graph) with a column pdr or loss"
+    )
 
 
 def _coordinates(position: Any, path: str) -> dict[str, float]:
@@ -73,9 +96,12 @@ def _coordinates(position: Any, path: str) -> dict[str, float]:
 
 
 def _links(graph: nx.Graph[Any], path: str) -> Iterator[tuple[Hashable, Hashable]]:
-    """Yield each link of the graph once. Raise ScenarioError for self-loops, parallel edges and one-way edges."""
+    """Yield each link of the graph once. Raise ScenarioError for self-loops, parallel edges and one-way edges.
+
+    An edge with a signal may be one-way, because only that direction may have been measured.
+    """
     seen: set[tuple[Hashable, Hashable]] = set()
-    for a, b in graph.edges():
+    for a, b, data in graph.edges(data=True):
         edge = f"{a!r} to {b!r}"
         if a == b:
             allowed = "none; graph.remove_edges_from(list(networkx.selfloop_edges(graph))) removes them"
@@ -83,7 +109,7 @@ def _links(graph: nx.Graph[Any], path: str) -> Iterator[tuple[Hashable, Hashable
         if (a, b) in seen:
             allowed = "one link between two nodes; networkx.Graph(graph) merges them"
             raise ScenarioError(path, edge, allowed, "parallel edges")
-        if not graph.has_edge(b, a):
+        if not graph.has_edge(b, a) and not any(str(name).lower() in SIGNALS for name in data):
             allowed = (
                 'graph.to_undirected(), and an event "fail-link" with "oneway" for each missing direction'
             )

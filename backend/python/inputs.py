@@ -8,7 +8,15 @@ from contextlib import suppress
 from typing import Any
 
 from backend._common.input_options import OPTIONS, Given, by_file
-from backend._common.inputs import Input, Loaded, load_movements, load_network, with_range, without_offer
+from backend._common.inputs import (
+    Input,
+    Loaded,
+    load_movements,
+    load_network,
+    notes_on_range,
+    with_range,
+    without_offer,
+)
 from backend.errors import Refusal
 from backend.python import frames
 from backend.python.graphs import ignored_link_properties, is_graph
@@ -102,6 +110,8 @@ class Inputs:
             if "range_m" in options:
                 topology = load_topology(plain)
                 assert isinstance(topology, Explicit)
+                for note in notes_on_range(topology):
+                    self._warn(note)
                 plain = _dump(with_range(topology, options["range_m"]))
             return {} if value is None else {"topology": plain}
         value = frames.as_frame(value) if frames.is_table(value) else value

@@ -212,7 +212,7 @@ def own_mesh(radio: Radio, topology: Source, seed: int) -> OwnMesh | None:
                 f"a file in which {key} is corrected or removed, or a radio without powers, such as ideal"
             )
             raise ScenarioError(
-                "topology", value, allowed, f"this radio needs {key}, which has an unusable value"
+                "topology", "an unusable value", allowed, f"this radio needs {key}, but {value}"
             )
     if isinstance(topology, Explicit) and used[0] in SIGNALS:
         mesh = _Measured(radio, topology, seed)

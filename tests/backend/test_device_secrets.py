@@ -109,8 +109,8 @@ def test_no_command_function_or_route_reveals_a_secret(own_server, tmp_path, tmp
         for command in commands:
             main([*command.split(), str(path)])
         shown = [outcome(ringcast.run, path), outcome(ringcast.sweep, path)]
-        for route in ("networks", "networks?format=edgelist", "networks?columns=source,target", "sessions"):
-            shown.append(http.post(f"/api/{route}", content=data).text)
+        routes = ("networks", "networks?format=edgelist", "networks?columns=source,target", "sessions")
+        shown += [http.post(f"/api/{route}", content=data).text for route in routes]
         shown.append(http.post("/api/mobility", json={"base64": base64.b64encode(data).decode()}).text)
         assert SECRET not in str([shown, capfd.readouterr(), caplog.text]), name
     stored = [file.read_bytes() for file in tmp_path.rglob("*") if file.is_file()]

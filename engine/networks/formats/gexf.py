@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from engine.networks.explicit import OWN_KEYS, SIGNALS
 from engine.networks.formats.attributes import Unused, point_in, position_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
@@ -15,7 +16,7 @@ def _read(content: Content) -> NetworkFile:
     """Return the network in a GEXF file. Links are added last, because an edge may precede its nodes."""
     draft, unused = Draft(), Unused()
     attribute_names: dict[str, dict[str, str]] = {"node": {}, "edge": {}}  # each class counts its ids anew
-    edges: list[tuple[str, str | None, str | None]] = []
+    edges: list[tuple[str, str | None, str | None, dict[str, str]]] = []
     for tag, element in elements(content, "gexf", "GEXF"):
         if tag == "attributes":
             names = {part.get("id", ""): part.get("title", "").lower() for part in element}
@@ -31,12 +32,14 @@ def _read(content: Content) -> NetworkFile:
                 _read_node(draft, element, values, f"{content.name}, node {len(draft.ids) + 1:,}", unused)
             else:
                 where = f"{content.name}, edge {len(edges) + 1:,}"
-                edges.append((where, element.get("source"), element.get("target")))
+                edges.append((where, element.get("source"), element.get("target"), values))
                 unused.is_directed |= element.get("type") == "directed"
-                unused.link({"weight": element.get("weight", 1), **values}, ("networkx_key",))
+                unused.link({"weight": element.get("weight", 1), **values}, ("networkx_key", *SIGNALS))
             element.clear()
-    for where, source, target in edges:
-        draft.link(draft.end(source, f"{where}, source"), draft.end(target, f"{where}, target"), where)
+    for where, source, target, values in edges:
+        a, b = draft.end(source, f"{where}, source"), draft.end(target, f"{where}, target")
+        draft.link(a, b, where)
+        draft.radio.link(a, b, values, where)
     draft.notes += unused.notes()
     return draft.finish("gexf", content.name)
 
@@ -63,8 +66,9 @@ def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unus
         position, position_keys = [point[0], -point[1]], ()  # in Gephi y grows upwards
         draft.is_drawing = True
     lat_lon = place_in(values)
-    draft.node(node.get("id"), where, node.get("label"), position, lat_lon)
-    unused.node(values, position_keys, has_place=lat_lon is not None)
+    node_id = draft.node(node.get("id"), where, node.get("label"), position, lat_lon)
+    draft.radio.node(node_id, values, where)
+    unused.node(values, (*OWN_KEYS, *position_keys), has_place=lat_lon is not None)
 
 
 GEXF = Format("gexf", "GEXF (Gephi)", lambda content: content.root == "gexf", _read, extensions=(".gexf",))

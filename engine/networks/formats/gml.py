@@ -10,6 +10,7 @@ from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_ID
+from engine.networks.explicit import OWN_KEYS, SIGNALS
 from engine.networks.formats.attributes import POSITIONS, Unused, number_in, position_in
 from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
 from engine.networks.formats.format import Content, Format
@@ -79,13 +80,14 @@ def _add_nodes(nodes: list[tuple[dict[str, Any], str]], draft: Draft, unused: Un
         if file_id in ids:
             raise ScenarioError(where, file_id, "ids that differ", "id given twice")
         (position, position_keys), lat_lon = _position(node), place_in(node)
-        unused.node(node, ("id", "label", "name", *position_keys), has_place=lat_lon is not None)
+        unused.node(node, ("id", "label", "name", *OWN_KEYS, *position_keys), has_place=lat_lon is not None)
         # A position from the `graphics` block belongs to a drawing, and is not in metres.
         draft.is_drawing |= position_keys == ("graphics",)
         name = node.get("name") if isinstance(node.get("name"), str) else node.get("label")
         ids[file_id] = draft.node(
             node["label"] if labels_are_ids else file_id, where, name, position, lat_lon
         )
+        draft.radio.node(ids[file_id], node, where)
     return ids
 
 
@@ -103,7 +105,8 @@ def _add_link(edge: dict[str, Any], where: str, ids: dict[str, str], draft: Draf
     if all(isinstance(q, int | float) and 0 <= q <= 1 for q in ratios):
         quality = (float(ratios[0] or 0), float(ratios[1] or 0))
     draft.link(ends[0], ends[1], where, quality)
-    unused.link(edge, ("source", "target", "id", "key", *(("tq", "tqback") if quality else ())))
+    draft.radio.link(ends[0], ends[1], edge, where)
+    unused.link(edge, ("source", "target", "id", "key", *SIGNALS, *(("tq", "tqback") if quality else ())))
 
 
 def _position(node: dict[str, Any]) -> tuple[list[float], tuple[str, ...]]:

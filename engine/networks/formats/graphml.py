@@ -4,6 +4,7 @@ from typing import Any
 from xml.sax.saxutils import escape, quoteattr
 
 from engine.core.errors import ScenarioError
+from engine.networks.explicit import OWN_KEYS, SIGNALS
 from engine.networks.formats.attributes import Unused, position_in
 from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
 from engine.networks.formats.format import Content, Format
@@ -80,7 +81,7 @@ class _Reader:
         if tag == "edge":
             self.edges.append((where, values | {end: element.get(end, "") for end in ("source", "target")}))
             self.unused.is_directed |= element.get("directed") == "true"
-            self.unused.link(values, ("tq", "tq_back", "id", "key", "edgegraphics"))
+            self.unused.link(values, ("tq", "tq_back", "id", "key", "edgegraphics", *SIGNALS))
         elif is_folder(element):
             self.folders.append((where, element.get("id")))
         else:
@@ -97,6 +98,7 @@ class _Reader:
         for where, values in self.edges:
             a, b = (self.draft.end(values[end], f"{where}, {end}") for end in ("source", "target"))
             self.draft.link(a, b, where, _quality(values, where))
+            self.draft.radio.link(a, b, values, where)
         self.draft.notes += self.unused.notes()
         return self.draft.finish("graphml", self.name)
 
@@ -119,10 +121,11 @@ def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unus
     if not position and values.get("x") and values.get("y"):
         # x and y are present but were not recognised as a point. Converting them here reports a text that is no number.
         position = [_number(values[axis], where, axis) for axis in "xy"]
-    draft.node(node.get("id"), where, name, position or shape_centre, lat_lon)
+    node_id = draft.node(node.get("id"), where, name, position or shape_centre, lat_lon)
+    draft.radio.node(node_id, values, where)
     draft.is_drawing |= bool(shape_centre) and not position
     non_empty = {key: value for key, value in values.items() if value}
-    unused.node(non_empty, (*_NAMES, *position_keys), has_place=lat_lon is not None)
+    unused.node(non_empty, (*_NAMES, *OWN_KEYS, *position_keys), has_place=lat_lon is not None)
 
 
 def _number(text: str, where: str, field: str) -> float:

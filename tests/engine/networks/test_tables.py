@@ -158,11 +158,11 @@ def test_rows_of_a_name_and_numbers_are_read_as_node_positions():
 
 
 def test_notes_name_every_line_and_column_that_is_left_out():
-    assert read("The farm\nsource,target,rssi,\na,b,1,\n# b,c,2,\nb,d,3,\nTotal,,4,\n").notes == (
+    assert read("The farm\nsource,target,lqi,\na,b,1,\n# b,c,2,\nb,d,3,\nTotal,,4,\n").notes == (
         'lines above the table left out: line 1 ("The farm")',
         'comments that look like rows left out: line 4 ("# b c 2")',
         'totals or remarks below the table left out: line 6 ("Total 4")',
-        "columns left out: rssi",
+        "columns left out: lqi",
     )
     assert "columns left out: floor" in read("id,x,y,floor\na,1,2,3\n").notes
     assert "Windows-1252" in read("source,target\nMühle,b\n".encode("cp1252")).notes[0]

@@ -30,11 +30,17 @@
     sent: 'frames sent',
     received: 'frames received',
     lost: 'frames lost',
+    snr: 'SNR (dB)',
+    rssi: 'RSSI (dBm)',
     x: 'x',
     y: 'y',
     z: 'z',
     latitude: 'latitude',
     longitude: 'longitude',
+    tx_dbm: 'transmit power (dBm)',
+    gain_dbi: 'antenna gain (dBi)',
+    antenna_height_m: 'antenna height (m)',
+    role: 'role',
   }
 
   const lines = $derived(reading.preview?.first_lines ?? [])
