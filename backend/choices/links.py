@@ -53,7 +53,20 @@ def waiting_note(made: Setup) -> list[str]:
 
 def is_out_of_range(made: Setup) -> bool:
     """Return whether the range of a radio that keeps its realistic power is too short to connect the nodes."""
-    return made.scenario.radio.usual_range_m is not None and len(made.first_network.components()) > 1
+    has_range = made.scenario.radio.usual_range_m is not None and made.scenario._own_mesh() is None
+    return has_range and len(made.first_network.components()) > 1
+
+
+def _measurement_note(made: Setup) -> list[str]:
+    """Return a note on how the links' signals were measured, because the set-up panel fills in these settings."""
+    own = made.scenario._own_mesh()
+    if own is None or not own.is_measured:
+        return []
+    hertz = getattr(own.radio, "measured_bandwidth_hz", None)
+    power = f"{own.radio._measured_power_dbm():g} dBm".replace("-", "−")
+    power += " (or a node’s power in the file)" if own.has_unequal_powers else ""
+    band = f" in a band of {hertz / 1000:g} kHz" if hertz else ""
+    return [f"The signals count as measured with {power}{band}. The radio’s settings can change that."]
 
 
 def _why_unusable(made: Setup, network: Network) -> str:

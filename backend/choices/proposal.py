@@ -105,7 +105,7 @@ def _proposal(
     if route_warnings := links.weak_routes(setup):
         proposal.warnings += route_warnings
         proposal.way_out = _way_out(document, _for_weak_links(scenario.radio), chosen, settings)
-    proposal.notes += _slow_radio.single_hop(setup)
+    proposal.notes += _slow_radio.single_hop(setup) + links._measurement_note(setup)
     if overload := expected_overload(setup):
         proposal.warnings += overload
         proposal.way_out = _way_out(document, _for_overload(scenario), chosen, settings)
@@ -146,7 +146,10 @@ def _power(scenario: Scenario, radio: Propagation, network: Network) -> float:
     """Return the transmit power in dBm that suits `network`, which is the network of the scenario's topology.
 
     A radio with a usual range keeps its realistic power, unless a generated network needs more to be connected.
+    The powers of a mesh with signals or with values of single nodes are facts, and always stay.
     """
+    if scenario._own_mesh() is not None:
+        return radio.tx_dbm
     if radio.usual_range_m is None:
         return suitable_power(radio, network, scenario.seed)
     if scenario.mobility.moves or isinstance(scenario.topology, Explicit | Builtin):

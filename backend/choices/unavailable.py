@@ -16,7 +16,9 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import radio_within
 from engine.mobility.static import Static
 from engine.networks.builtin import Builtin, catalogue
+from engine.networks.explicit import SIGNALS
 from engine.networks.network import Network
+from engine.radios._own_mesh import used_fields
 from engine.radios.registry import Models
 from engine.registry import protocol, protocols
 from engine.run._setup.checks import check_workload
@@ -78,7 +80,8 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
 
 def _check_radio(scenario: Scenario, network: Network) -> None:
     """Raise ScenarioError if the network lacks the positions or measured link losses that the scenario's radio needs."""
-    if scenario._spacing_m is None:
+    has_signals = not set(SIGNALS).isdisjoint(used_fields(scenario.radio, scenario.topology))
+    if scenario._spacing_m is None and not has_signals:
         scenario.radio.check_network(network)
     check_measured(scenario.radio, network)
 

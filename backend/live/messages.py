@@ -418,6 +418,19 @@ class Outgoing(BaseModel):
     model_config = ConfigDict(extra="forbid")
 
 
+class OwnValues(Outgoing):
+    """The values of single nodes by node index, and the signals of links. A list that does not apply is empty."""
+
+    roles: list[str | None] = []
+    tx_dbm: list[float] = []
+    gain_dbi: list[float] = []
+    antenna_height_m: list[float] = []
+    uses_heights: bool = False
+    has_signals: bool = Field(default=False, description="whether the file's signals decide the links")
+    snr_db: list[float | None] = Field(default=[], description="for each link, forwards and backwards")
+    noise_dbm: float | None = None
+
+
 class World(Outgoing):
     """The network, sent again with a new epoch when nodes or links are added or moved."""
 
@@ -436,7 +449,7 @@ class World(Outgoing):
     range_m: float | None = Field(
         default=None,
         description="the nominal range: the distance at which half of the frames arrive without shadowing, or else the "
-        "network's `range_m`; null if positions do not decide the links, or if no distance is short enough",
+        "network's `range_m`; null if distances alone do not decide the links, or if no distance is short enough",
     )
     mobile: list[int] = Field(
         default=[], description="the indices of the mobile nodes, which `move-node` cannot move"
@@ -462,6 +475,12 @@ class World(Outgoing):
     )
     unit_m: float | None = Field(
         default=None, description="the metres in one unit of x and y; null: the positions are only a drawing"
+    )
+    own: OwnValues | None = Field(
+        default=None,
+        exclude_if=lambda own: own is None,
+        json_schema_extra={"x-optional": True},
+        description="only if nodes or links have their own values",
     )
 
 
@@ -929,6 +948,12 @@ class NodeBudget(Outgoing):
     node: str = Field(description="id")
     air_time_share: float = Field(description="from 0 to 1, of the time in which the node was switched on")
     battery_days: float | None = Field(description="null without the radio's `battery_mah`")
+    channel_utilisation: float | None = Field(
+        default=None,
+        exclude_if=lambda share: share is None,
+        json_schema_extra={"x-optional": True},
+        description="the share spent sending or receiving; only if `world` has `own`",
+    )
     radio_on_share: float | None = Field(
         default=None,
         exclude_if=lambda share: share is None,

@@ -79,6 +79,12 @@
 <Card pointed={target} {shown} {subject} title={titleOf(target, shown)} {note} {first} {second}>
   {#snippet text()}{sentence}{/snippet}
   {#snippet preview(isHeld)}
+    {#if shown.world.own && !media.phone && !media.flat}
+      {#await import('../radioUse/OwnFacts.svelte') then { default: OwnFacts }}<OwnFacts
+          {target}
+          {shown}
+        />{/await}
+    {/if}
     {const said = $derived(sentenceOf(isHeld))}
     {#if said && !(media.phone && said === 'awaited')}
       <div class={['preview', media.phone && 'above']} data-testid="card-preview">

@@ -37,7 +37,9 @@
     return next === values['seed'] ? dice() : next
   }
   const isOffered = (name: string): boolean =>
-    name !== 'corruptions_per_s' || run.protocol?.corruptible === true
+    name === 'joins_per_s'
+      ? !run.world.own?.has_signals
+      : name !== 'corruptions_per_s' || run.protocol?.corruptible === true
   const rest = $derived(fields.filter(({ name }) => !ALWAYS.includes(name) && isOffered(name)))
   const [duration, seed] = $derived(['duration_s', 'seed'].map((name) => fields.find((f) => f.name === name)))
   const what = $derived(expected(values, Number(values['duration_s'] ?? 0)))
@@ -46,7 +48,7 @@
   function choose(chosen: Intensity): void {
     intensity = chosen
     values = { ...values, ...rates(chosen, run.world.n, run.world.m, run.offers('subscribe')) }
-    if (!run.protocol?.corruptible) values = { ...values, corruptions_per_s: 0 }
+    for (const { name } of fields) if (!isOffered(name)) values = { ...values, [name]: 0 }
   }
 
   async function start(): Promise<void> {

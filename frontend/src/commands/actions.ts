@@ -59,6 +59,7 @@ function available(name: CommandName, target: 'node' | 'link', state: Record<str
   return (
     menu?.target === target &&
     run.real?.includes(name) !== false &&
+    !(name === 'add-link' && run.world.own?.tx_dbm.length) &&
     (!menu.when || state[menu.when] === true) &&
     fits({ do: name }, run.protocol)
   )
@@ -106,7 +107,12 @@ function linkActions(k: number, shown: Run): Action[] {
   if (a === undefined || b === undefined) return []
   const byte = shown.model.state.link[k] ?? 0
   const [forth, back] = [(byte & LINK.forth) !== 0, (byte & LINK.back) !== 0]
-  const state = { works: forth || back, failed: !forth || !back }
+  // No command restores a direction whose signal is too weak.
+  const { own, quality } = shown.world
+  const failed = [forth, back].some(
+    (works, way) => !works && !(own?.snr_db.length && !quality?.[2 * k + way]),
+  )
+  const state = { works: forth || back, failed }
   const oneway = (from: string, to: string): Action => ({
     ...actionOf('fail-link', { link: [from, to] }),
     label: `Cut ${run.name(from)} → ${run.name(to)}`,

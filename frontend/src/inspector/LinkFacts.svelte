@@ -4,6 +4,7 @@
   import { inOneLine, linkWords } from '../cards/words'
   import { actionsOn } from '../commands/actions'
   import LossField from '../commands/LossField.svelte'
+  import OwnFacts from '../radioUse/OwnFacts.svelte'
   import { namesAt, LINK } from '../run/model'
   import { session } from '../run/session.svelte'
   import type { Glyph } from '../run/symbols'
@@ -36,11 +37,18 @@
   const percent = (q: number | null | undefined): string => (q ? `${Math.round(q * 100)} %` : '–')
   /** Describes one direction of the link, given its two bits of LINK. */
   const way = (works: number, accepted: number): string =>
-    !(byte & works) ? 'failed' : byte & accepted ? 'works' : 'works, but is not used'
+    !(byte & works)
+      ? shown.world.own?.snr_db.length && !quality[works === LINK.forth ? 0 : 1]
+        ? 'too weak'
+        : 'failed'
+      : byte & accepted
+        ? 'works'
+        : 'works, but is not used'
 </script>
 
 <Subject target={{ link: k }} headline={titleOf({ link: k }, shown)} {sentence} {items}>
   {#snippet symbol()}<GlyphIcon name={glyph} size={32} />{/snippet}
+  <OwnFacts target={{ link: k }} {shown} />
 </Subject>
 <section>
   <h3 class="subheading">Each direction</h3>

@@ -3,6 +3,7 @@
   import { nodeHeadline } from '../cards/words'
   import { act, actionsOn, alive } from '../commands/actions'
   import ChannelChoice from '../commands/ChannelChoice.svelte'
+  import OwnFacts from '../radioUse/OwnFacts.svelte'
   import RadioFacts from '../radioUse/RadioFacts.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
@@ -105,6 +106,7 @@
       </div>
     </Popover>
   {/snippet}
+  <OwnFacts target={{ node: v }} {shown} />
   {#if choosesChannel}
     <div class="channel"><span class="mute">Publish and subscribe on</span> <ChannelChoice /></div>
   {/if}

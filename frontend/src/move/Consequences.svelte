@@ -14,7 +14,7 @@
   import { sketches } from '../state/sketches.svelte'
   import type { Box } from '../util/box'
   import { called } from '../util/format'
-  import { labelled, lostOf } from './links'
+  import { isExact, labelled, lostOf } from './links'
   import MoveCard from './MoveCard.svelte'
   import type { Prospect } from './prospect.svelte'
   import { legendOf, sketchOfMove } from './sketch'
@@ -58,8 +58,12 @@
 
   const headline = $derived.by((): Sentence => {
     const who = called(nameOf(node))
+    if (world.own?.has_signals) return [{ text: `Moving ${who} changes only the drawing` }]
     if (!world.z) return [{ text: `The links of ${who} do not depend on its position` }]
     if (!isAlive(shown.model.state, node)) return [{ text: `While ${who} is switched off, it has no links` }]
+    // Nodes with their own powers have no common range from which their links could be estimated.
+    if (hasMoved && world.own?.tx_dbm.length && !world.range_m && !isExact(found))
+      return [{ text: `The links of ${who} depend on the antennas` }]
     return hasMoved ? headlineOf(nameOf(node), found) : [{ text: `Move ${who} to see its new links` }]
   })
   const outcome = $derived(answer ? outcomeOf(answer, (id) => shown.name(id)) : [])
@@ -69,7 +73,7 @@
       answer,
       answer ? unlabelled : 0,
       shown.builds('neighbourhood'),
-      hasShadowing(radioOf(shown.scenario)),
+      !world.own?.has_signals && hasShadowing(radioOf(shown.scenario)),
     ),
   )
 

@@ -33,7 +33,7 @@ export function estimate(model: { world: World; state: State }, node: number, at
     Math.hypot((state.places?.x ?? x)[w]! - at!.x, (state.places?.y ?? y)[w]! - at!.y, z![w]! - z![node]!) <=
     (range_m ?? -1)
   const after =
-    z && at && isRouter(node)
+    z && at && isRouter(node) && (range_m || !world.own)
       ? [...x.keys()].filter((w) => w !== node && isRouter(w) && isNear(w) && !cut.includes(w))
       : before
   return { before, links: after.map((w) => ({ node: w, dbm: null, margin_db: null })) }

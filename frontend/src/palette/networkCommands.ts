@@ -140,12 +140,13 @@ export function networkCommands(): Command[] {
             ui.openDrawer('flight')
           },
         },
-        !run.real && {
-          label: COMMANDS['add-node'].title,
-          glyph: COMMANDS['add-node'].symbol,
-          words: 'act new join',
-          does: () => ui.place({ do: 'add-node', node: null }),
-        },
+        !run.real &&
+          !run.world.own?.has_signals && {
+            label: COMMANDS['add-node'].title,
+            glyph: COMMANDS['add-node'].symbol,
+            words: 'act new join',
+            does: () => ui.place({ do: 'add-node', node: null }),
+          },
         moving
           ? {
               label: COMMANDS[moving].title,

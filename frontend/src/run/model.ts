@@ -6,7 +6,7 @@
  */
 
 import type { Glyph } from './symbols'
-import { DROP_REASONS } from '../wire/messages.gen'
+import { DROP_REASONS, type OwnValues } from '../wire/messages.gen'
 
 /** The network. A change has a new epoch. */
 export interface World {
@@ -24,6 +24,8 @@ export interface World {
   z: readonly number[] | null
   /** The nominal range of the radio, in the units of x and y, which are then metres; null: there is none. */
   range_m?: number | null
+  /** The signals of links and the values of nodes, if the scenario has any. */
+  own?: OwnValues | null | undefined
   /** The nodes that move by themselves. */
   mobile?: readonly number[]
   from: Uint32Array

@@ -41,6 +41,7 @@ export function toWorld(message: WorldMessage): World {
     unit_m: message.unit_m,
     z: message.z,
     range_m: message.range_m,
+    own: message.own,
     mobile: message.mobile,
     from,
     to,

@@ -20,12 +20,16 @@ export const presetsOf = (models: readonly Variant[]): RadioPreset[] =>
     presets.map((preset) => ({ ...preset, radio: { kind: name, ...preset.settings } })),
   )
 
+/** Returns a radio without the settings that describe one particular network. */
+export const withoutMesh = (radio: Radio): Radio =>
+  Object.fromEntries(Object.entries(radio).filter(([name]) => !/^(nodes|measured_)/.test(name))) as Radio
+
 /** Returns the preset that a radio matches, whether or not its settings spell out the defaults. */
 export function presetOf(radio: Radio, models: readonly Variant[]): RadioPreset | undefined {
   const model = models.find(({ name }) => name === radio.kind)
   const all = (some: Radio): string => JSON.stringify(valuesOf(fieldsWith(model, some), some))
   return presetsOf(models).find(
-    (preset) => preset.radio.kind === radio.kind && all(preset.radio) === all(radio),
+    (preset) => preset.radio.kind === radio.kind && all(preset.radio) === all(withoutMesh(radio)),
   )
 }
 

@@ -151,3 +151,37 @@ describe('the choice of a protocol', () => {
     expect(protocol.rivalOf(main, protocolOf('shen'))).toEqual({ root: 'r', hello_s: 0.5 })
   })
 })
+
+describe('a mesh with signals', () => {
+  const topology = {
+    kind: 'explicit',
+    nodes: [{ id: 'a' }, { id: 'b' }, { id: 'c' }],
+    links: [['a', 'b']],
+    snr: [[0, null]],
+  }
+  const fileOf = (more = {}): Step => [
+    'file',
+    { topology: { ...topology, ...more }, workload: {}, facts: { nodes: 3 } },
+  ]
+  const measured = { kind: 'lora', measured_tx_dbm: 22, measured_bandwidth_hz: 250_000 }
+
+  it('proposes LoRa and managed flooding, unless the user chooses otherwise', () => {
+    expect(after(fileOf()).scenario()).toMatchObject({
+      radio: measured,
+      protocol: { name: 'managed-flooding' },
+    })
+    const other = after(fileOf(), ['protocol', 'psvr'], ['radio', { kind: 'unit-disk' }]).scenario()!
+    expect([other.protocol.name, other['radio']]).toEqual(['psvr', { kind: 'unit-disk' }])
+    expect(after(fileOf({ snr: undefined })).radio.kind).toBe('ideal')
+  })
+
+  it('keeps its powers and its measurement under another preset, but not on another network', () => {
+    const radio = { kind: 'lora', tx_dbm: 27, measured_tx_dbm: 20, nodes: [{ match: 'a', gain_dbi: 6 }] }
+    const present = { ...PRESENT, topology, radio } as Scenario
+    expect(draftAfter(offers, present, []).changed).toEqual([])
+    const turbo = draftAfter(offers, present, [['radio', { kind: 'lora', preset: 'short-turbo' }]]).radio
+    expect(turbo.radio).toEqual({ ...measured, ...radio, preset: 'short-turbo' })
+    expect(turbo.preset?.title).toBe('LoRa Short Turbo')
+    expect(draftAfter(offers, present, [GRID]).scenario()!['radio']).toEqual({ kind: 'lora', tx_dbm: 27 })
+  })
+})

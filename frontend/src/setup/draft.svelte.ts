@@ -53,7 +53,9 @@ export class Draft {
     this.network = new NetworkChoice(offers)
     this.mobility = new MobilityChoice(offers.mobilities, this.network)
     this.radio = new RadioChoice(offers.models, base)
-    this.protocol = new ProtocolChoice(offers, base, this.radio)
+    this.protocol = new ProtocolChoice(offers, base, this.radio, () =>
+      this.network.source === 'file' && this.network.scenario ? this.network.file?.protocol : undefined,
+    )
     const timed = (): Scenario | null => this.onRadio(base(), this.radio.radio)
     this.traffic = new TrafficChoice(offers.traffic, timed, () => this.nodes, offers.models)
   }

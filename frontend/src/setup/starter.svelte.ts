@@ -101,7 +101,7 @@ export class Starter {
     const isChosen = title === this.draft.radio.preset?.title
     const main = this.draft.scenario(isChosen ? 'radio' : null)
     if (!main) return
-    const radio = isChosen ? this.draft.radio.radio : preset
+    const radio = isChosen ? this.draft.radio.radio : this.draft.radio.onMesh(preset)
     const protocol = this.draft.protocol.chosen
     const variant = { radio, protocol: { name: protocol.name, params: this.draft.protocol.paramsOn(radio) } }
     const fitsPower = !isChosen || this.draft.fitsPower
@@ -163,7 +163,7 @@ export class Starter {
   private beginBoth(fixed: Scenario, rival: Rival): Promise<void> {
     const { main, section } = rival
     const keepsNetwork = fixed.topology === main.topology
-    const isPresent = main.protocol.name === this.draft.protocol.before.name
+    const isPresent = main.protocol.name === run.protocol?.name
     const elsewhere = isPresent ? withTopology(fixed.topology, '').protocol : { name: main.protocol.name }
     const own = { protocol: keepsNetwork ? main.protocol : elsewhere }
     const radios = section === 'radio' ? [{ radio: radioOf(main) }, { radio: radioOf(fixed) }] : []

@@ -2,9 +2,10 @@
 import { fits } from '../run/commands'
 import { withoutExpectation } from '../run/counterexample'
 import { lastingUntil } from '../run/lastingUntil'
+import { withoutMesh } from '../run/radios'
 import { run } from '../run/run.svelte'
 import { withTraffic } from '../run/sampleTraffic'
-import { withoutDefaults } from '../run/scenario'
+import { radioOf, withoutDefaults } from '../run/scenario'
 import type { Scenario, ScenarioEvent, Topology } from '../run/scenario'
 import type { Protocol } from '../wire/messages.gen'
 
@@ -21,7 +22,7 @@ export function withTopology(topology: Topology, name: string): Scenario {
     name: name.slice(0, 100),
     seed: before?.seed ?? 1,
     topology,
-    ...(before?.radio === undefined ? {} : { radio: before.radio }),
+    ...(before?.radio === undefined ? {} : { radio: withoutMesh(radioOf(before)) }),
     ...(before?.link_selection && { link_selection: before.link_selection }),
     protocol: withoutDefaults(
       { name: before?.protocol.name ?? 'psvr', params: Object.fromEntries(params) },

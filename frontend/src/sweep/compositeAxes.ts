@@ -1,5 +1,6 @@
 /** Lists the networks and radios that a sweep offers as the values of an axis. */
 import { count, plural } from '../util/format'
+import { hasSignals, onMeshOf } from '../setup/radio/ownMesh'
 import { checkNumber } from '../util/numberRange'
 import { generatorsOf } from '../setup/network/generators'
 import type { Generator } from '../setup/network/generators'
@@ -86,7 +87,7 @@ function sized({ kind, settings, counted }: Generator, n: number, degree: number
 export function radioOptions(base: Scenario, schema: Schema, networks: readonly CatalogueEntry[]): Option[] {
   const own = radioOf(base)
   const models = radioModels(schema)
-  const metric = inMetres(base.topology, schema, networks)
+  const metric = hasSignals(base.topology) || inMetres(base.topology, schema, networks)
   const others = models.flatMap((model): Option[] => {
     const needs = model.schema.needs_quality
       ? 'needs measured links'
@@ -94,7 +95,7 @@ export function radioOptions(base: Scenario, schema: Schema, networks: readonly 
         ? 'needs metres'
         : ''
     return presetsOf([model]).map(({ title, radio }, i) => ({
-      value: radio,
+      value: onMeshOf(base, radio, models),
       label: title,
       usual: i === 0 && !needs,
       ...(sleeps(radio) && !sleeps(own) && { note: 'needs long periods' }),

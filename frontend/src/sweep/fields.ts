@@ -11,6 +11,7 @@ import { valueText, valueAt } from './document'
 import type { Option, PlainAxis, Value } from './document'
 import { radioModels } from '../run/radios'
 import { startingParams } from '../run/suited'
+import { applies } from '../setup/radio/ownMesh'
 import { isSameValue, networkOptions, radioOptions } from './compositeAxes'
 import { eventText } from './questions/fault'
 
@@ -84,7 +85,12 @@ export function fieldsToVary(
       (p) => (protocol && paramField(p, protocol, base, nodes, selected)) ?? [],
     ),
     compositeField('radio', 'Radio', radioOptions(base, schema, networks), RADIOS_HELP),
-    ...fields('radio', 'Radio', fieldsWith(radioModel, radio), base),
+    ...fields(
+      'radio',
+      'Radio',
+      fieldsWith(radioModel, radio).filter(({ name }) => applies(name, base.topology)),
+      base,
+    ),
     ...fields('mobility', 'Movement', part('mobility', mobilityOf(base).kind), base),
     ...(busy ? fields('workload', 'Traffic', fieldsOf(workload), base) : []),
     ...events(base, schema),

@@ -1360,6 +1360,8 @@ export interface NodeBudget {
   air_time_share: number;
   /** null without the radio's `battery_mah` */
   battery_days: number | null;
+  /** the share spent sending or receiving; only if `world` has `own` */
+  channel_utilisation?: number | null;
   /** from 0 to 1; only if the radios sleep */
   radio_on_share?: number | null;
 }
@@ -1422,6 +1424,20 @@ export interface OwnMetricFigure {
   unit: string;
   /** null for a mean without observations */
   value: number | null;
+}
+
+/** The values of single nodes by node index, and the signals of links. A list that does not apply is empty. */
+export interface OwnValues {
+  roles: (string | null)[];
+  tx_dbm: number[];
+  gain_dbi: number[];
+  antenna_height_m: number[];
+  uses_heights: boolean;
+  /** whether the file's signals decide the links */
+  has_signals: boolean;
+  /** for each link, forwards and backwards */
+  snr_db: (number | null)[];
+  noise_dbm: number | null;
 }
 
 /** One parameter of a protocol, with everything that an input form needs. */
@@ -2966,7 +2982,7 @@ export interface World {
   y: number[];
   /** the heights in metres if links depend on a radio range, in which case a new node needs no `links`; otherwise null */
   z: number[] | null;
-  /** the nominal range: the distance at which half of the frames arrive without shadowing, or else the network's `range_m`; null if positions do not decide the links, or if no distance is short enough */
+  /** the nominal range: the distance at which half of the frames arrive without shadowing, or else the network's `range_m`; null if distances alone do not decide the links, or if no distance is short enough */
   range_m: number | null;
   /** the indices of the mobile nodes, which `move-node` cannot move */
   mobile: number[];
@@ -2986,6 +3002,8 @@ export interface World {
   quality: number[];
   /** the metres in one unit of x and y; null: the positions are only a drawing */
   unit_m: number | null;
+  /** only if nodes or links have their own values */
+  own?: OwnValues | null;
 }
 
 export type ClientMessage =

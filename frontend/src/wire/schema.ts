@@ -225,7 +225,7 @@ export function checkField(field: SchemaField, value: unknown): string | null {
 
 /** Returns what is wrong with a choice of nodes by prefix, ids or share, or null. */
 function checkChosen(value: Exclude<Chosen, number>): string | null {
-  if (typeof value === 'string') return value.endsWith('*') ? null : 'ids, or a prefix such as b*'
+  if (typeof value === 'string') return /^role:|\*$/.test(value) ? null : 'ids, or a prefix such as b*'
   if (!('share' in value)) return value.length ? null : 'ids, or a prefix such as b*'
   return value.share > 0 && value.share <= 1 ? null : 'allowed: above 0 to 100 %'
 }

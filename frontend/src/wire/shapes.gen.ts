@@ -224,7 +224,7 @@ export const SHAPES = {
 
   NoPreview: {"reason": {"is": ["too-large", "playing", "testbed", "hidden-fault", "question", "unsaved", "error", "refused", "busy"]}, "message": "string"},
 
-  NodeBudget: {"node": "string", "air_time_share": "number", "battery_days": {"any": ["number", "null"]}, "radio_on_share": {"any": ["undefined", {"any": ["number", "null"]}]}},
+  NodeBudget: {"node": "string", "air_time_share": "number", "battery_days": {"any": ["number", "null"]}, "channel_utilisation": {"any": ["undefined", {"any": ["number", "null"]}]}, "radio_on_share": {"any": ["undefined", {"any": ["number", "null"]}]}},
 
   Obstacle: {"reason": "string", "way_out": "string"},
 
@@ -239,6 +239,8 @@ export const SHAPES = {
   OwnMetric: {"title": "string", "unit": "string"},
 
   OwnMetricFigure: {"title": "string", "unit": "string", "value": {"any": ["number", "null"]}},
+
+  OwnValues: {"roles": {"list": {"any": ["string", "null"]}}, "tx_dbm": {"list": "number"}, "gain_dbi": {"list": "number"}, "antenna_height_m": {"list": "number"}, "uses_heights": "boolean", "has_signals": "boolean", "snr_db": {"list": {"any": ["number", "null"]}}, "noise_dbm": {"any": ["number", "null"]}},
 
   Param: {"name": "string", "layer": "string", "kind": {"is": ["int", "float", "choice", "node", "text"]}, "default": "unknown", "title": "string", "help": "string", "lo": "number", "hi": "number", "unit": "string", "symbol": "string", "role": "string", "multiple_of": "string", "choices": {"list": "Choice"}, "optional": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "is_set": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "infinities": {"any": ["undefined", {"any": [{"list": "string"}, "null"]}]}},
 
@@ -468,6 +470,6 @@ export const SHAPES = {
 
   WhyStep: {"kind": {"is": ["fault", "belief", "omitted", "misdirected", "lost", "observed", "learns"]}, "t": "number", "title": "string", "text": "string", "nodes": {"list": "string"}, "link": {"any": [{"list": "string"}, "null"]}},
 
-  World: {"type": {"is": ["world"]}, "epoch": "number", "ids": {"list": "string"}, "names": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "z": {"any": [{"list": "number"}, "null"]}, "range_m": {"any": ["number", "null"]}, "mobile": {"list": "number"}, "links": {"list": "number"}, "removed": {"list": "number"}, "root": "number", "channels": {"list": "string"}, "components": {"list": "number"}, "corners": {"list": "number"}, "quality": {"list": "number"}, "unit_m": {"any": ["number", "null"]}},
+  World: {"type": {"is": ["world"]}, "epoch": "number", "ids": {"list": "string"}, "names": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "z": {"any": [{"list": "number"}, "null"]}, "range_m": {"any": ["number", "null"]}, "mobile": {"list": "number"}, "links": {"list": "number"}, "removed": {"list": "number"}, "root": "number", "channels": {"list": "string"}, "components": {"list": "number"}, "corners": {"list": "number"}, "quality": {"list": "number"}, "unit_m": {"any": ["number", "null"]}, "own": {"any": ["undefined", {"any": ["OwnValues", "null"]}]}},
 
 } as const;

@@ -85,7 +85,8 @@
     const { air, problem } = current === null ? { air: null, problem: '' } : followed
     if (problem) return 'The frames are not available, so the map shows only the known senders.'
     if (air?.left_out) return `The map leaves out ${plural(air.left_out, 'later message')}.`
-    if (hasRings && !isPlaying && hasShadowing(radio)) return ringsText(radio, media.phone)
+    if (hasRings && !isPlaying && shown.world.range_m && hasShadowing(radio))
+      return ringsText(radio, media.phone)
     return omitted ? `Zoom in to see ${plural(omitted, 'more label')}.` : ''
   })
 

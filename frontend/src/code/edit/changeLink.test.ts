@@ -79,7 +79,7 @@ test('code over the size limit is rejected when encoding, decoding and patching'
   expect(() => changedText(change, 'a')).toThrow('at most 100,000')
 })
 
-it('a subclass in place of the original is a rewrite, but an edit or an appended subclass is not', () => {
+test('a subclass in place of the original is a rewrite, but an edit or an appended subclass is not', () => {
   const original = 'class A:\n\n  x = 1\n\n  y = 2\n\n  z = 3\n'
   const subclass = 'class B(A):\n\n  x = 1\n'
   expect(isRewrite(original, subclass)).toBe(true)

@@ -19,10 +19,12 @@
   const { network, topology, links, parts } = $derived(file)
   const { nodes, diameter } = $derived(network.facts)
 
-  const { hasOwnRange, values } = $derived(draft.radio)
-  const followsRadio = $derived(file.offered !== null && hasOwnRange)
+  const { hasOwnRange, usesOwnPowers, usesSignals, values } = $derived(draft.radio)
+  const followsRadio = $derived(file.offered !== null && (hasOwnRange || usesOwnPowers))
   /** Shadowing is drawn when the run starts, so the preview cannot know the links. */
-  const knowsLinks = $derived(!hasOwnRange || (file.hasOtherRange && !values['shadowing_db']))
+  const knowsLinks = $derived(
+    usesOwnPowers ? usesSignals : !hasOwnRange || (file.hasOtherRange && !values['shadowing_db']),
+  )
   /** The server's note on the range that it suggests does not apply to such a radio. */
   const notes = $derived(network.notes.filter((note) => !followsRadio || !note.startsWith('positions only')))
   const linksText = $derived(
@@ -31,7 +33,7 @@
   )
   $effect(() => {
     const [shown, asked] = [file, draft.radio.radio]
-    if (!followsRadio || draft.radio.lack) return
+    if (!followsRadio || usesOwnPowers || draft.radio.lack) return
     return debounce(async (signal) => {
       const answer = await api.radioSummary(asked).catch(() => null) // starting a run reports the error
       if (answer?.range_m && !signal.aborted)
@@ -43,7 +45,10 @@
 <NetworkThumbnail network={{ ...network.drawing, links: knowsLinks ? links : [], parent: null, roots: [] }} />
 <p data-testid="network-facts">
   {plural(nodes, 'node')}{knowsLinks ? linksText : '. The radio makes the links when the run starts'}.
-  {#if followsRadio && file.range}
+  {#if usesOwnPowers}
+    {usesSignals ? 'Their signals decide which links work.' : 'Each node keeps its power and antenna.'}
+    {#if usesSignals && parts.length > 1}The file has {count(parts.length)} partitions.{/if}
+  {:else if followsRadio && file.range}
     The radio reaches {quantityText(file.range, 'm')} without shadowing.
     {#if parts.length > 1}That leaves {count(parts.length)} partitions; under Radio, raise the power or lower the
       exponent.{/if}
@@ -76,7 +81,7 @@
 {#if !file.subscribers !== !file.publishers}
   <p class="help">For a run without automatic traffic, set both numbers to 0.</p>
 {/if}
-{#if parts.length > 1 && !network.mobility}
+{#if parts.length > 1 && !network.mobility && (knowsLinks || !usesOwnPowers)}
   <label class="check">
     <input type="checkbox" bind:checked={file.largestOnly} />
     <span>Only the largest partition, {plural(file.largest.length, 'node')}</span>

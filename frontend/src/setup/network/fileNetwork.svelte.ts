@@ -1,17 +1,21 @@
 /** Holds a network from a file, with the settings that the user chooses before its run. */
-import { TRAFFIC_S } from '../../run/scenario'
+import { run } from '../../run/run.svelte'
+import { radioOf, TRAFFIC_S } from '../../run/scenario'
 import type { Scenario } from '../../run/scenario'
-import { onMeasuredRadio } from '../../run/suited'
+import { onMeasuredRadio, suited } from '../../run/suited'
 import type { Catalogue } from '../../run/suited'
 import { withTopology } from '../../state/nextScenario'
 import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
 import type { UploadedNetwork } from '../../wire/messages.gen'
+import { onMeshOf, radioForFile } from '../radio/ownMesh'
 import { isLossy, TRACE_SPEED, TRACE_START } from './linkTrace'
 import { keepNodes, linksWithin, partsOf } from './reach'
 import type { Written } from './reach'
 
 /** With more nodes the links are not drawn anew while the range changes. */
 const MOST_NODES = 3000
+/** The sample traffic of Long Fast. Faster presets keep this rate, so that their runs can be compared. */
+const MESH_RATE_PER_S = 0.01
 
 /** Removes the extension and any `.gz` from a file name, so that campus.csv.gz becomes "campus". */
 export const withoutExtension = (file: string): string => file.replace(/(\.[^.]*)?(\.gz)?$/i, '')
@@ -43,6 +47,15 @@ export class FileNetwork {
     this.start = topology.trace?.start_s ?? 0
     this.speed = topology.trace?.speed ?? 1
   }
+
+  /** The radio that the file of a mesh proposes; null: the radio stays. */
+  readonly radio = $derived.by(() => (this.measured ? null : radioForFile(this.network, run.scenario)))
+  /** Hellos would overload that radio. Edited code stays, and so does a protocol that already runs on LoRa. */
+  readonly protocol = $derived.by(() =>
+    this.radio && !run.edited && radioOf(run.scenario).kind !== 'lora'
+      ? this.catalogue.protocols.find(({ name }) => name === 'managed-flooding')
+      : undefined,
+  )
 
   /** Whether the preview recomputes the links, because the user has changed the range of a small enough network. */
   get hasOtherRange(): boolean {
@@ -81,12 +94,22 @@ export class FileNetwork {
     const trace = topology.trace && { ...topology.trace, start_s: this.start ?? 0, speed: this.speed ?? 1 }
     const timed = trace ? { ...ranged, trace } : ranged
     const chosen = this.largestOnly ? keepNodes(timed, this.largest) : timed
-    const { mobility, workload } = this.network
+    const { mobility } = this.network
+    const workload = { ...this.network.workload, ...(this.radio && { rate_per_s: MESH_RATE_PER_S }) }
     const made: Scenario = {
       ...withTopology(chosen, withoutExtension(this.file)),
       ...(mobility ? { mobility } : {}),
       workload: subscribers || publishers ? { ...workload, subscribers, publishers, end_s: TRAFFIC_S } : null,
       duration_s: TRAFFIC_S,
+    }
+    if (this.radio) {
+      const radio = onMeshOf({ ...made, radio: this.radio }, this.radio, this.catalogue.models)
+      const { name } = this.protocol ?? made.protocol
+      return suited(
+        made,
+        { radio, ...(name !== made.protocol.name && { protocol: { name } }) },
+        this.catalogue,
+      )
     }
     return this.measured || this.hasLossyTrace ? onMeasuredRadio(made, this.catalogue) : made
   }

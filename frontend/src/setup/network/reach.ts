@@ -45,6 +45,8 @@ export interface Written extends Topology {
   nodes: { id: string; z?: number }[]
   links?: [string, string][]
   quality?: [number, number][]
+  snr?: (number | null)[][]
+  rssi?: (number | null)[][]
   trace?: LinkTrace
   range_m?: number
 }
@@ -62,6 +64,8 @@ export function keepNodes(topology: Written, kept: readonly number[]): Written {
     nodes,
     ...(links ? { links } : {}),
     ...(quality ? { quality } : {}),
+    ...(topology.snr && { snr: only(topology.snr)! }),
+    ...(topology.rssi && { rssi: only(topology.rssi)! }),
     ...(trace ? { trace } : {}),
   }
 }

@@ -35,9 +35,11 @@ export class ProtocolChoice {
     private readonly catalogue: Catalogue,
     private readonly base: () => Scenario | null,
     private readonly radio: RadioChoice,
+    /** The protocol of the base, if that is not the protocol of the present run. */
+    private readonly proposed: () => Protocol | undefined,
   ) {}
 
-  readonly before = $derived.by(() => run.protocol ?? this.catalogue.protocols[0]!)
+  readonly before = $derived.by(() => this.proposed() ?? run.protocol ?? this.catalogue.protocols[0]!)
   readonly chosen = $derived(this.picked ?? this.before)
   private readonly newRadio = $derived.by(() => (this.radio.isChanged ? this.radio.radio : null))
   private readonly inherited = $derived(this.inheritedBy(this.chosen, this.newRadio))

@@ -6,6 +6,7 @@
   import SchemaForm from '../../ui/SchemaForm.svelte'
   import { debounce } from '../../util/debounce'
   import { plural } from '../../util/format'
+  import { sortBy } from '../../util/lists'
   import { quantityText } from '../../util/units'
   import { api } from '../../wire/api'
   import type { Draft } from '../draft.svelte'
@@ -21,11 +22,20 @@
   const { models } = $derived(draft.offers)
   const marks = marksOf(() => draft, 'radio')
 
+  /** The owner of a mesh looks for these settings, so the form begins with them. */
+  const FIRST = /^(preset|measured_)/
+
   /** Choosing a preset folds the settings, which brings the changes of the protocol into view. */
   let showsSettings = $state(true)
 
+  /** The offered presets, and the present and the chosen preset if only the settings have them. */
+  const presets = $derived(
+    [...presetsOf(models), nearestPreset(radio.before, models), radio.preset]
+      .filter((preset) => preset !== undefined)
+      .filter(({ title }, k, all) => all.findIndex((other) => other.title === title) === k),
+  )
   const entries = $derived(
-    presetsOf(models).map((preset) => {
+    presets.map((preset) => {
       const isChosen = preset.title === radio.preset?.title
       const isPresent = preset.title === nearestPreset(radio.before, models)?.title
       const compares = starter.canCompare && (!isChosen || radio.isChanged)
@@ -76,9 +86,16 @@
 <Section label="Radios" groups={[['', entries]]} isIncomplete={!draft.choice}>
   <div>
     <h2 class="heading">{radio.preset?.title}</h2>
-    <p class="about">{isPreset ? radio.preset?.summary : radio.model?.about}</p>
+    <p class="about">{isPreset ? radio.preset?.summary : radio.usesSignals ? '' : radio.model?.about}</p>
   </div>
-  {#if summary && (!verdict?.problem || radio.hasOwnRange)}
+  {#if radio.usesOwnPowers}
+    <p class="help">
+      {radio.usesSignals
+        ? 'The signals in the file decide the links, whatever the distances are.'
+        : 'Nodes have their own power or antenna, so their ranges differ.'}
+      {#if radio.radio['nodes']}The scenario’s <span class="mono">radio.nodes</span> still applies.{/if}
+    </p>
+  {:else if summary && (!verdict?.problem || radio.hasOwnRange)}
     <p class="help">
       {summary}
       {#if power !== null}
@@ -103,7 +120,7 @@
         </select>
       </div>
       <SchemaForm
-        fields={radio.fields}
+        fields={sortBy(radio.fields, ({ name }) => (FIRST.test(name) ? 0 : 1))}
         bind:values={() => values, (after) => radio.edit(edited(radio.model, values, after))}
         id="radio"
       />

@@ -4,6 +4,7 @@ import type { Radio, Scenario } from '../../run/scenario'
 import { allValid, changed, fieldsWith, valuesOf } from '../../wire/schema'
 import type { Variant } from '../../wire/schema'
 import { nearestPreset } from './nearestPreset'
+import { applies, hasOwnPowers, hasSignals, onMeshOf } from './ownMesh'
 
 type Values = Record<string, unknown>
 
@@ -21,8 +22,19 @@ export class RadioChoice {
   /** A radio with a usual range keeps its power at real positions, so its own range replaces the range and the links of a network. */
   readonly hasOwnRange = $derived(Boolean(this.model?.schema.usual_range_m))
   readonly values = $derived(this.picked?.values ?? this.valuesOf(this.before))
-  readonly fields = $derived(fieldsWith(this.model, this.values))
-  readonly radio = $derived<Radio>({ kind: this.kind, ...changed(this.fields, this.values) })
+  readonly fields = $derived.by(() =>
+    fieldsWith(this.model, this.values).filter(({ name }) => applies(name, this.base()?.topology)),
+  )
+  readonly radio = $derived.by((): Radio => {
+    // The form has the power, but no field for `nodes`.
+    const { tx_dbm: _, ...ofMesh } = this.onMesh({ kind: this.kind })
+    return { ...ofMesh, ...changed(this.fields, this.values) }
+  })
+  /** The radio takes its links from the signals of the network. */
+  readonly usesSignals = $derived.by(() => this.usesOwnPowers && hasSignals(this.base()?.topology))
+  readonly usesOwnPowers = $derived.by(
+    () => Boolean(this.model?.schema.needs_metres) && hasOwnPowers(this.base()?.topology, this.radio),
+  )
   /** The entry of the list that stands for the radio, also if its settings differ from those of the preset. */
   readonly preset = $derived.by(() => nearestPreset(this.radio, this.models))
   readonly isChanged = $derived(
@@ -37,8 +49,12 @@ export class RadioChoice {
     return this.models.find(({ name }) => name === kind)
   }
 
+  onMesh(radio: Radio): Radio {
+    return onMeshOf(this.base(), radio, this.models)
+  }
+
   private valuesOf(radio: Radio): Values {
-    return valuesOf(fieldsWith(this.modelOf(radio.kind), radio), radio)
+    return valuesOf(fieldsWith(this.modelOf(radio.kind), radio), this.onMesh(radio))
   }
 
   /** Selects this radio. `isPreset` is false if the user has configured it by hand. */

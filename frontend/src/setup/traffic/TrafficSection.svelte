@@ -23,6 +23,7 @@
   const counts = $derived.by(() => {
     const chosen = ['publishers', 'subscribers'].map((name) => (traffic.values[name] ?? 0) as Chosen)
     if (traffic.lack || (draft.fresh && chosen.some((some) => typeof some === 'string'))) return null
+    if (chosen.flat().some((some) => typeof some === 'string' && some.startsWith('role:'))) return null
     const ids = draft.fresh ? Array.from({ length: draft.nodes }, String) : run.world.ids
     const [publishers = 0, subscribers = 0] = chosen.map((some) => countChosen(some, ids))
     return { publishers, subscribers, aMinute: 60 * publishers * Number(traffic.values['rate_per_s'] ?? 0) }

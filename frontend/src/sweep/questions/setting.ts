@@ -1,7 +1,7 @@
 /** Chooses the network, radio and protocol for a question. They are those of the run, as far as these suit the question. */
 import { withoutExpectation } from '../../run/counterexample'
 import { mobilityOf } from '../../run/mobility'
-import { radioModels } from '../../run/radios'
+import { radioModels, withoutMesh } from '../../run/radios'
 import { radioOf, withoutDefaults } from '../../run/scenario'
 import type { Radio, Scenario, Topology } from '../../run/scenario'
 import { generatorsOf } from '../../setup/network/generators'
@@ -116,7 +116,7 @@ export function generated(situation: Situation, topology: Topology, extent: Exte
     scenario: {
       version: scenario.version,
       topology,
-      radio: scenario['radio'],
+      radio: scenario['radio'] && withoutMesh(radioOf(scenario)),
       link_selection: scenario.link_selection,
       protocol: withoutDefaults(choice, protocol.params),
     },

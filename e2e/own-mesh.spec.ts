@@ -1,0 +1,45 @@
+/** Tests the journey of somebody who knows the signals of their mesh's links. */
+import { test } from './fixtures.ts'
+import {
+  card,
+  clickBetween,
+  clickNode,
+  conditions,
+  dropFile,
+  expect,
+  live,
+  openCondition,
+  openMesh,
+  setupPanel,
+} from './page.ts'
+import { entry, startRun } from './setup.ts'
+
+const LINKS =
+  'source,target,snr\nmast,mill,4.75\nmill,mast,1.5\nmill,farm,-12.5\nfarm,mill,-14\nfarm,shed,0\n'
+
+test('a dropped table of signals runs on LoRa, and its cards follow another preset and a link @slow', async ({
+  page,
+}) => {
+  await openMesh(page)
+  await dropFile(page, 'links.csv', LINKS)
+  await expect(setupPanel(page)).toContainText('measured with 22 dBm in a band of 250 kHz')
+  await startRun(page)
+  await expect(conditions(page)).toContainText(/Managed flooding.*LoRa Long Fast/)
+
+  await clickNode(page, 'mill')
+  await expect(card(page)).toContainText(/Transmit power\s*22\sdBm\s*Channel utilisation\s*[\d.]+\s%/)
+  await expect(card(page)).toContainText('changes only the drawing')
+  await page.keyboard.press('Escape')
+
+  // Half the bandwidth has 3.01 dB less noise.
+  await openCondition(page, 'Radio')
+  await entry(page, 'LoRa Long Slow').click()
+  await startRun(page)
+  await page.getByRole('button', { name: 'Share' }).click()
+  const address = page.getByTestId('share-url')
+  await expect(address).toHaveValue(/^http/)
+  await page.goto(await address.inputValue())
+  await live(page)
+  await clickBetween(page, ['mast', 'mill'])
+  await expect(card(page)).toContainText(/At mill\s*SNR 7.76\sdB.*At mast\s*SNR 4.51\sdB/)
+})

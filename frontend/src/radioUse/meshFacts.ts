@@ -1,0 +1,39 @@
+/** Lists the own values of a node, and the signals of a link, as terms with their texts. */
+import type { Hit } from '../canvas/types'
+import { namesAt, type World } from '../run/model'
+import { called } from '../util/format'
+import type { Inspect, OwnValues } from '../wire/messages.gen'
+
+type Fact = [term: string, text: string]
+
+const text = (value: number, unit: string, digits = 2): string =>
+  `${String(Number(value.toFixed(digits))).replace('-', '−')}\u00a0${unit}`
+
+function linkFacts(link: number, world: World, { snr_db, noise_dbm }: OwnValues): Fact[] {
+  if (noise_dbm === null) return []
+  return namesAt(world, { link })
+    .toReversed()
+    .map((receiver, way) => {
+      const snr = snr_db[2 * link + way] ?? null
+      const signal = snr === null ? 'no signal' : `SNR ${text(snr, 'dB')}, ${text(snr + noise_dbm, 'dBm', 0)}`
+      return [`At ${called(receiver)}`, signal]
+    })
+}
+
+function nodeFacts(v: number, own: OwnValues, budget: Inspect['budget'] | undefined): Fact[] {
+  const [role, power, gain, height] = [own.roles[v], own.tx_dbm[v], own.gain_dbi[v], own.antenna_height_m[v]]
+  const facts: Fact[] = role ? [['Role', role]] : []
+  if (power === undefined) return facts
+  facts.push(['Transmit power', text(power, 'dBm')])
+  if (gain) facts.push(['Antenna gain', text(gain, 'dBi')])
+  if (height) facts.push(['Antenna height', text(height, 'm') + (own.uses_heights ? '' : ', not used')])
+  // The row is there before its value arrives, so that the buttons of a card stay where they are.
+  const share = budget?.channel_utilisation ?? null
+  return [...facts, ['Channel utilisation', share === null ? '–' : text(100 * share, '%', 1)]]
+}
+
+export function meshFacts(target: Hit, world: World, inspect: Inspect | null): Fact[] {
+  if (!world.own) return []
+  if ('link' in target) return linkFacts(target.link, world, world.own)
+  return nodeFacts(target.node, world.own, inspect?.node === world.ids[target.node] ? inspect?.budget : null)
+}

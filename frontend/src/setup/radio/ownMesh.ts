@@ -1,0 +1,72 @@
+/** Keeps the values of a user's own mesh when its radio is replaced, and proposes a radio for its file. */
+import { radioOf } from '../../run/scenario'
+import type { Radio, Scenario, Topology } from '../../run/scenario'
+import type { UploadedNetwork } from '../../wire/messages.gen'
+import type { Variant } from '../../wire/schema'
+
+/** The engine assumes this bandwidth if a scenario does not say at which bandwidth its SNR was measured. */
+const USUAL_HZ = 250_000
+const FORMATS = ['meshtastic', 'meshcore', 'geojson']
+const POWERS = ['tx_dbm', 'gain_dbi', 'antenna_height_m']
+/** Signals replace these settings. */
+const PATH_LOSS = ['exponent', 'path_loss_db', 'shadowing_db']
+
+export const hasSignals = (topology?: Topology): boolean => Boolean(topology?.['snr'] ?? topology?.['rssi'])
+
+function nodesHave(topology: Topology | undefined, keys: readonly string[]): boolean {
+  const nodes = topology?.['nodes']
+  return Array.isArray(nodes) && nodes.some((node) => keys.some((key) => node[key] !== undefined))
+}
+
+/** Whether links or nodes have their own powers, so that no single range describes the radio. */
+export const hasOwnPowers = (topology: Topology | undefined, radio: Radio): boolean =>
+  hasSignals(topology) || nodesHave(topology, POWERS) || Boolean(radio['nodes'])
+
+/** Whether a setting of the radio has any effect on this network. */
+export function applies(name: string, topology?: Topology): boolean {
+  if (name === 'measured_bandwidth_hz') return Boolean(topology?.['snr'])
+  return hasSignals(topology) ? !PATH_LOSS.includes(name) : name !== 'measured_tx_dbm'
+}
+
+/**
+ * Adds to a radio what `base` says about its mesh: the nodes' own values, the power, and how the signals were measured.
+ * The measurement is spelled out, because the engine otherwise refuses another power or bandwidth.
+ */
+export function onMeshOf(base: Scenario | null, radio: Radio, models: readonly Variant[]): Radio {
+  const before = radioOf(base)
+  const settings = models.find(({ name }) => name === radio.kind)?.schema.properties ?? {}
+  if (!hasOwnPowers(base?.topology, before)) return radio
+  const same: Partial<Radio> = before.kind === radio.kind ? before : {}
+  const kept = Object.entries({
+    nodes: before['nodes'],
+    tx_dbm: same['tx_dbm'],
+    measured_tx_dbm: same['measured_tx_dbm'] ?? settings['tx_dbm']?.default,
+    measured_bandwidth_hz: same['measured_bandwidth_hz'] ?? USUAL_HZ,
+  }).filter(([name, value]) => value !== undefined && name in settings && applies(name, base?.topology))
+  return { ...Object.fromEntries(kept), ...radio }
+}
+
+/** Returns the LoRa radio for the file of a mesh, or null for any other file. */
+export function radioForFile(file: UploadedNetwork, present: Scenario | null): Radio | null {
+  const topology = file.topology as Topology
+  // Graphs of any kind have roles, so a role counts only in a list of positions.
+  const hasValues = file.needs_range
+    ? nodesHave(topology, [...POWERS, 'role'])
+    : Boolean(topology['unit'] ?? topology['range_m']) && nodesHave(topology, POWERS)
+  const isMesh = FORMATS.includes(file.format) || hasSignals(topology) || hasValues
+  if (!isMesh || file.mobility || topology['trace']) return null
+  // The settings for an earlier file stay, whereas the power of a generated network may have been raised for it.
+  const before = radioOf(present)
+  const stays =
+    before.kind === 'lora' &&
+    present?.topology.kind === 'explicit' &&
+    hasSignals(present.topology) === hasSignals(topology)
+  const kept = Object.entries(stays ? before : {}).filter(
+    ([name]) => name !== 'nodes' && applies(name, topology),
+  )
+  return {
+    kind: 'lora',
+    ...Object.fromEntries(kept),
+    ...(file.format === 'meshcore' && { preset: 'meshcore' }),
+  }
+}
