@@ -17,7 +17,7 @@ MESSAGE_VERSIONS = {"mpl": "2.3.0", "managed-flooding": "2.4.0"}
 """The protocols whose messages are newer than `FIRST_VERSION`."""
 CROWDED_VERSION = "2.3.0"
 """The version of the hellos that nodes send if `max_neighbours` can limit their links."""
-LATER_PARAMETERS = {
+LATER_PARAMETERS: dict[str, dict[str, float]] = {
     "brokers": {"recent": 256},
     "managed-flooding": {"drop_above": 1.0},
     "psvr": {"early_renewals": 0, "free_copies": 2, "spare_subs": 256},
