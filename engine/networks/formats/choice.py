@@ -308,4 +308,7 @@ def _candidate(attempt: Attempt[T], result: T) -> Candidate:
     sample = ", ".join(examples) + (", …" if len(topology.links or topology.nodes) > len(examples) else "")
     sheet = content.sheet if len(content.sheets) > 1 else ""
     read_as = result.network.read_as
-    return Candidate(attempt.reading.format, content.columns, sheet, content.header, size, read_as, sample)
+    # As an option, a `-` would leave out a column that this reading has found by its name.
+    found = {k: role for role, k in result.network.radio_columns}
+    columns = tuple(found.get(k, role) for k, role in enumerate(content.columns))
+    return Candidate(attempt.reading.format, columns, sheet, content.header, size, read_as, sample)
