@@ -148,6 +148,12 @@ CASES = {
     Kind.IGNORED_REQUESTS: line("silent", [fail("0", 1), *ONE_DELIVERY], 5),
     Kind.UNFINISHED: line("circles", ONE_DELIVERY, 5),
     Kind.KEPT: line("mft", [*ONE_DELIVERY, CUT | {"t": 4.001}], 5, radio={"delay_s": 0.01}),
+    Kind.SLEEP_OVERLOAD: line(
+        "managed-flooding",
+        radio={"kind": "unit-disk", "mac": "low-power-listening"},
+        events=[{"t": k // 2 / 4, "do": "publish", "node": "02"[k % 2], "channel": "c"} for k in range(60)],
+        duration_s=10,
+    ),
     Kind.LOAD_ENDED: line(radio=SLOW, workload=LOAD | {"rate_per_s": 40}, duration_s=4),
     Kind.HEALING_NOT_FINAL: line(events=[{"t": 8, "do": "set-loss", "loss": 1}], duration_s=9),
     None: CLEAN,
