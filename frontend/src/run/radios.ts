@@ -130,5 +130,8 @@ function suitable(param: Param, is: unknown, from: ProtocolHints, to: ProtocolHi
   // A timer at its default was never adapted to the old radio, as in a scenario from a file. An adapted default may
   // have been cut off at its limit, so dividing would not restore it.
   const usual = Number(param.default)
-  return scaled(is === usual || is === scaled(usual, from) ? usual : is / factor(from), to)
+  const plain = is === usual || is === scaled(usual, from) ? usual : is / factor(from)
+  // Examples shorten timers to heal quickly, which would drain the batteries of sleeping radios.
+  const fallsAsleep = to.start_up_s && !from.start_up_s
+  return scaled(fallsAsleep && plain ? Math.max(plain, usual) : plain, to)
 }
