@@ -1,9 +1,11 @@
 /** Holds the scenario that a sweep varies. It comes from the current run or a copied sweep, with the form's changes. */
 import { generatorsOf } from '../setup/network/generators'
 import { withoutExpectation } from '../run/counterexample'
+import { radioModels } from '../run/radios'
 import { run } from '../run/run.svelte'
-import { withoutDefaults } from '../run/scenario'
+import { radioOf, sleeps, withoutDefaults } from '../run/scenario'
 import type { Scenario, ScenarioEvent } from '../run/scenario'
+import { fieldsWith } from '../wire/schema'
 import type { Schema } from '../wire/schema'
 import { eventText } from './questions/fault'
 import { usualDuration, usualTraffic } from './traffic'
@@ -23,6 +25,15 @@ function withFaults(scenario: Scenario, faults: ReadonlyMap<ScenarioEvent, Scena
     ...(name && { name }),
     events: scenario.events.map((event) => faults.get(event) ?? event),
   }
+}
+
+/** Returns a sleeping radio without its default settings, which other MACs on an axis would refuse. */
+function shortRadio(scenario: Scenario, schema: Schema | null): Partial<Scenario> {
+  const radio = radioOf(scenario)
+  const model = schema && sleeps(radio) && radioModels(schema).find(({ name }) => name === radio.kind)
+  if (!model) return {}
+  const defaults = new Map(fieldsWith(model, radio).map(({ name, start }) => [name, start]))
+  return { radio: Object.fromEntries(Object.entries(radio).filter(([name, x]) => x !== defaults.get(name))) }
 }
 
 export class BaseScenario {
@@ -74,7 +85,8 @@ export class BaseScenario {
     const topology = (this.keepsNetwork && this.ownNetwork) || source.topology
     const protocol = this.ofThisRun ? withoutDefaults(source.protocol, run.protocol?.params) : source.protocol
     const times = { duration_s: this.duration ?? 0, ...(this.warmup ? { warmup_s: this.warmup } : {}) }
-    const document = { ...source, protocol, topology, events, ...times }
+    const radio = this.ofThisRun && shortRadio(this.source, this.schema)
+    const document = { ...source, ...radio, protocol, topology, events, ...times }
     return this.traffic
       ? { ...document, workload: usualTraffic(document.duration_s, run.world.n, this.timeScale) }
       : document

@@ -3,9 +3,9 @@ import { mobilityOf } from '../run/mobility'
 import { paramValue } from '../run/paramText'
 import { isNumeric } from '../run/paramInput'
 import { isSelectable, radioOf, sleeps } from '../run/scenario'
-import type { Scenario } from '../run/scenario'
-import { fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
-import type { Schema, SchemaField } from '../wire/schema'
+import type { Radio, Scenario } from '../run/scenario'
+import { checkField, fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
+import type { Schema, SchemaField, Variant } from '../wire/schema'
 import type { CatalogueEntry, Param, Protocol } from '../wire/messages.gen'
 import { valueText, valueAt } from './document'
 import type { Option, PlainAxis, Value } from './document'
@@ -85,6 +85,7 @@ export function fieldsToVary(
       (p) => (protocol && paramField(p, protocol, base, nodes, selected)) ?? [],
     ),
     compositeField('radio', 'Radio', radioOptions(base, schema, networks), RADIOS_HELP),
+    ...macField(radioModel, radio),
     ...fields(
       'radio',
       'Radio',
@@ -116,6 +117,21 @@ function fields(at: string, group: string, found: readonly SchemaField[], base: 
     if (Array.isArray(value) || (field.kind === 'nodes' && typeof value === 'string')) return []
     return [asVary(field, path, group, given)]
   })
+}
+
+/**
+ * Returns the field for the MAC of sleeping radios, whose long periods also work with the other MACs. It offers the MACs
+ * that accept all settings of the radio.
+ */
+function macField(model: Variant | undefined, radio: Radio): SweepField[] {
+  const field = model?.fields.find(({ name }) => name === 'mac')
+  if (!field || !sleeps(radio)) return []
+  const given = Object.keys(radio).filter((name) => name !== 'kind')
+  const choices = field.choices.filter((mac) => {
+    const accepted = fieldsWith(model, { mac }).filter((one) => !checkField(one, radio[one.name]))
+    return given.every((name) => accepted.some((one) => one.name === name))
+  })
+  return choices.length > 1 ? [asVary({ ...field, choices }, 'radio.mac', 'Radio', radio['mac'])] : []
 }
 
 /** Converts one schema field to a sweep field, with `given` as its value in the base scenario. */

@@ -1,0 +1,38 @@
+/** Tests that sleeping radios are usable straight from the set-up panel. */
+import { test } from './fixtures.ts'
+import { conditions, expect, openCondition, openMesh } from './page.ts'
+import { entry, openSweepPage, startRun } from './setup.ts'
+import { sentence } from './story.ts'
+
+test('sleeping radios deliver after a hurried start-up, and a sweep gets their periods @slow', async ({
+  page,
+}) => {
+  await openMesh(page)
+  const panel = await openCondition(page, 'Radio')
+  await entry(page, 'Sleeping radios').click()
+  await expect(panel).toContainText('start-up of 2,000 s')
+  await startRun(page)
+  await expect(conditions(page)).toContainText('with sleeping radios')
+  await expect(sentence(page)).toContainText('reached all 3 subscribers', { timeout: 60_000 })
+  await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('1')
+
+  await openSweepPage(page)
+  await page.getByRole('button', { name: 'Your own question' }).click()
+  for (const [group, name] of [
+    ['Protocol', /^Protocol/],
+    ['Radio', /^Medium access/],
+  ] as const) {
+    await page.getByRole('region', { name: group }).getByRole('button', { name }).click()
+    await expect(page.locator('form').getByRole('button', { name })).toBeVisible()
+  }
+  // The server accepts the sweep.
+  await expect(page.getByText(/^\d+ × \d+ seeds, /)).toBeVisible({ timeout: 60_000 })
+  await page.getByRole('button', { name: 'Edit as JSON' }).click()
+  const text = await page.getByRole('textbox', { name: 'Sweep document' }).inputValue()
+  const [protocols, macs] = (JSON.parse(text) as { axes: { values: unknown[] }[] }).axes
+  expect(protocols?.values).toContainEqual({
+    name: 'flooding',
+    params: { hello_s: 50, hello_timeout_s: 300, remember_s: 300 },
+  })
+  expect(macs?.values).toEqual(['simple', 'low-power-listening'])
+})
