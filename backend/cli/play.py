@@ -290,7 +290,7 @@ def _with_longer_timers(scenario: Scenario) -> Scenario:
     params = longer_timers(registry.protocol(name), scenario.radio, {})
     values = ", ".join(f"{key} = {value:g}" for key, value in params.items())
     print_notes([f"The radios sleep, so {name} runs with {values}."] if params else [])
-    return scenario.model_copy(update={"protocol": ProtocolChoice(name=name, params=params)})
+    return scenario.model_copy(update={"protocol": ProtocolChoice(name=name, params={**params})})
 
 
 def _read_document(name: str) -> Scenario:
