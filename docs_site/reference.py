@@ -92,7 +92,7 @@ def _macs(kind: Model) -> str:
         limits = [f"`{field}` {x.low} to {x.high}" for field, x in mac.ranges.items()]
         cells = listed(mac.defaults), listed(mac.fixed) + limits, [f"`{field}`" for field in mac.refused]
         rows.append((f"`{name}`", *(", ".join(cell) or "–" for cell in cells)))
-    return table(("`mac`", "other defaults", "fixed or limited", "refused"), rows)
+    return table(("MAC", "other defaults", "fixed or limited", "refused"), rows)
 
 
 def _rows(model: Model) -> list[tuple[str, str, str]]:
