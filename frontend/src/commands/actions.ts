@@ -46,11 +46,13 @@ export const isClient = (v: number): boolean => (run.model.state.home[v] ?? v) !
  */
 export function subscribes(v: number, channel = run.defaultChannel()): boolean {
   const c = run.world.channels.indexOf(channel)
-  if (run.protocol?.by_content || c > 31) {
-    if (run.inspect?.node === run.world.ids[v]) return run.inspect?.subscriptions.includes(channel) ?? false
-    return Boolean(run.protocol?.by_content) && hasFlag(run.model, v, FLAG.subscriber)
+  const { inspect } = run
+  const byContent = run.protocol?.by_content
+  if (byContent || c > 31) {
+    if (inspect && inspect.node === run.world.ids[v]) return inspect.subscriptions.includes(channel)
+    return Boolean(byContent) && hasFlag(run.model, v, FLAG.subscriber)
   }
-  return c >= 0 && (((run.model.state.wants[v] ?? 0) >> c) & 1) === 1
+  return c >= 0 && ((run.model.state.wants[v]! >> c) & 1) === 1
 }
 
 /** Whether a command can be offered for a node or link in this state. */
@@ -109,9 +111,7 @@ function linkActions(k: number, shown: Run): Action[] {
   const [forth, back] = [(byte & LINK.forth) !== 0, (byte & LINK.back) !== 0]
   // No command restores a direction whose signal is too weak.
   const { own, quality } = shown.world
-  const failed = [forth, back].some(
-    (works, way) => !works && !(own?.snr_db.length && !quality?.[2 * k + way]),
-  )
+  const failed = [forth, back].some((works, way) => !works && (!own?.noise_dbm || quality?.[2 * k + way]))
   const state = { works: forth || back, failed }
   const oneway = (from: string, to: string): Action => ({
     ...actionOf('fail-link', { link: [from, to] }),
