@@ -6,7 +6,7 @@ from pydantic import BaseModel, Field
 
 ScreenPart = Literal[
     "map", "ring", "unfolding", "tree", "positions", "control", "count",
-    "story", "legend", "switch", "time", "layers", "messages",
+    "story", "legend", "switch", "time", "layers", "messages", "battery",
 ]  # fmt: skip
 
 

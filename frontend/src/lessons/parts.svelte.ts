@@ -35,6 +35,12 @@ export function showOnly(step: () => Needs | undefined, explores: () => boolean 
     }
   })
 
+  $effect(() => {
+    if (!step()?.show.includes('battery')) return
+    ui.tint = 'energy_j' // on sleeping radios, this shows the time with the radio on
+    return () => (ui.tint = null)
+  })
+
   /**
    * Opens a panel while the step needs `part`, and closes it afterwards. On a small screen the panel would cover the
    * pictures, so the student opens it.

@@ -1107,7 +1107,7 @@ export interface LessonStep {
   /** the location of `code`; null: the step shows no code */
   source: LessonCode | null;
   /** the parts of the screen that it needs */
-  show: ('map' | 'ring' | 'unfolding' | 'tree' | 'positions' | 'control' | 'count' | 'story' | 'legend' | 'switch' | 'time' | 'layers' | 'messages')[];
+  show: ('map' | 'ring' | 'unfolding' | 'tree' | 'positions' | 'control' | 'count' | 'story' | 'legend' | 'switch' | 'time' | 'layers' | 'messages' | 'battery')[];
   labels: LessonLabel[];
 }
 

@@ -180,7 +180,7 @@ export const SHAPES = {
 
   LessonLabel: {"at": {"list": "string"}, "text": "string"},
 
-  LessonStep: {"title": "string", "run": "number", "start": "number", "end": "number", "point": {"list": "string"}, "before": {"list": "string"}, "after": {"list": "string"}, "prediction": {"any": ["Prediction", "null"]}, "code": {"list": "SourceLine"}, "source": {"any": ["LessonCode", "null"]}, "show": {"list": {"is": ["map", "ring", "unfolding", "tree", "positions", "control", "count", "story", "legend", "switch", "time", "layers", "messages"]}}, "labels": {"list": "LessonLabel"}},
+  LessonStep: {"title": "string", "run": "number", "start": "number", "end": "number", "point": {"list": "string"}, "before": {"list": "string"}, "after": {"list": "string"}, "prediction": {"any": ["Prediction", "null"]}, "code": {"list": "SourceLine"}, "source": {"any": ["LessonCode", "null"]}, "show": {"list": {"is": ["map", "ring", "unfolding", "tree", "positions", "control", "count", "story", "legend", "switch", "time", "layers", "messages", "battery"]}}, "labels": {"list": "LessonLabel"}},
 
   LessonTitle: {"name": "string", "title": "string", "summary": "string", "rules": "string"},
 

@@ -29,6 +29,7 @@ REASONS = {
     "messages": r"[Ii]n flight|messages back",
     "switch": r"Press Ring",
     "legend": r"legend",
+    "battery": r"battery",
 }
 TERMS = [
     *("node", "transmission", "publication", "channel", "hop", "flooding", "ring", "PSVR", "root", "parent"),
@@ -109,5 +110,5 @@ def test_the_hashes_under_which_lesson_results_are_stored_are_unchanged_since_ve
     assert [title.rules for title in lessons.titles()] == [
         *("8034fad4", "df999b3b", "6c921ce5", "9da97060", "989bc259", "2a9bab72", "bec4ca48"),
         *("36d969d1", "80417d87", "970f6a12", "16dcb2fe", "c9ee7875", "f5bd5fd1", "7dda7a70"),
-        "3c626ad0",
+        *("3c626ad0", "1dc77141"),
     ]
