@@ -60,6 +60,7 @@ _PLACEHOLDER = re.compile(r"\{(?:(\d{1,9}):)?([^{}]+)\}")
 _NUMBER = re.compile(r"\d[\d,]*(?:\.\d+)?")
 T = TypeVar("T")
 _PART = re.compile(r"""[^\s=]+=(?:"[^"]*"|'[^']*'|“[^”]*”)(?!\S)|\S+""")
+_ONLY_TIME = re.compile(r"time >= (\d+)")
 _BETWEEN_COMMANDS = re.compile(r";\s+")
 
 
@@ -179,6 +180,11 @@ class Player:
 
     def _play_until(self, until: Text, now: Moment) -> None:
         """Simulate until the condition holds. Raises ScenarioError if that takes longer than `MOST_S`."""
+        if wait := _ONLY_TIME.fullmatch(until.text):
+            # Skip the looks that cannot succeed, because they cost more than a quiet run itself.
+            looks = int((now.begin + min(float(wait[1]), MOST_S) - now.run.now) / LOOK_S) - 1
+            if looks > 0:
+                self._advance(until, now.run, now.run.now + looks * LOOK_S)
         while not self._attempt(until, lambda: holds(until.text, now)):
             if now.run.now - now.begin >= MOST_S:
                 remedy = "a condition that comes true, or other commands"
