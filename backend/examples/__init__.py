@@ -62,7 +62,7 @@ SWEEPS = {
     "lora-hops": "Managed flooding among 30 LoRa nodes, with hop limits from 1 to 7, and with 0 to 30 routers "
     "at random positions.",
     "wake-interval": "The battery life with flooding and with a single tree, on sleeping radios that wake every "
-    "0.03 to 0.5 s.",
+    "0.03 to 0.35 s.",
     "density": "PSVR and a single tree in random networks with more and more links, and with loss.",
 }
 """The summary of each example sweep, by file name."""

@@ -92,7 +92,7 @@ def test_sleeping_longer_stops_paying_although_no_point_is_overloaded_or_deliver
 
 @pytest.mark.slow
 def test_the_card_of_the_wake_interval_has_results_that_its_sweep_still_gives():
-    for found in wake.measured(point=8):  # flooding at 0.125 s
+    for found in wake.measured(point=15):  # the tree at the longest interval is the first to get a warning
         stored = gen_sweep_cards._mean(wake.FILE, series=found.series, metric=found.metric, **found.axes)
         assert found.mean == pytest.approx(stored, rel=1e-5), "python -m backend.research._wake_interval"
 
