@@ -3,6 +3,7 @@
 import csv
 from collections.abc import Sequence
 
+from backend.research import _battery_comparison as battery
 from backend.research import _lora_comparison as lora
 from backend.research.figures.systems_runs import (
     COLUMNS,
@@ -22,6 +23,12 @@ LINKED = 3
 BREAK_EVEN = {
     "break_even": "break-even with flooding (publications/s)",
     "break_even_bare": "break-even if flooding sends no hellos",
+}
+_ON_BATTERIES = {
+    "delivered": ("delivered (%)", 1),
+    "mean_on": ("radio on, mean (%)", 2),
+    "most_on": ("radio on, busiest node (%)", 2),
+    "days": ("first battery empty (days)", 0),
 }
 FREE_LINKS = "† This protocol's links to its clients [cost nothing in the model](trust.md#protocols)."
 
@@ -50,6 +57,7 @@ def tables() -> str:
             f"`examples/sweeps/{lora.FILE}.json`",
             _table(lora.FILE, cells, lora.METRICS),
         ),
+        section("### Protocols on batteries", _batteries()),
     )
 
 
@@ -78,6 +86,21 @@ def _rates(cells: Cells) -> str:
             row += [_text(cells.get((checked, "total")), 0), _runs(RATES, numbers.get(checked))]
         rows.append(row)
     return table(columns, rows)
+
+
+def _batteries() -> str:
+    """Return the table of the protocols that were tuned for sleeping radios."""
+    rows = [
+        [
+            "Flooding without hellos" if x.protocol == battery.BARE_FLOODING else label(x.protocol, DEFAULT),
+            f"{x.rate_per_s:g}",
+            f"{x.wake_interval_s:g}",
+            *(_text(cells[metric], decimals) for metric, (_, decimals) in _ON_BATTERIES.items()),
+        ]
+        for x, cells in battery.published().items()
+    ]
+    titles = (title for title, _ in _ON_BATTERIES.values())
+    return table(["protocol", "publications/s", "wake-up interval (s)", *titles], rows)
 
 
 def _name(point: Point, cells: Cells) -> str:
