@@ -137,7 +137,8 @@ def _read_geojson(content: Content) -> NetworkFile:
 def _coordinates(point: dict[str, Any], where: str) -> tuple[float | None, float | None, float | None]:
     """Return a point's latitude, longitude and altitude. Raises ScenarioError if they cannot be degrees."""
     given = point["geometry"].get("coordinates")
-    longitude, latitude, altitude, *_ = *map(number_in, given if isinstance(given, list) else ()), *[None] * 3
+    numbers = map(number_in, given if isinstance(given, list) else ())
+    longitude, latitude, altitude = (next(numbers, None) for _ in range(3))
     if abs(latitude or 0) > 90 or abs(longitude or 0) > 360:
         allowed = "the longitude first, and then a latitude within ±90, in degrees (WGS 84)"
         raise ScenarioError(where, f"{longitude}, {latitude}", allowed, "not a position")
