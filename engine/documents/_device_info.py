@@ -13,13 +13,14 @@ from engine.core.errors import ScenarioError
 from engine.documents.text import decoded
 
 _MARKS = (
-    *("Connected to radio\n", "My info: {", "Nodes in mesh: {", "Preferences: {", "Module preferences: {"),
+    *("\nConnected to radio\n", "My info: {", "Nodes in mesh: {", "Preferences: {", "Module preferences: {"),
     *('"privateKey": "', '"wifiPsk": "', "PRIMARY psk=", "SECONDARY psk=", "Primary channel URL: "),
     *("Complete URL (includes all channels)", "# start of Meshtastic configure yaml"),
 )
 """Each section has a mark, so that a part of the output is recognised too. The last is that of `--export-config`."""
 _COLOUR = re.compile(r"\x1b\[[0-9;?]*+[A-Za-z]")
 _COMMENTS = re.compile(r"\A(?:\s*+(?://.*+|#.*+|/\*(?s:.*?)\*/))*+")
+_LIST = re.compile(r"Nodes in mesh:(?=\s*+\{)")
 _KEPT = {
     *("num", "snr", "user", "longName", "role", "position"),
     *("latitudeI", "longitudeI", "latitude", "longitude", "altitude", "precisionBits"),
@@ -44,15 +45,17 @@ def node_list_in(data: bytes, what: str) -> bytes | None:
         text = decoded(data, what, len(data))[0]
     if _is_json(text):
         return None
-    before, *lists = re.split(r"Nodes in mesh:(?=\s*+\{)", _COLOUR.sub("", text))
-    problem = "several lists of Meshtastic nodes" if lists[1:] else "no complete list of Meshtastic nodes"
+    rest = _LIST.split(_COLOUR.sub("", text), maxsplit=1)[-1].lstrip()
+    problem = "no complete list of Meshtastic nodes"
     with suppress(ValueError, RecursionError):
-        [start] = lists or [before]
-        nodes = json.JSONDecoder().raw_decode(start.lstrip())[0]
-        if is_node_list(nodes):
+        nodes, end = json.JSONDecoder().raw_decode(rest)
+        # The search skips the list, because strangers choose the names in it.
+        if _LIST.search(rest, end):
+            problem = "several lists of Meshtastic nodes"
+        elif is_node_list(nodes):
             kept = {node: _needed(entry) for node, entry in nodes.items()}
             return json.dumps(kept, indent=1).encode()
-        if nodes == {}:
+        elif nodes == {}:
             problem = "the list of Meshtastic nodes is empty"
     raise ScenarioError(what, _HIDDEN, _REMEDY, problem)
 
@@ -72,7 +75,7 @@ def _needed(entry: dict[str, Any]) -> dict[str, Any]:
 
 
 def _has_mark(text: str) -> bool:
-    text = _COLOUR.sub("", text)
+    text = "\n" + _COLOUR.sub("", text)
     return any(mark in text for mark in _MARKS)
 
 

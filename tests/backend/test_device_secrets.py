@@ -45,6 +45,7 @@ READABLE = {
     "HTML": f"<pre>{INFO}</pre>".encode(),
     "packed": gzip.compress(INFO.encode()),
     "without the head": (NODES + TAIL).encode(),
+    "a heading as a name": INFO.replace('"num": 10', '"shortName": "Nodes in mesh: {", "num": 10').encode(),
     "a key in a node": INFO.replace('"num": 10', f'"psk": "{SECRET}", "num": 10').encode(),
 }
 REFUSED = {
@@ -80,6 +81,11 @@ def test_a_graph_may_mention_the_output():
     text = json.dumps(graph, ensure_ascii=False)
     for data in (text.encode("utf-16"), f"// a comment\n{text}".encode()):
         assert open_file(data).network.topology.nodes[0].id == "Nodes in mesh: {"
+
+
+def test_a_table_may_mention_the_greeting():
+    table = b"id,x,y,note\n1,0,0,Connected to radio\n2,1,1,no\n"
+    assert len(open_file(table, "nodes.csv").network.topology.nodes) == 2
 
 
 @pytest.mark.slow
