@@ -65,9 +65,11 @@ def node_id(spec: ProtocolSpec, name: str, nodes: int) -> int:
 def _named_nodes(spec: ProtocolSpec, p: Param, value: Any, nodes: int) -> tuple[Any, Any]:
     """Return a class's node or set of nodes as neighbours compare it, and as `st.par` has it. Raises ScenarioError."""
     path, names = f"protocol.params.{p.name}", sorted(set(names_in(p, value)))
-    if (not names and value != ()) or (p.chooses_nodes and any(map(is_role, names))):
+    if not names and value != ():
         allowed = f"names, as in --param {p.name}={'A,B' if p.chooses_nodes else 'A'}"
         raise ScenarioError(path, value, allowed, _UNKNOWN_NODES)
+    for name in filter(is_role, names if p.chooses_nodes else ()):
+        log.warning("%s: real nodes have no roles, so %r selects only a node with that name.", path, name)
     try:
         pairs = tuple((node_id(spec, name, nodes), name) for name in names)
     except ScenarioError as error:

@@ -305,6 +305,12 @@ def test_a_sweep_is_refused_if_none_of_its_networks_has_a_named_node(params, axe
     assert refusal.value.path == path
 
 
+def test_a_real_node_takes_a_role_for_a_name_and_warns(caplog):
+    spec = registry.protocol("kinds")
+    configure(spec, {"sink": "gate", "roots": "role:router"}, 8)
+    assert "real nodes have no roles" in caplog.text
+
+
 def test_a_real_node_gets_the_ids_of_the_named_nodes():
     spec = registry.protocol("kinds")
     program, settings = configure(spec, {"sink": "gate", "roots": "b,7", "mode": Mode.PULL}, 8)
