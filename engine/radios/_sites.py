@@ -4,16 +4,19 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Annotated, NamedTuple
 
-from pydantic import Field
+from pydantic import AfterValidator, Field
 
 from engine.core.errors import ScenarioError
-from engine.documents.field_types import Id
+from engine.documents.field_types import Id, invalid
 from engine.documents.wording import one_of
 from engine.networks.explicit import Explicit, OwnRadio, optional
 from engine.networks.network import Network
-from engine.networks.node_choice import is_role, matches, with_role
+from engine.networks.node_choice import is_pattern, is_role, matches, with_role
 from engine.networks.source import Source
 from engine.radios.radio import Radio
+
+MOST_PATTERNS = 50
+"""Each pattern in `radio.nodes` is tested against every node, whereas an id is looked up."""
 
 
 class NodeSettings(OwnRadio):
@@ -23,6 +26,15 @@ class NodeSettings(OwnRadio):
         description="an id, an id prefix such as `r-*`, or `role:NAME`"
     )
     role: Annotated[str, Id(64, 1, printable=True)] | None = optional("its new role")
+
+
+def _with_few_patterns(entries: tuple[NodeSettings, ...]) -> tuple[NodeSettings, ...]:
+    if (count := sum(is_pattern(entry.match, ()) for entry in entries)) > MOST_PATTERNS:
+        raise invalid(f"{count:,} prefixes and roles", f"at most {MOST_PATTERNS}, and any number of ids")
+    return entries
+
+
+SettingsOfNodes = Annotated[tuple[NodeSettings, ...], AfterValidator(_with_few_patterns)]
 
 
 class Site(NamedTuple):
@@ -52,6 +64,9 @@ class Sites:
         self._file = {node.id: node for node in topology.nodes} if isinstance(topology, Explicit) else {}
         self._sites: dict[str, Site] = {}
         self._matched: dict[str, list[int]] = {}
+        self._entries: dict[str | None, list[int]] = {None: []}  # by id; the patterns are under None
+        for k, entry in enumerate(self._settings):
+            self._entries.setdefault(None if is_pattern(entry.match, ()) else entry.match, []).append(k)
 
     def has(self, field: str) -> bool:
         """Return whether the file or the radio's settings give any node its own value in this field."""
@@ -65,7 +80,8 @@ class Sites:
         """Return a node's values. Later settings win field by field, and see the roles that earlier settings gave."""
         if node not in self._sites:
             site, matched = self.in_file(node, self._tx_dbm), []
-            for k, settings in enumerate(self._settings):
+            for k in sorted(self._entries[None] + self._entries.get(node, [])):
+                settings = self._settings[k]
                 if matches(settings.match, node, site.role):
                     site = site.updated(settings)
                     matched.append(k)

@@ -1,22 +1,11 @@
-"""Tells which power, antenna and role a node of a run has, and which signals a link has."""
+"""Tells which signals a link of a run has."""
 
 from math import log10
 from typing import NamedTuple
 
-from engine.radios._own_mesh import used_fields
-from engine.radios._sites import Sites
 from engine.radios.propagation import Propagation
 from engine.run._environment.live_network import LiveNetwork
 from engine.scenario.scenario import Scenario
-
-
-class NodeValues(NamedTuple):
-    """The effective values of a node. A value that the radio does not use is None."""
-
-    tx_dbm: float | None = None
-    gain_dbi: float | None = None
-    antenna_height_m: float | None = None
-    role: str | None = None
 
 
 class Received(NamedTuple):
@@ -25,13 +14,6 @@ class Received(NamedTuple):
     dbm: float
     snr_db: float
     works: bool
-
-
-def node_values(scenario: Scenario, node: str) -> NodeValues:
-    """Return the values of the node with this id, from the radio's settings and the network's file."""
-    used = (*used_fields(scenario.radio, scenario.topology), "role")
-    site = Sites(scenario.radio, scenario.topology).of(node)
-    return NodeValues(**{key: value for key, value in site._asdict().items() if key in used})
 
 
 def link_signals(

@@ -7,15 +7,17 @@ import csv
 import json
 from math import log10
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
 from engine.core.errors import ScenarioError
 from engine.core.frames_in_flight import FramesInFlight
+from engine.radios import _own_mesh, _sites
 from engine.registry import PROTOCOLS
 from engine.run._interactive.move_preview import effect_of_move
 from engine.run._simulation.energy import radio_use
-from engine.run._simulation.powers import link_signals, node_values
+from engine.run._simulation.powers import link_signals
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why._nearest import Frontier
@@ -163,7 +165,7 @@ def test_moved_and_added_nodes_are_linked_as_if_the_file_had_them_there(x):
     fresh = play(mesh(MASTS | {"nodes": [*nodes, {"id": "summit", "x": 9000, "y": 0}]}, **radio), 0)
     for same in (run, Run.resume(json.loads(json.dumps(run.snapshot())))):
         assert (powers(same), working(same)) == (powers(fresh), working(fresh))
-        assert same.schedule.registry.silent == fresh.schedule.registry.silent
+        assert same.schedule.registry._closed() == fresh.schedule.registry.silent
     from_pocket = {b: powers(fresh)[a, b] for a, b in working(fresh) if a == "pocket"}
     assert {run.network.ids[w]: signal.dbm for w, signal in preview.after.items()} == pytest.approx(
         from_pocket
@@ -173,10 +175,25 @@ def test_moved_and_added_nodes_are_linked_as_if_the_file_had_them_there(x):
 def test_later_settings_win_field_by_field():
     nodes = [{"match": "role:ROUTER", "tx_dbm": 14, "gain_dbi": 1}, {"match": "h*", "tx_dbm": 0}]
     scenario = load_scenario(mesh(MASTS, nodes=nodes))
-    assert [node_values(scenario, x) for x in ("hill", "tower")] == [
+    assert [scenario._sites().of(x) for x in ("hill", "tower")] == [
         (0, 1, 30, "router"),
         (14, 1, 45, "router"),
     ]
+
+
+def test_ids_and_patterns_apply_in_their_order_and_an_id_is_tested_against_one_node(monkeypatch):
+    monkeypatch.setattr(_sites, "matches", matches := Mock(wraps=_sites.matches))
+    nodes = [{"match": str(v), "tx_dbm": 1} for v in range(100)]
+    nodes.insert(50, {"match": "*", "tx_dbm": 2})
+    sites = load_scenario(mesh({"kind": "line", "n": 100}, nodes=nodes))._sites()
+    assert [sites.of(str(v)).tx_dbm for v in range(100)] == [2] * 50 + [1] * 50
+    assert matches.call_count == 200
+
+
+def test_the_set_up_computes_no_signals_for_later_moves(monkeypatch):
+    monkeypatch.setattr(_own_mesh.OwnMesh, "qualities", qualities := Mock(return_value=(1.0, 1.0)))
+    Run(load_scenario(mesh(MASTS, [{"t": 1, "do": "move-node", "node": "desk", "x": 0, "y": 0}])))
+    qualities.assert_not_called()
 
 
 def test_energy_and_battery_life_follow_each_nodes_power():
@@ -225,6 +242,7 @@ def test_a_role_selects_nodes_wherever_a_pattern_does():
             "mobility.kind: mobility needs equal",
         ),
         (mesh(MASTS, nodes=ON_SUMMIT), r"radio.nodes\[0\].match: no node matches"),
+        (mesh(MASTS, nodes=[{"match": "*"}] * 51), "radio.nodes: 51 prefixes and roles"),
         (mesh(MASTS, params={"routers": "role:relay"}), "role:client, role:client_mute, role:router"),
         (mesh(MASTS | {"unusable": {"tx_dbm": "high"}}), "needs tx_dbm"),
     ],
