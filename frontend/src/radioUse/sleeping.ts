@@ -1,5 +1,5 @@
 /** Tells whether radios sleep, and words what limits their figures. */
-import { radioOf, type Scenario } from '../run/scenario'
+import { radioOf, sleeps, type Radio, type Scenario } from '../run/scenario'
 import { secondsText } from '../util/format'
 import type { SleepingRadios } from '../wire/messages.gen'
 
@@ -8,7 +8,7 @@ export const OVERLOADED = 'Not validated: the channel is overloaded.'
 /** Returns whether the radios sleep in the scenario's run, or in a run that is compared with it. */
 export const anySleeps = (scenario: Scenario | null): boolean =>
   [radioOf(scenario), ...(scenario?.compare ?? []).map(({ radio }) => radio)].some(
-    (radio) => radio?.['mac'] === 'low-power-listening',
+    (radio) => radio && sleeps(radio as Radio),
   )
 
 /** Says from when the figures count; '' without a warm-up. */

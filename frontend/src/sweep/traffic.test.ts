@@ -54,3 +54,9 @@ it('the workload ends 5 s before the run, unless times are varied or no traffic 
     valueAt(withTimeToArrive({ ...scenario(60), workload: { start_s, end_s } }, varied), 'workload.end_s')
   expect([end(30, 3600), end(30, 40), end(58, 60), end(30, 3600, 'duration_s')]).toEqual([55, 40, 60, 3600])
 })
+
+it('sleeping radios have traffic almost to the end, because silence saves their batteries', () => {
+  const radio = { kind: 'unit-disk', mac: 'low-power-listening' }
+  const base = { ...scenario(3000), radio, workload: { start_s: 2000 } }
+  expect(valueAt(withTimeToArrive(base, [], 50), 'workload.end_s')).toBe(2985)
+})

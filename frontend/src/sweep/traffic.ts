@@ -11,6 +11,7 @@ const SHORTEST_S = 120
 const PUBLICATIONS = 40
 /** Time for the last publication to arrive, virtual s. */
 const ARRIVAL_S = 5
+const SLEEPING_ARRIVAL_S = 15
 const MOST_PUBLISHERS = 4
 
 /**
@@ -52,6 +53,8 @@ export function withTimeToArrive(scenario: Scenario, varied: readonly string[], 
   const { duration_s = 0 } = scenario
   const workload = scenario['workload'] as { start_s?: number; end_s?: number | null } | undefined
   if (!workload || varied.includes('duration_s') || varied.includes('workload.start_s')) return scenario
-  const end_s = Math.min(workload.end_s ?? Infinity, duration_s - ARRIVAL_S * scale)
+  // The time scale of sleeping radios is that of their periods. So long a silence would overstate the battery life.
+  const arrival_s = sleeps(radioOf(scenario)) ? SLEEPING_ARRIVAL_S : ARRIVAL_S * scale
+  const end_s = Math.min(workload.end_s ?? Infinity, duration_s - arrival_s)
   return end_s > (workload.start_s ?? Infinity) ? { ...scenario, workload: { ...workload, end_s } } : scenario
 }
