@@ -1,6 +1,7 @@
 """Tests what lesson 16 says about sleeping radios, also with other seeds and layouts."""
 
 from statistics import median
+from types import SimpleNamespace
 
 import pytest
 
@@ -96,3 +97,8 @@ def test_the_battery_measures_have_values_without_a_battery_and_during_the_warm_
         run.advance(t)
         names = ("mean_radio_on", "most_radio_on", "battery_days", "first_empty")
         assert [measure(name, Moment(run, 0, 0, {})) for name in names] == [percent, percent, 0, "nobody"]
+
+
+def test_a_parameter_with_the_name_of_a_battery_measure_keeps_its_meaning():
+    run = SimpleNamespace(params={"battery_days": 30})
+    assert measure("battery_days", Moment(run, 0, 0, {})) == 30
