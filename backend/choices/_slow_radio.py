@@ -17,6 +17,8 @@ def adapted(document: dict[str, Any], scenario: Scenario) -> tuple[dict[str, Any
     if scenario.radio.sleeps:
         # The set-up panel moves the traffic itself, because only it knows the previous radio.
         note = f"The run hurries through a start-up of {scenario.warmup_s:,g} s, which the metrics leave out."
+        if scenario.mobility.moves or getattr(scenario.topology, "trace", None):
+            note += " Movement and link traces do not wait for its end."
         return {}, [note] if scenario.warmup_s else []
     topology, workload, scale = scenario.topology, scenario.workload, scenario.radio.time_scale
     change: dict[str, Any] = {}

@@ -14,6 +14,8 @@ OWN_SETTINGS = ("wake_interval_s", "wake_check_s", "phase_lock")
 TIME_SCALE = 50  # for every interval, so that a sweep over the interval changes nothing else
 SLOW_HOP_INTERVALS = 12  # an estimate
 START_UP_S = 2_000.0
+VALIDATED_LOAD = 0.5
+"""The load up to which the times of sleeping radios agree with firmware."""
 PRESET = {"mac": NAME, "battery_mah": 2_500.0}
 _HINTS = {
     "period_factor": float(TIME_SCALE),

@@ -1,6 +1,7 @@
 """Decides whether sleeping radios are overloaded while their run still goes on."""
 
-from engine.run._measure.radio_budget import VALIDATED_LOAD, RadioBudget
+from engine.radios._sleep import VALIDATED_LOAD
+from engine.run._measure.radio_budget import RadioBudget
 from engine.run.state import RunState
 
 LEAST_PERIOD_S = 30.0

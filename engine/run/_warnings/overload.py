@@ -14,6 +14,7 @@ from typing import Any
 from engine.core._medium.meter import frame_sizes
 from engine.core.declare import Param, ProtocolSpec
 from engine.core.trace import BUSY
+from engine.radios._sleep import VALIDATED_LOAD
 from engine.radios.radio import Radio
 from engine.radios.shared_medium import SharedMedium
 from engine.run._setup.setup import Setup
@@ -37,7 +38,7 @@ SLEEPING_REMEDY = "Shorten radio.wake_interval_s, or use a protocol with fewer p
 def overload_warnings(
     simulation: Simulation, params: Mapping[str, Any], observe: Callable[[], Periods]
 ) -> list[str]:
-    """Return a warning if periodic messages have needed more than `OVERLOAD` of the air time around a node.
+    """Return a warning if periodic messages have needed too much of the air time around a node.
 
     `observe` returns the result of `periodic_sends`, which is expensive.
     """
@@ -55,15 +56,17 @@ def overload_warnings(
     control = [kind for kind in sent if messages[kind].shape != "publication"]
     # Declared timers maintain a structure, but the timers of a class may also be what spreads its publications.
     suspects = control if simulation.spec.nodes.declares_timers else sent
+    # Overlapping trains collide only at a wake-up, so sleeping radios bear a higher load.
+    limit = VALIDATED_LOAD if simulation.radio.sleeps else OVERLOAD
     if all(
-        sum(_loads(simulation, use, dict.fromkeys(kinds, 1.0), busy)[1].values()) <= OVERLOAD
+        sum(_loads(simulation, use, dict.fromkeys(kinds, 1.0), busy)[1].values()) <= limit
         for kinds in (control, suspects)
     ):
         return []
     periods = {kind: found for kind, found in observe().items() if kind in suspects}
     shares = {kind: found[0].broadcast_share for kind, found in periods.items()}
     v, loads = _loads(simulation, use, shares or dict.fromkeys(control), busy)
-    if (load := sum(loads.values())) <= OVERLOAD:
+    if (load := sum(loads.values())) <= limit:
         return []
     # Each kind gets an equal part of the target, and the kinds that need more have their periods raised.
     factors: dict[Period, float] = {}
@@ -75,9 +78,10 @@ def overload_warnings(
     advice = _sleeping_advice(spec, radio, params, factors) or (
         _advice(spec, radio, params, factors) if periods else f"Send {worst} less often"
     )
+    effect = "frames wait long or are lost" if radio.sleeps else "many frames are lost"
     return [
         f"{'Periodic' if periods else 'Control'} messages, mostly {worst}, overload the channel: they need about "
-        f"{100 * load:,.0f} % of the air time around node {simulation.network.names[v]}, so many frames are lost. {advice}"
+        f"{100 * load:,.0f} % of the air time around node {simulation.network.names[v]}, so {effect}. {advice}"
     ]
 
 
@@ -135,9 +139,10 @@ def expected_overload(made: Setup) -> list[str]:
     if (1 + max(map(len, made.first_network.adjacency))) * frame_s <= OVERLOAD * made.params[name]:
         return []
     frame = "broadcast" if radio.sleeps else "frame"
+    effect = "publications could be late or lost" if radio.sleeps else "many publications would be lost"
     return [
         f"{spec.title} sends control messages every {made.params[name]:g} s, and a {frame} takes about {frame_s:.2g} s "
-        "on this radio. They would overload the channel, so many publications would be lost."
+        f"on this radio. They would overload the channel, so {effect}."
     ]
 
 

@@ -59,10 +59,36 @@ def test_the_advised_periods_end_the_overload_and_deliver(name):
 
 @pytest.mark.slow
 def test_periodic_unicasts_count_with_their_short_trains():
-    """Each node tells its parent every 2 s. As broadcasts, seven such trains would need 7 · 0.125 / 2 = 44 %."""
-    asked = document("single-tree", HELLOS | {"beacon_s": 50, "tell_s": 2}, 300, 300)
+    """Each node tells its parent every second. As broadcasts, seven such trains would need 7 · 0.125 = 88 %."""
+    asked = document("single-tree", HELLOS | {"beacon_s": 50, "tell_s": 1}, 300, 300)
     asked["workload"]["rate_per_s"] = 1
     assert overloads(asked) == []
+
+
+@pytest.mark.parametrize(("hello_s", "warns"), [(1, False), (0.6, True)])
+def test_periodic_trains_may_take_half_of_the_time(hello_s, warns):
+    """Around the middle of three nodes, hellos of 0.128 s take 38 % or 64 % of the time."""
+    asked = document("flooding", {"hello_s": hello_s}) | {
+        "topology": {"kind": "line", "n": 3},
+        "workload": None,
+    }
+    assert bool(overloads(asked)) == warns
+
+
+@pytest.mark.parametrize(("end_s", "warns"), [(1900, True), (2010, False)])
+def test_the_user_learns_that_traces_do_not_wait_for_the_warm_up(end_s, warns):
+    nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 10, "y": 0}]
+    pair = {"kind": "explicit", "unit": "m", "nodes": nodes}
+    trace = {"ratios": [[[100 + 2 * end_s, 0, 0]]], "start_s": 100, "speed": 2}
+    paths = {"kind": "trace", "paths": {"b": [[0, 10, 0], [end_s, 50, 0]]}}
+    for change in (
+        {"topology": pair | {"links": [["a", "b"]], "trace": trace}},
+        {"topology": pair | {"range_m": 20}, "mobility": paths},
+    ):
+        asked = document("flooding", HELLOS, 2000) | change | {"workload": None}
+        found = Run(load_scenario(asked)).warnings()
+        assert any(f"trace ends at {end_s:,} s, within the warm-up" in text for text in found) == warns
+        assert "do not wait" in propose(asked, "radio", SETTINGS).notes[0]
 
 
 def test_the_panel_warns_of_short_periods_and_offers_longer_periods():
