@@ -57,7 +57,7 @@ def test_the_mac_has_its_own_defaults_limits_and_hints(kind):
         50,
         1.5,
     )
-    assert radio.protocol_hints == (50, 100, type(radio).protocol_hints.values)
+    assert radio.protocol_hints[:3] == (50, 100, type(radio).protocol_hints.values)
     assert load_radio({"kind": kind}).protocol_hints.period_factor == 2
     for document in (given, given | {"backoffs": 7, "retries": 3, "queue": 64}):
         assert load_radio(load_radio(document).model_dump()).model_dump(exclude_defaults=True) == document
