@@ -56,17 +56,15 @@ def overload_warnings(
     control = [kind for kind in sent if messages[kind].shape != "publication"]
     # Declared timers maintain a structure, but the timers of a class may also be what spreads its publications.
     suspects = control if simulation.spec.nodes.declares_timers else sent
-    # Overlapping trains collide only at a wake-up, so sleeping radios bear a higher load.
-    limit = VALIDATED_LOAD if simulation.radio.sleeps else OVERLOAD
     if all(
-        sum(_loads(simulation, use, dict.fromkeys(kinds, 1.0), busy)[1].values()) <= limit
+        sum(_loads(simulation, use, dict.fromkeys(kinds, 1.0), busy)[1].values()) <= OVERLOAD
         for kinds in (control, suspects)
     ):
         return []
     periods = {kind: found for kind, found in observe().items() if kind in suspects}
     shares = {kind: found[0].broadcast_share for kind, found in periods.items()}
     v, loads = _loads(simulation, use, shares or dict.fromkeys(control), busy)
-    if (load := sum(loads.values())) <= limit:
+    if (load := sum(loads.values())) <= OVERLOAD:
         return []
     # Each kind gets an equal part of the target, and the kinds that need more have their periods raised.
     factors: dict[Period, float] = {}
@@ -75,9 +73,11 @@ def overload_warnings(
             factors[period] = max(factors.get(period, 1.0), share * len(loads) / TARGET)
     worst = messages[max(loads, key=loads.__getitem__)].name
     spec, radio = simulation.spec, simulation.radio
-    advice = _sleeping_advice(spec, radio, params, factors) or (
-        _advice(spec, radio, params, factors) if periods else f"Send {worst} less often"
-    )
+    longer = _sleeping_advice(spec, radio, params, factors)
+    # Trains collide only at a wake-up, so sleeping radios bear a higher load, unless short timers expire meanwhile.
+    if radio.sleeps and not longer and load <= VALIDATED_LOAD:
+        return []
+    advice = longer or (_advice(spec, radio, params, factors) if periods else f"Send {worst} less often")
     effect = "frames wait long or are lost" if radio.sleeps else "many frames are lost"
     return [
         f"{'Periodic' if periods else 'Control'} messages, mostly {worst}, overload the channel: they need about "

@@ -59,20 +59,19 @@ def test_the_advised_periods_end_the_overload_and_deliver(name):
 
 @pytest.mark.slow
 def test_periodic_unicasts_count_with_their_short_trains():
-    """Each node tells its parent every second. As broadcasts, seven such trains would need 7 · 0.125 = 88 %."""
-    asked = document("single-tree", HELLOS | {"beacon_s": 50, "tell_s": 1}, 300, 300)
+    """Each node tells its parent every 2 s. As broadcasts, seven such trains would need 7 · 0.125 / 2 = 44 %."""
+    asked = document("single-tree", HELLOS | {"beacon_s": 50, "tell_s": 2}, 300, 300)
     asked["workload"]["rate_per_s"] = 1
     assert overloads(asked) == []
 
 
-@pytest.mark.parametrize(("hello_s", "warns"), [(1, False), (0.6, True)])
-def test_periodic_trains_may_take_half_of_the_time(hello_s, warns):
-    """Around the middle of three nodes, hellos of 0.128 s take 38 % or 64 % of the time."""
-    asked = document("flooding", {"hello_s": hello_s}) | {
-        "topology": {"kind": "line", "n": 3},
-        "workload": None,
-    }
-    assert bool(overloads(asked)) == warns
+@pytest.mark.slow
+def test_a_moderate_load_is_an_overload_only_with_short_periods():
+    """In both runs, periodic messages need just under 30 % of the time."""
+    periods = HELLOS | {"beacon_s": 50, "tell_s": 50}
+    row = results(play(document("single-tree", periods, 1000, 400, wake_interval_s=0.5)))
+    assert (row["delivered"], row["warnings"]) == (row["expected"], None)
+    assert overloads(document("rb"))
 
 
 @pytest.mark.parametrize(("end_s", "warns"), [(1900, True), (2010, False)])
