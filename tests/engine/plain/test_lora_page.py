@@ -3,6 +3,7 @@
 import json
 import re
 import runpy
+import warnings
 from pathlib import Path
 
 import pytest
@@ -30,14 +31,18 @@ def printed(mesh, new_row, program, capsys):
 @pytest.mark.filterwarnings("ignore:The network starts with 2 partitions")
 def test_the_command_and_the_program_of_the_lora_page_run_on_its_positions(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
-    assert printed(NODES, NEW_NODE, QUESTIONS, capsys) == OUTPUT
+    with pytest.warns(UserWarning, match="partitions"):
+        assert printed(NODES, NEW_NODE, QUESTIONS, capsys) == OUTPUT
 
 
 @pytest.mark.filterwarnings("ignore:(nodes|hill).csv:UserWarning")  # the reader's notes on directions
 def test_they_run_on_its_links_of_which_the_faster_preset_loses_one(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     program = QUESTIONS.replace('["role:router"]', "[]").replace("range(20)", "range(2)")
-    today, faster, _ = map(int, re.findall(r": (\d+)%", printed(LINKS, NEW_LINK, program, capsys)))
+    with warnings.catch_warnings(record=True) as shown:
+        today, faster, _ = map(int, re.findall(r": (\d+)%", printed(LINKS, NEW_LINK, program, capsys)))
+    notes = [str(warning.message) for warning in shown if str(warning.message).startswith("hill.csv")]
+    assert len(notes) == len(set(notes)) > 0
     # Short Fast needs −7.5 dB, so only the two pairs of six without the farm remain.
     assert today > 90
     assert 20 < faster < 45
