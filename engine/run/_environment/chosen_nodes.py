@@ -42,6 +42,13 @@ class ChosenNodes:
                     return [] if nodes is joining else found
             return [pattern]
 
+        stream, path = Stream(scenario.seed, name), f"protocol.params.{name}"
+        # Errors are raised before the patterns are expanded, so that they have the index in the user's list.
+        for k, entry in enumerate(entries):
+            if entry in patterns and at_start(entry) == [entry]:
+                choose(entry, network, stream, f"{path}[{k}]", candidates)
+            elif entry not in patterns and entry not in known:
+                network.index(entry, f"{path}[{k}]")
         if patterns or entries:
             # Nodes that join later are not in the network yet, so `__contains__` selects them.
             listed = [x for x in entries if x not in joining and x not in patterns]
@@ -49,8 +56,7 @@ class ChosenNodes:
             choice = (*listed, *matched)
             if isinstance(self._choice, str) and not known.issuperset(choice):
                 choice, candidates = self._choice, network.ids
-        stream = Stream(scenario.seed, name)
-        self._at_start = frozenset(choose(choice, network, stream, f"protocol.params.{name}", candidates))
+        self._at_start = frozenset(choose(choice, network, stream, path, candidates))
 
     def _matches(self, pattern: str, node: str) -> bool:
         return matches(pattern, node, self._sites.role(node) if is_role(pattern) else None)
