@@ -5,8 +5,8 @@ from typing import Any, NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.documents._device_info import is_node_list
-from engine.documents.field_types import is_blank
-from engine.documents.wording import plural
+from engine.documents.field_types import as_printable, is_blank
+from engine.documents.wording import listed, plural
 from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats.attributes import Unused, number_in
 from engine.networks.formats.draft import Draft, NetworkFile
@@ -17,6 +17,8 @@ from engine.networks.formats.json_shapes import graph_in
 
 _MESHCORE_ROLES = {"1": "companion", "2": "repeater", "3": "room", "4": "sensor"}
 _ALTITUDES = "altitudes left out, because they are above sea level and not above the ground"
+_AXES = ("latitude", "longitude")
+_OVERRULED = "nodes whose latitude or longitude was ignored, because latitudeI or longitudeI differs"
 
 
 class _Node(NamedTuple):
@@ -60,13 +62,12 @@ def _read_meshtastic(content: Content) -> NetworkFile:
     if not _is_meshtastic(content):
         allowed = "the output of meshtastic --info"
         raise ScenarioError(content.name, "other content", allowed, "no list of Meshtastic nodes")
-    nodes, counts = [], Counter[str]()
+    nodes, overruled, counts = [], [], Counter[str]()
     for node, entry in content.json.items():
         user, position = _part(entry, "user"), _part(entry, "position")
-        latitude, longitude = (
-            position.get(axis) if (scaled := number_in(position.get(f"{axis}I"))) is None else scaled / 1e7
-            for axis in ("latitude", "longitude")
-        )
+        latitude, longitude = (_degrees(position, axis) for axis in _AXES)
+        if any(_is_overruled(position, axis) for axis in _AXES):
+            overruled.append(as_printable(node[:40]))
         # Protocol buffers omit a field that has its default, and the default role is CLIENT.
         role = {"role": user.get("role") or "client"}
         nodes.append(_Node(node or entry["num"], user.get("longName"), latitude, longitude, role))
@@ -74,7 +75,22 @@ def _read_meshtastic(content: Content) -> NetworkFile:
         counts["nodes with a coarse position, rounded to 700 m or more"] += is_coarse
         counts[_ALTITUDES] += "altitude" in position
         counts["values of snr left out, because they describe no link"] += "snr" in entry
-    return _network(content, "meshtastic", nodes, dict(counts), [])
+    notes = [f"{_OVERRULED}: {len(overruled):,} ({listed(overruled)})"] if overruled else []
+    return _network(content, "meshtastic", nodes, dict(counts), notes)
+
+
+def _degrees(position: dict[str, Any], axis: str) -> Any:
+    """Return a latitude or longitude. The integer that the device sends, such as `latitudeI`, takes precedence."""
+    scaled = number_in(position.get(f"{axis}I"))
+    return position.get(axis) if scaled is None else scaled / 1e7
+
+
+def _is_overruled(position: dict[str, Any], axis: str) -> bool:
+    """Return whether the value in degrees differs from the integer by more than about a metre."""
+    given, used = number_in(position.get(axis)), number_in(_degrees(position, axis))
+    return (
+        given is not None and used is not None and given != used and not used - 1e-5 <= given <= used + 1e-5
+    )
 
 
 def _entries(content: Content) -> list[Any]:

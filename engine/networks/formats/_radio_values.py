@@ -18,6 +18,8 @@ from engine.networks.formats.cells import MISSING, number_in
 
 _UNITS = {"snr": "db", "rssi": "dbm", "tx_dbm": "dbm", "gain_dbi": "dbi", "antenna_height_m": "m"}
 _RANGES = {"snr": Number(-200, 200, "dB"), "rssi": Number(-200, 0, "dBm")}
+_LEAST_SNR_DB = -32
+"""A LoRa chip reports the SNR as a signed byte, in quarters of a dB."""
 
 
 class _Unusable(NamedTuple):
@@ -45,6 +47,10 @@ class RadioValues:
         if source != target:
             for key, value in self._usable(fields, SIGNALS, (source, target), where):
                 self.signals.setdefault(key, {}).setdefault((source, target), []).append(value)
+
+    def is_router(self, node: str) -> bool:
+        """Return whether the node's role is a kind of router or repeater, such as Meshtastic's `router_late`."""
+        return str(self.of_nodes.get(node, {}).get("role")).startswith(("router", "repeater"))
 
     def finish(self, nodes: Iterable[str], links: list[tuple[str, str]], notes: list[str]) -> dict[str, Any]:
         """Return the fields `snr`, `rssi` and `unusable` of a topology with these nodes and links, and add notes."""
@@ -78,6 +84,11 @@ class RadioValues:
             f"directions without {key}, which get the path loss of the opposite direction": gaps.count(1),
             f"links without {key} in either direction": gaps.count(2),
         }
+        if key == "snr":
+            too_low = sum(x < _LEAST_SNR_DB for values in heard.values() for x in values)
+            counts[f"values of snr below {_LEAST_SNR_DB} dB (if they are in dBm, rename snr to rssi)"] = (
+                too_low
+            )
         notes += [f"{what}: {count:,}" for what, count in counts.items() if count]
         return pairs
 

@@ -17,6 +17,7 @@ _NUMBER = re.compile(r"[+-]?(?:\d++\.?\d*+|\.\d++)(?:[eE][+-]?\d{1,3})?", re.ASC
 _WRAPPING = re.compile(r"np\.(?:float|int)\d\d|array|[\[\](),;!]", re.IGNORECASE)
 _WEIGHTS = ("weight", "cost", "value")
 _DELAY = re.compile(r"delay|latency|(?<![a-z])rtt", re.IGNORECASE)
+_SIGNAL = re.compile(r"(?<![a-z])(rssi|snr)", re.IGNORECASE)
 _COST = re.compile(
     r"weight|cost|distance|length|bandwidth|capacity|bitrate|(?<![a-z])(etx|rssi|snr|lqi)", re.IGNORECASE
 )
@@ -119,10 +120,15 @@ def _link_advice(
     costs = [
         attribute for attribute in names if _COST.search(attribute) and attribute not in (*losses, *delays)
     ]
+    how_to_worsen = f"each link counts as one hop; to make some links worse, {how_to_add_losses}"
+    if any(_SIGNAL.search(attribute) and attribute.lower() not in SIGNALS for attribute in costs):
+        how_to_worsen += (
+            '; or name the signal exactly snr (dB) or rssi (dBm), and choose "lora" or "log-distance"'
+        )
     advice = (
         (losses, f"to simulate the losses, {how_to_add_losses}"),
         (delays, "a link cannot have its own delay, but radio.delay_s sets the delay of all links"),
-        (costs, f"each link counts as one hop; to make some links worse, {how_to_add_losses}"),
+        (costs, how_to_worsen),
     )
     return [
         f"the links' {listed([_printable(name) for name in attributes], limit=20)} will not be simulated: {remedy}"

@@ -7,6 +7,7 @@ from itertools import pairwise
 from typing import Any
 
 from engine.documents.limits import MAX_COORDINATE
+from engine.networks.formats._distortion import true_latitude
 from engine.networks.geo_origin import DEGREE_M, EARTH_M, GeoOrigin
 from engine.networks.geo_origin import Place as Place
 
@@ -60,7 +61,8 @@ def origin_of(places: Sequence[Place]) -> GeoOrigin:
     longitudes = _without_date_line([longitude for _, longitude in places])
     if max(max(latitudes) - min(latitudes), max(longitudes) - min(longitudes)) > WIDEST:
         return GeoOrigin(latitude=places[0][0], longitude=places[0][1], globe=True)
-    return _middle(latitudes, longitudes)
+    middle = _middle(latitudes, longitudes)
+    return GeoOrigin(latitude=true_latitude(latitudes, middle.latitude), longitude=middle.longitude)
 
 
 def _middle(latitudes: list[float], longitudes: list[float]) -> GeoOrigin:
@@ -83,7 +85,9 @@ def flat(places: Sequence[Place]) -> list[tuple[float, float]]:
     # Nodes that surround a pole are drawn as seen from above it.
     if max(longitudes) - min(longitudes) > 90 and (min(latitudes) > POLAR or max(latitudes) < -POLAR):
         return [_from_pole(place) for place in places]
-    points = list(map(_middle(latitudes, longitudes).point, places))
+    if (origin := origin_of(places)).globe:
+        origin = _middle(latitudes, longitudes)
+    points = list(map(origin.point, places))
     scale = MAX_COORDINATE / max(MAX_COORDINATE, *(abs(value) for point in points for value in point))
     return [(round(x * scale, 1), round(y * scale, 1)) for x, y in points]
 
