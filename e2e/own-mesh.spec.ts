@@ -34,6 +34,7 @@ test('a dropped table of signals runs on LoRa, and its cards follow another pres
   // Half the bandwidth has 3.01 dB less noise.
   await openCondition(page, 'Radio')
   await entry(page, 'LoRa Long Slow').click()
+  await expect(setupPanel(page)).not.toContainText('Needs positions')
   await startRun(page)
   await page.getByRole('button', { name: 'Share' }).click()
   const address = page.getByTestId('share-url')
@@ -42,4 +43,6 @@ test('a dropped table of signals runs on LoRa, and its cards follow another pres
   await live(page)
   await clickBetween(page, ['mast', 'mill'])
   await expect(card(page)).toContainText(/At mill\s*SNR 7.76\sdB.*At mast\s*SNR 4.51\sdB/)
+  await page.setViewportSize({ width: 390, height: 844 })
+  await expect(card(page)).toContainText(/At mill: SNR 7.76\sdB · At mast: SNR 4.51\sdB/)
 })

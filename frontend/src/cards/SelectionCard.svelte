@@ -76,19 +76,23 @@
   })
 </script>
 
+{#snippet own()}
+  {#if shown.world.own}
+    {#await import('../radioUse/OwnFacts.svelte') then { default: OwnFacts }}
+      <OwnFacts {target} {shown} brief={media.phone} />
+    {/await}
+  {/if}
+{/snippet}
+
 <Card pointed={target} {shown} {subject} title={titleOf(target, shown)} {note} {first} {second}>
   {#snippet text()}{sentence}{/snippet}
   {#snippet preview(isHeld)}
-    {#if shown.world.own && !media.phone && !media.flat}
-      {#await import('../radioUse/OwnFacts.svelte') then { default: OwnFacts }}<OwnFacts
-          {target}
-          {shown}
-        />{/await}
-    {/if}
+    {#if !media.phone && !media.flat}{@render own()}{/if}
     {const said = $derived(sentenceOf(isHeld))}
-    {#if said && !(media.phone && said === 'awaited')}
+    {#if media.phone ? shown.world.own || (said && said !== 'awaited') : said}
       <div class={['preview', media.phone && 'above']} data-testid="card-preview">
-        {#if said !== 'awaited'}<PreviewSentence text={said} brief />{/if}
+        {#if said && said !== 'awaited'}<PreviewSentence text={said} brief />{/if}
+        {#if media.phone}{@render own()}{/if}
       </div>
     {/if}
   {/snippet}

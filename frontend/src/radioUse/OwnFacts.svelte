@@ -2,14 +2,16 @@
 <script lang="ts">
   import type { Hit } from '../canvas/types'
   import type { Run } from '../run/run.svelte'
-  import { meshFacts } from './meshFacts'
+  import { meshFacts, meshLine } from './meshFacts'
 
-  let { target, shown }: { target: Hit; shown: Run } = $props()
+  let { target, shown, brief }: { target: Hit; shown: Run; brief?: boolean } = $props()
 
   const facts = $derived(meshFacts(target, shown.world, shown.inspect))
 </script>
 
-{#if facts.length}
+{#if facts.length && brief}
+  <p data-testid="own-values">{meshLine(target, shown.world)}</p>
+{:else if facts.length}
   <div data-testid="own-values">
     <dl>
       {#each facts as [term, text], k (k)}

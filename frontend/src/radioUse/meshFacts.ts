@@ -6,6 +6,9 @@ import type { Inspect, OwnValues } from '../wire/messages.gen'
 
 type Fact = [term: string, text: string]
 
+const HEIGHT = 'Antenna height'
+const UTILISATION = 'Channel utilisation'
+
 const text = (value: number, unit: string, digits = 2): string =>
   `${String(Number(value.toFixed(digits))).replace('-', '−')}\u00a0${unit}`
 
@@ -26,14 +29,24 @@ function nodeFacts(v: number, own: OwnValues, budget: Inspect['budget'] | undefi
   if (power === undefined) return facts
   facts.push(['Transmit power', text(power, 'dBm')])
   if (gain) facts.push(['Antenna gain', text(gain, 'dBi')])
-  if (height) facts.push(['Antenna height', text(height, 'm') + (own.uses_heights ? '' : ', not used')])
+  if (height) facts.push([HEIGHT, text(height, 'm') + (own.uses_heights ? '' : ', not used')])
   // The row is there before its value arrives, so that the buttons of a card stay where they are.
   const share = budget?.channel_utilisation ?? null
-  return [...facts, ['Channel utilisation', share === null ? '–' : text(100 * share, '%', 1)]]
+  return [...facts, [UTILISATION, share === null ? '–' : text(100 * share, '%', 1)]]
 }
 
 export function meshFacts(target: Hit, world: World, inspect: Inspect | null): Fact[] {
   if (!world.own) return []
   if ('link' in target) return linkFacts(target.link, world, world.own)
   return nodeFacts(target.node, world.own, inspect?.node === world.ids[target.node] ? inspect?.budget : null)
+}
+
+/** Returns the main facts in one line, for a phone. */
+export function meshLine(target: Hit, world: World): string {
+  const facts = meshFacts(target, world, null).filter(([term]) => term !== UTILISATION)
+  return facts
+    .map(([term, value]) =>
+      'link' in target ? `${term}: ${value.split(',')[0]}` : term === HEIGHT ? `antenna at ${value}` : value,
+    )
+    .join(' · ')
 }

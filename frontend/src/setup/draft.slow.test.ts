@@ -175,6 +175,17 @@ describe('a mesh with signals', () => {
     expect(after(fileOf({ snr: undefined })).radio.kind).toBe('ideal')
   })
 
+  it('takes the first preset for that of the measurement, unless the user enters a bandwidth', () => {
+    const draft = after(fileOf(), ['radio', { kind: 'lora', preset: 'meshcore' }])
+    const radio = { measured_bandwidth_hz: 62_500 }
+    expect(draft.scenario()).toMatchObject({ radio })
+    for (const rival of [null, { kind: 'lora', preset: 'long-slow' }])
+      expect(draft.radioComparison(rival)).toMatchObject({ main: { radio }, radio })
+    draft.radio.edit({ ...draft.radio.values, measured_bandwidth_hz: 500_000 })
+    draft.radio.take({ kind: 'lora', preset: 'long-slow' }, true)
+    expect(draft.radio.radio['measured_bandwidth_hz']).toBe(500_000)
+  })
+
   it('keeps its powers and its measurement under another preset, but not on another network', () => {
     const radio = { kind: 'lora', tx_dbm: 27, measured_tx_dbm: 20, nodes: [{ match: 'a', gain_dbi: 6 }] }
     const present = { ...PRESENT, topology, radio } as Scenario
@@ -183,5 +194,34 @@ describe('a mesh with signals', () => {
     expect(turbo.radio).toEqual({ ...measured, ...radio, preset: 'short-turbo' })
     expect(turbo.preset?.title).toBe('LoRa Short Turbo')
     expect(draftAfter(offers, present, [GRID]).scenario()!['radio']).toEqual({ kind: 'lora', tx_dbm: 27 })
+  })
+})
+
+describe('a list of the nodes of a mesh', () => {
+  const listOf = (more = {}): Step => {
+    const nodes = ['ROUTER', 'CLIENT', 'CLIENT_MUTE'].map((role) => ({ id: role, role, ...more }))
+    const topology = { kind: 'explicit', nodes, range_m: 180_000 }
+    const file = { topology, needs_range: true, workload: { subscribers: 2 }, facts: { nodes: 3 } }
+    return ['file', file]
+  }
+
+  it('starts despite a distant node, with its roles and with all nodes as subscribers', () => {
+    expect(after(listOf()).scenario()).toMatchObject({
+      radio: { kind: 'lora' },
+      protocol: { params: { routers: ['role:router'], mute: ['role:client_mute'] } },
+      workload: { subscribers: 3 },
+    })
+  })
+
+  it('gets one height for all antennas, unless it has heights', () => {
+    const draft = after(listOf())
+    draft.radio.setHeight(8)
+    const again = draftAfter(offers, draft.scenario()!, []).radio
+    expect(again.height).toBe(8)
+    again.setHeight(12)
+    expect(again.radio['nodes']).toEqual([{ match: '*', antenna_height_m: 12 }])
+    again.setHeight(0)
+    expect(again.lack).toBe('Correct the settings')
+    expect(after(listOf({ antenna_height_m: 4 })).radio.asksHeight).toBe(false)
   })
 })

@@ -6,6 +6,7 @@
  */
 import { fits } from '../run/commands'
 import { lastingUntil } from '../run/lastingUntil'
+import { withoutMesh } from '../run/radios'
 import { run } from '../run/run.svelte'
 import type { Radio, Scenario } from '../run/scenario'
 import { retimed, startUpOf } from '../run/startUp'
@@ -18,6 +19,7 @@ import { NetworkChoice } from './network/networkChoice.svelte'
 import type { Offers } from './offers'
 import type { Choice } from './preflight.svelte'
 import { ProtocolChoice } from './protocol/protocolChoice.svelte'
+import { onMeshOf } from './radio/ownMesh'
 import { RadioChoice } from './radio/radioChoice.svelte'
 import { TrafficChoice } from './traffic/trafficChoice.svelte'
 
@@ -52,7 +54,7 @@ export class Draft {
     const base = (): Scenario | null => this.fresh ?? run.scenario
     this.network = new NetworkChoice(offers)
     this.mobility = new MobilityChoice(offers.mobilities, this.network)
-    this.radio = new RadioChoice(offers.models, base)
+    this.radio = new RadioChoice(offers.models, base, () => this.network.isChanged)
     this.protocol = new ProtocolChoice(offers, base, this.radio, () =>
       this.network.source === 'file' && this.network.scenario ? this.network.file?.protocol : undefined,
     )
@@ -122,6 +124,19 @@ export class Draft {
       : withChange({}, this.repeats, protocol)
     const timed = this.onRadio(base, radio)
     return timed && lastingUntil({ ...timed, ...change }, fresh ? 0 : run.present)
+  }
+
+  /** Returns the main run and the radio of a compared run, which is the chosen radio if `preset` is null. */
+  radioComparison(preset: Radio | null): { main: Scenario; radio: Radio } | null {
+    const main = this.scenario(preset ? null : 'radio')
+    if (!main) return null
+    if (preset) return { main, radio: onMeshOf(main, preset, this.offers.models) }
+    const { radio, before } = this.radio
+    if (!this.fresh || radio.kind !== before.kind) return { main, radio }
+    // Both runs on a new network need the same antennas and the same measurement.
+    const general = withoutMesh(radio)
+    const ofMesh = Object.entries(radio).filter(([name]) => !(name in general))
+    return { main: { ...main, radio: { ...before, ...Object.fromEntries(ofMesh) } }, radio }
   }
 
   /** Whether the other sections are as in the present run, so that what is known about that run holds for this section. */

@@ -99,9 +99,9 @@ export class Starter {
 
   async compareRadio({ title, radio: preset }: RadioPreset): Promise<void> {
     const isChosen = title === this.draft.radio.preset?.title
-    const main = this.draft.scenario(isChosen ? 'radio' : null)
-    if (!main) return
-    const radio = isChosen ? this.draft.radio.radio : this.draft.radio.onMesh(preset)
+    const comparison = this.draft.radioComparison(isChosen ? null : preset)
+    if (!comparison) return
+    const { main, radio } = comparison
     const protocol = this.draft.protocol.chosen
     const variant = { radio, protocol: { name: protocol.name, params: this.draft.protocol.paramsOn(radio) } }
     const fitsPower = !isChosen || this.draft.fitsPower

@@ -18,6 +18,7 @@
   import type { SharedLink, ShortLink } from '../wire/messages.gen'
   import Cite from './Cite.svelte'
   import Pictures from './Pictures.svelte'
+  import PositionsNote from './PositionsNote.svelte'
   import { whyUnreachable } from '../ui/reach'
   import TakeAway from './TakeAway.svelte'
   import Unreachable from '../ui/Unreachable.svelte'
@@ -117,6 +118,7 @@
       waits={asked !== question}
     />
     <Unreachable {address} />
+    <PositionsNote />
     <p class="help">
       {#if !address}Append it to the URL of any <i>ringcast.html</i>.{/if}
       The run starts three seconds before this moment{view.afterwards ? ' and pauses there' : ''}. Anybody can

@@ -38,6 +38,8 @@ export interface Schema extends Branch {
   needs_quality?: boolean
   /** Set if the engine scales generated networks to the radio. */
   usual_range_m?: number | null
+  /** By the name of a LoRa preset. */
+  bandwidths_hz?: Record<string, number>
   metric?: boolean
   random?: boolean
   $defs?: Record<string, Schema>

@@ -8,6 +8,7 @@
   import { sandbox } from '../../sandbox/sandbox.svelte'
   import Cite from '../../share/Cite.svelte'
   import Pictures from '../../share/Pictures.svelte'
+  import PositionsNote from '../../share/PositionsNote.svelte'
   import { whyUnreachable } from '../../ui/reach'
   import Unreachable from '../../ui/Unreachable.svelte'
   import { sharedView } from '../../state/shownView.svelte'
@@ -57,6 +58,7 @@
     <h2 class="heading">Share this moment and your code, {momentText(moment.end_s)}</h2>
     <CopyField {url} label="Link with the change" testid="share-url" atOnce primary />
     <Unreachable {address} />
+    <PositionsNote />
     {#if draft.origin === code.origin && draft.text !== code.text}
       <Warning text="The link has the code of this run. To share what you have edited since, run it first." />
     {/if}

@@ -9,6 +9,7 @@
   import { quantityText } from '../../util/units'
   import { api } from '../../wire/api'
   import type { Draft } from '../draft.svelte'
+  import HeightField from '../radio/HeightField.svelte'
   import type { FileNetwork } from './fileNetwork.svelte'
   import FileNotes from './FileNotes.svelte'
   import { changesText, TRACE_SPEED, TRACE_START } from './linkTrace'
@@ -46,18 +47,22 @@
 <p data-testid="network-facts">
   {plural(nodes, 'node')}{knowsLinks ? linksText : '. The radio makes the links when the run starts'}.
   {#if usesOwnPowers}
-    {usesSignals ? 'Their signals decide which links work.' : 'Each node keeps its power and antenna.'}
+    {usesSignals
+      ? 'Their signals decide which links work.'
+      : draft.radio.asksHeight
+        ? ''
+        : 'Each node keeps its power and antenna.'}
     {#if usesSignals && parts.length > 1}The file has {count(parts.length)} partitions.{/if}
   {:else if followsRadio && file.range}
     The radio reaches {quantityText(file.range, 'm')} without shadowing.
-    {#if parts.length > 1}That leaves {count(parts.length)} partitions; under Radio, raise the power or lower the
-      exponent.{/if}
+    {#if parts.length > 1}That leaves {count(parts.length)} partitions; raise the antennas, or the power under Radio.{/if}
   {:else if parts.length > 1 && knowsLinks}It has {count(parts.length)} partitions; each builds its own tree and
     ring.{/if}
   {#if network.mobility}
     Its nodes move for {plural(Math.round(movesUntil(network)), 'second')}.
   {/if}
 </p>
+<HeightField radio={draft.radio} />
 <FileNotes {notes} />
 {#if topology.trace}
   <div class="fields">
@@ -70,7 +75,7 @@
 {/if}
 <div class="fields">
   {#if file.offered !== null && !followsRadio}
-    <NumberField label="Radio range" unit="m" {...RADIO_RANGE} bind:value={file.range} />
+    <NumberField label="Radio range" unit="m" {...file.rangeLimits} bind:value={file.range} />
   {/if}
   <!-- What the user has chosen under Traffic or Radio takes precedence over the proposals for this file. -->
   {#if !draft.traffic.isChanged || !file.scenario}
@@ -81,7 +86,7 @@
 {#if !file.subscribers !== !file.publishers}
   <p class="help">For a run without automatic traffic, set both numbers to 0.</p>
 {/if}
-{#if parts.length > 1 && !network.mobility && (knowsLinks || !usesOwnPowers)}
+{#if parts.length > 1 && !network.mobility && (knowsLinks || !usesOwnPowers || file.largestOnly)}
   <label class="check">
     <input type="checkbox" bind:checked={file.largestOnly} />
     <span>Only the largest partition, {plural(file.largest.length, 'node')}</span>

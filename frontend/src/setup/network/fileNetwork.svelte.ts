@@ -7,7 +7,7 @@ import type { Catalogue } from '../../run/suited'
 import { withTopology } from '../../state/nextScenario'
 import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
 import type { UploadedNetwork } from '../../wire/messages.gen'
-import { onMeshOf, radioForFile } from '../radio/ownMesh'
+import { onMeshOf, paramsForRoles, radioForFile } from '../radio/ownMesh'
 import { isLossy, TRACE_SPEED, TRACE_START } from './linkTrace'
 import { keepNodes, linksWithin, partsOf } from './reach'
 import type { Written } from './reach'
@@ -27,7 +27,10 @@ export class FileNetwork {
   /** The losses of a trace always apply, so the radio should retransmit and the protocol should avoid weak links. */
   readonly hasLossyTrace: boolean
   range = $state<number | null>(null)
-  subscribers = $state<number | null>(null)
+  /** In a mesh all nodes subscribe, so that every node that is cut off shows in the deliveries. */
+  subscribers = $derived.by((): number | null =>
+    radioForFile(this.network, null) ? this.nodes : Number(this.network.workload['subscribers'] ?? 1),
+  )
   publishers = $state<number | null>(null)
   start = $state<number | null>(null)
   speed = $state<number | null>(null)
@@ -42,7 +45,6 @@ export class FileNetwork {
     const topology = (this.topology = network.topology as unknown as Written)
     this.range = this.offered = topology.range_m ?? null
     this.hasLossyTrace = topology.trace !== undefined && isLossy(topology.trace)
-    this.subscribers = Number(network.workload['subscribers'] ?? 1)
     this.publishers = Number(network.workload['publishers'] ?? 1)
     this.start = topology.trace?.start_s ?? 0
     this.speed = topology.trace?.speed ?? 1
@@ -76,9 +78,15 @@ export class FileNetwork {
     return { lo: other ? 1 : 0, hi: this.nodes, integer: true }
   }
 
+  /** The offered range is always allowed, although one distant node can make it longer than that of any radio. */
+  get rangeLimits(): { lo: number; hi: number } {
+    const { lo, hi } = RADIO_RANGE
+    return { lo: Math.min(lo, this.offered ?? lo), hi: Math.max(hi, this.offered ?? hi) }
+  }
+
   private get isValid(): boolean {
     return [
-      this.offered === null ? null : checkNumber(RADIO_RANGE, this.range),
+      this.offered === null ? null : checkNumber(this.rangeLimits, this.range),
       checkNumber(TRACE_START, this.start),
       checkNumber(TRACE_SPEED, this.speed),
       checkNumber(this.countRange(this.publishers), this.subscribers),
@@ -105,11 +113,11 @@ export class FileNetwork {
     if (this.radio) {
       const radio = onMeshOf({ ...made, radio: this.radio }, this.radio, this.catalogue.models)
       const { name } = this.protocol ?? made.protocol
-      return suited(
-        made,
-        { radio, ...(name !== made.protocol.name && { protocol: { name } }) },
-        this.catalogue,
-      )
+      const params = {
+        ...(name === made.protocol.name && made.protocol.params),
+        ...(name === 'managed-flooding' && !run.edited && paramsForRoles(chosen.nodes)),
+      }
+      return suited(made, { radio, protocol: { name, params } }, this.catalogue)
     }
     return this.measured || this.hasLossyTrace ? onMeasuredRadio(made, this.catalogue) : made
   }

@@ -42,7 +42,7 @@ export function partsOf(n: number, links: readonly number[]): number[][] {
 
 /** A topology that lists its nodes explicitly. */
 export interface Written extends Topology {
-  nodes: { id: string; z?: number }[]
+  nodes: { id: string; z?: number; role?: string }[]
   links?: [string, string][]
   quality?: [number, number][]
   snr?: (number | null)[][]

@@ -15,6 +15,7 @@
   import Section from '../Section.svelte'
   import type { Starter } from '../starter.svelte'
   import Companions from './Companions.svelte'
+  import HeightField from './HeightField.svelte'
   import { nearestPreset } from './nearestPreset'
 
   let { draft, starter }: { draft: Draft; starter: Starter } = $props()
@@ -60,6 +61,7 @@
     fitted === radio.radio ? radio.values : { ...radio.values, tx_dbm: fitted['tx_dbm'] },
   )
   const isPreset = $derived(presetOf(radio.radio, models) !== undefined)
+  const about = $derived(isPreset ? radio.preset?.summary : radio.usesSignals ? '' : radio.model?.about)
 
   /** A radio that makes its own links replaces those of the network, which are up to so many metres long. */
   const reach = $derived(
@@ -86,14 +88,17 @@
 <Section label="Radios" groups={[['', entries]]} isIncomplete={!draft.choice}>
   <div>
     <h2 class="heading">{radio.preset?.title}</h2>
-    <p class="about">{isPreset ? radio.preset?.summary : radio.usesSignals ? '' : radio.model?.about}</p>
+    <p class="about">{radio.usesSignals ? about?.replace(/ Needs positions.*/, '') : about}</p>
   </div>
+  <HeightField {radio} />
   {#if radio.usesOwnPowers}
     <p class="help">
       {radio.usesSignals
         ? 'The signals in the file decide the links, whatever the distances are.'
-        : 'Nodes have their own power or antenna, so their ranges differ.'}
-      {#if radio.radio['nodes']}The scenario’s <span class="mono">radio.nodes</span> still applies.{/if}
+        : radio.asksHeight
+          ? 'The range of a node depends on its power and antenna.'
+          : 'Nodes have their own power or antenna, so their ranges differ.'}
+      {#if radio.before['nodes']}The scenario’s <span class="mono">radio.nodes</span> still applies.{/if}
     </p>
   {:else if summary && (!verdict?.problem || radio.hasOwnRange)}
     <p class="help">

@@ -8,6 +8,7 @@ import type { Variant } from '../../wire/schema'
 const USUAL_HZ = 250_000
 const FORMATS = ['meshtastic', 'meshcore', 'geojson']
 const POWERS = ['tx_dbm', 'gain_dbi', 'antenna_height_m']
+const ROLES = { routers: ['router', 'repeater'], mute: ['client_mute'] }
 /** Signals replace these settings. */
 const PATH_LOSS = ['exponent', 'path_loss_db', 'shadowing_db']
 
@@ -21,6 +22,24 @@ function nodesHave(topology: Topology | undefined, keys: readonly string[]): boo
 /** Whether links or nodes have their own powers, so that no single range describes the radio. */
 export const hasOwnPowers = (topology: Topology | undefined, radio: Radio): boolean =>
   hasSignals(topology) || nodesHave(topology, POWERS) || Boolean(radio['nodes'])
+
+/** Whether a network lists its nodes with positions that decide the links, but without antenna heights. */
+export const lacksHeights = (topology?: Topology): boolean =>
+  topology?.kind === 'explicit' &&
+  Boolean(topology['unit'] ?? topology['range_m']) &&
+  !hasSignals(topology) &&
+  !nodesHave(topology, ['antenna_height_m'])
+
+/** Returns the parameters of managed flooding that make these nodes act on their roles. */
+export function paramsForRoles(nodes: readonly { role?: string }[]): Record<string, string[]> {
+  const present = new Set(nodes.map(({ role }) => role?.toLowerCase()))
+  return Object.fromEntries(
+    Object.entries(ROLES).flatMap(([name, roles]) => {
+      const patterns = roles.filter((role) => present.has(role)).map((role) => `role:${role}`)
+      return patterns.length ? [[name, patterns]] : []
+    }),
+  )
+}
 
 /** Whether a setting of the radio has any effect on this network. */
 export function applies(name: string, topology?: Topology): boolean {
