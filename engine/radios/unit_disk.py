@@ -24,7 +24,7 @@ class UnitDisk(MaySleep):
         ),
         Preset(
             "Sleeping radios",
-            "Battery-powered nodes on the unit disk. A radio wakes eight times a second, so a broadcast is "
+            "Battery-powered nodes on the unit disk. A radio sleeps between short wake-ups, so a broadcast is "
             "repeated until all neighbours have woken.",
             PRESET,
         ),

@@ -139,6 +139,12 @@ CASES = {
     Kind.UNTRACED: line("batches", [publish("0", 0.5)]),
     Kind.DUTY_CYCLE: one_percent(duty_cycle=0.005),
     Kind.BRIEFLY_ON: line("silent", [fail("1", 0.01)], radio=SLOW | {"battery_mah": 3000}),
+    Kind.TRAFFIC_GAP: line(
+        "silent",
+        radio={"kind": "unit-disk", "mac": "low-power-listening"},
+        workload=LOAD | {"start_s": 0, "end_s": 5},
+        duration_s=10,
+    ),
     Kind.BATTERY_CURRENT: line(
         "silent", topology=ROUTERS, radio={"kind": "log-distance", "battery_mah": 3000, "tx_dbm": 10}
     ),

@@ -1,11 +1,27 @@
 """Declares the metrics of a run so far, which `engine.run._measure.figures` computes and the server returns as JSON."""
 
-from typing import Annotated, Any, NotRequired
+from typing import Annotated, Any, Literal, NotRequired
 
 from pydantic import Field
 from typing_extensions import TypedDict
 
 from engine.run._measure.reach import Standing
+
+
+def _optional(description: str) -> Any:
+    return Field(
+        default=None,
+        exclude_if=lambda value: value is None,
+        json_schema_extra={"x-optional": True},
+        description=description,
+    )
+
+
+class TrafficGap(TypedDict):
+    """The late start or the early end of a workload."""
+
+    edge: Literal["start", "end"]
+    t: float
 
 
 class HealingFigures(TypedDict):
@@ -157,12 +173,19 @@ class Figures(TypedDict):
     is_overloaded: NotRequired[
         Annotated[
             bool | None,
-            Field(
-                default=None,
-                exclude_if=lambda value: value is None,
-                json_schema_extra={"x-optional": True},
-                description="only if sleeping radios are overloaded, so that their times are not validated",
-            ),
+            _optional("only if sleeping radios are overloaded, so that their times are not validated"),
+        ]
+    ]
+    traffic_gap: NotRequired[
+        Annotated[
+            TrafficGap | None,
+            _optional("only if time without the workload overstates the life of sleeping radios"),
+        ]
+    ]
+    off_node: NotRequired[
+        Annotated[
+            str | None,
+            _optional("the name of the node that decides the life of sleeping radios, only if it is off"),
         ]
     ]
     own_metrics: NotRequired[

@@ -6,6 +6,7 @@
   import LossField from '../commands/LossField.svelte'
   import { nodesAt } from '../run/model'
   import type { Run } from '../run/run.svelte'
+  import { radioOf, sleeps } from '../run/scenario'
   import { titleOf } from '../state/node'
   import { ui } from '../state/openPanels.svelte'
   import { previewing } from '../state/previewing.svelte'
@@ -77,9 +78,9 @@
 </script>
 
 {#snippet own()}
-  {#if shown.world.own}
+  {#if shown.world.own || sleeps(radioOf(shown.scenario))}
     {#await import('../radioUse/OwnFacts.svelte') then { default: OwnFacts }}
-      <OwnFacts {target} {shown} brief={media.phone} />
+      <OwnFacts {target} {shown} brief={media.phone} showsSleep={!media.phone} />
     {/await}
   {/if}
 {/snippet}

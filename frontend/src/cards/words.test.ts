@@ -133,8 +133,8 @@ describe('the texts about a link', () => {
   })
 
   it.each([
-    [5, 'One publication was lost here.'],
-    [10.5, 'At least one publication was lost here.'],
+    [5, 'One publication lost a copy here.'],
+    [10.5, 'At least one publication lost a copy here.'],
   ])(
     'count two lost copies of a publication once, if the known messages begin at %d s',
     (oldest, sentence) => {
@@ -155,7 +155,7 @@ describe('the texts about a link', () => {
     flights.lost[pushFlight(flights, 11.9, 0.3, 0, 1, -1, -1, 1, 0)] = 1
     expect(linkWords(0, shown).sentence).toBe('No message gets across.')
     state.t = 12.2
-    expect(linkWords(0, shown).sentence).toBe('At least one publication was lost here.')
+    expect(linkWords(0, shown).sentence).toBe('At least one publication lost a copy here.')
   })
 })
 

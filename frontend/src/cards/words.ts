@@ -64,8 +64,9 @@ function downWords(shown: Described, nodes: number[], verb: string, otherwise: s
   const traffic = { flights, kinds: shown.kinds, log: shown.log }
   const { n, isExact } = lostPublications(traffic, isHere, [since, state.t])
   if (!n || !publishes(shown)) return { note, sentence: otherwise }
-  const lost = n > 1 ? `${count(n)} publications were` : `${isExact ? 'One' : 'one'} publication was`
-  return { note, sentence: `${isExact ? '' : 'At least '}${lost} lost here.` }
+  // Other copies of these publications may still have arrived.
+  const lost = `${isExact ? '' : 'at least '}${n > 1 ? `${count(n)} publications` : 'one publication'}`
+  return { note, sentence: `${capitalise(lost)} lost a copy here.` }
 }
 
 /** Returns "a client of r2", "a broker" or "a router"; empty: the protocol has only one kind of node. */

@@ -464,7 +464,7 @@ const asleep = (
 ): ComparedFigures => {
   const shares = { most_radio_on_share: on, mean_radio_on_share: on / 2 }
   const metrics = { ...METRICS, ...shares, ...(days ? { least_battery_days: days } : {}) }
-  return { title, figures: { ...FIGURES, metrics, ...more } }
+  return { title, figures: { ...FIGURES, t: 900, publications: 40, metrics, ...more } }
 }
 
 describe('sleeping radios', () => {
@@ -491,9 +491,31 @@ describe('sleeping radios', () => {
       'The busiest radio is on 2.5 times as long with Flood as with Tree.',
     ],
     [[flood, asleep('Tree', 224, 0.025, { kept: 1 })], ''],
+    [
+      [tree, asleep('Flood', 116, 0.048, { off_node: '7' })],
+      `${wins}. With Flood, node 7 is off, and the value is from its time on.`,
+    ],
+    [
+      [asleep('Tree', 224, 0.025, { warmup_s: 845, publications: 3 }), flood],
+      `${wins}. Early result: 3 publications in 55 s.`,
+    ],
     [[psvr, flooding], ''],
   ])('the comparison of their lives obeys the rule for rankings (%#)', (runs, text) => {
     expect(lifeOf(runs)).toBe(text)
+  })
+
+  test('nobody wins once the traffic has ended', () => {
+    const runs = [tree, asleep('Flood', 557, 0.01, { traffic_gap: { edge: 'end', t: 300 } })]
+    expect(lifeOf(runs)).toMatch(/^The traffic ended at 5:00, so idle time distorts the battery lives/)
+    const cells = rowsOf(runs).flatMap((one) => (/battery|radio_on/.test(one.key) ? one.cells : []))
+    expect(cells.map(({ best }) => best)).toEqual(Array(6).fill(false))
+    expect(lifeFigureOf(runs, 1)?.doubt).toContain('without traffic')
+  })
+
+  test('bytes and energy do not pass for their load', () => {
+    const runs = [tree, asleep('Flood', 116, 0.048, { metrics: { ...flood.figures.metrics, most_bytes: 9 } })]
+    expect(totalsOf(runs)).toBe('')
+    expect(rowsOf(runs).map(({ label }) => label)).toContain('Energy use, without wake-ups')
   })
 
   test('the head of a run that delivers too little says so beside its battery life', () => {
@@ -507,4 +529,8 @@ describe('sleeping radios', () => {
       doubt: '* It reaches 50 % of all subscribers, against 100 %.',
     })
   })
+})
+
+test('a rate of one publication a minute is in the singular', () => {
+  expect(inWords({ title: 'PSVR', rate: 0.01, but: '' })[1]).toBe('1 publication a minute')
 })

@@ -75,6 +75,11 @@ function textOf(value: number, { unit, group }: Measure): string {
   return unit === 's' && group === 'Outcome' ? seconds(value) : quantityText(value, unit)
 }
 
+export const BATTERY = 'least_battery_days'
+
+/** Time without traffic favours the protocol with the least control overhead, so these rows are then not ranked. */
+const NEED_TRAFFIC = [BATTERY, 'most_radio_on_share', 'mean_radio_on_share']
+
 /** The rows whose values do not simply come from `metrics`. */
 const SPECIAL: Readonly<Record<string, Partial<Measured>>> = {
   [REACH]: {
@@ -115,8 +120,6 @@ export const metricsOf = (runs: readonly ComparedFigures[]): string[] => [
   ...Object.keys(runs[0]?.figures.metrics ?? {}),
 ]
 
-export const BATTERY = 'least_battery_days'
-
 /** Returns the metric that says how long sleeping radios last, or undefined if no radio sleeps. */
 export const lifeMetricOf = (runs: readonly ComparedFigures[]): string | undefined =>
   [BATTERY, 'most_radio_on_share'].find((key) => metricsOf(runs).includes(key))
@@ -128,7 +131,8 @@ export const hasStopped = ({ t }: Figures, runs: readonly ComparedFigures[]): bo
 /** Builds the row of one metric, with a cell for each run, and marks the best cells. */
 function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
   const { key, label, help, better, ofReachable } = measured
-  const isRanked = !(ofReachable && differInReachability(runs))
+  const isDiluted = NEED_TRAFFIC.includes(key) && runs.some(({ figures }) => figures.traffic_gap)
+  const isRanked = !isDiluted && !(ofReachable && differInReachability(runs))
   const cells = runs.map(({ figures }): Cell => {
     const value = measured.value(figures)
     const own = hasStopped(figures, runs) ? 'not comparable' : (measured.state?.(figures) ?? 'final')
@@ -147,7 +151,8 @@ function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
   const ties = ({ text, value }: Cell): boolean => text === top?.text || value === top?.value
   if (top && !isOpen && final.some((cell) => !ties(cell) && cost(cell) > cost(top)))
     for (const cell of eligible) cell.best = ties(cell)
-  return { key, label, help, cells }
+  const omitted = key === 'energy_j' && lifeMetricOf(runs) ? ', without wake-ups' : ''
+  return { key, label: label + omitted, help, cells }
 }
 
 export const metricRow = (key: string, runs: readonly ComparedFigures[]): Row => rowOf(measuredOf(key), runs)

@@ -1,9 +1,10 @@
 /** Words the conclusions from the table that compares runs. A sentence that names a winner carries its caveat. */
-import { andList, count, momentText, plural } from '../util/format'
-import { OVERLOADED } from '../radioUse/sleeping'
+import { andList, count, durationText, momentText, plural } from '../util/format'
+import { groupsOf } from '../util/lists'
+import { OVERLOADED, offText } from '../radioUse/sleeping'
 import { REACH, measureOf } from '../sweep/measures'
 import { STARRED, butOf, caveatOf, concerning, keeping, shareText } from '../sweep/standing'
-import type { Standing } from '../wire/messages.gen'
+import type { Figures, Standing } from '../wire/messages.gen'
 import { BATTERY, differInReachability, hasStopped, lifeMetricOf, metricRow } from './figures'
 import type { Cell, ComparedFigures, Row } from './figures'
 
@@ -65,6 +66,23 @@ export function findingOf(runs: readonly ComparedFigures[]): string {
 /** Below this ratio, two batteries last about equally long. */
 const CLEAR_RATIO = 1.05
 
+/** With fewer publications or less measured time, the ratio of two battery lives still changes much. */
+const [ENOUGH_PUBLICATIONS, ENOUGH_S] = [30, 600]
+
+/** Says what an early result is based on; '' later. */
+function basisOf({ t, warmup_s, publications }: Figures): string {
+  const measured_s = t - (warmup_s ?? 0)
+  if (publications >= ENOUGH_PUBLICATIONS && measured_s >= ENOUGH_S) return ''
+  return `Early result: ${plural(publications, 'publication')} in ${durationText(measured_s)}.`
+}
+
+/** Names each node that decides the value of a run although it is switched off. */
+const offSentences = (runs: readonly ComparedFigures[]): string[] =>
+  groupsOf(runs, ({ figures }) => figures.off_node ?? '').flatMap((group) => {
+    const node = group[0].figures.off_node
+    return node ? `With ${andList(group.map(({ title }) => title))}, ${offText(node)}.` : []
+  })
+
 /** Compares the run whose sleeping radios last longest with the next run. */
 function lifeClause(isBattery: boolean, first: Valued, next: Valued): string {
   const subject = isBattery ? 'The first battery lasts' : 'The busiest radio is on'
@@ -84,6 +102,12 @@ export function lifeOf(runs: readonly ComparedFigures[]): string {
   const key = lifeMetricOf(runs)
   if (!key || !finalRow(REACH, runs)?.some(({ value }) => value)) return ''
   const isBattery = key === BATTERY
+  const gap = runs.find(({ figures }) => figures.traffic_gap)?.figures.traffic_gap
+  if (gap) {
+    const [verb, remedy] =
+      gap.edge === 'end' ? ['ended', 'Go back to that moment'] : ['starts only', 'End the warm-up then']
+    return `The traffic ${verb} at ${momentText(gap.t)}, so idle time distorts the ${isBattery ? 'battery lives' : 'radio times'}. ${remedy} to compare them.`
+  }
   const ranked = finalRow(key, runs)?.toSorted((a, b) => (isBattery ? -1 : 1) * (a.value - b.value)) ?? []
   const k = ranked.findIndex(({ starred }) => !starred)
   const [first, next] = [ranked[k], ranked[k + 1]]
@@ -93,6 +117,8 @@ export function lifeOf(runs: readonly ComparedFigures[]): string {
     next && lifeClause(isBattery, first, next),
     k && `${barred} too few subscribers to win on ${isBattery ? 'battery life' : 'time with the radio on'}.`,
     runs.some(({ figures }) => figures.is_overloaded) && OVERLOADED,
+    ...offSentences(runs),
+    next && runs[0] && basisOf(runs[0].figures),
   ]
   return sentences.filter(Boolean).join(' ')
 }
@@ -124,6 +150,7 @@ function savingOf(runs: readonly ComparedFigures[]): string {
 
 /** Says which run sends the fewest bytes, including control overhead, in total and at the busiest node; '' if unclear. */
 export function totalsOf(runs: readonly ComparedFigures[]): string {
+  if (lifeMetricOf(runs)) return '' // the load of a sleeping radio is its time awake, which bytes do not tell
   const rows = ['bytes', 'most_bytes'].map((key) => finalRow(key, runs) ?? [])
   const [total, busiest] = rows.map((row) => {
     const best = row.filter((cell) => cell.best)
@@ -222,6 +249,6 @@ export function notesOf(runs: readonly ComparedFigures[]): string[] {
 export const inWords = ({ title, rate }: Worth): [string, string] => [
   `Counted in messages, ${title} is worth its control overhead above about `,
   rate < 1
-    ? `${count(Math.ceil(rate * 60))} publications a minute`
+    ? `${plural(Math.ceil(rate * 60), 'publication')} a minute`
     : `${plural(Math.ceil(rate), 'publication')} a second`,
 ]

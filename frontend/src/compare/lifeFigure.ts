@@ -1,5 +1,5 @@
 /** Words the figure that heads a compared run if radios sleep. */
-import { OVERLOADED } from '../radioUse/sleeping'
+import { IDLE, OVERLOADED, offText } from '../radioUse/sleeping'
 import { caveatOf } from '../sweep/standing'
 import { BATTERY, lifeMetricOf, metricRow, type ComparedFigures } from './figures'
 
@@ -16,7 +16,11 @@ export function lifeFigureOf(runs: readonly ComparedFigures[], k: number): LifeF
   const [key, figures] = [lifeMetricOf(runs), runs[k]?.figures]
   const cell = key && metricRow(key, runs).cells[k]
   if (!figures || !cell || cell.value === null) return null
-  const doubts = [cell.starred && `* It ${caveatOf(figures.standing)}.`, figures.is_overloaded && OVERLOADED]
+  const doubts = [
+    cell.starred && `* It ${caveatOf(figures.standing)}.`,
+    figures.is_overloaded && OVERLOADED,
+    figures.off_node ? `Here, ${offText(figures.off_node)}.` : figures.traffic_gap && IDLE,
+  ]
   return {
     value: cell.text + (cell.starred ? '*' : ''),
     label: key === BATTERY ? 'until the first battery is empty' : 'radio on, at the busiest node',

@@ -1,12 +1,26 @@
-<!-- Shows a node's power, antenna and role, or the signal at each end of a link. -->
+<!-- Shows a node's power, antenna, role and battery life, or the signal at each end of a link. -->
 <script lang="ts">
   import type { Hit } from '../canvas/types'
   import type { Run } from '../run/run.svelte'
-  import { meshFacts, meshLine } from './meshFacts'
+  import { radioOf } from '../run/scenario'
+  import { meshFacts, meshLine, sleepFacts } from './meshFacts'
 
-  let { target, shown, brief }: { target: Hit; shown: Run; brief?: boolean } = $props()
+  let {
+    target,
+    shown,
+    brief,
+    showsSleep,
+  }: { target: Hit; shown: Run; brief?: boolean; showsSleep?: boolean } = $props()
 
-  const facts = $derived(meshFacts(target, shown.world, shown.inspect))
+  const facts = $derived([
+    ...meshFacts(target, shown.world, shown.inspect),
+    ...(showsSleep && 'node' in target
+      ? sleepFacts(
+          radioOf(shown.scenario),
+          shown.inspect?.node === shown.world.ids[target.node] ? shown.inspect?.budget : null,
+        )
+      : []),
+  ])
 </script>
 
 {#if facts.length && brief}

@@ -5,7 +5,7 @@
   import type { NodeBudget, SleepingRadios, Usage } from '../wire/messages.gen'
   import { TINTS, tintText } from '../run/tints'
   import Warning from '../ui/Warning.svelte'
-  import { OVERLOADED, periodText } from './sleeping'
+  import { IDLE, OVERLOADED, periodText } from './sleeping'
 
   interface Props {
     usage: Usage
@@ -66,6 +66,7 @@
 {#if sleep?.warmup_s}<p class="help">{periodText(sleep)}</p>{/if}
 <!-- The totals have the full warning. -->
 {#if sleep?.is_overloaded && !isTotal}<Warning text={OVERLOADED} />{/if}
+{#if sleep?.has_traffic_gap && !isTotal}<Warning text={IDLE} />{/if}
 
 <style>
   dl {

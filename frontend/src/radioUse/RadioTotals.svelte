@@ -1,5 +1,6 @@
 <!-- Shows the total radio usage of a track. The server counts it while this component is shown. -->
 <script lang="ts">
+  import { isAlive } from '../canvas/failures'
   import { comparison } from '../state/comparison.svelte'
   import type { Run } from '../run/run.svelte'
   import Warning from '../ui/Warning.svelte'
@@ -11,7 +12,14 @@
   let { shown }: { shown: Run } = $props()
 
   const named = (budget: NodeBudget | null): NodeBudget | null =>
-    budget && { ...budget, node: shown.name(budget.node) }
+    budget && {
+      ...budget,
+      node:
+        shown.name(budget.node) +
+        (shown.radioUse?.sleep && !isAlive(shown.model.state, shown.indexOf(budget.node))
+          ? ', while it was on'
+          : ''),
+    }
 
   $effect(() => {
     const track = shown

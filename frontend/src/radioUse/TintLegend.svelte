@@ -1,5 +1,6 @@
 <!-- Tints the maps of all tracks on one scale while it is shown, and explains the colours. -->
 <script lang="ts">
+  import { isAlive } from '../canvas/failures'
   import { paintBatteryMark } from '../canvas/map/batteryMark'
   import type { TintPainter } from '../canvas/map/scene'
   import { run, type Run } from '../run/run.svelte'
@@ -10,7 +11,7 @@
   import { theme } from '../util/theme.svelte'
   import Icon from '../ui/Icon.svelte'
   import { scaleText, TINTS, tintText, topOf, type Tint } from '../run/tints'
-  import { anySleeps, periodText } from './sleeping'
+  import { anySleeps, markTexts, periodText } from './sleeping'
 
   let { tint: chosen }: { tint: Tint } = $props()
 
@@ -25,15 +26,19 @@
   /** Returns the painter of a track's tint, which on sleeping radios also marks the battery that empties first. */
   function painterOf(shown: Run, own: readonly number[], end: number): TintPainter {
     const paint: TintPainter = (ctx, scene) => paintTint(ctx, scene, own, end)
-    const { sleep, first_empty } = shown.radioUse ?? {}
-    const marked = first_empty ?? sleep?.most_awake
+    const use = shown.radioUse
+    const marked = use?.first_empty ?? use?.sleep?.most_awake
     // While all radios have been on equally long, no node is the first.
-    if (tint !== 'radio_on_share' || !marked?.radio_on_share || new Set(own).size < 2) return paint
-    const share = tintText(tint, marked.radio_on_share) + (sleep?.is_overloaded ? ', not validated' : '')
-    const lead = first_empty ? 'empties first' : 'sleeps least'
-    const texts = [`${lead}: radio on ${share}`, lead, '']
+    if (tint !== 'radio_on_share' || !use || !marked?.radio_on_share || new Set(own).size < 2) return paint
+    const v = shown.indexOf(marked.node)
     paint.above = (ctx, scene, taken) =>
-      paintBatteryMark(ctx, scene, shown.indexOf(marked.node), texts, taken)
+      paintBatteryMark(
+        ctx,
+        scene,
+        v,
+        markTexts(use, shown.name(marked.node), isAlive(shown.model.state, v)),
+        taken,
+      )
     return paint
   }
 

@@ -1,7 +1,9 @@
 /** Lists the own values of a node, and the signals of a link, as terms with their texts. */
 import type { Hit } from '../canvas/types'
 import { namesAt, type World } from '../run/model'
+import { sleeps, type Radio } from '../run/scenario'
 import { called } from '../util/format'
+import { quantityText } from '../util/units'
 import type { Inspect, OwnValues } from '../wire/messages.gen'
 
 type Fact = [term: string, text: string]
@@ -49,4 +51,12 @@ export function meshLine(target: Hit, world: World): string {
       'link' in target ? `${term}: ${value.split(',')[0]}` : term === HEIGHT ? `antenna at ${value}` : value,
     )
     .join(' · ')
+}
+
+/** Lists a sleeping radio's time awake and battery life. These rows, too, are there before their values. */
+export function sleepFacts(radio: Radio, budget: Inspect['budget'] | undefined): Fact[] {
+  if (!sleeps(radio)) return []
+  const { radio_on_share: share, battery_days: days } = budget ?? {}
+  const awake: Fact = ['Radio on', share ? quantityText(100 * share, '%') : '–']
+  return radio['battery_mah'] ? [awake, ['Battery life', days ? quantityText(days, 'days') : '–']] : [awake]
 }

@@ -87,8 +87,10 @@ export class BaseScenario {
     const times = { duration_s: this.duration ?? 0, ...(this.warmup ? { warmup_s: this.warmup } : {}) }
     const radio = this.ofThisRun && shortRadio(this.source, this.schema)
     const document = { ...source, ...radio, protocol, topology, events, ...times }
+    // Measured time without traffic would overstate the battery life of sleeping radios.
+    const from_s = sleeps(radioOf(this.source)) ? times.warmup_s : 0
     return this.traffic
-      ? { ...document, workload: usualTraffic(document.duration_s, run.world.n, this.timeScale) }
+      ? { ...document, workload: usualTraffic(document.duration_s, run.world.n, this.timeScale, from_s) }
       : document
   })
   /** Events that come too late to happen. */

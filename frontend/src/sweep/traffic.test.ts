@@ -45,6 +45,7 @@ describe('the form for a scenario without traffic', () => {
     const traffic = usualTraffic(120, 100)
     expect(traffic).toMatchObject({ publishers: 4, subscribers: { share: 0.2 }, start_s: 60 })
     expect(Math.abs(Number(traffic['rate_per_s']) * 4 * 60 - 40)).toBeLessThan(2)
+    expect(usualTraffic(6000, 3, 50, 2000)).toMatchObject({ start_s: 2000 })
     expect(usualTraffic(120, 3)).toMatchObject({ publishers: 1, subscribers: 1 })
   })
 })

@@ -37,11 +37,16 @@ export function missingTraffic(scenario: Scenario, protocol: Protocol | null): s
   return has('publish') ? '' : 'Nobody publishes in this run, so nothing will be delivered.'
 }
 
-/** Traffic in the second half of a run, once the network has grown. */
-export function usualTraffic(duration_s: number, nodes: number, scale = 1): Record<string, unknown> {
+/** Traffic from `from_s`, or else in the second half of a run, once the network has grown. */
+export function usualTraffic(
+  duration_s: number,
+  nodes: number,
+  scale = 1,
+  from_s = 0,
+): Record<string, unknown> {
   const publishers = Math.max(1, Math.min(MOST_PUBLISHERS, nodes >> 2))
   const subscribers = nodes < 10 ? Math.max(1, nodes >> 1) : { share: 0.2 }
-  const start_s = Math.round(duration_s / 2)
+  const start_s = from_s || Math.round(duration_s / 2)
   const wanted = PUBLICATIONS / publishers / Math.max(1, duration_s - start_s)
   // On a slow radio, a short run gets fewer publications instead of a full channel.
   const rate = scale > 1 ? Math.min(wanted, TRAFFIC.workload.rate_per_s / scale) : wanted

@@ -714,6 +714,10 @@ export interface Figures {
   energy_j: number;
   /** only if sleeping radios are overloaded, so that their times are not validated */
   is_overloaded?: boolean | null;
+  /** only if time without the workload overstates the life of sleeping radios */
+  traffic_gap?: TrafficGap | null;
+  /** the name of the node that decides the life of sleeping radios, only if it is off */
+  off_node?: string | null;
   /** the protocol's own metrics, if it has any, by column name, such as count.retries */
   own_metrics?: Record<string, OwnMetricFigure> | null;
   /** after power-on and each of the latest faults, in order */
@@ -2257,6 +2261,8 @@ export interface SleepingRadios {
   most_awake: NodeBudget | null;
   /** if so, the radio times and battery lives are not validated */
   is_overloaded: boolean;
+  /** if so, time without the workload overstates the battery lives */
+  has_traffic_gap: boolean;
 }
 
 /** A file of a protocol or of one of its layers. */
@@ -2598,6 +2604,12 @@ export interface Thumbnail {
   is_ring: boolean;
   /** the metres in one unit of x and y; null: the positions are only a drawing */
   unit_m: number | null;
+}
+
+/** The late start or the early end of a workload. */
+export interface TrafficGap {
+  edge: 'start' | 'end';
+  t: number;
 }
 
 /** The cost of messages between distant nodes, counted in three categories. */

@@ -122,7 +122,7 @@ export const SHAPES = {
 
   FieldValue: {"name": "string", "value": "string"},
 
-  Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "standing": "Standing", "settled": "SettledDeliveries", "metrics": {"map": {"any": ["number", "null"]}}, "preliminary": {"any": ["undefined", {"any": [{"map": {"any": ["number", "null"]}}, "null"]}]}, "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "delay_p95_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "is_overloaded": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "own_metrics": {"any": ["undefined", {"any": [{"map": "OwnMetricFigure"}, "null"]}]}, "healings": {"list": "HealingFigures"}},
+  Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "standing": "Standing", "settled": "SettledDeliveries", "metrics": {"map": {"any": ["number", "null"]}}, "preliminary": {"any": ["undefined", {"any": [{"map": {"any": ["number", "null"]}}, "null"]}]}, "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "delay_p95_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "is_overloaded": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "traffic_gap": {"any": ["undefined", {"any": ["TrafficGap", "null"]}]}, "off_node": {"any": ["undefined", {"any": ["string", "null"]}]}, "own_metrics": {"any": ["undefined", {"any": [{"map": "OwnMetricFigure"}, "null"]}]}, "healings": {"list": "HealingFigures"}},
 
   FileCandidate: {"format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "size": "string", "read_as": "string", "sample": "string"},
 
@@ -362,7 +362,7 @@ export const SHAPES = {
 
   ShownStep: {"name": "string", "step": "number", "has_run": "boolean"},
 
-  SleepingRadios: {"warmup_s": "number", "mean_radio_on_share": {"any": ["number", "null"]}, "most_awake": {"any": ["NodeBudget", "null"]}, "is_overloaded": "boolean"},
+  SleepingRadios: {"warmup_s": "number", "mean_radio_on_share": {"any": ["number", "null"]}, "most_awake": {"any": ["NodeBudget", "null"]}, "is_overloaded": "boolean", "has_traffic_gap": "boolean"},
 
   SourceFile: {"file": "string", "text": "string", "layers": {"list": "string"}},
 
@@ -423,6 +423,8 @@ export const SHAPES = {
   Tally: {"answer": {"list": "string"}, "votes": "number"},
 
   Thumbnail: {"x": {"list": "number"}, "y": {"list": "number"}, "symbols": {"list": {"is": ["forwards", "subscriber", "broker", "special", "publisher", "delivered", "missed", "wrong", "failed"]}}, "links": {"list": "number"}, "structure": {"list": "number"}, "route": {"list": "number"}, "is_ring": "boolean", "unit_m": {"any": ["number", "null"]}},
+
+  TrafficGap: {"edge": {"is": ["start", "end"]}, "t": "number"},
 
   Travel: {"overlay": "number", "underlay": "number", "access": "number"},
 

@@ -56,3 +56,30 @@ def test_a_lasting_overload_is_announced_in_the_same_words_but_a_busy_second_is_
         assert found.sleep.is_overloaded == bool(found.warnings) == ("is_overloaded" in figures(run)) == warns
     assert said == [said[0]] * 2
     assert "not validated" in said[0]
+
+
+@pytest.mark.parametrize(
+    ("times", "until_s", "gap"),
+    [
+        ({}, 50, None),
+        ({}, 320, None),  # 20 of 220 s
+        ({}, 325, {"edge": "end", "t": 300}),  # 25 of 225 s
+        ({"end_s": 200}, 300, {"edge": "end", "t": 200}),
+        ({"start_s": 115}, 120, None),  # 15 of the planned 200 s
+        ({"start_s": 150}, 300, {"edge": "start", "t": 150}),
+    ],
+)
+def test_measured_time_without_the_workload_is_reported(times, until_s, gap):
+    run = Run(load_scenario(flooding([], warmup_s=100) | {"workload": {"start_s": 100} | times}))
+    run.advance(until_s)
+    found = RadioMeter(run)._message(None)
+    assert figures(run).get("traffic_gap") == gap
+    assert found.sleep.has_traffic_gap == bool(found.warnings) == bool(gap)
+    assert [text for text in run_report(run)["warnings"] if "idle time" in text] == found.warnings
+
+
+def test_a_comparison_names_a_deciding_node_that_is_off():
+    document = flooding(range(101, 140, 4), warmup_s=100, battery_mah=2500)
+    assert "off_node" not in figures(play(document))
+    document["events"].append({"t": 140, "do": "fail-node", "node": "a"})
+    assert figures(play(document))["off_node"] == "a"

@@ -238,7 +238,7 @@
     line-height: var(--row);
   }
   i {
-    inset-block: 9px;
+    inset-block: calc(50% - 3px);
     background: var(--pub);
   }
 </style>

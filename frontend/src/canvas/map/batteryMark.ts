@@ -68,7 +68,7 @@ export function paintBatteryMark(
   setFont(ctx, theme, 650, 12 * unit)
   const occupied = [...taken, ...keptFree(scene), ...nodeBoxes(scene)]
   const labels = texts.map((text) => {
-    const half = { x: ctx.measureText(text).width / 2 + (text ? 22 : 19) * unit, y: 12 * unit }
+    const half = { x: ctx.measureText(text).width / 2 + 22 * unit, y: 12 * unit }
     return { text, ...place(scene, at, reach, half, occupied) }
   })
   const { text, box, half } = minBy(labels, ({ cost }) => cost)!

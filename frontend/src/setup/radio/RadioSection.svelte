@@ -1,7 +1,7 @@
 <!-- Lets the user choose the radio: its presets, all its settings, and the protocol parameters that change with it. -->
 <script lang="ts">
   import { edited, longestLink, powerFor, presetOf, presetsOf } from '../../run/radios'
-  import type { Radio } from '../../run/scenario'
+  import { sleeps, type Radio } from '../../run/scenario'
   import { run } from '../../run/run.svelte'
   import SchemaForm from '../../ui/SchemaForm.svelte'
   import { debounce } from '../../util/debounce'
@@ -25,6 +25,9 @@
 
   /** The owner of a mesh looks for these settings, so the form begins with them. */
   const FIRST = /^(preset|measured_)/
+
+  const FIRST_ASLEEP = /^(wake_interval_s|battery_mah)$/
+  const isAsleep = $derived(sleeps(radio.radio))
 
   /** Choosing a preset folds the settings, which brings the changes of the protocol into view. */
   let showsSettings = $state(true)
@@ -61,7 +64,9 @@
     fitted === radio.radio ? radio.values : { ...radio.values, tx_dbm: fitted['tx_dbm'] },
   )
   const isPreset = $derived(presetOf(radio.radio, models) !== undefined)
-  const about = $derived(isPreset ? radio.preset?.summary : radio.usesSignals ? '' : radio.model?.about)
+  const about = $derived(
+    isPreset || isAsleep ? radio.preset?.summary : radio.usesSignals ? '' : radio.model?.about,
+  )
 
   /** A radio that makes its own links replaces those of the network, which are up to so many metres long. */
   const reach = $derived(
@@ -125,7 +130,7 @@
         </select>
       </div>
       <SchemaForm
-        fields={sortBy(radio.fields, ({ name }) => (FIRST.test(name) ? 0 : 1))}
+        fields={sortBy(radio.fields, ({ name }) => ((isAsleep ? FIRST_ASLEEP : FIRST).test(name) ? 0 : 1))}
         bind:values={() => values, (after) => radio.edit(edited(radio.model, values, after))}
         id="radio"
       />

@@ -38,7 +38,9 @@
         Nodes subscribe and publish by themselves.
         {#if counts}
           {count(counts.publishers)} of {plural(draft.nodes, 'node')} publish and {count(counts.subscribers)} subscribe:
-          about {plural(counts.aMinute, 'publication')} a minute.
+          {counts.aMinute < 0.95
+            ? 'less than 1 publication'
+            : `about ${plural(Math.round(counts.aMinute), 'publication')}`} a minute.
         {/if}
       </p>
     </div>
