@@ -48,6 +48,7 @@ def _ignored(scenario: Scenario) -> Iterator[tuple[str, str]]:
                 "the positions. To keep the listed links, give them an snr or rssi"
             ),
         )
-    if getattr(radio, "_uses_heights", False) and any(node.z for node in topology.nodes):
+    is_projected = topology.origin is not None and topology.origin.globe  # z is then the earth's curvature
+    if getattr(radio, "_uses_heights", False) and not is_projected and any(node.z for node in topology.nodes):
         as_distance = f"z only lengthens distances. For an antenna's height above the ground, use {HEIGHT}"
         yield "z", "z is ignored, because the links have signals" if has_signals else as_distance
