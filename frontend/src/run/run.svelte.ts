@@ -134,9 +134,9 @@ export class Run {
   readonly edited = $derived(isEdited(this.session))
   /** The session shows a moment of the past. */
   readonly looksBack = $derived(this.state !== null && this.state.present !== null)
-  /** Whether a new run is going faster than `state.speed` through its start-up. */
   /** The factor for the time that a publication travels. Sleeping radios have long periods, but quick hops. */
   readonly hopScale = $derived(sleeps(radioOf(this.scenario)) ? 1 : this.timeScale)
+  /** Whether a new run is going faster than `state.speed` through its start-up. */
   readonly hurrying = $derived(Boolean(this.state?.hurrying))
   /** The latest simulated time, even while a past moment is shown. */
   readonly present = $derived(this.state?.present ?? this.state?.t ?? 0)
