@@ -16,6 +16,7 @@ from engine.networks.formats.json_nodes import _are_ids, plain_id
 from engine.networks.formats.json_shapes import graph_in
 
 _MESHCORE_ROLES = {"1": "companion", "2": "repeater", "3": "room", "4": "sensor"}
+_APP_KEYS = {"name": "adv_name", "latitude": "adv_lat", "longitude": "adv_lon"}
 _ALTITUDES = "altitudes left out, because they are above sea level and not above the ground"
 _AXES = ("latitude", "longitude")
 _OVERRULED = "nodes whose latitude or longitude was ignored, because latitudeI or longitudeI differs"
@@ -94,6 +95,12 @@ def _is_overruled(position: dict[str, Any], axis: str) -> bool:
 
 
 def _entries(content: Content) -> list[Any]:
+    """Return MeshCore's contacts. Its app lists them under `contacts`, with other keys than its library."""
+    contacts = content.json.get("contacts") if isinstance(content.json, dict) else None
+    if isinstance(contacts, list) and graph_in(content.json) is None:
+        return [
+            {_APP_KEYS.get(k, k): x for k, x in c.items()} if isinstance(c, dict) else c for c in contacts
+        ]
     entries = list(content.json.values()) if isinstance(content.json, dict) else content.json
     return entries if isinstance(entries, list) else []
 

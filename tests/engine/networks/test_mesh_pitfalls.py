@@ -74,3 +74,16 @@ def test_the_first_remedy_for_partitions_is_the_height(tmp_path):
 def test_an_error_has_the_index_in_the_users_list(tmp_path, unknown):
     with pytest.raises(ScenarioError, match=r"routers\[1\]"):
         run(tmp_path, routers=["role:router", unknown])
+
+
+def test_the_export_of_meshcores_app_gives_its_contacts_and_none_of_its_secrets():
+    places = {"ab": (2, 42.5, -71.1), "cd": (1, 42.6, -71.2), "ef": (3, 0.0, 0.0)}
+    library, app = [], []
+    for name, (kind, north, east) in places.items():
+        both = {"public_key": 32 * name, "type": kind}
+        library.append(both | {"adv_name": name, "adv_lat": north, "adv_lon": east})
+        app.append(both | {"name": name, "latitude": str(north), "longitude": str(east)})
+    found = read(json.dumps({"private_key": "hush", "channels": [{"secret": "hush"}], "contacts": app}))
+    assert found == read(json.dumps(library))
+    assert [(x.id, x.role) for x in found.topology.nodes] == [(6 * "ab", "repeater"), (6 * "cd", "companion")]
+    assert "hush" not in repr(found)

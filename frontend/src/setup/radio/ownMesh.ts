@@ -8,7 +8,7 @@ import type { Variant } from '../../wire/schema'
 const USUAL_HZ = 250_000
 const FORMATS = ['meshtastic', 'meshcore', 'geojson']
 const POWERS = ['tx_dbm', 'gain_dbi', 'antenna_height_m']
-const ROLES = { routers: ['router', 'repeater'], mute: ['client_mute'] }
+const ROLES = { routers: ['router', 'repeater'], mute: ['client_mute', 'companion', 'room'] }
 /** Signals replace these settings. */
 const PATH_LOSS = ['exponent', 'path_loss_db', 'shadowing_db']
 
