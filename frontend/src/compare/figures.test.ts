@@ -476,6 +476,10 @@ describe('sleeping radios', () => {
   test.each([
     [[flood, tree], `${wins}.`],
     [[lazy, tree], barred],
+    [
+      [asleep('Flood', 116, 0.048, reaching(128)), asleep('Tree', 224, 0.025, reaching(133))],
+      `${wins}, but Tree reaches 95 % of all subscribers, against 100 %, and Flood reaches 91 % of all subscribers, against 100 %.`,
+    ],
     [[lazy, flood, tree], `${wins}. ${barred}`],
     [
       [flood, asleep('Tree', 224, 0.025, reaching(133))],

@@ -91,7 +91,9 @@ function lifeClause(isBattery: boolean, first: Valued, next: Valued): string {
   if (!first.best || ratio < CLEAR_RATIO)
     return `${subject} about as long with ${first.name} as with ${next.name}${butOf([first, next])}.`
   const times = ratio < 10 ? ratio.toFixed(1) : count(ratio)
-  return `${subject} ${times} times as long with ${more.name} as with ${less.name}${butOf([first], false)}.`
+  // The winner's caveat alone would suggest that the other run does better in that respect.
+  const but = butOf([first]) && butOf([first, next], false)
+  return `${subject} ${times} times as long with ${more.name} as with ${less.name}${but}.`
 }
 
 /**
