@@ -65,6 +65,8 @@ def parse_json(
         refuse_python(text, what)
         line = text.split("\n")[e.lineno - 1]
         excerpt = line[max(0, e.colno - 16) : e.colno + 15].strip()
+        if '"private_key"' in text or '"secret"' in text:  # as in an export of MeshCore's app
+            excerpt = "text that may contain secret keys"
         raise ScenarioError(
             f"{what}, line {e.lineno}, column {e.colno}", excerpt, f"valid JSON ({e.msg})", "not JSON"
         ) from None

@@ -87,3 +87,13 @@ def test_the_export_of_meshcores_app_gives_its_contacts_and_none_of_its_secrets(
     assert found == read(json.dumps(library))
     assert [(x.id, x.role) for x in found.topology.nodes] == [(6 * "ab", "repeater"), (6 * "cd", "companion")]
     assert "hush" not in repr(found)
+
+
+@pytest.mark.parametrize("indent", [None, 1])
+def test_no_truncated_export_of_meshcores_app_is_quoted(indent):
+    export = {"channels": [{"secret": "9f8e" * 2}], "private_key": "9f8e" * 2, "contacts": []}
+    text = json.dumps(export, indent=indent)
+    for end in range(text.index("9f8e"), len(text) + 1):
+        with pytest.raises(ScenarioError) as refused:
+            read(text[:end])
+        assert "9f" not in str(refused.value)
