@@ -96,7 +96,7 @@ def test_the_default_mac_is_omitted_from_a_saved_scenario():
 def test_the_range_in_a_radio_presets_description_equals_the_computed_range(preset):
     summary = load_radio({"kind": "log-distance", **preset.settings}).summary()
     assert re.search(r" [\d.]+ m\b", preset.summary)[0] in summary
-    assert ("802.15.4" in preset.title + preset.summary) == ("mac" in preset.settings)
+    assert ("802.15.4" in preset.title + preset.summary) == (preset.settings.get("mac") == "ieee802.15.4")
 
 
 @pytest.mark.parametrize("given", [{"tx_dbm": -80}, {"loss": 0.6}, {"loss": 1}])
