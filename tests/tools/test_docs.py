@@ -100,11 +100,12 @@ def test_the_verdict_totals_quoted_in_the_manual_match_the_recorded_verdicts(nam
         target = re.search(r"\[reproduces the figures of five papers\]\((.+?)\)", text)[1]
         text = " ".join((ROOT / "docs" / target).read_text("utf-8").split())
     papers = re.search(
-        r"Of (\d+) verdicts on the papers' claims, (\d+) agree, (\d+) differ, (\d+) \w+ undetermined, and (\d+) ",
+        r"Of (\d+) verdicts on the papers' claims, (\d+) agree, (\d+) differ, "
+        r"(?:and )?(\d+) \w+ undetermined(?:\.|, and (\d+) )",
         text,
     )
     own = re.search(r"Of (\d+) (?:verdicts )?on our own claims, (\d+) agree and (\d+) differ", text)
-    assert [*map(int, papers.groups())] == counts("paper")
+    assert [*map(int, papers.groups("0"))] == counts("paper")  # only a count of 0 may be left out
     if name == "README.md":  # our own claims are no headline result
         assert own is None
     else:
