@@ -84,7 +84,15 @@ test('without a cookie, the tab that started a sweep may still resume it @slow',
   await openMesh(page)
   await page.getByRole('button', { name: 'Sweep' }).click()
   await page.getByRole('button', { name: 'Your own question' }).click()
-  await page.getByRole('button', { name: /^Lease s\b/ }).click()
+  await test.step('the sweep cannot start before the chosen parameter has its values', async () => {
+    let release = (): void => undefined
+    const held = new Promise<void>((resolve) => (release = resolve))
+    await page.route('/api/sweeps/values?*', (route) => held.then(() => route.continue()))
+    await expect(page.getByTestId('sweep-start')).toBeEnabled()
+    await page.getByRole('button', { name: /^Lease s\b/ }).click()
+    await expect(page.getByTestId('sweep-start')).toBeDisabled()
+    release()
+  })
   await page.getByTestId('sweep-start').click()
   // This server has no Spark, so the sweep fails. Only its owner may resume it.
   const answer = page.waitForResponse(/\/resume$/)

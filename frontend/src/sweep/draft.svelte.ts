@@ -48,6 +48,7 @@ export class Draft {
   unplayable = $state<Record<string, Record<string, string | null | undefined>>>({})
   /** Path of the field whose values are being tried. */
   trying = $state('')
+  private trial = Promise.resolve<(string | null)[]>([])
   /** Why a field cannot vary. */
   refusal = $state.raw<{ path: string; reason: string } | null>(null)
 
@@ -152,7 +153,8 @@ export class Draft {
       ? ''
       : 'Choose a parameter to vary, or several seeds.'
   })
-  readonly ready = $derived(!this.obstacle && !this.scenario.lacksNetwork)
+  /** A field whose values are being tried is not in the document yet, so the sweep would run without it. */
+  readonly ready = $derived(!this.obstacle && !this.scenario.lacksNetwork && !this.trying)
 
   /** Why networks that were tried cannot be simulated with the events of the run, by their names. */
   readonly unfitNetworks = $derived(this.base?.events?.length ? (this.unplayable['topology'] ?? {}) : {})
@@ -204,9 +206,12 @@ export class Draft {
     const { path } = field
     this.refusal = null
     if (this.has(path)) return this.remove(path)
-    if (this.trying) return
+    if (this.trying === path) return
+    // The values are tried together with the earlier axes, so a field waits for its turn.
+    if (this.trying) return this.trial.then(() => this.toggle(field))
     this.trying = path
-    const problems = await this.tryValues(field)
+    this.trial = this.tryValues(field)
+    const problems = await this.trial
     this.trying = ''
     const axis = proposal(field, problems)
     if (typeof axis === 'string') this.refusal = { path, reason: axis }

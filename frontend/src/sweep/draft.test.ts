@@ -1,7 +1,9 @@
 /** Tests the title, the seeds and the axes of a draft. */
-import { expect, it } from 'vitest'
-import { asSweep } from './document'
+import { expect, it, vi } from 'vitest'
+import { sweepsApi } from './api'
+import { asSweep, pathsOf } from './document'
 import { Draft } from './draft.svelte.js'
+import type { SweepField } from './fields'
 
 it('a revised sweep keeps its title for more seeds, but not for another metric', () => {
   const base = { topology: { kind: 'line', n: 3 }, protocol: { name: 'psvr' }, duration_s: 9 }
@@ -63,4 +65,16 @@ it('a zipped axis loses whole rows, and gets them back', () => {
   ])
   draft.narrow(whole, [true, true])
   expect(draft.axes).toEqual([whole])
+})
+
+it('fields that are chosen before the server answers all vary, and the sweep waits for them', async () => {
+  vi.spyOn(sweepsApi, 'values').mockResolvedValue({ problems: [null, null] })
+  const options = ['x', 'y'].map((value) => ({ value, label: value }))
+  const draft = copied([])
+  const added = ['a', 'a', 'b', 'c'].map((path) =>
+    draft.toggle({ path, kind: 'options', options } as SweepField),
+  )
+  expect(draft.ready).toBe(false)
+  await Promise.all(added)
+  expect([pathsOf(draft.axes), draft.ready]).toEqual([['a', 'b', 'c'], true])
 })
