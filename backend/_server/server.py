@@ -14,6 +14,7 @@ from starlette.types import ASGIApp
 
 from backend._server.connections import AbortingProtocol, PatientProtocol, most_connections
 from backend._server.data_folder import CERTIFICATE
+from backend._system.extras import how_to_install
 from backend._system.open_files import allow_many_files
 from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host, own_names
 from backend.http.admission import Admission
@@ -64,7 +65,7 @@ def _certify(pem: Path, hosts: set[str]) -> str:
     try:
         from backend._server import certificate  # `cryptography` has no wheel for some machines
     except ImportError as error:
-        allowed = "--https after `pip install cryptography`, or a server without --https"
+        allowed = f"a server without --https, or --https with that package ({how_to_install('cryptography')})"
         raise ScenarioError("--https", error.name, allowed, "this package cannot be loaded") from None
     certificate.ensure(pem, hosts)
     return (

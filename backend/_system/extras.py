@@ -1,8 +1,11 @@
 """Checks whether the optional dependencies (extras) for research and Spark are installed. The server needs neither."""
 
 import json
-from importlib.metadata import PackageNotFoundError, distribution
+import sys
+from importlib.metadata import Distribution, PackageNotFoundError, distribution
 from importlib.util import find_spec
+from pathlib import Path
+from shutil import which
 
 from engine import ENGINE_VERSION
 
@@ -20,35 +23,64 @@ def missing(extra: str) -> str | None:
     """Return advice on how to install an extra, or None if it is installed."""
     if find_spec(MODULES[extra]) is not None:
         return None
-    arguments = _packages(extra) or f"'{WHEEL}[{extra}]'"
-    return f"needs packages that are not installed: pip install {arguments}"
-
-
-def _packages(extra: str) -> str:
-    """Return the extra's requirements as quoted arguments for pip, or "" unless pip built Ringcast from its sources.
-
-    After such a build, the user has no wheel file to install the extra from.
-    """
     try:
         installed = distribution("ringcast")
     except PackageNotFoundError:
-        return ""
-    # pip records in this file what it has installed the package from (PEP 610).
+        installed = None
+    # pip reads an extra from the wheel file. Other installers, and users without that file, need its requirements.
+    if installed and (_tool() or not _has_wheel(installed)):
+        arguments = [f'"{line}"' for line in _requirements(installed, extra)]
+    else:
+        arguments = [f"'{WHEEL}[{extra}]'"]
+    return f"needs packages that are not installed: {how_to_install(*arguments)}"
+
+
+def how_to_install(*requirements: str) -> str:
+    """Say how to add requirements, which are quoted for a shell, to the environment that Ringcast runs in.
+
+    The advice contains no path, because the visitors of a server see it too.
+    """
+    match tool := _tool():
+        case "pipx install":
+            return f"pipx inject {Path(sys.prefix).name} {' '.join(requirements)}"
+        case None:
+            pip = "uv pip" if find_spec("pip") is None and which("uv") else "pip"
+            return f"{pip} install {' '.join(requirements)}"
+        case _:
+            options = " ".join(f"--with {requirement}" for requirement in requirements)
+            return f"repeat your `{tool}` command, and begin it with: {tool} {options}"
+
+
+def _tool() -> str | None:
+    """Return the command that has made an environment for Ringcast alone, where `pip install` does not reach."""
+    environment = Path(sys.prefix).resolve()
+    if (environment / "pipx_metadata.json").exists():
+        return "pipx install" if environment.parent.name == "venvs" else "pipx run"
+    if (environment / "uv-receipt.toml").exists():
+        return "uv tool install"
+    return "uvx" if environment.parent.name.startswith("archive-v") else None  # a folder of uv's cache
+
+
+def _has_wheel(installed: Distribution) -> bool:
+    """Whether Ringcast was installed from a wheel file, or runs in a clone, which can build that file."""
+    # An installer records in this file what it has installed the package from (PEP 610).
     origin = json.loads(installed.read_text("direct_url.json") or "{}")
-    if origin.get("url", "").endswith(".whl") or origin.get("dir_info", {}).get("editable"):
-        return ""
+    return bool(origin.get("url", "").endswith(".whl") or origin.get("dir_info", {}).get("editable"))
+
+
+def _requirements(installed: Distribution, extra: str) -> list[str]:
+    """Return the requirements of an extra, without double quotes."""
     # A requirement looks like `NAME>=1.0; extra == "research"`, with its conditions after the semicolon.
     requirements = (line.partition(";") for line in installed.requires or ())
     extra_marker = f'extra == "{extra}"'
-    # A further condition, such as a version of Python, stays for pip to evaluate.
-    lines = (
+    # A further condition, such as a version of Python, stays for the installer to evaluate.
+    return [
         f"{name.strip()};{marker.replace(extra_marker, '').removesuffix(' and ')}".rstrip("; ").replace(
             '"', "'"
         )
         for name, _, marker in requirements
         if extra_marker in marker
-    )
-    return " ".join(f'"{line}"' for line in lines)
+    ]
 
 
 def require(extra: str, command: str) -> None:

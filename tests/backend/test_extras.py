@@ -1,8 +1,9 @@
-"""Tests that the advice for a missing optional dependency is a command that pip understands."""
+"""Tests that the advice for a missing optional dependency suits the installer."""
 
 import shlex
 from unittest.mock import Mock
 
+import pytest
 from packaging.requirements import Requirement
 
 from backend._system import extras
@@ -23,3 +24,25 @@ def test_the_pip_install_advice_keeps_the_environment_marker_of_a_requirement(mo
         Requirement("pandas<3,>=2.2; python_version < '3.15'"),
         Requirement("pyarrow>=18"),
     ]
+
+
+@pytest.mark.parametrize(
+    ("file", "advice"),
+    [
+        ("project/.venv/pyvenv.cfg", f"pip install '{extras.WHEEL}[research]'"),
+        ("pipx/venvs/ringcast-old/pipx_metadata.json", 'pipx inject ringcast-old "a>=1" "b"'),
+        ("pipx/.cache/8c71a68798bc07a/pipx_metadata.json", 'pipx run --with "a>=1" --with "b"'),
+        ("uv/tools/ringcast/uv-receipt.toml", 'uv tool install --with "a>=1" --with "b"'),
+        ("uv/archive-v0/Xzp6H6IzmiGs1yeH/pyvenv.cfg", 'uvx --with "a>=1" --with "b"'),
+    ],
+)
+def test_the_advice_names_the_installer_that_made_the_environment(file, advice, tmp_path, monkeypatch):
+    """The folders are those of pipx 1.22 and uv 0.13. tests/long/test_installers.py runs the real programs."""
+    (tmp_path / file).parent.mkdir(parents=True)
+    (tmp_path / file).touch()
+    requires = ['a>=1; extra == "research"', 'b; extra == "research"', 'c; extra == "spark"']
+    installed = Mock(requires=requires, read_text=lambda file: '{"url": "file:///ringcast.whl"}')
+    monkeypatch.setattr(extras, "distribution", lambda name: installed)
+    monkeypatch.setattr("sys.prefix", str((tmp_path / file).parent))
+    monkeypatch.setitem(extras.MODULES, "research", "not_installed")
+    assert extras.missing("research").endswith(f": {advice}")
