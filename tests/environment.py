@@ -17,11 +17,9 @@ from tools.console import ROOT
 from tools.steps import BIN
 
 VERSIONS = re.compile(r"^[a-z0-9][\w.-]*==[^\\\n]+", re.MULTILINE)
-EXAMPLE = """
-import networkx as nx, ringcast
-run = ringcast.run(topology=nx.karate_club_graph(), protocol="psvr", duration_s=90,
-                   events=[{"t": 0, "do": "subscribe", "node": 5, "channel": "a"},
-                           {"t": 80, "do": "publish", "node": 30, "channel": "a"}])
+DESCRIPTION = (ROOT / "DESCRIPTION.md").read_text("utf-8")
+EXAMPLE = re.search(r"```python\n(.*?)^print", DESCRIPTION, re.DOTALL | re.MULTILINE)[1]
+EXAMPLE += """
 assert run.report["digest"] == run.digest
 assert "#s1." in run.link
 assert [str(node) for node in run.deliveries["subscriber"]] == ["5"]
@@ -82,6 +80,13 @@ def uv_pip(*arguments: str | Path) -> str:
     """Run `uv pip` with these arguments, and return its output."""
     command, env = uv.prepare(*arguments)
     return succeed(*command, env=env, cwd=ROOT)
+
+
+def tools_from_index(folder: Path, *packages: str) -> Path:
+    """Install the newest versions of some packages in a new virtual environment, and return its folder of programs."""
+    succeed(sys.executable, "-m", "venv", "--without-pip", folder)
+    uv_pip("install", f"--python={folder}", *packages)
+    return folder / "bin"
 
 
 class Environment:

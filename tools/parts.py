@@ -17,7 +17,7 @@ BUILT = Path("backend", "built")
 IN_PACKAGE = {"page": PAGE, "ringcast.html": PAGE_FILE, "docs": DOCS, "sweeps": Path("examples", "sweeps")}
 
 PACKAGES = ("ringcast", "engine", "backend", "spark_batch")
-WHEEL_SOURCES = ("pyproject.toml", "README.md", "LICENSE", "tools", *PACKAGES)
+WHEEL_SOURCES = ("pyproject.toml", "DESCRIPTION.md", "LICENSE", "tools", *PACKAGES)
 """With the parts, these make a wheel."""
 
 PAGE_LOCK = "requirements-page.lock"

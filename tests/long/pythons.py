@@ -1,11 +1,12 @@
 """Installs the supported versions of Python with the locked packages. Each version takes 2 GB in .cache/pythons."""
 
+import re
 from pathlib import Path
 
 from tests.environment import succeed, uv_pip
 from tools.console import CACHE, ROOT
 
-VERSIONS = [f"3.{minor}" for minor in range(11, 16)]
+VERSIONS = re.findall(r"Python :: (3\.\d+)", (ROOT / "pyproject.toml").read_text("utf-8"))
 """From the oldest version that Ringcast allows to the newest that its dependencies support. docs/install.md names them."""
 
 

@@ -3,13 +3,15 @@
 The git URL has what is committed. The wheel and the sdist have the files as they are.
 """
 
+import re
 import subprocess
 import sys
+import tomllib
 from urllib.parse import quote
 
 import pytest
 
-from tests.environment import Environment, built_wheel, succeed, uv_pip
+from tests.environment import Environment, built_wheel, succeed, tools_from_index, uv_pip
 from tools.console import ROOT
 
 
@@ -38,12 +40,29 @@ def test_an_installed_package_runs_a_spark_sweep_of_a_plugin_protocol(installed)
     installed.check_plugin_sweep()
 
 
-def test_the_unpacked_sdist_installs_without_changing_its_folder(tmp_path):
-    """As pip installs an sdist: it unpacks it, and then does what `pip install .` does."""
+@pytest.fixture(scope="module")
+def sdist(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("sdist")
     code = "import sys, tools.build_backend as backend; print(backend.build_sdist(sys.argv[1]))"
-    name = succeed(sys.executable, "-c", code, tmp_path, cwd=ROOT).split()[-1]
-    succeed("tar", "xf", name, cwd=tmp_path)
-    folder = tmp_path / name.removesuffix(".tar.gz")
+    return folder / succeed(sys.executable, "-c", code, folder, cwd=ROOT).split()[-1]
+
+
+def test_the_wheel_and_the_sdist_suit_a_package_index(sdist, tmp_path):
+    programs = tools_from_index(tmp_path, "twine", "readme-renderer[md]", "trove-classifiers")
+    assert succeed(programs / "twine", "check", "--strict", built_wheel(), sdist).count("PASSED") == 2
+    # twine checks neither the classifiers nor the links.
+    project = tomllib.loads((ROOT / "pyproject.toml").read_text("utf-8"))["project"]
+    known = succeed(programs / "python", "-m", "trove_classifiers").splitlines()
+    assert set(project["classifiers"]) <= set(known)
+    page = succeed(programs / "python", "-m", "readme_renderer", ROOT / project["readme"])
+    assert "ringcast" in page
+    assert re.findall(r'(?:href|src)="(?!https://|#)[^"]*', page) == []
+
+
+def test_the_unpacked_sdist_installs_without_changing_its_folder(sdist, tmp_path):
+    """As pip installs an sdist: it unpacks it, and then does what `pip install .` does."""
+    succeed("tar", "xf", sdist, cwd=tmp_path)
+    folder = tmp_path / sdist.name.removesuffix(".tar.gz")
 
     def contents():
         return {path for path in folder.rglob("*") if "__pycache__" not in path.parts}
