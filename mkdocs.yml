@@ -50,6 +50,7 @@ nav:
       - api.md
       - WebSocket API: wire.md
       - compatibility.md
+      - licences.md
   - Extend:
       - architecture.md
       - your-own-protocol.md

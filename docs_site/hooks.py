@@ -23,6 +23,7 @@ from docs_site import (
     endpoints,
     figures,
     lessons,
+    licences,
     links,
     listings,
     moved_modules,
@@ -43,6 +44,7 @@ PARTS: dict[str, Callable[..., str]] = {
     "example": demo.example,
     "lessons": lessons.overview,
     "exercises": lessons.exercises,
+    "licences": licences.link,
     "moved-modules": moved_modules.reference,
     "promise-bounds": promises.bounds,
     "promise-deadlines": promises.deadlines,
@@ -60,7 +62,6 @@ COPIES = {
     "assets/icon.svg": "frontend/public/icon.svg",
     # Browsers start no workers from file://, and the search needs one.
     "assets/iframe-worker.js": "node_modules/iframe-worker/shim/index.js",
-    "assets/iframe-worker.LICENSE.txt": "node_modules/iframe-worker/LICENSE",
 }
 TOKENS = re.compile(r"^(?::root|\[data-theme='dark'\]) \{.*?^\}", re.MULTILINE | re.DOTALL)
 
@@ -87,6 +88,7 @@ def on_files(files: Files, config: MkDocsConfig) -> None:
     contents["assets/tokens.css"] = "\n".join(
         TOKENS.findall((ROOT / "frontend/src/app.css").read_text("utf-8"))
     )
+    contents[licences.FILE] = licences.text()
     contents |= redirects.pages(config.extra["redirects"])
     for name, content in contents.items():
         files.append(File.generated(config, name, content=content))

@@ -155,6 +155,8 @@ class Environment:
             assert (health["page_file"], health["docs"]) == (True, True)
             assert "pip install" in http.get("/docs/install.html").text
             assert 'id="ringcast-server"' in http.get("/ringcast.html").text
+            assert "## svelte" in http.get("/licences.txt").text
+            assert "## Built-in networks" in http.get("/docs/licences.txt").text
             assert any(example["is_sweep"] for example in http.get("/api/examples").json())
             assert http.post("/api/sessions", json={"example": "psvr-fig5"}).status_code == 201
             released_psvr = (ROOT / "tests/released/2.1.0/plugins/my-psvr.py.txt").read_text("utf-8")

@@ -18,6 +18,7 @@ from backend.live import limits
 from backend.live.prepared import Prepared
 from backend.settings import Settings
 from engine.scenario.scenario import load_scenario
+from tools import notices
 
 SERVER = Path("/server")
 STDLIB = Path("/stdlib")
@@ -95,7 +96,9 @@ async def pack() -> str:
             files |= _packed(path, name)
     Path("/server.marshal").write_bytes(marshal.dumps(files))
     _pack_stdlib()
-    return json.dumps({"answers": answers, "licences": _licences()}, ensure_ascii=False)
+    licences = notices.own() + "".join(map(notices.of_package, sorted(SERVER.glob("*.dist-info"))))
+    licences = notices.with_standard_texts(licences + notices.inside("Pyodide"))
+    return json.dumps({"answers": answers, "licences": licences}, ensure_ascii=False)
 
 
 def _pack_stdlib() -> None:
@@ -169,18 +172,6 @@ def _prepare() -> None:
         prepared = Prepared(Path(folder), 0)
         prepared.example(first, start, lambda: limits.build(scenario, Settings.from_env({})))
         prepared.save(PREPARED)
-
-
-def _licences() -> str:
-    """Return the licence texts of all packed packages."""
-    folders = sorted(SERVER.glob("*.dist-info"))
-    paths = [
-        path
-        for folder in folders
-        for path in sorted(folder.rglob("*"))
-        if path.stem in ("LICENSE", "COPYING")
-    ]
-    return "\n\n".join(f"{path.relative_to(SERVER)}\n\n{path.read_text('utf-8')}" for path in paths)
 
 
 async def _answers() -> dict[str, object]:

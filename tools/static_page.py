@@ -6,6 +6,7 @@ from tools.steps import BIN, PYTHON, alone, carry_out, digest, step
 
 WHEELS = CACHE / "page" / "wheels"
 FILE = ROOT / parts.PAGE_FILE
+_OTHER_SOURCES = (parts.PAGE_LOCK, "package-lock.json", "tools/pack_page.py", *parts.NOTICE_SOURCES)
 
 
 def make(address: str) -> None:
@@ -27,7 +28,7 @@ def make(address: str) -> None:
 def build() -> None:
     """Build the file if anything in it has changed."""
     sources = install.sources("backend", "engine", "examples", "frontend", "ringcast")
-    own = [ROOT / parts.PAGE_LOCK, ROOT / "package-lock.json", ROOT / "tools" / "pack_page.py"]
+    own = [ROOT / name for name in _OTHER_SOURCES]
 
     def work() -> None:
         download_wheels()

@@ -3,6 +3,7 @@
   import { api } from '../wire/api'
   import { session } from '../run/session.svelte'
   import { TERMS } from '../guide/terms'
+  import DocsLink from '../ui/DocsLink.svelte'
 
   const CITATION =
     'G. Siegemund, V. Turau: PSVR – Self-stabilizing Publish/Subscribe Communication for Ad-hoc Networks. SSS 2015.'
@@ -15,6 +16,7 @@
 <p class="mute">
   Ringcast {session.engine}. Free software under the Apache License 2.0; the source comes with it.
 </p>
+<DocsLink page="licences.html" label="Licences and credits" />
 <h3>Terms</h3>
 {#each TERMS as { title, text, drawing, source } (title)}
   <details>
