@@ -203,12 +203,16 @@ export class Draft {
 
   /** Adds or removes the axis of a field. A new axis gets only values that can be simulated. */
   async toggle(field: SweepField): Promise<void> {
-    const { path } = field
     this.refusal = null
-    if (this.has(path)) return this.remove(path)
+    if (this.has(field.path)) this.remove(field.path)
+    else await this.vary(field)
+  }
+
+  /** The values are tried together with the earlier axes, so a field waits for its turn. */
+  private async vary(field: SweepField): Promise<void> {
+    const { path } = field
     if (this.trying === path) return
-    // The values are tried together with the earlier axes, so a field waits for its turn.
-    if (this.trying) return this.trial.then(() => this.toggle(field))
+    if (this.trying) return this.trial.then(() => this.vary(field))
     this.trying = path
     this.trial = this.tryValues(field)
     const problems = await this.trial

@@ -67,14 +67,16 @@ it('a zipped axis loses whole rows, and gets them back', () => {
   expect(draft.axes).toEqual([whole])
 })
 
-it('fields that are chosen before the server answers all vary, and the sweep waits for them', async () => {
-  vi.spyOn(sweepsApi, 'values').mockResolvedValue({ problems: [null, null] })
+it('fields that are chosen before the server answers are all tried, and the sweep waits for them', async () => {
+  vi.spyOn(sweepsApi, 'values')
+    .mockResolvedValueOnce({ problems: ['unfit', 'unfit'] })
+    .mockResolvedValue({ problems: [null, null] })
   const options = ['x', 'y'].map((value) => ({ value, label: value }))
   const draft = copied([])
-  const added = ['a', 'a', 'b', 'c'].map((path) =>
+  const added = ['a', 'b', 'b', 'c'].map((path) =>
     draft.toggle({ path, kind: 'options', options } as SweepField),
   )
   expect(draft.ready).toBe(false)
   await Promise.all(added)
-  expect([pathsOf(draft.axes), draft.ready]).toEqual([['a', 'b', 'c'], true])
+  expect([pathsOf(draft.axes), draft.refusal?.path, draft.ready]).toEqual([['b', 'c'], 'a', true])
 })
