@@ -41,8 +41,8 @@ def how_to_install(*requirements: str) -> str:
     The advice contains no path, because the visitors of a server see it too.
     """
     match tool := _tool():
-        case "pipx install":
-            return f"pipx inject {Path(sys.prefix).name} {' '.join(requirements)}"
+        case "pipx install":  # without --force, pipx refuses a package that Ringcast itself needs too
+            return f"pipx inject --force {Path(sys.prefix).name} {' '.join(requirements)}"
         case None:
             pip = "uv pip" if find_spec("pip") is None and which("uv") else "pip"
             return f"{pip} install {' '.join(requirements)}"

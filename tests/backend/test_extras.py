@@ -30,7 +30,7 @@ def test_the_pip_install_advice_keeps_the_environment_marker_of_a_requirement(mo
     ("file", "advice"),
     [
         ("project/.venv/pyvenv.cfg", f"pip install '{extras.WHEEL}[research]'"),
-        ("pipx/venvs/ringcast-old/pipx_metadata.json", 'pipx inject ringcast-old "a>=1" "b"'),
+        ("pipx/venvs/ringcast-old/pipx_metadata.json", 'pipx inject --force ringcast-old "a>=1" "b"'),
         ("pipx/.cache/8c71a68798bc07a/pipx_metadata.json", 'pipx run --with "a>=1" --with "b"'),
         ("uv/tools/ringcast/uv-receipt.toml", 'uv tool install --with "a>=1" --with "b"'),
         ("uv/archive-v0/Xzp6H6IzmiGs1yeH/pyvenv.cfg", 'uvx --with "a>=1" --with "b"'),

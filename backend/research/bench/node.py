@@ -20,6 +20,7 @@ from typing import Any
 
 import psutil
 
+from backend._system.extras import how_to_install
 from backend._system.terminal import count
 from backend.research._line_process import LineProcess
 from backend.research.bench._harness import add_write_option
@@ -175,7 +176,7 @@ def add_options(parser: argparse.ArgumentParser) -> None:
         "--contender",
         action="append",
         choices=CONTENDERS,
-        help="default: all; Zenoh needs `pip install eclipse-zenoh`",
+        help="default: all; Zenoh needs the package eclipse-zenoh",
     )
     parser.add_argument(
         "--burst", type=count, default=30_000, help="messages in the burst (default %(default)s)"
@@ -194,7 +195,7 @@ def measure(args: argparse.Namespace) -> int:
     zenoh = (
         f"Zenoh {version('eclipse-zenoh')}"
         if has_zenoh
-        else "Zenoh is not installed (pip install eclipse-zenoh)"
+        else f"Zenoh is not installed ({how_to_install('eclipse-zenoh')})"
     )
     publish(f"{table(HEAD, rows)}\n\n{machine()}; {zenoh}.\n", "ringcast bench node --write docs", args.write)
     return 0
