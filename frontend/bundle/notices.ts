@@ -36,6 +36,7 @@ function licence(name: string): string {
   if (name === 'pyodide')
     return `The sources are at https://github.com/pyodide/pyodide.\n\n${read(COPIES, 'pyodide.txt')}`
   const files = readdirSync(join(MODULES, name)).filter((file) => /licen[cs]e|copying|notice/i.test(file))
+  if (!files.length) throw new Error(`The bundled package ${name} has no licence file`)
   const text = files.map((file) => read(MODULES, name, file)).join('\n\n')
   return name === 'vite' ? text.replace(/\s*# Licenses of bundled.*/s, '') : text
 }

@@ -15,7 +15,7 @@ import { NOTICES, pageNotices } from './notices.ts'
 
 const ROOT = join(import.meta.dirname, '..', '..')
 const PYODIDE = join(ROOT, 'node_modules', 'pyodide')
-/** The script that packs the Python code, and the files that it reads. */
+/** The script that packs the Python code, and the files that it reads. tools/static_page.py rebuilds if they change. */
 const PACKER = [
   'tools/pack_page.py',
   'tools/notices.py',
