@@ -1,6 +1,5 @@
 """Checks whether the optional dependencies (extras) for research and Spark are installed. The server needs neither."""
 
-import json
 import sys
 from importlib.metadata import Distribution, PackageNotFoundError, distribution
 from importlib.util import find_spec
@@ -24,15 +23,11 @@ def missing(extra: str) -> str | None:
     if find_spec(MODULES[extra]) is not None:
         return None
     try:
-        installed = distribution("ringcast")
+        # The user may have no wheel file to install the extra from.
+        arguments = [f'"{line}"' for line in _requirements(distribution("ringcast"), extra)]
     except PackageNotFoundError:
-        installed = None
-    # pip reads an extra from the wheel file. Other installers, and users without that file, need its requirements.
-    if installed and (_tool() or not _has_wheel(installed)):
-        arguments = [f'"{line}"' for line in _requirements(installed, extra)]
-    else:
         arguments = [f"'{WHEEL}[{extra}]'"]
-    return f"needs packages that are not installed: {how_to_install(*arguments)}"
+    return f"needs the extra `{extra}`; {how_to_install(*arguments)}"
 
 
 def how_to_install(*requirements: str) -> str:
@@ -42,13 +37,15 @@ def how_to_install(*requirements: str) -> str:
     """
     match tool := _tool():
         case "pipx install":  # without --force, pipx refuses a package that Ringcast itself needs too
-            return f"pipx inject --force {Path(sys.prefix).name} {' '.join(requirements)}"
+            return f"run: pipx inject --force {Path(sys.prefix).name} {' '.join(requirements)}"
         case None:
             pip = "uv pip" if find_spec("pip") is None and which("uv") else "pip"
-            return f"{pip} install {' '.join(requirements)}"
+            return f"activate Ringcast's environment, and run: {pip} install {' '.join(requirements)}"
         case _:
             options = " ".join(f"--with {requirement}" for requirement in requirements)
-            return f"repeat your `{tool}` command, and begin it with: {tool} {options}"
+            return (
+                f"repeat your last `{tool}` command with all its options, but begin it with: {tool} {options}"
+            )
 
 
 def _tool() -> str | None:
@@ -59,13 +56,6 @@ def _tool() -> str | None:
     if (environment / "uv-receipt.toml").exists():
         return "uv tool install"
     return "uvx" if environment.parent.name.startswith("archive-v") else None  # a folder of uv's cache
-
-
-def _has_wheel(installed: Distribution) -> bool:
-    """Whether Ringcast was installed from a wheel file, or runs in a clone, which can build that file."""
-    # An installer records in this file what it has installed the package from (PEP 610).
-    origin = json.loads(installed.read_text("direct_url.json") or "{}")
-    return bool(origin.get("url", "").endswith(".whl") or origin.get("dir_info", {}).get("editable"))
 
 
 def _requirements(installed: Distribution, extra: str) -> list[str]:

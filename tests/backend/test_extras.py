@@ -15,9 +15,7 @@ def test_the_pip_install_advice_keeps_the_environment_marker_of_a_requirement(mo
         'pandas<3,>=2.2; python_version < "3.15" and extra == "spark"',
         'pyarrow>=18; extra == "spark"',
     ]
-    monkeypatch.setattr(
-        extras, "distribution", lambda name: Mock(requires=requires, read_text=lambda file: None)
-    )
+    monkeypatch.setattr(extras, "distribution", lambda name: Mock(requires=requires))
     monkeypatch.setitem(extras.MODULES, "spark", "not_installed")
     advised = shlex.split(extras.missing("spark").partition("pip install")[2])
     assert list(map(Requirement, advised)) == [
@@ -29,7 +27,7 @@ def test_the_pip_install_advice_keeps_the_environment_marker_of_a_requirement(mo
 @pytest.mark.parametrize(
     ("file", "advice"),
     [
-        ("project/.venv/pyvenv.cfg", f"pip install '{extras.WHEEL}[research]'"),
+        ("project/.venv/pyvenv.cfg", 'pip install "a>=1" "b"'),
         ("pipx/venvs/ringcast-old/pipx_metadata.json", 'pipx inject --force ringcast-old "a>=1" "b"'),
         ("pipx/.cache/8c71a68798bc07a/pipx_metadata.json", 'pipx run --with "a>=1" --with "b"'),
         ("uv/tools/ringcast/uv-receipt.toml", 'uv tool install --with "a>=1" --with "b"'),
@@ -41,7 +39,7 @@ def test_the_advice_names_the_installer_that_made_the_environment(file, advice, 
     (tmp_path / file).parent.mkdir(parents=True)
     (tmp_path / file).touch()
     requires = ['a>=1; extra == "research"', 'b; extra == "research"', 'c; extra == "spark"']
-    installed = Mock(requires=requires, read_text=lambda file: '{"url": "file:///ringcast.whl"}')
+    installed = Mock(requires=requires)
     monkeypatch.setattr(extras, "distribution", lambda name: installed)
     monkeypatch.setattr("sys.prefix", str((tmp_path / file).parent))
     monkeypatch.setitem(extras.MODULES, "research", "not_installed")

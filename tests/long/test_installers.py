@@ -35,7 +35,7 @@ def test_the_advice_installs_the_missing_extra(installer, variables, tmp_path):
     place = {"cwd": tmp_path, "env": variables | {name: str(tmp_path / x) for name, x in folders.items()}}
     command = f"{INSTALLERS[installer]} sweep --help"
     refused = subprocess.run(["sh", "-c", command], capture_output=True, text=True, check=False, **place)
-    assert "needs packages that are not installed" in refused.stderr
+    assert "needs the extra `spark`" in refused.stderr
     advice = refused.stderr.strip().rpartition(": ")[2]
     advised = command.replace("pipx install $WHEEL" if installer == "pipx install" else installer, advice)
     assert "usage: ringcast sweep" in succeed("sh", "-c", advised, **place)

@@ -415,7 +415,9 @@ def test_a_command_names_the_optional_dependency_that_it_lacks(
     call: Call, argv: list[str], extra: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setitem(extras.MODULES, extra, "not_installed")
-    assert mistake(call(*argv)).endswith(f".whl[{extra}]'\n")
+    problem, _, packages = mistake(call(*argv)).partition("pip install")
+    assert f"the extra `{extra}`" in problem
+    assert {"spark": '"pyspark', "research": '"matplotlib'}[extra] in packages
 
 
 def test_an_invalid_scenario_gives_a_one_line_error(call: Call) -> None:

@@ -36,9 +36,9 @@ def test_the_installed_package_has_a_py_typed_marker(installed: Environment) -> 
     assert (package / "py.typed").is_file()
 
 
-@pytest.mark.parametrize(("command", "extra"), [("sweep", "spark"), ("bench", "research")])
+@pytest.mark.parametrize(("command", "package"), [("sweep", "pyspark"), ("bench", "matplotlib")])
 def test_an_installed_command_says_how_to_install_its_missing_optional_dependency(
-    installed: Environment, command: str, extra: str
+    installed: Environment, command: str, package: str
 ) -> None:
     done = subprocess.run(
         [installed.ringcast, command],
@@ -49,7 +49,7 @@ def test_an_installed_command_says_how_to_install_its_missing_optional_dependenc
         check=False,
     )
     assert done.returncode == 2
-    assert f".whl[{extra}]'" in done.stderr
+    assert f'"{package}' in done.stderr.partition("pip install")[2]
 
 
 def test_the_installed_package_supports_the_import_paths_of_earlier_versions(installed: Environment) -> None:

@@ -380,9 +380,9 @@ def test_a_server_without_spark_says_how_to_install_it(
     server = own_server()
     estimated = server.http.post("/api/sweeps/estimate", json=SWEEP).json()
     assert estimated["runs"] == 18
-    assert estimated["warnings"][0].endswith(".whl[spark]'")
+    assert '"pyspark[connect]' in estimated["warnings"][0].partition("pip install")[2]
     problem = refused(server.http.post("/api/sweeps", json=SWEEP), 503)
-    assert problem["message"].endswith(".whl[spark]'")
+    assert '"pyspark[connect]' in problem["message"].partition("pip install")[2]
     assert not server.server.state.jobs.scheduler.worker.exists
 
 
