@@ -88,7 +88,7 @@ def on_files(files: Files, config: MkDocsConfig) -> None:
     contents["assets/tokens.css"] = "\n".join(
         TOKENS.findall((ROOT / "frontend/src/app.css").read_text("utf-8"))
     )
-    contents[licences.FILE] = licences.text()
+    contents[licences.FILE] = "\N{BYTE ORDER MARK}" + licences.text()  # a static host may name no encoding
     contents |= redirects.pages(config.extra["redirects"])
     for name, content in contents.items():
         files.append(File.generated(config, name, content=content))

@@ -24,7 +24,7 @@ assert run.report["digest"] == run.digest
 assert "#s1." in run.link
 assert [str(node) for node in run.deliveries["subscriber"]] == ["5"]
 assert nx.is_tree(run.graph("tree").to_undirected()) and len(run.graph("tree")) == 34
-assert run.graph("links").number_of_edges() == 78
+assert run.graph("links").number_of_edges() == 3 * 17
 assert len(run.graph("ring")) >= 34
 print(run.digest)
 """

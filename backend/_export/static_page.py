@@ -73,7 +73,8 @@ def publish(file: Path, out: Path, address: str = "", site: Path | None = None) 
     _claim(out, output_paths)
     (out / "python" / ENGINE_VERSION).mkdir(parents=True, exist_ok=True)
     (out / "ringcast.html").write_text(page, "utf-8")
-    (out / "python" / "LICENSES.txt").write_text(document["licences"], "utf-8")
+    # A static host may name no encoding, so the file begins with a byte order mark.
+    (out / "python" / "LICENSES.txt").write_text(document["licences"], "utf-8-sig")
     if site is not None:
         document["docs"] = "docs/index.html"
         if (out / "docs").resolve() != site.resolve():

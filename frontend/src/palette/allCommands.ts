@@ -203,7 +203,7 @@ function helpCommands(): Command[] {
     {
       label: 'Help…',
       icon: 'help',
-      words: 'documentation manual about glossary terms papers licence version',
+      words: 'documentation manual about glossary terms papers licences licenses credits version',
       does: 'help',
     },
     {

@@ -10,7 +10,7 @@
 </p>
 <pre>./run</pre>
 <details>
-  <summary>Licences of the programs in this page</summary>
+  <summary>Licences of the programs and data in this page</summary>
   <pre class="licences">{licences()}</pre>
 </details>
 
