@@ -71,7 +71,7 @@ def test_the_folder_for_a_static_host_has_the_embedded_assets_as_separate_files(
         assert (stored if name.endswith("wasm") else gzip.decompress(stored)) == part
         assert re.fullmatch("[0-9a-f]{8}", version)
     assert (out / content["worker"].split("?")[0]).read_bytes() == b"onmessage"
-    assert (out / "python" / "LICENSES.txt").read_text() == "Do what you like."
+    assert (out / "python" / "LICENSES.txt").read_text("utf-8") == "\ufeffDo what you like."
     assert document((out / "ringcast.html").read_text()) == CONTENT | {"address": content["address"]}
 
 
