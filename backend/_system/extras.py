@@ -43,9 +43,7 @@ def how_to_install(*requirements: str) -> str:
             return f"activate Ringcast's environment, and run: {pip} install {' '.join(requirements)}"
         case _:
             options = " ".join(f"--with {requirement}" for requirement in requirements)
-            return (
-                f"repeat your last `{tool}` command with all its options, but begin it with: {tool} {options}"
-            )
+            return f"repeat your last `{tool}` command with all its options, and add these after `{tool}`: {options}"
 
 
 def _tool() -> str | None:

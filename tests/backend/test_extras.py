@@ -29,9 +29,9 @@ def test_the_pip_install_advice_keeps_the_environment_marker_of_a_requirement(mo
     [
         ("project/.venv/pyvenv.cfg", 'pip install "a>=1" "b"'),
         ("pipx/venvs/ringcast-old/pipx_metadata.json", 'pipx inject --force ringcast-old "a>=1" "b"'),
-        ("pipx/.cache/8c71a68798bc07a/pipx_metadata.json", 'pipx run --with "a>=1" --with "b"'),
-        ("uv/tools/ringcast/uv-receipt.toml", 'uv tool install --with "a>=1" --with "b"'),
-        ("uv/archive-v0/Xzp6H6IzmiGs1yeH/pyvenv.cfg", 'uvx --with "a>=1" --with "b"'),
+        ("pipx/.cache/8c71a68798bc07a/pipx_metadata.json", '`pipx run`: --with "a>=1" --with "b"'),
+        ("uv/tools/ringcast/uv-receipt.toml", '`uv tool install`: --with "a>=1" --with "b"'),
+        ("uv/archive-v0/Xzp6H6IzmiGs1yeH/pyvenv.cfg", '`uvx`: --with "a>=1" --with "b"'),
     ],
 )
 def test_the_advice_names_the_installer_that_made_the_environment(file, advice, tmp_path, monkeypatch):
@@ -43,4 +43,4 @@ def test_the_advice_names_the_installer_that_made_the_environment(file, advice, 
     monkeypatch.setattr(extras, "distribution", lambda name: installed)
     monkeypatch.setattr("sys.prefix", str((tmp_path / file).parent))
     monkeypatch.setitem(extras.MODULES, "research", "not_installed")
-    assert extras.missing("research").endswith(f": {advice}")
+    assert extras.missing("research").endswith(f" {advice}")

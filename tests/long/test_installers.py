@@ -37,5 +37,8 @@ def test_the_advice_installs_the_missing_extra(installer, variables, tmp_path):
     refused = subprocess.run(["sh", "-c", command], capture_output=True, text=True, check=False, **place)
     assert "needs the extra `spark`" in refused.stderr
     advice = refused.stderr.strip().rpartition(": ")[2]
-    advised = command.replace("pipx install $WHEEL" if installer == "pipx install" else installer, advice)
+    if installer == "pipx install":
+        advised = command.replace("pipx install $WHEEL", advice)
+    else:
+        advised = command.replace(installer, f"{installer} {advice}")
     assert "usage: ringcast sweep" in succeed("sh", "-c", advised, **place)

@@ -75,7 +75,7 @@ def test_the_unpacked_sdist_installs_without_changing_its_folder(sdist, tmp_path
     refused = subprocess.run(
         [installed.ringcast, "bench"], env=installed.env, capture_output=True, text=True, check=False
     )
-    assert 'pip install "matplotlib>=' in refused.stderr  # this user has no wheel
+    assert 'pip install "matplotlib>=' in refused.stderr
 
 
 @pytest.mark.parametrize(
