@@ -47,7 +47,12 @@ export async function withoutPython(context: BrowserContext): Promise<void> {
 export async function writeCode(page: Page, text: string): Promise<void> {
   await codeField(page).click()
   await page.keyboard.press('ControlOrMeta+a')
-  await page.keyboard.insertText(text)
+  if (page.context().browser()?.browserType().name() !== 'firefox') return page.keyboard.insertText(text)
+  // In Firefox, Playwright only imitates the input with a script, which leaves an empty first line.
+  await codeField(page).evaluate((field, pasted) => {
+    const clipboardData = { getData: () => pasted }
+    field.dispatchEvent(Object.assign(new Event('paste', { bubbles: true }), { clipboardData }))
+  }, text)
 }
 
 /** Expects that the code has more than half of the Code view's height, on a projector and on a phone. */

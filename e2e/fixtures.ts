@@ -5,7 +5,7 @@
  * the page logs an error that it did not announce, or when the server prints a traceback.
  */
 import { test as base, expect } from '@playwright/test'
-import { skipDefaultColourScheme } from './bidi.ts'
+import { adaptToFirefox } from './bidi.ts'
 import { MEASURING } from './measuring.ts'
 import { Server } from './server.ts'
 import { startStaticHost } from './staticHost.ts'
@@ -66,7 +66,7 @@ export interface PerWorker {
 export const test = base.extend<PerTest, PerWorker>({
   browser: [
     async ({ browser, browserName }, use) => {
-      if (browserName === 'firefox') skipDefaultColourScheme(browser)
+      if (browserName === 'firefox') adaptToFirefox(browser)
       await use(browser)
     },
     { scope: 'worker' },
