@@ -408,6 +408,11 @@ test('the ring of one of four runs is legible beside the code @slow', async ({ p
   await showPane(page, 'overlay')
   await page.keyboard.press('v')
   await expect(page.locator('.cm-editor')).toBeVisible()
+  // The sentence depends on the moment of the pause. It is longest while a publication is on its way.
+  await sentence(page).evaluate((words) => {
+    words.textContent =
+      'Flooding reached both subscribers with 6 transmissions. PSVR has used 2, RingPS has used 1 and Shen has used 2, and none of them is finished.'
+  })
   await expectUncovered(page, 'four runs with the code')
   const ring = page.getByRole('application', { name: /^Virtual ring of PSVR/ })
   for (const [width, height] of SIZES.filter(([wide]) => wide > 640)) {
