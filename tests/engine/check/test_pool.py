@@ -6,6 +6,7 @@ import signal
 import subprocess
 import sys
 import time
+from pathlib import Path
 
 import psutil
 import pytest
@@ -112,7 +113,8 @@ def test_worker_processes_can_check_a_protocol_defined_in_a_script_without_a_mai
 
 def started(*words, **options):
     """Start `ringcast check` with two workers. Once both exist, return the process and all its descendants."""
-    command = [sys.executable, "-m", "backend.cli", "check", "--processes", "2", *map(str, words)]
+    # With `python -m`, an interrupt inside `exec`, as in a new dataclass, ends Python by the signal even if it is caught.
+    command = [Path(sys.executable).with_name("ringcast"), "check", "--processes", "2", *map(str, words)]
     process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, **options)
 
     def is_worker(child):
