@@ -13,7 +13,7 @@ import sys
 import time
 from collections import defaultdict
 from collections.abc import Callable, Coroutine
-from typing import Any, TypeVar
+from typing import Any, TypeVar, TypeVarTuple
 
 from backend._system.terminal import clear_progress, count, show_progress
 from backend.live import control, messages
@@ -36,6 +36,7 @@ NETWORKS: dict[str, dict[str, Any]] = {
     },
 }
 T = TypeVar("T")
+_Args = TypeVarTuple("_Args")
 PLAY_S, SPEED = 0.3, 4.0
 """Seconds after each command, and how fast virtual time passes: enough for a snapshot, frames, and every timer."""
 
@@ -69,11 +70,15 @@ class SkippingSelector(selectors.DefaultSelector):
     """A selector that skips timeouts instead of waiting. Its `time` advances by the skipped time and by CPU time."""
 
     skipped_s = 0.0
+    _workers = 0
 
     def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
-        """Poll without blocking. If nothing is ready, add the timeout to the skipped time instead of waiting."""
+        """Poll without blocking. If nothing is ready, add the timeout to the skipped time instead of waiting.
+
+        While a worker thread computes, it does wait. Periodic timers would otherwise compete with that thread all the time.
+        """
         # A timeout of None stays None, and still blocks until a file is ready.
-        ready = super().select(timeout and 0.0)
+        ready = super().select(timeout if self._workers else timeout and 0.0)
         if timeout and not ready:
             self.skipped_s += timeout
         return ready
@@ -81,6 +86,26 @@ class SkippingSelector(selectors.DefaultSelector):
     def time(self) -> float:
         """Return the event loop's time in seconds: the skipped time plus this thread's CPU time."""
         return self.skipped_s + time.thread_time()
+
+
+class _SkippingLoop(asyncio.SelectorEventLoop):
+    """An event loop that takes its time from a `SkippingSelector`, and counts the busy worker threads for it."""
+
+    def __init__(self) -> None:
+        self._skipping = SkippingSelector()
+        super().__init__(self._skipping)
+
+    def time(self) -> float:
+        return self._skipping.time()
+
+    def run_in_executor(self, executor: Any, func: Callable[[*_Args], T], *args: *_Args) -> asyncio.Future[T]:
+        def finished(_: object) -> None:
+            self._skipping._workers -= 1
+
+        future = super().run_in_executor(executor, func, *args)
+        self._skipping._workers += 1
+        future.add_done_callback(finished)
+        return future
 
 
 class Sink:
@@ -143,11 +168,8 @@ def longest_steps(document: dict[str, Any]) -> dict[str, float]:
 
 def without_waiting(work: Callable[[Callable[[], float]], Coroutine[Any, Any, T]]) -> T:
     """Run the coroutine `work(clock)` in an event loop that skips idle time, and return its result."""
-    selector = SkippingSelector()
-    loop = asyncio.SelectorEventLoop(selector)
-    loop.time = selector.time  # type: ignore[method-assign]
-    with asyncio.Runner(loop_factory=lambda: loop) as runner:
-        return runner.run(work(selector.time))
+    with asyncio.Runner(loop_factory=_SkippingLoop) as runner:
+        return runner.run(work(runner.get_loop().time))
 
 
 async def _play(document: dict[str, Any], clock: Callable[[], float]) -> dict[str, float]:
