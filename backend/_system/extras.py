@@ -57,17 +57,15 @@ def _tool() -> str | None:
 
 
 def _requirements(installed: Distribution, extra: str) -> list[str]:
-    """Return the requirements of an extra, without double quotes."""
-    # A requirement looks like `NAME>=1.0; extra == "research"`, with its conditions after the semicolon.
-    requirements = (line.partition(";") for line in installed.requires or ())
-    extra_marker = f'extra == "{extra}"'
-    # A further condition, such as a version of Python, stays for the installer to evaluate.
+    """Return the requirements that an extra adds on this Python. They have no markers, because pipx ignores markers."""
+    from packaging.requirements import Requirement  # only the advice needs it
+
     return [
-        f"{name.strip()};{marker.replace(extra_marker, '').removesuffix(' and ')}".rstrip("; ").replace(
-            '"', "'"
-        )
-        for name, _, marker in requirements
-        if extra_marker in marker
+        line.partition(";")[0].strip()
+        for line in installed.requires or ()
+        if (marker := Requirement(line).marker)
+        and marker.evaluate({"extra": extra})
+        and not marker.evaluate({"extra": ""})
     ]
 
 

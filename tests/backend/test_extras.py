@@ -4,24 +4,22 @@ import shlex
 from unittest.mock import Mock
 
 import pytest
-from packaging.requirements import Requirement
 
 from backend._system import extras
 
 
-def test_the_pip_install_advice_keeps_the_environment_marker_of_a_requirement(monkeypatch):
+def test_the_advice_lists_only_the_requirements_that_the_extra_adds_on_this_python(monkeypatch):
     requires = [
         "numpy>=1.26",
-        'pandas<3,>=2.2; python_version < "3.15" and extra == "spark"',
+        'tqdm; python_version >= "3.11"',
+        'pandas<3,>=2.2; python_version >= "3.11" and extra == "spark"',
+        'pandas<2; python_version < "3.11" and extra == "spark"',
         'pyarrow>=18; extra == "spark"',
     ]
     monkeypatch.setattr(extras, "distribution", lambda name: Mock(requires=requires))
     monkeypatch.setitem(extras.MODULES, "spark", "not_installed")
     advised = shlex.split(extras.missing("spark").partition("pip install")[2])
-    assert list(map(Requirement, advised)) == [
-        Requirement("pandas<3,>=2.2; python_version < '3.15'"),
-        Requirement("pyarrow>=18"),
-    ]
+    assert advised == ["pandas<3,>=2.2", "pyarrow>=18"]
 
 
 @pytest.mark.parametrize(
