@@ -43,6 +43,8 @@ def of_package(dist_info: Path) -> str:
     package = Distribution.at(dist_info)
     names = sorted(path.relative_to(dist_info).as_posix() for path in dist_info.rglob("*") if path.is_file())
     texts = [f"{name}:\n\n{package.read_text(name)}" for name in names if _LICENCE_FILE.search(name)]
+    if not texts:
+        raise ValueError(f"The package {package.name} contains no licence file.")
     texts += map(_components, sorted(dist_info.glob("sboms/*.cyclonedx.json")))
     return notice(f"{package.name} - {package.version}", "\n\n".join(texts))
 
