@@ -6,7 +6,6 @@ import signal
 import subprocess
 import sys
 import time
-from pathlib import Path
 
 import psutil
 import pytest
@@ -21,6 +20,7 @@ from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.protocols import psvr
 from tests.engine.plugins.support import DELIVER, SOURCE
+from tests.served import RINGCAST
 
 
 @pytest.fixture
@@ -114,7 +114,7 @@ def test_worker_processes_can_check_a_protocol_defined_in_a_script_without_a_mai
 def started(*words, **options):
     """Start `ringcast check` with two workers. Once both exist, return the process and all its descendants."""
     # With `python -m`, an interrupt inside `exec`, as in a new dataclass, ends Python by the signal even if it is caught.
-    command = [Path(sys.executable).with_name("ringcast"), "check", "--processes", "2", *map(str, words)]
+    command = [RINGCAST, "check", "--processes", "2", *map(str, words)]
     process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, **options)
 
     def is_worker(child):
