@@ -50,8 +50,8 @@ export function sameSoFar(runs: readonly Observed[]): string {
   }
   const what = [
     ended &&
-      `in how many subscribers got the first ${ended > 1 ? plural(ended, 'publication') : 'publication'}`,
-    runs.every((run) => judged([run]).length && changes(run).length) && 'in correctness after the start-up',
+      `on how many subscribers got the first ${ended > 1 ? plural(ended, 'publication') : 'publication'}`,
+    runs.every((run) => judged([run]).length && changes(run).length) && 'on correctness after the start-up',
   ].filter(Boolean)
   return what.length ? `They agree ${what.join(', and ')}.` : 'There is nothing to compare yet.'
 }

@@ -45,6 +45,16 @@ it.each([
   ],
 ])('says “%s”', (text, publications) => expect(known(...publications)?.text).toBe(text))
 
+it.each([
+  [4, 4, 'all 4 others'],
+  [3, 4, '3 of 4 others'],
+  [2, 2, 'both others'],
+  [1, 1, 'the other subscriber'],
+])('leaves out a publisher that subscribes: %i of %i are “%s”', (reached, expected, words) => {
+  const runs = [{ title: 'A', publication: sent(6, true, reached, expected) }]
+  expect(knownSoFar(runs, ({ node }) => node === 'p')?.text).toBe(`A reached ${words} with 6 transmissions.`)
+})
+
 it('counts all subscribers if the runs differ in who is reachable, also in the headers', () => {
   const [whole, cutOff] = [sent(9, true, 3, 3), { ...sent(2, true, 1, 1), out_of_reach: ['x', 'y'] }]
   expect(known(whole, cutOff)?.text).toBe('A reached all 3 with 9 transmissions and B 1 of 3 with 2.')

@@ -26,19 +26,24 @@ export function comparable(own: Publication, inAllRuns: readonly (Publication | 
 }
 
 /** Returns whom a finished publication has reached: "all 14", "12 of 14" or "nobody". */
-function reachOf(publication: Publication): string {
+function reachOf(publication: Publication, bySubscriber: boolean): string {
   const { arrived, expected } = outcomeOf(publication)
   if (!arrived) return 'nobody'
-  if (arrived < expected) return `${count(arrived)} of ${count(expected)}`
-  return ['the only subscriber', 'both subscribers'][expected - 1] ?? `all ${count(expected)}`
+  const others = bySubscriber ? ' others' : ''
+  if (arrived < expected) return `${count(arrived)} of ${count(expected)}${others}`
+  const few = bySubscriber
+    ? ['the other subscriber', 'both others']
+    : ['the only subscriber', 'both subscribers']
+  return few[expected - 1] ?? `all ${count(expected)}${others}`
 }
 
 /**
  * Returns sentences such as "PSVR 2 reached all 14 with 36 transmissions. MPL has used 219, and is not finished." Returns
- * null unless all runs have the same publication.
+ * null unless all runs have the same publication. No count includes the publisher, even if it subscribes.
  */
 export function knownSoFar(
   runs: readonly { title: string; publication: Publication | undefined }[],
+  isBySubscriber: (publication: Publication) => boolean = () => false,
 ): Known | null {
   const first = runs[0]?.publication
   const results = runs.filter(
@@ -56,7 +61,9 @@ export function knownSoFar(
     return result === leader ? plural(messages, 'transmission') : count(messages)
   }
   const inAllRuns = results.map(({ publication }) => publication)
-  const reaches = finished.map(({ publication }) => reachOf(comparable(publication, inAllRuns)))
+  const reaches = finished.map(({ publication }) =>
+    reachOf(comparable(publication, inAllRuns), isBySubscriber(first)),
+  )
   const done = finished.map((result, k) => {
     const reach = new Set(reaches).size > 1 || !k ? `${reaches[k]} ` : ''
     return `${result.title} ${k ? '' : 'reached '}${reach}with ${cost(result)}`
