@@ -47,7 +47,7 @@ MISSING = NOTICE.format(
 DOCS_MISSING = NOTICE.format(
     head='<meta http-equiv="refresh" content="5">',
     body="""<h1>The documentation is not ready yet</h1>
-<p><code>./run</code> builds it in the background, in about a minute. This page then shows it.
+<p><code>./run</code> builds it in the background, in a few minutes. This page then shows it.
 <a href="./">Ringcast itself</a> works already.</p>
 <p>If you started the server in another way, or nothing changes, run <code>make docs</code>.</p>""",
 )

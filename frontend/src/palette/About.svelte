@@ -14,7 +14,7 @@
 <h3>Please cite</h3>
 <p>{CITATION}</p>
 <p class="mute">
-  Ringcast {session.engine}. Free software under the Apache License 2.0; the source comes with it.
+  Ringcast {session.engine} is free software under the Apache License 2.0; the source comes with it.
 </p>
 <DocsLink page="licences.html" label="Licences and credits" />
 <h3>Terms</h3>

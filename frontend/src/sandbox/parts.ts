@@ -15,7 +15,7 @@ export interface Parts {
 }
 
 export const NOT_BUILT =
-  'This server does not have Python for the browser yet. ./run builds it in the background, in about a minute. ' +
+  'This server does not have Python for the browser yet. ./run builds it in the background, in a few minutes. ' +
   'If the server was started in another way, run make page. Then try again.'
 const UNAVAILABLE = 'Python could not be downloaded. Reload the page, then try again.'
 
