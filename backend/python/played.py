@@ -15,7 +15,7 @@ from backend.python import _series
 from backend.python._node_state import declared_states
 from backend.python.documents import Request
 from backend.python.labels import _ByLabel
-from engine.core._quiet import quiet
+from engine.core._author_code.quiet import quiet
 from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
 from engine.run._measure.books import books_of

@@ -31,6 +31,8 @@ _EVIDENCE = "engine.networks.formats.tables.evidence"
 _PROGRESS = {"told": "on_progress"}
 _WORTH_COMPILING = constants('engine="auto"', WORTH_COMPILING=300_000)
 _GROUPED = {
+    "engine.core._author_code": "_code_warnings _nodes _numbers _numpy_rules _numpy_use _packages _quiet "
+    "_simulating _wording",
     "engine.core._medium": "ieee802154 medium meter reach signals transmissions",
     "engine.run._environment": "chosen_nodes environment inputs interventions live_network losses movement "
     "neighbour_slots topics",
@@ -153,7 +155,7 @@ _CHANGED: dict[str, list[Entry]] = {
         exported,
         names(_CALLS, "bits_of", instead="engine.core._medium.meter.frame_sizes"),
     ],
-    "engine.core._nodes": [class_constant("DeclaredNodes.sees_corruption", value=True)],
+    "engine.core._author_code.nodes": [class_constant("DeclaredNodes.sees_corruption", value=True)],
     "engine.core.checked_port": [names(_SENTENCES, "ONCE"), exported],
     "engine.core.declare": [
         decorated(takes_old_arguments, "Param Layer ProtocolSpec"),

@@ -1,7 +1,7 @@
 """Keeps the constants of earlier versions for sentences that now come from the table of a protocol's style."""
 
 from engine.check.report import _DECLARE_FIFO
-from engine.core._wording import DECLARED, IN_CLASS
+from engine.core._author_code.wording import DECLARED, IN_CLASS
 
 DECLARE_FIFO = _DECLARE_FIFO.format(DECLARED.declare_promises)
 DECLARE_FIFO_IN_CLASS = _DECLARE_FIFO.format(IN_CLASS.declare_promises)

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 from math import fsum, isfinite, nan, ulp
 from typing import Any
 
-from engine.core._numbers import python_number
+from engine.core._author_code.numbers import python_number
 from engine.core.declare import Count, Mean, ProtocolSpec, fields
 from engine.core.errors import ProtocolBug
 

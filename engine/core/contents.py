@@ -9,8 +9,8 @@ from collections.abc import Callable, Sequence
 from enum import Enum, auto
 from typing import Any
 
-from engine.core._nodes import Call as Call
-from engine.core._nodes import DeclaredNodes
+from engine.core._author_code.nodes import Call as Call
+from engine.core._author_code.nodes import DeclaredNodes
 
 
 class Packed:

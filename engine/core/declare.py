@@ -35,8 +35,8 @@ from typing import (
     get_type_hints,
 )
 
-from engine.core._nodes import DECLARED_NODES, DeclaredNodes
-from engine.core._numbers import python_value
+from engine.core._author_code.nodes import DECLARED_NODES, DeclaredNodes
+from engine.core._author_code.numbers import python_value
 from engine.core.contents import NodeObjects
 from engine.core.demand import Size
 from engine.core.errors import ProtocolBug

@@ -2,7 +2,7 @@
 
 from types import AsyncGeneratorType, CodeType, CoroutineType, GeneratorType
 
-from engine.core._code_warnings import warn_at
+from engine.core._author_code.code_warnings import warn_at
 
 REMEDY = (
     "Remove yield and async, let the function end, and continue with self.after(seconds, …) or self.every"

@@ -21,7 +21,7 @@ from numbers import Integral
 from types import FunctionType
 from typing import Any
 
-from engine.core._code_warnings import warn_at
+from engine.core._author_code.code_warnings import warn_at
 from engine.core.source import names as names_in_code
 from engine.plain.values import NodeId
 

@@ -15,7 +15,7 @@ from numbers import Integral
 from typing import Any, NamedTuple, NoReturn
 from weakref import WeakKeyDictionary
 
-from engine.core._numbers import python_number
+from engine.core._author_code.numbers import python_number
 from engine.core.errors import ProtocolBug
 from engine.plain.values import NodeId, Publication
 

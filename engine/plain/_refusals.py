@@ -6,7 +6,7 @@ from collections.abc import Iterator, MappingView
 from contextlib import suppress
 from typing import Any
 
-from engine.core._numbers import numpy_bases
+from engine.core._author_code.numbers import numpy_bases
 from engine.core.errors import ProtocolBug
 from engine.plain.encoding import CannotSend, Types, Unfit
 from engine.plain.values import Publication

@@ -14,7 +14,7 @@ from operator import is_
 from typing import Any
 from weakref import WeakValueDictionary, finalize
 
-from engine.core._simulating import RunScope, current_scope
+from engine.core._author_code.simulating import RunScope, current_scope
 from engine.plain.sets import _CHANGES, SortedFrozenSet, SortedSet, sorted_kind
 
 _DEEPEST_CONSTANT = 4

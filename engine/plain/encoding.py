@@ -20,7 +20,7 @@ from operator import attrgetter
 from types import NoneType, UnionType
 from typing import Any, Literal, NamedTuple, NoReturn, TypeVar, Union, get_args, get_origin
 
-from engine.core._numbers import python_type, python_value
+from engine.core._author_code.numbers import python_type, python_value
 from engine.core.errors import ProtocolBug
 from engine.core.trace import UNTRACED
 from engine.plain._copies import new_dataclass

@@ -8,7 +8,7 @@ from math import inf, isnan
 from types import NoneType, UnionType
 from typing import Annotated, Any, ClassVar, Final, Literal, Union, get_args, get_origin
 
-from engine.core._numbers import python_value
+from engine.core._author_code.numbers import python_value
 from engine.core.declare import Param
 from engine.core.errors import ProtocolBug
 from engine.plain._readings import REPLACEABLE

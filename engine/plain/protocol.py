@@ -11,7 +11,7 @@ from math import inf
 from operator import attrgetter
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
-from engine.core._numbers import in_seconds, python_number
+from engine.core._author_code.numbers import in_seconds, python_number
 from engine.core.contents import Given
 from engine.core.declare import NONE
 from engine.core.errors import ProtocolBug

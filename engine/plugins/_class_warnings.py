@@ -11,7 +11,7 @@ from functools import cache, lru_cache
 from types import FunctionType, MethodType
 from typing import Any
 
-from engine.core._code_warnings import CodeWarning
+from engine.core._author_code.code_warnings import CodeWarning
 from engine.plain import _generators
 from engine.plain.own_code import OwnCode
 from engine.plain.protocol import HOOKS, Protocol

@@ -16,7 +16,7 @@ from itertools import islice
 from types import CodeType, FrameType
 from typing import Any
 
-from engine.core._code_warnings import warn_at
+from engine.core._author_code.code_warnings import warn_at
 from engine.plain import node_random
 from engine.plugins.loops import COUNTER
 

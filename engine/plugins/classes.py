@@ -11,7 +11,7 @@ from pathlib import PurePath
 from types import FunctionType
 from typing import Any
 
-from engine.core._code_warnings import CodeWarning, warn_at
+from engine.core._author_code.code_warnings import CodeWarning, warn_at
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ProtocolBug
 from engine.core.promises import Promise, Promises, undeclared

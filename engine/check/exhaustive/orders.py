@@ -9,7 +9,7 @@ from engine.check.exhaustive.bench import Bench, top_timers
 from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Script
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
-from engine.core._wording import DECLARED
+from engine.core._author_code.wording import DECLARED
 from engine.core.promises import Promise
 
 MOST_CASES = 600

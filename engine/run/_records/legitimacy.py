@@ -11,7 +11,7 @@ from operator import add
 from typing import Any
 
 from engine.core import storage
-from engine.core._numbers import python_number
+from engine.core._author_code.numbers import python_number
 from engine.core.declare import Judge, Layer, ProtocolSpec, Role, fields
 from engine.core.long_row import LongRows
 from engine.core.source import names_read

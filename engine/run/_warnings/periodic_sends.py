@@ -11,7 +11,7 @@ from statistics import fmean
 from typing import Any, NamedTuple
 from warnings import catch_warnings
 
-from engine.core._quiet import quiet
+from engine.core._author_code.quiet import quiet
 from engine.core.simulator import JITTER
 from engine.run._simulation.simulation import InterpretedSimulation, Simulation
 

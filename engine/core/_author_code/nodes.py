@@ -6,8 +6,8 @@ from operator import attrgetter
 from types import FunctionType
 from typing import Any, NamedTuple
 
-from engine.core._simulating import NO_SCOPE, RunScope
-from engine.core._wording import DECLARED, Wording
+from engine.core._author_code.simulating import NO_SCOPE, RunScope
+from engine.core._author_code.wording import DECLARED, Wording
 from engine.core.value_text import text_of
 
 

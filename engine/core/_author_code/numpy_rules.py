@@ -5,8 +5,8 @@ from contextlib import suppress
 from functools import wraps
 from typing import Any
 
-from engine.core._numbers import python_number
-from engine.core._numpy_use import may_use_numpy
+from engine.core._author_code.numbers import python_number
+from engine.core._author_code.numpy_use import may_use_numpy
 from engine.core.declare import Layer, ProtocolSpec, fields
 from engine.core.long_row import LongRows
 
