@@ -10,6 +10,8 @@ import type { Bar } from './rows'
 export const SILENT_PX = 40
 /** Pauses are shortened if a frame would be narrower than the first width, until it has the second width, px. */
 const [NARROW_PX, WIDE_PX] = [7, 26]
+/** Shortening the pauses must make frames at least this many times as wide. */
+const LEAST_GAIN = 1.5
 const LETTER_PX = 7.5
 
 export interface Span {
@@ -54,51 +56,70 @@ function interpolate(value: number, from: readonly number[], to: readonly number
 
 const lengthOf = ({ start, end }: Span): number => end - start
 
+/** Returns the length to which pauses are shortened. It is infinite if frames are wide enough, or would gain little. */
+function longestPause(
+  busy: readonly Span[],
+  pauses: readonly Span[],
+  frame_s: number,
+  width: number,
+): number {
+  const framePx = (longest_s: number): number => {
+    const paused_s = sumBy(pauses, (pause) => Math.min(longest_s, lengthOf(pause)))
+    return (width * frame_s) / (sumBy(busy, lengthOf) + paused_s)
+  }
+  const [linearPx, shortest_s] = [framePx(Infinity), frame_s / 2]
+  if (linearPx >= NARROW_PX || framePx(shortest_s) < LEAST_GAIN * linearPx) return Infinity
+  return [4 * frame_s, 2 * frame_s, frame_s].find((longest_s) => framePx(longest_s) >= WIDE_PX) ?? shortest_s
+}
+
+/** Returns the times at which the axis changes its slope, and their positions in seconds if each cut lasts `cut_s`. */
+function cornersOf({ start, end }: Span, cuts: readonly Span[], cut_s: number): [number[], number[]] {
+  const [times, positions] = [[start], [0]]
+  const extend = (t: number, length_s = t - times.at(-1)!): void => {
+    times.push(t)
+    positions.push(positions.at(-1)! + length_s)
+  }
+  for (const cut of cuts) {
+    extend(cut.start)
+    extend(cut.end, cut_s)
+  }
+  extend(end)
+  return [times, positions]
+}
+
+/** Labels these delays, except those whose label would repeat or touch the label before it. */
+function labelsOf(delays: readonly number[], xOf: (delay: number) => number): Axis['ticks'] {
+  const labels: Axis['ticks'] = []
+  for (const delay of delays) {
+    const [x, label, last] = [xOf(delay), delay ? spanText(delay, 3) : '0', labels.at(-1)]
+    if (!last || (x - last.x >= LETTER_PX * (label.length + 1) && label !== last.label))
+      labels.push({ x, label })
+  }
+  return labels
+}
+
 /** Returns the axis on which the bars fill `width` pixels. Its labels count from `zero`, the time of publishing. */
 export function axisOf(bars: readonly Bar[], zero: number, frame_s: number, width: number): Axis {
-  const used = unionOf([{ start: zero, end: zero + frame_s }, ...bars.filter(({ kind }) => kind !== 'wait')])
-  const [start, end] = [used[0]!.start, used.at(-1)!.end]
-  const pauses = used.slice(1).map((next, k) => ({ start: used[k]!.end, end: next.start }))
-  const totalWith = (most_s: number): number =>
-    sumBy(used, lengthOf) + sumBy(pauses, (pause) => Math.min(most_s, lengthOf(pause)))
-  const framePx = (most_s: number): number => (width * frame_s) / totalWith(most_s)
-  const longest_s =
-    framePx(Infinity) >= NARROW_PX || framePx(frame_s / 2) < 1.5 * framePx(Infinity)
-      ? Infinity
-      : frame_s * ([4, 2, 1].find((frames) => framePx(frames * frame_s) >= WIDE_PX) ?? 0.5)
+  const busy = unionOf([{ start: zero, end: zero + frame_s }, ...bars.filter(({ kind }) => kind !== 'wait')])
+  const whole = { start: busy[0]!.start, end: busy.at(-1)!.end }
+  const pauses = busy.slice(1).map((next, k) => ({ start: busy[k]!.end, end: next.start }))
+  const longest_s = longestPause(busy, pauses, frame_s, width)
   const cuts = pauses.filter((pause) => lengthOf(pause) > longest_s)
+  const [times, positions] = cornersOf(whole, cuts, longest_s)
 
-  const times = [start, ...cuts.flatMap((cut) => [cut.start, cut.end]), end]
-  const lengths = [0]
-  for (let k = 1; k < times.length; k++)
-    lengths.push(lengths[k - 1]! + (k % 2 ? times[k]! - times[k - 1]! : longest_s))
-  const scale = Math.min(
-    width / lengths.at(-1)!,
-    ...bars
-      .filter(({ kind }) => kind === 'silent')
-      .map((bar) => (width - SILENT_PX) / interpolate(bar.start, times, lengths)),
+  // The bar of a silence has a fixed width, and must fit too.
+  const silences = bars.filter(({ kind }) => kind === 'silent')
+  const pxPerS = Math.min(
+    width / positions.at(-1)!,
+    ...silences.map(({ start }) => (width - SILENT_PX) / interpolate(start, times, positions)),
   )
-  const x = (t: number): number => scale * interpolate(t, times, lengths)
+  const x = (t: number): number => pxPerS * interpolate(t, times, positions)
+  const timeAt = (px: number): number => interpolate(px / pxPerS, positions, times)
 
-  const candidates = cuts.length
-    ? [0, ...cuts.map((cut) => cut.end - zero)]
-    : ticks(end - zero).map(({ t }) => t)
-  const labels: Axis['ticks'] = []
-  for (const t of candidates) {
-    const label = t ? spanText(t, 3) : '0'
-    const last = labels.at(-1)
-    if (!last || (x(zero + t) - last.x >= LETTER_PX * (label.length + 1) && label !== last.label))
-      labels.push({ x: x(zero + t), label })
-  }
-  return {
-    start,
-    end,
-    width,
-    x,
-    timeAt: (px) => interpolate(px / scale, lengths, times),
-    cuts,
-    ticks: labels,
-  }
+  const delays = cuts.length
+    ? [0, ...cuts.map(({ end }) => end - zero)]
+    : ticks(whole.end - zero).map(({ t }) => t)
+  return { ...whole, width, x, timeAt, cuts, ticks: labelsOf(delays, (delay) => x(zero + delay)) }
 }
 
 /** Returns the left edge and the width of a bar, px. */
