@@ -18,11 +18,15 @@ from engine.run.why._variables import ABSENT, Place, value_at
 
 _TELLING_KINDS = ("position", "node", "slot", "flag", "hops", "int", "seconds")
 """The kinds of variable, from the kind that says most to a reader."""
+_LEARNS = "learns the right value"
 
 
 @dataclass(frozen=True)
 class Belief:
-    """A wrong value in words. `clause` follows "because", and `lesson` follows the node's name when it learns better."""
+    """A wrong value in words. `clause` follows "because".
+
+    `holds` follows the node's name when the value goes wrong, and `lesson` follows it when the node learns better.
+    """
 
     place: Place
     label: str
@@ -30,6 +34,7 @@ class Belief:
     believed: str
     truth: str
     clause: str
+    holds: str
     lesson: str
     believed_positions: Sequence[int] = ()
     true_positions: Sequence[int] = ()
@@ -132,13 +137,15 @@ class _Words:
         else:
             instead = enumerated(true) if true else "having no position"
             clause = f"{self.name} believed {whom} to be at {_at(believed)} instead of {instead}"
+        where = f"is at {enumerated(believed)}" if believed else "has no position"
         return Belief(
             place,
             "positions on the ring",
             who,
-            f"{name} is at {enumerated(believed)}" if believed else f"{name} has no position",
+            f"{name} {where}",
             f"{name} belongs at {enumerated(true)}" if true else f"{name} has no position",
             clause,
+            f"believes {'it' if who == self.v else name} {where}",
             f"learns of {_at(true)}" if true else f"learns that {name} has no position",
             believed,
             true,
@@ -176,7 +183,8 @@ class _Words:
         shown = [f"{subject}{whose}: {x}" for x in (believed, true)]
         # A position that is stored for a node is not the position of that node.
         about = NONE if is_position else about
-        return Belief(place, label, about, shown[0], shown[1], clause, "learns the right value", *positions)
+        holds = "stores a wrong value"
+        return Belief(place, label, about, shown[0], shown[1], clause, holds, _LEARNS, *positions)
 
     def _of(self, w: int) -> Any:
         """Return the replacement for the words by which a label refers to node w."""
@@ -212,7 +220,7 @@ class _Words:
             clause = f"{self.name}'s {entry} was {was} instead of {right}"
             if key and values[0] is ABSENT:
                 believed, clause = f"{entry} is missing", f"{self.name} had no entry for {key} in {label}"
-        return Belief(place, label, about, believed, true, clause, "learns the right value")
+        return Belief(place, label, about, believed, true, clause, f"believes {believed}", _LEARNS)
 
 
 def _at(positions: Sequence[int]) -> str:

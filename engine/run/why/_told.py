@@ -70,6 +70,8 @@ class Told:
     """The command that the correction leaves out, or that can have caused the loss."""
     is_real: bool = True
     """False for a loss that happens only after other corrections."""
+    action: str = ""
+    """What the node has done because of its wrong values, as a clause."""
 
 
 class Period(NamedTuple):
@@ -176,7 +178,7 @@ class Describer:
             title = f"{name} does not deliver it" if node == self.v else f"{name} acts on the wrong value"
         kind = "omitted" if sent == NONE else "misdirected"
         step = self.step(kind, t, title, f"{title}, because {clause}.", [node, to], link)
-        return Told(restored, clause, step, to, wrong, sent)
+        return Told(restored, clause, step, to, wrong, sent, action=title)
 
     # --- the steps around a wrong value
 
@@ -206,40 +208,37 @@ class Describer:
         return Period(since, until, any(c.before == right for c in changes if c.t <= t), learnt is not None)
 
     def belief_steps(self, told: Told, period: Period, event: Event | None) -> list[WhyStep]:
-        """Return the steps from the moment at which a node's value goes wrong until the node learns better."""
-        belief, node, name, t = (
-            told.beliefs[0],
-            told.correction.node,
-            self.names[told.correction.node],
-            told.step["t"],
-        )
-        subscriber, steps = self.names[self.v], []
+        """Return the steps from the moment at which a node's value goes wrong until the node learns better.
+
+        If the value is wrong only because a subscription is still on its way, `told.step` is reworded to say so.
+        """
+        belief, node = told.beliefs[0], told.correction.node
+        name, nodes = self.names[node], [node, belief.about]
         began = max((c.t for c in event.commands), default=0.0) if event else 0.0
-        lesson = f"{name} {belief.lesson if period.has_learnt else 'replaces the value'}"
-        if event and event.is_subscription and node != self.v:
-            does = "publishes" if node == self.case.publisher else "gets it"
-            needs = (
-                f" It needs {span(period.until - began)} to reach {name}."
-                if period.until and period.has_learnt
-                else ""
-            )
-            text = (
-                f"{subscriber}'s subscription is only {span(t - began)} old.{needs} So {told.step['title']}."
-            )
-            told.step["title"] = capitalised(f"{name} {does} before it has heard of {subscriber}")
-            told.step["text"] = capitalised(text.replace(" So Node ", " So node "))
-            lesson = f"The subscription reaches {name}" if period.has_learnt else lesson
+        is_unheard = event is not None and event.is_subscription and node != self.v
+        steps = [told.step]
+        if is_unheard:
+            self._blame_young_subscription(told, period, began)
         elif period.since is not None and period.since >= began:
-            title = f"{name} believes {belief.believed}".replace(f"believes {name} ", "believes it ")
-            title = f"{name} stores a wrong value" if ":" in belief.believed else title
             text = f"From this moment on, {belief.clause}."
-            steps.append(self.step("belief", period.since, title, text, [node, belief.about]))
-        steps.append(told.step)
+            steps.insert(0, self.step("belief", period.since, f"{name} {belief.holds}", text, nodes))
         if period.until is not None:
-            title = f"{lesson}, {span(period.until - t)} too late"
-            text = f"{title} for this publication."
-            steps.append(self.step("learns", period.until, title, text, [node, belief.about]))
+            learns = f"The subscription reaches {name}" if is_unheard else f"{name} {belief.lesson}"
+            change = learns if period.has_learnt else f"{name} replaces the value"
+            title = f"{change}, {span(period.until - told.step['t'])} too late"
+            steps.append(self.step("learns", period.until, title, f"{title} for this publication.", nodes))
         return steps
+
+    def _blame_young_subscription(self, told: Told, period: Period, subscribed_s: float) -> None:
+        """Reword the deciding step: the node has acted before the subscription of `subscribed_s` has reached it."""
+        node, step = told.correction.node, told.step
+        name, subscriber = self.names[node], self.names[self.v]
+        sentences = [f"{subscriber}'s subscription is only {span(step['t'] - subscribed_s)} old."]
+        if period.until and period.has_learnt:
+            sentences.append(f"It needs {span(period.until - subscribed_s)} to reach {name}.")
+        does = "publishes" if node == self.case.publisher else "gets it"
+        step["title"] = capitalised(f"{name} {does} before it has heard of {subscriber}")
+        step["text"] = capitalised(" ".join([*sentences, f"So {told.action}."]))
 
     def _fault_of_loss(self, saved: Saved, how: str, t: float) -> list[Command]:
         """Return the latest fault that has broken the link or its receiver, or has made the radio lossy."""
