@@ -13,7 +13,6 @@ from backend.live.messages import MAX_LINES, Line
 from engine.core.trace import (
     AIRBORNE,
     COMMAND,
-    DEAD_LINK,
     DELIVER,
     DROP,
     FILTERED,
@@ -22,6 +21,7 @@ from engine.core.trace import (
     SEND,
     Record,
 )
+from engine.run._air.losses import LossFilter
 from engine.run.run import Run
 
 TRAFFIC = ("publication", "subscription")
@@ -56,6 +56,7 @@ class TraceReader:
         self.publications = frozenset(k for k, m in enumerate(messages) if m.shape == "publication")
         self.local = frozenset(k for k, m in enumerate(messages) if m.shape == "local")
         self.remembered: deque[Record] = deque(maxlen=REMEMBERED)
+        self._filter = LossFilter(run)
         self._sampled = len(run.samples)
         self._layers = event_log.LayerLines(run.layers)
 
@@ -64,7 +65,7 @@ class TraceReader:
 
         The records are sorted by their type into the lists of the batch; `engine.core.trace` defines their fields.
         """
-        batch = TraceBatch(records=self.run.drain())
+        batch = TraceBatch(records=self._filter(self.run.drain()))
         self.remembered.extend(batch.records[-REMEMBERED:])
         traffic = self.traffic
         for record in batch.records:
@@ -77,7 +78,7 @@ class TraceReader:
                 # A drop record has the message kind at index 5 and the reason at index 6. A broadcast on an overlay
                 # (`spread`) also reaches nodes outside it. That they filter it out is not a loss.
                 is_overheard = record[6] == FILTERED and record[5] in self.spread
-                if record[5] in traffic and not is_overheard and not self._is_out_of_contact(record):
+                if record[5] in traffic and not is_overheard:
                     batch.traffic.append(record)
             elif code == DELIVER:
                 batch.traffic.append(record)
@@ -97,20 +98,6 @@ class TraceReader:
             self._sampled = 1
         batch.lines = [*self._layers.read(batch.samples), *self._traffic_lines(batch.traffic)]
         return batch
-
-    def _is_out_of_contact(self, drop: Record) -> bool:
-        """Whether a drop record only means that, by the network's recorded link trace, two nodes had no link at that time.
-
-        The map shows no link between such nodes, so the drop is not shown as a loss. The same holds for the silent
-        direction of a link whose signal works only one way.
-        """
-        # A drop record has the receiver and the sender at indices 3 and 4, and the reason at index 6.
-        network, (receiver, sender) = self.run.network, drop[3:5]
-        return (
-            drop[6] == DEAD_LINK
-            and network.is_silent(sender, receiver)
-            and (network.is_silent(receiver, sender) or network.is_too_weak(sender, receiver))
-        )
 
     def _traffic_lines(self, records: list[Record]) -> list[Line]:
         """Return log lines for at most MAX_LINES records, preferring those with the lowest `_rank`."""

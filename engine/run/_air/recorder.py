@@ -6,9 +6,10 @@ from operator import itemgetter
 
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
-from engine.core.trace import AIRBORNE, DEAD_LINK, DEAD_NODE, DROP, FILTERED, RECV, SEND, Record
+from engine.core.trace import AIRBORNE, DROP, FILTERED, RECV, SEND, Record
 from engine.documents.wording import in_sentences
 from engine.run._air.description import Description
+from engine.run._air.losses import LossFilter
 from engine.run._air.medium_watch import MediumWatch
 from engine.run._air.notes import NOTE, Busy, Miss, Transmission, Withheld
 from engine.run._air.sleep_watch import SleepWatch, sleep_of
@@ -27,6 +28,7 @@ class Recorder:
         self.described: dict[int, Description] = {}
         self._kinds, sim = run.simulation.deliveries.kinds, self.sim
         self._names: list[str] = []
+        self._filter = LossFilter(run)
 
         def note(v: int, number: int, reason: str) -> None:
             sim.trace.append((NOTE, sim.now, Withheld(v, sim.now, sim.cause, reason), number))
@@ -68,15 +70,15 @@ class Recorder:
         """Add the next records of the trace to the descriptions."""
         kinds = self._kinds
         handlers = {SEND: self._send, AIRBORNE: self._airborne, DROP: self._drop, NOTE: self._note}
-        wanted = (
+        wanted = [
             record
             for record in records
             if (code := record[0]) == NOTE
             or (code in (RECV, DROP) and record[5] in kinds)
             or (code in (SEND, AIRBORNE) and record[6] in kinds)
-        )
+        ]
         # The receptions of a broadcast follow each other, with the same time and sequence number.
-        for (code, t, seq), group in groupby(wanted, itemgetter(0, 1, 2)):
+        for (code, t, seq), group in groupby(self._filter(wanted), itemgetter(0, 1, 2)):
             if code == RECV:
                 nodes = [record[3] for record in group]
                 for description in self._carried_by(seq):
@@ -103,15 +105,10 @@ class Recorder:
                 description.frame_of(seq, end)
 
     def _drop(self, records: list[Record]) -> None:
-        """Add the losses. The engine also drops a broadcast for neighbours out of its range, which is no loss."""
-        network = self.run.network
-        for _, t, seq, w, v, _, reason in records:
-            for description in self._carried_by(seq):
-                is_dead = reason in (DEAD_LINK, DEAD_NODE) and description.sent[seq].to == NONE
-                if reason != FILTERED and not (
-                    is_dead and (network.is_gone(v, w) or network.is_too_weak(v, w))
-                ):
-                    description.drop(seq, t, w, reason)
+        """Add the losses. A frame that its receiver has filtered out was not lost on the air."""
+        for _, t, seq, w, _, _, reason in records:
+            for description in self._carried_by(seq) if reason != FILTERED else ():
+                description.drop(seq, t, w, reason)
 
     def _note(self, records: list[Record]) -> None:
         _, t, note = records[0][:3]

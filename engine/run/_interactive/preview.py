@@ -14,6 +14,7 @@ from engine.commands.publish import Publish
 from engine.commands.request import Request
 from engine.core.declare import NONE
 from engine.core.trace import Record
+from engine.run._air.losses import LossFilter
 from engine.run._air.recorder import Recorder
 from engine.run._air.types import Air
 from engine.run._measure.books import _may_change
@@ -144,6 +145,6 @@ class Trial:
     def story(self) -> tuple[Story, set[int]]:
         """Return the publication's hops, and the indices of the hops on the routes to its subscribers."""
         log = self.run.simulation.deliveries
-        story = read(self._records, log.kinds, self.publication.number, log)
+        story = read(LossFilter(self.run)(self._records), log.kinds, self.publication.number, log)
         arrivals = (story.arrivals.get(v, NONE) for v in self.states())
         return story, {hop for last in arrivals for hop in story.way(last)}
