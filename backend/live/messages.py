@@ -766,6 +766,12 @@ class Publication(Outgoing):
     is_broadcast: bool = Field(
         default=False, description="whether a node has broadcast it", json_schema_extra={"x-optional": True}
     )
+    is_by_subscriber: bool = Field(
+        default=False,
+        description="whether the publisher itself subscribed to it at that time. `expected` and `out_of_reach` "
+        "never include the publisher",
+        json_schema_extra={"x-optional": True},
+    )
 
 
 class AirNews(Outgoing):

@@ -33,6 +33,7 @@ class Publication:
     sends: list[tuple[float, int, int, Any]] = field(default_factory=list)  # (time, from, to, message)
     hops: dict[int, int] = field(default_factory=dict)  # node: over how many hops it first received it
     last: float = 0.0  # the time of its latest transmission or delivery
+    is_by_subscriber: bool = False  # whether the publisher subscribed to it when it published
 
     @property
     def id(self) -> str:

@@ -199,9 +199,11 @@ class Simulation(DeprecatedSimulation):
     def expect(self, v: int, channel: int, data: str | None, number: int) -> None:
         """Log that node v publishes, with the subscribers that it can reach now and the subscribers that it cannot."""
         part, alive = self.part(), self.sim.alive
-        subscribers = self.topics.matching(channel) - {v}
-        expected = {w for w in subscribers if alive[w] and part[w] == part[v] != NONE}
-        self.deliveries.published(self.sim.now, v, channel, data, expected, subscribers - expected, number)
+        subscribers = self.topics.matching(channel)
+        others = subscribers - {v}
+        expected = {w for w in others if alive[w] and part[w] == part[v] != NONE}
+        entry = self.deliveries.published(self.sim.now, v, channel, data, expected, others - expected, number)
+        entry.is_by_subscriber = v in subscribers
 
     def delivery_log(self) -> DeliveryLog:
         """Return the up-to-date log of all publications. Call `list_sends` before reading their `sends`."""

@@ -1,6 +1,5 @@
 /** Follows where the compared runs first differ, and marks that on the timeline. */
 import { onMount, untrack } from 'svelte'
-import { subscribes } from '../commands/actions'
 import { anySleeps } from '../radioUse/sleeping'
 import { causeOf } from '../run/measures/history'
 import { run, type Run } from '../run/run.svelte'
@@ -96,7 +95,6 @@ export function watchDifference(): () => Comparing | null {
   const known = $derived(
     knownSoFar(
       comparison.runs.map((one) => ({ title: comparison.titleOf(one), publication: shownPublication(one) })),
-      ({ node, channel }) => subscribes(run.world.ids.indexOf(node), channel),
     ),
   )
   const sleeps = $derived(anySleeps(run.scenario))

@@ -51,8 +51,8 @@ it.each([
   [2, 2, 'both others'],
   [1, 1, 'the other subscriber'],
 ])('leaves out a publisher that subscribes: %i of %i are “%s”', (reached, expected, words) => {
-  const runs = [{ title: 'A', publication: sent(6, true, reached, expected) }]
-  expect(knownSoFar(runs, ({ node }) => node === 'p')?.text).toBe(`A reached ${words} with 6 transmissions.`)
+  const runs = [{ title: 'A', publication: { ...sent(6, true, reached, expected), is_by_subscriber: true } }]
+  expect(knownSoFar(runs)?.text).toBe(`A reached ${words} with 6 transmissions.`)
 })
 
 it('counts all subscribers if the runs differ in who is reachable, also in the headers', () => {

@@ -26,14 +26,12 @@ export function comparable(own: Publication, inAllRuns: readonly (Publication | 
 }
 
 /** Returns whom a finished publication has reached: "all 14", "12 of 14" or "nobody". */
-function reachOf(publication: Publication, bySubscriber: boolean): string {
+function reachOf(publication: Publication): string {
   const { arrived, expected } = outcomeOf(publication)
   if (!arrived) return 'nobody'
-  const others = bySubscriber ? ' others' : ''
+  const others = publication.is_by_subscriber ? ' others' : ''
   if (arrived < expected) return `${count(arrived)} of ${count(expected)}${others}`
-  const few = bySubscriber
-    ? ['the other subscriber', 'both others']
-    : ['the only subscriber', 'both subscribers']
+  const few = others ? ['the other subscriber', 'both others'] : ['the only subscriber', 'both subscribers']
   return few[expected - 1] ?? `all ${count(expected)}${others}`
 }
 
@@ -43,7 +41,6 @@ function reachOf(publication: Publication, bySubscriber: boolean): string {
  */
 export function knownSoFar(
   runs: readonly { title: string; publication: Publication | undefined }[],
-  isBySubscriber: (publication: Publication) => boolean = () => false,
 ): Known | null {
   const first = runs[0]?.publication
   const results = runs.filter(
@@ -61,9 +58,7 @@ export function knownSoFar(
     return result === leader ? plural(messages, 'transmission') : count(messages)
   }
   const inAllRuns = results.map(({ publication }) => publication)
-  const reaches = finished.map(({ publication }) =>
-    reachOf(comparable(publication, inAllRuns), isBySubscriber(first)),
-  )
+  const reaches = finished.map(({ publication }) => reachOf(comparable(publication, inAllRuns)))
   const done = finished.map((result, k) => {
     const reach = new Set(reaches).size > 1 || !k ? `${reaches[k]} ` : ''
     return `${result.title} ${k ? '' : 'reached '}${reach}with ${cost(result)}`

@@ -98,12 +98,10 @@ function withLatestMiss(scene: Scene, p: Publication, words: Words): Words {
 
 /** Words the outcome of a publication as a clause. */
 function outcomeClause(scene: Scene, p: Publication): Words {
-  const { name, ownPublication, subscribes, deeds } = scene
-  const earlier = isEarlierMiss(scene, p)
-  const hasLeft = ({ t, events }: Deed): boolean =>
-    t >= p.t && events.some((event) => event.do === 'unsubscribe' && event.node === p.node)
-  const bySubscriber = subscribes(p.node) || deeds.some(hasLeft)
-  return publicationClause(p, name, { own: p.number === ownPublication, earlier, bySubscriber })
+  return publicationClause(p, scene.name, {
+    own: p.number === scene.ownPublication,
+    earlier: isEarlierMiss(scene, p),
+  })
 }
 
 /** Returns the sentence about a publication's outcome, with a link to its explanation. */

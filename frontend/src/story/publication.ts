@@ -18,17 +18,11 @@ interface Circumstances {
   own?: boolean
   /** It was missed, and the pictures show a later publication, so its time is named. */
   earlier?: boolean
-  /** The publisher subscribes too. No count includes the publisher. */
-  bySubscriber?: boolean
 }
 
 /** Words the outcome of a publication as a clause, such as "node a missed the publication from node r". */
-export function publicationClause(
-  p: Publication,
-  name: Name,
-  { own, earlier, bySubscriber }: Circumstances = {},
-): Words {
-  const noun = bySubscriber ? 'other subscriber' : 'subscriber'
+export function publicationClause(p: Publication, name: Name, { own, earlier }: Circumstances = {}): Words {
+  const noun = p.is_by_subscriber ? 'other subscriber' : 'subscriber'
   const when = earlier ? ` at ${secondsText(p.t)}` : ''
   const it = say`${own ? 'your' : 'the'} publication from ${nodeWords(p.node, name)}${when}`
   const { expected, arrived, onItsWay, kept } = outcomeOf(p)

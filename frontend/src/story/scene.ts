@@ -31,7 +31,6 @@ export interface Scene {
   /** How many nodes are switched off. */
   failed: number
   hasFailed(id: string): boolean
-  subscribes: (id: string) => boolean
   /** The run has been paused since its latest command, so the layers have not been checked after it. */
   awaitsCheck: boolean
   /** The working nodes whose lowest layer is wrong. */

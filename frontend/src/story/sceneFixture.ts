@@ -31,7 +31,6 @@ export const sceneWith = (facts: Facts, more: Partial<Scene> = {}): Scene => ({
   routing: { flooded: null, travel: {} },
   failed: 0,
   hasFailed: () => false,
-  subscribes: () => false,
   awaitsCheck: false,
   unaware: [],
   newTreeLinks: [],
@@ -88,7 +87,6 @@ export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity)
     publications,
     failed: ids.length - summary.alive,
     hasFailed: (id) => !has(id, FLAG.alive),
-    subscribes: (id) => has(id, FLAG.subscriber),
     unaware: ids.filter((id) => has(id, FLAG.alive) && has(id, FLAG.wrong(0))),
   })
 }

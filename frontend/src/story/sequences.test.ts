@@ -193,17 +193,20 @@ it('does not name an old subscription beside a miss on a radio that loses messag
   }
 })
 
-it('the story says "other subscriber" if the publisher subscribes, or did when it published', () => {
+it('the story says "other subscriber" if the publisher subscribed when it published', () => {
   const scene = sceneAfter([PUBLISH], { apart: 0, heals: 0, shown: 2 })
-  const subscribing = { ...scene, subscribes: (id: string) => id === 'd' }
+  const subscribing = {
+    ...scene,
+    publications: scene.publications.map((p) => ({ ...p, is_by_subscriber: true })),
+  }
   expect(mainText(tell(scene))).toContain('its only subscriber')
   expect(mainText(tell(subscribing))).toContain('its only other subscriber')
-  const alone = [{ ...published(1, FIRST_S, 'd', false), expected: [] }]
+  const alone = [{ ...published(1, FIRST_S, 'd', false), expected: [], is_by_subscriber: true }]
   expect(mainText(tell({ ...subscribing, publications: alone }))).toBe(
     'Your publication from node d had no other subscriber.',
   )
   const left = deedsOf([{ do: 'unsubscribe', t: 51, node: 'd' }], Infinity)
-  expect(mainText(tell({ ...scene, deeds: left, ownPublication: null }))).toContain(
+  expect(mainText(tell({ ...subscribing, deeds: left, ownPublication: null }))).toContain(
     'its only other subscriber',
   )
 })

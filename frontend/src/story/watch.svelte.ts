@@ -104,7 +104,6 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       routing: state,
       failed: nodeCount(world) - summary.alive,
       hasFailed: (id) => run.indexOf(id) >= 0 && !has(id, FLAG.alive),
-      subscribes: (id) => has(id, FLAG.subscriber),
       awaitsCheck: !state.playing && state.recovery.seconds.every((s) => s === null),
       unaware: summary.lost ? world.ids.filter((id) => has(id, FLAG.alive) && has(id, FLAG.wrong(0))) : [],
       newTreeLinks: newTreeLinks(),

@@ -1829,6 +1829,8 @@ export interface Publication {
   final: boolean;
   /** whether a node has broadcast it */
   is_broadcast?: boolean;
+  /** whether the publisher itself subscribed to it at that time. `expected` and `out_of_reach` never include the publisher */
+  is_by_subscriber?: boolean;
 }
 
 /** The node published. */

@@ -298,7 +298,7 @@ export const SHAPES = {
 
   ProtocolSource: {"files": {"list": "SourceFile"}, "note": "string", "start": {"any": ["CodePlace", "null"]}},
 
-  Publication: {"type": {"is": ["publication"]}, "id": "string", "number": "number", "t": "number", "node": "string", "channel": "string", "data": "unknown", "expected": {"list": "string"}, "out_of_reach": {"list": "string"}, "delivered": {"map": "Delivered"}, "duplicates": "number", "messages": "number", "done": "boolean", "on_its_way": {"list": "string"}, "kept": {"list": "string"}, "final": "boolean", "is_broadcast": {"any": ["undefined", "boolean"]}},
+  Publication: {"type": {"is": ["publication"]}, "id": "string", "number": "number", "t": "number", "node": "string", "channel": "string", "data": "unknown", "expected": {"list": "string"}, "out_of_reach": {"list": "string"}, "delivered": {"map": "Delivered"}, "duplicates": "number", "messages": "number", "done": "boolean", "on_its_way": {"list": "string"}, "kept": {"list": "string"}, "final": "boolean", "is_broadcast": {"any": ["undefined", "boolean"]}, "is_by_subscriber": {"any": ["undefined", "boolean"]}},
 
   PublicationLine: {"t": "number", "node": "number", "kind": {"is": ["publication"]}, "publication": "string", "channel": "string", "expected": "number"},
 

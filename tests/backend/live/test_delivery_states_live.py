@@ -1,12 +1,13 @@
 """Tests that viewers, explanations and the "until a miss" breakpoint get the right state of a delivery."""
 
-from backend.live import broadcast
+from backend.live import broadcast, run_messages
 from backend.live.breakpoint import Breakpoint
 from backend.live.messages import Until
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.live.test_past import play_to
 from tests.backend.support import Serving
+from tests.engine.support import document_of, play
 
 SLOW = {
     "version": 1,
@@ -50,3 +51,18 @@ def test_a_missed_delivery_is_reported_even_if_no_further_message_is_sent(server
         play_to(viewer, 31)
         assert told(37.5) == (["4"], False, 4, "on-its-way", "on-its-way")
         assert told(39) == ([], True, 4, "missed", "lost")
+
+
+def test_a_publication_says_whether_its_publisher_subscribed_to_it_at_that_time():
+    events = [
+        {"t": 0, "do": "subscribe", "node": "0", "channel": "other"},
+        {"t": 1, "do": "publish", "node": "0", "channel": "c"},
+        {"t": 2, "do": "subscribe", "node": "0", "channel": "c"},
+        {"t": 3, "do": "publish", "node": "0", "channel": "c"},
+        {"t": 4, "do": "unsubscribe", "node": "0", "channel": "c"},
+        {"t": 5, "do": "publish", "node": "0", "channel": "c"},
+    ]
+    run = play(document_of("flooding", {"kind": "line", "n": 2}, events, 6))
+    for shown in (run, Run.resume(run.snapshot())):
+        sent = [run_messages.publication(shown, p) for p in shown.publications]
+        assert [p.is_by_subscriber for p in sent] == [False, True, False]
