@@ -1,6 +1,7 @@
 """Streams the frames of the latest publications to the viewers who want them, and records only while there is one."""
 
 from collections.abc import Sequence
+from functools import partial
 from typing import Any, cast
 
 from backend.live.messages import KEPT_AIRS, AirNews
@@ -13,6 +14,7 @@ from engine.run.run import Run
 LISTS = ("frames", "receptions", "losses", "waits", "silences")
 Progress = tuple[int, ...]
 """The lengths of the `LISTS`, and the number of messages that were left out."""
+_Texts = dict[tuple[int, Progress | None], str]
 
 
 class AirStream:
@@ -47,21 +49,41 @@ class AirStream:
             recorder.read(records)
 
     def emit(self, *, again: bool = False) -> None:
-        """Send each viewer what it lacks, unless it lags. `again` means that the viewers have forgotten everything."""
+        """Send each viewer what it lacks, unless it lags. `again` means that the viewers have forgotten everything.
+
+        For a viewer that has just joined or has lagged, the descriptions are deferred.
+        """
+        airs, texts = self._airs(), _Texts()
+        progress = {number: _progress(air) for number, air in airs.items()}
+        for viewer, before in self._sent.items():
+            sent = self._sent[viewer] = {n: known for n, known in before.items() if n in airs and not again}
+            for number, air in () if viewer.lagging else airs.items():
+                if sent.get(number) == progress[number] or (self, number) in viewer.deferred.waiting:
+                    continue
+                if viewer.wants_full and not again:
+                    viewer.deferred.waiting[self, number] = partial(self._send_deferred, viewer, number)
+                else:
+                    self._send(viewer, air, texts)
+
+    def _airs(self) -> dict[int, Air]:
+        """Return the descriptions that viewers get, by the publication's number."""
         described = self._recorder.described.values() if self._recorder else ()
-        airs = {
+        return {
             one.air["number"]: one.air for one in described if one.is_broadcast or one.air["has_air_time"]
         }
-        progress = {number: _progress(air) for number, air in airs.items()}
-        texts: dict[tuple[int, Progress | None], str] = {}
-        for viewer in self._sent:
-            sent = {} if again else self._sent[viewer]
-            self._sent[viewer] = sent if viewer.lagging else progress
-            for number, air in () if viewer.lagging else airs.items():
-                if (known := sent.get(number)) != progress[number]:
-                    if (number, known) not in texts:
-                        texts[number, known] = _news(air, known)
-                    viewer.send(texts[number, known])
+
+    def _send_deferred(self, viewer: Viewer, number: int) -> None:
+        """Send a deferred description, unless the viewer has left or later publications have displaced it."""
+        if viewer in self._sent and (air := self._airs().get(number)):
+            self._send(viewer, air, _Texts())
+
+    def _send(self, viewer: Viewer, air: Air, texts: _Texts) -> None:
+        """Send what the viewer lacks of a description. Viewers who lack the same items share a message in `texts`."""
+        sent, number = self._sent[viewer], air["number"]
+        if (key := (number, sent.get(number))) not in texts:
+            texts[key] = _news(air, sent.get(number))
+        viewer.send(texts[key])
+        sent[number] = _progress(air)
 
 
 def _progress(air: Any) -> Progress:

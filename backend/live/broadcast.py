@@ -354,6 +354,8 @@ class Broadcast:
             self.send(self.frames.world)
         if history:
             self.send(self._history())
+        for viewer in self.viewers:
+            viewer.deferred.waiting.clear()
         self._air.emit(again=True)
         for publication in self._latest_publications():
             self.send(publication)

@@ -24,6 +24,7 @@ from backend.live.messages import (
     Link,
     Linked,
     Look,
+    More,
     Pause,
     Play,
     Point,
@@ -163,6 +164,8 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                 track.broadcast.show(viewer, names, losses)
                 viewer.totals, viewer.tint = totals, tint
                 track.broadcast.meter.send(viewer)
+            case More():
+                viewer.deferred.ask()
             case Point(x=x, y=y, node=node):
                 session.hall.point(viewer, x, y, node)
             case Link():

@@ -362,6 +362,12 @@ class Link(Strict):
     type: Literal["link"]
 
 
+class More(Strict):
+    """Ask for the next description that `deferred` has announced."""
+
+    type: Literal["more"]
+
+
 class Ping(Strict):
     """Check that the connection is alive. The server answers with `pong`."""
 
@@ -400,11 +406,12 @@ ClientMessage: TypeAlias = Annotated[
     | Vote
     | ClosePoll
     | Link
+    | More
     | Ping,
     Field(discriminator="type"),
 ]
 CLIENT: tuple[type[Strict], ...] = get_args(get_args(ClientMessage)[0])
-WATCHERS_MAY = (Hello, Select, Show, Preview, Follow, Vote, Ping)
+WATCHERS_MAY = (Hello, Select, Show, Preview, Follow, Vote, More, Ping)
 
 parse_client: TypeAdapter[ClientMessage] = TypeAdapter(ClientMessage)
 
@@ -775,11 +782,18 @@ class Publication(Outgoing):
 
 
 class AirNews(Outgoing):
-    """What is new about a publication's frames. It precedes the state frame with their sends."""
+    """What is new about a publication's frames. It precedes the state frame with their sends, unless it is deferred."""
 
     type: Literal["air"] = "air"
     is_whole: bool = Field(description="false: append the lists to the lists that were sent before")
     air: Air
+
+
+class Deferred(Outgoing):
+    """Descriptions of earlier publications are waiting. Send `more` to get the next description."""
+
+    type: Literal["deferred"] = "deferred"
+    left: int = Field(description="how many are waiting; 0: the viewer has all of them")
 
 
 class LineOfNode(Outgoing):
@@ -1325,6 +1339,7 @@ ServerMessage: TypeAlias = Annotated[
     | EventMessage
     | Publication
     | AirNews
+    | Deferred
     | Log
     | Inspect
     | RadioUse

@@ -16,6 +16,7 @@ from typing import Literal, Protocol
 from pydantic import BaseModel
 from starlette.websockets import WebSocketDisconnect
 
+from backend.live._deferred import DeferredQueue
 from backend.live.messages import Bye, Close, Pieces, Tint
 
 MAX_FRAMES = 12
@@ -63,6 +64,7 @@ class Viewer:
         self.lagging = False  # it skipped frames; a complete one follows when the rest is sent
         self.gone = False
         self.drained: Callable[[], None] = lambda: None  # called when a lagging viewer's queue is empty again
+        self.deferred = DeferredQueue(self.send)
         self._queue: deque[Item] = deque()
         self._latest: dict[str, Item] = {}
         self._bytes = 0
@@ -100,6 +102,7 @@ class Viewer:
             or self._bytes > MAX_BYTES / 2
         ):
             self.wants_full = self.lagging = True
+            self.deferred.waiting.clear()  # what it lacks is deferred again when it catches up
             self._queue = deque(item for item in self._queue if not item.skippable)
             self._bytes = sum(len(item.data) for item in self._queue)
             return
@@ -148,6 +151,7 @@ class Viewer:
                     if self.lagging:
                         self.lagging = False
                         self.drained()
+                    self.deferred.announce()
                     await self._filled.wait()
             async with asyncio.timeout(min(self.stuck_s, 2.0)):
                 await self.connection.send_text(self._bye.model_dump_json())

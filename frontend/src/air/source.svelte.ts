@@ -69,7 +69,12 @@ export function followAir(wanted: () => { shown: Run; number: number } | null): 
   const isStreamed = $derived(!!streamed && number > (shown?.publications.at(-1)?.number ?? 0) - KEPT_AIRS)
   const obstacle = $derived(shown && !streamed ? obstacleOf(shown) : '')
   const canAsk = $derived(
-    !!name && !isStreamed && !obstacle && !!shown?.live && shown.state?.replaying === null,
+    !!name &&
+      !isStreamed &&
+      !obstacle &&
+      !!shown?.live &&
+      !shown.awaitsDeferred &&
+      shown.state?.replaying === null,
   )
 
   let replayed = $state.raw({ name: '', state: '', air: null as Air | null, failures: 0 })

@@ -105,6 +105,8 @@ export class Run {
   publications = $state.raw<Publication[]>([])
   /** The frames of the latest publications that were watched from their start. */
   airs = $state.raw<Air[]>([])
+  /** Whether the server has announced descriptions of earlier publications that have yet to arrive. */
+  awaitsDeferred = $state(false)
   inspect = $state.raw<Inspect | null>(null)
   /** The latest bytes, air time and energy, if `want` has asked for them. */
   radioUse = $state.raw<RadioUse | null>(null)
@@ -350,6 +352,7 @@ export class Run {
     this.model.curves = createCurves(message.layers)
     clearFlights(this.model.flights)
     this.airs = []
+    this.awaitsDeferred = false
     this.publications = message.publications.slice(-MOST_PUBLICATIONS)
     this.measures.jump(message.publications)
     if (!again) this.attachments.forget()
@@ -445,6 +448,9 @@ export class Run {
         return this.receivePublication(message)
       case 'air':
         this.airs = withNews(this.airs, message)
+        return
+      case 'deferred':
+        this.awaitsDeferred = message.left > 0 && this.send({ type: 'more' })
         return
       case 'log':
         return this.measures.addLines(message.lines)

@@ -14,6 +14,7 @@ const MESSAGES = new Map<ServerMessage['type'], Model>([
   ['branches', 'Branches'],
   ['bye', 'Bye'],
   ['compared', 'Compared'],
+  ['deferred', 'Deferred'],
   ['document', 'Document'],
   ['done', 'Done'],
   ['error', 'ErrorMessage'],

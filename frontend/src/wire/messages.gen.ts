@@ -63,7 +63,7 @@ export interface AirLoss {
   locked_on?: number;
 }
 
-/** What is new about a publication's frames. It precedes the state frame with their sends. */
+/** What is new about a publication's frames. It precedes the state frame with their sends, unless it is deferred. */
 export interface AirNews {
   type: 'air';
   /** false: append the lists to the lists that were sent before */
@@ -455,6 +455,13 @@ export interface DeclaredMessage {
   /** the overlay a broadcast is meant for; empty: every neighbour */
   over: string;
   fields: string[];
+}
+
+/** Descriptions of earlier publications are waiting. Send `more` to get the next description. */
+export interface Deferred {
+  type: 'deferred';
+  /** how many are waiting; 0: the viewer has all of them */
+  left: number;
 }
 
 /** Delete a branch permanently. */
@@ -1281,6 +1288,11 @@ export interface MomentAsked {
   fragment: string;
   /** one line about the moment, shown to people who open the link */
   question: string;
+}
+
+/** Ask for the next description that `deferred` has announced. */
+export interface More {
+  type: 'more';
 }
 
 /** A movement file: exactly one of `base64` and `text`. */
@@ -3051,6 +3063,7 @@ export type ClientMessage =
   | Vote
   | ClosePoll
   | Link
+  | More
   | Ping;
 
 export type ServerMessage =
@@ -3064,6 +3077,7 @@ export type ServerMessage =
   | EventMessage
   | Publication
   | AirNews
+  | Deferred
   | Log
   | Inspect
   | RadioUse

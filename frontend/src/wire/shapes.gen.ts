@@ -84,6 +84,8 @@ export const SHAPES = {
 
   DeclaredMessage: {"name": "string", "shape": {"is": ["publication", "subscription", "structure", "local"]}, "doc": "string", "over": "string", "fields": {"list": "string"}},
 
+  Deferred: {"type": {"is": ["deferred"]}, "left": "number"},
+
   Delete: {"type": {"is": ["delete"]}, "branch": "number"},
 
   Delivered: {"t": "number", "hops": {"any": ["number", "null"]}},
@@ -213,6 +215,8 @@ export const SHAPES = {
   Mistake: {"line": "number", "message": "string", "remedy": "string", "detail": "string"},
 
   MomentAsked: {"fragment": "string", "question": "string"},
+
+  More: {"type": {"is": ["more"]}},
 
   MovementFile: {"base64": {"any": ["string", "null"]}, "text": {"any": ["string", "null"]}, "filename": "string", "format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "nodes": {"any": [{"list": "string"}, "null"]}, "origin": {"any": ["GeoOrigin", "null"]}},
 

@@ -37,7 +37,7 @@ READ = ["", "/scenario", "/report", "/figures", "/comparison", "/link", "/in-fli
 NEED_TOKEN = ["/restart"]
 IN_PATH = {"number": "2", "node": "2", "layer": "tree", "name": "why-a-ring"}
 
-CHEAP_MESSAGES = {"hello", "ping", "select", "show", "follow", "vote"}
+CHEAP_MESSAGES = {"hello", "ping", "select", "show", "follow", "vote", "more"}
 """These messages simulate nothing, and the socket limits their rate."""
 QUEUED_MESSAGES = {"preview"}
 """See tests/backend/live/test_previews.py."""

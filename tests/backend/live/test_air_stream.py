@@ -3,6 +3,9 @@
 import json
 from types import SimpleNamespace
 
+import pytest
+
+from backend.live import _deferred
 from backend.live._air_stream import LISTS, AirStream
 from backend.live.viewer import Viewer as SessionViewer
 from engine.run.run import Run
@@ -37,9 +40,92 @@ def test_the_stream_and_why_describe_the_same_frames_and_an_old_client_gets_no_n
         assert not old.all("air")
 
 
-def test_a_lagging_viewer_catches_up_and_nothing_is_recorded_without_viewers():
+FOUR = {**DOCUMENT, "events": [subscribe("S"), *(publish("P", t) for t in (1, 11, 21, 31))], "duration_s": 45}
+
+
+def joining(server, session, token=None):
+    viewer = Viewer(f"ws://127.0.0.1:{server.port}{session['ws']}", hello=False)
+    viewer.send(type="hello", v=1, air=True, token=token)
+    return viewer
+
+
+@pytest.fixture
+def lecture(server):
+    """Yield a session that is paused after four publications, its presenter, and the id of its open poll."""
+    session = server.create({"scenario": FOUR, "play": False, "from_s": 0})
+    with joining(server, session, session["token"]) as owner:
+        owner.send(type="speed", value=100)
+        owner.send(type="play")
+        owner.until(lambda m: kind(m) == "publication" and m["number"] == 4 and m["final"])
+        owner.send(type="pause")
+        owner.send(type="ask", question="Which?", about="option", options=["a", "b"])
+        yield session, owner, owner.until("polled")["poll"]["id"]
+
+
+def descriptions(viewer):
+    numbers = dict.fromkeys(one["air"]["number"] for one in viewer.all("air"))
+    return {n: joined([one for one in viewer.all("air") if one["air"]["number"] == n]) for n in numbers}
+
+
+def test_a_late_viewer_gets_the_picture_the_poll_and_its_vote_before_any_description(
+    server, lecture, monkeypatch
+):
+    monkeypatch.setattr(_deferred, "PATIENCE_S", 600)
+    session, owner, poll = lecture
+    with joining(server, session) as late:
+        assert late.until("deferred")["left"] == 4
+        assert late.frames()
+        assert late.all("polled")
+        # Each vote is confirmed before the description that is asked for after it.
+        for serial, left in enumerate((3, 2, 1, 0)):
+            late.send(type="vote", ref=serial, poll=poll, voter="v" * 16, answer=["a"], serial=serial)
+            late.send(type="more")
+            assert late.until("voted")["answer"] == ["a"]
+            assert len(late.all("air")) == serial
+            assert late.until("deferred")["left"] == left
+        assert list(descriptions(late)) == [4, 3, 2, 1]
+        assert descriptions(late) == descriptions(owner)
+
+
+def test_a_client_that_never_asks_still_gets_every_description(server, lecture, monkeypatch):
+    monkeypatch.setattr(_deferred, "PATIENCE_S", 0.001)
+    session, owner, _ = lecture
+    with joining(server, session) as late:
+        late.until(lambda m: kind(m) == "deferred" and m["left"] == 0)
+        assert descriptions(late) == descriptions(owner)
+
+
+def test_a_jump_in_time_discards_the_deferred_descriptions(server, lecture, monkeypatch):
+    monkeypatch.setattr(_deferred, "PATIENCE_S", 600)
+    session, owner, _ = lecture
+    with joining(server, session) as late:
+        late.until("deferred")
+        owner.send(type="seek", t=0.5)
+        late.until(lambda m: kind(m) == "run" and m["jumps"] > 0 and m["t"] == 0.5)
+        late.send(type="more")
+        assert late.until("deferred")["left"] == 0
+        assert not late.all("air")
+
+
+def test_a_description_that_grows_while_it_is_deferred_arrives_once_and_completely():
     run, viewer, news = Run(load_scenario(DOCUMENT)), SessionViewer(SimpleNamespace(), "watcher", 1.0), []
     viewer.wants_air, viewer.send = True, lambda text: news.append(json.loads(text))
+    stream = AirStream(run)
+    stream.watch([viewer])
+    for t in range(1, 13):
+        viewer.wants_full = t == 2  # it has lagged, and gets its complete frame
+        run.advance(t)
+        stream.read(run.drain())
+        stream.emit()
+    assert len(news) == 1
+    viewer.deferred.ask()
+    assert (joined(news), len(news)) == (recorded(DOCUMENT)[1][0], 2)
+
+
+def test_a_lagging_viewer_catches_up_and_nothing_is_recorded_without_viewers():
+    run, viewer, news = Run(load_scenario(DOCUMENT)), SessionViewer(SimpleNamespace(), "watcher", 1.0), []
+    viewer.wants_air, viewer.wants_full = True, False
+    viewer.send = lambda text: news.append(json.loads(text))
     stream = AirStream(run)
     stream.watch([viewer])
     for t in range(1, 13):
