@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from engine.commands.set_timer import timer_names
-from engine.core._warning_kinds import RunWarning, WarningKind, texts
+from engine.core._warning_kinds import RunWarning, WarningKind, names_in, texts
 from engine.core.contents import argument_names
 from engine.core.declare import Param, ProtocolSpec, Role, fields
 from engine.core.errors import PluginError, ScenarioError
@@ -279,12 +279,11 @@ def _warnings(spec: ProtocolSpec, values: Mapping[str, Any]) -> list[RunWarning]
             f"protocol.params.{root}", values[root], f'none with {leader} = "smallest"', problem
         )
     checks = [(layer.name, layer.check) for layer in spec.layers] + [(spec.name, spec.check)]
-    notes = [
-        RunWarning(WarningKind.PROTOCOL_CHECK, text, name)
-        for name, check in checks
-        if check is not None
-        for text in check(values)
-    ]
+    names, notes = [p.name for p in spec.all_params()], []
+    for name, check in checks:
+        # A check returns only sentences, so its parameters are the names that occur in them.
+        for text in check(values) if check else ():
+            notes += WarningKind.PROTOCOL_CHECK.of(text, subject=name, params=names_in(text, names))
     if spec.origin is not None and spec.name in BUILT_IN:
         remedy = f'To use both, give the plug-in another name, such as "my-{spec.name}"'
         notes += WarningKind.REPLACED_PROTOCOL.of(

@@ -75,7 +75,7 @@ def _print_foreseen(sweep: Sweep, *, dry_run: bool) -> None:
     foreseen = [*checks._of_documents(sweep), *of_runs]
     sys.stderr.writelines(f"note: {note}\n" for note in notes)
     if dry_run:
-        sys.stderr.writelines(f"warning: {text}\n" for text in checks._first_of_each(foreseen).values())
+        sys.stderr.writelines(f"warning: {x.text}\n" for x in checks._first_of_each(foreseen).values())
     else:
         sys.stderr.write(checks._notice(foreseen))
 

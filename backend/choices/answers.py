@@ -4,6 +4,7 @@ from typing import Any, Literal, TypeAlias
 
 from pydantic import BaseModel, Field
 
+from backend._catalogue.run_problems import WarningDetail
 from backend.errors import Problem
 
 Chosen: TypeAlias = Literal["network", "radio", "protocol", "other"]
@@ -27,6 +28,7 @@ class Proposal(BaseModel):
     warnings: list[str] = Field(
         default=[], description="why the run would probably not be what the user wants"
     )
+    warning_details: list[WarningDetail] = Field(default=[], description="`warnings` with their kinds")
     selected: dict[str, float | str] = Field(
         default={}, description="the parameters that automatic link selection would set"
     )

@@ -1,13 +1,14 @@
 """Warns of partitions, weak routes and long start-ups that follow from the chosen radio and protocol."""
 
+from engine.core._warning_kinds import Advice, RunWarning, WarningKind, texts
 from engine.core.declare import Role
 from engine.layers.neighbourhood import Hood
 from engine.networks.network import Network
 from engine.run._setup.setup import Setup
+from engine.run._warnings import weak_links
 from engine.run._warnings.link_limit import likely_parts, must_cut
 from engine.run._warnings.weak_links import LUCK as LUCK
 from engine.run._warnings.weak_links import longer_wait, usable, waiting_s
-from engine.run._warnings.weak_links import weak_routes as weak_routes
 
 NOTICEABLE_S = 10.0
 
@@ -17,25 +18,47 @@ def warnings(made: Setup, own: Network) -> list[str]:
 
     `made` is the set-up of the run. `own` is the network with the links of its topology, before the radio replaces them.
     """
+    return texts(_of_partitions(made, own))
+
+
+def weak_routes(made: Setup) -> list[str]:
+    """Return a warning if the protocol routes along shortest paths and the radio has weak links."""
+    return texts(weak_links.weak_routes(made))
+
+
+def of_range(own: Network) -> list[str]:
+    """Return a warning if the range that the user has chosen does not connect the nodes."""
+    return texts(_of_range(own))
+
+
+def _of_partitions(made: Setup, own: Network) -> list[RunWarning]:
+    """Return the `warnings` with their kinds."""
     network = usable(made)
     messages, partition_sizes = [], _sizes(network.components(), own.n)
     if len(partition_sizes) > len(own.components()):
-        messages.append(f"{_why_unusable(made, network)} {_falls_apart(partition_sizes, 'about ')}")
+        kind = WarningKind.RADIO_RANGE if is_out_of_range(made) else WarningKind.UNREACHABLE_NODES
+        text = f"{_why_unusable(made, network)} {_falls_apart(partition_sizes, 'about ')}"
+        messages += kind.of(text, advice=Advice("radio"))
     # Some protocols limit the neighbours of a node, and the links that they drop can split the network.
     limit_name = made.protocol.name_of(Role.MOST_NEIGHBOURS)
     peers, max_neighbours = network.adjacency, made.params.get(limit_name, network.n)
     if max(map(len, peers)) > max_neighbours and must_cut(peers, max_neighbours):
         partition_sentence = _falls_apart(_sizes(likely_parts(peers, max_neighbours), network.n), "about ")
-        messages.append(f"Each node may use at most {max_neighbours:,} of its links. {partition_sentence}")
+        messages += WarningKind.NEIGHBOUR_LIMIT.of(
+            f"Each node may use at most {max_neighbours:,} of its links. {partition_sentence}",
+            params=[limit_name],
+        )
     return messages
 
 
-def of_range(own: Network) -> list[str]:
-    """Return a warning if the range that the user has chosen does not connect the nodes."""
+def _of_range(own: Network) -> list[RunWarning]:
+    """Return the warning of `of_range` with its kind."""
     sizes = _sizes(own.components(), own.n)
     if own.range_m is None or len(sizes) == 1:
         return []
-    return [f"A range of {own.range_m:.3g} m is too short. {_falls_apart(sizes)}"]
+    return WarningKind.RADIO_RANGE.of(
+        f"A range of {own.range_m:.3g} m is too short. {_falls_apart(sizes)}", advice=Advice("network")
+    )
 
 
 def waiting_note(made: Setup) -> list[str]:

@@ -9,6 +9,7 @@ from dataclasses import replace
 from math import inf
 from typing import Any, NamedTuple
 
+from backend._catalogue.run_problems import details
 from backend.choices import _slow_radio, links
 from backend.choices.answers import Chosen, Proposal, WayOut
 from backend.choices.power import suitable_power
@@ -23,6 +24,7 @@ from backend.choices.remedies import (
 from backend.errors import Problem
 from backend.live import limits
 from backend.settings import Settings
+from engine.core._warning_kinds import texts
 from engine.core.errors import ScenarioError
 from engine.documents.limits import radio_within
 from engine.networks.builtin import Builtin
@@ -32,7 +34,7 @@ from engine.radios.propagation import Propagation
 from engine.registry import protocol
 from engine.run._setup.setup import Setup
 from engine.run._warnings.overload import expected_overload
-from engine.run._warnings.weak_links import accepting_s, traffic_start_s
+from engine.run._warnings.weak_links import accepting_s, traffic_start_s, weak_routes
 from engine.scenario.proposal import START_S
 from engine.scenario.scenario import Scenario, load_scenario
 
@@ -84,16 +86,15 @@ def _proposal(
             reason=remedy.reason if remedy else "",
             way_out=_way_out(document, remedy, chosen, settings),
         )
-    proposal = Proposal(
-        notes=links.waiting_note(setup), warnings=links.warnings(setup, network), selected=setup.selected
-    )
+    proposal = Proposal(notes=links.waiting_note(setup), selected=setup.selected)
+    warnings = links._of_partitions(setup, network)
     if setup.selected:
         proposal.notes.insert(0, SELECTED)
     # A better transmit power is applied if the caller asks for that, and otherwise offered as a remedy for warnings.
     if better_dbm is not None and fit_power:
         proposal.change = _with_power(document, better_dbm)
         proposal.notes.insert(0, _power_note(scenario, better_dbm))
-    elif better_dbm is not None and proposal.warnings:
+    elif better_dbm is not None and warnings:
         proposal.way_out = WayOut(
             label=f"Start with more power ({_dbm(better_dbm)})", change=_with_power(document, better_dbm)
         )
@@ -102,19 +103,20 @@ def _proposal(
         proposal.notes.append(
             f"Publications begin at {traffic_start_s(setup):g} s, when the links are in use."
         )
-    if route_warnings := links.weak_routes(setup):
-        proposal.warnings += route_warnings
+    if route_warnings := weak_routes(setup):
+        warnings += route_warnings
         proposal.way_out = _way_out(document, _for_weak_links(scenario.radio), chosen, settings)
     proposal.notes += _slow_radio.single_hop(setup) + links._measurement_note(setup)
     if overload := expected_overload(setup):
-        proposal.warnings += overload
+        warnings += overload
         proposal.way_out = _way_out(document, _for_overload(scenario), chosen, settings)
     if narrower := _slow_radio.narrower(document, setup):
         # A narrower network is denser, so even a protocol that has just been chosen may have to be replaced.
         proposal.way_out = _way_out(document, narrower, "radio", settings)
     # The preview of a file and the drawing editor show the partitions of an explicit network themselves.
     if chosen == "network" and not isinstance(scenario.topology, Explicit):
-        proposal.warnings += links.of_range(network)
+        warnings += links._of_range(network)
+    proposal.warnings, proposal.warning_details = texts(warnings), details(warnings, setup.protocol)
     return proposal
 
 

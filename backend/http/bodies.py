@@ -6,6 +6,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Base64Bytes, BaseModel, ConfigDict, Field, model_validator
 
+from backend._catalogue.run_problems import WarningDetail
 from backend.choices.answers import Chosen
 from engine.documents.limits import MAX_NODES
 from engine.networks.geo_origin import GeoOrigin
@@ -242,6 +243,7 @@ class Caution(BaseModel):
     params: list[str] = Field(
         description="the names of the parameters that the warning mentions, in that order"
     )
+    detail: WarningDetail | None = Field(default=None, description="the warning with its kind")
 
 
 class Health(BaseModel):

@@ -12,6 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from typing import Any
 
+from backend._catalogue.run_problems import details
 from backend._system.platforms import cores
 from backend.jobs.schemas import SweepEstimate
 from engine.core._warning_kinds import RunWarning
@@ -127,7 +128,14 @@ def estimate(sweep: Sweep, master: str, warm: bool, max_s: float = SAMPLE_S) -> 
         seconds = sum(durations) / len(durations) * sweep.runs / parallel
         # Add the start of the batch process and one more second, and round to two significant digits.
         seconds = float(f"{seconds + (0.0 if warm else START_S) + 1.0:.2g}")
-    return _answer(sweep, master, method, seconds, _warnings(sweep, master, seconds, interpreted, samples))
+    of_samples = (warning for sample in samples if sample is not None for warning in sample.warnings)
+    of_runs = checks._first_of_each([*checks._of_documents(sweep), *of_samples]).values()
+    # A text may begin with the name of a field, so its first letter keeps its case.
+    warnings = [f"{warning.text.removesuffix('.')}." for warning in of_runs]
+    warnings += _warnings(sweep, master, seconds, interpreted, samples)
+    answer = _answer(sweep, master, method, seconds, warnings)
+    answer.warning_details = details(of_runs, None)  # the runs may have different protocols
+    return answer
 
 
 async def estimate_in_thread(sweep: Sweep, master: str, warm: bool) -> SweepEstimate:
@@ -169,14 +177,11 @@ def _run_s(sample: Sample, method: str) -> float:
 def _warnings(
     sweep: Sweep, master: str, seconds: float | None, interpreted: list[str], samples: list[Sample | None]
 ) -> list[str]:
-    """Return the warnings to show before the sweep starts.
+    """Return the warnings about the sweep as a whole, to show before it starts.
 
     `interpreted` lists the protocols that cannot be compiled. A sample is None if its run has failed.
     """
-    of_samples = (warning for sample in samples if sample is not None for warning in sample.warnings)
-    foreseen = checks._first_of_each([*checks._of_documents(sweep), *of_samples])
-    # A text may begin with the name of a field, so its first letter keeps its case.
-    warnings = [f"{text.removesuffix('.')}." for text in foreseen.values()]
+    warnings = []
     if failed := samples.count(None):
         warnings.append(
             f"{failed} of {len(samples)} trial runs failed. The rows of failed runs will show why."

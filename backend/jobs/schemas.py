@@ -5,6 +5,7 @@ from typing import Annotated, Any, Literal, TypeAlias
 from pydantic import BaseModel, Field
 
 from backend._catalogue.networks import NetworkFacts
+from backend._catalogue.run_problems import WarningDetail
 from engine import ENGINE_VERSION
 from engine.run._measure.reach import Standing
 
@@ -61,6 +62,9 @@ class SweepEstimate(BaseModel):
     metrics: list[str] = Field(description="metrics that will be measured")
     measurable: list[str] = Field(description="all possible metrics")
     warnings: list[str] = Field(description="what to know before starting")
+    warning_details: list[WarningDetail] = Field(
+        default=[], description="the `warnings` that concern the runs, with their kinds"
+    )
 
 
 class SweepAvailability(BaseModel):

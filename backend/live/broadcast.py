@@ -14,6 +14,7 @@ from typing import Any
 from pydantic import BaseModel
 
 from backend._catalogue.protocols import Protocol
+from backend._catalogue.run_problems import Stop, details, stop_of
 from backend.live import event_log, messages, run_messages
 from backend.live._air_stream import AirStream
 from backend.live._preview_limits import previewers
@@ -29,7 +30,7 @@ from backend.live.state_machine import Playback, State
 from backend.live.trace_reader import TraceBatch, TraceReader
 from backend.live.viewer import Viewer
 from engine import ENGINE_VERSION
-from engine.core._warning_kinds import RunWarning
+from engine.core._warning_kinds import RunWarning, texts
 from engine.core.errors import ScenarioError
 from engine.registry import describe
 from engine.run import views
@@ -40,7 +41,7 @@ from engine.run._measure.warning_list import current_warnings
 from engine.run._records.deliveries import Publication
 from engine.run._records.untraced import why_untraced
 from engine.run._simulation.copies import Copies
-from engine.run._simulation.plugin_mistakes import problem_of
+from engine.run._simulation.plugin_mistakes import mistake_of
 from engine.run.run import Run
 
 RUN_STATE_S = 0.25
@@ -243,6 +244,7 @@ class Broadcast:
         """
         run, playback, main = self.run, self.playback, self.main
         recovery, travel = run_messages.recovery(run), run.travel if run.protocol.has_far_messages else {}
+        stop, warnings = self._stop(), self._latest_warnings()
         return RunState(
             t=run.now,
             present=None if playback.present is None else playback.present.t,
@@ -277,13 +279,22 @@ class Broadcast:
             measuring=is_measuring(run),
             by_quality=required_quality(run) > 0,
             measured_at=measured_at(run),
-            stopped=(playback.problem or problem_of(run)) if self is main else "",
+            stopped=stop.reason if stop else "",
+            stop=stop,
             hunt=run_messages.hunt(self.present),
-            warnings=self._latest_warnings(),
+            warnings=texts(warnings),
+            warning_details=details(warnings, run.protocol),
         )
 
-    def _latest_warnings(self) -> list[str]:
-        """Return the texts of the run's `current_warnings`.
+    def _stop(self) -> Stop | None:
+        """Return why the main run cannot continue. The `compared` message has the reasons of the other tracks."""
+        if self is not self.main:
+            return None
+        mistake = mistake_of(self.run)
+        return self.playback.stop or (stop_of(mistake) if mistake else None)
+
+    def _latest_warnings(self) -> list[RunWarning]:
+        """Return the run's `current_warnings`.
 
         Those of its state are cached, and recomputed only when its network, scenario, scheduling or overflows change,
         and at growing intervals on a shared medium.
@@ -312,7 +323,7 @@ class Broadcast:
             self._warned_of, self._warnings = cache_key, self.run._warnings(horizon_s, is_live=True)
         untraced = why_untraced(self.run.protocol, self.run.publications[-LATEST_PUBLICATIONS:])
         found = current_warnings(self.run, untraced, self.meter._limited_budget(), self._warnings)
-        return self.meter._announced(found)
+        return self.meter._lasting(found)
 
     def _history(self) -> messages.History:
         """Return the `history` message of the present run, with a complete event log."""

@@ -10,6 +10,7 @@ from collections.abc import Callable, Sequence
 from itertools import zip_longest
 from typing import NamedTuple
 
+from backend._catalogue.run_problems import Stop, stop_of
 from backend.live import limits, messages
 from backend.live.adapted_document import AdaptedDocument
 from backend.live.branches import common_events
@@ -28,12 +29,17 @@ class Follower:
 
     def __init__(self, main: Track, track: Track, document: AdaptedDocument) -> None:
         self.main, self.track, self.document = main, track, document
-        self.problem = ""  # why the compared run cannot continue
+        self.stop: Stop | None = None  # why the compared run cannot continue
         self._source = main.present.scenario  # the main track's scenario, as far as it was applied here
         self._jumps = None if main.present.now else main.broadcast.jumps  # the main track's jumps so far
         self._refused = False  # the run has refused a command, which the adapted scenario now leaves out
         # Pending work: more slices, a seek into the past, resending the history, and caching a snapshot.
         self._busy = self._seeks = self._new_history = self._keeps = False
+
+    @property
+    def problem(self) -> str:
+        """Why the compared run cannot continue, or "" if it can."""
+        return self.stop.reason if self.stop else ""
 
     def is_behind(self) -> bool:
         """Whether this compared run must catch up before the main run may continue.
@@ -54,15 +60,15 @@ class Follower:
     async def follow(self) -> None:
         """Simulate one slice of the compared run towards the main run's time, and update its viewers once it is there.
 
-        A command that the compared run rejects is left out in the next attempt. Any other error is kept in `problem`.
+        A command that the compared run rejects is left out in the next attempt. Any other error is kept in `stop`.
         """
-        self.problem = ""
+        self.stop = None
         try:
             self._busy = not await self._play()
         except ScenarioError as error:
             # `without_cause` returns True if the error came from a command, which it then leaves out.
             self._busy = self._refused = self.document.without_cause(self._source, error)
-            self.problem = "" if self._refused else error.problem or str(error)
+            self.stop = None if self._refused else stop_of(error)
         if self._busy:
             return
         track = self.track
@@ -203,6 +209,7 @@ class Comparison:
                 id=follower.track.id,
                 variant=follower.document.variant.model_dump(mode="json", exclude_none=True),
                 problem=follower.problem,
+                stop=follower.stop,
             )
             for follower in self.followers
         ]

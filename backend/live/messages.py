@@ -9,6 +9,7 @@ from typing import Annotated, Any, Literal, TypeAlias, get_args
 from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
 from backend._catalogue.protocols import Protocol
+from backend._catalogue.run_problems import Stop, WarningDetail
 from engine.run._air.types import Air
 from engine.run._measure import outlook as outlooks
 
@@ -654,10 +655,12 @@ class RunState(Outgoing):
         description="why the run cannot continue from this moment, such as a message storm in a plug-in; "
         "otherwise empty",
     )
+    stop: Stop | None = Field(default=None, description="`stopped` with its kind; null: the run can continue")
     hunt: Hunt | None = None
     warnings: list[str] = Field(
         [], description="warnings about unexpected effects of the parameters, the radio and the commands"
     )
+    warning_details: list[WarningDetail] = Field(default=[], description="`warnings` with their kinds")
 
 
 class Reached(Outgoing):
@@ -1016,6 +1019,7 @@ class RadioUse(Outgoing):
         default=None, description="of the node with the shortest battery life"
     )
     warnings: list[str] = Field(default=[], description="about the duty cycle and the projected battery life")
+    warning_details: list[WarningDetail] = Field(default=[], description="`warnings` with their kinds")
     sleep: SleepingRadios | None = _sleeping()
 
 
@@ -1265,6 +1269,7 @@ class ComparedInfo(Outgoing):
         description="the `protocol` or `radio` in which it differs from the main run"
     )
     problem: str = Field(description="why the run cannot continue; otherwise empty")
+    stop: Stop | None = Field(default=None, description="`problem` with its kind")
 
 
 class Compared(Outgoing):

@@ -17,6 +17,7 @@ from dataclasses import asdict
 from math import inf
 from typing import Any, Protocol
 
+from backend._catalogue.run_problems import stop_of
 from backend.errors import Refusal
 from backend.live import messages
 from backend.live.actor import Action, Actor, T
@@ -361,7 +362,7 @@ class Session(Actor):
         """Pause and report the error, because a rule has raised it or a command of the scenario cannot take effect."""
         was_replaying = self.playback.replaying
         self.playback.fire(Trigger.BLOCK)
-        self.playback.problem = error.problem or str(error)
+        self.playback.stop = stop_of(error)
         self.main.changed = True
         # The error ends the replay early, so viewers need the complete state of the moment reached.
         if was_replaying:

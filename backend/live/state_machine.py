@@ -19,6 +19,7 @@ from collections import Counter
 from enum import Enum
 from typing import NamedTuple
 
+from backend._catalogue.run_problems import Stop
 from backend.live.breakpoint import Breakpoint
 from backend.live.clock import Pace
 from engine.core.errors import ScenarioError
@@ -149,12 +150,17 @@ class Playback:
         self.present: Present | None = None  # None while the present is shown
         self.breakpoint: Breakpoint | None = None  # cleared by the next transition
         self.at_breakpoint = False  # paused at a line of code, until the owner moves the run
-        self.problem = ""  # why the run is blocked; cleared by the next attempt to continue
+        self.stop: Stop | None = None  # why the run is blocked; cleared by the next attempt to continue
         self.sockets: Counter[str] = Counter()  # by track
         self.left_at = wall  # when the last viewer went, or somebody asked for the run
         self._rest(t, play)
         if goal is not None:
             self.state, self.goal = State.CATCHING_UP if play else State.REPLAYING, goal
+
+    @property
+    def problem(self) -> str:
+        """Why the run is blocked, or "" if it is not."""
+        return self.stop.reason if self.stop else ""
 
     @property
     def replaying(self) -> bool:
@@ -201,7 +207,7 @@ class Playback:
         # Each transition cancels an `until` condition, and each except a pause clears the error that blocked the run.
         self.breakpoint = None
         if trigger is not Trigger.PAUSE:
-            self.problem = ""
+            self.stop = None
         self.pace.restart()
         # READY only waits for a viewer, so the run starts at once if there is one.
         if self.state is State.READY and self.viewers:

@@ -325,12 +325,13 @@ def _of_limits(simulation: Simulation, fixed_depth: bool) -> list[RunWarning]:
     """Return the `warnings` with their kinds."""
     sim, depth = simulation.sim, simulation.spec.name_of(Role.MAX_DEPTH)
     deepest = getattr(simulation.par, depth, sim.n)
-    messages = WarningKind.NEIGHBOUR_LIMIT.of(*link_limit.warnings(simulation))
+    messages = link_limit.of_link_limit(simulation)
     # Computing the trees takes time, and no tree is deeper than the number of its nodes.
     may_cut = fixed_depth and deepest < sim.n
     lost = may_cut and sum(dist > deepest for dist in simulation.trees().dist)
     if lost and simulation.overlay("tree", "depth") is not None:
         messages += WarningKind.DEPTH_LIMIT.of(
-            f"{depth} = {deepest} is less than the depth of the tree: {lost} of the nodes are farther from their root"
+            f"{depth} = {deepest} is less than the depth of the tree: {lost} of the nodes are farther from their root",
+            params=[depth],
         )
     return messages

@@ -5,7 +5,7 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.core._warning_kinds import RunWarning, WarningKind, texts
 from engine.core.declare import Role
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.networks._node_count import node_count
@@ -141,7 +141,11 @@ def link_warnings(sweep: Sweep) -> list[str]:
         with suppress(ScenarioError):  # Such a point becomes rows with the error.
             if (scenario := load_checked(document)).may_have_weak_links:
                 setup = Setup(scenario, None, drawn=False, judged=False)
-                found += [selection_note(setup), *threshold_warnings(setup), *early_warnings(setup, scenario)]
+                found += [
+                    selection_note(setup),
+                    *threshold_warnings(setup),
+                    *texts(early_warnings(setup, scenario)),
+                ]
     return list(dict.fromkeys(filter(None, found)))[:MAX_WARNINGS]
 
 
@@ -154,11 +158,11 @@ def _notice(foreseen: Iterable[RunWarning]) -> str:
     )
 
 
-def _first_of_each(found: Iterable[RunWarning]) -> dict[str, str]:
-    """Return the first text of each kind of warning, by the kind's name."""
-    by_kind: dict[str, str] = {}
+def _first_of_each(found: Iterable[RunWarning]) -> dict[str, RunWarning]:
+    """Return the first warning of each kind, by the kind's name."""
+    by_kind: dict[str, RunWarning] = {}
     for warning in found:
-        by_kind.setdefault(warning.name, warning.text)
+        by_kind.setdefault(warning.name, warning)
     return by_kind
 
 
@@ -204,9 +208,7 @@ def _at_start(sweep: Sweep, *, dry_run: bool) -> tuple[list[str], list[RunWarnin
             if scenario.may_have_weak_links:
                 setup = Setup(scenario, None, drawn=False, judged=False)
                 notes += [selection_note(setup)] if setup.selected else []
-                found += _of_links(setup) + WarningKind.EARLY_PUBLICATIONS.of(
-                    *early_warnings(setup, scenario)
-                )
+                found += _of_links(setup) + early_warnings(setup, scenario)
     notes = list(dict.fromkeys(notes))[:MAX_WARNINGS]
     if dry_run and unchecked:
         notes.append(

@@ -222,13 +222,11 @@ def test_every_front_end_gives_the_same_warnings(kind, server, tmp_path, capsys)
     wait_for(lambda: server.http.get(route).json()["t"] == document["duration_s"], "the replay")
     assert server.http.get(f"{route}/report").json()["warnings"] == texts
     with server.viewer(session) as viewer:
-        announced = viewer.all("welcome")[0]["run"]["warnings"]
-    if kind is Kind.DUTY_CYCLE:  # the announcement leaves out the share, which changes all the time
-        assert ["duty_cycle allows" in text for text in announced] == [True]
-    elif kind is Kind.SLEEP_OVERLOAD:  # and likewise the load
-        assert ["overloaded" in text and "not validated" in text for text in announced] == [True]
-    else:
-        assert announced == ([] if kind in OF_FINAL_RESULTS else texts)
+        state = viewer.all("welcome")[0]["run"]
+    assert state["warnings"] == ([] if kind in OF_FINAL_RESULTS else texts)
+    of_report = server.http.get(f"{route}/warnings").json()
+    assert [x["kind"] for x in of_report] == [kind] * len(texts)
+    assert state["warning_details"] == ([] if kind in OF_FINAL_RESULTS else of_report)
 
     sweep, out = swept(tmp_path / "id", document)
     sentences = " ".join(f"{text.removesuffix('.')}." for text in texts) or None

@@ -1,7 +1,6 @@
 """Serves the catalogue of networks, protocols, examples and schemas, and validates users' files and scenarios."""
 
 import asyncio
-import re
 import time
 from typing import Annotated, Any
 
@@ -10,6 +9,7 @@ from fastapi import Path, Query, Request
 from backend import demos, examples, originals
 from backend._catalogue import file_formats, networks
 from backend._catalogue.protocols import Protocol
+from backend._catalogue.run_problems import details
 from backend._export.static_page import docs
 from backend.choices.answers import Proposal, Unavailable
 from backend.choices.proposal import propose
@@ -35,13 +35,14 @@ from backend.http.services import Server
 from backend.live.limits import build
 from backend.workbench.answers import Code
 from engine import ENGINE_VERSION
+from engine.core._warning_kinds import names_in
 from engine.core.declare import ProtocolSpec
 from engine.documents.limits import MAX_COORDINATE
 from engine.documents.wording import one_of
 from engine.networks.builtin import CatalogueEntry, catalogue
 from engine.plugins.starting_point import TEMPLATES, copy_of
 from engine.radios.registry import load_radio
-from engine.registry import describe, parameters, protocol, protocols, warnings
+from engine.registry import _warnings, describe, parameters, protocol, protocols
 from engine.scenario.scenario import load_scenario
 
 router = Router(prefix="/api", tags=["catalogue"])
@@ -212,9 +213,11 @@ async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
     Parameters that name a node are not checked, because only a scenario defines the nodes.
     """
     spec = known_protocol(name)
-    warning_texts = warnings(spec, parameters(spec, body.params, None))
-    parameter_names = [p.name for p in spec.all_params()]
-    return [Caution(text=text, params=named(text, parameter_names)) for text in warning_texts]
+    found = _warnings(spec, parameters(spec, body.params, None))
+    return [
+        Caution(text=warning.text, params=list(warning.params), detail=detail)
+        for warning, detail in zip(found, details(found, spec), strict=True)
+    ]
 
 
 @router.post("/radio", Where.SERVER, Cost.FREE, responses=refusals(413))
@@ -244,7 +247,7 @@ async def schema(name: Name) -> dict[str, Any]:
 
 def named(text: str, names: list[str]) -> list[str]:
     """Return the names that occur as words in the text, in their order of appearance."""
-    return [word for word in dict.fromkeys(re.findall(r"\w+", text)) if word in names]
+    return names_in(text, names)
 
 
 @router.post("/scenarios/check", Where.SHARED, Cost.COUNTED, responses=refusals(413))

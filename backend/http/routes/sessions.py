@@ -7,6 +7,7 @@ from typing import Annotated
 from fastapi import Header, Path, Query, Response
 
 from backend import examples
+from backend._catalogue.run_problems import WarningDetail, details
 from backend.errors import Refusal
 from backend.http import share_links
 from backend.http.bodies import (
@@ -28,11 +29,15 @@ from backend.live.track import Track
 from backend.live.why import Question, what_was_said, who_set
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
+from engine.run._measure.books import books_of
 from engine.run._measure.figure_types import ComparisonFigures, Figures, MetricMoment
 from engine.run._measure.figures import compared_figures
 from engine.run._measure.figures import figures as run_figures
 from engine.run._measure.report_types import Report
+from engine.run._measure.warning_list import all_warnings
+from engine.run._measure.window import after_warmup
 from engine.run.report import run_report
+from engine.run.run import Run
 from engine.run.why._types import LayerMessages, Origin, Why
 from engine.scenario.scenario import Scenario, load_scenario
 
@@ -163,6 +168,16 @@ async def report(server: Server, id: Id) -> Report:
     return await server.sessions.on(
         id, lambda session: run_report(session.finish_moment(), most_events=_REPORT_EVENTS)
     )
+
+
+@router.get("/{id}/warnings", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
+async def report_warnings(server: Server, id: Id) -> list[WarningDetail]:
+    """The warnings of the run report, with their kinds and the forms that can fix them."""
+
+    def find(run: Run) -> list[WarningDetail]:
+        return details(all_warnings(run, books_of(run, _REPORT_EVENTS), after_warmup(run)), run.protocol)
+
+    return await server.sessions.on(id, lambda session: find(session.finish_moment()))
 
 
 @router.get("/{id}/figures", Where.SESSION, Cost.FREE, responses=refusals(404, 503))

@@ -41,8 +41,9 @@ class CodeWarnings(dict[tuple[str, int], CodeWarning]):
     def listed(self) -> list[RunWarning]:
         """Return the warnings in the order of their files and lines, without a final full stop."""
         return [
-            RunWarning(WarningKind.CODE, str(self[file, line]), f"{file}:{line}")
+            warning
             for file, line in sorted(self)
+            for warning in WarningKind.CODE.of(str(self[file, line]), subject=f"{file}:{line}")
         ]
 
 

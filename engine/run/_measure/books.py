@@ -100,12 +100,8 @@ class Books:
         # Overflows of tables that happened only in the continuation get a warning of their own.
         earlier_overflows = run._overflow_warnings()
         self._later_overflows = [
-            RunWarning(
-                WarningKind.OVERFLOW,
-                f"While the simulation was continued after its end, {text}.",
-                table.parameter,
-            )
-            for table, text in continued._overflow_warnings().items()
+            warning._replace(text=f"While the simulation was continued after its end, {warning.text}.")
+            for table, warning in continued._overflow_warnings().items()
             if table not in earlier_overflows
         ]
         self.untraced = why_untraced(run.protocol, self.publications)

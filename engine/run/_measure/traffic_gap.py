@@ -1,6 +1,6 @@
 """Finds measured time without the workload, which makes the batteries of sleeping radios seem to last longer."""
 
-from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.core._warning_kinds import Advice, RunWarning, WarningKind
 from engine.run._measure.figure_types import TrafficGap
 from engine.run.state import RunState
 
@@ -25,7 +25,7 @@ def traffic_gap(run: RunState) -> TrafficGap | None:
 
 
 def of_traffic_gap(run: RunState) -> list[RunWarning]:
-    """Return the warning about a gap. It has no number that grows with time, so that a session announces it once."""
+    """Return the warning about a gap."""
     if (gap := traffic_gap(run)) is None:
         return []
     verb, remedy = {
@@ -34,5 +34,6 @@ def of_traffic_gap(run: RunState) -> list[RunWarning]:
     }[gap["edge"]]
     return WarningKind.TRAFFIC_GAP.of(
         f"The workload {verb} at {gap['t']:,.10g} s, and is missing from over {100 * MOST_IDLE_SHARE:g} % of the measured "
-        f"time. That idle time overstates battery lives, and can change which protocol wins. {remedy}"
+        f"time. That idle time overstates battery lives, and can change which protocol wins. {remedy}",
+        advice=Advice("traffic", f"{gap['edge']}_s"),
     )

@@ -26,6 +26,7 @@ from engine.commands.request import Request
 from engine.commands.reschedule import DelayMessage
 from engine.commands.storm import Storm
 from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.core._warning_kinds import NO_FORM, PROTOCOL, RunWarning, WarningKind, texts
 from engine.core.declare import Overflows, Param, ProtocolSpec, Role, TooSmall
 from engine.core.demand import Size
 from engine.networks.network import Network, depths
@@ -248,24 +249,37 @@ class Sizes:
         return all(self._values[kind.parameter] >= needed for needed in needs)
 
     def overflow_warning(self, kind: Overflows, count: int) -> str:
-        """Return the warning that a table or a rate limit has overflowed `count` times, with the remedy."""
-        name, times = kind.parameter, "once" if count == 1 else f"{count:,} times"
-        if name not in self._params:
-            return f"a table of fixed size was too small {times}: {kind.label}. Enlarge it in the protocol's code"
-        value = self._values[name]
-        remedy = f"Raise protocol.params.{name}"
-        if value >= self._params[name].hi:
-            remedy = f"This is the largest value of protocol.params.{name}, so reduce the load"
-        return f"{name} = {value} was too small {times}: {kind.label}. {remedy}"
+        """Return the text of `_of_overflow`."""
+        return self._of_overflow(kind, count).text
 
     def warnings(self) -> list[str]:
-        """A sentence for each table that is smaller than the scenario may need. A size of 0 turns a table off."""
-        values = self._values
-        return [
-            f"{p.name} = {values[p.name]} is less than the {needed} that this scenario may need: {size.shortage}"
-            for p, size in self._declared
-            if size.shortage and 0 < values[p.name] < (needed := size.needed(self.demand))
-        ]
+        """Return the texts of `_of_small_tables`."""
+        return texts(self._of_small_tables())
+
+    def _of_overflow(self, kind: Overflows, count: int) -> RunWarning:
+        """Return the warning that a table or a rate limit has overflowed `count` times, with the remedy."""
+        name, times = kind.parameter, "once" if count == 1 else f"{count:,} times"
+        text = f"a table of fixed size was too small {times}: {kind.label}. Enlarge it in the protocol's code"
+        advice, params = NO_FORM, []
+        if name in self._params:
+            value, params = self._values[name], [name]
+            remedy = f"This is the largest value of protocol.params.{name}, so reduce the load"
+            if value < self._params[name].hi:
+                remedy, advice = f"Raise protocol.params.{name}", PROTOCOL
+            text = f"{name} = {value} was too small {times}: {kind.label}. {remedy}"
+        return WarningKind.OVERFLOW.of(text, subject=name, case=kind.label, params=params, advice=advice)[0]
+
+    def _of_small_tables(self) -> list[RunWarning]:
+        """A warning for each table that is smaller than the scenario may need. A size of 0 turns a table off."""
+        values, found = self._values, []
+        for p, size in self._declared:
+            if size.shortage and 0 < values[p.name] < (needed := size.needed(self.demand)):
+                found += WarningKind.SMALL_TABLE.of(
+                    f"{p.name} = {values[p.name]} is less than the {needed} that this scenario may need: {size.shortage}",
+                    case=p.name,
+                    params=[p.name],
+                )
+        return found
 
 
 def _size_of(p: Param) -> Size | None:

@@ -5,6 +5,7 @@ Deciding that in general is NP-hard, so some cases depend on the links that the 
 
 from collections.abc import Sequence
 
+from engine.core._warning_kinds import RunWarning, WarningKind, texts
 from engine.core.declare import NONE, Role
 from engine.layers.groups import is_settled
 from engine.layers.truth import Truth, completed, parts, structure
@@ -53,21 +54,28 @@ def likely_parts(near: Rows, most: int) -> list[list[int]]:
 
 
 def warnings(simulation: Simulation) -> list[str]:
+    """Return the texts of `of_link_limit`."""
+    return texts(of_link_limit(simulation))
+
+
+def of_link_limit(simulation: Simulation) -> list[RunWarning]:
     """Return warnings if the limit on a node's links partitions the current network, or excludes links that routes use."""
     sim, name = simulation.sim, simulation.spec.name_of(Role.MOST_NEIGHBOURS)
     most = getattr(simulation.par, name, sim.n)
     # No node has more working links than the limit allows.
     if not any(sum(row) > most for row in sim.works):
         return []
-    cut_warnings = _of_cut(simulation, name, most)
+    cut_warnings = WarningKind.NEIGHBOUR_LIMIT.of(*_of_cut(simulation, name, most), params=[name])
     if (
         simulation.is_crowded
         and simulation.spec.has_far_messages
         and max(map(sum, _unlimited(simulation).up)) > most
     ):
-        cut_warnings.append(
+        cut_warnings += WarningKind.NEIGHBOUR_LIMIT.of(
             f"{name} = {most} leaves out links that the routes to distant nodes still use, so messages on these routes "
-            "are dropped"
+            "are dropped",
+            case="routes",
+            params=[name],
         )
     return cut_warnings
 

@@ -9,9 +9,10 @@ With sleeping radios, a frame counts with its whole train, which is far longer f
 from collections.abc import Callable, Collection, Mapping
 from math import ceil, floor, inf, log10
 from operator import add
-from typing import Any
+from typing import Any, NamedTuple
 
 from engine.core._medium.meter import frame_sizes
+from engine.core._warning_kinds import NO_FORM, PROTOCOL, Advice, RunWarning, WarningKind
 from engine.core.declare import Param, ProtocolSpec
 from engine.core.trace import BUSY
 from engine.radios._sleep import VALIDATED_LOAD
@@ -35,9 +36,17 @@ OTHER_REMEDY = "Use a protocol without periodic messages, such as managed-floodi
 SLEEPING_REMEDY = "Shorten radio.wake_interval_s, or use a protocol with fewer periodic messages"
 
 
+class _Remedy(NamedTuple):
+    """What to do about an overload: in words, as a form, and the names of the periods in those words."""
+
+    text: str
+    advice: Advice
+    periods: Collection[str] = ()
+
+
 def overload_warnings(
     simulation: Simulation, params: Mapping[str, Any], observe: Callable[[], Periods]
-) -> list[str]:
+) -> list[RunWarning]:
     """Return a warning if periodic messages have needed too much of the air time around a node.
 
     `observe` returns the result of `periodic_sends`, which is expensive.
@@ -77,12 +86,16 @@ def overload_warnings(
     # Trains collide only at a wake-up, so sleeping radios bear a higher load, unless short timers expire meanwhile.
     if radio.sleeps and not longer and load <= VALIDATED_LOAD:
         return []
-    advice = longer or (_advice(spec, radio, params, factors) if periods else f"Send {worst} less often")
+    remedy = longer or (
+        _advice(spec, radio, params, factors) if periods else _Remedy(f"Send {worst} less often", NO_FORM)
+    )
     effect = "frames wait long or are lost" if radio.sleeps else "many frames are lost"
-    return [
+    return WarningKind.OVERLOAD.of(
         f"{'Periodic' if periods else 'Control'} messages, mostly {worst}, overload the channel: they need about "
-        f"{100 * load:,.0f} % of the air time around node {simulation.network.names[v]}, so {effect}. {advice}"
-    ]
+        f"{100 * load:,.0f} % of the air time around node {simulation.network.names[v]}, so {effect}. {remedy.text}",
+        params=[name for name in remedy.periods if name in params],
+        advice=remedy.advice,
+    )
 
 
 def _loads(
@@ -123,7 +136,7 @@ def _loads(
     return v, {kind: share * counts[kind] * frame_s(kind) for kind in kinds}
 
 
-def expected_overload(made: Setup) -> list[str]:
+def expected_overload(made: Setup) -> list[RunWarning]:
     """Return a warning if the periodic messages of the protocol's lowest layer would overload a slow or sleeping radio.
 
     The run has not started, so the load follows from the period and the degrees instead of the counters.
@@ -140,10 +153,11 @@ def expected_overload(made: Setup) -> list[str]:
         return []
     frame = "broadcast" if radio.sleeps else "frame"
     effect = "publications could be late or lost" if radio.sleeps else "many publications would be lost"
-    return [
+    return WarningKind.OVERLOAD.of(
         f"{spec.title} sends control messages every {made.params[name]:g} s, and a {frame} takes about {frame_s:.2g} s "
-        f"on this radio. They would overload the channel, so {effect}."
-    ]
+        f"on this radio. They would overload the channel, so {effect}.",
+        advice=Advice("protocol", name),
+    )
 
 
 # --- the advice
@@ -151,23 +165,24 @@ def expected_overload(made: Setup) -> list[str]:
 
 def _sleeping_advice(
     spec: ProtocolSpec, radio: Radio, params: Mapping[str, Any], periods: Collection[Period]
-) -> str:
-    """Return the advice to use the timers for sleeping radios, or "" if that would raise none of these `periods`.
+) -> _Remedy | None:
+    """Return the advice to use the timers for sleeping radios, or None if that would raise none of these `periods`.
 
     It names all timers, because upper layers hardly send while hellos fill the channel, and would overload it next.
     """
     longer = longer_timers(spec, radio, params) if radio.sleeps and spec.nodes.declares_timers else {}
     if not longer or (periods and not any(period.name in longer for period in periods)):
-        return ""
-    return (
-        f"{_raising(spec, longer)}. The start-up then takes up to {radio.protocol_hints.start_up_s:g} s, "
+        return None
+    raising = _raising(spec, longer)
+    return raising._replace(
+        text=f"{raising.text}. The start-up then takes up to {radio.protocol_hints.start_up_s:g} s, "
         "so set warmup_s to that time, and publish after it"
     )
 
 
 def _advice(
     spec: ProtocolSpec, radio: Radio, params: Mapping[str, Any], factors: Mapping[Period, float]
-) -> str:
+) -> _Remedy:
     """Return how to raise these periods and the timeouts that depend on them, or what else to do."""
     declared = {p.name: p for p in spec.all_params()}
     values: dict[str, float] = {}
@@ -175,9 +190,11 @@ def _advice(
         longest_s = _longest_s(declared.get(name))
         # The longest period that is allowed will do if it ends the overload with a margin.
         if seconds * factor * TARGET > longest_s * NOTICEABLE:
-            return (
+            return _Remedy(
                 f"{name} would have to be about {_rounded_up(seconds * factor):g} s, but can be at most "
-                f"{longest_s:g} s. {SLEEPING_REMEDY if radio.sleeps else OTHER_REMEDY}"
+                f"{longest_s:g} s. {SLEEPING_REMEDY if radio.sleeps else OTHER_REMEDY}",
+                Advice("radio", "wake_interval_s") if radio.sleeps else Advice("radio"),
+                [name],
             )
         values[name] = min(longest_s, max(values.get(name, 0.0), _rounded_up(seconds * factor)))
     for p in declared.values():
@@ -187,11 +204,13 @@ def _advice(
     return _raising(spec, values)
 
 
-def _raising(spec: ProtocolSpec, values: Mapping[str, float]) -> str:
+def _raising(spec: ProtocolSpec, values: Mapping[str, float]) -> _Remedy:
     """Return the advice to raise parameters to these values, which are seconds unless declared without a unit."""
     plain = {p.name for p in spec.all_params() if not p.unit and spec.nodes.declares_timers}
     *first, last = (f"{name} to {x:g}{' s' * (name not in plain)}" for name, x in values.items())
-    return f"Raise {', '.join(first)}{' and ' * bool(first)}{last}"
+    # No form has a period that is written in the code of a class.
+    advice = PROTOCOL if any(p.name in values for p in spec.all_params()) else NO_FORM
+    return _Remedy(f"Raise {', '.join(first)}{' and ' * bool(first)}{last}", advice, values)
 
 
 def _longest_s(p: Param | None) -> float:

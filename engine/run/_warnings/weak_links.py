@@ -2,9 +2,10 @@
 
 from dataclasses import replace
 from math import ceil, log
+from typing import Any
 
 from engine.commands.publish import Publish
-from engine.core._warning_kinds import RunWarning, WarningKind, texts
+from engine.core._warning_kinds import NO_FORM, PROTOCOL, Advice, RunWarning, WarningKind, texts
 from engine.core.declare import Role
 from engine.core.underlay import ROUTE_METRIC
 from engine.layers.neighbourhood import STEP
@@ -48,11 +49,16 @@ def usable(made: Setup, quality_in: float | None = None) -> Network:
     return replace(network, links=tuple(link for link in network.links if link in good), quality=None)
 
 
+def _selectable(made: Setup) -> dict[str, Any]:
+    """Return the parameters that automatic link selection has set, or would set if no node were mobile."""
+    if not made.scenario.mobility.moves:
+        return made.selected
+    return selected_params(made.scenario, made.protocol, made.first_network, made.params, mobile=0)
+
+
 def selection_note(made: Setup) -> str:
     """What automatic link selection has chosen or, because of mobile nodes, has not chosen; empty: it has no effect."""
-    scenario, chosen = made.scenario, made.selected
-    if scenario.mobility.moves:
-        chosen = selected_params(scenario, made.protocol, made.first_network, made.params, mobile=0)
+    scenario, chosen = made.scenario, _selectable(made)
     if not chosen:
         return ""
     values = ", ".join(f"{name} = {x if isinstance(x, str) else f'{x:g}'}" for name, x in chosen.items())
@@ -97,7 +103,7 @@ def accepting_s(made: Setup) -> float:
     return periods * float(made.params.get("hello_s", 0.0)) if periods else 0.0
 
 
-def early_warnings(made: Setup, scenario: Scenario) -> list[str]:
+def early_warnings(made: Setup, scenario: Scenario) -> list[RunWarning]:
     """Return a warning if publications that count in the metrics begin before nodes can have accepted any link.
 
     `scenario` includes the commands that were given since the set-up.
@@ -116,11 +122,16 @@ def early_warnings(made: Setup, scenario: Scenario) -> list[str]:
         return []
     name = spec.name_of(Role.QUALITY_IN)
     other_remedy = 'set link_selection to "off"' if name in made.selected else f"lower {name}"
-    return [
+    advice = Advice("protocol", "link_selection" if name in made.selected else name)
+    if workload and first_s == max(workload.start_s, scenario.warmup_s):
+        advice = Advice("traffic", "start_s")
+    return WarningKind.EARLY_PUBLICATIONS.of(
         f"Publications begin at {first_s:g} s, but link selection accepts no link before about {accepted_s:g} s, and "
         f"routes form only afterwards, so early publications may be lost. Publish from {traffic_start_s(made):g} s on, "
-        f"leave the start out of the metrics with warmup_s, or {other_remedy}"
-    ]
+        f"leave the start out of the metrics with warmup_s, or {other_remedy}",
+        params=[name],
+        advice=advice,
+    )
 
 
 def traffic_start_s(made: Setup) -> float:
@@ -128,7 +139,7 @@ def traffic_start_s(made: Setup) -> float:
     return 10.0 * ceil(ROUTES_FACTOR * accepting_s(made) / 10)
 
 
-def weak_routes(made: Setup) -> list[str]:
+def weak_routes(made: Setup) -> list[RunWarning]:
     """Return a warning if the protocol routes along shortest paths and the radio has weak links, or else an empty list.
 
     Shortest paths prefer long links, which lose most frames. Routing by ETX avoids them, so it gets no warning.
@@ -143,10 +154,11 @@ def weak_routes(made: Setup) -> list[str]:
     if not (weak_links := sum(min(ratios) < USABLE for ratios in network.quality or ())):
         return []
     remedy = f' Set "{ROUTE_METRIC.title}" to the expected number of transmissions.' * spec.has_routing
-    return [
+    return WarningKind.WEAK_ROUTES.of(
         f"{spec.title} sends along shortest paths, even over weak links. With this radio, {weak_links:,} of "
-        f"{len(network.links):,} links lose most frames, so many publications will be lost.{remedy}"
-    ]
+        f"{len(network.links):,} links lose most frames, so many publications will be lost.{remedy}",
+        advice=Advice("protocol", ROUTE_METRIC.name) if spec.has_routing else NO_FORM,
+    )
 
 
 def _of_links(made: Setup) -> list[RunWarning]:
@@ -154,8 +166,8 @@ def _of_links(made: Setup) -> list[RunWarning]:
     not_selected = "" if made.selected or not made.scenario.mobility.moves else selection_note(made)
     return [
         *_of_threshold(made),
-        *WarningKind.NO_LINK_SELECTION.of(not_selected),
-        *WarningKind.WEAK_ROUTES.of(*weak_routes(made)),
+        *WarningKind.NO_LINK_SELECTION.of(not_selected, params=_selectable(made) if not_selected else ()),
+        *weak_routes(made),
     ]
 
 
@@ -168,11 +180,9 @@ def _of_threshold(made: Setup) -> list[RunWarning]:
     """Return the `threshold_warnings` with their kinds."""
     name = made.protocol.name_of(Role.QUALITY_IN)
     if name in made.selected:
-        return WarningKind.UNREACHABLE_NODES.of(*_left_out(made, name))
+        return _left_out(made, name)
     too_strict = _too_strict(made, name) if made.params.get(name) else []
-    return WarningKind.UNREACHABLE_NODES.of(*_unreachable(made)) + WarningKind.STRICT_THRESHOLD.of(
-        *too_strict
-    )
+    return _unreachable(made) + too_strict
 
 
 def _in_run(made: Setup) -> list[tuple[Link, float]]:
@@ -197,7 +207,7 @@ def _cut_off(network: Network, ratios: list[tuple[Link, float]], least: float) -
     return sorted(v for part in parts if part is not largest[component_of[part[0]]] for v in part)
 
 
-def _unreachable(made: Setup) -> list[str]:
+def _unreachable(made: Setup) -> list[RunWarning]:
     """Return a warning about the nodes of a static, measured network that only links below HOPELESS connect."""
     network, scenario = made.first_network, made.scenario
     if (
@@ -209,17 +219,18 @@ def _unreachable(made: Setup) -> list[str]:
     return _hopeless(network, _cut_off(network, _in_run(made), HOPELESS))
 
 
-def _hopeless(network: Network, nodes: list[int]) -> list[str]:
+def _hopeless(network: Network, nodes: list[int]) -> list[RunWarning]:
     """Return the warning that these nodes are practically unreachable with any protocol, or [] if there are none."""
     if not nodes:
         return []
-    return [
+    return WarningKind.UNREACHABLE_NODES.of(
         f"{_unreachable_nodes(network, nodes, HOPELESS)}. Deliveries over such routes are still expected, so the "
-        "delivery ratio may be low with any protocol"
-    ]
+        "delivery ratio may be low with any protocol",
+        advice=NO_FORM,
+    )
 
 
-def _left_out(made: Setup, name: str) -> list[str]:
+def _left_out(made: Setup, name: str) -> list[RunWarning]:
     """Return warnings about the nodes that the automatically selected threshold parameter `name` cuts off."""
     network, radio, least = made.first_network, made.scenario.radio, max(HOPELESS, made.params[name] - LUCK)
     ratios = [(link, with_loss(ratio, radio)) for link, ratio in _in_run(made)]
@@ -230,12 +241,14 @@ def _left_out(made: Setup, name: str) -> list[str]:
     hopeless_warnings = _hopeless(network, [v for v in left_out if v in hopeless])
     if not (nodes := [v for v in left_out if v not in hopeless]):
         return hopeless_warnings
-    return [
-        *hopeless_warnings,
+    return hopeless_warnings + WarningKind.UNREACHABLE_NODES.of(
         f"{_unreachable_nodes(network, nodes, least)}, and automatic link selection avoids such links. Deliveries to "
         f"these nodes are still expected. A lower {name} than {made.params[name]:g} may reach them, but makes all "
         "routes less stable",
-    ]
+        case=name,
+        params=[name],
+        advice=PROTOCOL,
+    )
 
 
 def _unreachable_nodes(network: Network, nodes: list[int], least: float) -> str:
@@ -248,7 +261,7 @@ def _unreachable_nodes(network: Network, nodes: list[int], least: float) -> str:
     )
 
 
-def _too_strict(made: Setup, name: str) -> list[str]:
+def _too_strict(made: Setup, name: str) -> list[RunWarning]:
     """Return a warning if the scenario's own threshold `name` partitions the network, with a value that would not."""
     radio, network, threshold = made.scenario.radio, made.first_network, made.params[name]
     if made.scenario.mobility.moves or not (radio.loss or network.quality or network.has_lossy_trace):
@@ -271,8 +284,9 @@ def _too_strict(made: Setup, name: str) -> list[str]:
         if made.params.get(quality_out, 0.0) > better_threshold / 2
         else ""
     )
-    return [
+    return WarningKind.STRICT_THRESHOLD.of(
         f"{name} = {threshold:g} excludes so many weak links that the network falls into about {len(parts):,} "
         f"partitions; the largest has {len(parts[0]):,} of {network.n:,} nodes. "
-        f"With {name} = {better_threshold:g}{quality_out_advice}, the weak links between them are used"
-    ]
+        f"With {name} = {better_threshold:g}{quality_out_advice}, the weak links between them are used",
+        params=[name, quality_out] if quality_out_advice else [name],
+    )

@@ -226,6 +226,8 @@ export interface Caution {
   text: string;
   /** the names of the parameters that the warning mentions, in that order */
   params: string[];
+  /** the warning with its kind */
+  detail: WarningDetail | null;
 }
 
 /** What the student has to reach from the start of the last step on. */
@@ -389,6 +391,8 @@ export interface ComparedInfo {
   variant: Record<string, unknown>;
   /** why the run cannot continue; otherwise empty */
   problem: string;
+  /** `problem` with its kind */
+  stop: Stop | null;
 }
 
 /** The metrics of all tracks of a session, at one moment and over the same publications. */
@@ -1741,6 +1745,8 @@ export interface Proposal {
   notes: string[];
   /** why the run would probably not be what the user wants */
   warnings: string[];
+  /** `warnings` with their kinds */
+  warning_details: WarningDetail[];
   /** the parameters that automatic link selection would set */
   selected: Record<string, number | string>;
   /** why the scenario cannot start; null: it can start */
@@ -1887,6 +1893,8 @@ export interface RadioUse {
   first_empty: NodeBudget | null;
   /** about the duty cycle and the projected battery life */
   warnings: string[];
+  /** `warnings` with their kinds */
+  warning_details: WarningDetail[];
   /** only if the radios sleep */
   sleep?: SleepingRadios | null;
 }
@@ -2129,9 +2137,13 @@ export interface RunState {
   measured_at: number;
   /** why the run cannot continue from this moment, such as a message storm in a plug-in; otherwise empty */
   stopped: string;
+  /** `stopped` with its kind; null: the run can continue */
+  stop: Stop | null;
   hunt: Hunt | null;
   /** warnings about unexpected effects of the parameters, the radio and the commands */
   warnings: string[];
+  /** `warnings` with their kinds */
+  warning_details: WarningDetail[];
 }
 
 /** A scenario whose parts the user may replace. */
@@ -2393,6 +2405,19 @@ export interface StepTrace {
   more_calls: number;
 }
 
+/** Why a run cannot continue. */
+export interface Stop {
+  /** complete sentences for a reader; the wording may change in any version */
+  text: string;
+  /** the section of the set-up panel that can fix it; null: there is none */
+  form: 'network' | 'protocol' | 'radio' | 'traffic' | null;
+  /** the setting to change in `form`; null: no single setting */
+  field: string | null;
+  kind: 'message-storm' | 'code-error' | 'scenario-error';
+  /** `text` as a clause that can follow a colon */
+  reason: string;
+}
+
 /** The fragment behind a short link. */
 export interface StoredLink {
   fragment: string;
@@ -2447,6 +2472,8 @@ export interface SweepEstimate {
   measurable: string[];
   /** what to know before starting */
   warnings: string[];
+  /** the `warnings` that concern the runs, with their kinds */
+  warning_details: WarningDetail[];
 }
 
 /** A run that ended with an error. */
@@ -2767,6 +2794,21 @@ export interface Voted {
   state: 'open' | 'closed' | 'replaced' | 'lost';
   /** this voter's answer that counts; null: none does, or the poll was replaced or lost */
   answer: string[] | null;
+}
+
+/** A warning about a run. Its text has the titles of the protocol's parameters instead of their names. */
+export interface WarningDetail {
+  /** complete sentences for a reader; the wording may change in any version */
+  text: string;
+  /** the section of the set-up panel that can fix it; null: there is none */
+  form: 'network' | 'protocol' | 'radio' | 'traffic' | null;
+  /** the setting to change in `form`; null: no single setting */
+  field: string | null;
+  kind: 'removed-parameter' | 'after-the-end' | 'trace-times' | 'wildcards' | 'similar-channels' | 'positions' | 'ignored-data' | 'code' | 'protocol-check' | 'replaced-protocol' | 'small-table' | 'overflow' | 'neighbour-limit' | 'depth-limit' | 'reordering' | 'unreachable-nodes' | 'strict-threshold' | 'no-link-selection' | 'weak-routes' | 'early-publications' | 'client-out-of-range' | 'default-rate' | 'radio-range' | 'long-frames' | 'overload' | 'no-carrier-sense' | 'no-acks' | 'no-effect' | 'untraced' | 'duty-cycle' | 'sleep-overload' | 'briefly-on' | 'traffic-gap' | 'battery-current' | 'warm-up' | 'unknown-metric' | 'out-of-reach' | 'ignored-requests' | 'unfinished' | 'kept' | 'load-ended' | 'healing-not-final';
+  /** what it concerns, such as the table that has overflowed; may be empty */
+  subject: string;
+  /** identifies the warning within its run, while the numbers in its text change */
+  key: string;
 }
 
 /** A remedy: a change to a refused or unsuitable scenario after which it starts. */

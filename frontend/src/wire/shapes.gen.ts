@@ -40,7 +40,7 @@ export const SHAPES = {
 
   CatalogueEntry: {"name": "string", "title": "string", "summary": "string", "nodes": "number", "links": "number", "components": "number", "source": "string", "licence": "string", "range_m": {"any": ["number", "null"]}},
 
-  Caution: {"text": "string", "params": {"list": "string"}},
+  Caution: {"text": "string", "params": {"list": "string"}, "detail": {"any": ["WarningDetail", "null"]}},
 
   Challenge: {"less_is_better": "boolean", "best": "Result", "solution": {"map": "unknown"}, "reorders": "boolean", "hides_closing_text": "boolean", "allows_preview": "boolean"},
 
@@ -70,7 +70,7 @@ export const SHAPES = {
 
   Compared: {"type": {"is": ["compared"]}, "runs": {"list": "ComparedInfo"}},
 
-  ComparedInfo: {"id": "string", "variant": {"map": "unknown"}, "problem": "string"},
+  ComparedInfo: {"id": "string", "variant": {"map": "unknown"}, "problem": "string", "stop": {"any": ["Stop", "null"]}},
 
   ComparisonFigures: {"runs": {"map": "Figures"}},
 
@@ -294,7 +294,7 @@ export const SHAPES = {
 
   PromiseResult: {"promise": "string", "title": "string", "state": {"is": ["ok", "failed", "not promised", "not tested"]}, "cases": "number", "deliveries": "number", "reason": "string", "reconstructed": "boolean"},
 
-  Proposal: {"change": {"map": "unknown"}, "notes": {"list": "string"}, "warnings": {"list": "string"}, "selected": {"map": {"any": ["number", "string"]}}, "problem": {"any": ["Problem", "null"]}, "reason": "string", "way_out": {"any": ["WayOut", "null"]}},
+  Proposal: {"change": {"map": "unknown"}, "notes": {"list": "string"}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}, "selected": {"map": {"any": ["number", "string"]}}, "problem": {"any": ["Problem", "null"]}, "reason": "string", "way_out": {"any": ["WayOut", "null"]}},
 
   Protocol: {"name": "string", "title": "string", "summary": "string", "source": "string", "full_name": "string", "family": "string", "how": "string", "assumes": {"list": "string"}, "weaknesses": {"map": "string"}, "stabilises": "boolean", "wholly_judged": "boolean", "compiled": "boolean", "corruptible": "boolean", "services": {"list": {"is": ["subscribe", "unsubscribe", "publish"]}}, "has_table": "boolean", "timers": {"list": "string"}, "by_content": "boolean", "losses": {"list": "number"}, "replaceable": "boolean", "metrics": {"any": ["undefined", {"any": [{"map": "OwnMetric"}, "null"]}]}, "layers": {"list": "DeclaredLayer"}, "messages": {"list": "DeclaredMessage"}, "params": {"list": "Param"}, "overlays": {"map": {"map": "string"}}},
 
@@ -310,7 +310,7 @@ export const SHAPES = {
 
   RadioSummary: {"summary": "string", "range_m": {"any": ["number", "null"]}},
 
-  RadioUse: {"type": {"is": ["radio-use"]}, "t": "number", "total": "Usage", "busiest": "string", "most_energy_j": "number", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j", "radio_on_share"]}, "null"]}, "values": {"list": "number"}, "budget": {"any": ["NodeBudget", "null"]}, "first_empty": {"any": ["NodeBudget", "null"]}, "warnings": {"list": "string"}, "sleep": {"any": ["undefined", {"any": ["SleepingRadios", "null"]}]}},
+  RadioUse: {"type": {"is": ["radio-use"]}, "t": "number", "total": "Usage", "busiest": "string", "most_energy_j": "number", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j", "radio_on_share"]}, "null"]}, "values": {"list": "number"}, "budget": {"any": ["NodeBudget", "null"]}, "first_empty": {"any": ["NodeBudget", "null"]}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}, "sleep": {"any": ["undefined", {"any": ["SleepingRadios", "null"]}]}},
 
   Reached: {"first": "number", "t": {"list": "number"}, "expected": {"list": "number"}, "reached": {"list": "number"}, "on_its_way": {"list": "number"}, "kept": {"list": "number"}},
 
@@ -340,7 +340,7 @@ export const SHAPES = {
 
   RuleOutput: {"how": {"is": ["broadcast", "unicast", "send", "forward", "after", "timer", "deliver"]}, "to": {"any": ["string", "null"]}, "message": "MessageValue", "place": {"any": ["CodePlace", "null"]}},
 
-  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "hurrying": {"any": ["number", "null"]}, "achieved": "number", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "at_breakpoint": "boolean", "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "special": {"list": "SpecialNode"}, "waiting": {"list": "string"}, "previews_for": {"is": ["all", "owner", "nobody"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}},
+  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "hurrying": {"any": ["number", "null"]}, "achieved": "number", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "at_breakpoint": "boolean", "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "special": {"list": "SpecialNode"}, "waiting": {"list": "string"}, "previews_for": {"is": ["all", "owner", "nobody"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "stop": {"any": ["Stop", "null"]}, "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}},
 
   ScenarioAsked: {"scenario": {"map": "unknown"}},
 
@@ -390,6 +390,8 @@ export const SHAPES = {
 
   StepTrace: {"t": "number", "events": "number", "commands": {"list": "string"}, "calls": {"list": "RuleCall"}, "more_calls": "number"},
 
+  Stop: {"text": "string", "form": {"any": [{"is": ["network", "protocol", "radio", "traffic"]}, "null"]}, "field": {"any": ["string", "null"]}, "kind": {"is": ["message-storm", "code-error", "scenario-error"]}, "reason": "string"},
+
   StoredLink: {"fragment": "string", "kept_until": "string"},
 
   SweepAvailability: {"refusal": {"any": ["string", "null"]}, "warning": {"any": ["string", "null"]}, "needs_key": "boolean"},
@@ -398,7 +400,7 @@ export const SHAPES = {
 
   SweepDots: {"run": {"list": "number"}, "point": {"list": "number"}, "seed": {"list": "number"}, "value": {"list": "number"}, "of": "number"},
 
-  SweepEstimate: {"runs": "number", "points": "number", "seconds": {"any": ["number", "null"]}, "disk_mb": "number", "method": "string", "workers": "number", "metrics": {"list": "string"}, "measurable": {"list": "string"}, "warnings": {"list": "string"}},
+  SweepEstimate: {"runs": "number", "points": "number", "seconds": {"any": ["number", "null"]}, "disk_mb": "number", "method": "string", "workers": "number", "metrics": {"list": "string"}, "measurable": {"list": "string"}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}},
 
   SweepFailure: {"run": "number", "point": "number", "seed": "number", "error": "string"},
 
@@ -453,6 +455,8 @@ export const SHAPES = {
   Vote: {"type": {"is": ["vote"]}, "poll": "string", "voter": "string", "answer": {"list": "string"}, "serial": "number", "ref": {"any": ["number", "null"]}},
 
   Voted: {"type": {"is": ["voted"]}, "ref": "number", "state": {"is": ["open", "closed", "replaced", "lost"]}, "answer": {"any": [{"list": "string"}, "null"]}},
+
+  WarningDetail: {"text": "string", "form": {"any": [{"is": ["network", "protocol", "radio", "traffic"]}, "null"]}, "field": {"any": ["string", "null"]}, "kind": {"is": ["removed-parameter", "after-the-end", "trace-times", "wildcards", "similar-channels", "positions", "ignored-data", "code", "protocol-check", "replaced-protocol", "small-table", "overflow", "neighbour-limit", "depth-limit", "reordering", "unreachable-nodes", "strict-threshold", "no-link-selection", "weak-routes", "early-publications", "client-out-of-range", "default-rate", "radio-range", "long-frames", "overload", "no-carrier-sense", "no-acks", "no-effect", "untraced", "duty-cycle", "sleep-overload", "briefly-on", "traffic-gap", "battery-current", "warm-up", "unknown-metric", "out-of-reach", "ignored-requests", "unfinished", "kept", "load-ended", "healing-not-final"]}, "subject": "string", "key": "string"},
 
   WayOut: {"label": "string", "change": {"map": "unknown"}},
 

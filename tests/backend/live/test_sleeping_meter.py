@@ -2,6 +2,7 @@
 
 import pytest
 
+from backend._catalogue.run_problems import details
 from backend.live.radio_meter import RadioMeter
 from engine.run._measure.figures import figures
 from engine.run._measure.warning_list import current_warnings
@@ -45,17 +46,19 @@ def test_a_comparison_without_batteries_has_the_time_with_the_radio_on():
     assert metrics["most_radio_on_share"] >= metrics["mean_radio_on_share"] > 0.00084 / 0.125
 
 
-def test_a_lasting_overload_is_announced_in_the_same_words_but_a_busy_second_is_not():
+def test_a_lasting_overload_is_announced_under_one_key_but_a_busy_second_is_not():
     run, said = Run(load_scenario(flooding([200 + 0.5 * k for k in range(90)], warmup_s=200))), []
     for t, warns in [(100, False), (202, False), (235, True), (240, True)]:
         run.advance(t)
         meter = RadioMeter(run)
         assert bool(meter._budget().of_load(run.network.names)) == (t > 200)
-        said += meter._announced(current_warnings(run, "", meter._limited_budget(), []))
+        said += details(meter._lasting(current_warnings(run, "", meter._limited_budget(), [])), None)
         found = meter._message(None)
         assert found.sleep.is_overloaded == bool(found.warnings) == ("is_overloaded" in figures(run)) == warns
-    assert said == [said[0]] * 2
-    assert "not validated" in said[0]
+    first, second = said
+    assert first.key == second.key
+    assert first.text != second.text
+    assert "not validated" in first.text
 
 
 @pytest.mark.parametrize(

@@ -55,6 +55,7 @@ def test_an_automatic_table_size_lies_between_the_default_and_the_maximum():
     at_once = play(document("flooding", GRID, [publish("0", 5)] * 1100), 0)
     assert at_once.params["memory"] == 1024
     assert at_once.sizes.overflow_warning(FORGOTTEN, 1).endswith("so reduce the load")
+    assert at_once.sizes._of_overflow(FORGOTTEN, 1).advice.form is None
 
 
 def test_live_publications_that_overflow_a_table_get_a_warning_and_replay_exactly():

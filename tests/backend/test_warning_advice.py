@@ -1,0 +1,139 @@
+"""Tests that a warning names the form with the setting that its text advises, and that a stopped run says why."""
+
+import re
+
+import pytest
+
+import ringcast
+from backend._catalogue.run_problems import details
+from engine.core._warning_kinds import WarningKind as Kind
+from engine.scenario.workload import Workload
+from ringcast import Protocol, Publication, message
+from tests.backend.support import wait_for
+from tests.backend.test_warning_list import CASES, line
+from tests.backend.warning_advice import ALL_CASES, warned
+from tests.engine.support import play, publish, subscribe
+
+IN_WORDS = {
+    "Use a content-based protocol": ("protocol", None),
+    "use a protocol whose clients have a radio": ("protocol", None),
+    "this radio reorders": ("radio", "order"),
+    "Only lora uses it": ("radio", "kind"),
+    "use the radio log-distance": ("radio", "kind"),
+    "or a faster radio": ("radio", None),
+    "choose a wider network": ("network", None),
+    'or set link_selection to "off"': ("protocol", "link_selection"),
+}
+"""The advice that names no field of a schema, with the place where a user can follow it."""
+
+
+def settings_in(text, run):
+    """Return the form and the field of each setting that the text names, according to the schemas of the run."""
+    # A name without an underscore may be an ordinary word, unless it has a prefix or a value.
+    words = {
+        word for word in re.findall(r"\w+", text) if "_" in word or f".{word}" in text or f"{word} =" in text
+    }
+    of_radio = {*type(run.scenario.radio).model_fields} - {"nodes"} | {"antenna_height_m"}
+    found = {("radio", name) for name in words & of_radio}
+    found |= {
+        ("protocol", p.name) for p in run.protocol.all_params() if p.name in words or f'"{p.title}"' in text
+    }
+    found |= {("traffic", name) for name in Workload.model_fields if f"workload.{name}" in text}
+    if run.scenario.workload and "Publish from" in text:
+        found = {("traffic", "start_s")}
+    return found
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("kind", "case"), ALL_CASES)
+def test_a_warning_names_a_setting_that_its_text_advises_or_no_form(kind, case):
+    run, warning, sent = warned(kind, case)
+    in_words = {place for words, place in IN_WORDS.items() if words in warning.text}
+    assert (sent.form, sent.field) in (in_words or settings_in(warning.text, run) or {(None, None)})
+    assert (sent.kind, sent.subject) == (kind, warning.subject)
+    for p in run.protocol.all_params():
+        assert ("_" in p.name and p.name in sent.text) is False, "the web UI shows titles"
+
+
+def test_only_the_parameters_of_a_warning_get_their_titles():
+    _, warning, sent = warned(Kind.DEPTH_LIMIT, "")
+    assert warning.text.startswith("max_depth = 2 is")
+    assert re.fullmatch(r"[A-Z][a-z ]+ = 2 is .* from their root\.", sent.text)  # `root` is a parameter too
+    assert "protocol.params" not in warned(Kind.OVERFLOW, "")[2].text
+
+
+def test_a_key_ignores_a_rising_count_but_not_a_further_command():
+    def sent(document):
+        run = play(document)
+        (detail,) = details(run._warnings(), run.protocol)
+        return detail
+
+    few, many = (sent(CASES[Kind.OVERFLOW] | {"events": [publish("0", 4)] * n}) for n in (9, 20))
+    assert (few.key == many.key, few.text == many.text) == (True, False)
+    one, two = (sent(line(events=[subscribe("2", "farm/#"), subscribe("1", "barn/#")][:n])) for n in (1, 2))
+    assert one.key != two.key
+
+
+def test_the_checks_of_the_set_up_panel_send_the_kinds(server):
+    (caution,) = server.http.post("/api/protocols/psvr/check", json={"params": {"hello_s": 2}}).json()
+    assert caution["text"].startswith("hello_timeout_s = 3.2 s")
+    assert caution["detail"]["text"].startswith("Hello timeout = 3.2 s")
+    assert (caution["detail"]["kind"], caution["detail"]["field"]) == ("protocol-check", "hello_timeout_s")
+
+    crowded = {"scenario": CASES[Kind.NEIGHBOUR_LIMIT], "chosen": "other"}
+    proposal = server.http.post("/api/scenarios/propose", json=crowded).json()
+    assert [(x["kind"], x["form"], x["field"], x["text"]) for x in proposal["warning_details"]] == [
+        ("neighbour-limit", "protocol", "max_neighbours", *proposal["warnings"])
+    ]
+
+
+class Multiplies(Protocol):
+    def publish(self, p):
+        self.all.data(p)
+
+    @message
+    def data(self, sender, p: Publication):
+        self.all.data(p)
+
+
+class Raises(Protocol):
+    def publish(self, p):
+        raise ValueError("this is no message storm")
+
+
+MESH = {"kind": "grid", "rows": 3, "cols": 3}
+STOPS = {
+    "storm on a radio": (
+        line("multiplies", [publish("0", 0.5)], 60, radio={"kind": "unit-disk"}),
+        "message-storm",
+        None,
+        None,
+    ),
+    "storm in flight": (line("multiplies", [publish("0", 0.5)], topology=MESH), "message-storm", None, None),
+    "error": (line("raises", [publish("0", 0.5)]), "code-error", None, None),
+    "full table": (
+        line("simple-routing", [subscribe("2", c, 0.5) for c in "abc"], params={"records": 1}),
+        "scenario-error",
+        "protocol",
+        "records",
+    ),
+}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", STOPS)
+def test_a_stopped_run_sends_its_kind_and_the_form_that_can_fix_it(name, server):
+    document, *expected = STOPS[name]
+    ringcast.register(Multiplies)
+    ringcast.register(Raises)
+    session = server.create({"scenario": document, "from_s": document["duration_s"], "play": False})
+
+    def state():
+        with server.viewer(session) as viewer:
+            return viewer.all("welcome")[0]["run"]
+
+    wait_for(lambda: state()["stopped"], "the stop")
+    stop = (found := state())["stop"]
+    assert [stop["kind"], stop["form"], stop["field"]] == expected
+    assert stop["reason"] == found["stopped"]
+    assert stop["text"].lower() == f"{found['stopped'].lower()}."

@@ -1,0 +1,82 @@
+"""Has a scenario for each kind of warning, and for each form that a kind can advise.
+
+As a program, this module prints the warnings of these scenarios for the tests of the web UI.
+"""
+
+import json
+import sys
+
+from backend._catalogue.run_problems import details
+from engine.core._warning_kinds import WarningKind as Kind
+from engine.run._measure.books import books_of
+from engine.run._measure.warning_list import all_warnings
+from engine.run._measure.window import after_warmup
+from tests.backend.choices.pickers import served
+from tests.backend.test_warning_list import (
+    CASES,
+    GRID,
+    LEAVES,
+    LOAD,
+    LORA,
+    ROUTERS,
+    explicit,
+    line,
+    measured,
+    with_plugin,
+)
+from tests.engine.support import play, publish
+
+UNLINKED = explicit(90_000, unit="m", links=[])
+HIGH = [node | {"antenna_height_m": 5} for node in UNLINKED["nodes"]]
+WEAK_LEAF = {
+    "kind": "explicit",
+    "nodes": [{"id": str(v)} for v in range(10)],
+    "links": [[str(v), str(v + 1)] for v in range(9)],
+    "quality": [[1, 1]] * 8 + [[0.3, 0.3]],
+}
+SLEEPING = {"kind": "unit-disk", "mac": "low-power-listening"}
+OTHER_CASES = {
+    (Kind.WILDCARDS, "published"): line(events=[publish("0", 0.5, "farm/#")]),
+    (Kind.IGNORED_DATA, "heights"): line(
+        "silent", topology=UNLINKED | {"nodes": HIGH}, radio={"kind": "log-distance"}
+    ),
+    (Kind.UNREACHABLE_NODES, "threshold"): line("psvr", topology=WEAK_LEAF, radio={"kind": "measured"}),
+    (Kind.EARLY_PUBLICATIONS, "workload"): measured(
+        1, workload=LOAD | {"start_s": 0.5}, params={"quality_in": 0.9}
+    ),
+    (Kind.EARLY_PUBLICATIONS, "selected"): line(
+        "psvr", [publish("0", 0.5)], topology=GRID, radio={"kind": "log-distance"}
+    ),
+    (Kind.CLIENT_OUT_OF_RANGE, "radio"): line(
+        "mft", topology=ROUTERS, clients={"at": ["0"], "count": 1}, mobility=LEAVES, duration_s=2
+    ),
+    (Kind.RADIO_RANGE, "generated"): line(
+        "silent", topology={"kind": "geometric", "n": 12, "mean_degree": 6, "side_m": 20_000}, radio=LORA
+    ),
+    (Kind.RADIO_RANGE, "own values"): line("silent", topology=UNLINKED | {"nodes": HIGH}, radio=LORA),
+    (Kind.RADIO_RANGE, "clique"): line(
+        "silent", topology={"kind": "geometric", "n": 12, "mean_degree": 6, "side_m": 500}, radio=LORA
+    ),
+    (Kind.OVERLOAD, "too slow"): line(
+        topology={"kind": "grid", "rows": 5, "cols": 5}, radio=LORA | {"preset": "long-slow"}, duration_s=30
+    ),
+    (Kind.TRAFFIC_GAP, "start"): line(
+        "silent", radio=SLEEPING, workload=LOAD | {"start_s": 5}, duration_s=10
+    ),
+}
+ALL_CASES = {(kind, ""): document for kind, document in CASES.items() if kind} | OTHER_CASES
+
+
+def warned(kind, case):
+    """Return the run of a case, its warning of this kind, and what the server sends for that warning."""
+    run = play(with_plugin(ALL_CASES[kind, case]) | {"seed": 1})
+    warning = next(x for x in all_warnings(run, books_of(run), after_warmup(run)) if x.kind is kind)
+    return run, warning, details([warning], run.protocol)[0]
+
+
+if __name__ == "__main__":
+    cases = [
+        {"case": case, "scenario": document, "warning": warned(kind, case)[2].model_dump()}
+        for (kind, case), document in ALL_CASES.items()
+    ]
+    json.dump({"cases": cases, "served": served()}, sys.stdout)
