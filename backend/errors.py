@@ -46,6 +46,10 @@ class FilePreview(BaseModel):
     )
     readings: list[FileCandidate] = Field(description="the ways to read an ambiguous file; otherwise empty")
     sheets: list[str] = Field(description="the titles of a workbook's visible sheets that have content")
+    allowed: str = Field(
+        default="",
+        description="beside an error: its `allowed`, with the choices of a form instead of command-line options",
+    )
 
 
 class ErrorBody(BaseModel):

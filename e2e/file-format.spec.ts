@@ -23,7 +23,9 @@ test('an ambiguous file shows its first lines, and opens once its format is chos
   const panel = await openFile(page, 'walk.movements', BOTH_SIZES)
   await expect(panel).toContainText('walk.movements cannot be opened')
   await expect(panel.getByRole('region', { name: 'First lines of the file' })).toHaveText(BOTH_SIZES)
-  await expect(panel.getByRole('alert')).toContainText('Allowed: one of the formats below')
+  await expect(panel.getByRole('alert')).toContainText(
+    /Allowed: the format “.*” for time, x, y; or the format “/,
+  )
   const candidates = panel.getByRole('group', { name: 'Formats that fit' })
   await expect(candidates.getByRole('button')).toHaveCount(2)
   await candidates.getByRole('button', { name: /with heights/ }).click()

@@ -7,6 +7,7 @@ from itertools import islice
 
 from pydantic import BaseModel, Field
 
+from backend._catalogue._form_words import in_form_words
 from backend.errors import ErrorBody, FileCandidate, FilePreview, Problem
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
@@ -59,6 +60,7 @@ class RefusedFile(Exception):
             data, filename, max_size, candidates, readings[0].sheet if readings else sheet, header, columns
         )
         file_preview.readings = [FileCandidate(**reading._asdict()) for reading in readings]
+        file_preview.allowed = "one of the readings below" if readings else in_form_words(error.allowed)
         self.body = ErrorBody(error=Problem(**error.as_dict()), preview=file_preview)
 
 

@@ -5,6 +5,8 @@ from typing import Any
 
 from pydantic import BaseModel, Field
 
+from backend._catalogue._form_words import in_form_words
+from backend._catalogue._mesh import MeshProposal, proposed_mesh
 from backend._catalogue.file_formats import RefusedFile, preview
 from backend.errors import FilePreview, Refusal
 from engine.core.errors import ScenarioError
@@ -14,6 +16,7 @@ from engine.mobility.formats.registry import read_movements
 from engine.networks._node_count import node_count as node_count
 from engine.networks.builtin import Builtin, catalogue
 from engine.networks.explicit import Explicit, to_explicit
+from engine.networks.formats._notes import FORMS, NoteForm, NoteKind, kind_of
 from engine.networks.geo_origin import GeoOrigin
 from engine.networks.network import Network, hops_from
 from engine.scenario.proposal import proposed_workload
@@ -53,6 +56,16 @@ class BuiltinNetwork(BaseModel):
     facts: NetworkFacts
 
 
+class FileNote(BaseModel):
+    """A note on how a file was read."""
+
+    text: str = Field(description="it names the choices of a form instead of command-line options")
+    kind: NoteKind = Field(description="a `remark` advises no setting; later versions may add kinds")
+    form: NoteForm | None = Field(
+        description="the form with the setting that it advises; `file` has the choices of how to read the file"
+    )
+
+
 class UploadedNetwork(BaseModel):
     """The network in an uploaded file. For a scenario file, this is the network at the start."""
 
@@ -78,6 +91,8 @@ class UploadedNetwork(BaseModel):
         default=None,
         description="for a movement file: the mobility, of kind `trace`, ready for a scenario document",
     )
+    file_notes: list[FileNote] = Field(default=[], description="the `notes` with their kinds")
+    mesh: MeshProposal | None = Field(default=None, description="for the file of a mesh: how to simulate it")
 
 
 def built(name: str, range_m: float | None = None) -> Network:
@@ -208,6 +223,11 @@ def _described(opened: OpenedFile, most_nodes: int, beginning: FilePreview) -> U
         weak_links=weak_links,
         workload=proposed_workload(network.n).model_dump(mode="json", exclude_defaults=True),
         mobility=None if mobility is None else mobility.model_dump(mode="json"),
+        file_notes=[
+            FileNote(text=in_form_words(note), kind=kind_of(note), form=FORMS[kind_of(note)])
+            for note in file.notes
+        ],
+        mesh=proposed_mesh(opened),
     )
 
 

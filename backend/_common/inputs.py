@@ -16,7 +16,7 @@ from engine.documents.wording import one_of
 from engine.mobility.trace import Trace
 from engine.networks.builtin import Builtin, catalogue
 from engine.networks.explicit import OWN_KEYS, SIGNALS, Explicit
-from engine.networks.formats.range_offer import OFFER
+from engine.networks.formats._notes import kind_of
 from engine.networks.link_trace import LinkTrace
 from engine.networks.topology import Topology
 
@@ -87,7 +87,7 @@ def load_network(given: Input) -> Loaded:
 
 def without_offer(notes: tuple[str, ...]) -> tuple[str, ...]:
     """Return a file's notes without the suggested range, which is of no use if a range or a radio makes the links."""
-    return tuple(note for note in notes if not note.startswith(OFFER))
+    return tuple(note for note in notes if kind_of(note) != "offered-range")
 
 
 def load_movements(given: Input, topology: Topology, seed: int) -> Loaded:

@@ -8,12 +8,21 @@ from engine.documents._device_info import is_node_list
 from engine.documents.field_types import as_printable, is_blank
 from engine.documents.wording import listed, plural
 from engine.networks.explicit import OWN_KEYS
+from engine.networks.formats._mesh import ANY_FIRMWARE, Mesh
 from engine.networks.formats.attributes import Unused, number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.formats.json_nodes import _are_ids, plain_id
 from engine.networks.formats.json_shapes import graph_in
+
+MESHTASTIC = Mesh(("router", "router_late", "repeater"), ("client_mute",), {"kind": "lora"})
+"""Source: the firmware's `FloodingRouter`. `router_late` waits longer than a router, but it also never stays silent.
+
+Current firmware turns `router_client` into `client`, and `client_base` is a router only for its favourite nodes.
+"""
+MESHCORE = Mesh(("repeater",), ("companion", "room", "sensor"), {"kind": "lora", "preset": "meshcore"})
+"""Source: the firmware's defaults. Room servers and sensors start with `disable_fwd`."""
 
 _MESHCORE_ROLES = {"1": "companion", "2": "repeater", "3": "room", "4": "sensor"}
 _APP_KEYS = {"name": "adv_name", "latitude": "adv_lat", "longitude": "adv_lon"}
@@ -33,10 +42,10 @@ class _Node(NamedTuple):
 
 
 def _network(
-    content: Content, kind: str, nodes: list[_Node], counts: dict[str, int], notes: list[str]
+    content: Content, kind: str, mesh: Mesh, nodes: list[_Node], counts: dict[str, int], notes: list[str]
 ) -> NetworkFile:
     """Return the network of the nodes that have a position. Each of the `counts` above 0 becomes a note."""
-    draft = Draft()
+    draft = Draft(mesh=mesh)
     for k, node in enumerate(nodes, 1):
         where, place = f"{content.name}, entry {k:,}", place_in(node._asdict())
         draft.radio.node(draft.node(node.id, where, node.name, (), place), node.values, where)
@@ -77,7 +86,7 @@ def _read_meshtastic(content: Content) -> NetworkFile:
         counts[_ALTITUDES] += "altitude" in position
         counts["values of snr left out, because they describe no link"] += "snr" in entry
     notes = [f"{_OVERRULED}: {len(overruled):,} ({listed(overruled)})"] if overruled else []
-    return _network(content, "meshtastic", nodes, dict(counts), notes)
+    return _network(content, "meshtastic", MESHTASTIC, nodes, dict(counts), notes)
 
 
 def _degrees(position: dict[str, Any], axis: str) -> Any:
@@ -125,7 +134,7 @@ def _read_meshcore(content: Content) -> NetworkFile:
         "entries left out, because a later key has the same first 12 digits": len(entries) - len(nodes),
         "nodes of an unknown type, which have no role": sum(not x.values["role"] for x in nodes.values()),
     }
-    return _network(content, "meshcore", list(nodes.values()), counts, unused.notes())
+    return _network(content, "meshcore", MESHCORE, list(nodes.values()), counts, unused.notes())
 
 
 def _is_geojson(content: Content) -> bool:
@@ -154,7 +163,7 @@ def _read_geojson(content: Content) -> NetworkFile:
         unused.node(fields, ("id", "name", *OWN_KEYS), has_place=True)
         nodes.append(_Node(ids[k] if ids else k, fields.get("name"), latitude, longitude, fields))
     notes = [] if ids else ["no id or name is unique for all points: the nodes count from 0"]
-    return _network(content, "geojson", nodes, counts, notes + unused.notes())
+    return _network(content, "geojson", ANY_FIRMWARE, nodes, counts, notes + unused.notes())
 
 
 def _coordinates(point: dict[str, Any], where: str) -> tuple[float | None, float | None, float | None]:

@@ -48,9 +48,9 @@ class RadioValues:
             for key, value in self._usable(fields, SIGNALS, (source, target), where):
                 self.signals.setdefault(key, {}).setdefault((source, target), []).append(value)
 
-    def is_router(self, node: str) -> bool:
-        """Return whether the node's role is a kind of router or repeater, such as Meshtastic's `router_late`."""
-        return str(self.of_nodes.get(node, {}).get("role")).startswith(("router", "repeater"))
+    def role_of(self, node: str) -> str | None:
+        """Return the node's role in lower case, if it has a role."""
+        return self.of_nodes.get(node, {}).get("role")
 
     def finish(self, nodes: Iterable[str], links: list[tuple[str, str]], notes: list[str]) -> dict[str, Any]:
         """Return the fields `snr`, `rssi` and `unusable` of a topology with these nodes and links, and add notes."""

@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_COORDINATE, MAX_LINKS
 from engine.networks.explicit import NodeSpec
+from engine.networks.formats._notes import Note
 from engine.networks.network import linked_within
 from engine.networks.random_networks import is_connected
 
@@ -27,7 +28,7 @@ def offered_range(nodes: Sequence[NodeSpec]) -> tuple[float, str]:
     )
     if range_m > MAX_COORDINATE:
         range_m, reason = MAX_COORDINATE, "the longest range that is allowed"
-    return range_m, f"{OFFER}, {range_m:g} m to begin with ({reason})"
+    return range_m, Note.of("offered-range", f"{OFFER}, {range_m:g} m to begin with ({reason})")
 
 
 def _shortest(x: list[float], y: list[float], z: list[float]) -> tuple[float, bool]:

@@ -7,6 +7,7 @@ from itertools import compress
 from math import inf
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats._notes import Note
 from engine.networks.formats.cells import number_in
 from engine.networks.formats.parsed_table import Table, cells_of, level_in, roles_at
 from engine.networks.formats.ratios import (
@@ -82,7 +83,7 @@ def notes_on_zeros(table: Table, used: Columns) -> Iterator[str]:
                 note += f"; {_option(used, 'state', k)} leaves them out"
                 if MEASURES.isdisjoint(used) and any(0 < level < 1 for level in levels_in(table, k)):
                     note += f", and {_option(used, 'pdr', k)} also reads the column as delivery ratios"
-                yield note
+                yield Note.of("other-reading", note)
 
 
 def notes_on_measures(table: Table, used: Columns) -> list[str]:
@@ -98,9 +99,8 @@ def notes_on_measures(table: Table, used: Columns) -> list[str]:
             notes.append(f"{title} was read {scale}")
         if is_inbound(title) and role != "back" and is_direction_guessed:
             option = _option(used | {"source": used["target"], "target": used["source"]}, role, k)
-            notes.append(
-                f"{title} applies from {source} to {target}; if {source} is the receiver, use {option}"
-            )
+            note = f"{title} applies from {source} to {target}; if {source} is the receiver, use {option}"
+            notes.append(Note.of("other-reading", note))
     # If ratios were read, warn about unused columns that seem to describe the reverse direction.
     for k, title in free_titles(table, used).items() if not MEASURES.isdisjoint(used) else ():
         if is_ratio_back(title) or not {"reverse", "backward"}.isdisjoint(cells_of(table, k)):
@@ -165,7 +165,7 @@ def _note_on_unused_column(table: Table, used: Columns, k: int) -> str:
         return f"the links lose nothing; if {name} is a percentage of frames, {advice}"
     options = (f"{_FATES[role]}, use {_option(used, role, k)}" for role in roles_of_share(table.titles[k]))
     start = f"the links lose nothing; if {name} is the share of the frames that "
-    return start + "; if it is the share that ".join(options)
+    return Note.of("other-reading", start + "; if it is the share that ".join(options))
 
 
 def _may_hold_ratios(table: Table, k: int) -> bool:

@@ -7,6 +7,7 @@ from math import inf, isnan, prod
 from statistics import fmean
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats._notes import Note
 from engine.networks.formats._ratio_columns import COUNTS as COUNTS
 from engine.networks.formats._ratio_columns import MEASURES as MEASURES
 from engine.networks.formats._ratio_columns import MOST_COLUMNS as MOST_COLUMNS
@@ -31,7 +32,9 @@ from engine.networks.formats.titles import (
 )
 from engine.networks.weak_links import NEVER
 
-_NEEDS_MEASURED = 'only the radio "measured" applies the delivery ratios of the links'
+_NEEDS_MEASURED = Note.of(
+    "needs-measured", 'only the radio "measured" applies the delivery ratios of the links'
+)
 _Pair = tuple[str, ...]
 
 

@@ -1,7 +1,8 @@
 /** Tests the draft of the set-up panel with the protocols, networks and schema of the real server. */
 import { describe, expect, it, vi } from 'vitest'
-import type { Scenario } from '../run/scenario'
+import type { Scenario, Topology } from '../run/scenario'
 import { printedBy } from '../util/pythonFixture'
+import type { UploadedNetwork } from '../wire/messages.gen'
 import type { Draft } from './draft.svelte'
 import { draftAfter, offersOf, type Step } from './draftFixture'
 
@@ -10,6 +11,22 @@ vi.mock('../state/upload.svelte', () => ({ upload: {} }))
 vi.mock('../wire/api', () => ({}))
 
 const offers = offersOf(...(printedBy('tests.backend.choices.pickers') as Parameters<typeof offersOf>))
+
+const contact = (type: number, adv_lat: number) => ({
+  public_key: String(type).repeat(64),
+  adv_name: 'x',
+  type,
+  adv_lat,
+  adv_lon: 8,
+})
+const uploads = printedBy('tests.backend.choices.uploads', [], {
+  'signals.csv': 'source,target,snr\na,b,0\nb,c,0\n',
+  'links.csv': 'source,target\na,b\nb,c\n',
+  'nodes.csv': 'id,x,y,role\na,0,0,ROUTER\nb,9,0,CLIENT\nc,150000,0,CLIENT_MUTE\n',
+  'masts.csv': 'id,x,y,antenna_height_m\na,0,0,4\nb,9,0,4\n',
+  'contacts.json': JSON.stringify([1, 2, 3, 4].map((type) => contact(type, 50 + type / 1000))),
+}) as Record<string, UploadedNetwork & { topology: Topology }>
+const fileOf = (name: string): Step => ['file', uploads[name]!]
 
 const CUT = { t: 30, do: 'fail-link', link: ['e', 'c'] } as const
 const PRESENT = {
@@ -159,24 +176,24 @@ describe('a mesh with signals', () => {
     links: [['a', 'b']],
     snr: [[0, null]],
   }
-  const fileOf = (more = {}): Step => [
-    'file',
-    { topology: { ...topology, ...more }, workload: {}, facts: { nodes: 3 } },
-  ]
   const measured = { kind: 'lora', measured_tx_dbm: 22, measured_bandwidth_hz: 250_000 }
 
   it('proposes LoRa and managed flooding, unless the user chooses otherwise', () => {
-    expect(after(fileOf()).scenario()).toMatchObject({
+    expect(after(fileOf('signals.csv')).scenario()).toMatchObject({
       radio: measured,
       protocol: { name: 'managed-flooding' },
     })
-    const other = after(fileOf(), ['protocol', 'psvr'], ['radio', { kind: 'unit-disk' }]).scenario()!
+    const other = after(
+      fileOf('signals.csv'),
+      ['protocol', 'psvr'],
+      ['radio', { kind: 'unit-disk' }],
+    ).scenario()!
     expect([other.protocol.name, other['radio']]).toEqual(['psvr', { kind: 'unit-disk' }])
-    expect(after(fileOf({ snr: undefined })).radio.kind).toBe('ideal')
+    expect(after(fileOf('links.csv')).radio.kind).toBe('ideal')
   })
 
   it('takes the first preset for that of the measurement, unless the user enters a bandwidth', () => {
-    const draft = after(fileOf(), ['radio', { kind: 'lora', preset: 'meshcore' }])
+    const draft = after(fileOf('signals.csv'), ['radio', { kind: 'lora', preset: 'meshcore' }])
     const radio = { measured_bandwidth_hz: 62_500 }
     expect(draft.scenario()).toMatchObject({ radio })
     for (const rival of [null, { kind: 'lora', preset: 'long-slow' }])
@@ -198,15 +215,32 @@ describe('a mesh with signals', () => {
 })
 
 describe('a list of the nodes of a mesh', () => {
-  const listOf = (more = {}): Step => {
-    const nodes = ['ROUTER', 'CLIENT', 'CLIENT_MUTE'].map((role) => ({ id: role, role, ...more }))
-    const topology = { kind: 'explicit', nodes, range_m: 180_000 }
-    const file = { topology, needs_range: true, workload: { subscribers: 2 }, facts: { nodes: 3 } }
-    return ['file', file]
-  }
+  it('mutes the companions, rooms and sensors of MeshCore, on its own preset', () => {
+    expect(after(fileOf('contacts.json')).scenario()).toMatchObject({
+      radio: { kind: 'lora', preset: 'meshcore' },
+      protocol: {
+        params: { routers: ['role:repeater'], mute: ['role:companion', 'role:room', 'role:sensor'] },
+      },
+      workload: { rate_per_s: 0.01 },
+    })
+  })
+
+  it('follows any radio, protocol and roles that the server proposes', () => {
+    const mesh = {
+      radio: { kind: 'log-distance' },
+      protocol: 'mft',
+      roles: { brokers: ['client'] },
+      workload: {},
+    }
+    const file = { ...uploads['nodes.csv']!, mesh }
+    expect(after(['file', file]).scenario()).toMatchObject({
+      radio: { kind: 'log-distance' },
+      protocol: { name: 'mft', params: { brokers: ['role:client'] } },
+    })
+  })
 
   it('starts despite a distant node, with its roles and with all nodes as subscribers', () => {
-    expect(after(listOf()).scenario()).toMatchObject({
+    expect(after(fileOf('nodes.csv')).scenario()).toMatchObject({
       radio: { kind: 'lora' },
       protocol: { params: { routers: ['role:router'], mute: ['role:client_mute'] } },
       workload: { subscribers: 3 },
@@ -214,7 +248,7 @@ describe('a list of the nodes of a mesh', () => {
   })
 
   it('gets one height for all antennas, unless it has heights', () => {
-    const draft = after(listOf())
+    const draft = after(fileOf('nodes.csv'))
     draft.radio.setHeight(8)
     const again = draftAfter(offers, draft.scenario()!, []).radio
     expect(again.height).toBe(8)
@@ -222,6 +256,6 @@ describe('a list of the nodes of a mesh', () => {
     expect(again.radio['nodes']).toEqual([{ match: '*', antenna_height_m: 12 }])
     again.setHeight(0)
     expect(again.lack).toBe('Correct the settings')
-    expect(after(listOf({ antenna_height_m: 4 })).radio.asksHeight).toBe(false)
+    expect(after(fileOf('masts.csv')).radio.asksHeight).toBe(false)
   })
 })

@@ -37,21 +37,9 @@ export class FileReading {
       if (question !== this.asked) return
       this.network = null
       const preview = error instanceof ApiError ? error.preview : null
-      const isQuestion = Boolean(preview?.readings.length)
       this.preview = preview ?? this.preview
-      if (preview && isQuestion) this.candidates = preview.readings
-      this.problem = withoutOptions(asProblem(error), isQuestion)
+      if (preview?.readings.length) this.candidates = preview.readings
+      this.problem = { ...asProblem(error), ...(preview && { allowed: preview.allowed }) }
     }
   }
-}
-
-/** Rewords an error's remedy so that it names the form's fields instead of command-line options. */
-function withoutOptions(problem: Problem, isQuestion: boolean): Problem {
-  if (isQuestion) return { ...problem, allowed: 'one of the readings below' }
-  const allowed = problem.allowed.startsWith('--format ')
-    ? 'one of the formats below'
-    : problem.allowed
-        .replace(/--format list names all/, 'the list below has all formats')
-        .replace(/--format or --columns|--format|--columns/g, 'a choice below')
-  return { ...problem, allowed }
 }

@@ -756,6 +756,16 @@ export interface FileLines {
   lines: number[];
 }
 
+/** A note on how a file was read. */
+export interface FileNote {
+  /** it names the choices of a form instead of command-line options */
+  text: string;
+  /** a `remark` advises no setting; later versions may add kinds */
+  kind: 'remark' | 'other-reading' | 'other-channel' | 'offered-range' | 'needs-measured';
+  /** the form with the setting that it advises; `file` has the choices of how to read the file */
+  form: 'file' | 'network' | 'radio' | null;
+}
+
 /** The beginning of a file, and the formats that fit it. */
 export interface FilePreview {
   /** the first lines of the file, shortened; empty if the file is not text */
@@ -772,6 +782,8 @@ export interface FilePreview {
   readings: FileCandidate[];
   /** the titles of a workbook's visible sheets that have content */
   sheets: string[];
+  /** beside an error: its `allowed`, with the choices of a form instead of command-line options */
+  allowed: string;
 }
 
 /** Pause, and go to the next or previous event in which a rule executes one of these lines or sends this message. */
@@ -1209,6 +1221,18 @@ export interface LossLine {
   reason: number;
 }
 
+/** How to simulate the mesh in a file. */
+export interface MeshProposal {
+  /** the radio, ready for a scenario document */
+  radio: Record<string, unknown>;
+  /** the name of a protocol that does not overload this radio */
+  protocol: string;
+  /** by parameter of that protocol, the roles that it should select, in lower case; the file need not have all of these roles */
+  roles: Record<string, string[]>;
+  /** the fields to replace in the proposed workload */
+  workload: Record<string, unknown>;
+}
+
 /** The messages of an exercise's scenario. */
 export interface MessageCount {
   sent: number;
@@ -1284,6 +1308,8 @@ export interface Mistake {
   remedy: string;
   /** Python's own error message, if it differs from the message */
   detail: string;
+  /** whether the message begins with a name from the code, whose case must stay */
+  begins_with_name: boolean;
 }
 
 /** A link to a run, whose end is to be shared as a moment. */
@@ -2724,6 +2750,10 @@ export interface UploadedNetwork {
   workload: Record<string, unknown>;
   /** for a movement file: the mobility, of kind `trace`, ready for a scenario document */
   mobility: Record<string, unknown> | null;
+  /** the `notes` with their kinds */
+  file_notes: FileNote[];
+  /** for the file of a mesh: how to simulate it */
+  mesh: MeshProposal | null;
 }
 
 /** The bytes, air time and energy that one node or all nodes have used, as in the run report. Sleeping radios are counted after the warm-up, and other radios from the start. */
@@ -2910,6 +2940,8 @@ export interface WhyBelief {
   believed: string;
   /** a short phrase, such as `b belongs at 7` */
   truth: string;
+  /** the variable, the belief and the truth, without repeated words */
+  tiles: string[];
   /** on the ring; empty for other values */
   believed_positions: number[];
   true_positions: number[];

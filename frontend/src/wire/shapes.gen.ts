@@ -130,7 +130,9 @@ export const SHAPES = {
 
   FileLines: {"file": "string", "lines": {"list": "number"}},
 
-  FilePreview: {"first_lines": {"list": "string"}, "first_rows": {"list": {"list": "string"}}, "columns": {"list": "string"}, "candidates": {"list": "string"}, "channels": {"list": "number"}, "readings": {"list": "FileCandidate"}, "sheets": {"list": "string"}},
+  FileNote: {"text": "string", "kind": {"is": ["remark", "other-reading", "other-channel", "offered-range", "needs-measured"]}, "form": {"any": [{"is": ["file", "network", "radio"]}, "null"]}},
+
+  FilePreview: {"first_lines": {"list": "string"}, "first_rows": {"list": {"list": "string"}}, "columns": {"list": "string"}, "candidates": {"list": "string"}, "channels": {"list": "number"}, "readings": {"list": "FileCandidate"}, "sheets": {"list": "string"}, "allowed": "string"},
 
   Find: {"type": {"is": ["find"]}, "ref": "number", "lines": {"map": {"list": "number"}}, "sends": {"any": ["string", {"list": "string"}, "null"]}, "node": {"any": ["string", "null"]}, "back": "boolean", "from_s": {"any": ["number", "null"]}, "from_events": {"any": ["number", "null"]}, "run": "number"},
 
@@ -202,6 +204,8 @@ export const SHAPES = {
 
   LossLine: {"t": "number", "node": "number", "kind": {"is": ["loss"]}, "message": "string", "sender": "number", "reason": "number"},
 
+  MeshProposal: {"radio": {"map": "unknown"}, "protocol": "string", "roles": {"map": {"list": "string"}}, "workload": {"map": "unknown"}},
+
   MessageCount: {"sent": "number", "budget": "number"},
 
   MessageHop: {"message": "string", "sender": "string", "receiver": {"any": ["string", "null"]}, "start": "number", "end": {"any": ["number", "null"]}, "outcome": "string", "parent": {"any": ["number", "null"]}},
@@ -212,7 +216,7 @@ export const SHAPES = {
 
   MetricMoment: {"t": "number", "over_s": {"any": ["number", "null"]}, "from_s": {"any": ["number", "null"]}, "to_s": {"any": ["number", "null"]}, "healed": {"any": ["boolean", "null"]}, "fault": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "cause": "string", "detail": "string", "publication": {"any": ["number", "null"]}, "node": {"any": ["string", "null"]}},
 
-  Mistake: {"line": "number", "message": "string", "remedy": "string", "detail": "string"},
+  Mistake: {"line": "number", "message": "string", "remedy": "string", "detail": "string", "begins_with_name": "boolean"},
 
   MomentAsked: {"fragment": "string", "question": "string"},
 
@@ -442,7 +446,7 @@ export const SHAPES = {
 
   Until: {"type": {"is": ["until"]}, "what": {"is": ["layer", "receive", "miss", "time"]}, "name": "string", "t": "number"},
 
-  UploadedNetwork: {"topology": {"map": "unknown"}, "facts": "NetworkFacts", "format": "string", "preview": "FilePreview", "notes": {"list": "string"}, "read_as": "string", "needs_range": "boolean", "drawing": "Drawing", "weak_links": {"any": ["number", "null"]}, "workload": {"map": "unknown"}, "mobility": {"any": [{"map": "unknown"}, "null"]}},
+  UploadedNetwork: {"topology": {"map": "unknown"}, "facts": "NetworkFacts", "format": "string", "preview": "FilePreview", "notes": {"list": "string"}, "read_as": "string", "needs_range": "boolean", "drawing": "Drawing", "weak_links": {"any": ["number", "null"]}, "workload": {"map": "unknown"}, "mobility": {"any": [{"map": "unknown"}, "null"]}, "file_notes": {"list": "FileNote"}, "mesh": {"any": ["MeshProposal", "null"]}},
 
   Usage: {"bytes": "number", "publication_bytes": "number", "upkeep_bytes": "number", "air_time_s": "number", "receiving_s": "number", "listening_s": "number", "energy_j": "number", "listening_j": "number", "sleeping_s": "number"},
 
@@ -464,7 +468,7 @@ export const SHAPES = {
 
   Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "network": "WhyNetwork", "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}, "air": {"any": ["Air", "null"]}, "cause": {"any": ["WhyCause", "null"]}},
 
-  WhyBelief: {"layer": "string", "variable": "string", "label": "string", "about": {"any": ["string", "null"]}, "believed": "string", "truth": "string", "believed_positions": {"list": "number"}, "true_positions": {"list": "number"}, "since": {"any": ["number", "null"]}, "until": {"any": ["number", "null"]}},
+  WhyBelief: {"layer": "string", "variable": "string", "label": "string", "about": {"any": ["string", "null"]}, "believed": "string", "truth": "string", "tiles": {"list": "string"}, "believed_positions": {"list": "number"}, "true_positions": {"list": "number"}, "since": {"any": ["number", "null"]}, "until": {"any": ["number", "null"]}},
 
   WhyCause: {"subscriber": "string", "sentence": "string", "also": {"list": "string"}, "confirmed": "boolean", "note": "string", "node": "string", "t": "number", "link": {"any": [{"list": "string"}, "null"]}, "belief": {"any": ["WhyBelief", "null"]}, "steps": {"list": "WhyStep"}, "deciding_step": "number", "corrections": {"list": "WhyCorrection"}},
 

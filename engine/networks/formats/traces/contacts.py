@@ -12,6 +12,7 @@ from statistics import fmean
 
 from engine.core.errors import ScenarioError
 from engine.networks.explicit import SIGNALS
+from engine.networks.formats._notes import Note
 from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
@@ -152,7 +153,9 @@ class _Rows:
         self.recording.draft.notes += self.table.left_out(self.columns.values())
         if signals := self.table.exactly(SIGNALS, self.columns.values(), is_chosen=False):
             remedy = f"--format edgelist leaves out the times instead, and averages {next(iter(signals))}"
-            self.recording.draft.notes.append(f"signals cannot change over time; {remedy}")
+            self.recording.draft.notes.append(
+                Note.of("other-reading", f"signals cannot change over time; {remedy}")
+            )
         return self.recording.finish(kind, self.table.read_as(what, self.columns))
 
 

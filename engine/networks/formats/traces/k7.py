@@ -20,6 +20,7 @@ from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import parse_json
+from engine.networks.formats._notes import Note
 from engine.networks.formats.cells import is_number
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
@@ -187,10 +188,11 @@ def _read(content: Content) -> NetworkFile:
     for node in sorted(first_line_of, key=lambda node: (len(node), node)):  # 2 comes before 10
         draft.node(node, f"{content.name}, line {first_line_of[node]}")
     if len(channels) > 1 and content.channel is None:
-        draft.notes.append(
+        note = (
             f"the trace has {len(channels)} channels from {channels[0]} to {channels[-1]}; "
             "the highest was read, and --channel chooses another"
         )
+        draft.notes.append(Note.of("other-channel", note))
     draft.without_end = len(rows) - len(measured)
     record(measured, recording)
     channel_text = f", channel {channel}" if channels else ""

@@ -50,7 +50,7 @@
     {#if file.movements}
       {const { facts } = $derived(file.movements)}
       <p><b>{file.name}</b>: {plural(facts.nodes, 'node')} for {plural(Math.round(file.lasts), 'second')}.</p>
-      <FileNotes notes={file.movements.notes} />
+      <FileNotes notes={file.movements.file_notes} />
       {#if file.fits}
         <label class="check">
           <input type="checkbox" bind:checked={file.keepsNetwork} />

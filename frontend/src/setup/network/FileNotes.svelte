@@ -1,14 +1,15 @@
 <!-- Lists the server's notes on how it has read a file. -->
 <script lang="ts">
   import { capitalise } from '../../util/format'
+  import type { FileNote } from '../../wire/messages.gen'
 
-  let { notes }: { notes: string[] } = $props()
+  let { notes }: { notes: FileNote[] } = $props()
 </script>
 
 {#if notes.length}
   <ul class="help" aria-label="Notes on this file">
     {#each notes as note, k (k)}<li>
-        {capitalise(note.replace('--channel', 'the list of channels'))}.
+        {capitalise(note.text)}.
       </li>{/each}
   </ul>
 {/if}

@@ -27,7 +27,7 @@
     usesOwnPowers ? usesSignals : !hasOwnRange || (file.hasOtherRange && !values['shadowing_db']),
   )
   /** The server's note on the range that it suggests does not apply to such a radio. */
-  const notes = $derived(network.notes.filter((note) => !followsRadio || !note.startsWith('positions only')))
+  const notes = $derived(network.file_notes.filter(({ kind }) => !followsRadio || kind !== 'offered-range'))
   const linksText = $derived(
     `, ${plural(links.length / 2, 'link')}, mean degree ${(links.length / nodes).toFixed(1)}` +
       (file.hasOtherRange ? '' : `, ${plural(diameter, 'hop')} across`),

@@ -14,8 +14,6 @@ import type { Written } from './reach'
 
 /** With more nodes the links are not drawn anew while the range changes. */
 const MOST_NODES = 3000
-/** The sample traffic of Long Fast. Faster presets keep this rate, so that their runs can be compared. */
-const MESH_RATE_PER_S = 0.01
 
 /** Removes the extension and any `.gz` from a file name, so that campus.csv.gz becomes "campus". */
 export const withoutExtension = (file: string): string => file.replace(/(\.[^.]*)?(\.gz)?$/i, '')
@@ -29,7 +27,7 @@ export class FileNetwork {
   range = $state<number | null>(null)
   /** In a mesh all nodes subscribe, so that every node that is cut off shows in the deliveries. */
   subscribers = $derived.by((): number | null =>
-    radioForFile(this.network, null) ? this.nodes : Number(this.network.workload['subscribers'] ?? 1),
+    this.network.mesh ? this.nodes : Number(this.network.workload['subscribers'] ?? 1),
   )
   publishers = $state<number | null>(null)
   start = $state<number | null>(null)
@@ -52,10 +50,10 @@ export class FileNetwork {
 
   /** The radio that the file of a mesh proposes; null: the radio stays. */
   readonly radio = $derived.by(() => (this.measured ? null : radioForFile(this.network, run.scenario)))
-  /** Hellos would overload that radio. Edited code stays, and so does a protocol that already runs on LoRa. */
+  /** Hellos would overload that radio. Edited code stays, and so does a protocol that already runs on such a radio. */
   readonly protocol = $derived.by(() =>
-    this.radio && !run.edited && radioOf(run.scenario).kind !== 'lora'
-      ? this.catalogue.protocols.find(({ name }) => name === 'managed-flooding')
+    this.radio && !run.edited && radioOf(run.scenario).kind !== this.radio.kind
+      ? this.catalogue.protocols.find(({ name }) => name === this.network.mesh?.protocol)
       : undefined,
   )
 
@@ -102,20 +100,20 @@ export class FileNetwork {
     const trace = topology.trace && { ...topology.trace, start_s: this.start ?? 0, speed: this.speed ?? 1 }
     const timed = trace ? { ...ranged, trace } : ranged
     const chosen = this.largestOnly ? keepNodes(timed, this.largest) : timed
-    const { mobility } = this.network
-    const workload = { ...this.network.workload, ...(this.radio && { rate_per_s: MESH_RATE_PER_S }) }
+    const { mobility, mesh } = this.network
+    const workload = { ...this.network.workload, ...(this.radio && mesh?.workload) }
     const made: Scenario = {
       ...withTopology(chosen, withoutExtension(this.file)),
       ...(mobility ? { mobility } : {}),
       workload: subscribers || publishers ? { ...workload, subscribers, publishers, end_s: TRAFFIC_S } : null,
       duration_s: TRAFFIC_S,
     }
-    if (this.radio) {
+    if (this.radio && mesh) {
       const radio = onMeshOf({ ...made, radio: this.radio }, this.radio, this.catalogue.models)
       const { name } = this.protocol ?? made.protocol
       const params = {
         ...(name === made.protocol.name && made.protocol.params),
-        ...(name === 'managed-flooding' && !run.edited && paramsForRoles(chosen.nodes)),
+        ...(name === mesh.protocol && !run.edited && paramsForRoles(mesh, chosen.nodes)),
       }
       return suited(made, { radio, protocol: { name, params } }, this.catalogue)
     }

@@ -1,14 +1,10 @@
 /** Keeps the values of a user's own mesh when its radio is replaced, and proposes a radio for its file. */
 import { radioOf } from '../../run/scenario'
 import type { Radio, Scenario, Topology } from '../../run/scenario'
-import type { UploadedNetwork } from '../../wire/messages.gen'
+import type { MeshProposal, UploadedNetwork } from '../../wire/messages.gen'
 import type { Variant } from '../../wire/schema'
 
-/** The engine assumes this bandwidth if a scenario does not say at which bandwidth its SNR was measured. */
-const USUAL_HZ = 250_000
-const FORMATS = ['meshtastic', 'meshcore', 'geojson']
 const POWERS = ['tx_dbm', 'gain_dbi', 'antenna_height_m']
-const ROLES = { routers: ['router', 'repeater'], mute: ['client_mute', 'companion', 'room'] }
 /** Signals replace these settings. */
 const PATH_LOSS = ['exponent', 'path_loss_db', 'shadowing_db']
 
@@ -30,12 +26,16 @@ export const lacksHeights = (topology?: Topology): boolean =>
   !hasSignals(topology) &&
   !nodesHave(topology, ['antenna_height_m'])
 
-/** Returns the parameters of managed flooding that make these nodes act on their roles. */
-export function paramsForRoles(nodes: readonly { role?: string }[]): Record<string, string[]> {
+/** Returns the parameters of the proposed protocol that make these nodes act on their roles. */
+export function paramsForRoles(
+  { roles }: MeshProposal,
+  nodes: readonly { role?: string }[],
+): Record<string, string[]> {
+  // The engine refuses a role that no node has.
   const present = new Set(nodes.map(({ role }) => role?.toLowerCase()))
   return Object.fromEntries(
-    Object.entries(ROLES).flatMap(([name, roles]) => {
-      const patterns = roles.filter((role) => present.has(role)).map((role) => `role:${role}`)
+    Object.entries(roles).flatMap(([name, all]) => {
+      const patterns = all.filter((role) => present.has(role)).map((role) => `role:${role}`)
       return patterns.length ? [[name, patterns]] : []
     }),
   )
@@ -53,39 +53,32 @@ export function applies(name: string, topology?: Topology): boolean {
  */
 export function onMeshOf(base: Scenario | null, radio: Radio, models: readonly Variant[]): Radio {
   const before = radioOf(base)
-  const settings = models.find(({ name }) => name === radio.kind)?.schema.properties ?? {}
+  const schema = models.find(({ name }) => name === radio.kind)?.schema
+  const settings = schema?.properties ?? {}
+  const usualHz = schema?.bandwidths_hz?.[String(settings['preset']?.default)]
   if (!hasOwnPowers(base?.topology, before)) return radio
   const same: Partial<Radio> = before.kind === radio.kind ? before : {}
   const kept = Object.entries({
     nodes: before['nodes'],
     tx_dbm: same['tx_dbm'],
     measured_tx_dbm: same['measured_tx_dbm'] ?? settings['tx_dbm']?.default,
-    measured_bandwidth_hz: same['measured_bandwidth_hz'] ?? USUAL_HZ,
+    measured_bandwidth_hz: same['measured_bandwidth_hz'] ?? usualHz,
   }).filter(([name, value]) => value !== undefined && name in settings && applies(name, base?.topology))
   return { ...Object.fromEntries(kept), ...radio }
 }
 
-/** Returns the LoRa radio for the file of a mesh, or null for any other file. */
+/** Returns the radio that the server proposes for the file of a mesh, or null for any other file. */
 export function radioForFile(file: UploadedNetwork, present: Scenario | null): Radio | null {
-  const topology = file.topology as Topology
-  // Graphs of any kind have roles, so a role counts only in a list of positions.
-  const hasValues = file.needs_range
-    ? nodesHave(topology, [...POWERS, 'role'])
-    : Boolean(topology['unit'] ?? topology['range_m']) && nodesHave(topology, POWERS)
-  const isMesh = FORMATS.includes(file.format) || hasSignals(topology) || hasValues
-  if (!isMesh || file.mobility || topology['trace']) return null
+  if (!file.mesh) return null
+  const [topology, proposed] = [file.topology as Topology, file.mesh.radio as Radio]
   // The settings for an earlier file stay, whereas the power of a generated network may have been raised for it.
   const before = radioOf(present)
   const stays =
-    before.kind === 'lora' &&
+    before.kind === proposed.kind &&
     present?.topology.kind === 'explicit' &&
     hasSignals(present.topology) === hasSignals(topology)
   const kept = Object.entries(stays ? before : {}).filter(
     ([name]) => name !== 'nodes' && applies(name, topology),
   )
-  return {
-    kind: 'lora',
-    ...Object.fromEntries(kept),
-    ...(file.format === 'meshcore' && { preset: 'meshcore' }),
-  }
+  return { ...Object.fromEntries(kept), ...proposed }
 }

@@ -1,0 +1,33 @@
+"""Gives kinds to the notes on a file, so that clients can act on a note without reading its text."""
+
+from typing import Literal, Self, TypeAlias
+
+NoteKind: TypeAlias = Literal["remark", "other-reading", "other-channel", "offered-range", "needs-measured"]
+NoteForm: TypeAlias = Literal["file", "network", "radio"]
+
+FORMS: dict[NoteKind, NoteForm | None] = {
+    "remark": None,
+    "other-reading": "file",
+    "other-channel": "file",
+    "offered-range": "network",
+    "needs-measured": "radio",
+}
+"""The form with the setting that each kind advises. `file` has the choices of how to read the file."""
+
+
+class Note(str):
+    """A note that advises a setting. It is a string, because readers and their callers hold notes as strings."""
+
+    kind: NoteKind
+
+    @classmethod
+    def of(cls, kind: NoteKind, text: str) -> Self:
+        """Return the text as a note of this kind."""
+        note = cls(text)
+        note.kind = kind
+        return note
+
+
+def kind_of(note: str) -> NoteKind:
+    """Return the kind of a note. A plain string is a remark, which says what was read or left out."""
+    return note.kind if isinstance(note, Note) else "remark"
