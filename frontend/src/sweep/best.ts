@@ -87,6 +87,7 @@ function caveatIn(
   compared: Dimension,
   along: Dimension | null,
   isSole: boolean,
+  conjunction?: string,
 ): string {
   const standings = (ranking: Ranking) => winners(ranking).flatMap((cell) => standingOf(cell, compared) ?? [])
   const affected = group.filter((ranking) => standings(ranking).some(caveatOf))
@@ -94,7 +95,7 @@ function caveatIn(
   if (!worst) return ''
   const place = along && group.length > 1 ? where(along, [worst.at]) : ''
   const note = place && ` (${affected.length > 1 ? 'for example ' : ''}${place})`
-  return butOf(winnersOf(winners(worst), compared), isSole) + note
+  return butOf(winnersOf(winners(worst), compared), isSole, conjunction) + note
 }
 
 /** Writes the answer that says which value of `compared` is best at each value of `along`. */
@@ -135,7 +136,7 @@ export function whichIsBest(
     }
     if (kind === 'none') return `too few subscribers are reached to tell${there(group)}`
     if (kind === 'open' && ahead && measure.better && group.every((r) => r.ahead?.si === ahead.si)) {
-      const and = caveatIn(group, (r) => [r.ahead!], compared, along, true).replace(', but', ', and it')
+      const and = caveatIn(group, (r) => [r.ahead!], compared, along, true, 'and it')
       if (!topic) return `${who([ahead])} leads${there(group)}, but not yet clearly${and}`
       const others = group.flatMap((r) => r.leaders).filter(({ si }) => si !== ahead.si)
       const rivals = linesOf(others, 'si').map(([cell]) => cell)
@@ -202,9 +203,8 @@ function superlative({ better, counted, unit, title }: Measure): string {
 
 /** Phrases a win, as in "sends the fewest messages" or "has the highest delivery ratio". */
 function excels(measure: Measure, { key }: Dimension): string {
-  const best = superlative(measure)
-  const sends = key === 'protocol' && measure.counted && / (messages|bytes sent)$/.test(best)
-  return sends ? `sends ${best.replace(/ sent$/, '')}` : `has ${best}`
+  const sent = key === 'protocol' && measure.what_is_sent
+  return sent ? `sends ${superlative({ ...measure, title: sent })}` : `has ${superlative(measure)}`
 }
 
 /** Returns a key that is equal for rankings of the same kind with the same leaders. */
@@ -256,6 +256,6 @@ function bySo(percent: number, { better, counted, unit, title }: Measure): strin
 /** Phrases the mean of a cell, as in "12 messages", "12.3 kB sent" or "an air time of 4.00 s". */
 function amount(cell: Cell, measure: Measure): string {
   const [value, { title }] = [formatMeasure(mean(cell), measure), measure]
-  if (measure.counted) return `${value} ${title.replace(/^bytes /, '')}`
+  if (measure.counted) return `${value} ${measure.after_unit || title}`
   return `${/^[aeiou]/.test(title) ? 'an' : 'a'} ${title} of ${value}`
 }

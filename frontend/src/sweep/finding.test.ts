@@ -72,6 +72,16 @@ const whole = ({ headline, details }: Answer): string => [headline, ...details].
 describe('a comparison', () => {
   const apart = [cell(0, 0, 6), cell(0, 1, 6.1), cell(2, 0, 2), cell(2, 1, 4)]
 
+  it('takes the words for what is sent from the declaration, whatever the title is', () => {
+    const cells = [cell(0, 0, 1200, 100), cell(0, 1, 1_200_000, 1000)]
+    expect(find(cells, { ...measureOf('bytes'), title: 'octets on the air' })).toContain(
+      'PSVR has 1.20 kB sent',
+    )
+    expect(find(cells, { ...measureOf('sent.PUB'), title: 'copies' })).toContain(
+      'sends the fewest PUB messages',
+    )
+  })
+
   it('formats bytes and joules with an SI prefix that suits each value', () => {
     const far = (least: number, name: string): string =>
       find([cell(0, 0, least, least / 9), cell(0, 1, least * 1000, least)], measureOf(name))

@@ -28,6 +28,10 @@ export interface Measure {
   says: string
   /** A quotient, such as hops per delivery, keeps its decimals. */
   is_ratio?: boolean
+  /** The object in "sends the fewest …", if that phrase suits the metric. */
+  what_is_sent?: string
+  /** The words after a value whose unit replaces a part of the title, as in "12 kB sent". */
+  after_unit?: string
 }
 
 type Declared = Omit<Measure, 'name'> & { family: string }
@@ -76,10 +80,19 @@ export function measureOf(
   if (!members && member)
     return { ...rest, name, says: '', ...percentileWords(Number(member.slice(1)), title) }
   const own = [protocol, ...others].map((p) => p?.metrics?.[name]).find(Boolean)
-  const usual = title.replace('{}', () => memberTitle(members, member || name, protocol))
+  const filled = (template = ''): string =>
+    template.replace('{}', () => memberTitle(members, member || name, protocol))
   // Of the bytes by traffic, only those of publications depend on who is reached.
   const of_delivered = rest.of_delivered && member !== 'upkeep'
-  return { ...rest, name, of_delivered, title: own?.title || usual, unit: own?.unit ?? rest.unit }
+  return {
+    ...rest,
+    name,
+    of_delivered,
+    title: own?.title || filled(title),
+    unit: own?.unit ?? rest.unit,
+    what_is_sent: filled(rest.what_is_sent),
+    after_unit: filled(rest.after_unit),
+  }
 }
 
 function percentileWords(percent: number, title: string): Pick<Measure, 'title' | 'help'> {

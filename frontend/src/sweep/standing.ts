@@ -68,6 +68,7 @@ export function caveatOf(standing: Standing | undefined): string {
 export function butOf(
   winners: readonly { name: string; standing: Standing | undefined }[],
   isSole = winners.length === 1,
+  conjunction = 'but',
 ): string {
   const caveats = winners.map(({ standing }) => caveatOf(standing))
   const distinct = [...new Set(caveats)]
@@ -79,5 +80,5 @@ export function butOf(
   })
   const rest = caveats.filter((caveat) => distinct.filter(Boolean).indexOf(caveat) >= MOST_CLAUSES).length
   const more = rest ? `, and ${count(rest)} more of them ${rest === 1 ? 'does' : 'do'} less too` : ''
-  return clauses.length ? `, but ${clauses.slice(0, MOST_CLAUSES).join(', and ')}${more}` : ''
+  return clauses.length ? `, ${conjunction} ${clauses.slice(0, MOST_CLAUSES).join(', and ')}${more}` : ''
 }

@@ -15,6 +15,8 @@ export const METRICS = {
     "says": "The delivery ratio was {}.",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": true
   },
   "delivery_of_published": {
@@ -30,6 +32,8 @@ export const METRICS = {
     "says": "",
     "is_reach": true,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": true
   },
   "delivery_of_routed": {
@@ -45,6 +49,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": true
   },
   "delay_s": {
@@ -60,6 +66,8 @@ export const METRICS = {
     "says": "The average delivery took {}.",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "last_delivery_s": {
@@ -75,6 +83,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "late_ratio": {
@@ -90,6 +100,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "hops_per_delivery": {
@@ -105,6 +117,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": true
   },
   "most_hops": {
@@ -120,6 +134,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "transmissions_per_publication": {
@@ -135,6 +151,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": true
   },
   "all_messages_per_publication": {
@@ -150,6 +168,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": true
   },
   "messages_per_publication": {
@@ -165,6 +185,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": true
   },
   "transmissions_per_delivery": {
@@ -180,6 +202,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": true
   },
   "messages": {
@@ -195,6 +219,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "messages",
+    "after_unit": "",
     "is_ratio": false
   },
   "sent_by": {
@@ -210,6 +236,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "upkeep_per_s": {
@@ -225,6 +253,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "subscription_upkeep_per_s": {
@@ -240,6 +270,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "transmissions_per_subscription": {
@@ -255,6 +287,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "upkeep": {
@@ -270,6 +304,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "memory": {
@@ -285,6 +321,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "state",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "bytes": {
@@ -300,6 +338,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "bytes",
+    "after_unit": "sent",
     "is_ratio": false
   },
   "bytes_for": {
@@ -315,6 +355,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "sent for {}",
     "is_ratio": false
   },
   "air_time_s": {
@@ -330,6 +372,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "energy_j": {
@@ -345,6 +389,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "listening_j": {
@@ -360,6 +406,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "most_bytes": {
@@ -375,6 +423,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "sent by the busiest node",
     "is_ratio": false
   },
   "most_air_time_s": {
@@ -390,6 +440,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "most_energy_j": {
@@ -405,6 +457,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "most_air_time_share": {
@@ -420,6 +474,8 @@ export const METRICS = {
     "says": "The busiest node sent for {} of the time.",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "mean_channel_utilisation": {
@@ -435,6 +491,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "most_channel_utilisation": {
@@ -450,6 +508,8 @@ export const METRICS = {
     "says": "The busiest node sent or received for {} of the time.",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "mean_radio_on_share": {
@@ -465,6 +525,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "most_radio_on_share": {
@@ -480,6 +542,8 @@ export const METRICS = {
     "says": "The busiest node's radio was on for {} of the time.",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "least_battery_days": {
@@ -495,6 +559,8 @@ export const METRICS = {
     "says": "The first battery would be empty after {}.",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "briefly_on": {
@@ -510,6 +576,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "publications": {
@@ -525,6 +593,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "unfinished": {
@@ -540,6 +610,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "kept": {
@@ -555,6 +627,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "missed": {
@@ -570,6 +644,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "on_its_way": {
@@ -585,6 +661,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "out_of_reach": {
@@ -600,6 +678,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "expected": {
@@ -615,6 +695,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "delivered": {
@@ -630,6 +712,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "subscribed": {
@@ -645,6 +729,8 @@ export const METRICS = {
     "says": "",
     "is_reach": true,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "received": {
@@ -660,6 +746,8 @@ export const METRICS = {
     "says": "",
     "is_reach": true,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "routed": {
@@ -675,6 +763,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "duplicates": {
@@ -690,6 +780,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "overflows": {
@@ -705,6 +797,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "run",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "transmissions": {
@@ -720,6 +814,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "hops": {
@@ -735,6 +831,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "events": {
@@ -750,6 +848,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "run",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "end_s": {
@@ -765,6 +865,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "run",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "healed_s": {
@@ -780,6 +882,8 @@ export const METRICS = {
     "says": "Healing took {}.",
     "is_reach": false,
     "covers": "run",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "delivery_while_healing": {
@@ -795,6 +899,8 @@ export const METRICS = {
     "says": "The delivery ratio while healing was {}.",
     "is_reach": false,
     "covers": "run",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "stabilised_s": {
@@ -810,6 +916,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "run",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "stabilised_rounds": {
@@ -825,6 +933,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "run",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "legitimate_s": {
@@ -840,6 +950,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "run",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "wrong": {
@@ -855,6 +967,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "state",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "sent": {
@@ -870,6 +984,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "{} messages",
+    "after_unit": "",
     "is_ratio": false
   },
   "records": {
@@ -885,6 +1001,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "state",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "count": {
@@ -900,6 +1018,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "mean": {
@@ -915,6 +1035,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "travel": {
@@ -930,6 +1052,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   },
   "dropped": {
@@ -945,6 +1069,8 @@ export const METRICS = {
     "says": "",
     "is_reach": false,
     "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
     "is_ratio": false
   }
 } as const;
