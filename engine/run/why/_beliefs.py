@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from engine.core.contents import Given, given_as
@@ -38,6 +38,9 @@ class Belief:
     lesson: str
     believed_positions: Sequence[int] = ()
     true_positions: Sequence[int] = ()
+    tiles: Sequence[
+        str
+    ] = ()  # the variable and its two values, if `believed` and `truth` repeat the variable
 
 
 def beliefs(real: Simulation, correction: Restored, names: Sequence[str], subscriber: int) -> list[Belief]:
@@ -184,7 +187,10 @@ class _Words:
         # A position that is stored for a node is not the position of that node.
         about = NONE if is_position else about
         holds = "stores a wrong value"
-        return Belief(place, label, about, shown[0], shown[1], clause, holds, _LEARNS, *positions)
+        belief = Belief(
+            place, label, about, shown[0], shown[1], clause, holds, _LEARNS, positions[0], positions[1]
+        )
+        return replace(belief, tiles=(f"{subject}{whose}", believed, true))
 
     def _of(self, w: int) -> Any:
         """Return the replacement for the words by which a label refers to node w."""

@@ -346,6 +346,7 @@ class _Teller:
             "about": None if belief.about == NONE else self.ids[belief.about],
             "believed": belief.believed,
             "truth": belief.truth,
+            "tiles": list(belief.tiles or (belief.label, belief.believed, belief.truth)),
             "believed_positions": list(belief.believed_positions),
             "true_positions": list(belief.true_positions),
             "since": since,

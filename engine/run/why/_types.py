@@ -89,6 +89,12 @@ class WhyBelief(TypedDict):
     about: Annotated[str | None, Field(description="the node that the belief is about, if there is one")]
     believed: Annotated[str, Field(description="a short phrase, such as `b is at 1`")]
     truth: Annotated[str, Field(description="a short phrase, such as `b belongs at 7`")]
+    tiles: NotRequired[
+        Annotated[
+            list[str],
+            Field(default=[], description="the variable, the belief and the truth, without repeated words"),
+        ]
+    ]
     believed_positions: Annotated[list[int], Field(description="on the ring; empty for other values")]
     true_positions: list[int]
     since: Annotated[float | None, Field(description="when the node came to believe it; null: unknown")]

@@ -13,7 +13,7 @@
   import { embedding } from '../util/embedding'
   import { capitalise, durationText } from '../util/format'
   import type { Why } from '../wire/messages.gen'
-  import { beliefAt, tilesOf } from './account'
+  import { beliefAt } from './account'
   import { airOfStep } from './airOfStep'
   import { explanation, nameOf } from './explanation.svelte'
   import { inSentence, rowText, seconds } from '../story/whyWords'
@@ -96,7 +96,7 @@
           />
         </div>
       {:else if belief}
-        {const [variable, believed, truth] = $derived(tilesOf(belief))}
+        {const [variable, believed, truth] = $derived(belief.tiles)}
         {const holder = $derived(
           why.cause && step.kind === 'belief' ? why.cause.node : (step.nodes[0] ?? ''),
         )}

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { boxAround, overlap } from '../canvas/room'
 import { secondsText } from '../util/format'
 import { plainText } from '../story/words'
-import type { Why, WhyBelief, WhyHop, WhyRow } from '../wire/messages.gen'
-import { accountOf, decimalsFor, entryAt, tilesOf, withNodes, type Step } from './account'
+import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
+import { accountOf, decimalsFor, entryAt, withNodes, type Step } from './account'
 import { hopsShown, hopsUntil, linkLabel, nodeLabels, otherLosses } from './marks'
 import { placeCard, tailFor } from './placeCard'
 
@@ -54,13 +54,6 @@ test.each([
 ])('the times %j get the decimals that tell them apart', (times, texts) =>
   expect(times.map((t) => secondsText(t, decimalsFor(times)))).toEqual(texts),
 )
-
-test('the tiles do not repeat the variable', () => {
-  const tiles = (believed: string, truth: string) => tilesOf({ label: 'label', believed, truth } as WhyBelief)
-  expect(tiles('steps behind H: none', 'steps behind H: 24')).toEqual(['steps behind H', 'none', '24'])
-  expect(tiles('b is at 1', 'b belongs at 7')).toEqual(['label', 'b is at 1', 'b belongs at 7'])
-  expect(tiles('x is {1: 2}', 'x is {1: 3}')).toEqual(['label', 'x is {1: 2}', 'x is {1: 3}'])
-})
 
 test('a withheld publication shows the first copy and the deciding copy', () => {
   const copies = [

@@ -48,18 +48,6 @@ export function decimalsFor(times: readonly number[]): number {
   return distinct(2) > distinct(1) ? 2 : 1
 }
 
-/** Returns the variable of a belief in words, and its two values without the words that both begin with. */
-export function tilesOf({
-  label,
-  believed,
-  truth,
-}: WhyBelief): [variable: string, believed: string, truth: string] {
-  const end = believed.lastIndexOf(': ')
-  return end > 0 && !believed.includes('{') && truth.startsWith(believed.slice(0, end + 2))
-    ? [believed.slice(0, end), believed.slice(end + 2), truth.slice(end + 2)]
-    : [label, believed, truth]
-}
-
 /** Returns the account for a subscriber's row. `own` has the viewer's commands, which are then called "You cut e–c". */
 export function accountOf(why: Why, row: WhyRow | undefined, name: Name, own: readonly OwnMark[]): Account {
   const { cause } = why

@@ -67,6 +67,7 @@ def test_the_cause_is_narrowed_to_one_variable_of_a_publisher_that_had_no_positi
     (belief,) = correction["beliefs"]
     assert (correction["node"], belief["layer"], belief["variable"]) == ("d", "ring", "size")
     assert belief["believed"] == "d has no position"
+    assert belief["tiles"] == [belief["label"], "d has no position", belief["truth"]]
 
 
 @pytest.mark.slow
@@ -148,6 +149,10 @@ def test_a_copy_that_crosses_the_link_is_called_misdirected_and_ends_the_route()
     assert (step["kind"], step["title"]) == ("misdirected", "F's copy to K is not meant for J")
     assert (last["sender"], last["receiver"], last["entry"]["node"]) == ("F", "K", "F")
     assert cause["belief"]["about"] is None
+    variable, believed, truth = cause["belief"]["tiles"]
+    assert [cause["belief"][x] for x in ("believed", "truth")] == [
+        f"{variable}: {x}" for x in (believed, truth)
+    ]
     assert "F's value of “next subscriber” is corrected" in cause["note"]
     # The clock of the web UI never rounds up.
     assert cause["steps"][0]["text"] == "At 40.4 s, the link G–J failed."
