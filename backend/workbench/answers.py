@@ -23,6 +23,10 @@ class Mistake(BaseModel):
     message: str
     remedy: str
     detail: str = Field(description="Python's own error message, if it differs from the message")
+    begins_with_name: bool = Field(
+        default=False,
+        description="whether the message begins with a name from the code, whose case must stay",
+    )
 
 
 class Printed(BaseModel):

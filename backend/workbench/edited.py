@@ -2,9 +2,11 @@
 
 import io
 import linecache
+import re
 import sys
 from dataclasses import replace
 from itertools import count
+from keyword import iskeyword
 from typing import Any
 
 from backend.live.why import ANSWERING
@@ -62,6 +64,7 @@ class Edited:
             message=_shown(error.plain),
             remedy=_shown(for_editor(error.allowed)),
             detail=_shown(detail),
+            begins_with_name=_begins_with_name(error.plain, self.code.text),
         )
 
     def output(self, shown: Run | None = None) -> Output:
@@ -85,6 +88,16 @@ class Edited:
         text = io.StringIO()
         print(*values, sep=sep, end="", file=text)
         self._printed.add((sys._getframe(1).f_lineno, _shown(text.getvalue())))
+
+
+def _begins_with_name(message: str, code: str) -> bool:
+    """Return whether the message's first word is no ordinary word, or is a name that the code has."""
+    word = message.partition(" ")[0].rstrip(":,")
+    if not word.isalpha():
+        return True
+    # Comments and strings have ordinary words. The code may be too broken for Python's own tokeniser.
+    names = re.findall(r'''#.*|"""[\s\S]*?"""|".*?"|'.*?'|(\w+)''', code)
+    return word in names and not iskeyword(word)
 
 
 def _shown(text: str) -> str:

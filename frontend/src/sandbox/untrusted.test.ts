@@ -42,7 +42,10 @@ describe('output from the sandbox', () => {
   })
 
   it('is rejected unless it has the shape that its route declares', () => {
-    const output = { mistake: { line: 3, message: '<b>', remedy: '', detail: '' }, printed: [] }
+    const output = {
+      mistake: { line: 3, message: '<b>', remedy: '', detail: '', begins_with_name: false },
+      printed: [],
+    }
     expect(body(output, '/api/workbench/output')).toEqual(output)
     expect(() => body({ ...output, printed: [{ line: '3', text: '' }] }, '/api/workbench/output')).toThrow(
       'malformed',

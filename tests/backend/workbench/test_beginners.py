@@ -5,6 +5,8 @@ from itertools import count
 
 import pytest
 
+from backend.workbench.answers import Code
+from backend.workbench.edited import Edited
 from engine import registry
 from engine.check.verdict import verdict
 from engine.core.errors import PluginError
@@ -511,3 +513,21 @@ def test_passing_a_node_to_unicast_instead_of_a_slot_is_an_error(sandbox):
     text = declared("write-flooding").code["solution"].text
     mistake = sandbox.load(text.replace("unicast(v, k, m)", "unicast(v, st.hood.peer[v][k], m)"))["mistake"]
     assert mistake["message"].startswith("st.hood.peer[v][k] is a node")
+
+
+@pytest.mark.parametrize(
+    ("message", "is_name"),
+    [
+        ("seen is a class attribute", True),
+        ("self.seen does not exist", True),
+        ("on_publish takes too few arguments", True),
+        ("any wording gets a capital", False),
+        ("class attributes are shared", False),
+        ("this word is only in a comment", False),
+        ("the word is only in a docstring", False),
+    ],
+)
+def test_an_error_says_whether_it_begins_with_a_name_from_the_code(message, is_name):
+    edited = Edited(Code(file="mine.py", text='class A:\n    """the\n    text"""\n    seen = 1  # this\n'))
+    edited.forget()
+    assert edited.explained(PluginError("mine.py", 4, message, "Fix it")).begins_with_name == is_name

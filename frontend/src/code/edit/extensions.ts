@@ -18,30 +18,28 @@ export function changesBetween(a: string, b: string): ChangeSet {
   )
 }
 
-/** The words with which the engine's messages begin, unless they begin with a name from the code. */
-const OPENING =
-  /^(this|there|the|an?|its?|no|two|class|attempted|node \S+ sends|time stands|(messages|timers) multiply)[ :]/
-
-/** Formats a message as a sentence. A name from the code at its start keeps its case. */
-const sentence = (text: string): string => text.replace(OPENING, capitalise).replace(/[^.!?…]$/, '$&.')
-
 const element = (tag: string, ...children: (Node | string)[]): HTMLElement => {
   const made = document.createElement(tag)
   made.append(...children)
   return made
 }
 
-/** Converts a message to DOM nodes, with the words between backticks as code elements. */
+/** Converts a message to the DOM nodes of a sentence, with the words between backticks as code elements. */
 const withCode = (text: string): (Node | string)[] =>
-  sentence(text)
+  text
+    .replace(/[^.!?…]$/, '$&.')
     .split(/`([^`]+)`/)
     .map((part, k) => (k % 2 ? Object.assign(element('code', part), { className: 'mono' }) : part))
 
 /** Returns a function that fills an element with an error's message and remedy. */
 export const advice =
-  ({ message, remedy }: Mistake) =>
+  ({ message, remedy, begins_with_name }: Mistake) =>
   (host: HTMLElement): void =>
-    host.replaceChildren(element('b', ...withCode(message)), ' ', ...withCode(remedy))
+    host.replaceChildren(
+      element('b', ...withCode(begins_with_name ? message : capitalise(message))),
+      ' ',
+      ...withCode(remedy),
+    )
 
 class MistakeNote extends WidgetType {
   constructor(private readonly mistake: Mistake) {
