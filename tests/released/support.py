@@ -13,6 +13,7 @@ import csv
 import io
 import json
 import sys
+from collections.abc import Iterable
 from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import Any
@@ -20,7 +21,7 @@ from typing import Any
 import pytest
 from packaging.version import Version
 
-from tests.backend.support import Serving, wait_for
+from tests.backend.support import Serving, Viewer, wait_for
 
 HERE = Path(__file__).parent
 COMMAND = [sys.executable, "-m", "backend.cli"]
@@ -30,7 +31,7 @@ SELECTS_LINKS = {"ieee-fragments": "2.1.0", "ieee-psvr": "2.1.0", "trace": "2.2.
 """The scenarios, with their versions, whose files keep their digests only with `link_selection` off."""
 RESEARCH_MODULES = "*backend.bench* *backend.figures* *backend.research*"
 """Patterns for the modules that take seconds to import."""
-SLOW_SERVERS = "2.1.0* 2.3.0* 2.4.0*"
+SLOW_SERVERS = "2.1.0* 2.3.0* 2.4.0* 2.5.0*"
 """Patterns for the cases whose server no fast test starts."""
 WRONG_RATIOS = dict.fromkeys(("1.0.0", "2.0.0", "2.0.1", "2.1.0"), "too low") | {"2.2.0": "too high"}
 """The versions whose sweeps define the delivery ratio differently, with the effect."""
@@ -65,12 +66,17 @@ def case(id: str, *values: Any, fast: str = "*", slow: str = "") -> Any:
     return pytest.param(*values, id=id, marks=marks)
 
 
+def _entries(content: Any) -> Iterable[tuple[str, Any]]:
+    """Return the entries of a file with their names. The file is a list if several entries have the same name."""
+    return content.items() if isinstance(content, dict) else [(entry["name"], entry) for entry in content]
+
+
 def each(file: str, having: str = "", **patterns: str) -> pytest.MarkDecorator:
     """Run a test for every entry of this file, in every version. With `having`, only for entries with this key."""
     entries = [
         case(f"{version}-{name}", version, name, then, **patterns)
         for version in versions(file)
-        for name, then in frozen(version, file).items()
+        for name, then in _entries(frozen(version, file))
         if not having or having in then
     ]
     return pytest.mark.parametrize(("version", "name", "then"), entries)
@@ -108,8 +114,42 @@ def within(now: Any, then: Any) -> Any:
     return now
 
 
+def _without_sentences(tree: Any) -> Any:
+    def is_sentence(value: Any) -> bool:
+        return isinstance(value, str) and " " in value
+
+    if isinstance(tree, dict):
+        return {key: _without_sentences(value) for key, value in tree.items() if not is_sentence(value)}
+    if isinstance(tree, list):
+        return [_without_sentences(value) for value in tree if not is_sentence(value)]
+    return float(f"{tree:.9g}") if isinstance(tree, float) else tree
+
+
+def as_recorded(version: str, tree: Any) -> Any:
+    """Return a JSON value as this version's files record it: since 2.5.0, without sentences and with nine digits."""
+    return _without_sentences(tree) if Version(version) >= Version("2.5.0") else tree
+
+
+def assert_kept(version: str, now: Any, then: dict[str, Any]) -> None:
+    """Assert that a JSON value still has the `keys` and the `values` that this version recorded."""
+    assert set(then["keys"]) <= paths(now)
+    assert within(as_recorded(version, now), then["values"]) == then["values"]
+
+
 def table(text: str) -> list[dict[str, str]]:
     return list(csv.DictReader(io.StringIO(text)))
+
+
+def exported_table(version: str, name: str) -> list[dict[str, str]]:
+    """The rows of a CSV file that a version exported from its sweep. Versions before 2.5.0 recorded the file's text."""
+    then = frozen(version, "sweep-results.json")[name]
+    return table(then) if isinstance(then, str) else then
+
+
+def viewer_of(server: Serving, session: dict[str, Any]) -> Viewer:
+    """Connect to a stored session as its owner, after its replay has ended."""
+    get(server, f"sessions/{session['id']}/report")
+    return server.viewer({**session, "ws": f"/ws/{session['id']}"}, max_queue=None)
 
 
 def plugin_files(folder: Path, name: str = "*") -> list[Path]:

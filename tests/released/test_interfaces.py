@@ -9,17 +9,18 @@ import pytest
 from backend.live import messages
 from backend.settings import ROOT, Settings
 from engine.registry import BUILT_IN, protocol
-from tests.backend.support import kind
+from tests.backend.support import Viewer, kind
 from tests.released.support import (
     HERE,
     SLOW_SERVERS,
+    assert_kept,
     each,
     each_version,
     frozen,
     get,
     paths,
     versions,
-    within,
+    viewer_of,
 )
 
 
@@ -85,24 +86,51 @@ def test_the_run_report_keeps_its_released_keys(report_of, version):
 def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
     now = get(server_of(version), name).json()
     if isinstance(then, dict):  # since 2.4.0, the values are recorded too, except for sentences
-        assert within(now, then["values"]) == then["values"]
-        then = then["keys"]
-    assert set(then) <= paths(now)
+        assert_kept(version, now, then)
+    else:
+        assert set(then) <= paths(now)
 
 
 @each("sessions.json", having="previews", slow=SLOW_SERVERS)
 def test_the_previews_of_a_stored_session_keep_their_answers_and_leave_its_run_unchanged(
     server_of, version, name, then
 ):
-    server, report, answers = server_of(version), f"sessions/{then['id']}/report", []
-    get(server, report)  # waits for the replay
-    with server.viewer({**then, "ws": f"/ws/{then['id']}"}, max_queue=None) as viewer:
-        for ref, (request, answer) in enumerate(then["previews"]):
+    server, answers = server_of(version), []
+    requests, recorded = then.get("requests"), then["previews"]
+    if requests is None:  # 2.4.0 recorded pairs of a request and its answer
+        requests, values = map(list, zip(*recorded, strict=True))
+        recorded = {"keys": then["preview_keys"], "values": values}
+    with viewer_of(server, then) as viewer:
+        for ref, request in enumerate(requests):
             viewer.send(type="preview", ref=ref, **request)
             answers.append(viewer.until(lambda m: kind(m) in ("previewed", "error")))
-            assert within(answers[-1], answer) == answer
-    assert set(then["preview_keys"]) <= paths(answers)
-    assert get(server, report).json()["digest"] == then["digest"]
+    assert_kept(version, answers, recorded)
+    assert get(server, f"sessions/{then['id']}/report").json()["digest"] == then["digest"]
+
+
+@each("sessions.json", having="tint", slow=SLOW_SERVERS)
+def test_the_tint_of_a_stored_session_keeps_its_values(server_of, version, name, then):
+    with viewer_of(server_of(version), then) as viewer:
+        viewer.send(type="show", messages=[], totals=True, tint="radio_on_share")
+        assert_kept(version, viewer.until(lambda m: kind(m) == "radio-use" and m["tint"]), then["tint"])
+
+
+@each("air.json", slow=SLOW_SERVERS)
+def test_the_air_messages_of_a_playing_session_add_up_to_the_released_frames(server_of, version, name, then):
+    server, scenario = server_of(version), frozen(version, f"scenarios/{name}.json")
+    session = server.create({"scenario": scenario, "play": False})
+    with Viewer(f"ws://127.0.0.1:{server.port}{session['ws']}", hello=False, max_queue=None) as viewer:
+        viewer.send(type="hello", v=1, token=session["token"], air=True)
+        viewer.until("welcome")
+        viewer.send(type="speed", value=50)
+        viewer.send(type="play")
+        viewer.until(lambda m: kind(m) == "run" and m["t"] > scenario["events"][-1]["t"] + 15)
+        viewer.send(type="pause")
+    air = {}
+    for message in viewer.all("air"):
+        for key, new in message["air"].items():
+            air[key] = air[key] + new if isinstance(new, list) and not message["is_whole"] else new
+    assert_kept(version, air, then)
 
 
 @each("posts.json", slow="*.xlsx")

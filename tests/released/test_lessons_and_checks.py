@@ -1,6 +1,7 @@
 """Lessons and exercises written for released versions still work, and are graded as they were."""
 
 import json
+import re
 
 import pytest
 
@@ -13,7 +14,12 @@ from tests.released.support import HERE, each, frozen, get, paths, within
 @each("lessons.json")
 def test_a_server_simulates_a_lesson_of_an_earlier_release(server_of, version, name, then):
     lesson = get(server_of(version), f"lessons/{name}").json()
-    if isinstance(then, dict):  # since 2.4.0
+    if "keys" in then:  # since 2.5.0, the steps print each measure as [name=value]
+        assert set(then["keys"]) <= paths(lesson)
+        values = dict(re.findall(r"\[(\w+)=(.*?)\]", json.dumps(lesson["steps"])))
+        assert within(values, then["values"]) == then["values"]
+        return
+    if isinstance(then, dict):  # 2.4.0
         assert within(lesson, then) == then
         assert "{routes_taken" not in json.dumps(lesson["steps"]), "a measure has no value"
         return
@@ -34,6 +40,7 @@ def test_a_server_simulates_a_lesson_of_an_earlier_release(server_of, version, n
         pytest.param("2.3.0/lessons/01-my-view.md", marks=pytest.mark.slow),
         pytest.param("2.3.0/lessons/02-my-class.md", marks=pytest.mark.slow),
         pytest.param("2.4.0/lessons/01-my-mesh.md", marks=pytest.mark.slow),
+        pytest.param("2.5.0/lessons/01-sleep.md", marks=pytest.mark.slow),
     ],
 )
 def test_the_lesson_command_accepts_lesson_and_exercise_files_of_earlier_releases(ringcast, file):

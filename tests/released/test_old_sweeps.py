@@ -32,7 +32,7 @@ from tests.released.support import (
 pytestmark = pytest.mark.filterwarnings(f"ignore:.*{OF_REACH}:UserWarning")
 
 FOLDERS = sorted(path.parent for path in HERE.rglob("plan.json"))
-ONLY_PICKLED = ("2.3.0/declared-sweep", "2.3.0/modules-sweep", "2.4.0/script-sweep")
+ONLY_PICKLED = ("2.3.0/declared-sweep", "2.3.0/modules-sweep", "2.4.0/script-sweep", "2.5.0/script-sweep")
 """The sweeps whose protocol exists only as the stored pickle."""
 
 

@@ -6,6 +6,7 @@ import sys
 from contextlib import nullcontext
 
 import pytest
+from packaging.version import Version
 
 from backend.cli import main
 from backend.jobs import folders
@@ -24,9 +25,11 @@ from tests.released.support import (
     OLD_DEFINITIONS,
     SELECTS_LINKS,
     SLOW_SERVERS,
+    as_recorded,
     each,
     each_version,
     end_of,
+    exported_table,
     frozen,
     get,
     keeps_digest,
@@ -37,6 +40,7 @@ from tests.released.support import (
     results_of,
     table,
     versions,
+    viewer_of,
     within,
 )
 
@@ -46,7 +50,7 @@ pytestmark = pytest.mark.filterwarnings(f"ignore:.*{OF_REACH}:UserWarning")
 @each(
     "runs.json",
     fast="*.?-psvr 2.0.0-aodv 2.2.0-my-flood *-degrees *-reordered *-schedule *-trace 2.2.0-weak-links "
-    "2.3.0-everything 2.4.0-long-fast",
+    "2.3.0-everything 2.4.0-long-fast 2.5.0-sleep 2.5.0-snr",
 )
 def test_a_released_scenario_keeps_its_run_digest_unless_a_documented_fix_changed_it(
     report_of, version, name, then
@@ -57,7 +61,7 @@ def test_a_released_scenario_keeps_its_run_digest_unless_a_documented_fix_change
     results = results_of(version, name)
     assert (report["digest"] == results["digest"]) == keeps_digest(version, name), "see corrected/README.md"
     if keeps_digest(version, name):
-        assert within(report, results) == results
+        assert within(as_recorded(version, report), results) == results
 
 
 @each_version("options.json")
@@ -108,18 +112,21 @@ def test_unlink_decodes_the_scenario_of_a_released_share_link(ringcast, files_of
     for file in plugin_files(files_of(version), protocol_of(version, name)):
         register(file)
     document = json.loads(ringcast("unlink", then["link"]))
-    assert document.get("name") == frozen(version, f"scenarios/{name}.json").get("name")
+    scenario = frozen(version, f"scenarios/{name}.json")
+    assert document.get("name", "") == scenario.get("name", "")
+    if Version(version) >= Version("2.5.0"):  # whose scenarios have no names
+        assert within(document, scenario) == scenario
 
 
 @each("sessions.json", fast="1.0.0-flooding 2.0.0-* 2.0.1-branch 2.2.0-compared 2.2.0-trace")
 def test_a_stored_session_is_restored_with_its_branches(server_of, version, name, then):
     server = server_of(version)
-    get(server, f"sessions/{then['id']}/report")  # waits for the replay
-    with server.viewer({**then, "ws": f"/ws/{then['id']}"}, max_queue=None) as viewer:
+    with viewer_of(server, then) as viewer:
         welcome = viewer.all("welcome")[0]
         assert (welcome["role"], welcome["run"]["t"]) == ("owner", then["t"])
         scenario = then.get("scenario") or {"events": then["events"]}
         assert within({"events": []} | welcome["scenario"], scenario) == scenario
+        assert within(as_recorded(version, welcome), fields := then.get("welcome", {})) == fields
         if keeps_digest(version, name):
             assert welcome["run"]["digest"] == then["digest"]
         else:
@@ -153,13 +160,16 @@ def test_a_stored_sweep_keeps_its_results(server_of, version):
     server, results = server_of(version), frozen(version, "sweep-results.json")
     sweep = f"sweeps/{results['id']}"
     assert get(server, sweep).json()["state"] == "done"
+    assert set(results.get("summary keys", ())) <= paths(get(server, f"{sweep}/summary").json())
     for name in ("rows.csv", "summary.csv"):
-        for now, then in zip(table(get(server, f"{sweep}/{name}").text), table(results[name]), strict=True):
+        served = table(get(server, f"{sweep}/{name}").text)
+        for now, then in zip(served, exported_table(version, name), strict=True):
             if "warnings" in then:  # a later version appends its warning about old definitions
                 assert now["warnings"].startswith(then.pop("warnings"))
             assert then.items() <= now.items()
-    last = f"runs/{len(table(results['rows.csv'])) - 1}"
-    metrics = {"delivery_ratio", "delay_s.p95"} & table(results["rows.csv"])[0].keys()
+    rows = exported_table(version, "rows.csv")
+    last = f"runs/{len(rows) - 1}"
+    metrics = {"delivery_ratio", "delay_s.p95", "most_radio_on_share"} & rows[0].keys()
     for part in (
         "document",
         "summary",
@@ -185,7 +195,7 @@ def test_rerunning_a_stored_sweep_row_gives_its_digest(files_of, server_of, own_
     scenario = load_scenario(get(server_of(version), f"sweeps/{id}/runs/0").json()["document"])
     run = Run(scenario)
     run.advance(scenario.duration_s)
-    row = table(frozen(version, "sweep-results.json")["rows.csv"])[0]
+    row = exported_table(version, "rows.csv")[0]
     assert (run.digest == row["digest"]) == keeps_digest(version, scenario.protocol.name)
 
 
@@ -215,9 +225,10 @@ def test_rerunning_a_released_unfinished_sweep_gives_the_digests_of_its_finished
 
 @each_version("exported.parquet")
 def test_an_exported_sweep_opens(version):
-    rows = table(frozen(version, "sweep-results.json")["rows.csv"])
-    warning = "old definition|2 of 8 runs come" if version == "2.4.0" else "old definition"
-    with pytest.warns(UserWarning, match=warning) if version in OLD_DEFINITIONS else nullcontext():
+    rows = exported_table(version, "rows.csv")
+    of_rows = {"2.4.0": "old definition|2 of 8 runs come", "2.5.0": "of 8 runs"}
+    warning = of_rows.get(version, "old definition" if version in OLD_DEFINITIONS else None)
+    with pytest.warns(UserWarning, match=warning) if warning else nullcontext():
         exported = read_sweep(HERE / version / "exported.parquet")
     assert exported.rows["digest"].tolist() == [r["digest"] for r in rows]
 
@@ -234,3 +245,16 @@ def test_a_network_file_is_read_as_the_same_network_as_in_earlier_releases(ringc
     if then["unit"] or then["range_m"]:  # otherwise a layout chooses the positions
         nodes = [[node["id"], node["x"], node["y"]] for node in topology["nodes"]]
     assert {key: topology.get(key) for key in then} | {"nodes": nodes} == then
+
+
+@each("networks.json", fast="*-meshtastic.txt *-snr.csv")
+def test_a_network_file_with_signals_or_node_values_keeps_its_topology_and_its_digest(
+    ringcast, version, name, then
+):
+    file, *options = name.split()
+    source = [HERE / version / "networks" / file, *options]
+    topology = json.loads(ringcast("topology", *source, "--to", "json"))
+    assert within(topology, then["topology"]) == then["topology"]
+    radio = "log-distance" if file == "rssi.csv" else "lora"
+    flags = ["--radio", radio, "--engine", "interpreted", "--until", 120, "--report", "-"]
+    assert json.loads(ringcast("run", "--topology", *source, *flags))["digest"] == then["digest"]

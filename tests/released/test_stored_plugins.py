@@ -1,8 +1,9 @@
-"""Sweep folders of formats 4 and 5 keep their rows, and reproduce them with the plug-ins that they store."""
+"""Sweep folders of formats 4 to 6 keep their rows, and reproduce them with the plug-ins that they store."""
 
 import json
 import shutil
 import sys
+import warnings
 from contextlib import nullcontext
 from dataclasses import replace
 
@@ -13,7 +14,9 @@ import ringcast
 from backend.jobs import folders
 from engine.plugin_transfer import unpack
 from engine.registry import protocol
+from engine.sweeps import Folder
 from ringcast import read_sweep
+from spark_batch.play import Player
 from tests.released.support import HERE, OF_REACH, each, each_version, frozen
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*All publications were made during the warm-up:UserWarning")
@@ -27,10 +30,34 @@ NEEDS_3_11 = pytest.mark.skipif(
 @NEEDS_3_11
 @each_version("script-sweep")
 def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_registry, version):
-    with pytest.warns(UserWarning, match=OF_REACH) if version == "2.4.0" else nullcontext():
+    warning = {"2.4.0": OF_REACH, "2.5.0": f"{OF_REACH}|of 4 runs"}.get(version)
+    with pytest.warns(UserWarning, match=warning) if warning else nullcontext():
         results = read_sweep(HERE / version / "script-sweep")
-    again = [results.reproduce(run, trust_plugins=True) for run in results.rows["run"].tolist()]
+    with warnings.catch_warnings():
+        if version == "2.5.0":  # its runs have warnings, whose kinds the next test compares
+            warnings.simplefilter("ignore", UserWarning)
+        again = [results.reproduce(run, trust_plugins=True) for run in results.rows["run"].tolist()]
     assert [run.digest for run in again] == results.rows["digest"].tolist()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "name", ["2.5.0/data/sweeps/d97e5430dfc931b2", pytest.param("2.5.0/script-sweep", marks=NEEDS_3_11)]
+)
+def test_the_stored_kinds_of_warning_keep_their_names_and_their_meaning(name):
+    """Each run is simulated again, and must give the kinds that its row has stored. The sentences may change."""
+    folder = Folder(HERE / name)
+    unpack(*frozen(name, "plugins.json"))
+    rows, player = pq.read_table(folder.rows).to_pylist(), Player(folder.sweep())
+
+    def kinds(row):
+        return set(json.loads(row["warnings_by_kind"] or "{}"))
+
+    assert any(map(kinds, rows))
+    for row in rows:
+        again = player.row(row["run"])
+        assert again["digest"] == row["digest"]
+        assert kinds(row) <= kinds(again)
 
 
 @pytest.mark.slow

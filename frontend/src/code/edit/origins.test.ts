@@ -10,10 +10,12 @@ import { patchBase, restore } from './origins'
 vi.mock('../../wire/connection', () => ({ request: vi.fn(), inPage: false }))
 
 const file = (path: string): Buffer => readFileSync(new URL(`../../../../${path}`, import.meta.url))
+const json = (version: string, name: string): unknown =>
+  JSON.parse(file(`tests/released/${version}/${name}`).toString())
 /** Returns the entries of a JSON file from each release, or of the file's key `part`, as [key, version, entry]. */
 const released = <T>(versions: string[], name: string, part?: string): [string, string, T][] =>
   versions.flatMap((version) => {
-    const whole = JSON.parse(file(`tests/released/${version}/${name}`).toString()) as Record<string, unknown>
+    const whole = json(version, name) as Record<string, unknown>
     const entries = Object.entries((part ? whole[part] : whole) as Record<string, T>)
     return entries.map(([key, then]): [string, string, T] => [key, version, then])
   })
@@ -27,14 +29,22 @@ const kept = (origin: string, crc: number): string =>
 /** 2.1.0 recorded the code of a link, and later releases recorded its hash. */
 type Code = { text: string } | { sha256: string }
 type Link = { link: string; origin: string; file: string; run: string } & Code
-const LINKS = [
+const LINKS: [string, string, Link][] = [
   ...released<Link>(['2.1.0', '2.2.0'], 'code-links.json'),
   ...released<Link>(['2.3.0', '2.4.0'], 'addresses.json', 'code'),
+  ['code', '2.5.0', (json('2.5.0', 'browser.json') as { code: Link }).code],
 ]
-const ORIGINALS = released<{ checksum: number; sha256: string }>(
-  ['2.1.0', '2.2.0', '2.3.0', '2.4.0'],
-  'originals.json',
-)
+interface Original {
+  checksum: number
+  sha256: string
+}
+const ORIGINALS = [
+  ...released<Original>(['2.1.0', '2.2.0', '2.3.0', '2.4.0'], 'originals.json'),
+  // This file is a list, because it has two originals of one protocol.
+  ...(json('2.5.0', 'originals.json') as (Original & { name: string })[]).map(
+    (then): [string, string, Original] => [then.name, '2.5.0', then],
+  ),
+]
 const PSVR = file('tests/released/2.1.0/plugins/my-psvr.py.txt').toString()
 
 /** Mocks a server with the real archived originals, where each current original is `present` (null: removed). */
