@@ -1,7 +1,20 @@
 /** Tests that every screen tells the truth while the network or the server fails, and that each vote counts once. */
 import type { Locator, Page, Route } from '@playwright/test'
 import { test as base } from './fixtures.ts'
-import { MESH, card, clickNode, expect, linkTo, live, newRun, openSession, rested, until } from './page.ts'
+import { LATER_SCRIPT, holdLaterScript, laterScriptArrived } from './laterScript.ts'
+import {
+  MESH,
+  card,
+  clickNode,
+  expect,
+  linkTo,
+  live,
+  newRun,
+  openSession,
+  painted,
+  rested,
+  until,
+} from './page.ts'
 import { FailingProxy } from './proxy.ts'
 import { openLesson } from './setup.ts'
 
@@ -199,7 +212,8 @@ test('a phone that misses a whole poll is told, and carries on where it was @slo
   await phone.getByRole('radio').last().check()
   await phone.reload()
   await expect(phone.getByRole('radio').last()).toBeChecked()
-  await Promise.all([phone.waitForResponse(/Palette-.*js/), clickNode(phone, 'K')])
+  await laterScriptArrived(phone)
+  await clickNode(phone, 'K')
   await expect(card(phone)).toHaveAccessibleName('Node K')
 
   await silenceNetwork()
@@ -247,7 +261,7 @@ test('a phone that misses a whole poll is told, and carries on where it was @slo
   await test.step('the notice outlasts a reload, and follows the phone to the presenter’s next run', async () => {
     await phone.reload()
     await live(phone)
-    await Promise.all([phone.waitForResponse(/Palette-.*js/), phone.keyboard.press('Shift')])
+    await laterScriptArrived(phone)
     await newRun(phone, () => bar.getByRole('button', { name: 'Next' }).click())
     await expect(notice).toContainText('Your latest choice was not sent.')
   })
@@ -255,7 +269,7 @@ test('a phone that misses a whole poll is told, and carries on where it was @slo
   await test.step('a panel whose script hangs says so', async () => {
     await expect(phone.getByRole('group', { name: 'Step 2' })).toBeVisible()
     await silenceNetwork()
-    await phone.keyboard.press('?')
+    await phone.keyboard.press('w')
     const late = phone.getByText('This part of the page has not arrived yet.')
     await expect(late).toBeInViewport()
     await expect(late).toContainText('Waiting for the server')
@@ -263,6 +277,61 @@ test('a phone that misses a whole poll is told, and carries on where it was @slo
     await comeOnline(phone)
     await expect(late.getByRole('button', { name: 'Reload the page' })).toBeVisible()
   })
+})
+
+test('a viewer whose later script hangs or fails sees the run, votes, and is told @slow', async ({
+  page,
+  context,
+  ownServer,
+}) => {
+  await ownServer.up()
+  await page.goto(`${ownServer.url}/#lesson.why-a-ring`)
+  await live(page)
+  await page.getByRole('button', { name: 'Ask the audience' }).click()
+  const watch = `${ownServer.url}/#watch.${await page.evaluate(() => window.ringcast.session)}`
+  const phone = await context.newPage()
+  const errors: Error[] = []
+  phone.on('pageerror', (error) => errors.push(error))
+  await phone.setViewportSize({ width: 390, height: 844 })
+  const note = phone.getByTestId('missing-parts')
+  async function vote(option: number): Promise<void> {
+    await expect.poll(() => painted(phone)).toBeGreaterThan(0)
+    await poll(phone).getByRole('radio').nth(option).check()
+    await expect(poll(phone).getByRole('status')).toContainText('The server has it')
+  }
+
+  await test.step('the note about a late script leaves when the script arrives', async () => {
+    const release = await holdLaterScript(phone)
+    await phone.goto(watch)
+    await vote(0)
+    await expect(note).toContainText('Parts of the page have not arrived yet')
+    await expect(note).toBeInViewport()
+    await phone.keyboard.press('?')
+    release()
+    await expect(note).toBeHidden()
+    await expect(phone.getByRole('dialog')).toBeVisible()
+  })
+
+  await test.step('a reload repairs a script that has failed', async () => {
+    let fails = true
+    await phone.route(LATER_SCRIPT, (route) => (fails ? route.abort() : route.continue()))
+    await phone.reload()
+    await expect(note).toContainText('Parts of the page could not be loaded')
+    await vote(1)
+    await phone.getByRole('button', { name: 'Menu' }).click()
+    await expect(phone.getByText('This part of the page could not be loaded')).toBeVisible()
+    await phone.keyboard.press('Escape')
+    fails = false
+    await Promise.all([
+      phone.waitForEvent('load'),
+      note.getByRole('button', { name: 'Reload the page' }).click(),
+    ])
+    await live(phone)
+    await phone.keyboard.press('?')
+    await expect(phone.getByRole('dialog')).toBeVisible()
+    await expect(note).toBeHidden()
+  })
+  expect(errors).toEqual([])
 })
 
 test('the class stays with a presenter who reloads, or whose connection fails @slow', async ({
@@ -398,6 +467,8 @@ test('the class stays with a presenter who reloads, or whose connection fails @s
   await test.step('Run it, pressed twice while its confirmation is lost, is applied once', async () => {
     const path = await linkTo(page, MESH, ownServer.url)
     await newRun(page, async () => void (await page.goto(wifi.lanUrl + path)))
+    await laterScriptArrived(page)
+    await phone.route(LATER_SCRIPT, (route) => route.abort())
     await phone.goto(`${ownServer.url}/#watch.${await sessionOf(page)}`)
     await live(phone)
     await page.keyboard.press('a')
@@ -416,11 +487,8 @@ test('the class stays with a presenter who reloads, or whose connection fails @s
     })
     await clickNode(phone, 'F')
     await expect(poll(phone)).toContainText('Sending F…')
-    await phone.route(/HeatMap-.*js/, (route) => route.abort())
-    const heatMap = page.waitForEvent('requestfinished', (request) => /HeatMap-.*js/.test(request.url()))
     await page.getByRole('button', { name: 'Show the answers' }).click()
-    await expect(phone.getByText('Some marks are missing')).toBeVisible()
-    await heatMap
+    await expect(phone.getByText('Parts of the page could not be loaded')).toBeVisible()
     // The map does not mark a change that has come too late.
     await phone.evaluate(() => dispatchEvent(new Event('deliver')))
     await expect(poll(phone)).toContainText('The question closed before your change arrived.')

@@ -1,6 +1,8 @@
 /** Tests the first screen and the introduction that a new visitor sees. */
+import { readdirSync, readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { holdLaterScript, laterScriptArrived, watchOrder } from './laterScript.ts'
 import { ifLong } from './long.ts'
 import { MEASURING } from './measuring.ts'
 import { dropFile, expect, legitimate, live, newRun, painted, rested, speed, until } from './page.ts'
@@ -15,8 +17,13 @@ const MOST_CONTROLS = { newcomer: 4, returning: 18 }
 
 const controls = async (page: Page): Promise<number> => (await visibleControls(page)).length
 
-/** The limit on the first screen's script, in uncompressed bytes. New code there must replace other code. */
-const MOST_SCRIPT = { newcomer: 418_361, returning: 433_500 }
+/**
+ * The limits on the compressed bytes of each script with its style sheet, as the server sends them. They are a quarter
+ * above the sizes in docs/architecture.md.
+ */
+const MOST_BYTES = { index: 241_000, later: 220_000 }
+/** Each script is a request that can hang on a bad network. */
+const MOST_SCRIPTS = 10
 
 const without = (all: Set<string>, some: Set<string>): Set<string> =>
   new Set([...all].filter((one) => !some.has(one)))
@@ -78,26 +85,41 @@ for (const visitor of ['newcomer', 'returning'] as const)
     test.use({ newcomer: visitor === 'newcomer' })
 
     test('loads no more script than its limit @slow', async ({ page }) => {
-      // The first input loads the actions in advance, and Chromium sometimes moves the pointer by itself.
-      await page.addInitScript(() =>
-        addEventListener('pointermove', (event) => event.stopImmediatePropagation(), true),
-      )
-      const sizes = new Map<string, Promise<number>>()
+      const sent: Promise<[string, number]>[] = []
       page.on('request', (request) => {
-        if (request.resourceType() !== 'script') return
-        const size = request.response().then(async (response) => (await response?.body())?.length ?? 0)
-        sizes.set(request.url(), size)
+        // The bundler keeps a few helpers of the later script in a file of their own.
+        const url = request.url().replace('rolldown-runtime', 'later')
+        const name = /\/assets\/([a-z]+)-.*\.(js|css)$/i.exec(url)?.[1]
+        if (name) sent.push(request.sizes().then(({ responseBodySize }) => [name, responseBodySize]))
       })
+      const wasPaintedFirst = await watchOrder(page)
       await page.goto('/')
       await live(page)
+      expect(await wasPaintedFirst(), 'the later script waits for the first picture').toBe(true)
+      await laterScriptArrived(page)
       await until(page, () => window.ringcast.publications.length > 0)
       await expect(visitor === 'newcomer' ? page.getByTestId('marked') : sentence(page)).toBeAttached()
       await rested(page)
-      const bytes = (await Promise.all(sizes.values())).reduce((sum, size) => sum + size, 0)
-      expect(bytes).toBeGreaterThan(0)
-      expect(bytes, [...sizes.keys()].join('\n')).toBeLessThanOrEqual(MOST_SCRIPT[visitor])
+      const bytes: Record<string, number> = {}
+      for (const [name, size] of await Promise.all(sent)) bytes[name] = (bytes[name] ?? 0) + size
+      process.stdout.write(`compressed bytes: ${JSON.stringify(bytes)}\n`)
+      expect(Object.keys(bytes)).toEqual(Object.keys(MOST_BYTES))
+      for (const [name, most] of Object.entries(MOST_BYTES)) {
+        expect(bytes[name], name).toBeGreaterThan(0)
+        expect(bytes[name], name).toBeLessThanOrEqual(most)
+      }
     })
   })
+
+test('the build has few scripts, and no other script needs the large script of the editor', () => {
+  const assets = new URL('../frontend/dist/assets/', import.meta.url)
+  const scripts = readdirSync(assets).filter((file) => file.endsWith('.js'))
+  expect(scripts.length, scripts.join('\n')).toBeLessThanOrEqual(MOST_SCRIPTS)
+  const importers = (name: string): string[] =>
+    scripts.filter((file) => readFileSync(new URL(file, assets), 'utf8').includes(`from"./${name}-`))
+  expect(importers('later')).not.toEqual([])
+  expect(importers('editor')).toEqual([])
+})
 
 for (const colorScheme of ['light', 'dark'] as const) {
   test(`the loading screen has the background colour of the theme: ${colorScheme} @slow`, async ({
@@ -134,6 +156,7 @@ test.describe('the first minute', () => {
   test('a visitor switches a node off, sees a publication take another route, and then the ring of six nodes @firefox', async ({
     page,
   }) => {
+    const load = await holdLaterScript(page)
     await page.goto('/')
     await live(page)
     expect(await page.evaluate(() => window.ringcast.phase)).toBe('legitimate')
@@ -144,10 +167,7 @@ test.describe('the first minute', () => {
     await expect(speeds).toBeHidden()
     expect(await controls(page)).toBeLessThanOrEqual(MOST_CONTROLS.newcomer)
 
-    // The caption of the fault does not wait for the script of the later steps.
-    let load = (): void => undefined
-    const isAllowed = new Promise<void>((resolve) => (load = resolve))
-    await page.route('**/Captions-*.js', (route) => isAllowed.then(() => route.continue()))
+    // The caption of the fault does not wait for the later script.
     await call.click()
     const message = page.getByRole('complementary', { name: 'What you see' })
     await expect(message).toContainText('The node is off')

@@ -1,5 +1,6 @@
 /** Tests operating the web UI with the keyboard, and the movement of the focus. */
 import { test } from './fixtures.ts'
+import { holdLaterScript } from './laterScript.ts'
 import { card, conditions, drawer, expect, grown, newRun, openMesh, rested, until } from './page.ts'
 import { palette, searchField } from './palette.ts'
 import { startButton } from './setup.ts'
@@ -162,9 +163,7 @@ test('a picture that is focused during a change of pictures passes the focus to 
   page,
 }) => {
   // The swap cannot end until its code has loaded.
-  let release = (): void => undefined
-  const held = new Promise<void>((resolve) => (release = resolve))
-  await page.route('**/assets/Swap-*.js', (route) => held.then(() => route.continue()))
+  const release = await holdLaterScript(page)
   await openMesh(page)
   await choosePane(page, 'overlay')
   await expect(page.locator('[data-swap]')).toHaveCount(1)

@@ -1,6 +1,7 @@
 /** Tests the command palette, Actions and search. */
 import type { Locator, Page } from '@playwright/test'
 import { test } from './fixtures.ts'
+import { holdLaterScript } from './laterScript.ts'
 import { MESH, card, drawer, expect, openSession, setupPanel, until, watcherOf } from './page.ts'
 import { findLink, openForm, openPalette, palette, runCommand, searchField } from './palette.ts'
 
@@ -112,9 +113,7 @@ test('the palette lists, finds and runs commands, and finds nodes and links @slo
 test('text that is typed while the palette loads is searched for, and triggers no shortcuts @slow', async ({
   page,
 }) => {
-  let release = (): void => undefined
-  const held = new Promise<void>((resolve) => (release = resolve))
-  await page.route('**/assets/Palette-*.js', (route) => held.then(() => route.continue()))
+  const release = await holdLaterScript(page)
   await openSession(page, MESH)
   await page.keyboard.type('/that w')
   release()

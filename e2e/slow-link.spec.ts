@@ -3,8 +3,9 @@ import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { PYTHON_MS, openEditor } from './editor.ts'
 import { test as base } from './fixtures.ts'
+import { LATER, laterScriptArrived, watchOrder } from './laterScript.ts'
 import { MEASURING } from './measuring.ts'
-import { expect, live, painted, until } from './page.ts'
+import { expect, live, until } from './page.ts'
 import { FailingProxy, SLOW_WIFI } from './proxy.ts'
 
 const test = base.extend<{ wifi: FailingProxy }>({
@@ -59,8 +60,7 @@ test('on a slow link, a copy opens on the server, or else in the browser despite
   await live(page)
   const lecture = await session(page)
   const errors: Error[] = []
-  async function student(): Promise<Page> {
-    const phone = await context.newPage()
+  async function student(phone: Page): Promise<Page> {
     phone.on('pageerror', (error) => errors.push(error))
     await phone.setViewportSize({ width: 390, height: 844 })
     await phone.goto(`${wifi.lanUrl}/#watch.${lecture}`)
@@ -68,11 +68,18 @@ test('on a slow link, a copy opens on the server, or else in the browser despite
     return phone
   }
 
-  const first = await student()
+  const first = await context.newPage()
+  const wasPaintedFirst = await watchOrder(first)
+  // The later script follows the picture at once, so the bytes are counted at its request.
+  const untilPicture = first.waitForRequest(LATER, { timeout: 0 }).then(() => wifi.bytes.down)
+  await student(first)
   await test.step('the first picture is small', async () => {
-    await expect.poll(() => painted(first)).toBeGreaterThan(0)
-    process.stdout.write(`first picture after ${wifi.bytes.down} bytes\n`)
-    expect(wifi.bytes.down).toBeLessThanOrEqual(Math.min(250_000, documented('The first picture')))
+    expect(await wasPaintedFirst()).toBe(true)
+    const bytes = await untilPicture
+    process.stdout.write(`first picture after ${bytes} bytes\n`)
+    expect(bytes).toBeLessThanOrEqual(Math.min(250_000, documented('The first picture')))
+    await laterScriptArrived(first)
+    expect(wifi.bytes.down - bytes).toBeLessThanOrEqual(documented('Cards, menus and marks'))
   })
 
   await test.step('a copy opens on the server', async () => {
@@ -97,7 +104,7 @@ test('on a slow link, a copy opens on the server, or else in the browser despite
     await live(first)
   })
 
-  const second = await student()
+  const second = await student(await context.newPage())
   await test.step('without a free slot, the copy goes to the browser, and says why and how large it is', async () => {
     await copy(second)
     await second.waitForURL(`${wifi.lanUrl}/page/#s*`)

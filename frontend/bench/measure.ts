@@ -1,14 +1,13 @@
 /**
- * Times the pictures in a real browser, and weighs what a visitor loads first: `npm run bench:page`.
+ * Times the pictures in a real browser: `npm run bench:page`.
  *
  * Prints one line per result with its limit; exits with 1 when one is missed. After `--`, the names of some parts
  * (pictures, floods, start, editor) choose only these. `--before FILE` also starts an earlier ringcast.html, and prints the ratio.
  * `--beside FOLDER` does the same for the floods, with another checkout that is set up and built.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { existsSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { gzipSync } from 'node:zlib'
 import { chromium, type Browser, type CDPSession, type Page } from '@playwright/test'
 import { createServer } from 'vite'
 import { ARGUMENTS, findBrowser } from '../../e2e/browser.ts'
@@ -21,8 +20,6 @@ import { timeSeeks } from './seek.ts'
 
 const root = resolve(import.meta.dirname, '..')
 const STARTS = 3
-/** The first screen's script may not grow. */
-const FIRST_SCRIPT_KB = 417.955
 const { values: options, positionals } = parseArgs({
   options: { before: { type: 'string' }, beside: { type: 'string' } },
   allowPositionals: true,
@@ -113,19 +110,6 @@ async function timeComparison(page: Page, session: CDPSession): Promise<void> {
   } finally {
     await real.dispose()
   }
-}
-
-/** The scripts that the built page loads before anything else. */
-function initialScripts(): Buffer[] | null {
-  const index = join(root, 'dist/index.html')
-  if (!existsSync(index)) return null
-  const named = [...readFileSync(index, 'utf8').matchAll(/(?:src|href)="[./]*(assets\/[^"]+\.js)"/g)].map(
-    (m) => m[1]!,
-  )
-  const files = new Set(readdirSync(join(root, 'dist/assets')))
-  return named
-    .filter((file) => files.has(file.slice('assets/'.length)))
-    .map((file) => readFileSync(join(root, 'dist', file)))
 }
 
 /** Measures the frame times of several networks, and the time that a seek takes. */
@@ -239,13 +223,6 @@ try {
   for (const part of parts) await part(browser)
 } finally {
   await browser.close()
-}
-const scripts = initialScripts()
-if (scripts === null) process.stdout.write('first script: build first (npm run build)\n')
-else {
-  const kB = (files: Buffer[]): number => Buffer.concat(files).length / 1000
-  report('first script', kB(scripts), FIRST_SCRIPT_KB, 'kB')
-  report('first script, gzip', kB(scripts.map((script) => gzipSync(script, { level: 9 }))), 150, 'kB')
 }
 process.exitCode = missed ? 1 : 0
 

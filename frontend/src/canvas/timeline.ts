@@ -6,6 +6,7 @@
 import type { Curves } from '../run/model'
 import type { DeliveryRatio } from '../run/measures/deliveryRatio'
 import { clock } from '../util/format'
+import { later } from '../util/later'
 import { minBy } from '../util/lists'
 import { Layer } from './layer'
 import { Surface } from './surface'
@@ -42,7 +43,7 @@ export class TimelineView {
   private readonly surface: HTMLDivElement
   private readonly layer: Layer
   private readonly timeWindow: TimeWindow
-  /** The painters of the opened timeline, which are loaded when it first opens. */
+  /** The painters of the opened timeline, which are in the later script. */
   private opened: typeof Opened | undefined
   private bins: Opened.Bins | undefined
   private theme = readTheme(null)
@@ -141,7 +142,7 @@ export class TimelineView {
   setGeometry(geometry: TimelineGeometry): void {
     if (!geometry.open) this.timeWindow.reset()
     else if (!this.opened)
-      import('./timeline/opened').then(
+      later(() => import('./timeline/opened')).then(
         (loaded) => ([this.opened, this.stale] = [loaded, true]),
         () => undefined, // the lanes keep the plain bars of the compact trace
       )

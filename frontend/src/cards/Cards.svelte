@@ -6,7 +6,7 @@
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { picked } from '../state/picked.svelte'
-  import NotLoaded from '../ui/NotLoaded.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import { embedding } from '../util/embedding'
   import { media } from '../util/media.svelte'
 
@@ -39,13 +39,9 @@
 
 <div class={['cards', media.phone && 'row', reserves && 'reserved']}>
   {#if picked.message && picked.pointed}
-    {#await import('./MessageCard.svelte')}<NotLoaded yet />{:then { default: MessageCard }}
-      {#key picked.message}<MessageCard />{/key}
-    {:catch}<NotLoaded />{/await}
+    {#key picked.message}<Lazy part={() => import('./MessageCard.svelte')} />{/key}
   {:else if target}
-    {#await import('./SelectionCard.svelte')}<NotLoaded yet />{:then { default: SelectionCard }}
-      {#if target}<SelectionCard {target} {shown} />{/if}
-    {:catch}<NotLoaded />{/await}
+    <Lazy part={() => import('./SelectionCard.svelte')} {target} {shown} />
   {:else if reserves && run.summary}
     <div class="idle">
       {@render children()}

@@ -4,6 +4,7 @@
   import type { MenuItem } from '../commands/ActionMenu.svelte'
   import { actionsOn, alive } from '../commands/actions'
   import LossField from '../commands/LossField.svelte'
+  import OwnFacts from '../radioUse/OwnFacts.svelte'
   import { nodesAt } from '../run/model'
   import type { Run } from '../run/run.svelte'
   import { radioOf, sleeps } from '../run/scenario'
@@ -79,9 +80,7 @@
 
 {#snippet own()}
   {#if shown.world.own || sleeps(radioOf(shown.scenario))}
-    {#await import('../radioUse/OwnFacts.svelte') then { default: OwnFacts }}
-      <OwnFacts {target} {shown} brief={media.phone} showsSleep={!media.phone} />
-    {/await}
+    <OwnFacts {target} {shown} brief={media.phone} showsSleep={!media.phone} />
   {/if}
 {/snippet}
 

@@ -1,4 +1,4 @@
-/** Defines the actions on the whole network. The first screen does not load them. */
+/** Defines the actions on the whole network. */
 import { mobilityOf } from '../run/mobility'
 import { nodesAt, LINK } from '../run/model'
 import { run } from '../run/run.svelte'

@@ -1,7 +1,7 @@
 <!--
   Shows the introduction's caption instead of the story line. It keeps one live region and one main button through all
-  steps, so that each caption is announced and the keyboard focus stays where it is. The later steps are loaded once a node
-  is off, so the caption of the healing is here: it must not wait for them.
+  steps, so that each caption is announced and the keyboard focus stays where it is. The other steps are in the later script,
+  so the caption of the healing is here: it must not wait for them.
 -->
 <script lang="ts">
   import { act } from '../commands/actions'
@@ -10,7 +10,7 @@
   import { introduction, type Caption } from '../state/introduction.svelte'
   import { notices } from '../state/notices.svelte'
   import { FIRST_VISIT, opening } from '../state/open.svelte'
-  import NotLoaded from '../ui/NotLoaded.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import { unhealedCaption } from './unhealed'
 
   /** The unfolding has faded in at this point, and still shows the map. */
@@ -83,11 +83,7 @@
   </div>
 </aside>
 {#if chapter && chapter !== 'fault'}
-  {#await import('./Captions.svelte') then { default: Captions }}
-    <Captions {chapter} show={(shown) => (later = shown)} />
-  {:catch}
-    <NotLoaded />
-  {/await}
+  <Lazy part={() => import('./Captions.svelte')} quiet {chapter} show={(shown) => (later = shown)} />
 {/if}
 
 <style>

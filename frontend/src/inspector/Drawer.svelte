@@ -3,22 +3,26 @@
   metrics and the details of *Why?*.
 -->
 <script lang="ts">
+  import InFlight from '../code/flight/InFlight.svelte'
+  import Figures from '../compare/Figures.svelte'
   import { run } from '../run/run.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { titleOf } from '../state/node'
   import { ui, type DrawerTab } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
-  import Lazy from '../ui/Lazy.svelte'
   import RunChoice from '../ui/RunChoice.svelte'
+  import WhyDetails from '../why/WhyDetails.svelte'
+  import EventLog from './EventLog.svelte'
   import LinkFacts from './LinkFacts.svelte'
+  import MessageCounts from './MessageCounts.svelte'
   import NodeFacts from './NodeFacts.svelte'
 
   const PAGES = {
-    flight: () => import('../code/flight/InFlight.svelte'),
-    events: () => import('./EventLog.svelte'),
-    totals: () => import('./MessageCounts.svelte'),
-    why: () => import('../why/WhyDetails.svelte'),
-    metrics: () => import('../compare/Figures.svelte'),
+    flight: InFlight,
+    events: EventLog,
+    totals: MessageCounts,
+    why: WhyDetails,
+    metrics: Figures,
   }
   const STEPS: Readonly<Record<string, number>> = { ArrowRight: 1, ArrowLeft: -1 }
 
@@ -87,7 +91,8 @@
       tabindex={scrolls ? 0 : -1}
     >
       {#if tab !== 'selection'}
-        <Lazy part={PAGES[tab]()} />
+        {const Page = $derived(PAGES[tab])}
+        <Page />
       {:else if !selection}
         <section class="mute">Select a node or link in a picture to see everything about it here.</section>
       {:else if 'node' in selection}<NodeFacts v={selection.node} />

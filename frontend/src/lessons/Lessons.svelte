@@ -5,10 +5,10 @@
   import { ui } from '../state/openPanels.svelte'
   import type { LessonAsked } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
-  import NotLoaded from '../ui/NotLoaded.svelte'
   import { opening } from '../state/open.svelte'
   import { run } from '../run/run.svelte'
   import type { Scenario } from '../run/scenario'
+  import Lazy from '../ui/Lazy.svelte'
   import { embedding } from '../util/embedding'
   import { api, asProblem } from '../wire/api'
   import type { Exercise, ExerciseTitle, LessonTitle } from '../wire/messages.gen'
@@ -143,17 +143,14 @@
         {isEnlarged ? 'Show the code' : 'Enlarge the task'}
       </button>{/if}
   </div>
-  {#await import('./Exercise.svelte')}<NotLoaded yet />{:then { default: Panel }}
-    {#key exercise}
-      <Panel
-        {exercise}
-        next={after?.title}
-        onnext={() => after && (ui.lesson = { name: after.name, step: 1, result: null })}
-      />
-    {/key}
-  {:catch}
-    <NotLoaded />
-  {/await}
+  {#key exercise}
+    <Lazy
+      part={() => import('./Exercise.svelte')}
+      {exercise}
+      next={after?.title}
+      onnext={() => after && (ui.lesson = { name: after.name, step: 1, result: null })}
+    />
+  {/key}
   {@render children()}
 {:else}
   <p class="place" role="status">Simulating the lesson…</p>

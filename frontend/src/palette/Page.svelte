@@ -1,5 +1,6 @@
 <!-- Shows a command's form or a help text inside the command palette. -->
 <script lang="ts" module>
+  import Symbols from '../stage/Symbols.svelte'
   import type { PalettePage } from '../state/openPanels.svelte'
 
   export const TITLES: Record<PalettePage, string> = {
@@ -19,7 +20,7 @@
   import LossField from '../commands/LossField.svelte'
   import Storm from '../commands/Storm.svelte'
   import SubscribeSome from '../commands/SubscribeSome.svelte'
-  import Lazy from '../ui/Lazy.svelte'
+  import HelpTopics from './HelpTopics.svelte'
 
   let { page, ondone }: { page: PalettePage; ondone: () => void } = $props()
 
@@ -43,9 +44,8 @@
   {:else if page === 'hide-fault'}<HideFault {ondone} />
   {:else if page === 'storm'}
     <Storm onstart={ondone} />
-  {:else}
-    <Lazy part={page === 'help' ? import('./HelpTopics.svelte') : import('../stage/Symbols.svelte')} />
-  {/if}
+  {:else if page === 'help'}<HelpTopics />
+  {:else}<Symbols />{/if}
 </div>
 
 <style>

@@ -8,7 +8,7 @@
   import { ui } from '../state/openPanels.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
-  import NotLoaded from '../ui/NotLoaded.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import { plural } from '../util/format'
   import { media } from '../util/media.svelte'
   import { layerStatus } from './layerStatus'
@@ -90,16 +90,12 @@
         onoverview={(px, seconds) => (overview = { width: px, seconds })}
       />
       {#if open && branches}
-        {#await import('./Branches.svelte') then { default: Branches }}<Branches
-            {overview}
-          />{:catch}<NotLoaded />{/await}
+        <Lazy part={() => import('./Branches.svelte')} quiet {overview} />
       {/if}
     </div>
     {#if open}
       <div class="labels">
-        {#await import('./LaneLabels.svelte') then { default: LaneLabels }}
-          <LaneLabels {geometry} {unjudged} />
-        {:catch}<NotLoaded />{/await}
+        <Lazy part={() => import('./LaneLabels.svelte')} quiet {geometry} {unjudged} />
       </div>
     {/if}
     <div class="end">

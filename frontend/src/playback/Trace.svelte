@@ -10,6 +10,7 @@
   import { comparison } from '../state/comparison.svelte'
   import { exposeTimes } from '../state/hook'
   import { ui } from '../state/openPanels.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import { theme } from '../util/theme.svelte'
   import { eventMarks, withOwnLabels } from './eventMarks'
 
@@ -115,9 +116,13 @@
 
 <div class="plot" style:height="{geometry.height}px" bind:this={host}>
   {#if view && ui.whySteps}
-    {#await import('./StepMarks.svelte') then { default: StepMarks }}
-      {#if view && ui.whySteps}<StepMarks {view} marked={ui.whySteps} y={geometry.events.base} />{/if}
-    {:catch}{/await}
+    <Lazy
+      part={() => import('./StepMarks.svelte')}
+      quiet
+      {view}
+      marked={ui.whySteps}
+      y={geometry.events.base}
+    />
   {/if}
 </div>
 

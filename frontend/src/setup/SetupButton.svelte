@@ -6,6 +6,7 @@
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
   import Icon from '../ui/Icon.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import Popover from '../ui/Popover.svelte'
   import { plural } from '../util/format'
@@ -45,14 +46,12 @@
     {/if}
     <Icon name="chevron" small />
   {/snippet}
-  {#await import('./SetupPanel.svelte')}
-    <p class="mute" role="status">Loading…</p>
-    <NotLoaded yet />
-  {:then { default: SetupPanel }}
-    <SetupPanel />
-  {:catch}
-    <NotLoaded />
-  {/await}
+  <Lazy part={() => import('./SetupPanel.svelte')}>
+    {#snippet instead(yet)}
+      {#if yet}<p class="mute" role="status">Loading…</p>{/if}
+      <NotLoaded {yet} />
+    {/snippet}
+  </Lazy>
 </Popover>
 
 <style>

@@ -6,8 +6,8 @@
   import { embedding, showsPanel } from '../util/embedding'
   import { expose } from '../state/hook'
   import { introduction } from '../state/introduction.svelte'
+  import { later } from '../util/later'
   import { keepFocus } from './keepFocus'
-  import { loadCode, loadDraw, loadDrawer, loadPalette, loadSweep, preloadActions } from './laterPanels'
   import { isPaletteKey, pressKey } from '../palette/keys'
   import { media } from '../util/media.svelte'
   import { showsRun } from '../palette/timeCommands'
@@ -27,7 +27,14 @@
   import Stage from '../stage/Stage.svelte'
   import Timeline from '../playback/Timeline.svelte'
   import Lazy from '../ui/Lazy.svelte'
+  import Column from './Column.svelte'
   import TopBar from './TopBar.svelte'
+
+  /** A build without a server leaves the sweep view out, because sweeps need a server. */
+  const loadSweep =
+    import.meta.env.MODE === 'page'
+      ? () => Promise.reject(new Error('sweeps need a Ringcast server'))
+      : () => import('../sweep/panels/Sweep.svelte')
 
   let stage = $state<ReturnType<typeof Stage>>()
   let dragging = $state(0)
@@ -79,11 +86,7 @@
   startNavigation()
   followPresenter(() => panes.cramped)
 
-  onMount(() => {
-    expose()
-    for (const input of ['pointermove', 'pointerdown', 'keydown'])
-      addEventListener(input, () => void preloadActions())
-  })
+  onMount(expose)
 
   // A reload runs no code by itself.
   let editedRun = embedding ? null : takeEditedRun()
@@ -91,7 +94,8 @@
     const kept = run.welcomed && editedRun
     if (!kept) return
     editedRun = null
-    const resume = async (): Promise<void> => (await import('../code/edit/trial.svelte')).trial.resume(kept)
+    const resume = async (): Promise<void> =>
+      (await later(() => import('../code/edit/trial.svelte'))).trial.resume(kept)
     if (!run.edited)
       untrack(() =>
         notices.showWithRun(
@@ -195,7 +199,10 @@
     introduction.end() // it hides the set-up panel
     ui.drawing = null
     ui.setup = 'network'
-    void import('../state/upload.svelte').then(({ upload }) => upload.read(file))
+    later(() => import('../state/upload.svelte')).then(
+      ({ upload }) => upload.read(file),
+      () => undefined, // the set-up panel says that it could not be loaded
+    )
   }
 </script>
 
@@ -211,6 +218,8 @@
   <title>{tabTitle()}</title>
 </svelte:head>
 
+{#snippet emptyBar(yet: boolean)}<header><NotLoaded {yet} /></header>{/snippet}
+
 <div
   class={[
     'page',
@@ -222,45 +231,38 @@
   ]}
 >
   {#if !ui.presenting}
-    {#if embedding || run.real}
-      {#await embedding ? import('./EmbedBar.svelte') : import('./TestbedBar.svelte')}
-        <header></header>
-      {:then { default: Bar }}
-        <Bar />
-      {:catch}<header><NotLoaded /></header>{/await}
+    {#if embedding}
+      <Lazy part={() => import('./EmbedBar.svelte')} instead={emptyBar} />
+    {:else if run.real}
+      <Lazy part={() => import('./TestbedBar.svelte')} instead={emptyBar} />
     {:else}<TopBar />{/if}
   {/if}
   {#if sweepPage.sweep}
-    {#await loadSweep()}<NotLoaded yet />{:then { default: Sweep }}
-      <Sweep id={sweepPage.sweep.id} />
-    {:catch}
-      <NotLoaded />
-    {/await}
+    <Lazy part={loadSweep} id={sweepPage.sweep.id} />
   {:else if ui.lesson === 'all' && ui.why === null}
-    <Lazy part={import('../learn/Learn.svelte')} />
+    <Lazy part={() => import('../learn/Learn.svelte')} />
   {:else}
     {#if column}
-      <Lazy part={import('./Column.svelte')} />
+      <Column />
     {/if}
     <main class={['work', ui.hidesCode && 'with-drawer']}>
       <div class="split">
         {#if ui.source}
-          {#await loadCode()}<NotLoaded yet />{:then { default: CodeView }}
-            {#key ui.why === null}<CodeView below={codeBelow} />{/key}
-          {:catch}
-            <NotLoaded />
-          {/await}
+          {#key ui.why === null}<Lazy
+              part={() => import('../code/CodeView.svelte')}
+              below={codeBelow}
+            />{/key}
         {/if}
         <div class="middle">
           {#if run.welcomed && run.state?.hunt}
-            <Lazy part={import('../hall/HuntBar.svelte')} />
+            <Lazy part={() => import('../hall/HuntBar.svelte')} />
           {/if}
           <Stage bind:this={stage} switches={!(media.phone && hasTimeRow)} />
         </div>
       </div>
       {#if ui.drawer}
         <div class="drawer">
-          <Lazy part={loadDrawer()} />
+          <Lazy part={() => import('../inspector/Drawer.svelte')} />
         </div>
       {/if}
       {#if dragging > 0}<div class="dropping">Drop a network or scenario file to open it</div>{/if}
@@ -270,26 +272,22 @@
       </Timeline>{/if}
   {/if}
   {#if ui.presenting}
-    <Lazy part={import('./PresentBar.svelte')} />
+    <Lazy part={() => import('./PresentBar.svelte')} />
   {/if}
   {#if ui.asking}
-    <Lazy part={import('../hall/AskForm.svelte')} />
+    <Lazy part={() => import('../hall/AskForm.svelte')} />
   {/if}
   {#if ui.palette}
-    <Lazy part={loadPalette()} />
+    <Lazy part={() => import('../palette/Palette.svelte')} />
   {/if}
   {#if ui.keys}
-    <Lazy part={import('../palette/Keys.svelte')} />
+    <Lazy part={() => import('../palette/Keys.svelte')} />
   {/if}
   {#if ui.drawing}
-    <Lazy part={loadDraw()} />
+    <Lazy part={() => import('../draw/Draw.svelte')} />
   {/if}
   {#if ui.code}
-    {#await import('../share/QrCode.svelte')}<NotLoaded yet />{:then { default: QrCode }}
-      <QrCode {...ui.code} onleave={() => (ui.code = null)} />
-    {:catch}
-      <NotLoaded />
-    {/await}
+    <Lazy part={() => import('../share/QrCode.svelte')} {...ui.code} onleave={() => (ui.code = null)} />
   {/if}
 </div>
 

@@ -1,12 +1,18 @@
-<!-- Shows the Share button, and loads its panel on demand. -->
+<!-- Shows the Share button and its panel. -->
 <script lang="ts">
   import { ui } from '../state/openPanels.svelte'
   import { run } from '../run/run.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import WhenOpen from '../ui/WhenOpen.svelte'
   import Icon from '../ui/Icon.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import Popover from '../ui/Popover.svelte'
 </script>
+
+{#snippet instead(yet: boolean)}
+  {#if yet}<p class="mute">Preparing the link…</p>{/if}
+  <NotLoaded {yet} />
+{/snippet}
 
 <Popover
   label="Share this moment"
@@ -17,14 +23,10 @@
   buttonLabel="Share"
 >
   {#snippet button()}<Icon name="share" /><span class="desk">Share</span>{/snippet}
-  {#await run.edited ? import('../code/edit/ShareChange.svelte') : import('../share/ShareMoment.svelte')}
-    <p class="mute">Preparing the link…</p>
-    <NotLoaded yet />
-  {:then { default: ShareMoment }}
-    <WhenOpen><ShareMoment /></WhenOpen>
-  {:catch}
-    <NotLoaded />
-  {/await}
+  <WhenOpen>
+    {#if run.edited}<Lazy part={() => import('../code/edit/ShareChange.svelte')} {instead} />
+    {:else}<Lazy part={() => import('../share/ShareMoment.svelte')} {instead} />{/if}
+  </WhenOpen>
 </Popover>
 
 <style>

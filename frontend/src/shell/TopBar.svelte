@@ -10,7 +10,6 @@
   import { currentView, showView, VIEWS } from '../state/views'
   import { fitNames } from '../ui/fitNames'
   import Icon from '../ui/Icon.svelte'
-  import NotLoaded from '../ui/NotLoaded.svelte'
   import Popover from '../ui/Popover.svelte'
   import { inPage } from '../wire/connection'
   import RunStatus from './RunStatus.svelte'
@@ -44,11 +43,7 @@
     <div class="menu">
       <Popover label="Menu" bind:open={isMenuOpen} buttonClass="icon" buttonLabel="Menu">
         {#snippet button()}<Icon name="menu" />{/snippet}
-        {#await import('./Menu.svelte')}<NotLoaded yet />{:then { default: Menu }}
-          <Menu onchosen={() => (isMenuOpen = false)} />
-        {:catch}
-          <NotLoaded />
-        {/await}
+        <Lazy part={() => import('./Menu.svelte')} onchosen={() => (isMenuOpen = false)} />
       </Popover>
     </div>
     <!-- They are links, because they lead to other views and leave entries in the browser's history. -->
@@ -99,7 +94,7 @@
       <div class="desk">
         <Popover label="About this page" align="right" width={400} buttonClass="outline">
           {#snippet button()}Runs in this page{/snippet}
-          <Lazy part={import('../stage/PageInfo.svelte')} />
+          <Lazy part={() => import('../stage/PageInfo.svelte')} />
         </Popover>
       </div>
     {:else if !isPlain}

@@ -6,11 +6,12 @@
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import MissingMarks from './MissingMarks.svelte'
+  import Lazy from '../ui/Lazy.svelte'
+  import NodeRing from './NodeRing.svelte'
 
   let { view }: { view: Picture } = $props()
 
-  /** The marks are loaded at the first miss, and then stay, because they remember when the start-up ended. */
+  /** The marks are mounted at the first miss, and then stay, because they remember when the start-up ended. */
   let hasMissed = false
   const hasMisses = $derived(
     (hasMissed ||= comparison.runs.some(({ publications }) => publications.some((p) => outcomeOf(p).missed))),
@@ -18,17 +19,10 @@
 </script>
 
 {#if hasMisses}
-  {#await import('../story/MissedMarks.svelte') then { default: MissedMarks }}<MissedMarks
-      {view}
-    />{:catch}{/await}
+  <Lazy part={() => import('../story/MissedMarks.svelte')} quiet {view} />
 {/if}
 {#if ui.presenting || session.spotlight}
-  {#await import('./Spotlight.svelte') then { default: Spotlight }}<Spotlight {view} />{:catch}<MissingMarks
-    />{/await}
+  <Lazy part={() => import('./Spotlight.svelte')} quiet {view} />
 {/if}
-{#if ui.pointed.length || run.failedAt}
-  {#await import('./NodeRing.svelte') then { default: NodeRing }}
-    {#each ui.pointed as id (id)}<NodeRing {id} {view} />{/each}
-    {#if run.failedAt}<NodeRing id={run.failedAt} fails {view} />{/if}
-  {:catch}<MissingMarks />{/await}
-{/if}
+{#each ui.pointed as id (id)}<NodeRing {id} {view} />{/each}
+{#if run.failedAt}<NodeRing id={run.failedAt} fails {view} />{/if}

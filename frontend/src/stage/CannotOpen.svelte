@@ -41,25 +41,45 @@
     <DocsLink />
   </div>
 {:else if obstacle?.kind === 'change'}
-  {#await import('../code/edit/SharedChange.svelte')}<div class="obstacle cover">
-      <NotLoaded yet />
-    </div>{:then { default: SharedChange }}
-    {#key obstacle}<SharedChange fragment={obstacle.fragment} />{/key}
-  {:catch}
-    <div class="obstacle cover"><NotLoaded /></div>
-  {/await}
+  {#key obstacle}
+    <Lazy part={() => import('../code/edit/SharedChange.svelte')} fragment={obstacle.fragment}>
+      {#snippet instead(yet)}<div class="obstacle cover"><NotLoaded {yet} /></div>{/snippet}
+    </Lazy>
+  {/key}
 {:else if obstacle}
   <div class="obstacle cover" data-testid="obstacle">
     {#if obstacle.kind === 'needs-server'}
       <h2>Watching together needs a server</h2>
-      <Lazy part={import('./PageInfo.svelte')} />
+      <Lazy part={() => import('./PageInfo.svelte')} />
       <div class="buttons">
         <button class="solid" onclick={() => void opening.startExample()}>Start with an example</button>
       </div>
     {:else if obstacle.kind === 'other-version'}
-      {#await import('./OtherVersion.svelte')}<NotLoaded yet />{:then { default: OtherVersion }}
-        <OtherVersion {obstacle} />
-      {:catch}<NotLoaded />{/await}
+      <svg width="240" height="72" viewBox="20 0 240 72" aria-hidden="true">
+        <circle cx="60" cy="36" r="26" fill="none" stroke="var(--ink)" stroke-width="2.4" />
+        <circle
+          cx="72"
+          cy="36"
+          r="26"
+          fill="none"
+          stroke="var(--ink)"
+          stroke-width="2"
+          stroke-dasharray="4 4"
+        />
+        <text x="112" y="32" font-size="13" font-weight="650" fill="var(--ink)">{obstacle.made}</text>
+        <text x="112" y="50" font-size="13" fill="var(--ink-3)">{obstacle.here}</text>
+      </svg>
+      <h2>This run was recorded with another version</h2>
+      <p>
+        It may look different here: it was recorded with Ringcast {obstacle.made}, and this is {obstacle.here}.
+      </p>
+      {#if obstacle.note}<p class="mute">{obstacle.note}</p>{/if}
+      <div class="buttons">
+        <button class="solid" onclick={() => void opening.openAsIs(obstacle.fragment, obstacle.address)}>
+          Open it anyway
+        </button>
+        <button class="outline" onclick={() => void opening.startExample()}>Start with an example</button>
+      </div>
     {:else}
       <svg width="240" height="72" viewBox="20 0 240 72" aria-hidden="true">
         <path d="M36 36h68" stroke="var(--tree)" stroke-width="2.4" />

@@ -4,7 +4,9 @@
   import { act, isClient } from '../commands/actions'
   import { TopologyView } from '../canvas/map'
   import type { Hit, Padding, Point, Pointed, Via } from '../canvas/types'
+  import MarkedNode from '../guide/MarkedNode.svelte'
   import { comparison } from '../state/comparison.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import { count, plural } from '../util/format'
   import { introduction } from '../state/introduction.svelte'
   import { media } from '../util/media.svelte'
@@ -20,10 +22,10 @@
   import { countOf, panes } from '../structure/panes.svelte'
   import PaneFrame from '../structure/PaneFrame.svelte'
   import Annotations from './Annotations.svelte'
+  import { attach, place } from './placing'
   import StillNetwork from './StillNetwork.svelte'
   import { wrongNodesText } from './wrongNodes'
   import { describePicture, followPage, inputOf, paintRun, showsTree, tinting } from '../state/picture.svelte'
-  import MissingMarks from './MissingMarks.svelte'
 
   interface Props {
     hidden?: boolean
@@ -79,7 +81,7 @@
     return true
   }
 
-  /** The code for broadcasts is loaded when a run first needs it, and then stays. */
+  /** The painter of broadcasts is mounted when a run first needs it, and then stays. */
   let hadAir = false
   const hasAir = $derived(
     (hadAir ||=
@@ -113,8 +115,7 @@
     const { placing } = ui
     if (!placing || !view) return
     ui.placing = null
-    const point = view.worldAt(at.x, at.y)
-    void import('./placing').then(({ place }) => place(placing, point, hit, shown))
+    void place(placing, view.worldAt(at.x, at.y), hit, shown)
   }
 
   onMount(() => {
@@ -127,7 +128,7 @@
       onCarry: (at) => (hand = { ...hand!, at }),
       onDrop: (done) => (done ? (hand = { ...hand!, isDropped: true }) : (ui.placing = null)),
       onAttach: (client, router) => {
-        if (session.owner) void import('./placing').then(({ attach }) => attach(client, router))
+        if (session.owner) attach(client, router)
       },
       onMove: () => {
         if (!session.owner) session.presenterMap.follow(false)
@@ -199,31 +200,26 @@
   <p id="{uid}-text" class="aloud">{text}</p>
   {#if opening.still && !run.summary}<StillNetwork name={opening.still} padding={padding(Infinity)} />{/if}
   {#if view && hasAir}
-    {#await import('../air/map/Floods.svelte') then { default: Floods }}<Floods
-        {view}
-        {shown}
-      />{:catch}<MissingMarks />{/await}
+    <Lazy part={() => import('../air/map/Floods.svelte')} quiet {view} {shown} />
   {/if}
   {#if view && !hidden}<Annotations {view} />{/if}
   {#if view && lifts}
-    {#await import('../move/LiftedNode.svelte') then { default: LiftedNode }}
-      {#key ui.placing}{#if lifts}<LiftedNode {view} {shown} hand={ownHand} />{/if}{/key}
-    {:catch}<MissingMarks />{/await}
+    {#key ui.placing}<Lazy
+        part={() => import('../move/LiftedNode.svelte')}
+        quiet
+        {view}
+        {shown}
+        hand={ownHand}
+      />{/key}
   {/if}
   {#if view && (introduction.chapter === 'fault' || introduction.isQuiet)}
-    {#await import('../guide/MarkedNode.svelte') then { default: MarkedNode }}
-      <MarkedNode find={(node) => view!.screenOf(node)} />
-    {:catch}<MissingMarks />{/await}
+    <MarkedNode find={(node) => view!.screenOf(node)} />
   {/if}
   {#if view && introduction.chapter === 'detour'}
-    {#await import('../guide/Detour.svelte') then { default: Detour }}
-      <Detour find={(node) => view!.screenOf(node)} />
-    {:catch}<MissingMarks />{/await}
+    <Lazy part={() => import('../guide/Detour.svelte')} quiet find={(node) => view!.screenOf(node)} />
   {/if}
   {#if view && session.poll?.result && session.poll.asked.about !== 'option'}
-    {#await import('../hall/HeatMap.svelte') then { default: HeatMap }}
-      <HeatMap find={(node) => view!.screenOf(node)} />
-    {:catch}<MissingMarks />{/await}
+    <Lazy part={() => import('../hall/HeatMap.svelte')} quiet find={(node) => view!.screenOf(node)} />
   {/if}
 </PaneFrame>
 

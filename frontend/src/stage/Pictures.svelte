@@ -2,8 +2,8 @@
 <script lang="ts">
   import { comparison } from '../state/comparison.svelte'
   import { introduction } from '../state/introduction.svelte'
-  import NotLoaded from '../ui/NotLoaded.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import { media } from '../util/media.svelte'
   import RunPictures from './RunPictures.svelte'
 
@@ -20,21 +20,16 @@
   )
   const runs = $derived(crowded || ui.why !== null ? [comparison.inspected] : comparison.runs)
 
-  /** The first screen does not need the preview, so it is loaded when something is pointed at, selected or changed. */
-  let isLoaded = false
+  /** The preview is mounted when something is first pointed at, selected or changed, and then stays. */
+  let wasNeeded = false
   const previews = $derived(
-    (isLoaded ||=
+    (wasNeeded ||=
       !introduction.chapter &&
       comparison.runs.some(
         (one) =>
           one.hovered ?? one.selection ?? (one.changed || one.summary?.stopwatch.cause?.effect === 'fault'),
       )),
   )
-
-  // A node must follow the hand and the keys at once, so that code is loaded before the move begins.
-  $effect(() => {
-    if (previews) import('../move/LiftedNode.svelte').catch(() => {})
-  })
 
   export function placeAtSelection(): void {
     panes[0]?.placeAtSelection()
@@ -48,15 +43,13 @@
 >
   {#each runs as shown, k (shown)}
     <section aria-label={compares ? comparison.titleOf(shown) : null}>
-      {#if compares}{#await import('../compare/RunHead.svelte') then { default: RunHead }}<RunHead
-            of={shown}
-          />{:catch}<NotLoaded />{/await}{/if}
+      {#if compares}<Lazy part={() => import('../compare/RunHead.svelte')} of={shown} />{/if}
       <RunPictures bind:this={panes[k]} {shown} />
     </section>
   {/each}
 </div>
 {#if previews}
-  {#await import('../preview/Preview.svelte') then { default: Preview }}<Preview />{:catch}{/await}
+  <Lazy part={() => import('../preview/Preview.svelte')} quiet />
 {/if}
 
 <style>

@@ -15,6 +15,7 @@
   import OverlayPane from '../structure/OverlayPane.svelte'
   import { overlayOf } from '../structure/overlayOf'
   import { panes } from '../structure/panes.svelte'
+  import { later } from '../util/later'
   import Annotations from './Annotations.svelte'
   import NetworkPane from './NetworkPane.svelte'
   import { sideBySide } from './sideBySide'
@@ -79,7 +80,7 @@
   function unfold(next: Unfolding): void {
     if (!unfolding) progress = 1 - next.goal
     started = next
-    import('./Swap.svelte').then(
+    later(() => import('./Swap.svelte')).then(
       (loaded) => (Swap = loaded.default),
       () => (started = null),
     )

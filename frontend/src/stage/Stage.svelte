@@ -4,13 +4,16 @@
 -->
 <script lang="ts">
   import Cards from '../cards/Cards.svelte'
+  import Introduction from '../guide/Introduction.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { introduction } from '../state/introduction.svelte'
+  import { laterScript } from '../state/laterScript.svelte'
   import { notices } from '../state/notices.svelte'
   import { opening } from '../state/open.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import Story from '../story/Story.svelte'
   import { panes } from '../structure/panes.svelte'
   import PaneSwitch from '../structure/PaneSwitch.svelte'
   import Lazy from '../ui/Lazy.svelte'
@@ -20,7 +23,6 @@
   import NoWebSockets from './NoWebSockets.svelte'
   import OpeningRun from './OpeningRun.svelte'
   import Pictures from './Pictures.svelte'
-  import MissingMarks from './MissingMarks.svelte'
 
   /** `switches`: the switch stands beside the story line, and not in the time row. */
   let { switches }: { switches: boolean } = $props()
@@ -34,7 +36,9 @@
   let [width, height] = $state([innerWidth, innerHeight])
   const narrow = $derived(width < (ui.presenting ? 1.4 * NARROW : NARROW))
   /** The story line has an error to show, even if something else has replaced it. */
-  const interrupted = $derived(run.outage !== null || notices.list.some(({ problem }) => problem))
+  const interrupted = $derived(
+    run.outage !== null || laterScript.trouble !== null || notices.list.some(({ problem }) => problem),
+  )
   const explains = $derived(ui.why !== null && run.welcomed && opening.isShown())
   /** On a projector, the question of a poll is the headline. */
   const tells = $derived(
@@ -71,15 +75,15 @@
   aria-label="Run"
 >
   <div class="head">
-    {#if explains}<div class="story"><Lazy part={import('../why/WhyStory.svelte')} /></div>
+    {#if explains}<div class="story"><Lazy part={() => import('../why/WhyStory.svelte')} /></div>
     {:else if introduction.chapter}<div class="story" hidden={interrupted}>
-        <Lazy part={import('../guide/Introduction.svelte')} />
+        <Introduction />
       </div>{/if}
     {#if !explains && (!introduction.chapter || interrupted)}<div
         class="story"
         hidden={!tells && !(ui.placing && !ui.placing.via)}
       >
-        <Lazy part={import('../story/Story.svelte')} />
+        <Story />
       </div>{/if}
     {#if hasSwitch}<PaneSwitch brief={narrow} />{/if}
   </div>
@@ -87,11 +91,9 @@
     <Pictures bind:this={pictures} />
   </div>
   <div class="below">
-    {#if explains}<Lazy part={import('../why/WhyCard.svelte')} />{/if}
+    {#if explains}<Lazy part={() => import('../why/WhyCard.svelte')} />{/if}
     {#if ui.tint}
-      {#await import('../radioUse/TintLegend.svelte') then { default: TintLegend }}
-        <TintLegend tint={ui.tint} />
-      {:catch}<MissingMarks />{/await}
+      <Lazy part={() => import('../radioUse/TintLegend.svelte')} quiet tint={ui.tint} />
     {:else if hasLegend}<Legend />{/if}
     {#if !introduction.chapter && !explains}<Cards>
         {#if !ui.tint}<Legend />{/if}

@@ -1,4 +1,5 @@
 /** Restarts a run on a radio with the link losses that were measured in its network. */
+import { onMeasuredRadio } from '../run/suited'
 import { notices } from './notices.svelte'
 import { api, asProblem } from '../wire/api'
 import { opening } from './open.svelte'
@@ -17,7 +18,7 @@ export async function loseAsMeasured(): Promise<void> {
   const { scenario, protocol } = run
   if (!scenario || !protocol) return
   try {
-    const [{ onMeasuredRadio }, schema] = await Promise.all([import('../run/suited'), api.schema('scenario')])
+    const schema = await api.schema('scenario')
     await opening.begin(onMeasuredRadio(scenario, { protocols: [protocol], models: radioModels(schema) }), {
       title: 'New run with measured link loss',
       text: '',

@@ -1,5 +1,6 @@
 <!-- Says that nobody has subscribed yet, and offers to let random nodes subscribe. -->
 <script lang="ts">
+  import { subscribeSome } from '../commands/networkActions'
   import { plural } from '../util/format'
   import { nodeCount } from '../run/model'
   import { run } from '../run/run.svelte'
@@ -28,11 +29,7 @@
     Nobody would receive a publication {run.protocol?.by_content ? 'about' : 'on'} “{run.defaultChannel()}”
     yet.
     {#snippet actions()}
-      <button
-        class="link offer"
-        onclick={() =>
-          void import('../commands/networkActions').then(({ subscribeSome }) => subscribeSome(k))}
-      >
+      <button class="link offer" onclick={() => void subscribeSome(k)}>
         Subscribe {plural(k, 'random node')}
       </button>
     {/snippet}

@@ -1,10 +1,11 @@
 <!-- Shows the hint for placing a node, or else the latest notice. -->
 <script lang="ts">
+  import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { notices, type Notice } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
-  import Lazy from '../ui/Lazy.svelte'
+  import { called } from '../util/format'
   import Note from './Note.svelte'
 
   /** Of the notices that it `skips`, only a button is shown. */
@@ -29,7 +30,21 @@
 </script>
 
 {#if ui.placing && !ui.placing.via}
-  <Lazy part={import('./Placing.svelte')} />
+  {const placed = $derived(run.world.names[ui.placing.node ?? -1])}
+  <Note glyph="move" data-testid="placing">
+    <b>
+      {#if ui.placing.do === 'attach'}Click the new router of {called(placed ?? '')}.
+      {:else if ui.placing.do === 'add-link'}Click the node to link with {called(placed ?? '')}.
+      {:else if placed !== undefined}Click where {called(placed)} should go.
+      {:else}Click where the new node should be.{/if}
+    </b>
+    {#if placed === undefined}
+      It is linked to {run.world.z ? 'all nodes in range' : 'the three nodes nearest to it'}.
+    {:else if ui.placing.do === 'move-node' && !matchMedia('(hover: none)').matches}
+      You can also move it with the arrow keys, and press Enter.
+    {/if}
+    {#snippet actions()}<button class="link" onclick={() => (ui.placing = null)}>Cancel</button>{/snippet}
+  </Note>
 {:else if notice}
   {const { id, title, text, problem, action, ofRun } = $derived(notice)}
   <Note

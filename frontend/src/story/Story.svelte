@@ -13,11 +13,12 @@
   import { ui } from '../state/openPanels.svelte'
   import { ruleStop } from '../state/ruleStop.svelte'
   import { undo, undoes } from '../state/timeActions'
-  import NotLoaded from '../ui/NotLoaded.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import { embedding } from '../util/embedding'
   import Announcer from './Announcer.svelte'
   import { undoTitle } from './deeds'
   import { fitSentence } from './fit'
+  import MissingParts from './MissingParts.svelte'
   import NobodySubscribes from './NobodySubscribes.svelte'
   import Note from './Note.svelte'
   import Notices from './Notices.svelte'
@@ -25,6 +26,8 @@
   import Reconnecting from './Reconnecting.svelte'
   import type { Link, Story } from './scene'
   import Sentence from './Sentence.svelte'
+  import SharedMoment from './SharedMoment.svelte'
+  import { stopStory } from './stopStory'
   import { watchStory } from './watch.svelte'
 
   /** How long the words stay as they are while the pointer rests on one of their buttons. */
@@ -37,18 +40,9 @@
   /** The story that is frozen while the pointer is on a button, because changing words would move the button away. */
   let held = $state.raw<Story | null>(null)
   let timer: ReturnType<typeof setTimeout> | undefined
-  /** Only the debugger needs these words, so the first screen does not load them. */
-  let stops = $state.raw<typeof import('./stopStory')>()
   const stop = $derived(ruleStop.shown)
-  $effect(() => {
-    if (session.stepRule)
-      import('./stopStory').then(
-        (loaded) => (stops = loaded),
-        () => undefined,
-      )
-  })
   const ofStop = $derived(
-    stop && stops?.stopStory(stop.call, (id) => run.name(id), stop.line, session.owner && run.looksBack),
+    stop && stopStory(stop.call, (id) => run.name(id), stop.line, session.owner && run.looksBack),
   )
   const story = $derived(held ?? ofStop ?? latest())
   /** That a breakpoint has stopped the run matters more than a hint. */
@@ -114,12 +108,11 @@
     <!-- Only the first note is visible. -->
     <div class="notes" role="status" aria-atomic="false" hidden={hidesNotes}>
       <Reconnecting />
+      <MissingParts />
       <Notices />
       <OnDisk />
-      {#if hasVerdict}{#await import('./Counterexample.svelte') then { default: Counterexample }}{#key run.session}<Counterexample
-            />{/key}{:catch}<NotLoaded />{/await}
-      {:else if session.moment && (!embedding || session.moment.question)}{#await import('./SharedMoment.svelte') then { default: SharedMoment }}<SharedMoment
-          />{:catch}<NotLoaded />{/await}{/if}
+      {#if hasVerdict}{#key run.session}<Lazy part={() => import('./Counterexample.svelte')} quiet />{/key}
+      {:else if session.moment && (!embedding || session.moment.question)}<SharedMoment />{/if}
       {#if ui.lesson === null && !run.looksBack}<NobodySubscribes />{/if}
     </div>
     {#if story}
@@ -140,14 +133,14 @@
         Undo
       </button>
     {/if}
-    {#if warns}{#await import('./Warnings.svelte') then { default: Warnings }}<Warnings
-          announces={!hasVerdict}
-        />{:catch}<NotLoaded />{/await}{/if}
+    {#if warns}<Lazy part={() => import('./Warnings.svelte')} quiet announces={!hasVerdict} />{/if}
   </div>
 </div>
-{#if comparison.compares}{#await import('../compare/WatchDifference.svelte') then { default: WatchDifference }}<WatchDifference
-      tell={(now) => (comparing = now)}
-    />{:catch}<NotLoaded />{/await}{/if}
+{#if comparison.compares}<Lazy
+    part={() => import('../compare/WatchDifference.svelte')}
+    quiet
+    tell={(now) => (comparing = now)}
+  />{/if}
 <Announcer told={latest()?.main} />
 
 <style>

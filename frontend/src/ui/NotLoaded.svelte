@@ -2,11 +2,10 @@
 <script lang="ts">
   import { onMount } from 'svelte'
   import { run } from '../run/run.svelte'
+  import { LATE_MS } from '../state/laterScript.svelte'
 
-  /** `yet`: the script is still loading. A browser can neither abort nor repeat an import that hangs. */
+  /** `yet`: the script is still loading. */
   let { yet = false }: { yet?: boolean } = $props()
-
-  const LATE_MS = 10_000
 
   let isLate = $state(false)
   onMount(() => {

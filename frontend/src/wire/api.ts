@@ -3,6 +3,7 @@ import { inPage, publishedDocs, request as ask } from './connection'
 import { diversion } from './diversion.svelte'
 import { publicPath } from '../util/rootPath'
 import { UnconfirmedError, unconfirmed } from './recovery'
+import { waitToRetry } from './retry.svelte'
 import type { Schema } from './schema'
 import type {
   BuiltinNetwork,
@@ -123,8 +124,7 @@ export async function request(
   const after = headers.get('Retry-After')
   if (after && (status === 429 || (status === 503 && isWanted))) {
     since ??= Date.now()
-    const retry = await import('./retry.svelte').catch(() => null)
-    if ((await retry?.waitToRetry(after, since, error.message)) && isWanted?.() !== false)
+    if ((await waitToRetry(after, since, error.message)) && isWanted?.() !== false)
       return request(path, options, isWanted, since)
   }
   throw error

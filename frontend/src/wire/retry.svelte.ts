@@ -1,4 +1,4 @@
-/** Waits for a busy server, and says so. Loaded when the first request is refused. */
+/** Waits for a busy server, and says so. */
 import { mount } from 'svelte'
 import Waiting, { type Wait } from './Waiting.svelte'
 import { pauseMs } from './retryAfter'

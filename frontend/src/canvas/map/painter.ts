@@ -21,7 +21,7 @@ import { paintScaleBar } from './scaleBar'
 import type { Scene, TintPainter } from './scene'
 import { sheetOf } from './sheet'
 import { collectMessages, messageSizes, paintTrails, type Copies } from './traffic'
-import type { Walking } from './walking'
+import { Walking } from './walking'
 import { paintWave, waveState } from './wave'
 import { nodeBoxes, paintLinkNotes, paintWords, shortcutWord } from './words'
 
@@ -29,7 +29,7 @@ const OVERSCAN = 64
 /** Milliseconds that a link takes at least. Browsers paint later, so most of that cannot be measured. */
 const LINK_MS = 0.003
 
-/** Draws broadcasts. Its code, in `air/map`, is loaded when a run needs it. */
+/** Draws broadcasts. Its code, in `air/map`, is in the later script. */
 export interface Broadcasts extends Copies {
   /** Chooses the flood for this virtual time and speed. */
   step(now: number, speed: number): void
@@ -74,8 +74,7 @@ export class Painter {
   private readonly nodes: Layer
   private readonly top: Layer
   private readonly labels = new Labels()
-  /** Its code is loaded when the first mobile network is shown; null: it is being loaded. */
-  private walking: Walking | null | undefined
+  private readonly walking = new Walking()
   readonly messageSprites = new MessageSprites()
   private stale = { ground: true, fade: false, nodes: true, trails: true, top: true, places: true }
   /** Where the word "shortcut" stands. */
@@ -151,11 +150,7 @@ export class Painter {
   /** Repaints the lowest canvas, which has the links and the healing region, if that is due. */
   private paintGround({ scene, settled, reducedMotion, wall, now }: Moment): void {
     const { ground, stale, walking } = this
-    if (scene.walks && walking === undefined) {
-      this.walking = null
-      void import('./walking').then(({ Walking }) => (this.walking = new Walking()))
-    }
-    if (scene.walks && walking?.step(scene, wall, now, reducedMotion)) stale.ground = true
+    if (scene.walks && walking.step(scene, wall, now, reducedMotion)) stale.ground = true
     // States arrive often: limit expensive repaints to a fifth of the time.
     const cost = Math.max(ground.cost, scene.world.m * LINK_MS)
     // Links of nodes that move stay with them.
@@ -171,7 +166,7 @@ export class Painter {
     const { left, top, right, bottom } = bounds
     ctx.fillStyle = scene.theme.color.paper
     ctx.fillRect(left, top, right - left, bottom - top)
-    if (scene.walks) this.walking?.paint(ctx, scene)
+    if (scene.walks) this.walking.paint(ctx, scene)
     // Named nodes are few and large, so their badges need no region to be found.
     else if (!scene.font) paintHealingRegion(ctx, scene)
     paintLinks(ctx, scene, bounds)

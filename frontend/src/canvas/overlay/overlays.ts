@@ -3,6 +3,7 @@
  * shown.
  */
 import type { Summary } from '../../run/measures/summary'
+import { later } from '../../util/later'
 import type { Overlay } from './drawing'
 import { RING } from './ring'
 
@@ -18,7 +19,7 @@ export interface Structure {
   suits?(summary: Summary): boolean
   /** Replaces the caption while the network is partitioned. */
   partitioned?: string
-  /** The code that draws it. Only the ring is part of the first screen's script. */
+  /** The code that draws it. Only the ring is in the first script. */
   load(): Promise<Overlay>
 }
 
@@ -39,7 +40,7 @@ export const OVERLAYS: Readonly<Record<string, Structure>> = {
     hint: 'Subscriptions follow rows, and publications follow columns.',
     caption:
       'A subscription is stored along a blue row. A publication follows a pink column, and turns to the subscriber where they cross.',
-    load: async () => (await import('./zones')).ZONES,
+    load: async () => (await later(() => import('./zones'))).ZONES,
   },
   chord: {
     title: 'Chord circle',
@@ -47,7 +48,7 @@ export const OVERLAYS: Readonly<Record<string, Structure>> = {
     hint: 'Nodes stand clockwise in the order of their hashes.',
     caption:
       'Peers are ordered clockwise by the hash of their number. Each knows its successor and some peers farther ahead (pale fingers).',
-    load: async () => (await import('./chord')).CHORD,
+    load: async () => (await later(() => import('./chord'))).CHORD,
   },
   brokers: {
     title: 'Brokers over time',
@@ -56,13 +57,13 @@ export const OVERLAYS: Readonly<Record<string, Structure>> = {
     caption:
       'Each client’s row has the colour of its broker. Dots are delayed publications, and are filled once they arrive.',
     suits: ({ clients }) => clients > 0,
-    load: async () => (await import('./brokers')).BROKERS,
+    load: async () => (await later(() => import('./brokers'))).BROKERS,
   },
   tree: {
     title: 'Tree',
     short: 'Tree',
     hint: 'Messages follow this tree. The square is its root.',
     caption: 'The tree that messages follow. The square is its root. Amber: wrong place in the tree.',
-    load: async () => (await import('./tree')).TREE,
+    load: async () => (await later(() => import('./tree'))).TREE,
   },
 }

@@ -1,6 +1,7 @@
 <!-- Shows the chart of a sweep, in which the pointer and the keyboard select runs. -->
 <script lang="ts">
   import { tick } from 'svelte'
+  import { later } from '../../util/later'
   import { claimSwipes } from '../../util/swipes'
   import { asProblem } from '../../wire/api'
   import type * as Charts from '../charts/chart'
@@ -30,7 +31,7 @@
   let hovered = $state.raw<number | null>(null)
   let mouse = true
   let charts = $state.raw<typeof Charts>()
-  import('../charts/chart').then(
+  later(() => import('../charts/chart')).then(
     (library) => (charts = library),
     (error: unknown) => (result.actionError = asProblem(error)),
   )
