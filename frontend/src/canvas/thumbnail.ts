@@ -1,4 +1,4 @@
-/** Paints the pictures of the gallery. They have a module of their own, because the first screen does not need them. */
+/** Paints the pictures of the gallery. */
 import type { StaticNetwork } from '../wire/api'
 import { glyph } from './glyphs'
 import type { Scene } from './map/scene'

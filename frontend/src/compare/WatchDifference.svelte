@@ -1,4 +1,4 @@
-<!-- Follows the first difference while runs are compared. It is a component so that it is loaded only then. -->
+<!-- Follows the first difference while runs are compared. It is a component so that it can be in the later script. -->
 <script lang="ts">
   import { watchDifference, type Comparing } from './firstDifference.svelte.js'
 

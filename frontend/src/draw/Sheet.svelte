@@ -66,7 +66,7 @@
   }
 
   /** Returns the SVG attributes of a line between two ends. `inset`: pixels to leave free at each end. */
-  function line(from: End, to: End, inset = 0): Record<'x1' | 'y1' | 'x2' | 'y2', number> {
+  function line(from: End, to: End, inset = 0): Record<string, number> {
     const [a, b] = [onScreen(from), onScreen(to)]
     const share = Math.min(0.45, inset / (distance(a, b) || 1))
     const [dx, dy] = [(b.x - a.x) * share, (b.y - a.y) * share]
@@ -185,12 +185,10 @@
   >
     <g aria-hidden="true">
       {#each shown.links as link (keyOf(link))}
-        {const { x1, y1, x2, y2 } = $derived(line(...link))}
-        <line class={['wire', selected === keyOf(link) && 'chosen']} {x1} {y1} {x2} {y2} />
+        <line class={['wire', selected === keyOf(link) && 'chosen']} {...line(...link)} />
       {/each}
       {#if drag?.far && !drag.moves}
-        {const { x1, y1, x2, y2 } = $derived(line(dragged ?? drag.from, drag.over ?? drag.to))}
-        <line class="planned" {x1} {y1} {x2} {y2} />
+        <line class="planned" {...line(dragged ?? drag.from, drag.over ?? drag.to)} />
         {#each [dragged ?? drag.from, drag.over ?? drag.to] as end, k (k)}
           {const at = $derived(onScreen(end))}
           <circle class="planned" cx={at.x} cy={at.y} r={typeof end === 'string' ? radius + 5 : radius} />
@@ -221,13 +219,9 @@
     {/each}
     <!-- After the nodes, so that Tab reaches those first. -->
     {#each shown.links as link (keyOf(link))}
-      {const { x1, y1, x2, y2 } = $derived(line(...link, radius + 5))}
       <line
         class={['handle', selected === keyOf(link) && 'selected']}
-        {x1}
-        {y1}
-        {x2}
-        {y2}
+        {...line(...link, radius + 5)}
         role="button"
         tabindex="0"
         aria-label="Link between {link[0]} and {link[1]}"

@@ -3,7 +3,6 @@
 import { expect, it } from 'vitest'
 import type { Publication } from '../wire/messages.gen'
 import { Attachments } from './attachments'
-import { expectedBy } from './expectedBy'
 import { createState } from './model'
 
 const ids = ['b1', 'b2', 's']
@@ -57,14 +56,14 @@ it('records when a client was attached to which broker', () => {
 it('records which publications a subscriber has received, missed or still expects', () => {
   const history = new Attachments()
   history.note(publication(1, 3), indexOf)
-  expect([0, 1, 2].map((v) => expectedBy(history, v).length)).toEqual([0, 1, 1])
-  expect(expectedBy(history, 2)).toEqual([{ published: 3, delivered: null, missed: false }])
+  expect([0, 1, 2].map((v) => history.expectedBy(v).length)).toEqual([0, 1, 1])
+  expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: null, missed: false }])
   history.note(publication(1, 3, { s: { t: 9, hops: 2 } }), indexOf)
-  expect(expectedBy(history, 2)).toEqual([{ published: 3, delivered: 9, missed: false }])
+  expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: 9, missed: false }])
   history.restore(NOTHING, 5)
-  expect(expectedBy(history, 2)).toEqual([{ published: 3, delivered: null, missed: false }])
+  expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: null, missed: false }])
   history.note({ ...publication(1, 3), kept: [] }, indexOf)
-  expect(expectedBy(history, 2)).toEqual([{ published: 3, delivered: null, missed: true }])
+  expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: null, missed: true }])
   history.restore(NOTHING, 2)
-  expect(expectedBy(history, 2)).toEqual([])
+  expect(history.expectedBy(2)).toEqual([])
 })

@@ -9,6 +9,15 @@ export interface Stay {
   broker: number
 }
 
+/** A publication for a node. */
+export interface Expected {
+  published: number
+  /** null: not yet. */
+  delivered: number | null
+  /** It will never come. */
+  missed: boolean
+}
+
 interface Published {
   t: number
   /** The time of delivery by the index of each subscriber; null means not delivered. */
@@ -25,7 +34,7 @@ const GAP = 10
 
 export class Attachments {
   private stays: Stay[][] = []
-  readonly published = new Map<number, Published>()
+  private readonly published = new Map<number, Published>()
 
   /** Records each node's broker in a new state. A state from the past is ignored. */
   follow({ t, broker }: State): void {
@@ -85,5 +94,15 @@ export class Attachments {
 
   staysOf(v: number): readonly Stay[] {
     return this.stays[v] ?? []
+  }
+
+  /** Returns the publications that were meant for node `v`, with the state of each delivery. */
+  expectedBy(v: number): Expected[] {
+    return [...this.published.values()].flatMap(({ t, wanted, pending }) => {
+      const delivered = wanted.get(v)
+      return delivered === undefined
+        ? []
+        : [{ published: t, delivered, missed: delivered === null && !pending.has(v) }]
+    })
   }
 }

@@ -1,8 +1,7 @@
 /** Tests the reading of a scenario's mobility. */
 
 import { expect, it } from 'vitest'
-import { movesUntil, stopsOrStarts } from './mobility'
-import { suggestField } from './mobilityField'
+import { movesUntil, stopsOrStarts, suggestField } from './mobility'
 import type { Scenario, ScenarioEvent } from './scenario'
 
 const scenario = (kind: string, events: ScenarioEvent[] = []): Scenario => ({

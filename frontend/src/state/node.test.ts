@@ -4,8 +4,7 @@ import { expect, it } from 'vitest'
 import { createState, FLAG } from '../run/model'
 import type { Run } from '../run/run.svelte'
 import { worldOf } from '../run/worldFixture'
-import { describeNode } from './node'
-import { glyphOf } from './nodeGlyph'
+import { describeNode, glyphOf } from './node'
 
 function pair(summary: object = {}): Run {
   const model = { world: worldOf(['a', 'b'], []), state: createState(2, 0) }

@@ -14,7 +14,7 @@
   import { sketches } from '../state/sketches.svelte'
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
-  import { inButtonOrder, missedSubscribers, type Missed } from '../run/measures/markedMisses'
+  import { inButtonOrder, missedSubscribers, type Missed } from '../run/measures/misses'
   import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
   let { view }: { view: Picture } = $props()

@@ -10,9 +10,7 @@
   import { onReflow } from './fit'
   import Panel from './Panel.svelte'
 
-  // The attributes are listed, because a spread on any element adds about 4 kB of Svelte to the first screen's script.
-  interface Props extends Pick<HTMLAttributes<HTMLDivElement>, 'role' | 'aria-label'> {
-    'data-testid'?: string
+  interface Props extends HTMLAttributes<HTMLDivElement> {
     glyph?: Glyph | 'branch' | 'info'
     details?: readonly string[]
     /** The children show more of themselves in the panel. */
@@ -28,9 +26,7 @@
     children,
     actions,
     ondismiss,
-    role,
-    'aria-label': label,
-    'data-testid': testId,
+    ...rest
   }: Props = $props()
 
   let clamped = $state(false)
@@ -39,7 +35,7 @@
     onReflow(text, text, () => (clamped = text.scrollHeight > text.clientHeight + 3))
 </script>
 
-<div class="note" {role} aria-label={label} data-testid={testId}>
+<div class="note" {...rest}>
   <span class="sign">
     {#if glyph === 'branch' || glyph === 'info'}<Icon name={glyph === 'info' ? glyph : 'fork'} />
     {:else}<GlyphIcon name={glyph} size={15} />{/if}

@@ -3,8 +3,7 @@
 import { expect, it } from 'vitest'
 import { boxAround } from '../canvas/room'
 import type { Publication } from '../wire/messages.gen'
-import { hasSubscriptions } from '../run/measures/misses'
-import { inButtonOrder, missedSubscribers } from '../run/measures/markedMisses'
+import { hasSubscriptions, inButtonOrder, missedSubscribers } from '../run/measures/misses'
 import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
 const published = (number: number, t: number, got: string[], on_its_way: string[] = []): Publication =>

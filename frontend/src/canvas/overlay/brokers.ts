@@ -1,6 +1,5 @@
 /** Draws a chart of which broker each client was attached to over time, with its delayed and missed publications. */
 import type { Stay } from '../../run/attachments'
-import { expectedBy } from '../../run/expectedBy'
 import { isAlive } from '../failures'
 import { circle, fill, line, setFont, stroke, strokeLine } from '../pen'
 import { tickLabel, tickSeconds } from '../timeline/geometry'
@@ -96,7 +95,7 @@ function draw(scene: Scene): Drawing {
     ctx.fillText(name, x + 4, aboveOf(seat) + thick / 2 + 0.5)
   }
   const paintDots = (ctx: CanvasRenderingContext2D, seat: Seat): void => {
-    for (const { published, delivered, missed } of expectedBy(history, seat.node)) {
+    for (const { published, delivered, missed } of history.expectedBy(seat.node)) {
       const waits = delivered === null || delivered > now
       if (published < begin || (waits ? now : delivered) - published <= LATE) continue
       paintDot(

@@ -1,6 +1,6 @@
 /**
  * Defines a sketch: a route with marks and labels, which a picture draws instead of the route of the real publication.
- * The pictures know only these types, so the code that paints a sketch is loaded when it is first needed.
+ * The pictures know only these types, so the code that paints a sketch can be in the later script.
  */
 import type { Loss } from '../../run/symbols'
 import type { Box } from '../../util/box'

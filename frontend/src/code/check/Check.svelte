@@ -18,6 +18,11 @@
   let nodes = $state(4)
   const { busy, progress, problem, result } = $derived(checking)
   const isStale = $derived(result?.text !== draft.text)
+  const share = $derived(
+    progress?.stage === 'cases' || progress?.stage === 'search'
+      ? { value: progress.done / progress.total || 0 }
+      : {},
+  )
 
   let panel = $state.raw<HTMLElement>()
   $effect(() => {
@@ -37,9 +42,7 @@
       {#if result && isStale && !busy}<p>You have changed the code since this check.</p>{/if}
     </div>
     {#if busy}
-      {#if progress?.stage === 'cases' || progress?.stage === 'search'}
-        <progress aria-label="Checking" value={progress.done / progress.total || 0}></progress>
-      {:else}<progress aria-label="Checking"></progress>{/if}
+      <progress aria-label="Checking" {...share}></progress>
       <p class="help">{inWords(progress)}</p>
     {:else if problem}<ErrorMessage {problem} />
     {:else if result}

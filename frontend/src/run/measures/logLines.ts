@@ -1,4 +1,4 @@
-/** Collects the lines of the event log as data. Their wording is in eventLog.ts, which is loaded with the drawer. */
+/** Collects the lines of the event log as data. Their wording is in eventLog.ts. */
 import type { Line } from '../../wire/messages.gen'
 import type { ScenarioEvent } from '../scenario'
 

@@ -1,7 +1,6 @@
 /** Holds the mobility of the next run: unchanged, static, a mobility model, or paths recorded in a file. */
 import { untrack } from 'svelte'
-import { mobilityOf } from '../../run/mobility'
-import { suggestField, type Positions } from '../../run/mobilityField'
+import { mobilityOf, suggestField, type Positions } from '../../run/mobility'
 import { run } from '../../run/run.svelte'
 import type { Scenario } from '../../run/scenario'
 import type { GeoOrigin } from '../../wire/messages.gen'
