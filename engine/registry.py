@@ -380,6 +380,7 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
                 "doc": m.doc,
                 "over": m.over,
                 "fields": list(argument_names(m.type)),
+                "interval": list(m.interval) if m.has_interval else [],
             }
             for m in spec.messages
         ],

@@ -83,6 +83,11 @@ class DeclaredMessage(Declared):
     doc: str
     over: str = Field(description="the overlay a broadcast is meant for; empty: every neighbour")
     fields: list[str]
+    interval: list[str] = Field(
+        default=[],
+        description="the fields with a copy's start, goal and end point on the ring; empty: it has no interval",
+        json_schema_extra={"x-optional": True},
+    )
 
 
 class OwnMetric(Declared):

@@ -123,7 +123,7 @@ def answer(t: float, trials: list[Trial]) -> Previewed:
     outcome, worst = ranked[0]
     hops = _hops(worst)
     outcome.hops, outcome.left_out = hops[:MAX_SENDS], max(0, len(hops) - MAX_SENDS)
-    outcome.air = worst.air()
+    outcome.air, outcome.intervals = worst.air(), worst.intervals()
     outcomes = [outcome for outcome, _ in ranked]
     return Previewed(ref=0, t=t, outcomes=outcomes, by_chance=_has_lost(worst.run, []), none=None)
 

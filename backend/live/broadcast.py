@@ -16,7 +16,7 @@ from pydantic import BaseModel
 from backend._catalogue.protocols import Protocol
 from backend._catalogue.run_problems import Stop, details, stop_of
 from backend.live import event_log, messages, run_messages
-from backend.live._air_stream import AirStream
+from backend.live._descriptions import DescriptionStream
 from backend.live._preview_limits import previewers
 from backend.live.branches import Branches
 from backend.live.explanations import flooded, outlook_of
@@ -90,7 +90,7 @@ class Broadcast:
 
         Call `resync` once the run has reached the moment to be shown.
         """
-        self.present, self._present_air = run, AirStream(run)
+        self.present, self._present_descriptions = run, DescriptionStream(run)
         branch = self.branches.current
         branch.curves = (
             branch.curves.until(run.now) if run.now else Curves()
@@ -107,7 +107,7 @@ class Broadcast:
         """
         self.run = run
         self.reader = TraceReader(run)
-        self._air = self._present_air if run is self.present else AirStream(run)
+        self._descriptions = self._present_descriptions if run is self.present else DescriptionStream(run)
         self.meter = RadioMeter(run)
         self.frames.replace_run(run, self.present)
         self._run_state_due = self._episode_due = 0.0
@@ -169,7 +169,7 @@ class Broadcast:
             )
         )
         self.trace()
-        self._air.emit()
+        self._descriptions.emit()
         viewer.send_frame(self.frames.for_newcomers(), full=True)
 
     def leave(self, viewer: Viewer) -> None:
@@ -217,7 +217,7 @@ class Broadcast:
         run, message_types = self.run, self.run.protocol.messages
         selected_nodes = {viewer.selected for viewer in self.viewers if viewer.selected is not None}
         chosen_kinds = frozenset().union(*(viewer.show for viewer in self.viewers))
-        self._air.watch(self.viewers)
+        self._descriptions.watch(self.viewers)
         # `watch` takes the kinds of message to record, and the nodes that viewers have selected.
         if self.replaying and (run.engine == "compiled" or not self.looks_back):
             run.watch("publications", selected_nodes if self.looks_back else ())
@@ -346,7 +346,7 @@ class Broadcast:
         """Send the history and a complete frame to a viewer that lagged. Post this when its queue has drained."""
         if viewer in self.viewers and viewer.wants_full:
             viewer.send(self._history(), "history")
-            self._air.emit()
+            self._descriptions.emit()
             viewer.send_frame(self.frames.for_newcomers(), full=True)
 
     def resync(self, now: float, *, history: bool) -> None:
@@ -367,7 +367,7 @@ class Broadcast:
             self.send(self._history())
         for viewer in self.viewers:
             viewer.deferred.waiting.clear()
-        self._air.emit(again=True)
+        self._descriptions.emit(again=True)
         for publication in self._latest_publications():
             self.send(publication)
         for viewer in self.viewers:
@@ -441,7 +441,7 @@ class Broadcast:
     def _read(self) -> TraceBatch:
         """Return the trace since the last call, and add its samples to the history curves unless the past is shown."""
         batch = self.reader.read()
-        self._air.read(batch.records)
+        self._descriptions.read(batch.records)
         if not self.looks_back:
             for t, wrong in batch.samples:
                 self.branches.current.curves.add(t, wrong)
@@ -477,7 +477,7 @@ class Broadcast:
         if self.frames.take():
             self.send(self.frames.world)
         if not self.replaying:
-            self._air.emit()
+            self._descriptions.emit()
         # The empty choice is always encoded, because that records the messages in flight for viewers who join later.
         choices: set[Shown] = {
             frozenset(),

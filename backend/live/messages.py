@@ -11,6 +11,7 @@ from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 from backend._catalogue.protocols import Protocol
 from backend._catalogue.run_problems import Stop, WarningDetail
 from engine.run._air.types import Air
+from engine.run._intervals.types import Intervals
 from engine.run._measure import outlook as outlooks
 
 VERSION = 1
@@ -47,7 +48,7 @@ class Hello(Strict):
     v: int = Field(description="the version of this protocol, 1")
     token: Short | None = None
     pieces: bool = Field(default=False, description="send long messages and frames as `pieces`")
-    air: bool = Field(default=False, description="send the frames of the latest publications as `air`")
+    air: bool = Field(default=False, description="describe the latest publications in `air` and `intervals`")
     client: Short | None = Field(
         default=None,
         description="a random secret that stays the same when the client reconnects; the server then closes the "
@@ -792,6 +793,16 @@ class AirNews(Outgoing):
     air: Air
 
 
+class IntervalNews(Outgoing):
+    """What is new about a publication's copies on the ring. It is sent like `air`."""
+
+    type: Literal["intervals"] = "intervals"
+    is_whole: bool = Field(
+        description="false: append the lists to the lists that were sent before; `owners` is then empty"
+    )
+    intervals: Intervals
+
+
 class Deferred(Outgoing):
     """Descriptions of earlier publications are waiting. Send `more` to get the next description."""
 
@@ -1075,6 +1086,11 @@ class PreviewOutcome(Outgoing):
     air: Air | None = Field(
         default=None, description="the frames, in the first outcome and only if a node would broadcast it"
     )
+    intervals: Intervals | None = Field(
+        default=None,
+        description="the copies on the ring, in the first outcome and only if the protocol declares intervals",
+        json_schema_extra={"x-optional": True},
+    )
 
 
 NoPreviewReason = Literal[
@@ -1344,6 +1360,7 @@ ServerMessage: TypeAlias = Annotated[
     | EventMessage
     | Publication
     | AirNews
+    | IntervalNews
     | Deferred
     | Log
     | Inspect

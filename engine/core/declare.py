@@ -465,6 +465,13 @@ class Message:
     routing: bool = (
         False  # only for the messages of engine.layers.routing, which are numbered after all others
     )
+    # The fields with a copy's start, goal and end point on the virtual ring, from which its interval is drawn.
+    interval: tuple[str, ...] = ()
+
+    @property
+    def has_interval(self) -> bool:
+        """Whether the message carries a publication, and has the three fields that `interval` names."""
+        return len(self.interval) == 3 and {"publication", *self.interval} <= self.type.__annotations__.keys()
 
     @property
     def is_far(self) -> bool:

@@ -292,7 +292,14 @@ PUBSUB = Layer(
     every={renew_when_due: "lease_s", clean: "clean_s"},
     on={Subscribe: on_subscribe, Unsubscribe: on_unsubscribe, Publish: on_publish, Sub: on_sub, Pub: on_pub},
     messages=(
-        Message(Pub, "PUB", "publication", "A publication on its way.", shown=("from_pos", "goal", "ep")),
+        Message(
+            Pub,
+            "PUB",
+            "publication",
+            "A publication on its way.",
+            shown=("from_pos", "goal", "ep"),
+            interval=("from_pos", "goal", "ep"),
+        ),
         Message(Sub, "SUB", "subscription", "A subscriber's positions spread over the tree.", over="tree"),
     ),
     overlays={"subscriptions": {"wants": "wants"}},

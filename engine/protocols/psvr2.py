@@ -352,7 +352,14 @@ PUBSUB = Layer(
     },
     back={Pub: pub_back, Steps: steps_back},
     messages=(
-        Message(Pub, "PUB", "publication", "A publication on its way.", shown=("from_pos", "goal", "ep")),
+        Message(
+            Pub,
+            "PUB",
+            "publication",
+            "A publication on its way.",
+            shown=("from_pos", "goal", "ep"),
+            interval=("from_pos", "goal", "ep"),
+        ),
         Message(
             Steps, "STEPS", "subscription", "The number of steps to the next subscriber on the sender's side."
         ),

@@ -223,6 +223,7 @@ PUBSUB = Layer(
             "publication",
             "A publication on its way around the ring.",
             shown=("from_pos", "goal", "start"),
+            interval=("from_pos", "goal", "start"),
         ),
         Message(Sub, "SUB", "subscription", "A subscriber's positions on their way around the ring."),
     ),

@@ -17,6 +17,8 @@ from engine.core.trace import Record
 from engine.run._air.losses import LossFilter
 from engine.run._air.recorder import Recorder
 from engine.run._air.types import Air
+from engine.run._intervals.types import Intervals
+from engine.run._intervals.watch import IntervalWatch
 from engine.run._measure.books import _may_change
 from engine.run._measure.delivery_states import DeliveryState, awaited, is_travelling, states
 from engine.run._measure.held import HeldPublications
@@ -101,10 +103,11 @@ class Trial:
         This yields after about every `SLICE_EVENTS` events, so that the caller can do other work or give up.
         """
         run, held = self.run, HeldPublications()
-        self._recorder = Recorder(run)
+        self._recorder, self._intervals = Recorder(run), IntervalWatch(run)
         for command in commands:
             run.command(command)
         self.publication = p = run.publications[-1]
+        self._intervals.only = p.number
         self._event_limit, pause_at = run.events + MOST_EVENTS, run.events + SLICE_EVENTS
         until = run.now
         while run.events < self._event_limit:
@@ -141,6 +144,11 @@ class Trial:
         described = self._recorder.follow(self.publication.number)
         self._recorder.read(self._records)
         return described.air if described.is_broadcast else None
+
+    def intervals(self) -> Intervals | None:
+        """Return the publication's copies on the ring, if the protocol declares intervals."""
+        self._intervals.read(self._records)
+        return self._intervals.described.get(self.publication.number)
 
     def story(self) -> tuple[Story, set[int]]:
         """Return the publication's hops, and the indices of the hops on the routes to its subscribers."""

@@ -6,6 +6,7 @@ from pydantic import Field
 from typing_extensions import TypedDict
 
 from engine.run._air.types import Air
+from engine.run._intervals.types import Intervals
 from engine.run.code._types import CodePlace
 
 
@@ -196,6 +197,9 @@ class Why(TypedDict):
     ]
     hops: Annotated[list[WhyHop], Field(description="in the order in which they ended")]
     air: NotRequired[Annotated[Air | None, Field(default=None, description="the publication's frames")]]
+    intervals: NotRequired[
+        Annotated[Intervals | None, Field(default=None, description="the publication's copies on the ring")]
+    ]
     cause: NotRequired[
         Annotated[
             WhyCause | None,

@@ -20,6 +20,8 @@ from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import Record
 from engine.run._air.recorder import Recorder
 from engine.run._air.types import Air
+from engine.run._intervals.types import Intervals
+from engine.run._intervals.watch import IntervalWatch
 from engine.run._measure.delivery_states import DeliveryState, is_final, is_travelling, pending
 from engine.run._records.deliveries import Publication
 from engine.run._simulation.plugin_mistakes import has_stopped
@@ -69,6 +71,8 @@ class Answer:
     """The cause for the subscriber that was asked about."""
     air: Air | None = None
     """The publication's frames."""
+    intervals: Intervals | None = None
+    """The publication's copies on the ring."""
 
     def decided_by(self, hop: int) -> tuple[Look, int] | None:
         """Return the sender's routing table at a hop, and the key of the entry that it followed; None if unknown."""
@@ -104,7 +108,7 @@ def why(
     missed = publication.missing()
     watch = TableWatch(run, publication.number, publication.channel, missed)
     sent_at = _watch_sends(run, publication.number, files or Files(run.protocol))
-    recorder = Recorder(run)
+    recorder, copies = Recorder(run), IntervalWatch(run, only=publication.number)
     counted = watch_counters(recorder.sim)
     run.watch("publications")
     # Replay up to the publication, and record the failures and the network at that moment.
@@ -121,6 +125,8 @@ def why(
     departures = _replay_publication(
         recorder, publication, now, events_at_start + MOST_EVENTS, records, missed - set(waiting or ())
     )
+    copies.read(records)
+    copies.stop()
     if waiting is None:
         waiting = _pending_at(start, run, publication.number, now)
     kinds = run.simulation.deliveries.kinds
@@ -170,6 +176,7 @@ def why(
         failed_links,
         cause,
         described.air,
+        copies.described.get(publication.number),
     )
 
 

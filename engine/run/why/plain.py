@@ -63,6 +63,7 @@ def as_plain(answer: Answer) -> Why:
         "rows": rows,
         "hops": [_hop(answer, k, output_index) for k in listed_hops],
         "air": answer.air,
+        "intervals": answer.intervals,
         "cause": answer.cause.plain if answer.cause else None,
     }
 

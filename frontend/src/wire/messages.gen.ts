@@ -418,6 +418,16 @@ export interface CompletionLine {
   final: boolean;
 }
 
+/** What has become of the copy `index`. */
+export interface CopyEnd {
+  index: number;
+  t: number;
+  /** `received`: it has arrived, and was not delivered */
+  fate: 'received' | 'delivered' | 'duplicate' | 'lost';
+  /** for a duplicate, the first copy with a `fault` on the routes of both deliveries; or -1 */
+  cause: number;
+}
+
 /** A new session. The token gives control of the session. */
 export interface Created {
   id: string;
@@ -459,6 +469,8 @@ export interface DeclaredMessage {
   /** the overlay a broadcast is meant for; empty: every neighbour */
   over: string;
   fields: string[];
+  /** the fields with a copy's start, goal and end point on the ring; empty: it has no interval */
+  interval?: string[];
 }
 
 /** Descriptions of earlier publications are waiting. Send `more` to get the next description. */
@@ -856,6 +868,20 @@ export interface GalleryCard {
   code: string;
 }
 
+/** An interval that `node` had to serve, and into which it has sent no copy. */
+export interface Gap {
+  t: number;
+  node: number;
+  /** the copy that the node had received; -1: it is the publisher */
+  parent: number;
+  start: number;
+  end: number;
+  /** the positions in it of the subscribers that did not have the publication */
+  missed: number[];
+  /** the node has broadcast the publication instead */
+  is_flooded: boolean;
+}
+
 /** The point on the Earth at x = 0, y = 0. From there x increases to the east, and y to the south. */
 export interface GeoOrigin {
   /** positive in the north */
@@ -928,7 +954,7 @@ export interface Hello {
   token?: string | null;
   /** send long messages and frames as `pieces` */
   pieces?: boolean;
-  /** send the frames of the latest publications as `air` */
+  /** describe the latest publications in `air` and `intervals` */
   air?: boolean;
   /** a random secret that stays the same when the client reconnects; the server then closes the client's earlier connection */
   client?: string | null;
@@ -999,6 +1025,28 @@ export interface Inspect {
   sleep?: SleepingRadios | null;
 }
 
+/** What is new about a publication's copies on the ring. It is sent like `air`. */
+export interface IntervalNews {
+  type: 'intervals';
+  /** false: append the lists to the lists that were sent before; `owners` is then empty */
+  is_whole: boolean;
+  intervals: Intervals;
+}
+
+/** The copies of a publication on the ring. The description fits only a picture of the ring `owners`. */
+export interface Intervals {
+  number: number;
+  t: number;
+  node: number;
+  /** by position of the publisher's ring at time `t`: its node; -1: none, or several nodes */
+  owners: number[];
+  copies: RingCopy[];
+  ends: CopyEnd[];
+  gaps: Gap[];
+  /** the further copies: beyond 1,000, outside the ring, or caused by a forged copy */
+  left_out: number;
+}
+
 /** A sweep on this server and its progress. */
 export interface Job {
   /** a hash of the document, followed by the engine version if another version has also run it */
@@ -1035,6 +1083,14 @@ export interface Job {
   outdated: boolean;
   /** why its results cannot be compared with new results; null: no definition has changed */
   format_warning: string | null;
+}
+
+/** A position of a neighbour, as the sender of a copy knew it, to which the sender did not send that copy. */
+export interface Jump {
+  node: number;
+  position: number;
+  /** `shorter`: the goal is farther; `beyond`: it would pass the sender's next subscriber; `barred`: the parameter for shortcuts forbids it; `failed`: an earlier attempt to that node has failed; `farther`: it was allowed, and is farther than the goal */
+  why: 'shorter' | 'beyond' | 'barred' | 'failed' | 'farther';
 }
 
 /** The values of one layer of a node. */
@@ -1672,6 +1728,8 @@ export interface PreviewOutcome {
   left_out: number;
   /** the frames, in the first outcome and only if a node would broadcast it */
   air: Air | null;
+  /** the copies on the ring, in the first outcome and only if the protocol declares intervals */
+  intervals?: Intervals | null;
 }
 
 /** The answer to `preview`. A request that a later request has replaced gets no answer. */
@@ -2040,6 +2098,34 @@ export interface Result {
   text: string;
   /** why it was refused; **bold** and `code` as in Markdown */
   reason: string;
+}
+
+/** A copy that jumps from the position `start` to `goal`, and must serve the interval from `start` to `end`. */
+export interface RingCopy {
+  t: number;
+  sender: number;
+  receiver: number;
+  start: number;
+  goal: number;
+  end: number;
+  /** the copy that its sender had received; -1: the publisher sent it */
+  parent: number;
+  /** the lost copy that it repeats, or -1 */
+  replaces: number;
+  /** the length of the ring, as the sender believed */
+  length: number;
+  /** the next subscriber after `start` in the sender's table, or -1 */
+  next: number;
+  /** the alternatives in its interval that are nearest to the goal */
+  jumps: Jump[];
+  /** the number of further alternatives */
+  more_jumps: number;
+  /** the goal is the farthest allowed position that does not pass `next` */
+  is_farthest: boolean;
+  /** `left`: its interval leaves what remains of its parent's interval after the parent's goal; `goal-outside`: its goal is not in its interval; `overlap`: its interval overlaps that of an earlier copy with the same parent; empty: it is correct */
+  fault: '' | 'goal-outside' | 'left' | 'overlap';
+  /** the positions of the subscribers without the publication that it jumps over */
+  passed: number[];
 }
 
 /** A row of a table. */
@@ -2923,6 +3009,8 @@ export interface Why {
   hops: WhyHop[];
   /** the publication's frames */
   air: Air | null;
+  /** the publication's copies on the ring */
+  intervals: Intervals | null;
   /** for the `subscriber` of the request, unless it has the publication */
   cause: WhyCause | null;
 }
@@ -3151,6 +3239,7 @@ export type ServerMessage =
   | EventMessage
   | Publication
   | AirNews
+  | IntervalNews
   | Deferred
   | Log
   | Inspect

@@ -76,13 +76,15 @@ export const SHAPES = {
 
   CompletionLine: {"t": "number", "node": "number", "kind": {"is": ["completion"]}, "publication": "string", "expected": "number", "seconds": "number", "messages": {"any": ["number", "null"]}, "duplicates": "number", "final": "boolean"},
 
+  CopyEnd: {"index": "number", "t": "number", "fate": {"is": ["received", "delivered", "duplicate", "lost"]}, "cause": "number"},
+
   Created: {"id": "string", "token": "string", "ws": "string", "note": {"any": ["string", "null"]}},
 
   DeclaredField: {"name": "string", "axes": {"list": "string"}, "kind": "string", "label": "string", "unit": "string", "lo": "number", "hi": {"any": ["number", "string"]}, "corruptible": "boolean"},
 
   DeclaredLayer: {"name": "string", "title": "string", "summary": "string", "fields": {"list": "DeclaredField"}},
 
-  DeclaredMessage: {"name": "string", "shape": {"is": ["publication", "subscription", "structure", "local"]}, "doc": "string", "over": "string", "fields": {"list": "string"}},
+  DeclaredMessage: {"name": "string", "shape": {"is": ["publication", "subscription", "structure", "local"]}, "doc": "string", "over": "string", "fields": {"list": "string"}, "interval": {"any": ["undefined", {"list": "string"}]}},
 
   Deferred: {"type": {"is": ["deferred"]}, "left": "number"},
 
@@ -148,6 +150,8 @@ export const SHAPES = {
 
   GalleryCard: {"name": "string", "title": "string", "summary": "string", "picture": {"any": ["Thumbnail", "null"]}, "description": "string", "rules": "string", "code": "string"},
 
+  Gap: {"t": "number", "node": "number", "parent": "number", "start": "number", "end": "number", "missed": {"list": "number"}, "is_flooded": "boolean"},
+
   GeoOrigin: {"latitude": "number", "longitude": "number", "globe": "boolean"},
 
   Goal: {"name": "string", "title": "string", "state": {"is": ["passed", "failed", "not checked"]}, "sentence": "string", "failure": {"any": ["FailingRun", "null"]}},
@@ -166,7 +170,13 @@ export const SHAPES = {
 
   Inspect: {"type": {"is": ["inspect"]}, "node": "string", "t": "number", "name": "string", "layers": {"list": "LayerFacts"}, "subscriptions": {"list": "string"}, "table": {"any": ["Table", "null"]}, "messages": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "radio_use": "Usage", "budget": {"any": ["NodeBudget", "null"]}, "sleep": {"any": ["undefined", {"any": ["SleepingRadios", "null"]}]}},
 
+  IntervalNews: {"type": {"is": ["intervals"]}, "is_whole": "boolean", "intervals": "Intervals"},
+
+  Intervals: {"number": "number", "t": "number", "node": "number", "owners": {"list": "number"}, "copies": {"list": "RingCopy"}, "ends": {"list": "CopyEnd"}, "gaps": {"list": "Gap"}, "left_out": "number"},
+
   Job: {"id": "string", "name": "string", "state": {"is": ["queued", "running", "done", "failed", "cancelled"]}, "made": "string", "runs": "number", "points": "number", "done": "number", "failed": "number", "per_s": {"any": ["number", "null"]}, "left_s": {"any": ["number", "null"]}, "doing": {"any": ["string", "null"]}, "queue_place": {"any": ["number", "null"]}, "reason": {"any": ["string", "null"]}, "summary_version": "number", "yours": "boolean", "engine": "string", "outdated": "boolean", "format_warning": {"any": ["string", "null"]}},
+
+  Jump: {"node": "number", "position": "number", "why": {"is": ["shorter", "beyond", "barred", "failed", "farther"]}},
 
   LayerFacts: {"name": "string", "title": "string", "wrong": "number", "facts": {"list": "Fact"}},
 
@@ -280,7 +290,7 @@ export const SHAPES = {
 
   PreviewMove: {"node": "string", "x": "number", "y": "number"},
 
-  PreviewOutcome: {"node": "string", "channel": "string", "delivered": {"map": "Delivered"}, "missed": {"list": "string"}, "kept": {"list": "string"}, "on_its_way": {"list": "string"}, "out_of_reach": {"list": "string"}, "transmissions": {"any": ["number", "null"]}, "finished": "boolean", "hops": {"list": "PreviewHop"}, "left_out": "number", "air": {"any": ["Air", "null"]}},
+  PreviewOutcome: {"node": "string", "channel": "string", "delivered": {"map": "Delivered"}, "missed": {"list": "string"}, "kept": {"list": "string"}, "on_its_way": {"list": "string"}, "out_of_reach": {"list": "string"}, "transmissions": {"any": ["number", "null"]}, "finished": "boolean", "hops": {"list": "PreviewHop"}, "left_out": "number", "air": {"any": ["Air", "null"]}, "intervals": {"any": ["undefined", {"any": ["Intervals", "null"]}]}},
 
   Previewed: {"type": {"is": ["previewed"]}, "ref": "number", "t": "number", "outcomes": {"list": "PreviewOutcome"}, "by_chance": "boolean", "none": {"any": ["NoPreview", "null"]}, "moved": {"any": ["PreviewedMove", "null"]}},
 
@@ -337,6 +347,8 @@ export const SHAPES = {
   RestartAsked: {"scenario": {"any": [{"map": "unknown"}, "null"]}, "link": {"any": ["string", "null"]}, "example": {"any": ["string", "null"]}, "play": {"any": ["boolean", "null"]}, "hurry": "boolean", "from_s": {"any": ["number", "null"]}, "digest": {"any": ["string", "null"]}, "token": "string"},
 
   Result: {"state": {"is": ["open", "solved", "refused", "other run"]}, "value": "number", "text": "string", "reason": "string"},
+
+  RingCopy: {"t": "number", "sender": "number", "receiver": "number", "start": "number", "goal": "number", "end": "number", "parent": "number", "replaces": "number", "length": "number", "next": "number", "jumps": {"list": "Jump"}, "more_jumps": "number", "is_farthest": "boolean", "fault": {"is": ["", "goal-outside", "left", "overlap"]}, "passed": {"list": "number"}},
 
   Row: {"cells": {"list": "string"}, "wrong": "boolean", "in_use": "boolean", "key": "number"},
 
@@ -466,7 +478,7 @@ export const SHAPES = {
 
   Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "first_command": "number", "protocol": "Protocol", "selected": {"map": {"any": ["number", "string"]}}, "has_air_time": "boolean", "time_scale": "number", "columns": {"list": "string"}, "layers": {"list": "string"}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}, "poll": {"any": ["Poll", "null"]}, "closed_questions": {"list": "string"}, "real_commands": {"any": [{"list": "string"}, "null"]}},
 
-  Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "network": "WhyNetwork", "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}, "air": {"any": ["Air", "null"]}, "cause": {"any": ["WhyCause", "null"]}},
+  Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "network": "WhyNetwork", "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}, "air": {"any": ["Air", "null"]}, "intervals": {"any": ["Intervals", "null"]}, "cause": {"any": ["WhyCause", "null"]}},
 
   WhyBelief: {"layer": "string", "variable": "string", "label": "string", "about": {"any": ["string", "null"]}, "believed": "string", "truth": "string", "tiles": {"list": "string"}, "believed_positions": {"list": "number"}, "true_positions": {"list": "number"}, "since": {"any": ["number", "null"]}, "until": {"any": ["number", "null"]}},
 

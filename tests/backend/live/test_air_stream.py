@@ -6,7 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from backend.live import _deferred
-from backend.live._air_stream import LISTS, AirStream
+from backend.live._descriptions import KINDS, DescriptionStream
 from backend.live.viewer import Viewer as SessionViewer
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -20,7 +20,9 @@ DOCUMENT = document_of("managed-flooding", TOPOLOGY, [subscribe("S"), publish("P
 
 def joined(news):
     assert [one["is_whole"] for one in news] == [True] + [False] * (len(news) - 1)
-    return news[-1]["air"] | {name: [x for one in news for x in one["air"][name]] for name in LISTS}
+    return news[-1]["air"] | {
+        name: [x for one in news for x in one["air"][name]] for name in KINDS["air"].lists
+    }
 
 
 def test_the_stream_and_why_describe_the_same_frames_and_an_old_client_gets_no_new_message(server):
@@ -110,7 +112,7 @@ def test_a_jump_in_time_discards_the_deferred_descriptions(server, lecture, monk
 def test_a_description_that_grows_while_it_is_deferred_arrives_once_and_completely():
     run, viewer, news = Run(load_scenario(DOCUMENT)), SessionViewer(SimpleNamespace(), "watcher", 1.0), []
     viewer.wants_air, viewer.send = True, lambda text: news.append(json.loads(text))
-    stream = AirStream(run)
+    stream = DescriptionStream(run)
     stream.watch([viewer])
     for t in range(1, 13):
         viewer.wants_full = t == 2  # it has lagged, and gets its complete frame
@@ -126,7 +128,7 @@ def test_a_lagging_viewer_catches_up_and_nothing_is_recorded_without_viewers():
     run, viewer, news = Run(load_scenario(DOCUMENT)), SessionViewer(SimpleNamespace(), "watcher", 1.0), []
     viewer.wants_air, viewer.wants_full = True, False
     viewer.send = lambda text: news.append(json.loads(text))
-    stream = AirStream(run)
+    stream = DescriptionStream(run)
     stream.watch([viewer])
     for t in range(1, 13):
         viewer.lagging = 2 < t < 12
@@ -136,3 +138,25 @@ def test_a_lagging_viewer_catches_up_and_nothing_is_recorded_without_viewers():
     assert (joined(news), len(news)) == (recorded(DOCUMENT)[1][0], 3)
     stream.watch([])
     assert (run.simulation.sim.on_withheld, run.simulation.sim.radio._watch) == (None, None)
+
+
+def test_the_stream_a_preview_and_why_describe_the_same_copies_on_the_ring(server):
+    events = [subscribe("2", t=10), subscribe("3", t=10)]
+    document = document_of(
+        "psvr", {"kind": "grid", "rows": 2, "cols": 2}, events, 30, radio={"kind": "ideal", "delay_s": 0.1}
+    )
+    session = server.create({"scenario": document, "play": False, "from_s": 20})
+    with joining(server, session, session["token"]) as owner:
+        owner.until(lambda m: kind(m) in ("welcome", "run") and m.get("run", m)["replaying"] is None)
+        owner.send(type="preview", ref=1, node="0", channel="c")
+        previewed = owner.until("previewed")["outcomes"][0]["intervals"]
+        owner.command(2, do="publish", node="0", channel="c")
+        owner.send(type="play")
+        owner.until(lambda m: kind(m) == "publication" and m["final"])
+        news = [one["intervals"] for one in owner.all("intervals")]
+        streamed = news[-1] | {
+            name: [x for one in news for x in one[name]] for name in KINDS["intervals"].lists
+        }
+        why = server.http.get(f"/api/sessions/{session['id']}/publications/1/why").json()
+        assert streamed == previewed == why["intervals"]
+        assert [end["fate"] for end in streamed["ends"]].count("delivered") == 2
