@@ -1,8 +1,8 @@
 """Generates the TypeScript in frontend/src/wire from the Python declarations.
 
 messages.gen.ts has the messages, API bodies and frame constants. commands.gen.ts and metrics.gen.ts declare all commands
-and metrics, and traffic.gen.ts has the sample traffic. The web UI uses shapes.gen.ts to check what comes out of the
-sandbox.
+and metrics, radios.gen.ts has the facts about each radio and MAC, and traffic.gen.ts has the sample traffic. The web UI
+uses shapes.gen.ts to check what comes out of the sandbox.
 
     python -m tools.gen_wire
 
@@ -28,6 +28,7 @@ from backend.workbench import answers as workbench
 from engine.commands.registry import COMMANDS
 from engine.core.trace import REASONS
 from engine.networks.builtin import CatalogueEntry
+from engine.radios.registry import Models
 from engine.run._measure import figure_types
 from engine.run._measure.metrics import METRICS
 from engine.run.code import _types as code_types
@@ -196,7 +197,7 @@ def _const(name: str, values: dict[str, int]) -> str:
     )
 
 
-def declarations_ts(source: str, name: str, declared: dict[str, Any]) -> str:
+def declarations_ts(source: str, name: str, declared: object) -> str:
     """A file with declarations as plain data."""
     text = json.dumps(declared, indent=2, ensure_ascii=False)
     return HEAD.format(source=source) + f"export const {name} = {text} as const;\n"
@@ -216,6 +217,11 @@ def sample_traffic() -> dict[str, Any]:
     }
 
 
+def radio_facts() -> list[dict[str, Any]]:
+    """Return the facts about each radio model with each of its MACs."""
+    return [facts._asdict() for model in get_args(Models) for facts in model._facts()]
+
+
 def generate() -> dict[Path, str]:
     """The text of each file."""
     commands = {command.name(): command.describe() for command in COMMANDS}
@@ -225,6 +231,7 @@ def generate() -> dict[Path, str]:
         WIRE / "shapes.gen.ts": shapes_ts(),
         WIRE / "commands.gen.ts": declarations_ts("engine/commands", "COMMANDS", commands),
         WIRE / "metrics.gen.ts": declarations_ts("engine/run/_measure/metrics.py", "METRICS", metrics),
+        WIRE / "radios.gen.ts": declarations_ts("engine/radios", "RADIOS", radio_facts()),
         WIRE / "traffic.gen.ts": declarations_ts("engine/scenario/proposal.py", "TRAFFIC", sample_traffic()),
     }
 

@@ -14,7 +14,7 @@ from engine.scenario.workload import Workload
 
 def adapted(document: dict[str, Any], scenario: Scenario) -> tuple[dict[str, Any], list[str]]:
     """Return the top-level fields with which default sizes, traffic and duration suit the radio, and notes on them."""
-    if scenario.radio.sleeps:
+    if scenario.radio.protocol_hints.start_up_s:
         # The set-up panel moves the traffic itself, because only it knows the previous radio.
         note = f"The run hurries through a start-up of {scenario.warmup_s:,g} s, which the metrics leave out."
         if scenario.mobility.moves or getattr(scenario.topology, "trace", None):

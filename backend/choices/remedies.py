@@ -7,9 +7,10 @@ from backend.choices.answers import Chosen
 from engine.core.errors import ScenarioError
 from engine.networks.network import Network
 from engine.networks.random_networks import Geometric
-from engine.radios._sleep import OWN_SETTINGS
+from engine.radios._mac_choice import SIMPLE
 from engine.radios.ideal import IdealRadio
 from engine.radios.radio import Radio
+from engine.radios.unit_disk import UnitDisk
 from engine.registry import protocol
 from engine.run._setup.suited_timers import longer_timers
 from engine.scenario.proposal import MARGIN as MARGIN
@@ -42,17 +43,18 @@ WITHOUT_HELLOS = Remedy("", "with managed flooding", {"protocol": {"name": SLOW_
 
 
 def _for_weak_links(radio: Radio) -> Remedy:
-    """Return the remedy for routes over weak links. Sleeping radios keep their wake-ups and their battery."""
-    if not radio.sleeps:
+    """Return the remedy for routes over weak links. A MAC that the unit disk also has stays, with its battery."""
+    mac = UnitDisk.macs.get(getattr(radio, "mac", SIMPLE))
+    if mac is None or mac.name == SIMPLE:
         return WITHOUT_WEAK_LINKS
-    kept = radio.model_dump(include={"mac", "battery_mah", "board_ma", *OWN_SETTINGS})
+    kept = radio.model_dump(include={"mac", "battery_mah", "board_ma", *mac.own})
     return Remedy("", "without path loss", {"radio": {"kind": "unit-disk", **kept}})
 
 
 def _for_overload(scenario: Scenario) -> Remedy:
     """Return the remedy for too many periodic messages: the periods for sleeping radios, or a protocol without hellos."""
     name, params = scenario.protocol.name, scenario.protocol.params
-    if scenario.radio.sleeps and (longer := longer_timers(protocol(name), scenario.radio, params)):
+    if scenario.radio.period_scale > 1 and (longer := longer_timers(protocol(name), scenario.radio, params)):
         return Remedy("", "with longer periods", {"protocol": {"name": name, "params": params | longer}})
     return WITHOUT_HELLOS
 

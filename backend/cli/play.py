@@ -279,7 +279,7 @@ def read_scenario(
             update={"protocol": load_part(ProtocolChoice, {"name": protocol}, "protocol")}
         )
     # Periods that a document has written are never scaled.
-    if scenario.radio.sleeps and (name is None or protocol is not None):
+    if scenario.radio.period_scale > 1 and (name is None or protocol is not None):
         scenario = _with_longer_timers(scenario)
     return scenario._with_default_side()
 

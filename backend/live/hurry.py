@@ -31,8 +31,8 @@ _SLEEPING_SPEED = 1_000.0
 
 
 def _starts_slowly(run: Run) -> bool:
-    """Return whether the radios sleep, or the run has their long warm-up, as in a comparison with them."""
-    return run.scenario.radio.sleeps or run.scenario.warmup_s >= START_UP_S
+    """Return whether the radio needs a long start-up, or the run has such a warm-up, as in a comparison with that radio."""
+    return run.scenario.radio.protocol_hints.start_up_s > 0 or run.scenario.warmup_s >= START_UP_S
 
 
 def hurrying_speed(run: Run) -> float:

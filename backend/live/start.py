@@ -81,9 +81,7 @@ PLAIN_START = TypeAdapter(Start)
 
 def usual_speed(scenario: Scenario) -> float:
     """Return the speed of a new session, at which the hops of a slow radio follow each other within seconds."""
-    if scenario.radio.sleeps:
-        return 1.0  # only the periods are long; a train lasts a fraction of a second
-    return max(1.0, scenario.radio.time_scale / 5)
+    return max(1.0, scenario.radio.hop_scale / 5)
 
 
 def to_stored(start: Start) -> dict[str, Any]:

@@ -49,6 +49,7 @@ from engine.compiled.memory import (
     reference,
     view,
 )
+from engine.core._medium import low_power_listening
 from engine.core._medium.meter import note_too_long
 from engine.core.declare import Content, Env, Layer, ProtocolSpec, has_list, int_fields
 from engine.core.errors import OutsideSubset
@@ -79,9 +80,7 @@ from engine.core._medium.medium import ACKS, DELAYED, M_KIND, M_NODE, M_REASON, 
 from engine.core._medium.medium import M_STATE, ON_AIR
 from engine.core._medium.transmissions import lacks_room, latest_end
 """
-_SLEEPING = (
-    "from engine.core._medium.low_power_listening import continue_frame, finish_transmission, frame_loss\n"
-)
+_OWN_RULES = "from {} import continue_frame, finish_transmission, frame_loss\n"
 
 
 @dataclass
@@ -106,6 +105,7 @@ class Stack:
     advance: Any = None
     source: str = field(default="", repr=False)
     sleeps: bool = False  # whether the shared medium has low-power listening
+    mac_rules: str = ""  # as in `Medium`
     _snapshot: Snapshot = field(init=False, repr=False)  # of all that the code reads
     _net_scope: dict[str, Any] = field(init=False, repr=False)  # its copy of `_NET_SCOPE`
     _made_with: tuple[Any, ...] = field(init=False, repr=False)  # the rules, and numba's settings
@@ -116,34 +116,42 @@ class Stack:
         return not (self.advance.ready or machine_code.is_in(self.place))
 
 
-_stacks: dict[tuple[str, tuple[str, ...], bool, bool], Stack] = {}
+_stacks: dict[tuple[str, tuple[str, ...], bool, bool, str], Stack] = {}
 _by_net: dict[type, Stack] = {}
 _first_keys: WeakKeyDictionary[Any, str] = WeakKeyDictionary()
 _making = RLock()  # numba's settings are global
 
 
 def stack_of(
-    spec: ProtocolSpec, parameters: tuple[str, ...], *, shared: bool = False, sleeps: bool = False
+    spec: ProtocolSpec,
+    parameters: tuple[str, ...],
+    *,
+    shared: bool = False,
+    sleeps: bool = False,
+    mac_rules: str = "",
 ) -> Stack:
     """Return the generated code for a protocol with these parameter names.
 
     It is generated once per process, and again when something that it depends on has changed.
     `shared`: whether frames share a medium (engine.core._medium.medium). `sleeps`: whether its radios sleep.
-    Raises OutsideSubset.
+    `mac_rules`: the module with the MAC's rules, as in `Medium`. Raises OutsideSubset.
     """
-    key = (spec.name, parameters, shared, sleeps)
+    mac_rules = mac_rules or sleeps * low_power_listening.__name__
+    key = (spec.name, parameters, shared, sleeps, mac_rules)
     with _making:
         stack, made_with = _stacks.get(key), (spec.rules, numba_settings())
         if not (
             stack and stack.spec is spec and stack._made_with == made_with and stack._snapshot.is_current()
         ):
             subset.check(spec)
-            stack = _stacks[key] = _make(spec, parameters, shared, sleeps)
+            stack = _stacks[key] = _make(spec, parameters, shared, sleeps, mac_rules)
             stack._made_with = made_with
         return stack
 
 
-def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool, sleeps: bool) -> Stack:
+def _make(
+    spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool, sleeps: bool, mac_rules: str
+) -> Stack:
     """Generate and load the Python module that joins a protocol's rules with the event loop, and return its `Stack`.
 
     The arguments are those of `stack_of`. Machine code is made only at the first call of `Stack.advance`.
@@ -163,8 +171,24 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool, sleeps:
     more_fields = shared * frames_in_flight.FIELDS + spec.has_far_messages * underlay.FIELDS
     more_fields += sleeps * frames_in_flight._SLEEP_FIELDS
     stack = Stack(
-        spec, kinds, field_names, lists, gates, width, judged, truths, sending, shared, sleeps=sleeps
+        spec,
+        kinds,
+        field_names,
+        lists,
+        gates,
+        width,
+        judged,
+        truths,
+        sending,
+        shared,
+        sleeps=sleeps,
+        mac_rules=mac_rules,
     )
+    net_scope, own_rules = _NET_SCOPE, ""
+    if mac_rules:
+        mac = import_module(mac_rules)
+        cache.let_compile(reachable([getattr(mac, name) for name in frames_in_flight._RULES]))
+        net_scope, own_rules = _NET_SCOPE | {"enqueue": mac.enqueue}, _OWN_RULES.format(mac_rules)
     # These are the globals of the generated module. The generators below add the protocol's rules to them.
     scope: dict[str, Any] = {
         "Any": Any,
@@ -204,11 +228,11 @@ def _make(spec: ProtocolSpec, parameters: tuple[str, ...], shared: bool, sleeps:
         _prefetch(stack),
         _take_sample(stack, scope),
         _copied(event_loop),
-        SHARED_MEDIUM + sleeps * _SLEEPING + _copied(frames_in_flight) if shared else NO_SHARED_MEDIUM,
+        SHARED_MEDIUM + own_rules + _copied(frames_in_flight) if shared else NO_SHARED_MEDIUM,
     ]
     stack.source = "\n".join(source_parts)
     imported = _imported(stack.source)
-    stack._snapshot = Snapshot((imported, scope, _NET_SCOPE), _options(spec))
+    stack._snapshot = Snapshot((imported, scope, net_scope), _options(spec))
     _check_jitted(spec, stack._snapshot)
     imported_copies, scope, stack._net_scope = stack._snapshot.value
     # The name of the cache folder is a hash of everything that affects the machine code.
@@ -775,8 +799,8 @@ def _now(net: Any) -> Any:
 # --- `net`, for the medium
 
 
-def _provide(name: str, function: Callable[..., Any], asleep: Callable[..., Any] | None = None) -> None:
-    """Make `function(net, …)` callable as `net.name(…)` in compiled code. `asleep` replaces it for sleeping radios.
+def _provide(name: str, function: Callable[..., Any]) -> None:
+    """Make `function(net, …)` callable as `net.name(…)` in compiled code.
 
     numba needs a fixed number of arguments, so there is an overload each for one, two and seven arguments after `net`.
     """
@@ -784,7 +808,7 @@ def _provide(name: str, function: Callable[..., Any], asleep: Callable[..., Any]
     def of_one(net: Any, a: Any) -> Any:
         """Give numba the stack's copy of `function` as the implementation, or None if `net` is some other named tuple."""
         stack = _by_net.get(net.instance_class)
-        return stack and stack._net_scope[(asleep if asleep and stack.sleeps else function).__name__]
+        return stack and stack._net_scope[function.__name__]
 
     def of_two(net: Any, a: Any, b: Any) -> Any:
         """Do the same as `of_one` for a method with two arguments."""
@@ -809,5 +833,5 @@ _provide("note_too_long", note_too_long)
 _provide("report_loss", frames_in_flight.report_loss)
 _provide("link_loss", frames_in_flight.link_loss)
 _provide("link_works", frames_in_flight._link_works)
-_provide("enqueue", frames_in_flight.enqueue, frames_in_flight._enqueue_asleep)
+_provide("enqueue", frames_in_flight.enqueue)
 _provide("in_reach", frames_in_flight.in_reach)

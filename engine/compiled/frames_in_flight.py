@@ -64,7 +64,7 @@ from engine.compiled.kernel import (
     uniform,
 )
 from engine.compiled.memory import prefetch, prefetch_row, view
-from engine.core._medium import ieee802154, low_power_listening, medium
+from engine.core._medium import ieee802154, medium
 from engine.core._medium.medium import (
     ACKS,
     DELAYED,
@@ -110,18 +110,12 @@ inlined(occupy)
 not_inlined(note_too_long)
 
 _RULES = ("enqueue", "continue_frame", "frame_loss", "finish_transmission")
-_MACS = (medium, ieee802154, low_power_listening)
+_MACS = (medium, ieee802154)
 let_compile(reachable([getattr(rules, name) for rules in _MACS for name in _RULES]))
 let_compile((scheduler_delay_s, lacks_room, latest_end))
 
 
-# --- the rules that the nodes follow. Sleeping radios get code of their own, so other radios do not compile their rules.
-
-
-@inlined
-def _enqueue_asleep(net: Any, x: int, t: float) -> None:
-    """Do the work of `enqueue` for a sleeping radio."""
-    low_power_listening.enqueue(net, x, t)
+# --- the rules that the nodes follow. Every further MAC gets code of its own, so other radios do not compile its rules.
 
 
 @inlined

@@ -4,45 +4,63 @@ from typing import Annotated
 
 from pydantic import Field
 
+from engine.core._medium import low_power_listening
 from engine.core._medium.low_power_listening import MAX_LEAD_S, MIN_LEAD_S, awake_s
-from engine.core._medium.medium import Medium
 from engine.documents.field_types import Boolean, Number
-from engine.radios._mac_choice import SIMPLE, MacChoice, MacSettings
+from engine.documents.variant import Preset
+from engine.radios._mac_choice import MacChoice, MacSettings
 
-NAME = "low-power-listening"
-OWN_SETTINGS = ("wake_interval_s", "wake_check_s", "phase_lock")
 TIME_SCALE = 50  # for every interval, so that a sweep over the interval changes nothing else
 SLOW_HOP_INTERVALS = 12  # an estimate
 START_UP_S = 2_000.0
 VALIDATED_LOAD = 0.5
 """The load up to which the times of sleeping radios agree with firmware."""
-PRESET = {"mac": NAME, "battery_mah": 2_500.0}
-_HINTS = {
-    "period_factor": float(TIME_SCALE),
-    "timeout_factor": 2.0 * TIME_SCALE,
-    # The brokers' silence is a timeout without that role, and AODV's timeouts are not given in seconds.
-    "factors": {"silence_s": 2.0 * TIME_SCALE, "timeout_factor": float(TIME_SCALE)},
-    "start_up_s": START_UP_S,
-}
+_BATTERY = {"battery_mah": 2_500.0}
 
-MACS = {
-    SIMPLE: MacSettings("the simple CSMA", refused=OWN_SETTINGS),
-    NAME: MacSettings(
-        "low-power listening",
-        refused=("jitter_s", "backoff_s"),
-        fixed={"acks": True, "carrier_sense": True, "turnaround_s": 0.000192},
-        defaults={"backoffs": 5, "retries": 7, "queue": 16},
-        protocol_hints=_HINTS,
-    ),
-}
-MACS_WITH_WEAK_LINKS = MACS | {NAME: MACS[NAME]._replace(protocol_hints=_HINTS | {"start_up_s": 3_000.0})}
-"""Link selection lengthens the start-up, because nodes first measure their links for over 20 hello periods."""
+SETTINGS = MacSettings(
+    name="low-power-listening",
+    title="low-power listening",
+    label="sleeping radios",
+    effect="with low-power listening, radios sleep between short wake-ups",
+    presets={
+        "unit-disk": [
+            Preset(
+                "Sleeping radios",
+                "Battery-powered nodes on the unit disk. A radio sleeps between short wake-ups, so a broadcast is "
+                "repeated until all neighbours have woken.",
+                _BATTERY,
+            )
+        ],
+        "log-distance": [
+            Preset(
+                "Sleeping radios with path loss",
+                "Battery-powered nodes with the signal model of Simple CSMA, which has weak links. "
+                "At 0 dBm, the range is 37 m. Needs positions in metres.",
+                _BATTERY,
+            )
+        ],
+    },
+    rules=low_power_listening,
+    own=("wake_interval_s", "wake_check_s", "phase_lock"),
+    refused=("jitter_s", "backoff_s"),
+    fixed={"acks": True, "carrier_sense": True, "turnaround_s": 0.000192},
+    defaults={"backoffs": 5, "retries": 7, "queue": 16},
+    protocol_hints={
+        "period_factor": float(TIME_SCALE),
+        "timeout_factor": 2.0 * TIME_SCALE,
+        # The brokers' silence is a timeout without that role, and AODV's timeouts are not given in seconds.
+        "factors": {"silence_s": 2.0 * TIME_SCALE, "timeout_factor": float(TIME_SCALE)},
+        "start_up_s": START_UP_S,
+    },
+    # Link selection lengthens the start-up, because nodes first measure their links for over 20 hello periods.
+    weak_link_hints={"start_up_s": 3_000.0},
+    period_scale=TIME_SCALE,  # the hops stay quick, because a train lasts a fraction of a second
+    arrival_s=15.0,  # a longer silence would overstate the battery life
+)
 
 
 class MaySleep(MacChoice):
     """A radio whose MACs include low-power listening."""
-
-    macs = MACS
 
     wake_interval_s: Annotated[float, Number(0.03, 0.5, "seconds")] = Field(
         default=0.125, description="the time between two wake-ups of a sleeping radio"
@@ -55,19 +73,9 @@ class MaySleep(MacChoice):
     )
 
     @property
-    def sleeps(self) -> bool:
-        """Whether the MAC is low-power listening."""
-        return self.mac == NAME
-
-    @property
     def idle_on_share(self) -> float:
         """The share of the time for which the radio of an idle node is on."""
         return self.wake_check_s / self.wake_interval_s if self.sleeps else super().idle_on_share
-
-    @property
-    def time_scale(self) -> int:
-        """The factor for all fixed times that assume hops of milliseconds."""
-        return TIME_SCALE if self.sleeps else super().time_scale
 
     @property
     def slot_s(self) -> float:
@@ -86,13 +94,3 @@ class MaySleep(MacChoice):
             return frame_s
         unicast_s = (MIN_LEAD_S + MAX_LEAD_S if self.phase_lock else self.wake_interval_s) / 2
         return (self.wake_interval_s if is_broadcast else unicast_s) + awake_s(frame_s)
-
-    def _with_sleep(self, medium: Medium, seed: int) -> Medium:
-        """Return the medium with low-power listening, if `mac` selects it."""
-        if not self.sleeps:
-            return medium
-        return medium._replace(
-            radio=medium.radio._replace(wake_interval_s=self.wake_interval_s, wake_check_s=self.wake_check_s),
-            mac=medium.mac._replace(sleeps=1, phase_lock=int(self.phase_lock)),
-            phase_seed=seed,
-        )

@@ -11,6 +11,7 @@ from engine.core._medium.medium import Mac, Medium, Physical
 from engine.documents.field_types import Number, invalid
 from engine.documents.variant import Preset
 from engine.networks.network import Position
+from engine.radios._facts import Phrase
 from engine.radios.radio import Radio
 
 Order = Literal["fifo", "random", "newest-first", "slow-links", "stale"]
@@ -22,6 +23,8 @@ class IdealRadio(Radio):
     """Every link has the same delay and loses messages independently."""
 
     title = "Ideal"
+    _phrase = "an ideal radio"
+    _phrases = tuple(Phrase("order", order, "an unfair scheduler") for order in ORDERS if order != "fifo")
     presets = (
         Preset(
             "Ideal",

@@ -8,8 +8,8 @@ from typing import Any
 
 from engine.core._medium import ieee802154 as rules
 from engine.documents.field_types import WholeNumber
+from engine.documents.variant import Preset
 from engine.radios._mac_choice import MacSettings
-from engine.radios._sleep import OWN_SETTINGS
 from engine.radios.scalar import exp
 
 NAME = "ieee802.15.4"
@@ -39,7 +39,32 @@ RANGES = {
 }
 """Settings with a narrower range."""
 
-_SETTINGS = MacSettings("IEEE 802.15.4", OWN_SETTINGS, FIXED, DEFAULTS, RANGES)
+_SETTINGS = MacSettings(
+    name=NAME,
+    title="IEEE 802.15.4",
+    phrase="an IEEE 802.15.4 radio",
+    effect="IEEE 802.15.4 fixes the bit rate, the bandwidth, listening, all waiting times and the size of an ACK",
+    presets={
+        "log-distance": [
+            Preset(
+                "IEEE 802.15.4",
+                "The standard’s channel access, ACKs and bit errors, checked against ns-3. At 0 dBm, the range is "
+                "85 m. Needs positions in metres.",
+                {},
+            ),
+            Preset(
+                "IEEE 802.15.4 at low power",
+                "The same radio at −24 dBm, with a range of 8.5 m: for dense test beds such as IoT-LAB. "
+                "On a network with longer links, the power is raised.",
+                {"tx_dbm": -24.0},
+            ),
+        ]
+    },
+    rules=rules,
+    fixed=FIXED,
+    defaults=DEFAULTS,
+    ranges=RANGES,
+)
 
 
 def bit_error_rate(ratio: float) -> float:
@@ -73,4 +98,4 @@ def slow_hop_s(backoffs: int, overhead_bits: int, payload_bits: int) -> float:
 
 def schema_of_settings() -> dict[str, dict[str, Any]]:
     """Return the JSON Schema constraints and defaults that the standard changes, by setting."""
-    return _SETTINGS._replace(refused=()).schemas()
+    return _SETTINGS.schemas()

@@ -7,7 +7,7 @@ models there are.
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, TypeAlias, get_args
 
 from pydantic import Field
 
@@ -17,6 +17,7 @@ from engine.documents.field_types import Fraction
 from engine.documents.variant import Variant
 from engine.networks.network import Network, Position
 from engine.radios._currents import CC2420, Currents
+from engine.radios._facts import Phrase, RadioFacts
 
 if TYPE_CHECKING:
     from engine.core._medium.signals import Signals
@@ -45,6 +46,12 @@ class Radio(Variant):
     kind: str
     loss: Fraction = Field(default=0.0, description="the probability that a receiver misses a frame")
 
+    _label: ClassVar[str] = ""
+    """Names the model in the title of a compared run. The default is its title, followed by "radio"."""
+    _phrase: ClassVar[str] = ""
+    """Ends the sentence "PSVR on a grid with …". The default names the `kind`."""
+    _phrases: ClassVar[Sequence[Phrase]] = ()
+    """The first of these phrases that matches the settings replaces `_phrase`."""
     shares_medium: ClassVar[bool] = False
     """Whether frames can disturb each other, so that each node has to find out which links are good."""
     needs_metres: ClassVar[bool] = False
@@ -96,9 +103,23 @@ class Radio(Variant):
         return self.slow_hop_s
 
     @property
-    def time_scale(self) -> int:
-        """The factor for all fixed times that assume hops of milliseconds, such as deadlines and the sample traffic."""
+    def hop_scale(self) -> int:
+        """The factor by which a publication travels more slowly than with hops of milliseconds."""
         return 1
+
+    @property
+    def period_scale(self) -> int:
+        """The factor by which a protocol's periods must be longer on this radio, however quick its hops are."""
+        return 1
+
+    @property
+    def time_scale(self) -> int:
+        """The factor for fixed times that must allow for both hops and periods, such as deadlines."""
+        return self.hop_scale * self.period_scale
+
+    def _fixed_by(self, setting: str) -> str:
+        """Return the title of the MAC if it fixes or refuses this setting, or "" if the user can change the setting."""
+        return ""
 
     @property
     def reorders(self) -> bool:
@@ -160,3 +181,18 @@ class Radio(Variant):
             "usual_range_m": cls.usual_range_m,
             "protocol_hints": cls.protocol_hints._asdict(),
         }
+
+    @classmethod
+    def _facts(cls) -> list[RadioFacts]:
+        """Return what the web UI asks about this model, for each of its MACs. The default MAC comes first."""
+        (kind,) = get_args(cls.model_fields["kind"].annotation)
+        facts = RadioFacts(
+            kind=kind,
+            label=cls._label or f"{cls.title} radio",
+            phrase=cls._phrase or f"the {kind} radio",
+            phrases=cls._phrases,
+            shares_medium=cls.shares_medium,
+            is_lossless=not (cls.shares_medium or cls.needs_quality),
+            has_weak_links=bool(cls.protocol_hints.values),
+        )
+        return [facts]

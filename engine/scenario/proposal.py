@@ -48,9 +48,8 @@ def proposed_workload(nodes: int, time_scale: int = 1) -> Workload:
 
 def _traffic_on(radio: Radio, nodes: int) -> tuple[Workload, float]:
     """Return the sample workload and the duration that suit a radio. Publications begin after the radio's start-up."""
-    if not radio.sleeps:
+    if not (start_up_s := radio.protocol_hints.start_up_s):
         return proposed_workload(nodes, radio.time_scale), DURATION_S * radio.time_scale
-    start_up_s = radio.protocol_hints.start_up_s
     timing = {"rate_per_s": _SLEEPING_RATE_PER_S, "start_s": start_up_s + START_S}
     return proposed_workload(nodes).model_copy(update=timing), start_up_s + _SLEEPING_DURATION_S
 

@@ -114,7 +114,8 @@ class Medium(NamedTuple):
     `qualities` maps mean powers to the shares of frames that arrive without interference. If it is None, all frames arrive.
     `noise_floor_mw` is the noise against which a node measures a signal, or None if the powers are only placeholders.
     `air_s` has the air time for each possible size of a frame in bytes. It is empty if every bit takes `radio.bit_s`.
-    `phase_seed` decides when sleeping radios wake.
+    `phase_seed` decides when sleeping radios wake. `mac_rules` names the module with the rules of a MAC that gets
+    compiled code of its own, which is every MAC but the simple CSMA and IEEE 802.15.4.
     """
 
     radio: Physical
@@ -127,6 +128,7 @@ class Medium(NamedTuple):
     noise_floor_mw: float | None = None
     air_s: Sequence[float] = ()
     phase_seed: int = 0
+    mac_rules: str = ""
 
     def ratio_index(self, ratio: float) -> int:
         """Return the index in `bit_hazards` for this signal to noise ratio."""

@@ -32,8 +32,8 @@ class Reference:
 
 
 def in_periods(run: Run, seconds: float) -> float:
-    """Stretch a time that assumes periods of about a second, if the radios sleep and so need longer periods."""
-    return run._scaled(seconds) if run.scenario.radio.sleeps else seconds
+    """Stretch a time that assumes periods of about a second, if the radio needs longer periods."""
+    return seconds * run.scenario.radio.period_scale
 
 
 def references(replays: Replays, v: int, commands: dict[int, Command]) -> Iterator[Reference]:

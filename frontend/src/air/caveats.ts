@@ -1,15 +1,14 @@
 /** Words where the picture of a publication's frames differs from the map's links, its positions or the run's counts. */
 import type { Run } from '../run/run.svelte'
-import type { Radio } from '../run/scenario'
+import { factsOf, type Radio } from '../run/scenario'
 import { andList, called, count, plural } from '../util/format'
 import type { Air, Publication } from '../wire/messages.gen'
 import { carries, INSTANT_S } from './map/flood'
 
 const MOST_NAMED = 2
 
-/** These radios have shadowing by default. */
 export const hasShadowing = (radio: Radio): boolean =>
-  ['lora', 'log-distance'].includes(radio.kind) && radio['shadowing_db'] !== 0
+  Boolean(radio['shadowing_db'] ?? factsOf(radio).shadowing_db)
 
 /** A phone has room only for the brief text. */
 export const ringsText = (radio: Radio, isBrief: boolean): string =>

@@ -92,7 +92,7 @@ describe('a radio', () => {
     const radio = { kind: 'log-distance', mac: 'ieee802.15.4' }
     expect(radioLabel(radio, models)).toBe('IEEE 802.15.4')
     expect(radioLabel({ ...radio, tx_dbm: -7 }, models)).toBe('IEEE 802.15.4 at −7 dBm')
-    expect(radioLabel({ ...radio, tx_dbm: 7, backoffs: 1 }, models)).toBe('Log-distance')
+    expect(radioLabel({ ...radio, tx_dbm: 7, backoffs: 1 }, models)).toBe('Log-distance with IEEE 802.15.4')
   })
 
   it('is ideal if the scenario names none', () => {

@@ -2,7 +2,7 @@
 import { capitalise } from '../util/format'
 import { branchFor, fieldsWith, valuesOf, variants } from '../wire/schema'
 import type { Preset, ProtocolHints, Schema, Variant } from '../wire/schema'
-import { sleeps } from './scenario'
+import { factsOf } from './scenario'
 import type { Radio } from './scenario'
 import type { World } from './model'
 import type { Param, Protocol } from '../wire/messages.gen'
@@ -33,11 +33,12 @@ export function presetOf(radio: Radio, models: readonly Variant[]): RadioPreset 
   )
 }
 
-/** Returns the title of the radio's preset, or else of its model. Sleeping radios keep their name. */
-export const radioName = (radio: Radio, models: readonly Variant[]): string =>
-  presetOf(radio, models)?.title ??
-  (sleeps(radio) ? 'Sleeping radios' : models.find(({ name }) => name === radio.kind)?.title) ??
-  capitalise(radio.kind)
+/** Returns the title of the radio's preset, or else that of its model, with its MAC unless that is the default. */
+export function radioName(radio: Radio, models: readonly Variant[]): string {
+  const model = models.find(({ name }) => name === radio.kind)?.title ?? capitalise(radio.kind)
+  const { is_default_mac, mac_label } = factsOf(radio)
+  return presetOf(radio, models)?.title ?? (is_default_mac ? model : `${model} with ${mac_label}`)
+}
 
 /** Like `radioName`, but a preset keeps its name when only its transmit power was adapted, and a loss is named. */
 export function radioLabel(radio: Radio, models: readonly Variant[]): string {

@@ -1,5 +1,6 @@
 /** Declares the parts of a scenario document that the web UI reads. The server validates the document. */
 import type { COMMANDS } from '../wire/commands.gen'
+import { RADIOS } from '../wire/radios.gen'
 
 export type CommandName = keyof typeof COMMANDS
 
@@ -106,4 +107,16 @@ export function radioOf(scenario: Scenario | null): Radio {
   return { kind: 'ideal', ...(typeof radio === 'object' && radio !== null ? radio : {}) }
 }
 
-export const sleeps = (radio: Radio): boolean => radio['mac'] === 'low-power-listening'
+export type RadioFacts = (typeof RADIOS)[number]
+
+/** Returns what the engine declares about a radio with its MAC. `engine/radios/_facts.py` explains the facts. */
+export function factsOf({ kind, mac }: Radio): RadioFacts {
+  const macs = RADIOS.filter((facts) => facts.kind === kind)
+  return macs.find((facts) => facts.mac === mac) ?? macs[0] ?? RADIOS[0]
+}
+
+export const sleeps = (radio: Radio): boolean => factsOf(radio).sleeps
+
+/** Whether the scenario's radio needs much longer periods than a protocol has by default. */
+export const needsLongPeriods = (scenario: Scenario | null): boolean =>
+  factsOf(radioOf(scenario)).has_long_periods

@@ -1,5 +1,5 @@
 /** Builds the sentence in the header that says what is simulated, such as "PSVR on Fig. 5 with an ideal radio". */
-import { radioOf, sleeps } from '../run/scenario'
+import { factsOf, radioOf } from '../run/scenario'
 import type { Radio, Scenario } from '../run/scenario'
 import type { Described } from '../state/titles'
 import { capitalise, plural } from '../util/format'
@@ -39,23 +39,12 @@ export function networkPhrase({ topology, name = '' }: Scenario, nodes: number):
   return GENERATED.get(topology.kind) ?? (ONE_WORD.test(name) ? name : plural(nodes, 'node'))
 }
 
-/** Names the preset of a LoRa radio, unless a setting replaces a part of the preset's modulation. */
-function loraPhrase({ preset = 'long-fast', ...radio }: Radio): string {
-  if (['spreading_factor', 'bandwidth_hz', 'coding_rate', 'preamble_symbols'].some((name) => radio[name]))
-    return 'a custom LoRa radio'
-  return `LoRa ${preset === 'meshcore' ? 'MeshCore' : String(preset).split('-').map(capitalise).join(' ')}`
-}
-
 export function radioPhrase(radio: Radio): string {
-  const { kind, loss, order = 'fifo', mac } = radio
-  if (kind === 'measured') return 'measured link losses'
-  if (mac === 'ieee802.15.4') return 'an IEEE 802.15.4 radio'
-  if (sleeps(radio)) return 'sleeping radios'
-  if (kind === 'log-distance') return 'a simple CSMA radio'
-  if (kind === 'lora') return loraPhrase(radio)
-  if (kind !== 'ideal') return `the ${kind} radio`
-  if (order !== 'fifo') return 'an unfair scheduler'
-  return loss ? `${Number((100 * Number(loss)).toPrecision(3))}\u00a0% loss` : 'an ideal radio'
+  const { phrase, phrases, is_lossless } = factsOf(radio)
+  for (const [setting, value, text] of phrases)
+    if (value === null ? radio[setting] : radio[setting] === value) return text
+  const loss = is_lossless && Number(radio['loss'] ?? 0)
+  return loss ? `${Number((100 * loss).toPrecision(3))}\u00a0% loss` : phrase
 }
 
 /** Names the protocol's variant after its first parameter with choices. Returns an empty string if that has its default. */

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import type { Protocol } from '../wire/messages.gen'
+import { RADIOS } from '../wire/radios.gen'
 import { titlesOf } from './titles'
 import type { Described } from './titles'
 
@@ -28,8 +29,40 @@ test('compared runs are titled by their protocol and by the settings that differ
     'PSVR (loss 0)',
     'PSVR (loss 0.1)',
   ])
-  expect(titlesOf([described(PSVR), described(PSVR, {}, { kind: 'cc2420' })])).toEqual([
+  expect(titlesOf([described(PSVR), described(PSVR, {}, { kind: 'lora' })])).toEqual([
     'PSVR (Ideal radio)',
-    'PSVR (Cc2420 radio)',
+    'PSVR (LoRa radio)',
+  ])
+})
+
+/** Every radio of the engine's registry, with each of its MACs. */
+const ALL = RADIOS.map(({ kind, mac }) => (mac ? { kind, mac } : { kind }))
+const PAIRS = ALL.flatMap((one) => ALL.filter((other) => other !== one).map((other) => [one, other]))
+
+test('each radio and MAC has a distinct title, beside any other radio and beside all of them', () => {
+  for (const radios of [ALL, ...PAIRS]) {
+    const titles = titlesOf(radios.map((radio) => described(FLOODING, {}, radio)))
+    expect(new Set(titles).size, titles.join()).toBe(radios.length)
+    for (const title of titles) expect(title).toMatch(/^Flooding \(\w.*\w\)$/)
+  }
+})
+
+test('a title says that radios sleep exactly if they do, even if their timers differ too', () => {
+  const asleep = ALL.filter((_, k) => RADIOS[k]?.sleeps)
+  expect(asleep).toContainEqual({ kind: 'log-distance', mac: 'low-power-listening' })
+  const timers = ['hello_s', 'lease_s'].map((name) => ({ name, title: name, default: 1, unit: 's' }))
+  const protocol = { ...PSVR, params: timers } as Protocol
+  for (const radios of [ALL, ...PAIRS]) {
+    const titles = titlesOf(radios.map((radio, k) => described(protocol, { hello_s: k, lease_s: k }, radio)))
+    expect(titles.map((title) => /sleep/i.test(title))).toEqual(radios.map((radio) => asleep.includes(radio)))
+  }
+})
+
+test('two MACs of one radio are titled by their names, and runs with the same MAC by their settings', () => {
+  const on = (mac: string, tx_dbm: number) => described(FLOODING, {}, { kind: 'log-distance', mac, tx_dbm })
+  expect(titlesOf([on('ieee802.15.4', 0), on('low-power-listening', 0), on('ieee802.15.4', 5)])).toEqual([
+    'Flooding (IEEE 802.15.4, tx dbm 0)',
+    'Flooding (sleeping radios)',
+    'Flooding (IEEE 802.15.4, tx dbm 5)',
   ])
 })

@@ -1,8 +1,7 @@
 /** Titles compared runs by their protocol, and by what else differs if two runs have the same protocol. */
 import { paramText, paramValue } from '../run/paramText'
-import { capitalise } from '../util/format'
-import { radioOf } from '../run/scenario'
-import type { Radio, Scenario } from '../run/scenario'
+import { factsOf, radioOf } from '../run/scenario'
+import type { RadioFacts, Scenario } from '../run/scenario'
 import type { Protocol } from '../wire/messages.gen'
 
 export interface Described {
@@ -12,17 +11,25 @@ export interface Described {
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
-const macOf = (radio: Radio): string => (radio['mac'] === 'ieee802.15.4' ? 'IEEE 802.15.4' : 'simple CSMA')
+const factsOfRun = ({ scenario }: Described): RadioFacts => factsOf(radioOf(scenario))
 
-/** Words the radio settings that differ from those of the other runs, such as "loss 0.1". */
-function settings(run: Described, others: readonly Described[]): string[] {
-  const radio = radioOf(run.scenario)
-  const differing = Object.entries(radio).filter(([name, value]) =>
-    others.some(({ scenario }) => !same(radioOf(scenario)[name], value)),
+/** Names the radio model, the MAC or both, as far as the other runs have another. A MAC can stand for its model. */
+function radioNames(run: Described, others: readonly Described[]): string[] {
+  const own = factsOfRun(run)
+  const rivals = others.map(factsOfRun).filter((facts) => facts !== own)
+  const namesModel = rivals.some(
+    ({ kind, mac }) => kind !== own.kind && (own.is_default_mac || mac === own.mac),
   )
-  if (differing.some(([name]) => name === 'kind'))
-    return [`${radio.kind === 'lora' ? 'LoRa' : capitalise(radio.kind.replaceAll('-', ' '))} radio`]
-  if (others.some(({ scenario }) => macOf(radioOf(scenario)) !== macOf(radio))) return [macOf(radio)]
+  const namesMac = rivals.some(({ kind }) => kind === own.kind || !own.is_default_mac)
+  return [...(namesModel ? [own.label] : []), ...(namesMac ? [own.mac_label] : [])]
+}
+
+/** Words the settings that differ from those of the other runs with the same radio and MAC, such as "loss 0.1". */
+function settings(run: Described, others: readonly Described[]): string[] {
+  const alike = others.filter((other) => factsOfRun(other) === factsOfRun(run))
+  const differing = Object.entries(radioOf(run.scenario)).filter(([name, value]) =>
+    alike.some(({ scenario }) => !same(radioOf(scenario)[name], value)),
+  )
   return differing.map(([name, value]) => `${name.replace(/_s$/, '').replaceAll('_', ' ')} ${String(value)}`)
 }
 
@@ -41,7 +48,8 @@ export function titlesOf(runs: readonly Described[]): string[] {
   return runs.map((run) => {
     const title = run.protocol?.title ?? ''
     const others = runs.filter((other) => other !== run && other.protocol?.name === run.protocol?.name)
-    const more = [...parameters(run, others), ...settings(run, others)]
+    // The radio comes first, because another radio often brings other parameters with it.
+    const more = [...radioNames(run, others), ...parameters(run, others), ...settings(run, others)]
     return more.length ? `${title} (${more.slice(0, 2).join(', ')})` : title
   })
 }

@@ -3,7 +3,7 @@ import { generatorsOf } from '../setup/network/generators'
 import { withoutExpectation } from '../run/counterexample'
 import { radioModels } from '../run/radios'
 import { run } from '../run/run.svelte'
-import { radioOf, sleeps, withoutDefaults } from '../run/scenario'
+import { needsLongPeriods, radioOf, sleeps, withoutDefaults } from '../run/scenario'
 import type { Scenario, ScenarioEvent } from '../run/scenario'
 import { fieldsWith } from '../wire/schema'
 import type { Schema } from '../wire/schema'
@@ -27,10 +27,11 @@ function withFaults(scenario: Scenario, faults: ReadonlyMap<ScenarioEvent, Scena
   }
 }
 
-/** Returns a sleeping radio without its default settings, which other MACs on an axis would refuse. */
+/** Returns a radio with long periods without its default settings, which other MACs on an axis would refuse. */
 function shortRadio(scenario: Scenario, schema: Schema | null): Partial<Scenario> {
   const radio = radioOf(scenario)
-  const model = schema && sleeps(radio) && radioModels(schema).find(({ name }) => name === radio.kind)
+  const model =
+    schema && needsLongPeriods(scenario) && radioModels(schema).find(({ name }) => name === radio.kind)
   if (!model) return {}
   const defaults = new Map(fieldsWith(model, radio).map(({ name, start }) => [name, start]))
   return { radio: Object.fromEntries(Object.entries(radio).filter(([name, x]) => x !== defaults.get(name))) }
@@ -64,6 +65,7 @@ export class BaseScenario {
   readonly ofThisRun = $derived(this.copied === null)
   /** The factor by which the radio of the current run stretches all times. */
   readonly timeScale = $derived(this.ofThisRun ? run.timeScale : 1)
+  readonly hopScale = $derived(this.ofThisRun ? run.hopScale : 1)
   /** Every seed would make another network. */
   readonly random = $derived(
     this.schema !== null &&

@@ -112,7 +112,7 @@ export class Draft {
       version: 1,
       name: this.name.trim() || this.defaultTitle,
       base: this.scenario.ofThisRun
-        ? withTimeToArrive(this.base, pathsOf(this.axes), this.scenario.timeScale)
+        ? withTimeToArrive(this.base, pathsOf(this.axes), this.scenario.hopScale)
         : this.base,
       axes: this.axes,
       repetitions: checkNumber(SEEDS, this.repetitions) ? 0 : Number(this.repetitions),

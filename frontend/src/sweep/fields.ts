@@ -2,7 +2,7 @@
 import { mobilityOf } from '../run/mobility'
 import { paramValue } from '../run/paramText'
 import { isNumeric } from '../run/paramInput'
-import { isSelectable, radioOf, sleeps } from '../run/scenario'
+import { factsOf, isSelectable, needsLongPeriods, radioOf } from '../run/scenario'
 import type { Radio, Scenario } from '../run/scenario'
 import { checkField, fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
 import type { Schema, SchemaField, Variant } from '../wire/schema'
@@ -120,12 +120,12 @@ function fields(at: string, group: string, found: readonly SchemaField[], base: 
 }
 
 /**
- * Returns the field for the MAC of sleeping radios, whose long periods also work with the other MACs. It offers the MACs
+ * Returns the field for a MAC that needs long periods, because these also work with the other MACs. It offers the MACs
  * that accept all settings of the radio.
  */
 function macField(model: Variant | undefined, radio: Radio): SweepField[] {
   const field = model?.fields.find(({ name }) => name === 'mac')
-  if (!field || !sleeps(radio)) return []
+  if (!field || !factsOf(radio).has_long_periods) return []
   const given = Object.keys(radio).filter((name) => name !== 'kind')
   const choices = field.choices.filter((mac) => {
     const accepted = fieldsWith(model, { mac }).filter((one) => !checkField(one, radio[one.name]))
@@ -186,7 +186,7 @@ function protocolField(base: Scenario, protocols: readonly Protocol[], schema: S
     // The protocol of the base scenario keeps its parameters. Default periods would overload sleeping radios.
     options: protocols.map((protocol) => {
       const { name, title } = protocol
-      const suited = sleeps(radioOf(base)) && startingParams(protocol, base, radioModels(schema))
+      const suited = needsLongPeriods(base) && startingParams(protocol, base, radioModels(schema))
       const params = name === own.name ? own.params : suited
       const value = params ? { name, params } : { name }
       return { value, label: title, usual: kindOf(protocol) === kind }

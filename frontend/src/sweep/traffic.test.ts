@@ -59,5 +59,5 @@ it('the workload ends 5 s before the run, unless times are varied or no traffic 
 it('sleeping radios have traffic almost to the end, because silence saves their batteries', () => {
   const radio = { kind: 'unit-disk', mac: 'low-power-listening' }
   const base = { ...scenario(3000), radio, workload: { start_s: 2000 } }
-  expect(valueAt(withTimeToArrive(base, [], 50), 'workload.end_s')).toBe(2985)
+  expect(valueAt(withTimeToArrive(base, []), 'workload.end_s')).toBe(2985)
 })

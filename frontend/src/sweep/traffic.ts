@@ -1,7 +1,7 @@
 /** Chooses the duration of a sweep's runs, and checks or supplies their traffic. `scale` is the radio's time scale. */
 import type { Protocol } from '../wire/messages.gen'
 import { TRAFFIC } from '../wire/traffic.gen'
-import { radioOf, sleeps } from '../run/scenario'
+import { factsOf, needsLongPeriods, radioOf } from '../run/scenario'
 import type { Scenario } from '../run/scenario'
 
 /** After the last event, virtual s: time to heal. */
@@ -9,9 +9,6 @@ const AFTER_S = 60
 const SHORTEST_S = 120
 /** Publications of a run with automatic traffic, about. */
 const PUBLICATIONS = 40
-/** Time for the last publication to arrive, virtual s. */
-const ARRIVAL_S = 5
-const SLEEPING_ARRIVAL_S = 15
 const MOST_PUBLISHERS = 4
 
 /**
@@ -23,8 +20,8 @@ export function usualDuration(scenario: Scenario, scale = 1): number {
   const ends = events.map(({ t = 0, duration_s: lasts = 0 }) => t + lasts)
   const last = Math.max(0, ...ends)
   const needed = Math.max(SHORTEST_S * scale, Math.ceil(Math.max(last, warmup_s) + AFTER_S * scale))
-  // After the warm-up of sleeping radios, the rest of a short scenario would cover only a few periods.
-  if (!workload && sleeps(radioOf(scenario))) return needed
+  // After the warm-up, the rest of a short scenario would cover only a few long periods.
+  if (!workload && needsLongPeriods(scenario)) return needed
   // Traffic goes on until the end.
   return workload || last >= duration_s ? Math.max(duration_s, last && needed) : Math.min(duration_s, needed)
 }
@@ -54,12 +51,11 @@ export function usualTraffic(
 }
 
 /** Ends the traffic before the run ends, so that the last publications can arrive. `varied` has the paths of the axes. */
-export function withTimeToArrive(scenario: Scenario, varied: readonly string[], scale = 1): Scenario {
+export function withTimeToArrive(scenario: Scenario, varied: readonly string[], hopScale = 1): Scenario {
   const { duration_s = 0 } = scenario
   const workload = scenario['workload'] as { start_s?: number; end_s?: number | null } | undefined
   if (!workload || varied.includes('duration_s') || varied.includes('workload.start_s')) return scenario
-  // The time scale of sleeping radios is that of their periods. So long a silence would overstate the battery life.
-  const arrival_s = sleeps(radioOf(scenario)) ? SLEEPING_ARRIVAL_S : ARRIVAL_S * scale
+  const arrival_s = factsOf(radioOf(scenario)).arrival_s * hopScale
   const end_s = Math.min(workload.end_s ?? Infinity, duration_s - arrival_s)
   return end_s > (workload.start_s ?? Infinity) ? { ...scenario, workload: { ...workload, end_s } } : scenario
 }

@@ -46,9 +46,7 @@
   })
   /** Without air time, several unicasts can leave together. A broadcast over an overlay is meant for its links. */
   const controls = $derived.by(() => {
-    const kinds = ['ideal', 'measured'].includes(radioOf(shown.scenario).kind)
-      ? []
-      : (shown.protocol?.messages ?? [])
+    const kinds = shown.hasAirTime ? (shown.protocol?.messages ?? []) : []
     return new Set(kinds.flatMap(({ shape, over }, kind) => (shape === 'publication' || over ? [] : kind)))
   })
   const isPlaying = $derived(shown.state?.playing ?? false)

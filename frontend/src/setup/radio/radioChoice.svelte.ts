@@ -1,5 +1,5 @@
 /** Holds the radio of the next run. It is the radio of `base` until the user chooses or edits one. */
-import { radioOf } from '../../run/scenario'
+import { factsOf, radioOf } from '../../run/scenario'
 import type { Radio, Scenario } from '../../run/scenario'
 import { checkNumber } from '../../util/numberRange'
 import { allValid, changed, fieldsWith, valuesOf } from '../../wire/schema'
@@ -39,7 +39,9 @@ export class RadioChoice {
     const assumed = hertz === this.bandwidthOf(before) ? before[MEASURED] : hertz
     return { ...values, [MEASURED]: this.enteredBandwidth === undefined ? assumed : this.enteredBandwidth }
   })
-  readonly asksHeight = $derived.by(() => this.kind === 'lora' && lacksHeights(this.base()?.topology))
+  readonly asksHeight = $derived.by(
+    () => factsOf({ kind: this.kind }).uses_heights && lacksHeights(this.base()?.topology),
+  )
   readonly height = $derived(
     this.asksHeight && this.enteredHeight !== undefined ? this.enteredHeight : heightOf(this.before),
   )

@@ -1,5 +1,5 @@
 /** Chooses the protocols that a question compares with the protocol of the run. */
-import { radioOf, sleeps } from '../../run/scenario'
+import { needsLongPeriods } from '../../run/scenario'
 import type { Scenario } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
 import { isSameValue } from '../compositeAxes'
@@ -39,7 +39,7 @@ export function contendersOf(
     )
   // The question runs on the ideal radio, where the long periods of sleeping radios would be unfair.
   const awake = (other: Protocol, value: Scenario['protocol']): Scenario['protocol'] =>
-    sleeps(radioOf(scenario))
+    needsLongPeriods(scenario)
       ? keeping(
           { scenario: { ...scenario, protocol: value }, protocol: other },
           ({ kind }) => kind !== 'float',

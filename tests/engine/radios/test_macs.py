@@ -1,0 +1,85 @@
+"""Tests what every MAC of the registry must fulfil, and the two time scales of a radio."""
+
+from typing import get_args
+
+import pytest
+
+from engine.core._medium.medium import Mac, Physical
+from engine.radios._mac_choice import MacChoice
+from engine.radios._macs import MACS
+from engine.radios.registry import Models, load_radio
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+
+MODELS = {get_args(model.model_fields["kind"].annotation)[0]: model for model in get_args(Models)}
+RADIOS = [
+    pytest.param({"kind": kind, "mac": mac.name, **preset.settings}, id=preset.title)
+    for mac in MACS
+    for kind, presets in mac.presets.items()
+    for preset in presets
+]
+
+
+def on_a_line(radio, protocol="psvr"):
+    """Return a scenario in which a publication must cross two links of 2 m, which every preset can bridge."""
+    nodes = [{"id": node, "x": 2 * k, "y": 0} for k, node in enumerate("abc")]
+    return load_scenario(
+        {
+            "version": 1,
+            "topology": {"kind": "explicit", "unit": "m", "nodes": nodes, "links": [["a", "b"], ["b", "c"]]},
+            "radio": radio,
+            "protocol": {"name": protocol},
+            "events": [
+                {"t": 20, "do": "subscribe", "node": "c", "channel": "x"},
+                {"t": 30, "do": "publish", "node": "a", "channel": "x"},
+            ],
+            "duration_s": 50,
+        }
+    )
+
+
+@pytest.mark.parametrize("mac", MACS, ids=lambda mac: mac.name)
+def test_a_mac_names_only_radios_and_settings_that_exist(mac):
+    assert mac.presets
+    for kind, presets in mac.presets.items():
+        assert presets
+        assert issubclass(MODELS[kind], MacChoice)
+        named = {*mac.own, *mac.refused, *mac.fixed, *mac.defaults, *mac.ranges}
+        assert named <= MODELS[kind].model_fields.keys()
+    assert set(mac.own) <= {*Physical._fields, *Mac._fields}
+
+
+def test_the_names_of_macs_and_the_titles_of_presets_are_distinct():
+    titles = [preset.title for model in MODELS.values() for preset in model.presets]
+    assert len(set(titles)) == len(titles)
+    assert len({mac.name for mac in MACS}) == len(MACS)
+
+
+@pytest.mark.parametrize("radio", RADIOS)
+def test_every_preset_of_a_mac_delivers_a_publication(radio):
+    run = Run(on_a_line(radio, "flooding"), engine="interpreted")
+    run.advance(50)
+    assert [len(publication.delivered) for publication in run.publications] == [1]
+
+
+@pytest.mark.slow
+def test_both_engines_agree_on_every_preset_of_a_mac():
+    for (radio,) in (case.values for case in RADIOS):
+        runs = [Run(on_a_line(radio), engine=engine) for engine in ("interpreted", "compiled")]
+        for run in runs:
+            run.advance(50)
+        assert runs[0].digest == runs[1].digest, radio
+
+
+@pytest.mark.parametrize(
+    ("radio", "hop_scale", "period_scale", "time_scale"),
+    [
+        ({"kind": "ideal"}, 1, 1, 1),
+        ({"kind": "log-distance", "mac": "ieee802.15.4"}, 1, 1, 1),
+        ({"kind": "unit-disk", "mac": "low-power-listening"}, 1, 50, 50),
+        ({"kind": "lora"}, 10, 1, 10),
+    ],
+)
+def test_lora_has_slow_hops_and_sleeping_radios_have_long_periods(radio, hop_scale, period_scale, time_scale):
+    made = load_radio(radio)
+    assert (made.hop_scale, made.period_scale, made.time_scale) == (hop_scale, period_scale, time_scale)
