@@ -144,7 +144,7 @@ def expected_overload(made: Setup) -> list[RunWarning]:
     radio, spec = made.scenario.radio, made.protocol
     # The timers of the lowest layer, such as hellos, send whether or not anything has changed.
     names = next((layer.every.values() for layer in spec.layers if layer.every), ())
-    if not isinstance(radio, SharedMedium) or not (radio.usual_range_m or radio.sleeps) or not names:
+    if not isinstance(radio, SharedMedium) or radio.time_scale == 1 or not names:
         return []
     name = min(names, key=made.params.__getitem__)
     # A hello that lists a few neighbours is about as long as a publication.
@@ -170,7 +170,9 @@ def _sleeping_advice(
 
     It names all timers, because upper layers hardly send while hellos fill the channel, and would overload it next.
     """
-    longer = longer_timers(spec, radio, params) if radio.sleeps and spec.nodes.declares_timers else {}
+    longer = (
+        longer_timers(spec, radio, params) if radio.period_scale > 1 and spec.nodes.declares_timers else {}
+    )
     if not longer or (periods and not any(period.name in longer for period in periods)):
         return None
     raising = _raising(spec, longer)

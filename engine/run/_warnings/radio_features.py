@@ -1,6 +1,6 @@
-"""Warns if a protocol's class relies on a feature that the radio has turned off."""
+"""Warns if a protocol's class relies on a feature that the radio has turned off, and adapts advice to the MAC."""
 
-from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.core._warning_kinds import Advice, RunWarning, WarningKind
 from engine.core.declare import ProtocolSpec
 from engine.radios.radio import Radio
 
@@ -19,3 +19,17 @@ def feature_warnings(spec: ProtocolSpec, radio: Radio) -> list[RunWarning]:
             "Set it to true"
         )
     return found
+
+
+def suited_to_mac(warnings: list[RunWarning], radio: Radio) -> list[RunWarning]:
+    """Return the warnings. If a warning advises a setting that the MAC does not allow, it advises another MAC first."""
+
+    def suited(warning: RunWarning) -> RunWarning:
+        form, field = warning.advice
+        if form != "radio" or not (mac := radio._fixed_by(field)):
+            return warning
+        remedy = f"First choose another radio.mac, because {mac} does not let you set {field}"
+        text = f"{warning.text.removesuffix('.')}. {remedy}"
+        return warning._replace(text=text, advice=Advice("radio", "mac"))
+
+    return [suited(warning) for warning in warnings]

@@ -85,7 +85,7 @@ def longer_wait(made: Setup) -> str:
     threshold = made.selected.get(made.protocol.name_of(Role.QUALITY_IN))
     if threshold is None or not needs_weak_link(made.first_network, made.scenario.radio, threshold):
         return ""
-    wait = "an hour" if made.scenario.radio.sleeps else "a minute"
+    wait = "an hour" if made.scenario.radio.period_scale > 1 else "a minute"
     return f" The network needs a weak link, and nodes can take {wait} or more to accept it."
 
 

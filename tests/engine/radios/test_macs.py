@@ -4,10 +4,15 @@ from typing import get_args
 
 import pytest
 
+import ringcast
 from engine.core._medium.medium import Mac, Physical
 from engine.radios._mac_choice import MacChoice
 from engine.radios._macs import MACS
 from engine.radios.registry import Models, load_radio
+from engine.radios.unit_disk import UnitDisk
+from engine.run._measure.books import books_of
+from engine.run._measure.warning_list import all_warnings
+from engine.run._measure.window import after_warmup
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -69,6 +74,37 @@ def test_both_engines_agree_on_every_preset_of_a_mac():
         for run in runs:
             run.advance(50)
         assert runs[0].digest == runs[1].digest, radio
+
+
+class Demanding(ringcast.Protocol):
+    def publish(self, p):
+        self.is_busy = self.channel_busy()
+
+    def send_failed(self, node, name, arguments):
+        pass
+
+
+@pytest.mark.parametrize(
+    ("setting", "value", "protocol"),
+    [("carrier_sense", False, "demanding"), ("acks", False, "demanding"), ("duty_cycle", 1e-9, "psvr")],
+)
+def test_a_warning_advises_another_mac_if_the_mac_fixes_its_setting(monkeypatch, setting, value, protocol):
+    def warning_on(radio):
+        run = Run(on_a_line(radio, protocol), engine="interpreted")
+        run.advance(50)
+        (warning,) = all_warnings(run, books_of(run), after_warmup(run))
+        return warning
+
+    ringcast.register(Demanding)
+    free = warning_on({"kind": "unit-disk", setting: value})
+    assert free.advice == ("radio", setting)
+    assert "radio.mac" not in free.text
+    strict = UnitDisk.macs["simple"]._replace(title="the strict MAC", fixed={setting: value})
+    monkeypatch.setitem(UnitDisk.macs, "simple", strict)
+    fixed = warning_on({"kind": "unit-disk", "mac": "simple"})
+    assert (fixed.kind, fixed.advice) == (free.kind, ("radio", "mac"))
+    assert fixed.text.endswith(f"because the strict MAC does not let you set {setting}")
+    assert fixed.text.count("radio.mac") == 1
 
 
 @pytest.mark.parametrize(

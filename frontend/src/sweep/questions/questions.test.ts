@@ -5,6 +5,7 @@ import type { Protocol } from '../../wire/messages.gen'
 import type { Schema } from '../../wire/schema'
 import { questionsAbout } from './questions'
 import { shapeOf } from './situation'
+import { timingOf } from './timing'
 
 /** Returns the question about loss for a protocol that declares these loss rates. */
 function aboutLoss(name: string, losses: number[], timeScale = 1) {
@@ -51,4 +52,26 @@ describe('the question about loss', () => {
     expect(traffic.rate_per_s).toBeLessThan(1 / 25)
     expect(Number(base.duration_s) - traffic.end_s).toBeGreaterThanOrEqual(32)
   })
+})
+
+it.each([
+  ['ideal', false],
+  ['unit-disk', false],
+  ['measured', true],
+  ['log-distance', true],
+  ['lora', true],
+])('a question on the radio %s waits for link selection: %s', (kind, waits) => {
+  const protocol = { name: 'psvr', overlays: {}, params: [{ role: 'quality_in' }] } as unknown as Protocol
+  const built = (link_selection: 'auto' | 'off'): number => {
+    const scenario = {
+      version: 1,
+      topology: { kind: 'line' },
+      protocol: { name: 'psvr' },
+      radio: { kind },
+      link_selection,
+    }
+    const extent = { nodes: 2, links: 1, diameter: 1 }
+    return timingOf({ scenario, extent, own: true, notes: [], timeScale: 1 }, [protocol]).built
+  }
+  expect(built('auto') > built('off')).toBe(waits)
 })
