@@ -35,7 +35,7 @@ SETTINGS = MacSettings(
             Preset(
                 "Sleeping radios with path loss",
                 "Battery-powered nodes with the signal model of Simple CSMA, which has weak links. "
-                "At 0 dBm, the range is 37 m. Needs positions in metres.",
+                "At 0 dBm, the range is 37 m.",
                 _BATTERY,
             )
         ],

@@ -49,7 +49,7 @@ _SETTINGS = MacSettings(
             Preset(
                 "IEEE 802.15.4",
                 "The standard’s channel access, ACKs and bit errors, checked against ns-3. At 0 dBm, the range is "
-                "85 m. Needs positions in metres.",
+                "85 m.",
                 {},
             ),
             Preset(

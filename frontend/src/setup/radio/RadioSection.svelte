@@ -64,8 +64,15 @@
     fitted === radio.radio ? radio.values : { ...radio.values, tx_dbm: fitted['tx_dbm'] },
   )
   const isPreset = $derived(presetOf(radio.radio, models) !== undefined)
+  const needs = $derived(
+    radio.model?.schema.needs_metres && !radio.usesSignals ? ' Needs positions in metres.' : '',
+  )
   const about = $derived(
-    isPreset || isAsleep ? radio.preset?.summary : radio.usesSignals ? '' : radio.model?.about,
+    isPreset || isAsleep
+      ? (radio.preset?.summary ?? '') + needs
+      : radio.usesSignals
+        ? ''
+        : radio.model?.about,
   )
 
   /** A radio that makes its own links replaces those of the network, which are up to so many metres long. */
@@ -93,7 +100,7 @@
 <Section label="Radios" groups={[['', entries]]} isIncomplete={!draft.choice}>
   <div>
     <h2 class="heading">{radio.preset?.title}</h2>
-    <p class="about">{radio.usesSignals ? about?.replace(/ Needs positions.*/, '') : about}</p>
+    <p class="about">{about}</p>
   </div>
   <HeightField {radio} />
   {#if radio.usesOwnPowers}
