@@ -16,6 +16,9 @@ class WayOut(BaseModel):
 
     label: str = Field(description="the text of a button, such as `Start with the ideal radio`")
     change: dict[str, Any] = Field(description="the top-level fields of the scenario to replace")
+    outcome: str = Field(
+        default="", description="a sentence for after the start, such as `It starts with the ideal radio.`"
+    )
 
 
 class Proposal(BaseModel):

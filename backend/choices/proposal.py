@@ -17,8 +17,8 @@ from backend.choices.remedies import (
     Remedy,
     _for_overload,
     _for_weak_links,
+    _offered,
     check_measured,
-    label,
     remedy_for,
 )
 from backend.errors import Problem
@@ -95,9 +95,8 @@ def _proposal(
         proposal.change = _with_power(document, better_dbm)
         proposal.notes.insert(0, _power_note(scenario, better_dbm))
     elif better_dbm is not None and warnings:
-        proposal.way_out = WayOut(
-            label=f"Start with more power ({_dbm(better_dbm)})", change=_with_power(document, better_dbm)
-        )
+        more_power = Remedy("", f"with more power ({_dbm(better_dbm)})", _with_power(document, better_dbm))
+        proposal.way_out = _offered([more_power], more_power.change)
     if chosen in ("network", "radio") and (later := _with_later_traffic(document, setup)):
         proposal.change |= later
         proposal.notes.append(
@@ -187,7 +186,7 @@ def _way_out(
                 remedy = _for_overload(scenario)
                 continue
             change |= _with_later_traffic(document | change, setup)
-            return WayOut(label=label(applied), change=change | _with_power(document | change, power))
+            return _offered(applied, change | _with_power(document | change, power))
     return None
 
 

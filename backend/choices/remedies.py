@@ -3,7 +3,7 @@
 from math import ceil, log
 from typing import Any, NamedTuple
 
-from backend.choices.answers import Chosen
+from backend.choices.answers import Chosen, WayOut
 from engine.core.errors import ScenarioError
 from engine.networks.network import Network
 from engine.networks.random_networks import Geometric
@@ -69,7 +69,16 @@ def check_measured(radio: Radio, network: Network) -> None:
 
 def label(remedies: list[Remedy]) -> str:
     """The text of the button that applies these remedies."""
-    return "Start " + " and ".join(dict.fromkeys(remedy.phrase for remedy in remedies))
+    return f"Start {_phrase(remedies)}"
+
+
+def _offered(remedies: list[Remedy], change: dict[str, Any]) -> WayOut:
+    """Return the way out that applies these remedies by making `change`."""
+    return WayOut(label=label(remedies), outcome=f"It starts {_phrase(remedies)}.", change=change)
+
+
+def _phrase(remedies: list[Remedy]) -> str:
+    return " and ".join(dict.fromkeys(remedy.phrase for remedy in remedies))
 
 
 def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy | None:

@@ -83,7 +83,7 @@ export class Starter {
     if (this.refusal) return this.beginBoth(fixed, this.refusal.rival)
     const { offers, nodes, protocol } = this.draft
     const { title } = offers.protocols.find(({ name }) => name === fixed.protocol.name) ?? protocol.chosen
-    const text = verdict.way_out?.label.replace(/^Start(?: a new run)?(.*)/, 'It starts$1.') ?? ''
+    const text = verdict.way_out?.outcome ?? ''
     return this.begin(fixed, { title: `New run with ${title} on ${networkPhrase(fixed, nodes)}`, text })
   }
 

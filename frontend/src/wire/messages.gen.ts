@@ -2933,6 +2933,8 @@ export interface WayOut {
   label: string;
   /** the top-level fields of the scenario to replace */
   change: Record<string, unknown>;
+  /** a sentence for after the start, such as `It starts with the ideal radio.` */
+  outcome: string;
 }
 
 /** Everything a viewer needs to start; replaces whatever it knew. */

@@ -79,6 +79,7 @@ def test_choosing_the_radio_adapts_the_run_and_offers_managed_flooding():
     proposal = propose(before, "radio", Settings(), fit_power=True)
     assert any("overload the channel" in text for text in proposal.warnings)
     assert proposal.way_out.label == "Start with managed flooding"
+    assert proposal.way_out.outcome == "It starts with managed flooding."
     after = before | proposal.way_out.change
     assert after["radio"] == before["radio"]
     assert propose(after, "radio", Settings()).change == {}
