@@ -2,7 +2,7 @@
 
 The event engine gives the same counts once a run is legitimate; tests compare the two.
 
-Sources: PSVR Alg. 2 with erratum 2 (PSVR), §5 (T_D, T_S); slides (RingPS).
+Sources: PSVR Alg. 2 with errata 2a and 2b (PSVR), §5 (T_D, T_S); slides (RingPS).
 """
 
 from typing import Any

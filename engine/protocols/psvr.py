@@ -2,11 +2,13 @@
 
 Source: PSVR §4, Alg. 1 (subscribing), Alg. 2 (publications), Alg. 3 (unsubscriptions). Stabilises: yes.
 Symbols: C_S = wants; RS[c, p] = (ns, heard, spare), printed as (ns, t_s, nstmp); δ_S = lease_s; T_wb = forget_s.
-Deviations, of which the first four correct errata of the printed paper:
+Deviations: The first four correct errata of the printed paper.
   1. Alg. 1 updates RS for the channels a node subscribes to; it must be for the message's channels, as all nodes route. As
      printed: `update = own-channels`.
-  2. Alg. 2 forwards from every own position; it must be from the positions between the position reached and the end point.
-     The printed rule can be chosen (`rule = as-printed`), and needs a hop limit.
+  2. Alg. 2 has two errors, and each alone causes duplicates. (a) It forwards from every own position p; it must forward
+     only from those in the received interval, from the position reached (curPos) to the end point. (b) It looks for the
+     next subscriber between curPos and the new end point; it must look between p and the new end point. The printed rule,
+     with both errors, can be chosen (`rule = as-printed`), and needs a hop limit.
   3. nstmp carries no time stamp and can come back long after: it is dropped whenever ns is renewed. As printed:
      `update = old-candidates`.
   4. A SUB also carries whether it is on its way down. While a tree is being repaired, nodes disagree about parents, and
@@ -256,9 +258,11 @@ def route(
     room = room_between(left, ep, st.env.n)
     for k in range(count):
         p, after = pos[k], pos[(k + 1) % count]
-        if printed or cur == ep or p == cur or in_open(p, cur, ep, length):  # erratum 2
+        # erratum 2a: send only from positions in the received interval.
+        if printed or cur == ep or p == cur or in_open(p, cur, ep, length):
             new_ep = after if p == ep or in_open(after, p, ep, length) else ep
             ns = st.pubsub.ns[v][c][k]
+            # erratum 2b: the new interval begins at p, and not at cur.
             if ns != NONE and in_open(ns, cur if printed else p, new_ep, length):
                 j, goal = closest(st, v, p, ns, length)
                 sends = j != NONE
@@ -329,10 +333,11 @@ PSVR = ProtocolSpec(
             "rule",
             "corrected",
             "Forwarding rule",
-            "As printed, Alg. 2 duplicates most publications and may not stop.",
+            "As printed, Alg. 2 has two errors: a node sends from positions outside the received interval, and looks for "
+            "the next subscriber from the wrong position. It duplicates most publications, and may not stop.",
             choices=(
-                ("corrected", "forward only from positions before the end point: exactly once"),
-                ("as-printed", "Alg. 2 as printed, stopped by the hop limit"),
+                ("corrected", "both errors corrected, so that copies stay in their intervals: exactly once"),
+                ("as-printed", "Alg. 2 with both errors, stopped by the hop limit"),
             ),
         ),
         Param(

@@ -89,7 +89,7 @@ def in_open(x: int, left: int, right: int, length: int) -> bool:
 def psvr(
     graph: Graph, walk: Sequence[int], pos: Positions, following: Sequence[int | None], publisher: int
 ) -> int:
-    """Count the messages of one publication in PSVR, with every link as a shortcut (PSVR Alg. 2 with erratum 2).
+    """Count the messages of one publication in PSVR, with every link as a shortcut (PSVR Alg. 2 with errata 2a and 2b).
 
     `walk` gives the node at each ring position, `pos` the positions of each node, and `following` the next subscriber's
     position after each position.
