@@ -162,7 +162,7 @@ test.describe('lessons', () => {
       await publish.click()
     }
     await publishAt('F')
-    await expect(challenge).toContainText('Not solved. It took 8 transmissions. The goal is fewer than 8.', {
+    await expect(challenge).toContainText('Not solved. It took 8 transmissions. You need fewer than 8.', {
       timeout: 30_000,
     })
     await expect(challenge).not.toContainText('Your best')

@@ -5,6 +5,7 @@ import re
 import pytest
 
 from backend import lessons
+from backend.settings import ROOT
 
 NAMES = [lesson.name for lesson in lessons.titles()]
 
@@ -14,6 +15,7 @@ NEEDS = {
     r"\bsecond picture": {"ring"},
     r"\bpositions? \d": {"positions"},
     r"\b(tree|root|parent|brokers?)\b": {"tree"},
+    r"\b(arc|end point)s?\b": {"ring"},
     r"\bunfolding": {"unfolding"},
     r"\bPress Ring": {"switch"},
     r"\btimeline": {"layers"},
@@ -22,9 +24,9 @@ NEEDS = {
 }
 # A step may show one of these parts only if its text speaks of it. A challenge shows what its solution needs.
 REASONS = {
-    "ring": r"\bring\b|positions|second picture",
+    "ring": r"\bring\b|position|interval|second picture",
     "unfolding": r"unfolding",
-    "positions": r"position|farthest ahead",
+    "positions": r"position|interval|farthest ahead",
     "layers": r"layer",
     "messages": r"[Ii]n flight|messages back",
     "switch": r"Press Ring",
@@ -35,6 +37,8 @@ TERMS = [
     *("node", "transmission", "publication", "channel", "hop", "flooding", "ring", "PSVR", "root", "parent"),
     *("tree", "position", "shortcut", "duplicate", "lease", "layer", "broker", "adversary", "FIFO"),
 ]
+PAPER_TERMS = ["interval", "goal", "end point", "entry", "stale", "candidate", "duplicate"]
+"""The words in which the lessons explain PSVR's forwarding and its leases."""
 THREE_LINES = 240
 """Characters that fit above the question on a projector of 1024×768."""
 
@@ -57,7 +61,8 @@ def test_each_lesson_step_displays_the_ui_elements_that_its_text_mentions(name):
         told = " ".join([told_first(step), *step.after])
         for part in REASONS.keys() & step.show:
             assert re.search(REASONS[part], told), (step.title, part)
-        assert "amber" not in told or "control" in step.show, step.title
+        for marked in re.findall(r"amber (\w+)", told):
+            assert ("ring" if marked in ("copy", "copies") else "control") in step.show, step.title
         assert ("In the code" in told) == (step.source is not None), step.title
     assert "time" in challenge.show
 
@@ -84,12 +89,51 @@ def texts(step):
     return [re.sub(r"\{.*?\}", "", text.text) for text in (*step.before, *asked, *step.after)]
 
 
-@pytest.mark.parametrize("term", TERMS)
+@pytest.mark.parametrize("term", sorted({*TERMS, *PAPER_TERMS}))
 def test_the_first_paragraph_that_uses_a_term_introduces_it_in_bold(term):
     files = lessons.files(None)
     paragraphs = (text for name in NAMES for step in files[name].steps for text in texts(step))
     first = next(text for text in paragraphs if re.search(rf"\b{term}s?\b", text))
     assert re.search(rf"\*\*{term}s?\*\*", first)
+
+
+def all_words(step):
+    """Return everything that a student can read in a step, including its title, its labels and its refusals."""
+    others = [text.text for text in (step.title, *step.labels, *step.goal)]
+    return " ".join([*texts(step), *(re.sub(r"\{.*?\}|^.*, else:", "", text) for text in others)])
+
+
+@pytest.mark.parametrize("term", PAPER_TERMS)
+def test_no_title_label_or_refusal_uses_a_term_of_the_paper_before_the_step_that_explains_it(term):
+    files = lessons.files(None)
+    steps = (all_words(step) for name in NAMES for step in (files[name].intro, *files[name].steps))
+    first = next(words for words in steps if re.search(rf"\b{term}s?\b", words, re.IGNORECASE))
+    assert re.search(rf"\*\*{term}s?\*\*", first)
+    assert f"\n| {term} | " in (ROOT / "docs" / "glossary.md").read_text("utf-8")
+
+
+def test_no_lesson_or_exercise_has_another_word_for_an_interval():
+    for path in lessons.FOLDER.rglob("*.md"):
+        assert not re.search(r"\b(piece|stretch)", path.read_text("utf-8")), path.name
+
+
+@pytest.mark.slow
+def test_only_the_step_on_the_papers_figure_4_restricts_shortcuts_to_links_outside_the_tree():
+    players = [lessons.played(name) for name in NAMES]
+    restricted = [
+        step.title
+        for player in players
+        for step in player.steps
+        if player.runs[step.run].scenario.protocol.params.get("shortcuts", "all-links") != "all-links"
+    ]
+    assert restricted == ["Why the paper counts seven"]
+
+
+def test_lessons_keep_the_names_and_numbers_that_links_and_courses_use():
+    assert NAMES[:10] == [
+        *("publish-subscribe", "why-a-ring", "from-tree-to-ring", "shortcuts", "subscribing"),
+        *("side-by-side", "the-printed-rule", "leases", "healing", "density"),
+    ]
 
 
 def test_every_lesson_has_a_short_summary_and_each_of_its_steps_declares_what_to_display():
@@ -106,9 +150,10 @@ def test_steps_of_the_introductory_lessons_display_the_expected_map_ring_and_unf
     assert "unfolding" in lessons.played("from-tree-to-ring").steps[2].show
 
 
-def test_the_hashes_under_which_lesson_results_are_stored_are_unchanged_since_version_2_2_0():
+def test_the_hashes_under_which_lesson_results_are_stored_change_only_on_purpose():
+    """A new hash discards the students' results, so the changelog must name the lesson."""
     assert [title.rules for title in lessons.titles()] == [
-        *("8034fad4", "df999b3b", "6c921ce5", "9da97060", "989bc259", "2a9bab72", "bec4ca48"),
-        *("36d969d1", "80417d87", "970f6a12", "16dcb2fe", "c9ee7875", "f5bd5fd1", "7dda7a70"),
+        *("8034fad4", "df999b3b", "a2297664", "1e108b37", "989bc259", "8a67c4b2", "177b4189"),
+        *("ae8e859b", "80417d87", "970f6a12", "16dcb2fe", "c9ee7875", "f5bd5fd1", "7dda7a70"),
         *("3c626ad0", "1dc77141"),
     ]

@@ -71,7 +71,6 @@ def test_every_lesson_challenge_rejects_the_wrong_attempts_that_its_file_lists(n
     [
         ("publish-subscribe", lambda p: len(p.delivered) == 3 and p.messages < 8),
         ("the-printed-rule", lambda p: len(p.delivered) == 3 and p.duplicates == 0),
-        ("side-by-side", lambda p: len(p.delivered) == 3 and max(p.delivered.values())[0] - p.t < 1.5),
     ],
 )
 def test_publishing_from_a_node_solves_a_challenge_exactly_if_the_result_meets_the_goal(name, solves):
@@ -84,9 +83,11 @@ def test_publishing_from_a_node_solves_a_challenge_exactly_if_the_result_meets_t
 @pytest.mark.slow
 def test_a_challenge_attempt_with_duplicate_deliveries_stays_open_until_their_count_is_final():
     player = lessons.played("the-printed-rule")
-    run, result = published_at(player, "n10", 3.0)
+    run, result = published_at(player, "n10", 2.1)
     assert (len(run.publications[-1].delivered), result.state) == (3, "open")
-    assert published_at(player, "n10")[1].reason == "37 duplicates, but the goal is exactly 0."
+    assert (
+        published_at(player, "n10")[1].reason == "The subscribers got the publication 22 times instead of 3."
+    )
 
 
 @pytest.mark.slow

@@ -7,6 +7,8 @@ import pytest
 
 from backend import lessons
 from backend.lessons.play import merged
+from engine.core.declare import NONE
+from engine.protocols.psvr import table
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -83,10 +85,78 @@ def test_lesson_2_the_saving_comes_from_knowing_few_subscribers_and_not_from_the
     assert sends("ringps", "BCDEFHIJKMNOQ") > sends("flooding") == 17
 
 
+def copies(publication):
+    """Return the start, the goal and the end point of each copy of a publication."""
+    return sorted((message.from_pos, message.goal, message.ep) for *_, message in publication.sends)
+
+
 @pytest.mark.slow
-def test_lesson_4_the_publication_steps_to_position_9_and_continues_from_position_1():
-    sends = lessons.played("shortcuts").runs[0].publications[-1].sends
-    assert [(message.from_pos, message.goal) for *_, message in sends] == [(8, 9), (1, 2), (2, 3)]
+def test_lesson_4_the_publication_jumps_from_8_to_2_and_without_that_link_from_8_to_1():
+    first, second = map(copies, lessons.played("shortcuts").runs[0].publications)
+    assert (first, second) == ([(2, 3, 4), (8, 2, 6)], [(1, 2, 5), (2, 3, 4), (8, 1, 6)])
+
+
+@pytest.mark.slow
+def test_lesson_6_the_copy_from_7_jumps_to_14_and_under_the_rule_of_the_papers_figure_4_to_13():
+    _, all_links, figure, *_ = lessons.played("side-by-side").runs
+    shared = [(1, 2, 3), (3, 4, 7), (4, 5, 6), (14, 15, 0), (15, 16, 19)]
+    assert copies(all_links.publications[0]) == sorted([*shared, (7, 14, 1)])
+    assert copies(figure.publications[0]) == sorted([*shared, (7, 13, 1), (13, 14, 1)])
+
+
+@pytest.mark.slow
+def test_lesson_6_only_the_subscribers_deepest_in_the_grey_intervals_solve_its_challenge():
+    player, winners = lessons.played("side-by-side"), []
+    for node in player.runs[-1].network.ids:
+        run = Run(player.challenged.run.scenario, saved=player.saved)
+        for wait_s, do, at in ((0.2, "subscribe", node), (10, "publish", "b")):
+            run.advance(run.now + wait_s)
+            run.command({"do": do, "node": at, "channel": "news"})
+        winners += [node] * (player.judge(run.scenario, run.now + 10).state == "solved")
+    assert winners == ["n10"]
+
+
+@pytest.mark.slow
+def test_lesson_7_shows_each_error_of_algorithm_2_without_the_other():
+    step_back, wrong_start, corrected, _ = lessons.played("the-printed-rule").runs
+    # The extra copy starts outside a's interval from 3 to 15, although its own interval holds its goal.
+    assert copies(step_back.publications[0]) == sorted([*copies(corrected.publications[0]), (1, 2, 3)])
+    # Only the publisher sends, which may use all its positions. Two goals lie outside their intervals.
+    assert copies(wrong_start.publications[0]) == [(1, 2, 3), (3, 2, 7), (7, 2, 1)]
+
+
+@pytest.mark.slow
+def test_lesson_7_only_the_copies_of_x_are_the_same_under_both_rules():
+    def sent(node, rule):
+        run = simulated(
+            "the-printed-rule", 40, [event(30, "publish", node)], protocol={"params": {"rule": rule}}
+        )
+        return copies(run.publications[0])
+
+    ids = lessons.played("the-printed-rule").runs[0].network.ids
+    assert [node for node in ids if sent(node, "as-printed") == sent(node, "corrected")] == ["X"]
+
+
+@pytest.mark.slow
+def test_lesson_8_the_stale_entry_of_r_has_a_candidate_and_causes_needless_copies_until_it_is_replaced():
+    lesson = lessons.played("leases").lesson
+    noted, replaced = lesson.steps[1:3]
+    run = Run(load_scenario(lesson.scenarios[noted.run]))
+
+    def entry_at(t):
+        run.advance(t)
+        ((_, _, (_, ns, age, candidate)),) = table(
+            run.simulation.readable().st, run.network.index("r"), 0, t
+        )["rows"]
+        return ns, "stale" in age, candidate
+
+    assert entry_at(noted.start) == (3, False, NONE)
+    assert entry_at(noted.end) == (3, True, 7)
+    assert entry_at(replaced.end) == (7, False, NONE)
+    run.command({"do": "publish", "node": "r", "channel": "news"})
+    run.advance(run.now + 3)
+    routes = ["".join(run.network.ids[w] for _, _, w, _ in one.sends) for one in run.publications]
+    assert routes == ["ecdab", "edb"]
 
 
 @pytest.mark.slow
