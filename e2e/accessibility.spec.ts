@@ -138,7 +138,7 @@ const VIEWS: Record<string, (page: Page) => Promise<unknown>> = {
   },
 }
 
-test('axe finds no accessibility violation in any view @slow', async ({ page }) => {
+test('axe finds no accessibility violation in any view @slow @covers:accessibility', async ({ page }) => {
   test.slow()
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openMesh(page)
@@ -155,7 +155,9 @@ test('axe finds no accessibility violation in any view @slow', async ({ page }) 
   }
 })
 
-test('axe finds no accessibility violation in the result and the form of a sweep @slow', async ({ page }) => {
+test('axe finds no accessibility violation in the result and the form of a sweep @slow @covers:accessibility', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await page.goto(`/sweep/${RELEASED_SWEEP}`)
   await expect(page.getByTestId('run-stage')).toHaveAttribute('aria-busy', 'false')

@@ -30,7 +30,9 @@ const HIDDEN = {
 }
 const COLLISION = /C cannot hear A sending.*At B, their signals differ by 1\.8\sdB.*6\sdB stronger/s
 
-test('the air view and the card of Why? explain a collision of hidden terminals @slow', async ({ page }) => {
+test('the air view and the card of Why? explain a collision of hidden terminals @slow @covers:views', async ({
+  page,
+}) => {
   const [chart, said] = [drawer(page).getByTestId('air-chart'), page.getByTestId('air-sentence')]
   await openSession(page, HIDDEN)
   await stepTo(page, 4)

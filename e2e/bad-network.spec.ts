@@ -39,7 +39,7 @@ const poll = (page: Page): Locator => page.getByRole('region', { name: 'Question
 const outage = (page: Page): Locator => page.getByTestId('reconnecting')
 const comeOnline = (page: Page): Promise<boolean> => page.evaluate(() => dispatchEvent(new Event('online')))
 
-test('no vote is lost silently or counts twice, whatever fails @slow', async ({
+test('no vote is lost silently or counts twice, whatever fails @slow @covers:classroom', async ({
   page,
   context,
   ownServer,
@@ -334,7 +334,7 @@ test('a viewer whose later script hangs or fails sees the run, votes, and is tol
   expect(errors).toEqual([])
 })
 
-test('the class stays with a presenter who reloads, or whose connection fails @slow', async ({
+test('the class stays with a presenter who reloads, or whose connection fails @slow @covers:classroom', async ({
   page,
   context,
   ownServer,

@@ -147,7 +147,7 @@ test('a dropped message runs no rule, and Undo returns to the latest rule @slow'
   await expect(said(page)).toHaveText(/^Node 1 got PUB/)
 })
 
-test('a counterexample runs to its failure and explains it @slow', async ({ page }) => {
+test('a counterexample runs to its failure and explains it @slow @covers:views', async ({ page }) => {
   const events = [...LINE.events, { t: 4, do: 'fail-node', node: '1' }]
   const expected = { what: 'delivery', by_s: 8, node: '2', publication: 1 }
   await openSession(page, { ...LINE, events, expect: expected })

@@ -30,7 +30,7 @@ test('the web UI links to the documentation, whose pages run their protocols @st
   await findAndRun(page)
 })
 
-test('search and embedded runs work in documentation that is opened from the disk @slow', async ({
+test('search and embedded runs work in documentation that is opened from the disk @slow @covers:views', async ({
   page,
   staticHost,
 }) => {
@@ -47,7 +47,7 @@ const MOVED = {
   'no-server.html#one-file': 'no-server.html#the-standalone-html-file',
 }
 
-test('old URLs redirect and keep their fragment, on a server and from the disk @slow', async ({
+test('old URLs redirect and keep their fragment, on a server and from the disk @slow @covers:released', async ({
   page,
   server,
   staticHost,

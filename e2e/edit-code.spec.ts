@@ -56,7 +56,7 @@ async function download(page: Page, start: () => Promise<void>, folder: string):
 
 test.use({ python: true, expectedErrors: [/404.*\/api\/originals\//] })
 
-test('edited code is run, restored by Back, fixed, compared, downloaded and shared @slow', async ({
+test('edited code is run, restored by Back, fixed, compared, downloaded and shared @slow @covers:views', async ({
   page,
   context,
 }, info) => {
@@ -217,7 +217,7 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
 test.describe('without Python', () => {
   test.use({ python: false })
 
-  test('drafts survive a reload, a second tab, a reset and a newer original @slow', async ({
+  test('drafts survive a reload, a second tab, a reset and a newer original @slow @covers:stored-data', async ({
     page,
     context,
   }) => {

@@ -10,7 +10,9 @@ import { clock, layersButton, play } from './time.ts'
 
 test.use({ python: true })
 
-test('a student fails an exercise, looks at the failing run, and solves it @slow', async ({ page }) => {
+test('a student fails an exercise, looks at the failing run, and solves it @slow @covers:views', async ({
+  page,
+}) => {
   test.setTimeout(300_000)
   await page.goto('/')
   await live(page)

@@ -66,7 +66,7 @@ async function aroundTheFault(page: Page) {
   return { failed: fault.node, before: await sends(earlier), after: await sends(again) }
 }
 
-test('a first visit immediately shows a running network @slow', async ({ page }) => {
+test('a first visit immediately shows a running network @slow @covers:views', async ({ page }) => {
   await page.goto('/')
   const opened = await page.evaluate(() => performance.now())
   await live(page)

@@ -108,7 +108,7 @@ test(
   },
 )
 
-test('the keyboard alone seeks back and forward, undoes and redoes @slow', async ({ page }) => {
+test('the keyboard alone seeks back and forward, undoes and redoes @slow @covers:views', async ({ page }) => {
   await openMesh(page)
   await grown(page)
   await page.locator('[data-picture=network]').focus()

@@ -152,7 +152,7 @@ function notePorts(): void {
 test.use({ python: true, expectedErrors: [/from-edited-code|404.*\/page\//] })
 test.describe.configure({ timeout: 300_000 })
 
-test('edited code reaches neither tokens, storage nor the server @firefox @slow', async ({
+test('edited code reaches neither tokens, storage nor the server @firefox @slow @covers:sandbox', async ({
   page,
   server,
 }) => {
@@ -319,7 +319,7 @@ test.describe('on a static host', () => {
   })
 })
 
-test('the standalone HTML file runs a released patch, confines code, and stops an endless loop @firefox @slow', async ({
+test('the standalone HTML file runs a released patch, confines code, and stops an endless loop @firefox @slow @covers:released', async ({
   page,
   server,
   staticHost,

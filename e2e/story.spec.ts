@@ -14,7 +14,9 @@ const { scenario } = JSON.parse(
 
 const CONSEQUENCE = 'so node a missed the publication from node r.'
 
-test('the story line reports a cut link, the missed publication and the healing @slow', async ({ page }) => {
+test('the story line reports a cut link, the missed publication and the healing @slow @covers:views', async ({
+  page,
+}) => {
   await openSession(page, scenario)
   await expect(sentence(page)).toHaveText('The run is paused at its start.')
   const map = page.getByRole('application', { name: 'Network', exact: true })

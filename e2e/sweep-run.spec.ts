@@ -11,7 +11,7 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 const shown = (page: Page) => expect(page.getByTestId('run-stage')).toHaveAttribute('aria-busy', 'false')
 const drawn = (page: Page) => page.evaluate(() => window.ringcast.drawnNodes().length)
 
-test('one session replays the chosen runs, and the run in Play stays as it is @slow', async ({
+test('one session replays the chosen runs, and the run in Play stays as it is @slow @covers:views', async ({
   page,
   server,
 }) => {

@@ -52,7 +52,9 @@ async function ring(page: Page): Promise<{ x: number; y: number }> {
 test.describe('a sweep', () => {
   test.describe.configure({ timeout: 300_000 }) // Spark starts cold
 
-  test('runs, draws its chart, and opens the run of a dot with the same digest @slow', async ({ page }) => {
+  test('runs, draws its chart, and opens the run of a dot with the same digest @slow @covers:sweep-button', async ({
+    page,
+  }) => {
     await page.goto('/')
     await live(page)
     await openScenario(page, SCENARIO)
@@ -126,7 +128,9 @@ test.describe('a sweep', () => {
     await expect(picked).toHaveAttribute('data-digest', `${digest}`)
   })
 
-  test('answers a ready question after two clicks, also after a reload @slow', async ({ page }) => {
+  test('answers a ready question after two clicks, also after a reload @slow @covers:sweep-button', async ({
+    page,
+  }) => {
     await page.goto('/')
     await live(page)
     const events = [{ t: 0, do: 'fail-node', node: '3' }]

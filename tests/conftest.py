@@ -7,7 +7,7 @@ import pytest
 from hypothesis import HealthCheck, settings
 
 from engine.registry import PROTOCOLS, protocols
-from tools.selection import left_out
+from tools.selection import COVERS, left_out
 
 # A busy machine is slow, not broken. The examples are the same in every run; `./test long` draws random examples.
 settings.register_profile(
@@ -28,6 +28,13 @@ def pytest_collection_modifyitems(items):
     for item in items:
         if item.nodeid in names:
             item.add_marker(pytest.mark.left_out)
+
+
+def pytest_report_collectionfinish(config, items):
+    """Add the marks `covers` to a listing of the tests, from which `tools.ci_budget` reads them."""
+    if not config.option.collectonly:
+        return []
+    return [f"{item.nodeid}{COVERS}{x.args[0]}" for item in items for x in item.iter_markers("covers")]
 
 
 @pytest.fixture(autouse=True)

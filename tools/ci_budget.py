@@ -1,14 +1,14 @@
-"""Checks that the recorded CPU times of CI's tests fit the budget. It lists the tests, but reads no clock."""
+"""Checks that CI keeps the tests that it must run, and that their recorded CPU times fit the budget. It reads no clock."""
 
 import subprocess
 import sys
-from collections.abc import Iterator, Set
+from collections.abc import Iterator, Mapping, Set
 
 from tools import selection
 from tools.console import ROOT
 from tools.steps import MODULES, environment
 
-BUDGET_S = 4000
+BUDGET_S = 4600
 RESERVED_S = 1000
 """The share of the installation, the builds, `./test`, and the checks of formatting and types."""
 MOST_UNMEASURED = 20
@@ -27,8 +27,8 @@ _LISTS = (
 )
 
 
-def slow_tests() -> set[str]:
-    """Return the names of all slow tests of pytest and Playwright."""
+def slow_tests() -> selection.Marks:
+    """Return the names of all slow tests of pytest and Playwright, with the guarantees that they cover."""
     lines = []
     for command in _LISTS:
         done = subprocess.run(
@@ -37,7 +37,7 @@ def slow_tests() -> set[str]:
         if done.returncode:
             sys.exit(f"{done.stdout[-4000:]}{done.stderr[-4000:]}\nThe slow tests could not be listed.")
         lines += done.stdout.splitlines()
-    return {test for line in lines if (test := selection.named_test(line))}
+    return selection.listed_tests(lines)
 
 
 def cost(tests: Set[str], times: selection.Times) -> tuple[float, set[str]]:
@@ -56,10 +56,6 @@ def problems(tests: Set[str], left_out: Set[str], times: selection.Times) -> Ite
             yield f"{list_file} must name each case of a function, such as {cases[0]}, instead of: {name}"
         else:
             yield f"{list_file} names a slow test that does not exist. Correct or remove the line: {name}"
-    for name in sorted(
-        name for name in left_out if name.startswith("tests/released/") or " › released-" in name
-    ):
-        yield f"CI runs all tests of released versions. Remove this line from {list_file}: {name}"
     total_s, unmeasured = cost(tests - left_out, times)
     if total_s > BUDGET_S:
         yield (
@@ -73,14 +69,39 @@ def problems(tests: Set[str], left_out: Set[str], times: selection.Times) -> Ite
         )
 
 
+def lost_coverage(marks: selection.Marks, left_out: Set[str], counts: Mapping[str, int]) -> Iterator[str]:
+    """Yield a message for each test that CI must run but does not. `counts` has the number of tests of each guarantee.
+
+    A mark follows its test when the test is renamed. The count reveals a test that was deleted or has lost its mark.
+    """
+    list_file, counts_file = (path.relative_to(ROOT) for path in (selection.LEFT_OUT, selection.GUARANTEES))
+    for name in sorted(left_out):
+        if name.startswith("tests/released/") or " › released-" in name:
+            yield f"CI runs all tests of released versions. Remove this line from {list_file}: {name}"
+        elif covered := ", ".join(sorted(marks.get(name, ()))):
+            yield f"CI runs all tests that cover the guarantee {covered}. Remove this line from {list_file}: {name}"
+    for guarantee in sorted(set(counts).union(*marks.values())):
+        # A browser test that runs in several projects counts once.
+        found = {selection.function_of(x).split("] › ", 1)[-1] for x in marks if guarantee in marks[x]}
+        tests = "".join(f"\n  {name}" for name in sorted(found))
+        if guarantee not in counts:
+            yield f"{counts_file} lacks the guarantee {guarantee}. Add it, or correct the mark of:{tests}"
+        elif len(found) != counts[guarantee]:
+            yield (
+                f"{counts_file} expects {counts[guarantee]} slow test functions for the guarantee {guarantee}, "
+                f"but finds {len(found)}. Restore the test or its mark, or correct the number.{tests}"
+            )
+
+
 def main() -> int:
     """Print the cost of the selection and its problems, and return the exit code."""
-    tests, left_out, times = slow_tests(), selection.left_out(), selection.read_times()
+    marks, left_out, times = slow_tests(), selection.left_out(), selection.read_times()
+    tests = set(marks)
     total_s, unmeasured = cost(tests - left_out, times)
     print(f"CI runs {len(tests - left_out):,} of {len(tests):,} slow tests.")
     print(f"It needs {total_s:,.0f} s of CPU time, and its budget is {BUDGET_S:,} s.")
     print(f"Slow test functions without a recorded time: {len(unmeasured)}")
-    found = list(problems(tests, left_out, times))
+    found = [*problems(tests, left_out, times), *lost_coverage(marks, left_out, selection.guarantees())]
     for problem in found:
         print(f"error: {problem}")
     return 1 if found else 0

@@ -151,7 +151,7 @@ def main(argv: Sequence[str]) -> int:
     install.install(tools=True)
     for build in (install.build, static_page.build, docs.build):
         build()
-    listed, left_out, failed = slow_tests(), selection.left_out(), set()
+    listed, left_out, failed = set(slow_tests()), selection.left_out(), set()
     recorded = selection.read_times()
     unmeasured = cost(listed - left_out, recorded)[1]
     jobs = [(name, check) for name in names for check in checks[name].ci]

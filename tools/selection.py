@@ -1,10 +1,11 @@
-"""Reads and writes the two files that decide which slow tests CI runs, and what they cost.
+"""Reads and writes the files that decide which slow tests CI runs, and what they cost.
 
-Both files name a test as its tool lists it: by pytest's node ID, or by Playwright's project, file and titles.
+The files name a test as its tool lists it: by pytest's node ID, or by Playwright's project, file and titles.
 """
 
 import re
-from collections.abc import Mapping
+import tomllib
+from collections.abc import Iterable, Mapping
 
 from tools.console import ROOT
 
@@ -12,7 +13,13 @@ LEFT_OUT = ROOT / "tests" / "ci" / "left-out.txt"
 """The slow tests that CI does not run. People edit this file, and Playwright reads it as a test list."""
 TIMES = ROOT / "tests" / "ci" / "cpu-seconds.tsv"
 """The measured CPU time of the slow tests. `tools.measure_tests` writes this file."""
+GUARANTEES = ROOT / "tests" / "ci" / "guarantees.toml"
+"""The guarantees that CI must test, each with the number of slow test functions that are marked as covering it."""
+COVERS = " @covers:"
+"""Precedes the name of a guarantee, in the title of a browser test and in a line that tests/conftest.py prints."""
 
+Marks = dict[str, set[str]]
+"""The names of the guarantees that each test covers."""
 Times = dict[str, dict[str, float]]
 """CPU seconds by suite, and then by entry. An entry is a test, the cheap cases of a test function, or a check."""
 
@@ -36,6 +43,20 @@ def named_test(line: str) -> str | None:
     text = line.rstrip()
     found = _PYTEST.fullmatch(text) or _PLAYWRIGHT.fullmatch(text)
     return "".join(found.groups()) if found else None
+
+
+def guarantees() -> dict[str, int]:
+    """Return the number of slow test functions that must cover each guarantee."""
+    return {name: entry["tests"] for name, entry in tomllib.loads(GUARANTEES.read_text("utf-8")).items()}
+
+
+def listed_tests(lines: Iterable[str]) -> Marks:
+    """Return all tests in a listing of pytest or Playwright, with their marks."""
+    tests: Marks = {}
+    for line in lines:
+        if test := named_test(line) or named_test(line.partition(COVERS)[0]):
+            tests.setdefault(test, set()).update(re.findall(rf"{COVERS}(\S+)", line))
+    return tests
 
 
 def function_of(test: str) -> str:

@@ -47,6 +47,7 @@ if __name__ == "__main__":  # another test executes each class that it finds in 
 
 
 @pytest.mark.slow
+@pytest.mark.covers("spark")
 def test_a_class_from_a_script_is_swept_with_a_pyspark_from_zip_files(tmp_path):
     home = Path(pyspark.__file__).parent
     lib = shutil.copytree(home / "python" / "lib", tmp_path / "lib")

@@ -81,6 +81,7 @@ def play(folder, script, *arguments, **env):
 
 
 @pytest.mark.slow
+@pytest.mark.covers("spark")
 def test_a_sweep_runs_on_a_users_spark_session_and_leaves_it_unchanged(tmp_path):
     env = {"JAVA_HOME": str(java_home()), "PYSPARK_PYTHON": sys.executable, "SPARK_LOCAL_IP": "127.0.0.1"}
     result = play(tmp_path, WITH_OWN_SESSION, java_options(), **env)

@@ -3,12 +3,13 @@
 import sys
 from concurrent.futures import ProcessPoolExecutor
 from multiprocessing import get_context
+from pathlib import Path
 
 import pytest
 
 from tools import measure_tests, selection
 from tools.checks import Check
-from tools.ci_budget import BUDGET_S, RESERVED_S, cost, problems
+from tools.ci_budget import BUDGET_S, RESERVED_S, cost, lost_coverage, problems
 from tools.suites import SUITES
 
 DEAR, CHEAP, BROWSER = (
@@ -58,7 +59,7 @@ def test_an_expensive_new_test_must_displace_another_test():
     tests, fits = {DEAR, new}, BUDGET_S - RESERVED_S - 53.0
     assert not list(problems(tests, set(), TIMES | {"server": {new: fits}}))
     (problem,) = problems(tests, set(), TIMES | {"server": {new: fits + 1}})
-    assert problem.startswith("CI needs 4,001 s of CPU time, and its budget is 4,000 s.")
+    assert problem.startswith("CI needs 4,601 s of CPU time, and its budget is 4,600 s.")
     assert not list(problems(tests, {DEAR}, TIMES | {"server": {new: fits + 1}}))
 
 
@@ -70,21 +71,67 @@ def test_more_than_20_unmeasured_functions_need_a_measurement():
     assert "python -m tools.measure_tests" in problem
 
 
-RELEASED = ["tests/released/a.py::test_a", "[server] › released-link.spec.ts › a"]
-
-
 @pytest.mark.parametrize(
     ("name", "reason"),
     [
         ("tests/a.py::test_b", "does not exist"),
         ("tests/a.py::test_a", f"each case of a function, such as {DEAR}"),
-        *((name, "released versions") for name in RELEASED),
     ],
 )
-def test_only_an_existing_test_outside_the_released_suite_can_be_left_out(name, reason):
-    (problem,) = problems({DEAR, *RELEASED}, {name}, TIMES)
+def test_only_an_existing_test_can_be_left_out(name, reason):
+    (problem,) = problems({DEAR}, {name}, TIMES)
     assert reason in problem
     assert problem.endswith(name)
+
+
+PATCH = "a.spec.ts › runs a patch @slow @covers:released @covers:views"
+MARKS = {
+    DEAR: {"engines"},
+    CHEAP: {"engines"},
+    BROWSER: set(),
+    f"[server] › {PATCH}": {"released", "views"},
+    f"[static host @slow] › {PATCH}": {"released", "views"},
+    "tests/released/a.py::test_a": set(),
+    "[server] › released-link.spec.ts › a": set(),
+}
+COUNTS = {"engines": 1, "released": 1, "views": 1}
+
+
+def test_a_listing_gives_the_marks_of_both_tools():
+    lines = [
+        f"{DEAR} @covers:engines",
+        DEAR,
+        CHEAP,
+        f"  [server] › {PATCH.replace('.ts', '.ts:3:1')}",
+        "Total: 2 tests in 1 file",
+    ]
+    assert selection.listed_tests(lines) == {
+        DEAR: {"engines"},
+        CHEAP: set(),
+        f"[server] › {PATCH}": {"released", "views"},
+    }
+
+
+@pytest.mark.parametrize("name", sorted(MARKS.keys() - {BROWSER}))
+def test_neither_a_marked_test_nor_a_test_of_released_versions_can_be_left_out(name):
+    assert not list(lost_coverage(MARKS, {BROWSER}, COUNTS))
+    (problem,) = lost_coverage(MARKS, {BROWSER, name}, COUNTS)
+    assert problem.endswith(f"Remove this line from {Path('tests/ci/left-out.txt')}: {name}")
+
+
+def test_a_marked_test_may_be_renamed_but_cannot_disappear_or_lose_its_mark_unnoticed():
+    others = {name: marks for name, marks in MARKS.items() if name not in (DEAR, CHEAP)}
+    assert not list(lost_coverage(others | {"tests/b.py::test_b": {"engines"}}, set(), COUNTS))
+    for marks in (others, others | {DEAR: set()}):
+        (problem,) = lost_coverage(marks, set(), COUNTS)
+        assert "expects 1 slow test functions for the guarantee engines, but finds 0" in problem
+
+
+@pytest.mark.parametrize(("mark", "reason"), [("engines", "but finds 2"), ("egnines", "lacks the guarantee")])
+def test_a_new_mark_must_be_counted_under_a_known_guarantee(mark, reason):
+    (problem,) = lost_coverage(MARKS | {BROWSER: {mark}}, set(), COUNTS)
+    assert reason in problem
+    assert "a.spec.ts › b [c] @slow" in problem
 
 
 def test_cheap_cases_share_an_entry_unless_they_are_left_out(tmp_path, monkeypatch):

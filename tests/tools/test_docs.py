@@ -166,6 +166,7 @@ def test_every_verdict_on_a_published_claim_cites_the_section_or_slides_that_mak
 
 
 @pytest.mark.slow
+@pytest.mark.covers("released")
 def test_every_page_of_release_2_1_0_still_opens(site):
     """A merged page is a redirect, whose target the build has checked."""
     released = (Path(__file__).parent / "pages-2.1.0.txt").read_text("utf-8").split()

@@ -52,6 +52,7 @@ def test_an_installed_command_says_how_to_install_its_missing_optional_dependenc
     assert f'"{package}' in done.stderr.partition("pip install")[2]
 
 
+@pytest.mark.covers("released")
 def test_the_installed_package_supports_the_import_paths_of_earlier_versions(installed: Environment) -> None:
     code = (
         "import engine.batch, engine.world.scenario; from engine.api import Run; print(Run.report.__name__)"

@@ -137,6 +137,7 @@ def test_the_inbox_is_limited_in_bytes(monkeypatch):
     assert (inbox.has_room(), inbox.pop(), inbox.has_room(), inbox.pop()) == (False, large, True, None)
 
 
+@pytest.mark.covers("released")
 def test_retained_messages_are_repeated_periodically_for_a_subscriber_of_version_2_2():
     mesh = settled(line(2), 1)
     publish(mesh, 0, b"x", retain=True)
