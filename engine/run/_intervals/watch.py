@@ -35,8 +35,9 @@ class IntervalWatch:
         self._followed: dict[int, _Followed] = {}
         self._fields = {m.type: m.interval for m in spec.messages if m.has_interval}
         self._rules: dict[int, Rule] = {}
-        if self._fields and "publish" in spec.services:
-            self._wrap(self._sim.kinds[spec.services["publish"]], self._published)
+        publish = next((m.type for m in spec.requests if m.name == "publish"), None)
+        if self._fields and publish is not None:
+            self._wrap(self._sim.kinds[publish], self._published)
             for kind in map(self._sim.kinds.__getitem__, self._fields):
                 self._wrap(kind, self._received)
                 if spec.returned[kind] != NONE:
