@@ -1,6 +1,6 @@
 /** Words where the picture of a publication's frames differs from the map's links, its positions or the run's counts. */
 import type { Run } from '../run/run.svelte'
-import { factsOf, type Radio } from '../run/scenario'
+import { radioFacts, type Radio } from '../run/scenario'
 import { andList, called, count, plural } from '../util/format'
 import type { Air, Publication } from '../wire/messages.gen'
 import { carries, INSTANT_S } from './map/flood'
@@ -8,7 +8,7 @@ import { carries, INSTANT_S } from './map/flood'
 const MOST_NAMED = 2
 
 export const hasShadowing = (radio: Radio): boolean =>
-  Boolean(radio['shadowing_db'] ?? factsOf(radio).shadowing_db)
+  Boolean(radio['shadowing_db'] ?? radioFacts(radio).shadowing_db)
 
 /** A phone has room only for the brief text. */
 export const ringsText = (radio: Radio, isBrief: boolean): string =>

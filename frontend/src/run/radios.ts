@@ -2,7 +2,7 @@
 import { capitalise } from '../util/format'
 import { branchFor, fieldsWith, valuesOf, variants } from '../wire/schema'
 import type { Preset, ProtocolHints, Schema, Variant } from '../wire/schema'
-import { factsOf } from './scenario'
+import { radioFacts } from './scenario'
 import type { Radio } from './scenario'
 import type { World } from './model'
 import type { Param, Protocol } from '../wire/messages.gen'
@@ -36,7 +36,7 @@ export function presetOf(radio: Radio, models: readonly Variant[]): RadioPreset 
 /** Returns the title of the radio's preset, or else that of its model, with its MAC unless that is the default. */
 export function radioName(radio: Radio, models: readonly Variant[]): string {
   const model = models.find(({ name }) => name === radio.kind)?.title ?? capitalise(radio.kind)
-  const { is_default_mac, mac_label } = factsOf(radio)
+  const { is_default_mac, mac_label } = radioFacts(radio)
   return presetOf(radio, models)?.title ?? (is_default_mac ? model : `${model} with ${mac_label}`)
 }
 

@@ -110,13 +110,13 @@ export function radioOf(scenario: Scenario | null): Radio {
 export type RadioFacts = (typeof RADIOS)[number]
 
 /** Returns what the engine declares about a radio with its MAC. `engine/radios/_facts.py` explains the facts. */
-export function factsOf({ kind, mac }: Radio): RadioFacts {
+export function radioFacts({ kind, mac }: Radio): RadioFacts {
   const macs = RADIOS.filter((facts) => facts.kind === kind)
   return macs.find((facts) => facts.mac === mac) ?? macs[0] ?? RADIOS[0]
 }
 
-export const sleeps = (radio: Radio): boolean => factsOf(radio).sleeps
+export const sleeps = (radio: Radio): boolean => radioFacts(radio).sleeps
 
 /** Whether the scenario's radio needs much longer periods than a protocol has by default. */
 export const needsLongPeriods = (scenario: Scenario | null): boolean =>
-  factsOf(radioOf(scenario)).has_long_periods
+  radioFacts(radioOf(scenario)).has_long_periods

@@ -1,5 +1,5 @@
 /** Builds the sentence in the header that says what is simulated, such as "PSVR on Fig. 5 with an ideal radio". */
-import { factsOf, radioOf } from '../run/scenario'
+import { radioFacts, radioOf } from '../run/scenario'
 import type { Radio, Scenario } from '../run/scenario'
 import type { Described } from '../state/titles'
 import { capitalise, plural } from '../util/format'
@@ -40,7 +40,7 @@ export function networkPhrase({ topology, name = '' }: Scenario, nodes: number):
 }
 
 export function radioPhrase(radio: Radio): string {
-  const { phrase, phrases, is_lossless } = factsOf(radio)
+  const { phrase, phrases, is_lossless } = radioFacts(radio)
   for (const [setting, value, text] of phrases)
     if (value === null ? radio[setting] : radio[setting] === value) return text
   const loss = is_lossless && Number(radio['loss'] ?? 0)

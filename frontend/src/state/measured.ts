@@ -4,13 +4,13 @@ import { notices } from './notices.svelte'
 import { api, asProblem } from '../wire/api'
 import { opening } from './open.svelte'
 import { radioModels } from '../run/radios'
-import { factsOf, radioOf } from '../run/scenario'
+import { radioFacts, radioOf } from '../run/scenario'
 import { run } from '../run/run.svelte'
 
 /** Returns whether the network has measured losses that the run ignores. The losses of a trace apply on every radio. */
 export const losesTooLittle = (): boolean =>
   run.world.quality !== null &&
-  factsOf(radioOf(run.scenario)).is_lossless &&
+  radioFacts(radioOf(run.scenario)).is_lossless &&
   !(run.scenario && 'trace' in run.scenario.topology)
 
 /** Restarts the present run on the radio with the measured losses. */

@@ -1,6 +1,6 @@
 /** Titles compared runs by their protocol, and by what else differs if two runs have the same protocol. */
 import { paramText, paramValue } from '../run/paramText'
-import { factsOf, radioOf } from '../run/scenario'
+import { radioFacts, radioOf } from '../run/scenario'
 import type { RadioFacts, Scenario } from '../run/scenario'
 import type { Protocol } from '../wire/messages.gen'
 
@@ -11,7 +11,7 @@ export interface Described {
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
-const factsOfRun = ({ scenario }: Described): RadioFacts => factsOf(radioOf(scenario))
+const factsOfRun = ({ scenario }: Described): RadioFacts => radioFacts(radioOf(scenario))
 
 /** Names the radio model, the MAC or both, as far as the other runs have another. A MAC can stand for its model. */
 function radioNames(run: Described, others: readonly Described[]): string[] {

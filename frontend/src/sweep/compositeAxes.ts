@@ -5,7 +5,7 @@ import { checkNumber } from '../util/numberRange'
 import { generatorsOf } from '../setup/network/generators'
 import type { Generator } from '../setup/network/generators'
 import { presetsOf, radioModels, radioName } from '../run/radios'
-import { factsOf, needsLongPeriods, radioOf } from '../run/scenario'
+import { radioFacts, needsLongPeriods, radioOf } from '../run/scenario'
 import type { Scenario, Topology } from '../run/scenario'
 import type { Schema } from '../wire/schema'
 import type { CatalogueEntry } from '../wire/messages.gen'
@@ -98,7 +98,7 @@ export function radioOptions(base: Scenario, schema: Schema, networks: readonly 
       value: onMeshOf(base, radio, models),
       label: title,
       usual: i === 0 && !needs,
-      ...(factsOf(radio).has_long_periods && !needsLongPeriods(base) && { note: 'needs long periods' }),
+      ...(radioFacts(radio).has_long_periods && !needsLongPeriods(base) && { note: 'needs long periods' }),
       ...(needs ? { note: needs } : {}),
     }))
   })

@@ -2,7 +2,7 @@
 import { mobilityOf } from '../run/mobility'
 import { paramValue } from '../run/paramText'
 import { isNumeric } from '../run/paramInput'
-import { factsOf, isSelectable, needsLongPeriods, radioOf } from '../run/scenario'
+import { radioFacts, isSelectable, needsLongPeriods, radioOf } from '../run/scenario'
 import type { Radio, Scenario } from '../run/scenario'
 import { checkField, fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
 import type { Schema, SchemaField, Variant } from '../wire/schema'
@@ -125,7 +125,7 @@ function fields(at: string, group: string, found: readonly SchemaField[], base: 
  */
 function macField(model: Variant | undefined, radio: Radio): SweepField[] {
   const field = model?.fields.find(({ name }) => name === 'mac')
-  if (!field || !factsOf(radio).has_long_periods) return []
+  if (!field || !radioFacts(radio).has_long_periods) return []
   const given = Object.keys(radio).filter((name) => name !== 'kind')
   const choices = field.choices.filter((mac) => {
     const accepted = fieldsWith(model, { mac }).filter((one) => !checkField(one, radio[one.name]))

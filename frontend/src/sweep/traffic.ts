@@ -1,7 +1,7 @@
 /** Chooses the duration of a sweep's runs, and checks or supplies their traffic. `scale` is the radio's time scale. */
 import type { Protocol } from '../wire/messages.gen'
 import { TRAFFIC } from '../wire/traffic.gen'
-import { factsOf, needsLongPeriods, radioOf } from '../run/scenario'
+import { radioFacts, needsLongPeriods, radioOf } from '../run/scenario'
 import type { Scenario } from '../run/scenario'
 
 /** After the last event, virtual s: time to heal. */
@@ -55,7 +55,7 @@ export function withTimeToArrive(scenario: Scenario, varied: readonly string[], 
   const { duration_s = 0 } = scenario
   const workload = scenario['workload'] as { start_s?: number; end_s?: number | null } | undefined
   if (!workload || varied.includes('duration_s') || varied.includes('workload.start_s')) return scenario
-  const arrival_s = factsOf(radioOf(scenario)).arrival_s * hopScale
+  const arrival_s = radioFacts(radioOf(scenario)).arrival_s * hopScale
   const end_s = Math.min(workload.end_s ?? Infinity, duration_s - arrival_s)
   return end_s > (workload.start_s ?? Infinity) ? { ...scenario, workload: { ...workload, end_s } } : scenario
 }

@@ -3,7 +3,7 @@ import { isNumeric } from '../../run/paramInput'
 import { companions, hintsOf } from '../../run/radios'
 import type { Companion } from '../../run/radios'
 import { run } from '../../run/run.svelte'
-import { factsOf, isSelectable } from '../../run/scenario'
+import { radioFacts, isSelectable } from '../../run/scenario'
 import type { Radio, Scenario } from '../../run/scenario'
 import { withCompanions } from '../../run/suited'
 import type { Catalogue } from '../../run/suited'
@@ -55,7 +55,7 @@ export class ProtocolChoice {
   readonly mayHaveWeakLinks = $derived.by(
     () =>
       Boolean(this.radio.values['loss'] || this.base()?.topology['trace']) ||
-      factsOf(this.radio.radio).has_weak_links,
+      radioFacts(this.radio.radio).has_weak_links,
   )
   private readonly settingBefore = $derived(run.scenario?.link_selection ?? 'auto')
   private setting = $derived(this.settingBefore)

@@ -1,5 +1,5 @@
 /** Holds the radio of the next run. It is the radio of `base` until the user chooses or edits one. */
-import { factsOf, radioOf } from '../../run/scenario'
+import { radioFacts, radioOf } from '../../run/scenario'
 import type { Radio, Scenario } from '../../run/scenario'
 import { checkNumber } from '../../util/numberRange'
 import { allValid, changed, fieldsWith, valuesOf } from '../../wire/schema'
@@ -40,7 +40,7 @@ export class RadioChoice {
     return { ...values, [MEASURED]: this.enteredBandwidth === undefined ? assumed : this.enteredBandwidth }
   })
   readonly asksHeight = $derived.by(
-    () => factsOf({ kind: this.kind }).uses_heights && lacksHeights(this.base()?.topology),
+    () => radioFacts({ kind: this.kind }).uses_heights && lacksHeights(this.base()?.topology),
   )
   readonly height = $derived(
     this.asksHeight && this.enteredHeight !== undefined ? this.enteredHeight : heightOf(this.before),

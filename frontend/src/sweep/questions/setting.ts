@@ -2,7 +2,7 @@
 import { withoutExpectation } from '../../run/counterexample'
 import { mobilityOf } from '../../run/mobility'
 import { radioModels, withoutMesh } from '../../run/radios'
-import { factsOf, radioOf, withoutDefaults } from '../../run/scenario'
+import { radioFacts, radioOf, withoutDefaults } from '../../run/scenario'
 import type { Radio, Scenario, Topology } from '../../run/scenario'
 import { generatorsOf } from '../../setup/network/generators'
 import type { Param, Protocol } from '../../wire/messages.gen'
@@ -142,7 +142,7 @@ export function withoutLoss(
   reason = 'lost messages would be further faults',
 ): Setting {
   const radio = radioOf(setting.scenario)
-  if (factsOf(radio).is_lossless && !radio['loss']) return setting
+  if (radioFacts(radio).is_lossless && !radio['loss']) return setting
   return withIdealRadio(setting, protocol, `The radio is ideal, because ${reason}.`)
 }
 
@@ -153,7 +153,7 @@ export function withoutLoss(
 function withIdealRadio(setting: Setting, protocol: Protocol, note: string): Setting {
   const { scenario, notes } = setting
   const before = radioOf(scenario)
-  const wasIdeal = factsOf(before).is_lossless
+  const wasIdeal = radioFacts(before).is_lossless
   const radio: Radio = wasIdeal
     ? { ...before, loss: 0 }
     : { kind: 'ideal', delay_s: before['delay_s'] ?? IDEAL_DELAY_S }

@@ -1,5 +1,5 @@
 /** Decides how long the runs of a question last, and how many seeds they get. */
-import { factsOf, radioOf } from '../../run/scenario'
+import { radioFacts, radioOf } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
 import { isMobile, publishes } from './setting'
 import type { Setting } from './setting'
@@ -34,7 +34,7 @@ export function timingOf({ scenario, extent, timeScale }: Setting, protocols: re
   const radio = radioOf(scenario)
   const unfair = (radio['order'] ?? 'fifo') !== 'fifo'
   const given = radio[unfair ? 'worst_delay_s' : 'delay_s']
-  const hop = Number(given ?? (factsOf(radio).shares_medium || unfair ? MEDIUM_HOP_S : DEFAULT_DELAY_S))
+  const hop = Number(given ?? (radioFacts(radio).shares_medium || unfair ? MEDIUM_HOP_S : DEFAULT_DELAY_S))
   const slowdown = slowdownOf(scenario.protocol, protocols)
   const has = (overlay: string): boolean => protocols.some(({ overlays }) => overlay in overlays)
   // Trees and rings grow by about one hop per period. Nodes join a hash ring or a zone one after another.
@@ -59,7 +59,7 @@ export function timingOf({ scenario, extent, timeScale }: Setting, protocols: re
 /** Whether the scenario sets thresholds for weak links, or the engine may choose them. A uniform loss gets none. */
 function maySelectLinks(scenario: Setting['scenario'], protocols: readonly Protocol[]): boolean {
   if (scenario.protocol.params?.['quality_in']) return true
-  const hasWeakLinks = factsOf(radioOf(scenario)).has_weak_links || scenario.topology['trace']
+  const hasWeakLinks = radioFacts(radioOf(scenario)).has_weak_links || scenario.topology['trace']
   if (!hasWeakLinks || scenario.link_selection === 'off' || isMobile(scenario)) return false
   return protocols.some(({ params }) => params.some(({ role }) => role === 'quality_in'))
 }
@@ -86,7 +86,7 @@ const MEDIUM_FACTOR = 3
 export const workOf = ({ scenario, extent, timeScale }: Setting, duration_s: number): number =>
   (extent.nodes + 2 * extent.links) *
   (duration_s / timeScale) *
-  (factsOf(radioOf(scenario)).shares_medium ? MEDIUM_FACTOR : 1)
+  (radioFacts(radioOf(scenario)).shares_medium ? MEDIUM_FACTOR : 1)
 
 /**
  * Returns the number of seeds for this `work` per seed. The server chooses the engine, and a small question stays small
