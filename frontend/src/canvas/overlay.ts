@@ -10,6 +10,7 @@ import { isAlive, type DrawnLink } from './failures'
 import { fingerprint } from './fingerprint'
 import { Layer } from './layer'
 import { MessageSprites, pillsBeside } from './messageSprites'
+import type { BandLayer } from './overlay/bandLayer'
 import type { Curve } from './overlay/curve'
 import type { Drawing, Overlay, Seat } from './overlay/drawing'
 import { Figure } from './overlay/figure'
@@ -20,7 +21,7 @@ import { partsOf, type Part } from './overlay/positions'
 import { collectMessages, messageSizes, type Moment } from './overlay/traffic'
 import { Picture } from './picture'
 import { readTheme } from './theme'
-import type { Anchor, Direction, Hit, PictureOptions, Point, Spot, Via } from './types'
+import type { Anchor, Direction, Hit, PictureOptions, Point, Pointed, Spot, Via } from './types'
 
 /** Free space at the edges, px. */
 const PADDING = 10
@@ -58,6 +59,11 @@ export class OverlayView extends Picture<OverlayOptions> {
   /** The components that the figure was asked to show. */
   private wantedParts = ''
   private connecting = false
+  private banded = false
+  /** What may be drawn in the band of a ring. The stretches come first, if they have anything to show. */
+  readonly bandLayers: { stretches?: BandLayer | undefined; copies?: BandLayer | undefined } = {}
+  /** The layer that has the band, and its latest key. */
+  private band: { layer: BandLayer | undefined; key: string } = { layer: undefined, key: '' }
   /** The seat that was picked last. The arrow keys go on from it. */
   private seat = -1
   private moment: Moment = { now: NaN, speed: 1, reducedMotion: false }
@@ -101,6 +107,33 @@ export class OverlayView extends Picture<OverlayOptions> {
   setConnecting(connecting: boolean): void {
     this.connecting = connecting
     this.stale.drawing = true
+  }
+
+  /** Sets whether a ring with numbered positions leaves room for a band of arcs. */
+  setBanded(banded: boolean): void {
+    this.banded = banded
+    this.stale.drawing = true
+  }
+
+  /** Gives the band to the first layer that has something to show, and requests a repaint if that has changed. */
+  private stepBand(figure: Figure): void {
+    let band: typeof this.band = { layer: undefined, key: '' }
+    for (const layer of [this.bandLayers.stretches, this.bandLayers.copies]) {
+      const key = layer?.step(band.layer ? null : figure, this.moment)
+      if (key) band = { layer, key }
+    }
+    if (band.layer !== this.band.layer || band.key !== this.band.key) this.stale.ground = true
+    this.band = band
+    figure.hidesSteps = band.layer?.joinsRoute ?? false
+  }
+
+  override pointedAt(at: Point, via: Via = 'mouse'): Pointed | null {
+    return this.band.layer?.has?.(at, via) ? null : super.pointedAt(at, via)
+  }
+
+  /** A click on an arc keeps the selection, because the arcs may belong to the preview of the selected node. */
+  protected override click(at: Point, via: Via): void {
+    if (!this.band.layer?.has?.(at, via)) super.click(at, via)
   }
 
   protected refocus(): void {
@@ -187,6 +220,9 @@ export class OverlayView extends Picture<OverlayOptions> {
     this.absorb(this.world, this.state, width, height)
     const { figure } = this
     if (!figure) return
+    const before = this.moment.now
+    this.moment = { now, speed: this.paceOf(speed), reducedMotion: this.stage.reducedMotion }
+    this.stepBand(figure)
     this.point()
     const wall = performance.now()
     if (this.stale.ground && wall - this.painted > this.ground.cost * 5) {
@@ -196,8 +232,6 @@ export class OverlayView extends Picture<OverlayOptions> {
       this.stale.live = true
     }
     const changed = this.stale.live || paths.version !== this.seen.paths
-    const before = this.moment.now
-    this.moment = { now, speed: this.paceOf(speed), reducedMotion: this.stage.reducedMotion }
     // A command changes the messages of a paused run without moving its time.
     if (!changed && now === before && this.state.version === this.collected) return
     const drawn = sprites.count
@@ -222,6 +256,7 @@ export class OverlayView extends Picture<OverlayOptions> {
     if (!this.figure && world && state) this.absorb(world, state, size.width, size.height)
     const figure = this.figure ?? this.former
     if (!figure) return
+    this.stepBand(figure)
     this.collect(figure)
     this.drawGround(ctx, figure)
     this.drawLive(ctx, figure)
@@ -285,6 +320,7 @@ export class OverlayView extends Picture<OverlayOptions> {
       history: this.options.history ?? new Attachments(),
       wrongMask: this.wrongMask,
       numbered: this.details.positions,
+      banded: this.banded && this.details.positions,
       box: {
         left: x + PADDING,
         top: y + PADDING,
@@ -299,12 +335,15 @@ export class OverlayView extends Picture<OverlayOptions> {
     ctx.fillStyle = theme.color.paper
     ctx.fillRect(0, 0, this.size.width, this.size.height)
     paintGround(ctx, figure)
+    this.band.layer?.paint(ctx, figure)
     this.pieces = paintParts(ctx, theme, this.others, this.size, this.connecting)
   }
 
   private drawLive(ctx: CanvasRenderingContext2D, figure: Figure): void {
     const { paths, flights, sprites, moment, focus, theme } = this
-    const { hops, taken } = paintLive(ctx, figure, paths, focus, moment, this.marked)
+    const underPointer = this.hovered && 'node' in this.hovered ? this.hovered.node : -1
+    const { hops, taken } = paintLive(ctx, figure, paths, focus, moment, this.marked, underPointer)
+    taken.push(...(this.band.layer?.above?.(ctx, figure, [...taken, ...(figure.drawing.texts ?? [])]) ?? []))
     this.hops = hops
     if (!flights || !figure.ends) return
     sprites.paint(ctx, theme, ...messageSizes(figure))

@@ -47,7 +47,7 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
   private playing = true
   /** Where the pointer has moved to since the last frame; null: away. */
   protected pointer: Point | null | undefined
-  private hovered: Pointed | null = null
+  protected hovered: Pointed | null = null
   /** What the pointer is on in this picture, as JSON. */
   private underPointer = 'null'
   private pointed: readonly number[] = []
@@ -260,7 +260,7 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     this.clicked = at
   }
 
-  private click(at: Point, via: Via): void {
+  protected click(at: Point, via: Via): void {
     this.prefer(at, via)
     this.options.onPick?.(this.pointedAt(at, via), at, via)
   }

@@ -128,9 +128,9 @@ export class SvgContext extends Style {
       `M${n(x + r)} ${n(y)}H${n(x + w - r)}${corner(1, 1)}V${n(y + h - r)}${corner(-1, 1)}` +
       `H${n(x + r)}${corner(-1, -1)}V${n(y + r)}${corner(1, -1)}Z`
   }
-  arc(x: number, y: number, r: number, from: number, to: number): void {
+  arc(x: number, y: number, r: number, from: number, to: number, counterclockwise = false): void {
     const at = (angle: number): string => `${n(x + r * Math.cos(angle))} ${n(y + r * Math.sin(angle))}`
-    const half = `A${n(r)} ${n(r)} 0 0 1 `
+    const half = `A${n(r)} ${n(r)} 0 0 ${counterclockwise ? 0 : 1} `
     this.outline += `${this.outline && !/[MZ]$/.test(this.outline) ? 'L' : 'M'}${at(from)}`
     this.outline += half + at((from + to) / 2) + half + at(to)
   }

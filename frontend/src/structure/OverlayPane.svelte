@@ -64,6 +64,11 @@
   )
   $effect(() => view && describePicture(host, 'overlay', label, `${uid}-text`))
 
+  const banded = $derived(
+    name === 'ring' && Boolean(shown.protocol?.messages.some((m) => m.interval?.length)),
+  )
+  $effect(() => view?.setBanded(banded))
+
   const connecting = $derived(shown.headline?.topic === 'measuring')
   $effect(() => view?.setConnecting(connecting))
   const partitioned = $derived(!connecting && !shown.hunting && (shown.summary?.parts.length ?? 0) > 1)
@@ -74,7 +79,8 @@
     if (ui.parts) return ''
     if (ui.why !== null && name === 'ring') return 'The positions that the nodes claim at this moment.'
     // Only the ring has a size.
-    return size && shown.world.n > FEW_NODES ? `${size}. The grey arcs are shortcuts.` : structure.hint
+    if (!size || shown.world.n <= FEW_NODES) return structure.hint
+    return `${size}. ${banded ? 'Point at a node to see its shortcuts.' : 'The grey arcs are shortcuts.'}`
   })
 </script>
 

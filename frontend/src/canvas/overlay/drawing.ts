@@ -6,6 +6,7 @@ import type { Marked } from '../named'
 import type { Sketch } from '../sketch/types'
 import type { Theme } from '../theme'
 import type { Point } from '../types'
+import type { Band } from './band'
 import type { Curve } from './curve'
 
 export interface Scene {
@@ -21,6 +22,8 @@ export interface Scene {
   wrongMask: number
   /** The positions of a ring have their numbers. */
   numbered: boolean
+  /** A ring leaves room for a band of arcs outside it, and has its numbers inside. */
+  banded?: boolean
   /** The room for it, px. */
   box: Box
 }
@@ -45,6 +48,8 @@ export interface Focus {
   delivered: ReadonlySet<number>
   marked: Marked
   sketch?: Sketch | null
+  /** The node under the pointer, even if a sketch marks it in its own way; -1: none. */
+  underPointer?: number
 }
 
 export interface Label extends Point {
@@ -57,6 +62,7 @@ export interface Lap {
   start: number
   length: number
   centre: Point
+  band?: Band | undefined
 }
 
 /** Returns the virtual ring that contains a seat, if there is one. */
@@ -90,6 +96,8 @@ export interface Drawing {
   order?: readonly number[]
   /** The links of the network that the structure uses. They can be picked. The ground must leave out failed links. */
   links?: readonly SeatLink[]
+  /** The links that the structure uses, but that are drawn only while one of their nodes is in focus. */
+  undrawn?: ReadonlySet<number>
   /** The seats that a link would join if it worked, from its first node to its second; default: the nearest seats. */
   seatsOfLink?(link: number): readonly [number, number] | undefined
   /** Seats for the nodes that the structure does not contain, away from `avoid`; default: failed nodes in a row below it. */

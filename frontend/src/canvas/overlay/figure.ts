@@ -29,6 +29,8 @@ export class Figure {
   readonly loose: SeatLink[]
   /** The radius of the sign on a failed link, px. */
   readonly sign: number
+  /** The routes have no dotted steps, because the band shows how their hops belong together. */
+  hidesSteps = false
   private readonly own = new Map<number, number[]>()
 
   constructor(
@@ -75,7 +77,7 @@ export class Figure {
       return length <= FEW_POSITIONS || isAside(a) || isAside(b)
     }
     return [...world.from.keys()]
-      .filter((k) => !listed.has(k) && isWanted(k) && isUsed(k))
+      .filter((k) => !listed.has(k) && !this.drawing.undrawn?.has(k) && isWanted(k) && isUsed(k))
       .flatMap((k) => this.shortest(k))
   }
 

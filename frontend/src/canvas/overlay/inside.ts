@@ -31,6 +31,8 @@ function anyOf(reasons: ReadonlySet<keyof typeof REASONS>): string {
 
 /** More nodes than this fill the free points in order, because choosing a point for each would take too long. */
 const MOST_CHOOSING = 60
+/** The room for the numbers inside a ring that has a band, px. */
+const NUMBERS = 20
 
 /** Returns why a running node is drawn inside the ring. */
 function reasonOf({ state }: Scene, { ring, owner }: DrawnRing, v: number): keyof typeof REASONS {
@@ -57,9 +59,9 @@ export function describeInside(scene: Scene, rings: readonly DrawnRing[]): strin
  * Returns concentric circles inside a ring, outermost first, whose points are at least `gap` px from each other and from
  * the ring.
  */
-function circlesIn({ cx, cy, radius }: Circle, gap: number): Circle[] {
+function circlesIn({ g: { cx, cy, radius }, band }: DrawnRing, gap: number): Circle[] {
   const circles: Circle[] = []
-  for (let r = radius - gap; r >= 0; r -= gap)
+  for (let r = radius - gap - (band ? Math.min(NUMBERS, radius / 5) : 0); r >= 0; r -= gap)
     circles.push(new Circle(cx, cy, r, 2 * r < gap ? 1 : Math.floor(Math.PI / Math.asin(gap / 2 / r))))
   return circles
 }
@@ -68,9 +70,9 @@ const capacityOf = (circles: readonly Circle[]): number =>
   circles.reduce((sum, { length }) => sum + length, 0)
 
 /** Returns the distance between the nodes inside a ring, px: `wanted`, or less if not all nodes would fit. */
-export function gapInside({ g, inside }: DrawnRing, wanted: number): number {
+export function gapInside(ring: DrawnRing, wanted: number): number {
   let gap = wanted
-  while (gap > 1e-3 && capacityOf(circlesIn(g, gap)) < inside.length) gap *= 0.93
+  while (gap > 1e-3 && capacityOf(circlesIn(ring, gap)) < ring.inside.length) gap *= 0.93
   return gap
 }
 
@@ -79,7 +81,7 @@ export function placeInside(scene: Scene, ring: DrawnRing, gap: number, avoid: r
   const { world, state } = scene
   const { g, owner, chords, inside } = ring
   if (!inside.length) return []
-  const circles = circlesIn(g, gap)
+  const circles = circlesIn(ring, gap)
   // Points in between offer more choice, but a node that takes such a point blocks up to two regular points.
   const fine = inside.length <= Math.min(MOST_CHOOSING, capacityOf(circles) / 2) ? 4 : 1
   const places = circles.flatMap((circle, depth) =>

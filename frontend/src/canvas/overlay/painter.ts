@@ -43,10 +43,18 @@ export function paintLive(
   focus: Focus,
   moment: Moment,
   marked = UNMARKED,
+  underPointer = -1,
 ): { hops: DrawnLink[]; taken: Box[] } {
   const { node, link, hoveredNode, hoveredLink, pointed = [] } = focus
   const { publisher, delivered, sketch } = paths
-  const shown = { node: hoveredNode >= 0 ? hoveredNode : node, publisher, delivered, marked, sketch }
+  const shown = {
+    node: hoveredNode >= 0 ? hoveredNode : node,
+    publisher,
+    delivered,
+    marked,
+    sketch,
+    underPointer,
+  }
   figure.drawing.paintFocus?.(ctx, shown)
   const route = routeOf(figure, paths, moment)
   const hops = route.ways.filter((hop) => hop.link >= 0)

@@ -23,9 +23,11 @@ import { chordOf, ringOf, shortcuts, sizeOf, stepBetween } from './positions'
 import { paintRing, textsOf, type DrawnRing } from './ringGround'
 import { cellsOf, circleIn, fontOf, roomOn } from './ringLayout'
 
-/** Up to so many positions all shortcuts are drawn; beyond, a sample, and those of the node in focus. */
+/** Without a band, each link outside the tree has one chord up to so many positions. Beyond, a sample of the links has. */
 const ALL_CHORDS = 500
 const SAMPLE = 90
+/** A ring with a band shows all its shortcuts if there are at most so many, and otherwise those of the node in focus. */
+const FEW_SHORTCUTS = 12
 
 export const RING: Overlay = { ends: 'positions', mostParts: 5, draw }
 
@@ -46,18 +48,20 @@ function draw(scene: Scene): Drawing {
     const owner = alone
       ? Int32Array.of(scene.nodes.find((v) => state.part[v] === ring.part)!)
       : withFailed(scene, ring)
-    const g = circleIn(scene, cells[i]!, owner.length, several, alone)
+    const placed = circleIn(scene, cells[i]!, owner.length, several, alone)
+    const { g } = placed
     const start = seats.length
     owner.forEach((node, p) => seats.push(node < 0 ? undefined : { node, ...g.at(p) }))
     const title = several ? (alone ? 'isolated' : plural(ring.members, 'node')) : ''
-    return { ring, g, owner, inside: [], start, title, ...linksOf(scene, ring, owner) }
+    return { ring, ...placed, owner, inside: [], start, title, ...linksOf(scene, ring, owner) }
   })
   const ringWith = (node: number): DrawnRing | undefined => rings[parts.indexOf(state.part[node]!)]
   const seated = new Set(seats.map((seat) => seat?.node))
   rings[0]!.inside = guests.filter((v) => !seated.has(v))
   for (const v of scene.nodes) if (!seated.has(v)) ringWith(v)!.inside.push(v)
-  const laps = rings.map(({ ring, g, start }) => ({
+  const laps = rings.map(({ ring, g, band, start }) => ({
     part: ring.part,
+    band,
     start,
     length: g.length,
     centre: { x: g.cx, y: g.cy },
@@ -91,6 +95,8 @@ function draw(scene: Scene): Drawing {
           ...seats.flatMap((seat) => (seat ? boxAround(seat, mark.half + 6) : [])),
         ])
       : undefined
+  /** The shortcuts of the node that was last in focus. */
+  let focused = { node: -1, curves: [] as Curve[] }
   return {
     seats,
     laps,
@@ -104,6 +110,7 @@ function draw(scene: Scene): Drawing {
     showsWrong: !mark,
     order: [...seats.keys()],
     links: [...steps, ...chords],
+    undrawn: new Set(rings.flatMap((one) => (one.chords.length ? [] : one.all.map(({ link }) => link)))),
     seatsOfLink(link) {
       const one = ringWith(world.from[link]!) ?? ringWith(world.to[link]!)
       const [p, q] = (one && chordOf(world, state, one.ring, link)) ?? []
@@ -119,17 +126,16 @@ function draw(scene: Scene): Drawing {
       ctx.fillStyle = theme.color['ink-3']
       for (const { text, x, y } of texts) ctx.fillText(text, x, y)
     },
-    paintFocus(ctx, { node }) {
+    paintFocus(ctx, { node: chosen, underPointer = -1 }) {
+      const node = underPointer >= 0 ? underPointer : chosen
       const one = ringWith(node)
-      // A large ring has only a sample of its shortcuts, so the node in focus gets all of its own.
-      if (!one || one.all.length === one.chords.length) return
-      const own = one.all.filter(({ from, to }) => one.owner[from] === node || one.owner[to] === node)
-      strokeCurves(
-        ctx,
-        own.map(({ from, to }) => one.g.between(from, to)),
-        theme.color['ink-3'],
-        1,
-      )
+      if (!one) return
+      if (focused.node !== node) {
+        const own = one.all.filter(({ from, to }) => one.owner[from] === node || one.owner[to] === node)
+        focused = { node, curves: pairsOf(one.owner, own).map(({ from, to }) => one.g.between(from, to)) }
+      }
+      const isCrowded = focused.curves.length > 2 * FEW_SHORTCUTS
+      strokeCurves(ctx, focused.curves, theme.color[isCrowded ? 'chord' : 'ink-3'], isCrowded ? 0.7 : 1.2)
     },
     curve,
     stepOf(from, to) {
@@ -151,7 +157,7 @@ function draw(scene: Scene): Drawing {
 
 /** The links of a ring, between its own positions. */
 function linksOf(
-  { world, state }: Scene,
+  { world, state, banded }: Scene,
   ring: DrawnRing['ring'],
   owner: Int32Array,
 ): Pick<DrawnRing, 'steps' | 'chords' | 'all'> {
@@ -167,8 +173,22 @@ function linksOf(
   const all = shortcuts(world, state, ring)
     .map(([p, q]) => between(p, q))
     .filter((chord) => is(chord, LinkKind.shortcut))
+  if (banded) {
+    const pairs = all.length > FEW_SHORTCUTS ? [] : pairsOf(owner, all)
+    return { steps, all, chords: pairs.length > FEW_SHORTCUTS ? [] : pairs }
+  }
   const every = length > ALL_CHORDS ? Math.ceil(all.length / SAMPLE) : 1
   return { steps, all, chords: all.filter((_, i) => i % every === 0) }
+}
+
+/** Returns the shortcuts that these links give: from each position of one node to each position of the other (PSVR §3). */
+function pairsOf(owner: Int32Array, links: readonly SeatLink[]): SeatLink[] {
+  const held = new Map<number, number[]>()
+  owner.forEach((v, p) => held.get(v)?.push(p) ?? held.set(v, [p]))
+  const like = (p: number): number[] => held.get(owner[p]!)!
+  return links.flatMap(({ link, from, to }) =>
+    like(from).flatMap((p) => like(to).map((q) => ({ link, from: p, to: q }))),
+  )
 }
 
 /** Groups the positions that lie close together, so that they share one label, such as "160, 162". */

@@ -5,6 +5,7 @@ import { emWidth, waits, type MarkSize } from '../named'
 import { stroke, strokeCurves } from '../pen'
 import { boxAround } from '../room'
 import { LinkKind, linkKind } from '../tree'
+import type { Band } from './band'
 import { FEW_POSITIONS, type Circle } from './circle'
 import { trace } from './curve'
 import type { Label, Scene, SeatLink } from './drawing'
@@ -15,6 +16,7 @@ import { rimOf } from './ringLayout'
 export interface DrawnRing {
   ring: Ring
   g: Circle
+  band?: Band
   /** The node at each position, including failed nodes; -1: none. */
   owner: Int32Array
   /** The nodes that stand inside the circle. */
@@ -23,7 +25,7 @@ export interface DrawnRing {
   start: number
   /** What is written below the ring. */
   title: string
-  /** Between positions: the links along the circle, the shortcuts that are drawn, and all shortcuts. */
+  /** Between positions: the links along the circle, the shortcuts that are drawn, and one chord for each link. */
   steps: SeatLink[]
   chords: SeatLink[]
   all: SeatLink[]
@@ -109,9 +111,9 @@ function paintCircle(ctx: CanvasRenderingContext2D, scene: Scene, { g, steps }: 
   paintSteps(LinkKind.tree, color.tree, ringLine(scene))
 }
 
-/** The numbers around a ring, and its title. */
+/** The numbers of a ring, and its title. The numbers stand inside a ring that has a band, and otherwise outside. */
 export function textsOf(
-  { g, title }: DrawnRing,
+  { g, band, title }: DrawnRing,
   font: number,
   mark: MarkSize | null,
   numbered: boolean,
@@ -119,18 +121,21 @@ export function textsOf(
   if (!font) return []
   const labels: Label[] = []
   const outside = g.radius + rimOf(mark) + 2
-  const step = mark && g.pitch > 2 * font ? 1 : tickStep(g.length)
+  const inside = g.radius - rimOf(mark) - 1
+  const pitch = band ? (g.pitch * (inside - font / 2)) / g.radius : g.pitch
+  const step = mark && pitch > (band ? 1.6 : 2) * font ? 1 : tickStep(g.length)
   // On a small circle without names, the numbers would run into each other.
-  const every = step * g.pitch < 1.5 * font ? g.length : step
+  const every = step * pitch < 1.5 * font ? g.length : step
   const end = numbered && g.radius ? g.length : 0
   for (let p = 0; p < end; p += every) {
     // The last number must not run into the 0.
     if (p > 0 && g.length - p < step * 0.4) continue
     const flat = Math.abs(Math.cos(g.angle(p)))
     const half = (font * (flat * emWidth(String(p)) + (1 - flat) * 0.8)) / 2
-    labels.push({ text: String(p), ...g.at(p, outside + half) })
+    labels.push({ text: String(p), ...g.at(p, band ? inside - half : outside + half) })
   }
-  if (title) labels.push({ text: title, x: g.cx, y: g.cy + outside + (g.radius ? 2 : 0.8) * font })
+  const below = band ? band.outer + font : outside + (g.radius ? 2 : 0.8) * font
+  if (title) labels.push({ text: title, x: g.cx, y: g.cy + below })
   return labels.map((label) => ({
     ...label,
     box: boxAround(label, (font * emWidth(label.text)) / 2, font / 2),

@@ -1,6 +1,7 @@
 /** Computes where the virtual rings lie in their picture, and how large they are. */
 import type { Box } from '../../util/box'
 import { haloRadius, type MarkSize } from '../named'
+import type { Band } from './band'
 import { Circle } from './circle'
 import type { Drawing, Scene } from './drawing'
 import { markSize } from './nodes'
@@ -11,6 +12,8 @@ const NUMBERED = 160
 const ISOLATED = 110
 /** Without numbers, the halos may reach so far into the picture's padding, px. */
 const HALO_OUTSIDE = 6
+/** The band's usual and least share of the radius that the ring and its band have together, and its largest width, px. */
+const [BAND, NARROW_BAND, WIDEST_BAND] = [0.22, 0.13, 80]
 
 /** The font of the positions' numbers, px; 0: none are written. */
 export function fontOf({ box, theme }: Scene): number {
@@ -53,22 +56,40 @@ export const rimOf = (mark: MarkSize | null): number =>
   mark ? haloRadius(mark.r) + mark.half - 0.8 * mark.r - 1 : 9
 
 /**
- * The largest circle whose marks and numbers stay inside a cell. With `titled`, it leaves room for a line below. The circle
- * of a node that is `alone` is a point.
+ * The largest circle whose marks, numbers and band stay inside a cell. With `titled`, it leaves room for a line below. The
+ * circle of a node that is `alone` is a point.
  */
-export function circleIn(scene: Scene, cell: Box, length: number, titled: boolean, alone: boolean): Circle {
+export function circleIn(
+  scene: Scene,
+  cell: Box,
+  length: number,
+  titled: boolean,
+  alone: boolean,
+): { g: Circle; band?: Band } {
   const font = fontOf(scene)
   const { left, top, right } = cell
   const bottom = cell.bottom - (titled ? 1.8 * font : 0)
   const circle = (radius: number): Circle =>
     new Circle((left + right) / 2, (top + bottom) / 2, alone ? 0 : Math.max(4, radius), length)
+  const markOn = (radius: number): MarkSize | null => markSize(scene, roomOn(circle(radius)))
+  // The marks grow with the circle, and the circle must shrink to leave room for the marks.
+  const radiusWithin = (outer: number): number =>
+    outer - rimOf(markOn(outer - rimOf(markOn(outer))) ?? markOn(outer - rimOf(null)))
+  const half = Math.min(right - left, bottom - top) / 2
+  if (scene.banded && font && !alone) {
+    const outer = half + (titled ? 0 : HALO_OUTSIDE)
+    const usual = Math.min(BAND * outer, WIDEST_BAND * scene.theme.scale)
+    // The names of the nodes matter more than the width of the lanes.
+    const widths = [usual, (usual + NARROW_BAND * outer) / 2, NARROW_BAND * outer].filter((w) => w <= usual)
+    const inner = outer - (widths.find((width) => markOn(radiusWithin(outer - width))) ?? usual)
+    const g = circle(radiusWithin(inner))
+    return { g, band: { g, inner, outer } }
+  }
   // Above and below the circle a number needs its height, and beside the circle its width.
   const wide = 0.62 * font * String(length - 1).length
   const outer =
     scene.numbered || titled
       ? Math.min((right - left) / 2 - wide, (bottom - top) / 2 - font) - (font && 3)
-      : Math.min(right - left, bottom - top) / 2 + HALO_OUTSIDE
-  // The marks grow with the circle, and the circle must shrink to leave room for the marks.
-  const mark = markSize(scene, roomOn(circle(outer - rimOf(markSize(scene, roomOn(circle(outer)))))))
-  return circle(outer - rimOf(mark ?? markSize(scene, roomOn(circle(outer - rimOf(null))))))
+      : half + HALO_OUTSIDE
+  return { g: circle(radiusWithin(outer)) }
 }

@@ -20,6 +20,7 @@ export interface Picture {
   /** The seats of the drawing, followed by the seats of the nodes that stand aside. */
   seats: Drawing['seats']
   loose: readonly SeatLink[]
+  hidesSteps?: boolean
   curve(from: number, to: number): Curve
   seatsOf(node: number): readonly number[]
 }
@@ -147,7 +148,8 @@ export function routeAlong(
     if (way && way.u >= (bySeats.get(key)?.u ?? 0)) bySeats.set(key, way)
   }
   const ways = [...bySeats.values()]
-  return { ways, steps: picture.ends === 'positions' ? stepsOf(picture, ways, delivered) : [] }
+  const hasSteps = picture.ends === 'positions' && !picture.hidesSteps
+  return { ways, steps: hasSteps ? stepsOf(picture, ways, delivered) : [] }
 }
 
 /**

@@ -217,11 +217,12 @@ function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
   ctx.fillStyle = mixColours(color.focus, color['ink-3'], shape.opened)
   const numbered = scene.numbered && marks.named && drawing.seats.length <= 40 ? drawing.seats.length : 0
   shape.seats.slice(0, numbered).forEach((seat, at) => {
-    const { centre, start, length } = lapOf(drawing.laps, at)!
+    const { centre, start, length, band } = lapOf(drawing.laps, at)!
     if (!seat || length < 2) return
-    // A number points away from its node at first, and then away from the centre of the ring.
-    const dx = mix(seat.x - shape.map.x[seat.node]!, seat.x - centre.x, clamp(4 * shape.opened))
-    const dy = mix(seat.y - shape.map.y[seat.node]!, seat.y - centre.y, clamp(4 * shape.opened))
+    // A number points away from its node at first, and then away from the centre of the ring, or from its band.
+    const side = band ? -1 : 1
+    const dx = mix(seat.x - shape.map.x[seat.node]!, side * (seat.x - centre.x), clamp(4 * shape.opened))
+    const dy = mix(seat.y - shape.map.y[seat.node]!, side * (seat.y - centre.y), clamp(4 * shape.opened))
     const out = (marks.halo * size + 6 * scene.theme.scale) / (Math.hypot(dx, dy) || 1)
     ctx.globalAlpha = shape.split[at]!
     ctx.fillText(String(at - start), seat.x + dx * out, seat.y + dy * out)

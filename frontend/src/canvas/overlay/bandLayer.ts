@@ -1,0 +1,22 @@
+/** Defines the interface of what is drawn in the band of a ring. Such code is not part of the first screen's script. */
+import type { Box } from '../../util/box'
+import type { Point, Via } from '../types'
+import type { Figure } from './figure'
+import type { Moment } from './traffic'
+
+/** Something that is drawn in the band. The picture shows only one layer at a time. */
+export interface BandLayer {
+  /**
+   * Prepares a frame. Returns a key that changes whenever the layer must be painted again, or '' if it has nothing to
+   * show. `figure` is null while another layer has the band.
+   */
+  step(figure: Figure | null, moment: Moment): string
+  /** Paints below the nodes, on a canvas that is repainted only after a change. */
+  paint(ctx: CanvasRenderingContext2D, figure: Figure): void
+  /** Paints above the nodes, away from the boxes that are `taken`. Returns the boxes of its own texts. */
+  above?(ctx: CanvasRenderingContext2D, figure: Figure, taken: readonly Box[]): Box[]
+  /** The layer shows how the hops of the route belong together, so the route needs no dotted steps. */
+  readonly joinsRoute?: boolean
+  /** Whether a point belongs to the layer, and so to no node or link. */
+  has?(at: Point, via: Via): boolean
+}
