@@ -4,7 +4,8 @@ import re
 
 import pytest
 
-from backend import lessons
+from backend import examples, lessons
+from backend.lessons.play import merged
 from backend.settings import ROOT
 
 NAMES = [lesson.name for lesson in lessons.titles()]
@@ -117,15 +118,18 @@ def test_no_lesson_or_exercise_has_another_word_for_an_interval():
         assert not re.search(r"\b(piece|stretch)", path.read_text("utf-8")), path.name
 
 
-@pytest.mark.slow
 def test_only_the_step_on_the_papers_figure_4_restricts_shortcuts_to_links_outside_the_tree():
-    players = [lessons.played(name) for name in NAMES]
-    restricted = [
-        step.title
-        for player in players
-        for step in player.steps
-        if player.runs[step.run].scenario.protocol.params.get("shortcuts", "all-links") != "all-links"
-    ]
+    """The examples of the paper's figures restrict them, and a lesson that names an example inherits that."""
+    restricted = []
+    for name in NAMES:
+        file, document = lessons.files(None)[name], {}
+        for step in (file.intro, *file.steps):
+            changes = step.scenario or {}
+            document = merged(
+                examples.scenario(changes["example"]) if "example" in changes else document, changes
+            )
+            if document["protocol"].get("params", {}).get("shortcuts", "all-links") != "all-links":
+                restricted.append(step.title.text)
     assert restricted == ["Why the paper counts seven"]
 
 
