@@ -38,6 +38,8 @@ class RadioFacts(NamedTuple):
     """The value of the setting `mac`, or "" if the model has no such setting."""
     is_default_mac: bool = True
     mac_label: str = ""
+    carrier_sense: bool = True
+    """The value of this setting if a document leaves it out, as it does if the MAC fixes the setting."""
     sleeps: bool = False
     has_long_periods: bool = False
     arrival_s: float = ARRIVAL_S

@@ -195,6 +195,7 @@ class MacChoice(SharedMedium):
                 mac_label=mac.label or mac.title,
                 phrase=radio.phrase if name == SIMPLE else mac.phrase or mac.label or mac.title,
                 has_weak_links=bool(mac.hints_on(cls.protocol_hints).values),
+                carrier_sense={**mac.defaults, **mac.fixed}.get("carrier_sense", radio.carrier_sense),
                 sleeps=mac.sleeps,
                 has_long_periods=mac.period_scale > 1,
                 arrival_s=mac.arrival_s,

@@ -36,6 +36,7 @@ export const RADIOS = [
     "mac": "",
     "is_default_mac": true,
     "mac_label": "",
+    "carrier_sense": true,
     "sleeps": false,
     "has_long_periods": false,
     "arrival_s": 5.0
@@ -53,6 +54,7 @@ export const RADIOS = [
     "mac": "",
     "is_default_mac": true,
     "mac_label": "",
+    "carrier_sense": true,
     "sleeps": false,
     "has_long_periods": false,
     "arrival_s": 5.0
@@ -70,6 +72,7 @@ export const RADIOS = [
     "mac": "simple",
     "is_default_mac": true,
     "mac_label": "simple CSMA",
+    "carrier_sense": true,
     "sleeps": false,
     "has_long_periods": false,
     "arrival_s": 5.0
@@ -87,6 +90,7 @@ export const RADIOS = [
     "mac": "low-power-listening",
     "is_default_mac": false,
     "mac_label": "sleeping radios",
+    "carrier_sense": true,
     "sleeps": true,
     "has_long_periods": true,
     "arrival_s": 15.0
@@ -104,6 +108,7 @@ export const RADIOS = [
     "mac": "simple",
     "is_default_mac": true,
     "mac_label": "simple CSMA",
+    "carrier_sense": true,
     "sleeps": false,
     "has_long_periods": false,
     "arrival_s": 5.0
@@ -121,6 +126,7 @@ export const RADIOS = [
     "mac": "ieee802.15.4",
     "is_default_mac": false,
     "mac_label": "IEEE 802.15.4",
+    "carrier_sense": true,
     "sleeps": false,
     "has_long_periods": false,
     "arrival_s": 5.0
@@ -138,6 +144,7 @@ export const RADIOS = [
     "mac": "low-power-listening",
     "is_default_mac": false,
     "mac_label": "sleeping radios",
+    "carrier_sense": true,
     "sleeps": true,
     "has_long_periods": true,
     "arrival_s": 15.0
@@ -261,6 +268,7 @@ export const RADIOS = [
     "mac": "",
     "is_default_mac": true,
     "mac_label": "",
+    "carrier_sense": true,
     "sleeps": false,
     "has_long_periods": false,
     "arrival_s": 5.0

@@ -1,6 +1,6 @@
 /** Declares what the sentences of the air view are made from. */
 import type { Run } from '../../run/run.svelte'
-import { radioOf } from '../../run/scenario'
+import { radioFacts, radioOf } from '../../run/scenario'
 import { called } from '../../util/format'
 import type { Air } from '../../wire/messages.gen'
 
@@ -20,7 +20,7 @@ export interface Said {
 export const tellingOf = (air: Air, { world, scenario }: Run): Telling => ({
   air,
   names: world.names,
-  listens: radioOf(scenario)['carrier_sense'] !== false,
+  listens: Boolean(radioOf(scenario)['carrier_sense'] ?? radioFacts(radioOf(scenario)).carrier_sense),
 })
 
 /** Names nodes inside a sentence, each once. */
