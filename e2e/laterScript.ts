@@ -23,7 +23,7 @@ export async function laterScriptArrived(page: Page): Promise<void> {
 
 /**
  * Watches the next page that loads. The returned function tells whether the map had been painted when that page asked
- * for the later script. Vite adds links to the document for that request, so the page can look at that very moment.
+ * for the later script. Vite first adds the link of its style sheet, so the page can look at that very moment.
  */
 export async function watchOrder(page: Page): Promise<() => Promise<boolean>> {
   await page.addInitScript((pattern) => {
