@@ -287,7 +287,6 @@ test('a viewer whose later script hangs or fails sees the run, votes, and is tol
   await ownServer.up()
   await page.goto(`${ownServer.url}/#lesson.why-a-ring`)
   await live(page)
-  await page.getByRole('button', { name: 'Ask the audience' }).click()
   const watch = `${ownServer.url}/#watch.${await page.evaluate(() => window.ringcast.session)}`
   const phone = await context.newPage()
   const errors: Error[] = []
@@ -303,6 +302,7 @@ test('a viewer whose later script hangs or fails sees the run, votes, and is tol
   await test.step('the note about a late script leaves when the script arrives', async () => {
     const release = await holdLaterScript(phone)
     await phone.goto(watch)
+    await page.getByRole('button', { name: 'Ask the audience' }).click()
     await vote(0)
     await expect(note).toContainText('Parts of the page have not arrived yet')
     await expect(note).toBeInViewport()
