@@ -36,7 +36,7 @@
   const refusal = $derived(of !== run && of.link.state === 'waiting' ? capitalise(of.link.reason) : '')
   /** Why the run has stopped, or what it could not do. */
   const problem = $derived(
-    comparison.problemOf(of) ||
+    comparison.stopOf(of)?.reason ||
       refusal ||
       of.scenario?.events?.findLast((event) => event.do === 'note' && (event.t ?? 0) <= run.present)?.text,
   )

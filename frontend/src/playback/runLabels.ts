@@ -9,7 +9,7 @@ export function runLabels(): Lane[] {
     const { session: id, summary } = one
     const layers = summary?.layers ?? []
     const wrong = layers.reduce((sum, layer) => sum + layer.wrong, 0)
-    const stopped = comparison.problemOf(one)
+    const stopped = comparison.stopOf(one)
     const facts = stopped && one.facts ? { ...one.facts, stopped } : one.headline?.facts
     const headline = facts && headlineOf(facts)
     return {

@@ -4,7 +4,6 @@
   import { comparison } from '../state/comparison.svelte'
   import type { Run } from '../run/run.svelte'
   import Warning from '../ui/Warning.svelte'
-  import { warningText } from '../util/format'
   import { quantityText } from '../util/units'
   import type { NodeBudget } from '../wire/messages.gen'
   import RadioFacts from './RadioFacts.svelte'
@@ -29,7 +28,9 @@
 </script>
 
 {#if shown.radioUse}
-  {const { total, busiest, most_energy_j, budget, first_empty, sleep, warnings } = $derived(shown.radioUse)}
+  {const { total, busiest, most_energy_j, budget, first_empty, sleep, warning_details } = $derived(
+    shown.radioUse,
+  )}
   <RadioFacts
     usage={total}
     {budget}
@@ -47,7 +48,7 @@
       </dd>
     {/if}
   </RadioFacts>
-  {#each warnings as text, k (k)}<Warning text={warningText(text, [])} />{/each}
+  {#each warning_details as { text }, k (k)}<Warning {text} />{/each}
 {:else}
   <p class="mute">Counting…</p>
 {/if}

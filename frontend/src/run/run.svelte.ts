@@ -69,6 +69,12 @@ export type Selection = { node: number } | { link: number } | null
 const MOST_PUBLICATIONS = 60
 const FLIGHTS = 24_000
 
+const DISCONNECTED = {
+  kind: 'disconnected',
+  reason: 'the connection is lost',
+  text: 'The connection is lost.',
+} as const
+
 export class Run {
   readonly model: Model = {
     world: emptyWorld,
@@ -148,7 +154,7 @@ export class Run {
   readonly facts = $derived(this.summary && factsOf(this.summary, this))
   readonly headline = $derived.by((): Ranked | null => {
     const isCut = this.outage !== null || this.link.state === 'closed'
-    const stopped = isCut ? { stopped: 'the connection is lost' } : {}
+    const stopped = isCut ? { stopped: DISCONNECTED } : {}
     // A compared run shares the scenario, but the checker's verdict is about the main run.
     const compared = this === run && !this.changed ? {} : { failure: '' }
     const facts = this.facts && { ...this.facts, ...stopped, ...compared }

@@ -9,7 +9,7 @@ const body = (said: unknown, path: string, ok = true): unknown => readBody(JSON.
 const CREATED = { id: 'real', token: 't', ws: '/ws/real', note: null }
 const compared = (...ids: string[]): unknown => ({
   type: 'compared',
-  runs: ids.map((id) => ({ id, variant: {}, problem: '' })),
+  runs: ids.map((id) => ({ id, variant: {}, problem: '', stop: null })),
 })
 
 describe('output from the sandbox', () => {

@@ -43,6 +43,7 @@ const BODIES: [RegExp, Model | Exclude<Shape, string>][] = [
   [/^\/sessions\/.*\/(report|scenario)$/, { map: 'unknown' }],
   [/^\/sessions\/.*\/step$/, 'StepTrace'],
   [/^\/sessions\/.*\/verdict$/, 'VerdictAnswer'],
+  [/^\/sessions\/.*\/warnings$/, { list: 'WarningDetail' }],
   [/^\/sessions\/.*\/why$/, 'Why'],
   [/^\/protocols\/.*\/check$/, { list: 'Caution' }],
   [/^\/protocols\/.*\/demos$/, 'Demos'],

@@ -7,10 +7,10 @@
   import { run } from '../run/run.svelte'
   import { opening } from '../state/open.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { SETUP_TITLES } from '../state/setupTitles'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Warning from '../ui/Warning.svelte'
   import { plural } from '../util/format'
-  import { TITLES } from './draft.svelte'
   import type { Draft } from './draft.svelte'
   import type { Starter } from './starter.svelte'
 
@@ -40,13 +40,15 @@
       <p class="mute">Your current run continues.</p>
     {/if}
     <div role="status">
-      {#each verdict?.warnings ?? [] as text (text)}<Warning {text} />{/each}
+      {#each verdict?.warning_details ?? [] as { text }, k (k)}<Warning {text} />{/each}
       {#if verdict?.notes.length}<p class="help">{verdict.notes.join(' ')}</p>{/if}
       {#if draft.incomplete && draft.incomplete !== ui.setup}
         {const section = $derived(draft.incomplete)}
         <p>
           {draft[section].lack} under
-          <button type="button" class="link" onclick={() => (ui.setup = section)}>{TITLES[section]}</button>.
+          <button type="button" class="link" onclick={() => (ui.setup = section)}>
+            {SETUP_TITLES[section]}
+          </button>.
         </p>
       {/if}
     </div>

@@ -1,10 +1,11 @@
 <!-- Lays out the set-up panel: the sections with their values, the open section, and the footer that starts the run. -->
 <script lang="ts">
-  import { onDestroy, onMount, untrack } from 'svelte'
+  import { onDestroy, onMount, tick, untrack } from 'svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { SETUP_TITLES } from '../state/setupTitles'
   import { upload } from '../state/upload.svelte'
   import { submit } from '../util/forms'
-  import { Draft, SECTIONS, TITLES } from './draft.svelte'
+  import { Draft, SECTIONS } from './draft.svelte'
   import MobilitySection from './mobility/MobilitySection.svelte'
   import NetworkSection from './network/NetworkSection.svelte'
   import type { Offers } from './offers'
@@ -31,7 +32,20 @@
     if (upload.file) draft.network.source = 'file'
   })
   onMount(() => sections?.querySelector<HTMLElement>('[aria-pressed=true]')?.focus())
+  $effect(() => {
+    const id = ui.advisedField
+    if (id) void tick().then(() => reveal(id))
+  })
   onDestroy(() => upload.clear())
+
+  /** Unfolds, shows and focuses the input that a warning advises changing. */
+  function reveal(id: string): void {
+    ui.advisedField = null
+    const input = document.getElementById(id)
+    input?.closest('details')?.setAttribute('open', '')
+    input?.scrollIntoView({ block: 'center' })
+    input?.focus({ preventScroll: true })
+  }
 </script>
 
 <form novalidate onsubmit={submit(() => starter.start())}>
@@ -39,7 +53,7 @@
     {#each SECTIONS as section (section)}
       <button type="button" aria-pressed={ui.setup === section} onclick={() => (ui.setup = section)}>
         <span class="title help">
-          {TITLES[section]}<span class="aloud">:</span>
+          {SETUP_TITLES[section]}<span class="aloud">:</span>
           {#if draft[section].isChanged}<span class="changed">changed</span>{/if}
         </span>
         <b>{values[section]}</b>

@@ -13,6 +13,7 @@ import { retimed, startUpOf } from '../run/startUp'
 import { withSuitedRivals } from '../run/suited'
 import { withChange } from '../state/nextScenario'
 import type { Setup } from '../state/openPanels.svelte'
+import { SETUP_TITLES } from '../state/setupTitles'
 import { checkNumber, SEED } from '../util/numberRange'
 import { MobilityChoice } from './mobility/mobilityChoice.svelte'
 import { NetworkChoice } from './network/networkChoice.svelte'
@@ -23,15 +24,7 @@ import { onMeshOf } from './radio/ownMesh'
 import { RadioChoice } from './radio/radioChoice.svelte'
 import { TrafficChoice } from './traffic/trafficChoice.svelte'
 
-export const TITLES: Record<Setup, string> = {
-  network: 'Network',
-  protocol: 'Protocol',
-  radio: 'Radio',
-  traffic: 'Traffic',
-  mobility: 'Movement',
-  seed: 'Seed',
-}
-export const SECTIONS = Object.keys(TITLES) as Setup[]
+export const SECTIONS = Object.keys(SETUP_TITLES) as Setup[]
 
 class SeedChoice {
   private readonly before = $derived(run.scenario?.seed ?? 1)

@@ -23,6 +23,7 @@ const NO_OBJECTION: Proposal = {
   change: {},
   notes: [],
   warnings: [],
+  warning_details: [],
   selected: {},
   problem: null,
   reason: '',

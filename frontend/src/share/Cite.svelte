@@ -12,7 +12,7 @@
   import { fileName, save } from '../state/files'
   import { Attempt } from '../ui/attempt.svelte'
   import { copyText } from '../util/clipboard'
-  import { warningText } from '../util/format'
+  import RemedyButton from '../story/RemedyButton.svelte'
 
   /** `plugin`: the file with the run's edited code. */
   let { link, plugin = '' }: { link: SharedLink; plugin?: string } = $props()
@@ -34,11 +34,6 @@
 
   /** With indentation, a long trace would exceed the size of a document that can be opened again. */
   const MOST_INDENTED = 2_000_000
-
-  /** Unlike the warnings of the running session, these include those about the results. */
-  async function reportWarnings(session: string): Promise<string[]> {
-    return (await api.report(session)).warnings as string[]
-  }
 
   async function download(what: 'scenario' | 'report'): Promise<void> {
     const found = await api[what](run.session)
@@ -69,8 +64,12 @@
     <Icon name="down" />Run report
   </button>
 </div>
-{#await reportWarnings(run.session) then warnings}
-  {#each warnings as warning, k (k)}<Warning text={warningText(warning, run.protocol?.params ?? [])} />{/each}
+<!-- Unlike the warnings of the running session, these include the warnings about the results. -->
+{#await api.reportWarnings(run.session) then warnings}
+  {#each warnings as warning, k (k)}
+    <Warning text={warning.text} />
+    <RemedyButton problem={warning} />
+  {/each}
 {:catch error}
   <ErrorMessage problem={asProblem(error)} />
 {/await}

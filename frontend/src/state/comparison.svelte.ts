@@ -4,7 +4,7 @@ import { onTick } from './animationLoop'
 import { sameLink } from '../run/network'
 import { Run, run, type Selection } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
-import type { ComparedInfo } from '../wire/messages.gen'
+import type { ComparedInfo, Stop } from '../wire/messages.gen'
 import { isBehind } from './behind'
 import { RunLanes } from './lanes'
 import { ui } from './openPanels.svelte'
@@ -32,13 +32,11 @@ class Comparison {
   /** The track that the cards, the drawer and Why? are about. */
   readonly inspected = $derived(this.runs.includes(this.chosen) ? this.chosen : run)
   /** The tracks that the server is still simulating up to the session's time. */
-  readonly behind = $derived(
-    this.runs.filter((one) => !this.problemOf(one) && isBehind(one.state, run.state)),
-  )
+  readonly behind = $derived(this.runs.filter((one) => !this.stopOf(one) && isBehind(one.state, run.state)))
 
-  /** Returns why a track has stopped, or '' if it has not. */
-  problemOf(shown: Run): string {
-    return session.compared.find(({ id }) => id === shown.session)?.problem ?? ''
+  /** Returns why a compared track has stopped, or null if it has not. */
+  stopOf(shown: Run): Stop | null {
+    return session.compared.find(({ id }) => id === shown.session)?.stop ?? null
   }
 
   titleOf(shown: Run): string {

@@ -75,6 +75,8 @@ class Ui {
   /** What the nodes of the maps are tinted by. */
   tint = $state<Tint | null>(null)
   setup = $state<Setup | null>(null)
+  /** The id of the input that the set-up panel is to show and focus, because a warning advises changing it. */
+  advisedField = $state<string | null>(null)
   /** The editor for networks is open, with a new network or with that of the run. */
   drawing = $state<'new' | 'current' | null>(null)
   share = $state(false)

@@ -56,7 +56,7 @@
 
   /** The warnings stay mounted, so that they can withdraw their notice. */
   let hasWarned = false
-  const warns = $derived((hasWarned ||= Boolean(run.state?.warnings.length)))
+  const warns = $derived((hasWarned ||= Boolean(run.state?.warnings.length || run.state?.stop?.form)))
 
   /** Lets the frozen story change again. */
   function release(): void {

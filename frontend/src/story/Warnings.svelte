@@ -1,9 +1,11 @@
-<!-- Shows each warning about the run once as a notice, and keeps all warnings behind a button. -->
+<!-- Shows each warning about the run once as a notice, keeps all warnings behind a button, and offers the remedies. -->
 <script lang="ts" module>
+  import type { WarningDetail } from '../wire/messages.gen'
+
   // The row is mounted again after *Why?* or a sweep, which must not repeat the warnings.
   let said = new Set<string>()
   let saidIn = ''
-  let shown = { id: 0, keys: [] as string[] }
+  let shown = { id: 0, warnings: [] as WarningDetail[] }
 </script>
 
 <script lang="ts">
@@ -13,59 +15,49 @@
   import { notices } from '../state/notices.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Warning from '../ui/Warning.svelte'
-  import { plural, warningText } from '../util/format'
+  import { plural } from '../util/format'
   import Panel from './Panel.svelte'
-  import { remediesFor } from './remedy'
+  import { remedyFor } from './remedy'
+  import RemedyButton from './RemedyButton.svelte'
 
   /** false: a notice would hide something that matters more. */
   let { announces }: { announces: boolean } = $props()
 
-  const warnings = $derived(run.state?.warnings ?? [])
-  const worded = (text: string): string => warningText(text, run.protocol?.params ?? [])
+  const warnings = $derived(run.state?.warning_details ?? [])
 
-  // The count of an overflow keeps rising, which does not make its warning a new warning.
-  const keyOf = (text: string): string => text.replace(/too small (once|[\d,]+ times)/, '')
   $effect(() => {
     // Until a run is welcomed, the warnings are those of the previous run.
     if (!run.welcomed || !announces) return
     if (saidIn !== run.session) [said, saidIn] = [new Set(), run.session]
     // Undo, or a jump in time, can remove the cause of a warning.
-    const keys = warnings.map(keyOf)
-    if (shown.keys.some((key) => !keys.includes(key))) {
+    const gone = shown.warnings.filter(({ key }) => !warnings.some((warning) => warning.key === key))
+    if (gone.length) {
       untrack(() => notices.dismiss(shown.id))
       // A load near the limit crosses it with every publication.
-      for (const key of shown.keys)
-        if (!keys.includes(key) && !key.startsWith('The channel is overloaded')) said.delete(key)
-      shown.keys = []
+      for (const { kind, key } of gone) if (kind !== 'sleep-overload') said.delete(key)
+      shown.warnings = []
     }
-    const fresh = warnings.filter((text) => !said.has(keyOf(text)))
+    const fresh = warnings.filter(({ key }) => !said.has(key))
     if (!fresh.length) return
-    for (const text of fresh) said.add(keyOf(text))
+    for (const { key } of fresh) said.add(key)
     untrack(() => {
-      const [remedy] = session.owner ? remediesFor(fresh) : []
-      const id = notices.warn('This run has a warning', fresh.map(worded).join(' '), remedy)
-      shown = { id, keys: fresh.map(keyOf) }
+      const remedy = session.owner ? fresh.map(remedyFor).find(Boolean) : null
+      const id = notices.warn('This run has a warning', fresh.map(({ text }) => text).join(' '), remedy)
+      shown = { id, warnings: fresh }
     })
   })
 </script>
 
+{#if run.state?.stop}<RemedyButton problem={run.state.stop} look="link" />{/if}
 {#if warnings.length}
   <div class="warnings" data-testid="warning">
     <Panel label="Warnings">
       {#snippet button()}<GlyphIcon name="bad" size={12} /><span>
           {plural(warnings.length, 'warning')}
         </span>{/snippet}
-      {#each warnings as warning, k (k)}<Warning text={worded(warning)} />{/each}
-      {#each session.owner ? remediesFor(warnings) : [] as remedy (remedy.label)}
-        <button
-          class="outline"
-          onclick={({ currentTarget }) => {
-            currentTarget.closest('dialog')?.close()
-            remedy.run()
-          }}
-        >
-          {remedy.label}
-        </button>
+      {#each warnings as warning, k (k)}
+        <Warning text={warning.text} />
+        <RemedyButton problem={warning} />
       {/each}
     </Panel>
   </div>

@@ -1,11 +1,19 @@
-/** Provides the buttons beside a run's warnings, which open the form that can remove their cause. */
+/** Provides the button beside a warning or a stopped run, which opens the form that the server has named. */
 import { ui } from '../state/openPanels.svelte'
-import { causeOf } from '../util/format'
+import { SETUP_TITLES } from '../state/setupTitles'
+import type { WarningDetail } from '../wire/messages.gen'
 
-const LABELS = { radio: 'Radio', protocol: 'Parameters' } as const
+export type Fixable = Pick<WarningDetail, 'form' | 'field'>
 
-/** A button for each form in which the user can remove the cause of one of these warnings. */
-export const remediesFor = (warnings: readonly string[]): { label: string; run: () => void }[] =>
-  (['radio', 'protocol'] as const)
-    .filter((form) => warnings.some((warning) => causeOf(warning) === form))
-    .map((form) => ({ label: LABELS[form], run: () => (ui.setup = form) }))
+/** Returns the button that opens the form at the advised field, or null if no form can fix the problem. */
+export function remedyFor({ form, field }: Fixable): { label: string; run: () => void } | null {
+  if (!form) return null
+  return {
+    label: form === 'protocol' && field ? 'Parameters' : SETUP_TITLES[form],
+    run() {
+      ui.share = false
+      ui.setup = form
+      ui.advisedField = field && `${form === 'protocol' ? 'param' : form}-${field}`
+    },
+  }
+}

@@ -493,7 +493,7 @@ it('the story is grammatical in every state of a run', () => {
   const troubles: Partial<Facts>[] = [
     {},
     { replaying: 80 },
-    { stopped: 'a message storm was stopped' },
+    { stopped: { kind: 'message-storm', reason: 'the run was stopped', text: 'The run was stopped.' } },
     { storm: 5000 },
     { measuring: true },
     { moving: true, delivery: { publications: 1, expected: 2, reached: 1, onItsWay: 0, kept: 0 } },

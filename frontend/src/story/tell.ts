@@ -3,7 +3,7 @@
  */
 import type { Comparing } from '../compare/firstDifference.svelte'
 import { isWrong } from '../run/measures/headline'
-import { called, capitalise, count, momentText } from '../util/format'
+import { called, count, momentText } from '../util/format'
 import { clauseOf } from './deeds'
 import { INSTANT_S, lastPublished, latestDeed, plotOf, seconds } from './plot'
 import type { Link, Scene, Status, Story, Told } from './scene'
@@ -12,8 +12,6 @@ import { nodeWords, plainText, say, sentence } from './words'
 
 const told = (key: string, clause: string): Told => ({ key, words: sentence(clause) })
 const noted = (glyph: Status['glyph'], text: string): Status => ({ glyph, lead: '', text, details: [] })
-const asSentence = (text: string): string => capitalise(text) + (/[.!?…]$/.test(text) ? '' : '.')
-
 /** Returns the main sentence while no command or publication has happened. */
 function beginning({ facts, topic, playback, protocol }: Scene): Told {
   const { summary, byQuality, moving, ended } = facts
@@ -131,10 +129,10 @@ export function tell(scene: Scene): Story {
     return { main, status: statusOf(scene, { ...main, missed: Infinity }) }
   }
   if (facts.stopped) {
-    const isStorm = facts.stopped.includes('message storm')
+    const isStorm = facts.stopped.kind === 'message-storm'
     return {
       main: told('stopped', isStorm ? 'a message storm has stopped the run' : 'the run has stopped'),
-      status: noted('bad', asSentence(facts.stopped)),
+      status: noted('bad', facts.stopped.text),
     }
   }
   if (comparing) return compared(scene, comparing)

@@ -1,8 +1,7 @@
-/** Tests the formatting of numbers, times and warnings. */
+/** Tests the formatting of numbers and times. */
 
 import { expect, it } from 'vitest'
 import {
-  causeOf,
   durationText,
   clock,
   plural,
@@ -11,7 +10,6 @@ import {
   elapsedTime,
   times,
   percentOf,
-  warningText,
   ordinal,
 } from './format'
 
@@ -47,27 +45,6 @@ it('says 100 % only where nothing is missing', () => {
     percentOf(97, 100),
     percentOf(0, 4),
   ]).toEqual(['100 %', '99.9 %', '99.9 %', '97 %', '0 %'])
-})
-
-it('replaces parameter names in warnings by their titles', () => {
-  const params = [{ name: 'hello_s', title: 'Hello period' }]
-  expect(warningText('hello_s = 2 s is long for hello_said', params)).toBe(
-    'Hello period = 2 s is long for hello_said.',
-  )
-  expect(warningText('Raise protocol.params.hello_s', params)).toBe('Raise Hello period.')
-  expect(warningText('Stays a sentence.', [])).toBe('Stays a sentence.')
-})
-
-const NEEDS = 'MFT-PubSub needs links that keep the order of messages'
-
-it.each([
-  [`${NEEDS}, but this radio reorders them. The paper assumes FIFO channels (MFT §3).`, 'radio'],
-  [`${NEEDS}, but a command has reordered them. The paper assumes FIFO channels (MFT §3).`, null],
-  ['events[4]: drop-message had no effect, because no PUB was in flight from B to C at 10.25 s', null],
-  ['max_neighbours = 3 cuts the network into 2 partitions; without this limit there would be 1', 'protocol'],
-])('finds the cause of the warning "%s"', (warning, cause) => {
-  expect(causeOf(warning)).toBe(cause)
-  expect(warningText(warning, [{ name: 'channels', title: 'Channels' }])).not.toContain('Channels')
 })
 
 it('never writes a time as later than the clock shows it', () => {

@@ -80,23 +80,6 @@ export function nameList(names: readonly string[], most = 2): string {
   return `${names.slice(0, most).join(', ')} and ${names.length - most} more`
 }
 
-/** Turns a server's warning into a sentence with the parameters' titles: "Hello timeout = 2.1 s leaves …" */
-export function warningText(text: string, params: readonly { name: string; title: string }[]): string {
-  // Other warnings may use the name of a parameter as an ordinary word, as in "FIFO channels".
-  const meant = causeOf(text) === 'protocol' ? params : []
-  const titles = new Map(meant.map(({ name, title }) => [name, title]))
-  const named = text.replace(/(?:protocol\.params\.)?(\w+)/g, (all, word: string) => titles.get(word) ?? all)
-  return capitalise(named) + (/[.!?…]$/.test(named) ? '' : '.')
-}
-
-/** Returns the settings that a server's warning is about, or null if it is about a command, the workload or a trace. */
-export function causeOf(warning: string): 'protocol' | 'radio' | null {
-  if (warning.includes('this radio reorders')) return 'radio'
-  return /events\[\d+\]|workload\.\w|topology\.trace|a command has reordered/.test(warning)
-    ? null
-    : 'protocol'
-}
-
 /** Formats an ordinal number: "2nd", "11th", "23rd". */
 export const ordinal = (k: number): string =>
   `${k}${(Math.floor(k / 10) % 10 !== 1 && ['', 'st', 'nd', 'rd'][k % 10]) || 'th'}`

@@ -34,6 +34,7 @@ import type {
   Thumbnail,
   Unlinked,
   UploadedNetwork,
+  WarningDetail,
   Why,
 } from './messages.gen'
 
@@ -311,6 +312,7 @@ export const api = {
   link: (id: string, stay = false, options?: RequestInit) =>
     json<SharedLink>(`/api/sessions/${part(id)}/link${stay ? '?stay=true' : ''}`, options),
   comparison: (id: string) => json<ComparisonFigures>(`/api/sessions/${part(id)}/comparison`),
+  reportWarnings: (id: string) => json<WarningDetail[]>(`/api/sessions/${part(id)}/warnings`),
   report: (id: string) => json<Record<string, unknown>>(`/api/sessions/${part(id)}/report`),
   scenario: (id: string) => json<Record<string, unknown>>(`/api/sessions/${part(id)}/scenario`),
   unlink: (fragment: string) => json<Unlinked>('/api/unlink', post({ fragment }), always),

@@ -43,7 +43,7 @@ const promised: Outlook = { state: 'promised', reason: '', damage: [] }
 
 const TROUBLES: Partial<Facts>[] = [
   { replaying: 12 },
-  { stopped: 'too many messages' },
+  { stopped: { kind: 'code-error', reason: 'too many messages', text: 'Too many messages.' } },
   { storm: 5000 },
   { measuring: true },
   { missed: 2 },
@@ -87,7 +87,7 @@ it('the headline is "All correct" only without any problem, and otherwise names 
     const holds = {
       green: [topic === 'correct', glyph === 'ok', word === 'All correct'].every((is) => is === isFine),
       words: Boolean(word && detail) && !/undefined|NaN|null/.test(word + detail),
-      stopped: !f.stopped || f.replaying !== null || detail === f.stopped,
+      stopped: !f.stopped || f.replaying !== null || detail === f.stopped.reason,
       missed: !isSettled || word.endsWith('missed') === f.missed + f.missedLatest > 0,
       measuring: !(runs && f.measuring && parts.length > 1) || word === 'Measuring links',
       spreading:

@@ -2,7 +2,7 @@
  * Chooses the topic of the headline, which is the most important state of a run. The story line, the timeline and
  * the headers of compared runs all build on it, so they cannot contradict each other.
  */
-import type { Outlook, Publication, RunState, Verdict } from '../../wire/messages.gen'
+import type { Outlook, Publication, RunState, Stop, Verdict } from '../../wire/messages.gen'
 import { failureText } from '../counterexample'
 import { stopsOrStarts } from '../mobility'
 import type { Scenario } from '../scenario'
@@ -10,13 +10,16 @@ import type { DeliveryCounts, DeliveryRatio } from './deliveryRatio'
 import { outcomeOf } from './outcome'
 import type { Summary } from './summary'
 
+/** Why a run has stopped, according to the server, or because the server cannot be reached. */
+export type Stopped = Pick<Stop, 'reason' | 'text'> & { kind: Stop['kind'] | 'disconnected' }
+
 export interface Facts {
   summary: Summary
   outlook: Outlook | null
   /** The time up to which the server is replaying the run. */
   replaying: number | null
-  /** Why the run cannot continue; empty: it can. */
-  stopped: string
+  /** Why the run cannot continue; null: it can. */
+  stopped: Stopped | null
   /** The transmissions of a publication that is being forwarded without end; 0: there is no such publication. */
   storm: number
   measuring: boolean
@@ -45,7 +48,7 @@ export interface Facts {
 /** In the order of priority: the first rule that applies gives the topic. "All correct" needs all of them to fail. */
 const RULES = {
   replaying: (f) => f.replaying !== null,
-  stopped: (f) => f.stopped !== '',
+  stopped: (f) => f.stopped !== null,
   storm: (f) => f.storm > 0,
   empty: (f) => !f.summary.alive,
   moving: (f) => f.moving && isUnjudged(f),
@@ -111,7 +114,7 @@ interface Observed {
   edited?: boolean
   state: Pick<
     RunState,
-    'outlook' | 'replaying' | 'stopped' | 'measuring' | 'by_quality' | 'measured_at' | 'ended' | 'hunt'
+    'outlook' | 'replaying' | 'stop' | 'measuring' | 'by_quality' | 'measured_at' | 'ended' | 'hunt'
   > | null
   scenario: Scenario | null
   verdict?: Verdict | null | undefined
@@ -129,7 +132,7 @@ export function factsOf(summary: Summary, observed: Observed): Facts {
     timeScale: measures.shownRatio.timeScale,
     outlook: state?.outlook ?? null,
     replaying: state?.replaying ?? null,
-    stopped: state?.stopped ?? '',
+    stopped: state?.stop ?? null,
     storm: publications.find((p) => !p.final && !p.kept.length && p.messages > most)?.messages ?? 0,
     measuring: state?.measuring ?? false,
     byQuality: state?.by_quality ?? false,

@@ -7,7 +7,7 @@ export const quietFacts = (summary: Summary, outlook: Outlook | null): Facts => 
   summary,
   outlook,
   replaying: null,
-  stopped: '',
+  stopped: null,
   storm: 0,
   measuring: false,
   byQuality: true,

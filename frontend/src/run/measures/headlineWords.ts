@@ -33,9 +33,9 @@ const counted = (k: number, one: string, more: string, detail: string, glyph: Gl
 const STATEMENTS: Record<Topic, (facts: Facts) => Statement> = {
   replaying: ({ replaying }) => plain('Replaying', `the run up to ${clock(replaying ?? 0, 2)}`, 'unchecked'),
   stopped: ({ stopped }) =>
-    stopped.includes('message storm')
+    stopped?.kind === 'message-storm'
       ? plain('Message storm', 'the messages multiplied, so the run was stopped', 'bad')
-      : plain('Run stopped', stopped, 'bad'),
+      : plain('Run stopped', stopped?.reason ?? '', 'bad'),
   // A counterexample states the count at its failure, and pauses just before it.
   storm: ({ storm, failure }) =>
     plain(

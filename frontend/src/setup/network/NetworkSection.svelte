@@ -2,9 +2,9 @@
 <script lang="ts">
   import { run } from '../../run/run.svelte'
   import { ui } from '../../state/openPanels.svelte'
+  import { SETUP_TITLES } from '../../state/setupTitles'
   import SchemaForm from '../../ui/SchemaForm.svelte'
   import { andList, plural } from '../../util/format'
-  import { TITLES } from '../draft.svelte'
   import type { Draft } from '../draft.svelte'
   import type { Entry, Group } from '../entry'
   import { marksOf } from '../marks.svelte'
@@ -73,7 +73,7 @@
   {#if asked}
     <p role="alert">
       The editor starts from the present run, without your changes under
-      {andList(unapplied.map((section) => TITLES[section]))}. To keep them, start a new run first.
+      {andList(unapplied.map((section) => SETUP_TITLES[section]))}. To keep them, start a new run first.
     </p>
     <div class="buttons">
       <button type="button" class="outline" onclick={() => asked && draw(asked)}>

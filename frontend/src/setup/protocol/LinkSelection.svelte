@@ -14,7 +14,7 @@
 
 <div data-testid="link-selection">
   <label class="check">
-    <input type="checkbox" bind:checked={choice.selectsLinks} />
+    <input id="param-link_selection" type="checkbox" bind:checked={choice.selectsLinks} />
     Select links automatically
   </label>
   <p class="help">

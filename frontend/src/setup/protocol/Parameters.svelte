@@ -7,7 +7,7 @@
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import NumberField from '../../ui/NumberField.svelte'
   import Warning from '../../ui/Warning.svelte'
-  import { capitalise, warningText } from '../../util/format'
+  import { capitalise } from '../../util/format'
   import type { Param } from '../../wire/messages.gen'
   import type { Draft } from '../draft.svelte'
   import Fold from '../Fold.svelte'
@@ -115,8 +115,8 @@
           {@render other(p, choice.valueOf(p))}
         {/if}
         {#if clash && clashes(p)}<ErrorMessage problem={clash} />{/if}
-        {#each choice.cautions.filter((caution) => caution.params[0] === p.name) as { text } (text)}
-          <Warning text={warningText(text, chosen.params)} />
+        {#each choice.cautions.filter(({ params }) => params[0] === p.name) as { detail, text }, k (k)}
+          <Warning text={detail?.text ?? text} />
         {/each}
       {/each}
     </fieldset>

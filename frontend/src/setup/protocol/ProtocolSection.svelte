@@ -4,7 +4,6 @@
 <script lang="ts">
   import { run } from '../../run/run.svelte'
   import Warning from '../../ui/Warning.svelte'
-  import { warningText } from '../../util/format'
   import type { Protocol } from '../../wire/messages.gen'
   import type { Draft } from '../draft.svelte'
   import type { Entry, Group } from '../entry'
@@ -53,7 +52,7 @@
       <Parameters {draft} />
     </ProtocolProfile>
   {/key}
-  {#each choice.cautions.filter(({ params }) => !params.length) as { text } (text)}
-    <Warning text={warningText(text, chosen.params)} />
+  {#each choice.cautions.filter(({ params }) => !params.length) as { detail, text }, k (k)}
+    <Warning text={detail?.text ?? text} />
   {/each}
 </Section>

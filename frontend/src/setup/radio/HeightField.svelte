@@ -9,6 +9,7 @@
 
 {#if radio.asksHeight}
   <NumberField
+    id="radio-antenna_height_m"
     label="Antenna height"
     unit="m"
     help="Of all nodes"

@@ -65,7 +65,7 @@
     </div>
   {/if}
   {#if hasUnfitNetwork}<OtherNetworks {draft} />{/if}
-  {#each estimate?.warnings ?? [] as warning (warning)}<p class="help warned">{warning}</p>{/each}
+  {#each estimate?.warnings ?? [] as warning, k (k)}<p class="help warned">{warning}</p>{/each}
   <ErrorMessage problem={draft.problem} />
 </div>
 
