@@ -21,6 +21,7 @@ const MESSAGES = new Map<ServerMessage['type'], Model>([
   ['event', 'EventMessage'],
   ['history', 'History'],
   ['inspect', 'Inspect'],
+  ['intervals', 'IntervalNews'],
   ['log', 'Log'],
   ['previewed', 'Previewed'],
   ['publication', 'Publication'],
