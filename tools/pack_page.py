@@ -54,7 +54,10 @@ READ = (
 """Their sources are read while they run."""
 OURS = ("backend/", "engine/", "ringcast/")
 """Other modules lose their documentation."""
-_READERS = ("engine/mobility/formats/", "engine/networks/formats/")
+_UNDOCUMENTED = (
+    "backend/jobs/", "backend/live/", "engine/check/", "engine/mobility/formats/", "engine/networks/formats/",
+    "engine/run/",
+)  # fmt: skip
 """These modules lose their documentation too, because no schema or view shows it."""
 STDLIB_LEFT_OUT = (
     "_pydatetime", "_pydecimal", "_pyio", "_pyrepl/", "bdb", "cmd", "ctypes/", "doctest", "ensurepip/", "ftplib",
@@ -151,7 +154,7 @@ def _packed(path: Path, name: str) -> dict[str, bytes]:
     is_class = name.startswith("engine/protocols/") and b"engine.plain" in path.read_bytes()
     if path.suffix != ".py" or is_class:
         return {name: path.read_bytes()}
-    level = 0 if name.startswith(OURS) and not name.startswith(_READERS) else 2
+    level = 0 if name.startswith(OURS) and not name.startswith(_UNDOCUMENTED) else 2
     if level:
         source = REPLACED.get(name, path.read_text("utf-8"))
         path.write_text(re.sub(r'\bDoc\(\s*r?""".*?"""\s*\)', 'Doc("")', source, flags=re.DOTALL), "utf-8")
