@@ -11,6 +11,7 @@
   import { pictures } from '../state/hook'
   import { ui } from '../state/openPanels.svelte'
   import { showsTree } from '../state/picture.svelte'
+  import { shownRoutes } from '../state/shownRoutes.svelte'
   import { sketches } from '../state/sketches.svelte'
   import { panes } from '../structure/panes.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
@@ -76,7 +77,14 @@
   /** The symbols of a sketch follow the first symbol, so that they stay when the row is too short. */
   const used = $derived.by(() => {
     const own = SYMBOLS.filter(([, , isUsed]) => comparison.runs.some(isUsed))
-    const all = [...own.slice(0, 1), ...(sketches.current?.legend ?? []), ...floods, ...own.slice(1)]
+    const routes = comparison.runs.flatMap((shown) => shownRoutes.of(shown)?.legend ?? [])
+    const all = [
+      ...own.slice(0, 1),
+      ...routes,
+      ...(sketches.current?.legend ?? []),
+      ...floods,
+      ...own.slice(1),
+    ]
     return [...new Map(all.map(([glyph, label]) => [label, glyph]))]
   })
   /** What the radio has lost in this run. */

@@ -17,6 +17,7 @@
   import type { Run } from '../run/run.svelte'
   import { ui, type Placing } from '../state/openPanels.svelte'
   import { isPreviewOff } from '../state/previewing.svelte'
+  import { shownRoutes } from '../state/shownRoutes.svelte'
   import { sketches } from '../state/sketches.svelte'
   import { radioOf } from '../run/scenario'
   import { countOf, panes } from '../structure/panes.svelte'
@@ -156,7 +157,7 @@
   })
   $effect(() => view?.setPadding(padding()))
   $effect(() => view?.setQuiet(introduction.isQuiet))
-  $effect(() => view?.setTint(tinting.now?.of(shown) ?? null))
+  $effect(() => view?.setTint(tinting.now?.of(shown) ?? shownRoutes.of(shown)?.onMap ?? null))
 
   const text = $derived.by(() => {
     const { summary } = shown
@@ -183,6 +184,7 @@
   title={ui.parts && panes.shown !== 'both' && !ui.shows('count') ? '' : 'Network'}
   count={countOf(shown)}
   hint={sketches.floodOf(shown)?.hint ||
+    (!tinting.now && shownRoutes.of(shown)?.mapHint) ||
     (ui.why !== null
       ? 'The publication has come this far.'
       : ui.parts
