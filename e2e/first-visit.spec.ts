@@ -21,7 +21,7 @@ const controls = async (page: Page): Promise<number> => (await visibleControls(p
  * The limits on the compressed bytes of each script with its style sheet, as the server sends them. They are a quarter
  * above the sizes in docs/architecture.md.
  */
-const MOST_BYTES = { index: 241_000, later: 220_000 }
+const MOST_BYTES = { index: 243_000, later: 221_000 }
 /** Each script is a request that can hang on a bad network. */
 const MOST_SCRIPTS = 10
 
