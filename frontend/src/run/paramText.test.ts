@@ -1,8 +1,7 @@
 /** Tests how the typed values of parameters are read. */
 import { expect, test } from 'vitest'
 import type { Param } from '../wire/messages.gen'
-import { paramText, paramValue } from './paramText'
-import { readParam } from './paramInput'
+import { paramText, paramValue, readParam } from './paramText'
 
 const param = (fields: Partial<Param>): Param => ({ name: 'p', lo: 0, hi: 9, ...fields }) as Param
 const SET = param({ kind: 'node', is_set: true })

@@ -1,5 +1,5 @@
 /** Converts axes to and from text: "8, 16, 30", "8…30 step 2", "10…1000 in 5 values, log" (or "times 10"). */
-import { itemsOf, readParam } from '../run/paramInput'
+import { itemsOf, readParam } from '../run/paramText'
 import { rangeOf } from '../util/numberRange'
 import type { NumberRange } from '../util/numberRange'
 import type { Param } from '../wire/messages.gen'

@@ -1,7 +1,6 @@
 /** Finds the fields of a scenario that a sweep can vary, from the schema and the protocol. */
 import { mobilityOf } from '../run/mobility'
-import { paramValue } from '../run/paramText'
-import { isNumeric } from '../run/paramInput'
+import { isNumeric, paramValue } from '../run/paramText'
 import { radioFacts, isSelectable, needsLongPeriods, radioOf } from '../run/scenario'
 import type { Radio, Scenario } from '../run/scenario'
 import { checkField, fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'

@@ -1,4 +1,4 @@
-/** Words the headline for compared runs. The first screen needs only its topic. */
+/** Words the headline for compared runs. The story line has its own words for the same topic. */
 import { clock, count, durationText, plural } from '../../util/format'
 import type { Glyph } from '../symbols'
 import { awaitedText, deliveredShare, lastMinutes } from './deliveryRatio'

@@ -1,8 +1,7 @@
 <!-- Shows the parameters of the selected protocol by layer, each with the server's warnings and errors. -->
 <script lang="ts">
   import { untrack } from 'svelte'
-  import { paramText } from '../../run/paramText'
-  import { isNumeric, readParam } from '../../run/paramInput'
+  import { isNumeric, paramText, readParam } from '../../run/paramText'
   import { run } from '../../run/run.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import NumberField from '../../ui/NumberField.svelte'

@@ -1,5 +1,5 @@
 /** Holds the protocol of the next run. Its parameters adapt to the radio, unless the user has set them. */
-import { isNumeric } from '../../run/paramInput'
+import { isNumeric } from '../../run/paramText'
 import { companions, hintsOf } from '../../run/radios'
 import type { Companion } from '../../run/radios'
 import { run } from '../../run/run.svelte'
