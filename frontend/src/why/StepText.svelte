@@ -96,7 +96,7 @@
           />
         </div>
       {:else if belief}
-        {const [variable, believed, truth] = $derived(belief.tiles)}
+        {const [variable, believed = '', truth = ''] = $derived(belief.tiles)}
         {const holder = $derived(
           why.cause && step.kind === 'belief' ? why.cause.node : (step.nodes[0] ?? ''),
         )}
