@@ -381,6 +381,7 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
                 "over": m.over,
                 "fields": list(argument_names(m.type)),
                 "interval": list(m.interval) if m.has_interval else [],
+                "migration": m.migration,
             }
             for m in spec.messages
         ],

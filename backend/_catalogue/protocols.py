@@ -88,6 +88,11 @@ class DeclaredMessage(Declared):
         description="the fields with a copy's start, goal and end point on the ring; empty: it has no interval",
         json_schema_extra={"x-optional": True},
     )
+    migration: bool = Field(
+        default=False,
+        description="whether it announces that a broker has a new parent",
+        json_schema_extra={"x-optional": True},
+    )
 
 
 class OwnMetric(Declared):

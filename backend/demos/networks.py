@@ -45,6 +45,6 @@ WALKING_BROKER = _moving(
         "b4": [[18, 82, 24], [24, 100, 60], [32, 40, 80], [36, 14, 54]],
         "s": [[18, 98, 24], [24, 116, 60], [32, 40, 96], [36, 14, 72]],
     },
-    **_ROW, s=(98, 24),
+    **_ROW, b5=(36, 0), b6=(68, 3), s=(98, 24),
 )  # fmt: skip
-"""b4 leaves the row, with s beside it, and comes back at the other end."""
+"""b4 leaves the row, with s beside it, and comes back at the other end. b5 and b6 are beside the row."""

@@ -124,10 +124,10 @@ SHOW = dict([
     ),
     written(
         "mft", "A mobile broker",
-        "b4 leaves with its subscriber s, and comes back at the other end of the row. Publications wait meanwhile, and "
-        "then all arrive.",
-        WALKING_BROKER, [*subscribe(8, "s"), *publish(16, "p", 4, 10)],
-        from_s=14, delay_s=0.1, brokers="b*",
+        "b4 leaves with its subscriber s, and joins b1. Its BMIG turns the next hops of b1, b2 and b3, but not those of "
+        "b5 and b6. b3 then sends the publications that it has stored.",
+        WALKING_BROKER, [*subscribe(8, "s"), *publish(16, "p", 4, 5), *publish(56, "p")],
+        from_s=14, delay_s=0.3, brokers="b*",
     ),
     written(
         "aodv", "A route on demand",

@@ -42,6 +42,8 @@ _RULE = re.compile(r"([-*_])(\s*\1){2,}|[–—][-–—]*")
 _CLOSING_MARKS = re.compile(r"\s#+$")
 _FENCE = re.compile(r"(```+|~~~+)\s*(.*)")
 _OPTION = re.compile(r"([-*+•–]|\d+[.)])\s+(.+)")
+_SAME_CHALLENGE = {"27ea5084": "c9ee7875"}
+"""The earlier hashes of built-in lessons that have gained a step, so that their stored results still count."""
 
 
 @dataclass(frozen=True)
@@ -127,7 +129,8 @@ class LessonFile:
         # Cutting at the comma leaves out `, else: …`, the message for a failed attempt.
         lines = [goal.text.split(",")[0] for goal in (last.until, last.best, *last.goal) if goal is not None]
         scenarios = [step.scenario for step in (self.intro, *self.steps)]
-        return sha256(json.dumps([lines, scenarios]).encode()).hexdigest()[:8]
+        digest = sha256(json.dumps([lines, scenarios]).encode()).hexdigest()[:8]
+        return _SAME_CHALLENGE.get(digest, digest)
 
     def error(self, line: int, problem: str, remedy: str, value: object = None) -> ScenarioError:
         """Return a ScenarioError that points to this line of the file."""

@@ -18,6 +18,7 @@ from backend._catalogue.run_problems import Stop, details, stop_of
 from backend.live import event_log, messages, run_messages
 from backend.live._descriptions import DescriptionStream
 from backend.live._preview_limits import previewers
+from backend.live._route_stream import RouteStream
 from backend.live.branches import Branches
 from backend.live.explanations import flooded, outlook_of
 from backend.live.frames import EVERY_LOSS, Frames, Shown
@@ -34,6 +35,7 @@ from engine.core._warning_kinds import RunWarning, texts
 from engine.core.errors import ScenarioError
 from engine.registry import describe
 from engine.run import views
+from engine.run._interactive.hunt import hunt_of
 from engine.run._measure.delivery_states import copies_of, is_at_rest
 from engine.run._measure.link_measurement import is_measuring, measured_at, required_quality
 from engine.run._measure.outlook import outlook
@@ -91,6 +93,7 @@ class Broadcast:
         Call `resync` once the run has reached the moment to be shown.
         """
         self.present, self._present_descriptions = run, DescriptionStream(run)
+        self._present_routes = RouteStream(run)
         branch = self.branches.current
         branch.curves = (
             branch.curves.until(run.now) if run.now else Curves()
@@ -108,6 +111,7 @@ class Broadcast:
         self.run = run
         self.reader = TraceReader(run)
         self._descriptions = self._present_descriptions if run is self.present else DescriptionStream(run)
+        self._routes = self._present_routes if run is self.present else RouteStream(run)
         self.meter = RadioMeter(run)
         self.frames.replace_run(run, self.present)
         self._run_state_due = self._episode_due = 0.0
@@ -171,6 +175,7 @@ class Broadcast:
         self.trace()
         self._descriptions.emit()
         viewer.send_frame(self.frames.for_newcomers(), full=True)
+        self._emit_routes()
 
     def leave(self, viewer: Viewer) -> None:
         """Remove a viewer, so that it is sent nothing more."""
@@ -218,6 +223,7 @@ class Broadcast:
         selected_nodes = {viewer.selected for viewer in self.viewers if viewer.selected is not None}
         chosen_kinds = frozenset().union(*(viewer.show for viewer in self.viewers))
         self._descriptions.watch(self.viewers)
+        self._routes.watch(self.viewers)
         # `watch` takes the kinds of message to record, and the nodes that viewers have selected.
         if self.replaying and (run.engine == "compiled" or not self.looks_back):
             run.watch("publications", selected_nodes if self.looks_back else ())
@@ -378,6 +384,8 @@ class Broadcast:
         self._note_progress()
         self.meter.emit(self.viewers, now, at_once=True)
         self._inspections(now, at_once=True)
+        self._routes.forget()
+        self._emit_routes()
 
     def send_document(self, common: int) -> None:
         """Send the current scenario's events after the first `common`, which viewers already have, and the branches."""
@@ -433,6 +441,13 @@ class Broadcast:
             self._run_state_due = now + RUN_STATE_S
         self.meter.emit(self.viewers, now, at_once)
         self._inspections(now, at_once)
+        self._emit_routes(None if at_once else now)
+
+    def _emit_routes(self, now: float | None = None) -> None:
+        """Send viewers their `routes` message if it has changed. With the wall time `now`, it is throttled."""
+        if not self.replaying:
+            hunt = hunt_of(self.present)
+            self._routes.emit(now, is_hidden=hunt is not None and hunt.state == "open")
 
     def take_in(self) -> None:
         """Read the run's new trace records and update the history curves, without sending anything."""

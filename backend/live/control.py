@@ -160,10 +160,14 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                 done(len(session.main.present.scenario.events))
             case Select(node=node, channel=channel):
                 track.broadcast.select(viewer, node, channel)
-            case Show(messages=names, losses=losses, totals=totals, tint=tint):
+            case Show(
+                messages=names, losses=losses, totals=totals, tint=tint, towards=towards, entries=entries
+            ):
                 track.broadcast.show(viewer, names, losses)
                 viewer.totals, viewer.tint = totals, tint
+                viewer.towards, viewer.entries = towards, entries
                 track.broadcast.meter.send(viewer)
+                track.broadcast._emit_routes()
             case More():
                 viewer.deferred.ask()
             case Point(x=x, y=y, node=node):

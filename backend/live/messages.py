@@ -13,6 +13,7 @@ from backend._catalogue.run_problems import Stop, WarningDetail
 from engine.run._air.types import Air
 from engine.run._intervals.types import Intervals
 from engine.run._measure import outlook as outlooks
+from engine.run._routes.types import NextHops, RingEntries
 
 VERSION = 1
 MIN_SPEED, MAX_SPEED = 0.1, 100.0
@@ -232,6 +233,8 @@ class Show(Strict):
     losses: bool = Field(False, description="also show every message that the radio loses")
     totals: bool = Field(False, description="send `radio-use` messages")
     tint: Tint | None = Field(None, description="also send the value of this metric for each node")
+    towards: Short | None = Field(None, description="the id of the subscriber for `next_hops` in `routes`")
+    entries: Short | None = Field(None, description="the channel for `ring` in `routes`")
 
 
 class PreviewMove(Strict):
@@ -803,6 +806,14 @@ class IntervalNews(Outgoing):
     intervals: Intervals
 
 
+class Routes(Outgoing):
+    """The routing entries that the pictures draw. It replaces the previous message of its type."""
+
+    type: Literal["routes"] = "routes"
+    next_hops: NextHops | None = Field(description="towards the subscriber in `show`, or the only subscriber")
+    ring: RingEntries | None = Field(description="for the channel in `show`, or that of a new subscription")
+
+
 class Deferred(Outgoing):
     """Descriptions of earlier publications are waiting. Send `more` to get the next description."""
 
@@ -1361,6 +1372,7 @@ ServerMessage: TypeAlias = Annotated[
     | Publication
     | AirNews
     | IntervalNews
+    | Routes
     | Deferred
     | Log
     | Inspect

@@ -59,6 +59,8 @@ class Viewer:
         self.show: frozenset[int] = frozenset()
         self.totals = False
         self.tint: Tint | None = None
+        self.towards: str | None = None  # the subscriber whose next hops it wants
+        self.entries: str | None = None  # the channel whose entries on the ring it wants
         self.inspected = 0.0  # when, on the monotonic clock
         self.wants_full = True
         self.lagging = False  # it skipped frames; a complete one follows when the rest is sent

@@ -467,6 +467,8 @@ class Message:
     )
     # The fields with a copy's start, goal and end point on the virtual ring, from which its interval is drawn.
     interval: tuple[str, ...] = ()
+    # A broker sends it to its new parent, and it turns the next hops of the overlay `routes`.
+    migration: bool = False
 
     @property
     def has_interval(self) -> bool:
@@ -528,8 +530,9 @@ class Layer:
 
     `overlays` names the fields that are drawn: neighbourhood (up), tree (root, depth, parent), ring (length, size,
     positions), zones (peer, left, right, top, bottom), brokers (is_broker: all others are clients of their parent in the
-    tree), subscriptions (wants), store and queue (publication, kept_for: see engine.run._simulation.copies). Any of them
-    may have `contacts`, the nodes that a node sends to. `place(v)` is the position of node v on a circle, from 0 to 2^20.
+    tree), routes (next: the slot of a broker's next hop to each node), subscriptions (wants), store and queue
+    (publication, kept_for: see engine.run._simulation.copies). Any of them may have `contacts`, the nodes that a node
+    sends to. `place(v)` is the position of node v on a circle, from 0 to 2^20.
     A layer without a `judge` is not judged, so reports and the stopwatch leave it out. `needs_judge=False` declares that
     such a layer keeps no routes or other state that a fault could outdate (see `ProtocolSpec.is_wholly_judged`).
 
@@ -541,7 +544,8 @@ class Layer:
 
     - `title` and `note`.
     - `columns`, each as (name, kind). The kind is position (shown with its owner), node, channels (a set), count (of
-      waiting events, which are not part of the entry), or empty.
+      waiting events, which are not part of the entry), or empty. A ring draws the first column of positions as the next
+      subscriber, and the second as its candidate.
     - `rows`, each with three items: the node's own position or slot, or a node, in order; the ring position or node that a
       publication leaves from or goes to when it uses the entry; and the cells, where None or NONE is an empty cell.
 

@@ -667,7 +667,7 @@ ROUTES = Layer(
             Mig, "MIG", "subscription", "A subscriber has moved to another broker.", shown=("s", "t", "h")
         ),
         Message(Filters, "FILTERS", "subscription", "What the broker knows of a subscriber."),
-        Message(Bmig, "BMIG", "structure", "A broker has changed its parent.", shown=("h",)),
+        Message(Bmig, "BMIG", "structure", "A broker has changed its parent.", shown=("h",), migration=True),
         Message(
             Bquery, "BQUERY", "structure", "Asks what a broker knows of a subscriber.", shown=("s", "t", "h")
         ),
@@ -676,7 +676,7 @@ ROUTES = Layer(
         ),
         *undelivered.TO_ONESELF,
     ),
-    overlays={"store": {"kept_for": "owed", "publication": "kept"}},
+    overlays={"store": {"kept_for": "owed", "publication": "kept"}, "routes": {"next": "next"}},
     judge=JUDGE,
     counts_routed=True,
     facts=facts,

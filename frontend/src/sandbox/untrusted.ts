@@ -26,6 +26,7 @@ const MESSAGES = new Map<ServerMessage['type'], Model>([
   ['previewed', 'Previewed'],
   ['publication', 'Publication'],
   ['radio-use', 'RadioUse'],
+  ['routes', 'Routes'],
   ['run', 'RunState'],
   ['welcome', 'Welcome'],
   ['world', 'World'],

@@ -126,6 +126,16 @@ export interface AirWoken {
   end: number;
 }
 
+/** The messages that have announced a subscription. */
+export interface Announcement {
+  /** their name */
+  message: string;
+  sent: number;
+  is_broadcast: boolean;
+  /** the sender and the receiver of each first arrival */
+  route: number[][];
+}
+
 /** Ask all watchers a question, which replaces any earlier question. */
 export interface Ask {
   type: 'ask';
@@ -243,6 +253,13 @@ export interface Challenge {
   hides_closing_text: boolean;
   /** the student may use the preview, because the task contains **preview** in bold */
   allows_preview: boolean;
+}
+
+/** An entry that names a new subscriber, and named the position `before` when that node subscribed. */
+export interface ChangedEntry {
+  node: number;
+  position: number;
+  before: number;
 }
 
 /** What the loaded code is checked for, as with `ringcast check`. */
@@ -471,6 +488,8 @@ export interface DeclaredMessage {
   fields: string[];
   /** the fields with a copy's start, goal and end point on the ring; empty: it has no interval */
   interval?: string[];
+  /** whether it announces that a broker has a new parent */
+  migration?: boolean;
 }
 
 /** Descriptions of earlier publications are waiting. Send `more` to get the next description. */
@@ -1357,6 +1376,25 @@ export interface MetricMoment {
   node: string | null;
 }
 
+/** What a broker's change of parent has done to the routes towards one subscriber. */
+export interface Migration {
+  t: number;
+  node: number;
+  /** its new parent */
+  parent: number;
+  /** the name of the message that announces the migration */
+  message: string;
+  /** how often that message was sent */
+  sent: number;
+  /** the sender and the receiver of each arrived message */
+  route: number[][];
+  /** in the order of time */
+  turned: TurnedHop[];
+  stored: StoredSent[];
+  /** how many of these publications the subscriber has */
+  arrived: number;
+}
+
 /** What is wrong at a line of the edited file, and what to do. */
 export interface Mistake {
   line: number;
@@ -1444,6 +1482,29 @@ export interface NewSession {
   from_s?: number | null;
   /** the expected digest of a scenario or an example at its duration_s; `run.verified` reports whether it matched */
   digest?: string | null;
+}
+
+/** What the nodes that have subscribed together have changed. */
+export interface NewSubscription {
+  /** when the last of them subscribed */
+  t: number;
+  nodes: number[];
+  changed: ChangedEntry[];
+  /** how many further entries have changed meanwhile */
+  other_changes: number;
+  /** null: other messages or timers have changed entries too */
+  announcement: Announcement | null;
+}
+
+/** The brokers' next hops towards one subscriber. */
+export interface NextHops {
+  subscriber: number;
+  /** the working brokers */
+  brokers: number[];
+  /** the next hop of each of these brokers */
+  hops: number[];
+  /** the latest that turned a hop, until the next publication */
+  migration: Migration | null;
 }
 
 /** Why there is no preview. */
@@ -2128,6 +2189,35 @@ export interface RingCopy {
   passed: number[];
 }
 
+/** The entries of all working nodes for one channel. */
+export interface RingEntries {
+  channel: string;
+  entries: RingEntry[];
+  /** the latest, until the next publication or a renumbering of the ring */
+  subscription: NewSubscription | null;
+}
+
+/** The next subscriber that a node stores for one of its ring positions. All values but `node` are positions. */
+export interface RingEntry {
+  node: number;
+  /** the `key` of its row in the node's table */
+  key: number;
+  position: number;
+  next: number;
+  /** it replaces `next` unless that is renewed */
+  candidate: number;
+  is_wrong: boolean;
+}
+
+/** The routing entries that the pictures draw. It replaces the previous message of its type. */
+export interface Routes {
+  type: 'routes';
+  /** towards the subscriber in `show`, or the only subscriber */
+  next_hops: NextHops | null;
+  /** for the channel in `show`, or that of a new subscription */
+  ring: RingEntries | null;
+}
+
 /** A row of a table. */
 export interface Row {
   cells: string[];
@@ -2379,6 +2469,10 @@ export interface Show {
   totals?: boolean;
   /** also send the value of this metric for each node */
   tint?: 'bytes' | 'air_time_s' | 'energy_j' | 'radio_on_share' | null;
+  /** the id of the subscriber for `next_hops` in `routes` */
+  towards?: string | null;
+  /** the channel for `ring` in `routes` */
+  entries?: string | null;
 }
 
 /** The step of a lesson that the owner shows. Watchers get its text from GET /api/lessons/{name}. */
@@ -2534,6 +2628,12 @@ export interface Stop {
 export interface StoredLink {
   fragment: string;
   kept_until: string;
+}
+
+/** A broker has sent publications that it had stored for a subscriber. */
+export interface StoredSent {
+  node: number;
+  count: number;
 }
 
 /** What a user should know before starting a sweep on this server. */
@@ -2773,6 +2873,15 @@ export interface Travel {
   underlay: number;
   /** hops between clients and their routers */
   access: number;
+}
+
+/** A broker has changed its next hop towards a subscriber. */
+export interface TurnedHop {
+  node: number;
+  before: number;
+  after: number;
+  /** x and y of `before` when last heard; empty: unknown */
+  before_at: number[];
 }
 
 /** The choices that cannot replace their part of a scenario. */
@@ -3242,6 +3351,7 @@ export type ServerMessage =
   | Publication
   | AirNews
   | IntervalNews
+  | Routes
   | Deferred
   | Log
   | Inspect

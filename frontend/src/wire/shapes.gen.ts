@@ -22,6 +22,8 @@ export const SHAPES = {
 
   AirWoken: {"node": "number", "start": "number", "end": "number"},
 
+  Announcement: {"message": "string", "sent": "number", "is_broadcast": "boolean", "route": {"list": {"list": "number"}}},
+
   Ask: {"type": {"is": ["ask"]}, "question": "string", "about": {"is": ["link", "node", "option"]}, "options": {"list": "string"}},
 
   AssumptionCase: {"assumption": "string", "meaning": "string", "reason": "string", "counterexample": {"any": ["Demo", "null"]}},
@@ -43,6 +45,8 @@ export const SHAPES = {
   Caution: {"text": "string", "params": {"list": "string"}, "detail": {"any": ["WarningDetail", "null"]}},
 
   Challenge: {"less_is_better": "boolean", "best": "Result", "solution": {"map": "unknown"}, "reorders": "boolean", "hides_closing_text": "boolean", "allows_preview": "boolean"},
+
+  ChangedEntry: {"node": "number", "position": "number", "before": "number"},
 
   CheckAsked: {"promises": {"list": "string"}, "params": {"map": "unknown"}, "cases": {"any": ["number", "null"]}, "seed": "number", "exercise": {"any": ["ExerciseTask", "null"]}, "exhaustive": "boolean", "nodes": {"any": ["number", "null"]}},
 
@@ -84,7 +88,7 @@ export const SHAPES = {
 
   DeclaredLayer: {"name": "string", "title": "string", "summary": "string", "fields": {"list": "DeclaredField"}},
 
-  DeclaredMessage: {"name": "string", "shape": {"is": ["publication", "subscription", "structure", "local"]}, "doc": "string", "over": "string", "fields": {"list": "string"}, "interval": {"any": ["undefined", {"list": "string"}]}},
+  DeclaredMessage: {"name": "string", "shape": {"is": ["publication", "subscription", "structure", "local"]}, "doc": "string", "over": "string", "fields": {"list": "string"}, "interval": {"any": ["undefined", {"list": "string"}]}, "migration": {"any": ["undefined", "boolean"]}},
 
   Deferred: {"type": {"is": ["deferred"]}, "left": "number"},
 
@@ -226,6 +230,8 @@ export const SHAPES = {
 
   MetricMoment: {"t": "number", "over_s": {"any": ["number", "null"]}, "from_s": {"any": ["number", "null"]}, "to_s": {"any": ["number", "null"]}, "healed": {"any": ["boolean", "null"]}, "fault": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "cause": "string", "detail": "string", "publication": {"any": ["number", "null"]}, "node": {"any": ["string", "null"]}},
 
+  Migration: {"t": "number", "node": "number", "parent": "number", "message": "string", "sent": "number", "route": {"list": {"list": "number"}}, "turned": {"list": "TurnedHop"}, "stored": {"list": "StoredSent"}, "arrived": "number"},
+
   Mistake: {"line": "number", "message": "string", "remedy": "string", "detail": "string", "begins_with_name": "boolean"},
 
   MomentAsked: {"fragment": "string", "question": "string"},
@@ -239,6 +245,10 @@ export const SHAPES = {
   NetworkFormat: {"name": "string", "title": "string", "writable": "boolean", "extensions": {"list": "string"}, "has_columns": "boolean", "moves": "boolean"},
 
   NewSession: {"scenario": {"any": [{"map": "unknown"}, "null"]}, "link": {"any": ["string", "null"]}, "example": {"any": ["string", "null"]}, "play": {"any": ["boolean", "null"]}, "hurry": "boolean", "from_s": {"any": ["number", "null"]}, "digest": {"any": ["string", "null"]}},
+
+  NewSubscription: {"t": "number", "nodes": {"list": "number"}, "changed": {"list": "ChangedEntry"}, "other_changes": "number", "announcement": {"any": ["Announcement", "null"]}},
+
+  NextHops: {"subscriber": "number", "brokers": {"list": "number"}, "hops": {"list": "number"}, "migration": {"any": ["Migration", "null"]}},
 
   NoPreview: {"reason": {"is": ["too-large", "playing", "testbed", "hidden-fault", "question", "unsaved", "error", "refused", "busy"]}, "message": "string"},
 
@@ -350,6 +360,12 @@ export const SHAPES = {
 
   RingCopy: {"t": "number", "sender": "number", "receiver": "number", "start": "number", "goal": "number", "end": "number", "parent": "number", "replaces": "number", "length": "number", "next": "number", "jumps": {"list": "Jump"}, "more_jumps": "number", "is_farthest": "boolean", "fault": {"is": ["", "goal-outside", "left", "overlap"]}, "passed": {"list": "number"}},
 
+  RingEntries: {"channel": "string", "entries": {"list": "RingEntry"}, "subscription": {"any": ["NewSubscription", "null"]}},
+
+  RingEntry: {"node": "number", "key": "number", "position": "number", "next": "number", "candidate": "number", "is_wrong": "boolean"},
+
+  Routes: {"type": {"is": ["routes"]}, "next_hops": {"any": ["NextHops", "null"]}, "ring": {"any": ["RingEntries", "null"]}},
+
   Row: {"cells": {"list": "string"}, "wrong": "boolean", "in_use": "boolean", "key": "number"},
 
   RuleCall: {"node": "string", "cause": {"is": ["message", "timer", "command", "own-message", "returned", "start"]}, "sender": {"any": ["string", "null"]}, "message": {"any": ["MessageValue", "null"]}, "rule": {"any": ["CodePlace", "null"]}, "lines": {"list": "FileLines"}, "values": {"list": "LineValue"}, "lines_without_values": "number", "outputs": {"list": "RuleOutput"}, "more_outputs": "number", "changes": {"list": "VariableChange"}, "more_changes": "number", "slot": {"any": ["number", "null"]}, "neighbours": {"list": "string"}, "tables": {"list": "StateTable"}},
@@ -378,7 +394,7 @@ export const SHAPES = {
 
   ShortLink: {"hash": "string", "path": "string", "kept_until": "string"},
 
-  Show: {"type": {"is": ["show"]}, "messages": {"list": "string"}, "losses": "boolean", "totals": "boolean", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j", "radio_on_share"]}, "null"]}},
+  Show: {"type": {"is": ["show"]}, "messages": {"list": "string"}, "losses": "boolean", "totals": "boolean", "tint": {"any": [{"is": ["bytes", "air_time_s", "energy_j", "radio_on_share"]}, "null"]}, "towards": {"any": ["string", "null"]}, "entries": {"any": ["string", "null"]}},
 
   ShownStep: {"name": "string", "step": "number", "has_run": "boolean"},
 
@@ -409,6 +425,8 @@ export const SHAPES = {
   Stop: {"text": "string", "form": {"any": [{"is": ["network", "protocol", "radio", "traffic"]}, "null"]}, "field": {"any": ["string", "null"]}, "kind": {"is": ["message-storm", "code-error", "scenario-error"]}, "reason": "string"},
 
   StoredLink: {"fragment": "string", "kept_until": "string"},
+
+  StoredSent: {"node": "number", "count": "number"},
 
   SweepAvailability: {"refusal": {"any": ["string", "null"]}, "warning": {"any": ["string", "null"]}, "needs_key": "boolean"},
 
@@ -449,6 +467,8 @@ export const SHAPES = {
   TrafficGap: {"edge": {"is": ["start", "end"]}, "t": "number"},
 
   Travel: {"overlay": "number", "underlay": "number", "access": "number"},
+
+  TurnedHop: {"node": "number", "before": "number", "after": "number", "before_at": {"list": "number"}},
 
   Unavailable: {"networks": {"map": "Obstacle"}, "radios": {"map": "Obstacle"}, "protocols": {"map": "Obstacle"}},
 
