@@ -334,6 +334,8 @@ def describe(spec: ProtocolSpec) -> dict[str, Any]:
         "title": spec.title,
         "summary": spec.summary,
         "source": spec.source,
+        "short_title": re.sub(r" \(.*\)$", "", f"{spec.title}"),
+        "published": next(iter(re.findall(r"\(((?:\w+ )?\d{4})\)", f"{spec.source}")), ""),
         "full_name": profile.full_name,
         "family": str(profile.family),
         "how": profile.how,

@@ -109,6 +109,8 @@ class Protocol(Declared):
     title: str
     summary: str
     source: str
+    short_title: str = Field(default="", description="the title without an abbreviation in brackets")
+    published: str = Field(default="", description="the year of the source, perhaps after its conference")
     full_name: str
     family: str = Field(description="the title of a group of protocols for the same kind of network")
     how: str = Field(description="how it works, in a few sentences")

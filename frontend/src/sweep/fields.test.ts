@@ -62,6 +62,8 @@ const protocol = (name: string, title: string, rest: Partial<Protocol> = {}): Pr
   title,
   summary: '',
   source: '',
+  short_title: title,
+  published: '',
   full_name: title,
   family: 'Others',
   how: '',

@@ -112,7 +112,7 @@ export const SHAPES = {
 
   ErrorBody: {"error": "Problem", "preview": {"any": ["FilePreview", "null"]}},
 
-  ErrorMessage: {"type": {"is": ["error"]}, "ref": {"any": ["number", "null"]}, "path": "string", "value": "string", "allowed": "string", "message": "string"},
+  ErrorMessage: {"type": {"is": ["error"]}, "ref": {"any": ["number", "null"]}, "path": "string", "value": "string", "allowed": "string", "message": "string", "kind": {"any": ["undefined", {"any": [{"is": ["plug-in", "no-such-publication"]}, "null"]}]}, "searched": {"any": ["undefined", {"any": ["Searched", "null"]}]}},
 
   EventMessage: {"type": {"is": ["event"]}, "index": {"any": ["number", "null"]}, "event": {"map": "unknown"}, "by": {"is": ["owner", "scenario", "event", "workload"]}, "named": {"any": [{"map": "unknown"}, "null"]}},
 
@@ -310,7 +310,7 @@ export const SHAPES = {
 
   Printed: {"line": "number", "text": "string"},
 
-  Problem: {"path": "string", "value": "string", "allowed": "string", "message": "string"},
+  Problem: {"path": "string", "value": "string", "allowed": "string", "message": "string", "kind": {"any": ["undefined", {"any": [{"is": ["plug-in", "no-such-publication"]}, "null"]}]}, "searched": {"any": ["undefined", {"any": ["Searched", "null"]}]}},
 
   Promise: {},
 
@@ -320,7 +320,7 @@ export const SHAPES = {
 
   Proposal: {"change": {"map": "unknown"}, "notes": {"list": "string"}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}, "selected": {"map": {"any": ["number", "string"]}}, "problem": {"any": ["Problem", "null"]}, "reason": "string", "way_out": {"any": ["WayOut", "null"]}},
 
-  Protocol: {"name": "string", "title": "string", "summary": "string", "source": "string", "full_name": "string", "family": "string", "how": "string", "assumes": {"list": "string"}, "weaknesses": {"map": "string"}, "stabilises": "boolean", "wholly_judged": "boolean", "compiled": "boolean", "corruptible": "boolean", "services": {"list": {"is": ["subscribe", "unsubscribe", "publish"]}}, "has_table": "boolean", "timers": {"list": "string"}, "by_content": "boolean", "losses": {"list": "number"}, "replaceable": "boolean", "metrics": {"any": ["undefined", {"any": [{"map": "OwnMetric"}, "null"]}]}, "layers": {"list": "DeclaredLayer"}, "messages": {"list": "DeclaredMessage"}, "params": {"list": "Param"}, "overlays": {"map": {"map": "string"}}},
+  Protocol: {"name": "string", "title": "string", "summary": "string", "source": "string", "short_title": "string", "published": "string", "full_name": "string", "family": "string", "how": "string", "assumes": {"list": "string"}, "weaknesses": {"map": "string"}, "stabilises": "boolean", "wholly_judged": "boolean", "compiled": "boolean", "corruptible": "boolean", "services": {"list": {"is": ["subscribe", "unsubscribe", "publish"]}}, "has_table": "boolean", "timers": {"list": "string"}, "by_content": "boolean", "losses": {"list": "number"}, "replaceable": "boolean", "metrics": {"any": ["undefined", {"any": [{"map": "OwnMetric"}, "null"]}]}, "layers": {"list": "DeclaredLayer"}, "messages": {"list": "DeclaredMessage"}, "params": {"list": "Param"}, "overlays": {"map": {"map": "string"}}},
 
   ProtocolAsked: {"params": {"map": "unknown"}},
 
@@ -377,6 +377,8 @@ export const SHAPES = {
   ScenarioAsked: {"scenario": {"map": "unknown"}},
 
   SearchResult: {"family": "string", "title": "string", "state": {"is": ["complete", "cut short", "failed", "unconfirmed", "not finished"]}, "nodes": "number", "bounds": "string", "cases": "number", "states": "number", "covered": "string", "fixed": "string", "note": "string"},
+
+  Searched: {"from_s": "number", "to_s": "number", "cut_short": "boolean"},
 
   Seek: {"type": {"is": ["seek"]}, "t": {"any": ["number", "null"]}},
 

@@ -25,9 +25,7 @@
     ['break_it', 'Break it'],
   ] as const
 
-  const { name, title, summary, source } = $derived(protocol)
-  /** "SSS 2015", or only the year. */
-  const published = $derived(/\(((?:\w+ )?\d{4})\)/.exec(source)?.[1] ?? '')
+  const { name, title, summary, source, published } = $derived(protocol)
 </script>
 
 {#if card}<NetworkThumbnail network={card.picture} label={card.description} />{/if}

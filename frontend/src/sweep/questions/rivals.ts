@@ -60,6 +60,6 @@ export function contendersOf(
   return chosen.map((contender) => {
     const namesakes = chosen.filter((c) => c.protocol.name === contender.protocol.name)
     const variant = namesakes.length > 1 ? ` (variant ${namesakes.indexOf(contender) + 1})` : ''
-    return { ...contender, label: contender.protocol.title.replace(/ \(.*\)$/, '') + variant }
+    return { ...contender, label: contender.protocol.short_title + variant }
   })
 }
