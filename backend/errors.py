@@ -1,8 +1,30 @@
 """Defines the server's error responses: where the error is, the value, what is allowed, and a message."""
 
+from typing import Any, Literal, TypeAlias
+
 from pydantic import BaseModel, Field
 
-from engine.core.errors import shown
+from engine.core.errors import ScenarioError, shown
+
+_Kind: TypeAlias = Literal["plug-in", "no-such-publication"]
+
+
+class Searched(BaseModel):
+    """The period in which a search has found no event."""
+
+    from_s: float
+    to_s: float
+    cut_short: bool = Field(description="the search ended at its time limit")
+
+
+def _optional(description: str) -> Any:
+    """Declare a field that an error leaves out unless it has a value."""
+    return Field(
+        default=None,
+        exclude_if=lambda value: value is None,
+        json_schema_extra={"x-optional": True},
+        description=description,
+    )
 
 
 class Problem(BaseModel):
@@ -12,6 +34,19 @@ class Problem(BaseModel):
     value: str = Field(description="what was found there, shortened, as JSON")
     allowed: str = Field(description="what is allowed instead")
     message: str = Field(description="what is wrong, in a sentence")
+    kind: _Kind | None = _optional("only for errors on which clients act")
+    searched: Searched | None = _optional("only if `find` has found nothing")
+
+
+class _DetailedError(ScenarioError):
+    """An error on which clients act. `details` are further fields of its `Problem`."""
+
+    def __init__(self, path: str, value: object, allowed: str, problem: str, **details: object) -> None:
+        super().__init__(path, value, allowed, problem)
+        self.details = details
+
+    def as_dict(self) -> dict[str, Any]:
+        return super().as_dict() | self.details
 
 
 class FileCandidate(BaseModel):

@@ -4,6 +4,7 @@ import asyncio
 from collections.abc import Mapping
 from math import inf, nextafter
 
+from backend.errors import _DetailedError
 from backend.live import time_controls
 from backend.live.clock import cpu_time
 from backend.live.messages import Breakpoints, Find
@@ -124,7 +125,9 @@ def _not_found(t: float, found: Outcome) -> ScenarioError:
     problem = f"no event matches between {first:.1f} s and {last:.1f} s"
     if found.cut_short:
         problem += ", where the search reached its time limit"
-    return ScenarioError("find", t, "another line or node, or a search from another moment", problem)
+    searched = {"from_s": first, "to_s": last, "cut_short": found.cut_short}
+    allowed = "another line or node, or a search from another moment"
+    return _DetailedError("find", t, allowed, problem, searched=searched)
 
 
 async def _go_to_error(session: Session, t: float) -> None:

@@ -10,6 +10,7 @@ from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
 from backend._catalogue.protocols import Protocol
 from backend._catalogue.run_problems import Stop, WarningDetail
+from backend.errors import Searched, _Kind, _optional
 from engine.run._air.types import Air
 from engine.run._intervals.types import Intervals
 from engine.run._measure import outlook as outlooks
@@ -1181,6 +1182,8 @@ class ErrorMessage(Outgoing):
     value: str
     allowed: str
     message: str
+    kind: _Kind | None = _optional("only for errors on which clients act")
+    searched: Searched | None = _optional("only if `find` has found nothing")
 
 
 class Bye(Outgoing):

@@ -11,6 +11,7 @@ from math import nextafter
 from typing import TypeVar
 from weakref import ref
 
+from backend.errors import _DetailedError
 from backend.live._question_queue import QuestionQueue
 from backend.live.clock import Load
 from backend.live.snapshots import Snapshots
@@ -89,7 +90,8 @@ class Question:
         run = track.present
         if not 1 <= number <= len(run.publications):
             allowed = f"1 to {len(run.publications)}" if run.publications else "after something was published"
-            raise ScenarioError("publication", number, allowed, "there is no such publication")
+            problem = "there is no such publication"
+            raise _DetailedError("publication", number, allowed, problem, kind="no-such-publication")
         if subscriber is not None and subscriber not in run.network.ids:
             raise ScenarioError("subscriber", subscriber, "the id of a node", "there is no such node")
         v = None if subscriber is None else run.network.ids.index(subscriber)

@@ -68,7 +68,7 @@ class PluginError(ScenarioError):
     def as_dict(self) -> dict[str, Any]:
         """Return the error for the API. All text is in `message`, or clients would show the remedy as allowed values."""
         message = f"the plug-in has an error at {self.path}: {self.problem}. {self.allowed}"
-        return {"path": self.path, "value": "", "allowed": "", "message": message}
+        return {"path": self.path, "value": "", "allowed": "", "message": message, "kind": "plug-in"}
 
 
 class ProtocolBug(Exception):

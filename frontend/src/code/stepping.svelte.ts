@@ -3,6 +3,7 @@
  * certain lines.
  */
 import { onDestroy, untrack } from 'svelte'
+import { notFound } from '../run/notFound'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { comparison } from '../state/comparison.svelte'
@@ -127,23 +128,14 @@ class Stepping {
       const outcome = isHere
         ? null
         : await session.find({ ...(query.lines && origin), ...query, ...this.scope })
-      if (outcome?.ok === false) this.say(notFound(outcome.problem.message, nothing, node))
+      const where = node === null ? '' : ` at node ${run.name(node)}`
+      if (outcome?.ok === false) this.say(notFound(outcome.problem, nothing + where))
       else this.found = this.moment
       return outcome?.ok ?? true
     } finally {
       this.busy = false
     }
   }
-}
-
-/** Rewrites the server's "no event matches" error as a sentence that begins with `nothing`. Other errors are unchanged. */
-function notFound(message: string, nothing: string, node: string | null): string {
-  const [, range, wasCut] =
-    /no event matches (between .*? s and .*? s)(, where the search reached its time limit)?/.exec(message) ??
-    []
-  const where = node === null ? '' : ` at node ${run.name(node)}`
-  const more = wasCut ? ' The search ended at its time limit. To search further, move to that time.' : ''
-  return range ? `${nothing}${where} ${range}.${more}` : message
 }
 
 export const stepping = new Stepping()

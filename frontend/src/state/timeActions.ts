@@ -2,11 +2,12 @@
  * Implements the time controls, such as speed, steps and undo. `palette/timeCommands.ts` gives them their labels and
  * keys.
  */
-import { called, capitalise, momentText } from '../util/format'
+import { called, momentText } from '../util/format'
 import { comparison } from './comparison.svelte'
 import { notices } from './notices.svelte'
 import { opening } from './open.svelte'
 import type { Target } from '../run/past'
+import { notFound } from '../run/notFound'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import type { Find, Until } from '../wire/messages.gen'
@@ -129,8 +130,10 @@ async function stepMessage(back: boolean): Promise<boolean> {
     notices.showError('The step was not taken', outcome.problem)
     return false
   }
-  const reason = outcome.problem.message.replace('no event matches', 'no such message is sent')
-  notices.show(`There is no ${back ? 'earlier' : 'later'} message`, `${capitalise(reason)}.`)
+  notices.show(
+    `There is no ${back ? 'earlier' : 'later'} message`,
+    notFound(outcome.problem, 'No such message is sent'),
+  )
   return false
 }
 

@@ -14,8 +14,6 @@ import type { Why } from '../wire/messages.gen'
 import { accountOf, decimalsFor } from './account'
 import { interrupt } from './rewinding'
 
-/** The server's words for a number that the run has not reached. */
-const NO_SUCH_PUBLICATION = 'there is no such publication'
 /** A step is shown this much after its time, so that its event has happened despite rounding, virtual s. */
 const JUST_AFTER_S = 1e-6
 
@@ -136,8 +134,8 @@ class Explanation {
       this.why = answer
     } catch (error) {
       if (!isWanted()) return
-      const { path, message } = asProblem(error)
-      if (path === 'publication' && message === NO_SUCH_PUBLICATION) return leaveBecauseGone()
+      const { kind, message } = asProblem(error)
+      if (kind === 'no-such-publication') return leaveBecauseGone()
       this.problem = message
       this.isUnreachable = error instanceof ApiError && error.status === 0
     }

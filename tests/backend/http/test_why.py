@@ -97,6 +97,7 @@ def test_a_request_to_explain_an_unknown_publication_gets_422(server: Serving) -
     response = ask(server, session, 3)
     assert response.status_code == 422
     assert response.json()["error"]["allowed"] == "1 to 2"
+    assert response.json()["error"]["kind"] == "no-such-publication"
 
 
 def test_the_origin_route_explains_which_message_set_a_node_variable(server: Serving) -> None:

@@ -64,6 +64,7 @@ def test_the_debugger_search_moves_backwards_and_forwards_without_changing_the_r
             assert at(server, session["id"]) == expected
         refused = find(viewer, lines=deliver, node="0")
         assert "no event matches between 10.0 s and 310.0 s" in refused["message"]
+        assert refused["searched"] == pytest.approx({"from_s": 10.001, "to_s": 310.001, "cut_short": False})
         assert at(server, session["id"]) == (10.001, ["1"])
         viewer.send(type="seek", t=None)
         assert play_to(viewer, 12)["digest"] == play_to(other, 12)["digest"]

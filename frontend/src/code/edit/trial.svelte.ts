@@ -220,8 +220,7 @@ class Trial {
     const { onError } = session
     session.onError = async (problem, attempt) => {
       if (run.edited) await this.readOutput()
-      const said = (this.mistake?.detail || this.mistake?.message)?.slice(0, 100)
-      if (!said || !problem.message.includes(said)) onError(problem, attempt)
+      if (problem.kind !== 'plug-in' || !this.mistake) onError(problem, attempt)
     }
     return () => {
       clearInterval(timer)
