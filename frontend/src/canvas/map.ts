@@ -13,7 +13,7 @@ import { readTheme } from './theme'
 import { nearestRouter, type Carried } from './map/clients'
 import { absorbLooks, absorbState, noChanges } from './map/changes'
 import { drawnLink } from './map/links'
-import { Painter, type Broadcasts, type Moment } from './map/painter'
+import { Painter, type Broadcasts, type Moment, type Shade } from './map/painter'
 import { nearestNode, pickAt } from './map/pick'
 import { createScene, haloOf, project, reachOf, type Scene, type TintPainter } from './map/scene'
 import { Viewpoint } from './map/viewpoint'
@@ -92,6 +92,10 @@ export class TopologyView extends Picture<TopologyOptions> {
     this.paths.flood = flood
     this.paths.version++
     this.refocus()
+  }
+
+  override setShade(shade: Shade | null): void {
+    this.painter.setShade(shade)
   }
 
   protected refocus(): void {

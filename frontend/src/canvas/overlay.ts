@@ -124,7 +124,7 @@ export class OverlayView extends Picture<OverlayOptions> {
     }
     if (band.layer !== this.band.layer || band.key !== this.band.key) this.stale.ground = true
     this.band = band
-    figure.hidesSteps = band.layer?.joinsRoute ?? false
+    figure.hasArcs = band.layer?.joinsRoute ?? false
   }
 
   override pointedAt(at: Point, via: Via = 'mouse'): Pointed | null {
@@ -133,7 +133,18 @@ export class OverlayView extends Picture<OverlayOptions> {
 
   /** A click on an arc keeps the selection, because the arcs may belong to the preview of the selected node. */
   protected override click(at: Point, via: Via): void {
-    if (!this.band.layer?.has?.(at, via)) super.click(at, via)
+    const { layer } = this.band
+    layer?.click?.(at, via)
+    if (!layer?.has?.(at, via)) super.click(at, via)
+  }
+
+  protected override point(): void {
+    const { pointer } = this
+    super.point()
+    if (pointer === undefined) return
+    for (const layer of Object.values(this.bandLayers)) layer?.point?.(pointer)
+    if (!this.hovered)
+      this.element.style.cursor = pointer && this.band.layer?.has?.(pointer, 'mouse') ? 'pointer' : ''
   }
 
   protected refocus(): void {
@@ -343,7 +354,9 @@ export class OverlayView extends Picture<OverlayOptions> {
     const { paths, flights, sprites, moment, focus, theme } = this
     const underPointer = this.hovered && 'node' in this.hovered ? this.hovered.node : -1
     const { hops, taken } = paintLive(ctx, figure, paths, focus, moment, this.marked, underPointer)
-    taken.push(...(this.band.layer?.above?.(ctx, figure, [...taken, ...(figure.drawing.texts ?? [])]) ?? []))
+    const { texts = [], shortcutWord } = figure.drawing
+    const written = texts.filter((box) => !figure.hasArcs || box !== shortcutWord)
+    taken.push(...(this.band.layer?.above?.(ctx, figure, [...taken, ...written]) ?? []))
     this.hops = hops
     if (!flights || !figure.ends) return
     sprites.paint(ctx, theme, ...messageSizes(figure))

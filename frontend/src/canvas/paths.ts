@@ -250,6 +250,8 @@ export const GLOW = 0.12
 
 /** How long a token stays visible at a node, virtual s. A token is a message without a publication. */
 const REST = 1.5
+/** The strength of a message that recedes, which makes it smaller. */
+const RECEDED = 0.5
 
 /** Visits messages in flight at `now`, and those that have just arrived. */
 export function visitFlights(
@@ -273,11 +275,12 @@ export function visitFlights(
     const token = f.publication[k]! < 0 && kinds[f.kind[k]!]?.shape === 'publication'
     const rests = token && late < REST && !f.lost[k] && !left.has(f.to[k]!)
     if (token) left.add(f.from[k]!)
-    if (late < 0) visit(k, (now - start) / flight, 1)
-    else if (rests || (late === 0 && !f.lost[k])) visit(k, 1, 1)
+    const strength = kinds[f.kind[k]!]?.recedes ? RECEDED : 1
+    if (late < 0) visit(k, (now - start) / flight, strength)
+    else if (rests || (late === 0 && !f.lost[k])) visit(k, 1, strength)
     else if (!f.lost[k]) {
       const after = Math.max(0, glow - flight)
-      if (late < after) visit(k, 1, 1 - late / after)
+      if (late < after) visit(k, 1, strength * (1 - late / after))
     }
   }
 }

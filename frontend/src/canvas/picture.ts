@@ -4,6 +4,7 @@ import { ALL_DETAILS, reduced, type Details } from './details'
 import { linkBetween } from './failures'
 import { listen, type GestureTarget } from './gestures'
 import type { Focus, Note } from './map/names'
+import type { Shade } from './map/painter'
 import type { DrawnMessage, MessageSprites } from './messageSprites'
 import { UNMARKED, type Marked } from './named'
 import { along, apart, distanceToCurve, type Curve } from './overlay/curve'
@@ -168,6 +169,9 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     this.refocus()
   }
 
+  /** Marks what belongs to an arc of the ring; null: nothing. Only the map does so. */
+  setShade(_shade: Shade | null): void {}
+
   setPlaying(playing: boolean): void {
     if (playing !== this.playing) this.refocus()
     this.playing = playing
@@ -186,6 +190,7 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     // The pills would hide the route that the pointer has asked for.
     if (!flights || this.paths.sketch?.marksHovered) return undefined
     const [kind, flight] = [this.kinds[flights.kind[slot]!], flights.flight[slot]!]
+    if (kind?.recedes) return undefined
     if (now > flights.start[slot]! + flight && !endsAt(flights, slot, now)) return undefined
     // The pill of a publication travels on from hop to hop.
     return !this.playing || flight / speed >= READABLE_S / (kind?.shape === 'publication' ? 4 : 1)

@@ -30,6 +30,7 @@
       'To the actions of the selected node. When you link a node, the selected node becomes the target.',
     ],
     [['M', 'arrows'], 'Move the selected node, with Shift in small steps. Enter leaves it there.'],
+    [['E'], 'Explain the next arc of the ring, and with Shift the previous arc'],
     [['+', '−', '0'], 'Zoom in, zoom out, show everything'],
     [['Shift', 'arrows'], 'Pan'],
   ]

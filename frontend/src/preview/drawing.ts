@@ -84,5 +84,5 @@ export function drawingOf(
   if (misses.length) legend.push(['missed', 'would miss it'])
   const loss = hops.find((hop) => hop.loss)?.loss
   if (loss && !onMap) legend.push([loss, 'would be lost'])
-  return { shown, world, sketch: { ...sketch, marksHovered }, legend }
+  return { shown, world, sketch: { ...sketch, marksHovered, intervals: outcome.intervals }, legend }
 }

@@ -147,6 +147,8 @@ export interface MessageKind {
   shape: 'publication' | 'subscription' | 'structure'
   /** It is not drawn in flight. */
   hidden?: boolean
+  /** It is drawn small and without a label, because other messages matter more now. */
+  recedes?: boolean
 }
 
 /** Layer curves: samples (t, wrong per layer), and since when each layer has been legitimate. */

@@ -15,6 +15,7 @@ import type {
   EventMessage,
   History,
   Inspect,
+  Intervals,
   Previewed,
   Protocol,
   Publication,
@@ -27,7 +28,7 @@ import type {
   World as WorldMessage,
 } from '../wire/messages.gen'
 import { Socket, type Link } from '../wire/socket'
-import { withNews } from './airs'
+import { withIntervals, withNews } from './airs'
 import { Attachments } from './attachments'
 import { hasShown } from './counterexample'
 import { divideLayers } from './measures/healing'
@@ -111,6 +112,8 @@ export class Run {
   publications = $state.raw<Publication[]>([])
   /** The frames of the latest publications that were watched from their start. */
   airs = $state.raw<Air[]>([])
+  /** The copies on the ring of the same publications. */
+  intervals = $state.raw<Intervals[]>([])
   /** Whether the server has announced descriptions of earlier publications that have yet to arrive. */
   awaitsDeferred = $state(false)
   inspect = $state.raw<Inspect | null>(null)
@@ -140,6 +143,8 @@ export class Run {
   )
   /** Whether the run executes edited code, in the sandbox. */
   readonly edited = $derived(isEdited(this.session))
+  /** Whether a message of the protocol declares that its copies serve intervals of the ring. */
+  readonly hasIntervals = $derived(Boolean(this.protocol?.messages.some(({ interval }) => interval?.length)))
   /** The session shows a moment of the past. */
   readonly looksBack = $derived(this.state !== null && this.state.present !== null)
   /** The factor for the time that a publication travels. Sleeping radios have long periods, but quick hops. */
@@ -358,6 +363,7 @@ export class Run {
     this.model.curves = createCurves(message.layers)
     clearFlights(this.model.flights)
     this.airs = []
+    this.intervals = []
     this.awaitsDeferred = false
     this.publications = message.publications.slice(-MOST_PUBLICATIONS)
     this.measures.jump(message.publications)
@@ -455,6 +461,9 @@ export class Run {
       case 'air':
         this.airs = withNews(this.airs, message)
         return
+      case 'intervals':
+        this.intervals = withIntervals(this.intervals, message)
+        return
       case 'deferred':
         this.awaitsDeferred = message.left > 0 && this.send({ type: 'more' })
         return
@@ -480,6 +489,7 @@ export class Run {
     clearFlights(this.model.flights)
     this.publications = []
     this.airs = []
+    this.intervals = []
     this.measures.jump()
     this.cleared = true
     for (const viewer of this.viewers) viewer.forget?.()

@@ -2,6 +2,7 @@
 import type { TintPainter } from '../canvas/map/scene'
 import type { Picture } from '../canvas/picture'
 import type { PictureOptions } from '../canvas/types'
+import { bands } from './bands.svelte'
 import { comparison } from './comparison.svelte'
 import { onTick } from './animationLoop'
 import { pictures } from './hook'
@@ -58,13 +59,19 @@ export const showsTree = (): boolean => ui.shows('tree') || ui.shows('unfolding'
  *
  * A lesson's step says whether control messages are drawn in flight. A step that counts transmissions without them also
  * hides subscription messages, because they are not counted. Outside lessons, only publications are drawn in the
- * introduction, in an explanation and for a projector, and no messages while the introduction hides them.
+ * introduction, in an explanation and for a projector, and no messages while the introduction hides them. Subscription
+ * messages recede while the ring shows the arcs of a publication.
  */
-function shownKinds({ kinds }: Run): MessageKind[] {
+function shownKinds(shown: Run): MessageKind[] {
   const calm = !ui.parts && (ui.presenting || ui.why !== null || introduction.chapter !== null)
   const structure = !calm && ui.shows('control')
   const drawn = { publication: true, subscription: structure || (!calm && !ui.shows('count')), structure }
-  return kinds.map((kind) => ({ ...kind, hidden: introduction.hidesMessages || !drawn[kind.shape] }))
+  const hasArcs = bands.of(shown) !== undefined
+  return shown.kinds.map((kind) => ({
+    ...kind,
+    hidden: introduction.hidesMessages || !drawn[kind.shape],
+    recedes: hasArcs && kind.shape === 'subscription',
+  }))
 }
 
 /** The picture that got the latest press of a key or of the pointer. */
@@ -156,6 +163,7 @@ export function followPage(view: () => Picture | undefined, shown: () => Run, tr
     const paths = view()?.paths
     if (paths) paths.lingers = ui.parts ? Infinity : shown().hopScale
   })
+  $effect(() => view()?.setShade(bands.of(shown())?.shade ?? null))
   $effect(() => view()?.setSketch(sketches.of(shown())))
   $effect(() => view()?.paths.choose(run.shownPublication ?? sketches.floodOf(shown())?.charted ?? null))
 }

@@ -8,6 +8,7 @@
   import { missedBy } from '../run/measures/misses'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import { bands } from '../state/bands.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
@@ -45,8 +46,15 @@
     stop && stopStory(stop.call, (id) => run.name(id), stop.line, session.owner && run.looksBack),
   )
   const story = $derived(held ?? ofStop ?? latest())
+  /** The explanation of an arc replaces the state of the layers. Unless the user asks for it, a warning comes first. */
+  const said = $derived.by(() => {
+    const ofArc = bands.of(run)?.said
+    return ofArc && (ofArc.isAsked || !(ofStop || story?.status.lead)) ? ofArc : null
+  })
   /** That a breakpoint has stopped the run matters more than a hint. */
-  const hidesNotes = $derived(stop?.line !== undefined && !notices.list.some(({ problem }) => problem))
+  const hidesNotes = $derived(
+    (stop?.line !== undefined || said?.isAsked) && !notices.list.some(({ problem }) => problem),
+  )
   const hasVerdict = $derived(run.welcomed && !run.real && isCounterexample(run.scenario))
 
   /** If there are other branches, the last step that can be undone may be the fork, which is no command. */
@@ -115,7 +123,12 @@
       {:else if session.moment && (!embedding || session.moment.question)}<SharedMoment />{/if}
       {#if ui.lesson === null && !run.looksBack}<NobodySubscribes />{/if}
     </div>
-    {#if story}
+    {#if said}
+      <Note details={said.details} data-testid="arc-said">
+        <b class={{ amber: said.isAmber }}>{said.lead}</b>
+        {said.text}
+      </Note>
+    {:else if story}
       {const { glyph, lead, text, details, link } = $derived(story.status)}
       <Note {glyph} {details} data-testid={comparison.compares ? 'first-difference' : 'status'}>
         {#if lead}<b class="amber">{lead}</b>{/if}

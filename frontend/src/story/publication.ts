@@ -18,10 +18,16 @@ interface Circumstances {
   own?: boolean
   /** It was missed, and the pictures show a later publication, so its time is named. */
   earlier?: boolean
+  /** What has caused its duplicates, as a clause. */
+  cause?: Words | undefined
 }
 
 /** Words the outcome of a publication as a clause, such as "node a missed the publication from node r". */
-export function publicationClause(p: Publication, name: Name, { own, earlier }: Circumstances = {}): Words {
+export function publicationClause(
+  p: Publication,
+  name: Name,
+  { own, earlier, cause }: Circumstances = {},
+): Words {
   const noun = p.is_by_subscriber ? 'other subscriber' : 'subscriber'
   const when = earlier ? ` at ${secondsText(p.t)}` : ''
   const it = say`${own ? 'your' : 'the'} publication from ${nodeWords(p.node, name)}${when}`
@@ -36,7 +42,8 @@ export function publicationClause(p: Publication, name: Name, { own, earlier }: 
   if (missed.length) return say`${nodeList(missed, name)} missed ${it}`
   if (p.duplicates) {
     const duplicates = plural(p.duplicates, 'duplicate delivery', 'duplicate deliveries')
-    return say`${it} ${p.final ? 'caused' : 'has caused'} ${soFar(duplicates, p.final)}`
+    const because = cause ? say`, because ${cause}` : ''
+    return say`${it} ${p.final ? 'caused' : 'has caused'} ${soFar(duplicates, p.final)}${because}`
   }
   if (!expected) return say`${it} had no ${noun}${inReach}`
   if (arrived === expected)

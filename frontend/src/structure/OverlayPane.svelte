@@ -5,11 +5,13 @@
   import type { Overlay } from '../canvas/overlay/drawing'
   import { FEW_NODES } from '../canvas/overlay/nodes'
   import { OVERLAYS } from '../canvas/overlay/overlays'
+  import { bands } from '../state/bands.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { FLAG } from '../run/model'
   import type { Run } from '../run/run.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { describePicture, followPage, inputOf, paintRun } from '../state/picture.svelte'
+  import Lazy from '../ui/Lazy.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
   import PaneFrame from './PaneFrame.svelte'
   import { countOf, panes } from './panes.svelte'
@@ -64,9 +66,8 @@
   )
   $effect(() => view && describePicture(host, 'overlay', label, `${uid}-text`))
 
-  const banded = $derived(
-    name === 'ring' && Boolean(shown.protocol?.messages.some((m) => m.interval?.length)),
-  )
+  const banded = $derived(name === 'ring' && shown.hasIntervals)
+  const band = $derived(bands.of(shown))
   $effect(() => view?.setBanded(banded))
 
   const connecting = $derived(shown.headline?.topic === 'measuring')
@@ -75,6 +76,7 @@
   const caption = $derived((partitioned && structure.partitioned) || structure.caption)
   const hint = $derived.by(() => {
     if (remark) return remark
+    if (band && !ui.parts) return band.hint
     if (partitioned && name === 'ring') return 'Each partition has its own ring.'
     if (ui.parts) return ''
     if (ui.why !== null && name === 'ring') return 'The positions that the nodes claim at this moment.'
@@ -91,7 +93,7 @@
   count={panes.shown === 'overlay' ? countOf(shown) : ''}
   {hint}
   round={name === 'ring' && !ui.shows('positions')}
-  brief={ui.shows('positions') ? size : ''}
+  brief={band && !ui.parts ? band.brief : ui.shows('positions') ? size : ''}
   onfit={zoomed ? () => view?.fit() : null}
 >
   <div class="fill" bind:this={host}></div>
@@ -99,6 +101,8 @@
   <p id="{uid}-text" class="aloud">
     {size && `${size}. `}{caption}
     {remark} Arrow keys move from node to node.
+    {band && 'E and Shift+E move from arc to arc.'}
   </p>
+  {#if view && banded}<Lazy part={() => import('./Copies.svelte')} quiet {view} {shown} />{/if}
   {@render children?.()}
 </PaneFrame>

@@ -37,6 +37,14 @@ export interface Broadcasts extends Copies {
   paint(ctx: CanvasRenderingContext2D, moment: Moment): void
 }
 
+/** Marks the part of the network that belongs to an arc of the ring. */
+export interface Shade {
+  /** Paints below the links. */
+  below(ctx: CanvasRenderingContext2D, scene: Scene): void
+  /** Paints above the nodes, away from the boxes that are `taken`. Returns the boxes of its own texts. */
+  above(ctx: CanvasRenderingContext2D, scene: Scene, taken: readonly Box[]): Box[]
+}
+
 /** Everything that is needed to paint one frame of the map. */
 export interface Moment {
   scene: Scene
@@ -81,6 +89,7 @@ export class Painter {
   private word: Box | undefined
   private changed: number[] = []
   private tint: TintPainter | null = null
+  private shade: Shade | null = null
   private tintStale = true
   private tintPainted = 0
   private groundPainted = 0
@@ -127,6 +136,11 @@ export class Painter {
     this.tintStale = this.stale.places = true
   }
 
+  setShade(shade: Shade | null): void {
+    if (shade !== this.shade) this.stale.ground = this.stale.top = this.stale.places = true
+    this.shade = shade
+  }
+
   /** Marks the canvases that these changes affect for repainting. */
   note(changes: Changes): void {
     for (const v of changes.nodes) this.changed.push(v)
@@ -169,6 +183,7 @@ export class Painter {
     if (scene.walks) this.walking.paint(ctx, scene)
     // Named nodes are few and large, so their badges need no region to be found.
     else if (!scene.font) paintHealingRegion(ctx, scene)
+    this.shade?.below(ctx, scene)
     paintLinks(ctx, scene, bounds)
     paintAccess(ctx, scene)
   }
@@ -258,6 +273,7 @@ export class Painter {
       notes.push(
         ...paths.drawn.above(ctx, sheetOf(scene), [...notes, ...keptFree(scene), ...nodeBoxes(scene)]),
       )
+    notes.push(...(this.shade?.above(ctx, scene, [...notes, ...keptFree(scene), ...nodeBoxes(scene)]) ?? []))
     const names = this.labels.paint(
       ctx,
       scene,

@@ -19,4 +19,8 @@ export interface BandLayer {
   readonly joinsRoute?: boolean
   /** Whether a point belongs to the layer, and so to no node or link. */
   has?(at: Point, via: Via): boolean
+  /** The pointer has moved to a point of the picture; null: away. */
+  point?(at: Point | null): void
+  /** A click or a tap anywhere in the picture. */
+  click?(at: Point, via: Via): void
 }

@@ -102,8 +102,8 @@ export interface Drawing {
   seatsOfLink?(link: number): readonly [number, number] | undefined
   /** Seats for the nodes that the structure does not contain, away from `avoid`; default: failed nodes in a row below it. */
   aside?(avoid: readonly Point[]): Seat[]
-  /** Lines and areas below the nodes. */
-  paintGround(ctx: CanvasRenderingContext2D): void
+  /** Lines and areas below the nodes. With `hasArcs`, the shortcuts of a ring recede. */
+  paintGround(ctx: CanvasRenderingContext2D, hasArcs?: boolean): void
   /** Lines and areas that belong to some nodes. */
   paintFocus?(ctx: CanvasRenderingContext2D, focus: Focus): void
   /** Returns the curve between two seats; default: a straight line. */

@@ -29,8 +29,8 @@ export class Figure {
   readonly loose: SeatLink[]
   /** The radius of the sign on a failed link, px. */
   readonly sign: number
-  /** The routes have no dotted steps, because the band shows how their hops belong together. */
-  hidesSteps = false
+  /** The band shows a publication's copies, so its route has no dotted steps, and unused shortcuts recede. */
+  hasArcs = false
   private readonly own = new Map<number, number[]>()
 
   constructor(

@@ -19,7 +19,7 @@ import { paintRoute, routeAlong, routeOf, type Moment } from './traffic'
 export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void {
   paintLoose(ctx, figure)
   const failed = figure.failed.map((way) => figure.drawn(way))
-  figure.drawing.paintGround(ctx)
+  figure.drawing.paintGround(ctx, figure.hasArcs)
   paintFailedLines(ctx, figure.scene.theme, failed, thinLine(figure.scene))
   figure.marks.paintCrowd(ctx)
 }
@@ -65,7 +65,7 @@ export function paintLive(
       paintBand(ctx, figure.scene, line, k === link, figure.marks.namedRadius)
   }
   // The word was placed without regard to loose links, so it could seem to name one of them.
-  const word = figure.loose.length ? undefined : figure.drawing.shortcutWord
+  const word = figure.loose.length || figure.hasArcs ? undefined : figure.drawing.shortcutWord
   if (word && isClear(word, [...route.ways.map(({ curve }) => curve), ...route.steps]))
     paintShortcutWord(ctx, figure.scene.theme, word)
   ctx.globalAlpha = paths.strength

@@ -120,8 +120,8 @@ function draw(scene: Scene): Drawing {
       const avoid = word ? [...signs, { x: word.left, y: word.top }, { x: word.right, y: word.top }] : signs
       return rings.flatMap((one, i) => placeInside(scene, one, gaps[i]!, avoid))
     },
-    paintGround(ctx) {
-      for (const one of rings) paintRing(ctx, scene, one, mark !== null)
+    paintGround(ctx, hasArcs = false) {
+      for (const one of rings) paintRing(ctx, scene, one, mark !== null, hasArcs)
       setFont(ctx, theme, 400, font)
       ctx.fillStyle = theme.color['ink-3']
       for (const { text, x, y } of texts) ctx.fillText(text, x, y)

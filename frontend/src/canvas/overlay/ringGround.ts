@@ -40,11 +40,12 @@ export function paintRing(
   scene: Scene,
   ring: DrawnRing,
   named: boolean,
+  hasArcs: boolean,
 ): void {
   const { g, chords } = ring
   if (!g.radius) return
   ctx.lineCap = 'butt'
-  ctx.globalAlpha = named ? 1 : 0.7
+  ctx.globalAlpha = hasArcs ? 0.22 : named ? 1 : 0.7
   strokeCurves(
     ctx,
     chords.map(({ from, to }) => g.between(from, to)),

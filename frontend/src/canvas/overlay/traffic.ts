@@ -20,7 +20,7 @@ export interface Picture {
   /** The seats of the drawing, followed by the seats of the nodes that stand aside. */
   seats: Drawing['seats']
   loose: readonly SeatLink[]
-  hidesSteps?: boolean
+  hasArcs?: boolean
   curve(from: number, to: number): Curve
   seatsOf(node: number): readonly number[]
 }
@@ -148,7 +148,7 @@ export function routeAlong(
     if (way && way.u >= (bySeats.get(key)?.u ?? 0)) bySeats.set(key, way)
   }
   const ways = [...bySeats.values()]
-  const hasSteps = picture.ends === 'positions' && !picture.hidesSteps
+  const hasSteps = picture.ends === 'positions' && !picture.hasArcs
   return { ways, steps: hasSteps ? stepsOf(picture, ways, delivered) : [] }
 }
 

@@ -4,6 +4,7 @@
  */
 import type { Loss } from '../../run/symbols'
 import type { Box } from '../../util/box'
+import type { Intervals } from '../../wire/messages.gen'
 import type { Scene } from '../map/scene'
 import type { Curve } from '../overlay/curve'
 import type { Theme } from '../theme'
@@ -60,6 +61,8 @@ export interface Sketch {
   delivered?: ReadonlySet<number> | undefined
   /** The flood that the map draws instead of the hops. */
   onMap?: Sketch | undefined
+  /** The copies that a ring draws as arcs. */
+  intervals?: Intervals | null | undefined
   /** It has its own mark for what the pointer is on. */
   marksHovered?: boolean
   /** Paints above the links and below the nodes. */

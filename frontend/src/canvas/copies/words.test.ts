@@ -1,0 +1,98 @@
+/** Tests the sentences about the copies of a publication. */
+import { describe, expect, it } from 'vitest'
+import type { Intervals, RingCopy } from '../../wire/messages.gen'
+import { spreadAt } from './arcs'
+import { copyOf, described, endOf, gapOf, NAMES, ONCE, TWICE } from './copiesFixture'
+import { explain, leftOutText, summaryOf, type Explanation } from './words'
+
+function about(of: Intervals, id = 'copy 0'): Explanation {
+  const spread = spreadAt(of, 9, 70)
+  return explain(
+    spread,
+    NAMES,
+    spread.arcs.find((arc) => arc.id === id)!,
+  )
+}
+const changed = (more: Partial<RingCopy>): Explanation => about(described([copyOf(19, 2, 15, more)]))
+const summary = (of: Intervals, now = 9): string => summaryOf(spreadAt(of, now, 70), NAMES).join(' ')
+
+describe('the explanation of a copy', () => {
+  it('names its interval, its goal, the other jumps, and what its receiver sends', () => {
+    expect(about(ONCE, 'copy 1')).toEqual({
+      lead: 'The copy from node b to n2 must serve the interval from 19 to its end point 15.',
+      text: 'Its goal is 2, the farthest position that node b can reach without passing its next subscriber, at 2.',
+      details: [
+        'Node X at 0 is not as far.',
+        'Node X at 8, 12 or 14 lies beyond the next subscriber.',
+        'Node n2 divides the rest at its own positions, and sends one copy into each interval with a subscriber: 1 copy.',
+      ],
+      isAmber: false,
+    })
+  })
+
+  it.each<[Partial<RingCopy>, string]>([
+    [{ is_farthest: false, next: 5 }, 'Its goal is 2, and node b has its next subscriber at 5.'],
+    [{ next: -1 }, 'Its goal is 2.'],
+    [{ next: -1, length: 31 }, 'Its goal is 2. Node b believes that the ring has 31 positions.'],
+    [{ next: -1, receiver: 0 }, 'Its goal is 2. Node b believes that node X is at 2.'],
+    [{ next: -1, goal: 3, receiver: 1, passed: [2] }, 'Its goal is 3. It jumps over the subscriber n2.'],
+  ])('claims only what its sender believed: %j', (more, text) => {
+    expect(changed(more).text).toBe(text)
+  })
+
+  it('counts the jumps that are not drawn', () => {
+    expect(changed({ more_jumps: 3 }).details).toEqual(['Not drawn: 3 more possible jumps.'])
+  })
+
+  it('says that it was lost', () => {
+    expect(about(described([copyOf(15, 16, 19)], [endOf(0, 1, 'lost')])).lead).toBe(
+      'The copy from node b to n16 was lost, and had to serve the interval from 15 to its end point 19.',
+    )
+  })
+
+  it('says which interval a faulty copy has left, and who got the duplicate', () => {
+    expect(about(TWICE, 'copy 5')).toMatchObject({
+      lead: 'The copy from node a to n2 left its interval.',
+      text: 'Node a had to serve only the interval from 3 to 15, but sent this copy into the interval from 1 to 3, so n2 got the publication twice.',
+    })
+    expect(changed({ fault: 'goal-outside', end: 1 }).text).toBe(
+      'It had to serve the interval from 19 to 1, but jumped to 2.',
+    )
+  })
+})
+
+it.each([
+  [{}, 'No subscriber there is waiting for the publication.'],
+  [{ missed: [16, 18] }, 'That leaves out the subscriber n16.'],
+  [{ missed: [16, 18], is_flooded: true }, 'It floods the publication instead.'],
+])('explains the gap %j', (more, text) => {
+  expect(about(described([], [], [gapOf(15, 19, more)]), 'gap 0')).toMatchObject({
+    lead: 'Node b sends no copy into the interval from 15 to 19.',
+    text,
+  })
+})
+
+describe('the summary of a publication', () => {
+  it('promises no duplicate only after all copies have arrived without a fault', () => {
+    expect(summary(ONCE)).toMatch(/^Node b divides the ring .*: 2 copies\. .* So nobody gets two copies\.$/)
+    for (const text of [
+      summary(ONCE, 2),
+      summary(TWICE, 2.5),
+      summary(TWICE),
+      summary({ ...ONCE, left_out: 1 }),
+    ])
+      expect(text).not.toContain('nobody')
+  })
+
+  it('tells of no division if one copy serves the whole ring', () => {
+    expect(summary(described([copyOf(15, 16, 15)]))).toBe('Node b sends 1 copy.')
+  })
+
+  it('counts the copies that are left out', () => {
+    expect([0, 1, 1200].map((left_out) => leftOutText({ ...ONCE, left_out }))).toEqual([
+      '',
+      '1 more copy is not drawn.',
+      '1,200 more copies are not drawn.',
+    ])
+  })
+})
