@@ -7,6 +7,7 @@
   import { FLAG, nodeCount } from '../run/model'
   import type { Run } from '../run/run.svelte'
   import type { Glyph } from '../run/symbols'
+  import { bands } from '../state/bands.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { pictures } from '../state/hook'
   import { ui } from '../state/openPanels.svelte'
@@ -68,7 +69,11 @@
       'step',
       'a step between two positions of one node',
       (shown) =>
-        shown.builds('ring') && panes.shown !== 'network' && shown.publications.length && hasRoute(shown),
+        shown.builds('ring') &&
+        panes.shown !== 'network' &&
+        shown.publications.length &&
+        hasRoute(shown) &&
+        !bands.of(shown),
     ],
     ['tree', 'tree link', hasTree],
     ['sub', 'subscription', hasSubscriptions],
@@ -78,8 +83,10 @@
   const used = $derived.by(() => {
     const own = SYMBOLS.filter(([, , isUsed]) => comparison.runs.some(isUsed))
     const routes = comparison.runs.flatMap((shown) => shownRoutes.of(shown)?.legend ?? [])
+    const arcs = comparison.runs.flatMap((shown) => bands.of(shown)?.legend ?? [])
     const all = [
       ...own.slice(0, 1),
+      ...arcs,
       ...routes,
       ...(sketches.current?.legend ?? []),
       ...floods,

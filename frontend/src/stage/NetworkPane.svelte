@@ -5,6 +5,7 @@
   import { TopologyView } from '../canvas/map'
   import type { Hit, Padding, Point, Pointed, Via } from '../canvas/types'
   import MarkedNode from '../guide/MarkedNode.svelte'
+  import { bands } from '../state/bands.svelte'
   import { comparison } from '../state/comparison.svelte'
   import Lazy from '../ui/Lazy.svelte'
   import { count, plural } from '../util/format'
@@ -183,7 +184,8 @@
   {label}
   title={ui.parts && panes.shown !== 'both' && !ui.shows('count') ? '' : 'Network'}
   count={countOf(shown)}
-  hint={sketches.floodOf(shown)?.hint ||
+  hint={bands.of(shown)?.mapHint ||
+    sketches.floodOf(shown)?.hint ||
     (!tinting.now && shownRoutes.of(shown)?.mapHint) ||
     (ui.why !== null
       ? 'The publication has come this far.'
