@@ -29,7 +29,7 @@ export interface Seen {
   /** The real publication of the picture; null: none. */
   number: number | null
   spread: Spread | null
-  /** The arc that the user has chosen, or else the cause of a duplicate. */
+  /** The arc that the user has chosen, or else the cause of a duplicate, or else the first faulty copy. */
   chosen: Arc | undefined
   isAsked: boolean
 }
@@ -38,6 +38,8 @@ export interface Seen {
 const REACH = { mouse: 3, touch: 28, keyboard: 0 }
 /** Each step of a growing arc repaints the ground, so there are few steps, and none on a ring without names. */
 const GROWTH_STEPS = 12
+
+const isFaulty = (arc: Arc): boolean => isCopy(arc) && arc.copy.fault !== ''
 
 export class CopiesLayer implements BandLayer {
   readonly joinsRoute = true
@@ -81,7 +83,7 @@ export class CopiesLayer implements BandLayer {
     this.painting = { spread, band, scene, chosen: undefined, shareOf: (arc) => shares.get(arc) ?? 1 }
     const asked =
       (this.pointer && this.arcAt(this.pointer, 'mouse')) ?? spread.arcs.find(({ id }) => id === this.pinned)
-    const chosen = (this.painting.chosen = asked ?? culpritOf(spread))
+    const chosen = (this.painting.chosen = asked ?? culpritOf(spread) ?? spread.arcs.find(isFaulty))
     this.tell({ number, spread, chosen, isAsked: asked !== undefined })
     this.key = [this.made.version, chosen?.id, asked?.id, source.summarises].join()
     return [this.key, this.strength, ...shares.values()].join()

@@ -4,6 +4,7 @@ import { groupsOf } from '../../util/lists'
 import type { Intervals, Jump, RingCopy } from '../../wire/messages.gen'
 import { spanOf } from '../overlay/band'
 import {
+  culpritOf,
   isCopy,
   parentOf,
   positionsIn,
@@ -32,6 +33,8 @@ function node(names: Names, v: number): string {
 }
 /** A name keeps its case at the beginning of a sentence, so it gets a noun. */
 const subject = (names: Names, v: number): string => `Node ${names[v] ?? '?'}`
+const copyName = (names: Names, { sender, receiver }: RingCopy): string =>
+  `The copy from ${node(names, sender)} to ${node(names, receiver)}`
 const copies = (k: number): string => plural(k, 'copy', 'copies')
 const orList = (items: readonly number[]): string => andList(items.map(String)).replace(' and ', ' or ')
 
@@ -122,7 +125,7 @@ function explainCopy(spread: Spread, names: Names, arc: CopyArc): Explanation {
   const { of } = spread
   const { copy, fate, doubled, isAmber } = arc
   const { start, end, fault, passed } = copy
-  const it = `The copy from ${node(names, copy.sender)} to ${node(names, copy.receiver)}`
+  const it = copyName(names, copy)
   const details = [...jumpTexts(of, names, copy), ...divisionText(spread, names, arc.index)]
   const goal = goalText(of, names, copy)
   if (fault) {
@@ -161,9 +164,9 @@ export const explain = (spread: Spread, names: Names, arc: Arc): Explanation =>
 export function summaryOf(spread: Spread, names: Names): string[] {
   const { of, arcs } = spread
   const sent = arcs.filter(isCopy)
-  const culprit = sent.find(({ doubled }) => doubled.length)
+  const culprit = culpritOf(spread)
   if (culprit?.copy.fault)
-    return [`The outlined copy ${FAULTS[culprit.copy.fault]}, and that caused a duplicate.`]
+    return [`${copyName(names, culprit.copy)} ${FAULTS[culprit.copy.fault]}, and that caused a duplicate.`]
   const isOnce =
     sent.length > 1 &&
     !of.left_out &&
