@@ -20,7 +20,7 @@
   import { isPreviewOff } from '../state/previewing.svelte'
   import { shownRoutes } from '../state/shownRoutes.svelte'
   import { sketches } from '../state/sketches.svelte'
-  import { radioOf } from '../run/scenario'
+  import { radioFacts, radioOf } from '../run/scenario'
   import { countOf, panes } from '../structure/panes.svelte'
   import PaneFrame from '../structure/PaneFrame.svelte'
   import Annotations from './Annotations.svelte'
@@ -87,7 +87,7 @@
   let hadAir = false
   const hasAir = $derived(
     (hadAir ||=
-      radioOf(shown.scenario).kind !== 'ideal' ||
+      !radioFacts(radioOf(shown.scenario)).is_lossless ||
       Boolean(sketches.of(shown)?.onMap) ||
       shown.publications.some((p) => p.is_broadcast)),
   )
