@@ -935,6 +935,13 @@ class Log(Outgoing):
     lines: list[Line]
 
 
+class NamedNeighbour(Outgoing):
+    """A neighbour that a fact names."""
+
+    node: int = Field(description="its index")
+    name: str
+
+
 class Fact(Outgoing):
     """One value of a layer, as text."""
 
@@ -942,6 +949,12 @@ class Fact(Outgoing):
     value: str
     wrong: bool
     help: str
+    neighbours: list[NamedNeighbour] = Field(default=[], description="those that `value` begins by listing")
+    more: str = Field(default="", description="the rest of `value` after `neighbours`")
+    neighbour_limit: int | None = Field(
+        default=None, description="if `value` counts the neighbours in use: how many a node may use"
+    )
+    precedes_label: bool = Field(default=False, description="as in `3 routing entries`")
 
 
 class LayerFacts(Outgoing):
@@ -953,6 +966,16 @@ class LayerFacts(Outgoing):
     facts: list[Fact]
 
 
+class CellDetails(Outgoing):
+    """What the text of a cell says: a duration, or a ring position and the name of its node."""
+
+    column: int
+    seconds: float | None = None
+    stale: bool = Field(default=False, description="the entry is older than its lease")
+    position: int | None = None
+    owner: str = ""
+
+
 class Row(Outgoing):
     """A row of a table."""
 
@@ -960,6 +983,7 @@ class Row(Outgoing):
     wrong: bool
     in_use: bool = Field(description="the latest publication here used this entry")
     key: int = Field(description="the key with which to ask for the entry's origin")
+    details: list[CellDetails] = []
 
 
 class Table(Outgoing):
@@ -969,6 +993,8 @@ class Table(Outgoing):
     columns: list[str]
     rows: list[Row]
     note: str
+    channel: str | None = Field(default=None, description="null if the protocol routes by content")
+    remark: str = Field(default="", description="`note` without its first sentence, which names the channel")
 
 
 class Usage(Outgoing):

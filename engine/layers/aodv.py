@@ -20,6 +20,7 @@ from typing import Any
 from engine.core.declare import NONE, Handler, Layer, Message, Net, Param, Period
 from engine.core.demand import Demand, Size
 from engine.core.search import where, where_not
+from engine.layers._shown import Shown
 from engine.layers.aodv_discovery import (
     abandon_search,
     on_rrep,
@@ -278,7 +279,8 @@ def table(st: AodvState, v: int, channel: int, now: float) -> dict[str, Any]:
         j, waiting = a.next[v][w], owed[w]
         if j != NONE:
             next_hop, left = a.peer[v][j], max(0.0, a.until[v][w] - now)
-            rows.append((w, next_hop, (w, next_hop, a.hops[v][w], f"{left:.1f} s", waiting)))
+            valid_for = Shown.of(f"{left:.1f} s", seconds=round(float(left), 1))
+            rows.append((w, next_hop, (w, next_hop, a.hops[v][w], valid_for, waiting)))
         elif waiting:
             rows.append((w, NONE, (w, NONE, None, None, waiting)))
     columns = (

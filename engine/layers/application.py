@@ -5,6 +5,7 @@ from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import Column, Int, Message, Param, Period, Role
 from engine.core.errors import ScenarioError
+from engine.layers._shown import Shown
 
 
 class Subscribe(NamedTuple):
@@ -87,4 +88,5 @@ def check_leases(par: Mapping[str, Any]) -> list[str]:
 
 def renewed(age: float, lease: float) -> str:
     """Format the age of an entry in seconds for the inspector, and mark it as stale if it exceeds the lease."""
-    return f"{max(0.0, age):.1f} s ago" + (", stale" if age > lease else "")
+    seconds, stale = max(0.0, float(age)), bool(age > lease)
+    return Shown.of(f"{seconds:.1f} s ago" + ", stale" * stale, seconds=round(seconds, 1), stale=stale)

@@ -32,6 +32,7 @@ from engine.core.declare import (
     Table,
 )
 from engine.core.errors import ScenarioError
+from engine.layers._shown import with_neighbours
 from engine.layers.chains import end_of
 from engine.layers.stack_state import StackState
 
@@ -217,10 +218,12 @@ def judge(st: OverlayState, truth: Any, wrong: Any) -> None:
 def facts(st: OverlayState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
     """Return the inspector's rows about node v, each as (label, value, help)."""
     o, parent = st.overlay, st.overlay.parent[v]
-    above = name(o.peer[v][parent]) if parent != NONE else "none"
+    above = with_neighbours([(o.peer[v][parent], name(o.peer[v][parent]))]) if parent != NONE else "none"
     if not is_broker(st, v):
         return [("Broker", above, "the node is a client")]
-    children = ", ".join(name(w) for w, child in zip(o.peer[v], o.child[v], strict=True) if child)
+    children = with_neighbours(
+        [(w, name(w)) for w, child in zip(o.peer[v], o.child[v], strict=True) if child]
+    )
     return [
         ("Leader", name(o.leader[v]) if o.leader[v] != NONE else "none", f"round {o.round[v]}"),
         ("Parent", above, f"{o.hops[v]} hops to the leader"),

@@ -36,6 +36,7 @@ from engine.core.declare import (
     Table,
 )
 from engine.core.errors import ScenarioError
+from engine.layers._shown import Shown
 from engine.layers.groups import FROZEN, LONG_PATIENCE, OPEN, is_settled
 from engine.layers.link_choice import GROUPED, choose, note_group
 from engine.layers.stack_state import StackState
@@ -263,7 +264,8 @@ def wrong(st: HoodState, truth: Truth, v: int) -> int:
 def facts(st: HoodState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
     """Return the inspector's rows about node v, each as (label, value, help)."""
     used = [j for j in slots(st, v) if up(st, v, j)]
-    value = f"{len(used)} of at most {st.par.max_neighbours}"
+    limit = int(st.par.max_neighbours)
+    value: str = Shown.of(f"{len(used)} of at most {limit}", neighbour_limit=limit)
     heard = sum(st.hood.last[v][j] > NEVER for j in slots(st, v))
     excluded = heard - len(used)
     note = f"{heard} heard" + (f", {excluded} not in use" if excluded else "")

@@ -7,6 +7,7 @@ from collections.abc import Callable
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Column, Cube, Int, Judge, Position
+from engine.layers._shown import Shown
 from engine.layers.application import basis_changed
 from engine.layers.virtual_ring import own
 
@@ -80,7 +81,8 @@ def entry(st: Any, truth: Any, v: int, c: int, k: int) -> bool:
 def facts(st: Any, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
     """Return the inspector's rows about node v, each as (label, value, help)."""
     known = sum(1 for c in range(st.env.channels) for k in own(st, v) if st.pubsub.ns[v][c][k] != NONE)
-    return [("Routing entries", str(known), "next subscribers known, over all channels and positions")]
+    count = Shown.of(str(known), precedes_label=known != 1)
+    return [("Routing entries", count, "next subscribers known, over all channels and positions")]
 
 
 JUDGE = Judge(wrong, update=update, truth=NextSubscribers, entry=entry)

@@ -31,6 +31,7 @@ from engine.core.declare import (
     Slot,
     Table,
 )
+from engine.layers._shown import with_neighbours
 from engine.layers.neighbourhood import HoodState, slots, up
 from engine.layers.repetition import QUIET, REPEAT, SENT, is_time, mixed
 from engine.layers.truth import Truth, first_closer, is_closer, walk_again
@@ -176,14 +177,15 @@ def wrong(st: TreeState, truth: Truth, v: int) -> int:
 def facts(st: TreeState, v: int, name: Callable[[int], str]) -> list[tuple[str, str, str]]:
     """Return the inspector's rows about node v, each as (label, value, help)."""
     tree, parent = st.tree, st.tree.parent[v]
-    children = [name(st.hood.peer[v][j]) for j in slots(st, v) if is_child(st, v, j)]
+    peers = st.hood.peer[v]
+    children = [(peers[j], name(peers[j])) for j in slots(st, v) if is_child(st, v, j)]
     more = f" and {len(children) - 2} more" if len(children) > 2 else ""
     above = "none, I am the root" if is_root(st, v) else "none"
     if parent != NONE:
-        above = f"{name(st.hood.peer[v][parent])}, distance {tree.dist[v]}"
+        above = with_neighbours([(peers[parent], name(peers[parent]))], f", distance {tree.dist[v]}")
     return [
         ("Parent", above, f"root: {name(tree.root[v])}" if tree.root[v] != NONE else "knows no root"),
-        ("Children", ", ".join(children[:2]) + more if children else "none", ", ".join(children)),
+        ("Children", with_neighbours(children[:2], more) or "none", ", ".join(x for _, x in children)),
     ]
 
 

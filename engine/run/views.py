@@ -8,6 +8,7 @@ from engine.core._warning_kinds import RunWarning, WarningKind, texts
 from engine.core.contents import Call
 from engine.core.declare import NONE, Kind, Layer, Role, fields
 from engine.core.trace import BY_COMMAND, REASONS
+from engine.layers._shown import Shown
 from engine.run._simulation.simulation import Simulation
 from engine.run._warnings import link_limit
 
@@ -135,7 +136,7 @@ def inspect(simulation: Simulation, v: int, channel: str | None = None) -> dict[
     for layer in simulation.spec.layers:
         count = wrong.get(layer.name, 0)
         shown = [
-            {"label": label, "value": value, "help": note, "wrong": count > 0}
+            {"label": label, "value": value, "help": note, "wrong": count > 0, **_details(value)}
             for label, value, note in facts(simulation, layer, v)
         ]
         layers.append({"name": layer.name, "title": layer.title, "wrong": count, "facts": shown})
@@ -154,8 +155,18 @@ def facts(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, str, 
     if layer.facts is None:
         return _declared(simulation, layer, v)
     rows = layer.facts(simulation.state(), v, lambda w: node_name(simulation, w))
-    found = [(label, str(value), help_) for label, value, help_ in rows]  # a plug-in may return numbers
+    found = [(label, _as_text(value), help_) for label, value, help_ in rows]
     return found if layer.nodes.declares_timers else found + _timer_facts(simulation, v)
+
+
+def _as_text(value: object) -> str:
+    """Return the value of a fact or cell as text. A plug-in may return numbers."""
+    return value if isinstance(value, Shown) else str(value)
+
+
+def _details(text: str) -> dict[str, Any]:
+    """Return the fields that accompany the text of a fact or cell."""
+    return text.details if isinstance(text, Shown) else {}
 
 
 def due_timers(simulation: Simulation) -> Iterator[tuple[float, int, Any]]:
@@ -282,17 +293,21 @@ def _table(simulation: Simulation, v: int, channel: str | None) -> dict[str, Any
         }
         for (entry, place, cells), is_wrong in zip(table["rows"], wrong, strict=True)
     ]
+    for row in rows:
+        row["details"] = [{"column": k, **_details(x)} for k, x in enumerate(row["cells"]) if _details(x)]
     about = "Publications about" if simulation.spec.by_content else "Channel"
-    note = f"{about} {names[channel_number]}. {table['note']}"
+    remark = f"{table['note']}"
     used_rows = sum(row["in_use"] for row in rows)
     if last_publication is not None and used_rows:
         rows_text = "row" if used_rows == 1 else "rows"
-        note += f" The last publication that this node sent, {last_publication.id}, used the highlighted {rows_text}."
+        remark += f" The last publication that this node sent, {last_publication.id}, used the highlighted {rows_text}."
     return {
         "title": table["title"],
         "columns": [name for name, _ in table["columns"]],
         "rows": rows,
-        "note": note,
+        "note": f"{about} {names[channel_number]}. {remark}",
+        "channel": None if simulation.spec.by_content else names[channel_number],
+        "remark": remark,
     }
 
 
@@ -309,8 +324,9 @@ def cell(simulation: Simulation, kind: str, value: Any, owner: dict[int, int]) -
     if kind == "filter":
         return simulation.topics.filter_name(value)
     if kind == "position" and value in owner:
-        return f"{value} ({node_name(simulation, owner[value])})"
-    return str(value)
+        name = node_name(simulation, owner[value])
+        return Shown.of(f"{value} ({name})", position=int(value), owner=name)
+    return _as_text(value)
 
 
 def warnings(simulation: Simulation, *, fixed_depth: bool = True) -> list[str]:

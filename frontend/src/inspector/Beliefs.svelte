@@ -7,18 +7,20 @@
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Origin from '../ui/Origin.svelte'
   import { plural } from '../util/format'
-  import type { Fact, Inspect, LayerFacts } from '../wire/messages.gen'
+  import type { Inspect, LayerFacts } from '../wire/messages.gen'
+  import { phraseOf, type Phrase } from './factPhrase'
 
   let { v, shown, facts, up }: { v: number; shown: Run; facts: Inspect; up: boolean } = $props()
 
   /** The layer and label of the fact whose origin is shown. */
   let asked = $state('')
   const judged = $derived(shown.summary?.checked ? shown.summary.layers.map(({ name }) => name) : [])
-  const namesOf = (nodes: number[]): string[] => nodes.map((w) => shown.world.names[w] ?? '')
-  const stale = $derived((void shown.summary, namesOf(staleNeighbours(v, shown))))
-  const neighbours = $derived(
+  const stale = $derived((void shown.summary, staleNeighbours(v, shown)))
+  const inUse = $derived(
     (void shown.summary,
-    namesOf(peersOf(v, shown).flatMap(({ node, accepted }) => (accepted ? [node] : [])))),
+    peersOf(v, shown).flatMap(({ node, accepted }) =>
+      accepted ? [{ node, name: shown.world.names[node] ?? '' }] : [],
+    )),
   )
 
   /** Returns the symbol and text that say whether a layer of this node is correct, or null if nothing is to be shown. */
@@ -34,30 +36,13 @@
     const glyph = shown.model.state.healing.place & FLAG.wrong(k) ? 'wrong' : 'learning'
     return { glyph, text: `${plural(wrong, 'variable')} wrong` }
   }
-
-  const inLowerCase = (label: string): string =>
-    label.replace(/^\p{Lu}(?=\p{Ll})/u, (first) => first.toLowerCase())
-
-  /** A fact as words around a value: "parent r", "3 routing entries". The count of the neighbours becomes their names. */
-  function phraseOf(layer: string, { label, value }: Fact): { before: string; value: string; after: string } {
-    if (layer === 'neighbourhood' && label === 'Neighbours' && up && neighbours.length) {
-      const canBeFull = Number(value.split(' ').at(-1)) < shown.world.n
-      return { before: '', value: neighbours.join(', '), after: canBeFull ? `(${value})` : '' }
-    }
-    const isCount = /^\d+$/.test(value) && value !== '1' && /^\w+ \w+ies$/.test(label)
-    return { before: isCount ? '' : inLowerCase(label), value, after: isCount ? inLowerCase(label) : '' }
-  }
-
-  /** Whether the i-th piece of a value names a neighbour that the node can no longer hear. */
-  const isStale = (label: string, piece: string, i: number): boolean =>
-    (label === 'Neighbours' || label === 'Children' || (label === 'Parent' && i === 0)) &&
-    stale.includes(piece)
 </script>
 
-{#snippet marked(label: string, value: string)}
-  {#each value.split(/(, | and )/) as piece, i (i)}<span class={{ stale: isStale(label, piece, i) }}>
-      {piece}
-    </span>{/each}
+<!-- Marks the neighbours that the node can no longer hear. -->
+{#snippet marked({ neighbours, text }: Phrase)}
+  {#each neighbours as { node, name }, i (i)}{i ? ', ' : ''}<span class={{ stale: stale.includes(node) }}>
+      {name}
+    </span>{/each}{text}
 {/snippet}
 
 <dl>
@@ -74,16 +59,17 @@
     <dd>
       {#each layer.facts as fact (fact.label)}
         {const key = $derived(`${layer.name}/${fact.label}`)}
-        {const { before, value, after } = $derived(phraseOf(layer.name, fact))}
+        {const phrase = $derived(phraseOf(fact, up ? inUse : [], shown.world.n))}
+        {const { before, value, after } = $derived(phrase)}
         <p title={fact.help}>
           <span class="mute">{before}</span>
-          {#if shown.real}{@render marked(fact.label, value)}{:else}
+          {#if shown.real}{@render marked(phrase)}{:else}
             <button
               aria-expanded={asked === key}
               aria-label="{fact.label} {value}: who set this?"
               onclick={() => (asked = asked === key ? '' : key)}
             >
-              {@render marked(fact.label, value)}
+              {@render marked(phrase)}
             </button>
           {/if}
           <span class="mute">{after}</span>

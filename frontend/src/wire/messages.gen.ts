@@ -240,6 +240,16 @@ export interface Caution {
   detail: WarningDetail | null;
 }
 
+/** What the text of a cell says: a duration, or a ring position and the name of its node. */
+export interface CellDetails {
+  column: number;
+  seconds: number | null;
+  /** the entry is older than its lease */
+  stale: boolean;
+  position: number | null;
+  owner: string;
+}
+
 /** What the student has to reach from the start of the last step on. */
 export interface Challenge {
   less_is_better: boolean;
@@ -682,6 +692,14 @@ export interface Fact {
   value: string;
   wrong: boolean;
   help: string;
+  /** those that `value` begins by listing */
+  neighbours: NamedNeighbour[];
+  /** the rest of `value` after `neighbours` */
+  more: string;
+  /** if `value` counts the neighbours in use: how many a node may use */
+  neighbour_limit: number | null;
+  /** as in `3 routing entries` */
+  precedes_label: boolean;
 }
 
 /** The smallest run that was found to fail. */
@@ -1443,6 +1461,13 @@ export interface MovementFile {
   nodes?: string[] | null;
   /** the `origin` of the network's topology, around which degrees are projected */
   origin?: GeoOrigin | null;
+}
+
+/** A neighbour that a fact names. */
+export interface NamedNeighbour {
+  /** its index */
+  node: number;
+  name: string;
 }
 
 /** A network's size and shape. */
@@ -2238,6 +2263,7 @@ export interface Row {
   in_use: boolean;
   /** the key with which to ask for the entry's origin */
   key: number;
+  details: CellDetails[];
 }
 
 /** One node has handled one event. */
@@ -2855,6 +2881,10 @@ export interface Table {
   columns: string[];
   rows: Row[];
   note: string;
+  /** null if the protocol routes by content */
+  channel: string | null;
+  /** `note` without its first sentence, which names the channel */
+  remark: string;
 }
 
 /** The number of votes for one answer. */

@@ -44,6 +44,8 @@ export const SHAPES = {
 
   Caution: {"text": "string", "params": {"list": "string"}, "detail": {"any": ["WarningDetail", "null"]}},
 
+  CellDetails: {"column": "number", "seconds": {"any": ["number", "null"]}, "stale": "boolean", "position": {"any": ["number", "null"]}, "owner": "string"},
+
   Challenge: {"less_is_better": "boolean", "best": "Result", "solution": {"map": "unknown"}, "reorders": "boolean", "hides_closing_text": "boolean", "allows_preview": "boolean"},
 
   ChangedEntry: {"node": "number", "position": "number", "before": "number"},
@@ -124,7 +126,7 @@ export const SHAPES = {
 
   ExerciseTitle: {"name": "string", "title": "string", "summary": "string", "rules": "string"},
 
-  Fact: {"label": "string", "value": "string", "wrong": "boolean", "help": "string"},
+  Fact: {"label": "string", "value": "string", "wrong": "boolean", "help": "string", "neighbours": {"list": "NamedNeighbour"}, "more": "string", "neighbour_limit": {"any": ["number", "null"]}, "precedes_label": "boolean"},
 
   FailingRun: {"kind": "string", "scenario": {"map": "unknown"}, "from_s": "number", "until_s": "number", "link": "string", "search": {"any": ["string", "null"]}, "advice": "string"},
 
@@ -239,6 +241,8 @@ export const SHAPES = {
   More: {"type": {"is": ["more"]}},
 
   MovementFile: {"base64": {"any": ["string", "null"]}, "text": {"any": ["string", "null"]}, "filename": "string", "format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "nodes": {"any": [{"list": "string"}, "null"]}, "origin": {"any": ["GeoOrigin", "null"]}},
+
+  NamedNeighbour: {"node": "number", "name": "string"},
 
   NetworkFacts: {"nodes": "number", "links": "number", "components": {"list": "number"}, "degree": "number", "max_degree": "number", "diameter": "number"},
 
@@ -366,7 +370,7 @@ export const SHAPES = {
 
   Routes: {"type": {"is": ["routes"]}, "next_hops": {"any": ["NextHops", "null"]}, "ring": {"any": ["RingEntries", "null"]}},
 
-  Row: {"cells": {"list": "string"}, "wrong": "boolean", "in_use": "boolean", "key": "number"},
+  Row: {"cells": {"list": "string"}, "wrong": "boolean", "in_use": "boolean", "key": "number", "details": {"list": "CellDetails"}},
 
   RuleCall: {"node": "string", "cause": {"is": ["message", "timer", "command", "own-message", "returned", "start"]}, "sender": {"any": ["string", "null"]}, "message": {"any": ["MessageValue", "null"]}, "rule": {"any": ["CodePlace", "null"]}, "lines": {"list": "FileLines"}, "values": {"list": "LineValue"}, "lines_without_values": "number", "outputs": {"list": "RuleOutput"}, "more_outputs": "number", "changes": {"list": "VariableChange"}, "more_changes": "number", "slot": {"any": ["number", "null"]}, "neighbours": {"list": "string"}, "tables": {"list": "StateTable"}},
 
@@ -460,7 +464,7 @@ export const SHAPES = {
 
   Switch: {"type": {"is": ["switch"]}, "ref": "number", "branch": "number"},
 
-  Table: {"title": "string", "columns": {"list": "string"}, "rows": {"list": "Row"}, "note": "string"},
+  Table: {"title": "string", "columns": {"list": "string"}, "rows": {"list": "Row"}, "note": "string", "channel": {"any": ["string", "null"]}, "remark": "string"},
 
   Tally: {"answer": {"list": "string"}, "votes": "number"},
 

@@ -218,6 +218,22 @@ def test_the_inspector_shows_the_next_subscribers_and_marks_wrong_entries() -> N
     assert table["columns"] == ["Position", "Next", "Renewed"]
     assert [row["cells"][:2] for row in table["rows"]] == [["6", "7 (b)"], ["8", "3 (a)"]]
     assert [row["in_use"] for row in table["rows"]] == [True, True]
+    # Clients get what the texts say as fields.
+    *_, position, age = table["rows"][0]["details"]
+    assert position == {"column": 1, "position": 7, "owner": "b"}
+    assert (age["column"], age["stale"], f"{age['seconds']} s ago") == (
+        2,
+        False,
+        table["rows"][0]["cells"][2],
+    )
+    assert (table["channel"], table["note"]) == ("c", f"Channel c. {table['remark']}")
+    facts = {fact["label"]: fact for layer in inspected["layers"] for fact in layer["facts"]}
+    assert facts["Routing entries"]["precedes_label"]
+    assert facts["Neighbours"]["neighbour_limit"] == run.params["max_neighbours"]
+    for fact in facts["Parent"], facts["Children"]:
+        [neighbour] = fact["neighbours"]
+        assert neighbour["name"] + fact["more"] == fact["value"]
+        assert run.network.names[neighbour["node"]] == neighbour["name"]
     assert not any(row["wrong"] for row in table["rows"])
     run.command({"do": "corrupt", "node": "d", "layer": "pubsub", "field": "ns", "value": 5})
     assert all(row["wrong"] for row in views.inspect(run.simulation, d, "c")["table"]["rows"])
