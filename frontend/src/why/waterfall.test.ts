@@ -39,6 +39,7 @@ const why: Why = {
   out_of_reach: 0,
   ring: null,
   air: null,
+  intervals: null,
   cause: null,
   failed_nodes: [],
   failed_links: [],

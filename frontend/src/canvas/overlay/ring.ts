@@ -11,6 +11,7 @@ import {
   lapOf,
   type Drawing,
   type Label,
+  type Lap,
   type Overlay,
   type Scene,
   type Seat,
@@ -59,7 +60,7 @@ function draw(scene: Scene): Drawing {
   const seated = new Set(seats.map((seat) => seat?.node))
   rings[0]!.inside = guests.filter((v) => !seated.has(v))
   for (const v of scene.nodes) if (!seated.has(v)) ringWith(v)!.inside.push(v)
-  const laps = rings.map(({ ring, g, band, start }) => ({
+  const laps = rings.map(({ ring, g, band, start }): Lap => ({
     part: ring.part,
     band,
     start,
