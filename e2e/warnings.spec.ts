@@ -49,7 +49,7 @@ test('a warning opens the form at the field that it advises @slow', async ({ pag
   await test.step('from a run that a full table has stopped', async () => {
     const events = ['a', 'b', 'c'].map((channel) => ({ t: 0.5, do: 'subscribe', node: '2', channel }))
     await followLink(page, { ...LINE, protocol: { name: 'simple-routing', params: { records: 1 } }, events })
-    await page.getByRole('button', { name: 'Play', exact: true }).last().click()
+    await page.getByRole('toolbar', { name: 'Time' }).getByRole('button', { name: 'Play' }).click()
     await page.getByTestId('story').getByRole('button', { name: 'Parameters' }).click()
     await expectField(/^Protocol/, /^Room for subscriptions/)
   })
