@@ -21,8 +21,8 @@ from backend.real.context import Context, put_bounded
 from backend.real.frames import encode
 from backend.real.link import ACK_WAITS_S, Link
 from engine.core import storage
-from engine.core._author_code.numpy_rules import converting_rules
 from engine.core._medium.meter import default_air_time_s, publication_bytes
+from engine.core._numpy_rules import converting_rules
 from engine.core._own_metrics import add_to_total, new_totals, own_columns, totals_in_state
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import (

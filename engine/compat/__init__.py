@@ -31,7 +31,7 @@ _EVIDENCE = "engine.networks.formats.tables.evidence"
 _PROGRESS = {"told": "on_progress"}
 _WORTH_COMPILING = constants('engine="auto"', WORTH_COMPILING=300_000)
 _GROUPED = {
-    "engine.core._author_code": "_code_warnings _nodes _numbers _numpy_rules _numpy_use _packages _quiet "
+    "engine.core._author_code": "_code_warnings _nodes _numbers _numpy_use _packages _quiet "
     "_simulating _wording",
     "engine.core._medium": "ieee802154 medium meter reach signals transmissions",
     "engine.run._environment": "chosen_nodes environment inputs interventions live_network losses movement "

@@ -24,7 +24,6 @@ from heapq import heappop, heapreplace
 from typing import Any
 
 from engine.core import storage
-from engine.core._author_code.numpy_rules import converting_rules
 from engine.core._author_code.simulating import in_run
 from engine.core._medium.medium import FRAME_DUE, M_SEQ, Medium
 from engine.core._medium.meter import (
@@ -36,6 +35,7 @@ from engine.core._medium.meter import (
     switch,
 )
 from engine.core._medium.reach import Reach, SlotChange
+from engine.core._numpy_rules import converting_rules
 from engine.core.checked_port import CheckedPort
 from engine.core.contents import Packed
 from engine.core.declare import NONE, Content, Env, ProtocolSpec, fields

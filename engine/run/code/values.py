@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from types import FrameType
 from typing import Any
 
-from engine.core._author_code.numpy_rules import ConvertingNet
+from engine.core._numpy_rules import ConvertingNet
 from engine.core.contents import Packed, is_node_object
 from engine.run._simulation.simulation import Simulation
 from engine.run.code import words

@@ -7,7 +7,7 @@ import pytest
 
 from backend.workbench.answers import Code
 from backend.workbench.edited import Edited
-from engine.core._author_code.numpy_rules import converting_rules
+from engine.core._numpy_rules import converting_rules
 from engine.core._own_metrics import observe
 from engine.core.errors import PluginError
 from engine.registry import register
