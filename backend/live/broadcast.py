@@ -161,6 +161,7 @@ class Broadcast:
                 selected=run.selected,
                 has_air_time=run.scenario.radio.shares_medium,
                 time_scale=run.scenario.radio.time_scale,
+                hop_scale=run.scenario.radio.hop_scale,
                 columns=list(self.frames.state.columns),
                 layers=run.layers,
                 world=self.frames.world,

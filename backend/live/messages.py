@@ -1355,6 +1355,9 @@ class Welcome(Outgoing):
     time_scale: int = Field(
         default=1, description="the radio's factor for times that assume hops of milliseconds"
     )
+    hop_scale: int = Field(
+        default=1, description="the part of `time_scale` that is due to slow hops, and not to long periods"
+    )
     columns: list[str] = Field(description="names of the node columns, in the order of their ids")
     layers: list[str] = Field(
         description="names of the judged layers, bottom up: the order of `history` and of flag bits"

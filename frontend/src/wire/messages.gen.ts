@@ -3117,6 +3117,8 @@ export interface Welcome {
   has_air_time: boolean;
   /** the radio's factor for times that assume hops of milliseconds */
   time_scale: number;
+  /** the part of `time_scale` that is due to slow hops, and not to long periods */
+  hop_scale: number;
   /** names of the node columns, in the order of their ids */
   columns: string[];
   /** names of the judged layers, bottom up: the order of `history` and of flag bits */
