@@ -12,7 +12,7 @@
   import { fileName, save } from '../state/files'
   import { Attempt } from '../ui/attempt.svelte'
   import { copyText } from '../util/clipboard'
-  import RemedyButton from '../story/RemedyButton.svelte'
+  import RemedyButton from '../ui/RemedyButton.svelte'
 
   /** `plugin`: the file with the run's edited code. */
   let { link, plugin = '' }: { link: SharedLink; plugin?: string } = $props()

@@ -17,8 +17,8 @@
   import Warning from '../ui/Warning.svelte'
   import { plural } from '../util/format'
   import Panel from './Panel.svelte'
-  import { remedyFor } from './remedy'
-  import RemedyButton from './RemedyButton.svelte'
+  import { remedyFor } from '../state/remedy'
+  import RemedyButton from '../ui/RemedyButton.svelte'
 
   /** false: a notice would hide something that matters more. */
   let { announces }: { announces: boolean } = $props()

@@ -9,8 +9,8 @@ import { ui } from '../state/openPanels.svelte'
 import { printedBy } from '../util/pythonFixture'
 import type { WarningDetail } from '../wire/messages.gen'
 import { SHAPES } from '../wire/shapes.gen'
-import { remedyFor } from './remedy'
-import RemedyButton from './RemedyButton.svelte'
+import { remedyFor } from '../state/remedy'
+import RemedyButton from '../ui/RemedyButton.svelte'
 
 vi.mock('../run/run.svelte', () => ({ run: {} }))
 vi.mock('../run/session.svelte', () => ({ session: { owner: true, compared: [] } }))

@@ -1,6 +1,6 @@
 /** Provides the button beside a warning or a stopped run, which opens the form that the server has named. */
-import { ui } from '../state/openPanels.svelte'
-import { SETUP_TITLES } from '../state/setupTitles'
+import { ui } from './openPanels.svelte'
+import { SETUP_TITLES } from './setupTitles'
 import type { WarningDetail } from '../wire/messages.gen'
 
 export type Fixable = Pick<WarningDetail, 'form' | 'field'>
