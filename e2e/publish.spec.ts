@@ -1,6 +1,17 @@
 /** Tests subscribing and publishing through the web UI. */
 import { test } from './fixtures.ts'
-import { clickNode, clickable, expect, grown, menuItem, openMesh, showView, speed, until } from './page.ts'
+import {
+  clickNode,
+  clickable,
+  expect,
+  grown,
+  legitimate,
+  menuItem,
+  openMesh,
+  showView,
+  speed,
+  until,
+} from './page.ts'
 import { sentence } from './story.ts'
 
 test(
@@ -15,7 +26,10 @@ test(
     await clickNode(page, subscriber)
     await menuItem(page, 'Subscribe')
     await page.waitForFunction((id) => window.ringcast.node(id)?.subscriber === true, subscriber)
-    await expect(sentence(page)).toContainText(/up to date .* after you subscribed/, { timeout: 60_000 })
+    // The stretch is told only until the scenario's next publication.
+    const told = /^You subscribed .* took over|up to date .* after you subscribed/
+    await expect(sentence(page)).toContainText(told, { timeout: 60_000 })
+    await legitimate(page)
 
     // The scenario's own publication comes first, so that no later publication replaces the sentence.
     await until(page, () => window.ringcast.publications.length > 0)

@@ -12,7 +12,7 @@ const ORDER = [
   ['ui', 'air'],
   ['structure', 'radioUse', 'playback', 'commands', 'share', 'setup', 'draw', 'sweep', 'compare'],
   ['sandbox', 'code', 'lessons', 'learn', 'hall', 'story', 'guide', 'cards', 'preview', 'why', 'inspector'],
-  ['move', 'stage', 'palette', 'shell'],
+  ['move', 'routes', 'stage', 'palette', 'shell'],
 ].flat()
 
 const sources = import.meta.glob<string>('./**/*.{ts,svelte}', {

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Table } from '../wire/messages.gen'
   import { run } from '../run/run.svelte'
+  import { shownRoutes } from '../state/shownRoutes.svelte'
   import Origin from '../ui/Origin.svelte'
 
   /** `up`: the node works. The entries of a failed node are not judged, because nothing will correct them. */
@@ -9,6 +10,12 @@
 
   /** The entry whose origin is shown. */
   let asked = $state<number | null>(null)
+
+  /** The ring draws the entry of the row at which the user points. After a tap, it stays until the table closes. */
+  function point(key: number | null): void {
+    shownRoutes.row = key === null ? null : { node, key }
+  }
+  $effect(() => () => point(null))
 
   /** Returns the seconds in a cell such as "4.0 s ago, stale", or null if the cell is not an age. */
   const seconds = (cell: string): number | null => {
@@ -36,7 +43,17 @@
       </thead>
       <tbody>
         {#each table.rows as row (row.key)}
-          <tr class={[row.in_use && 'use', up && row.wrong && 'bad']}>
+          <tr
+            class={[
+              row.in_use && 'use',
+              up && row.wrong && 'bad',
+              shownRoutes.row?.key === row.key && 'pointed',
+            ]}
+            onpointerenter={() => point(row.key)}
+            onpointerleave={({ pointerType }) => pointerType === 'touch' || point(null)}
+            onfocusin={() => point(row.key)}
+            onfocusout={() => shownRoutes.row?.key === row.key && point(null)}
+          >
             {#each table.columns, i (i)}
               {const cell = $derived(row.cells[i] ?? '')}
               {const age = $derived(seconds(cell))}
@@ -127,6 +144,9 @@
   }
   tr.use td {
     background: var(--pub-soft);
+  }
+  tr.pointed td {
+    background: color-mix(in srgb, var(--sub) 9%, transparent);
   }
   tr.bad td.v .value,
   .stale {

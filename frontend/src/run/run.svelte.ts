@@ -20,6 +20,7 @@ import type {
   Protocol,
   Publication,
   RadioUse,
+  Routes,
   RunState,
   ServerMessage,
   Show,
@@ -93,7 +94,7 @@ export class Run {
   private index = new Map<string, number>()
   /** The pictures have forgotten who got the latest publication. */
   private cleared = false
-  private wanted: Pick<Show, 'tint' | 'totals'> = {}
+  private wanted: Pick<Show, 'tint' | 'totals' | 'towards' | 'entries'> = {}
 
   link = $state.raw<Link>({ state: 'connecting' })
   welcomed = $state(false)
@@ -114,6 +115,8 @@ export class Run {
   airs = $state.raw<Air[]>([])
   /** The copies on the ring of the same publications. */
   intervals = $state.raw<Intervals[]>([])
+  /** The routing entries that the pictures draw. */
+  routes = $state.raw<Routes | null>(null)
   /** Whether the server has announced descriptions of earlier publications that have yet to arrive. */
   awaitsDeferred = $state(false)
   inspect = $state.raw<Inspect | null>(null)
@@ -255,7 +258,7 @@ export class Run {
     this.shownMessages = messages
     this.send({ type: 'show', messages, losses: this.lossesShown, ...this.wanted })
   }
-  /** Asks for bytes, air time and energy, or for no more of them. */
+  /** Asks for bytes, air time and energy, or for routing entries, or for no more of them. */
   want(change: typeof this.wanted): void {
     this.wanted = { ...this.wanted, ...change }
     if (!this.counts) this.radioUse = null
@@ -364,6 +367,7 @@ export class Run {
     clearFlights(this.model.flights)
     this.airs = []
     this.intervals = []
+    this.routes = null
     this.awaitsDeferred = false
     this.publications = message.publications.slice(-MOST_PUBLICATIONS)
     this.measures.jump(message.publications)
@@ -386,7 +390,8 @@ export class Run {
     this.restoreDeliveries()
     if (this.selection || this.channel) this.select(this.selection)
     if (!again) this.lossesShown = radioOf(this.scenario).kind !== 'ideal'
-    if (this.shownMessages.length || this.lossesShown || this.counts) this.show(this.shownMessages)
+    const isWanted = Object.values(this.wanted).some(Boolean)
+    if (this.shownMessages.length || this.lossesShown || isWanted) this.show(this.shownMessages)
     this.measures.summarise()
   }
 
@@ -464,6 +469,9 @@ export class Run {
       case 'intervals':
         this.intervals = withIntervals(this.intervals, message)
         return
+      case 'routes':
+        this.routes = message
+        return
       case 'deferred':
         this.awaitsDeferred = message.left > 0 && this.send({ type: 'more' })
         return
@@ -490,6 +498,7 @@ export class Run {
     this.publications = []
     this.airs = []
     this.intervals = []
+    this.routes = null
     this.measures.jump()
     this.cleared = true
     for (const viewer of this.viewers) viewer.forget?.()

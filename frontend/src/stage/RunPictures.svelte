@@ -16,6 +16,7 @@
   import { overlayOf } from '../structure/overlayOf'
   import { panes } from '../structure/panes.svelte'
   import { later } from '../util/later'
+  import Lazy from '../ui/Lazy.svelte'
   import Annotations from './Annotations.svelte'
   import NetworkPane from './NetworkPane.svelte'
   import { sideBySide } from './sideBySide'
@@ -127,8 +128,19 @@
     {#key overlay}
       <OverlayPane bind:view={structure} {shown} name={overlay}>
         {#if structure && pane !== 'network'}<Annotations view={structure} />{/if}
+        {#if structure && overlay === 'ring'}
+          {#key structure}<Lazy
+              part={() => import('../routes/Stretches.svelte')}
+              quiet
+              view={structure}
+              {shown}
+            />{/key}
+        {/if}
       </OverlayPane>
     {/key}
+  {/if}
+  {#if shown.builds('routes') || shown.builds('ring')}
+    <Lazy part={() => import('../routes/Routes.svelte')} quiet {shown} />
   {/if}
   {#if unfolding && Swap && map && structure}
     <div class={['unfolding', unfolding.place]}>

@@ -1,6 +1,7 @@
 <!-- Lists all symbols of the pictures, and lets the user choose which other messages to show. -->
 <script lang="ts">
   import { FLOOD_SYMBOLS } from '../air/map/legend'
+  import { ENTRY_SYMBOLS, HOP_SYMBOLS } from '../routes/symbols'
   import type { LegendEntry } from '../state/sketches.svelte'
   import type { Glyph } from '../run/symbols'
   import { lossReasons } from '../run/measures/losses'
@@ -26,6 +27,7 @@
     quality: () => shown.world.quality !== null,
     excluded: () => shown.builds('neighbourhood'),
   }
+  const hasEntries = $derived(shown.builds('ring') && shown.builds('subscriptions'))
   const special = $derived(shown.state?.special?.at(-1))
   const all = $derived<[string, LegendEntry[]][]>([
     [
@@ -84,6 +86,10 @@
       ],
     ],
     [
+      'Routing entries',
+      shown.builds('routes') ? Object.values(HOP_SYMBOLS) : hasEntries ? Object.values(ENTRY_SYMBOLS) : [],
+    ],
+    [
       'Broadcasts',
       [
         [FLOOD_SYMBOLS.rings, 'a frame on the air, up to its nominal range'],
@@ -115,7 +121,7 @@
 </script>
 
 <div class="all">
-  {#each known as [title, list] (title)}
+  {#each known.filter(([, list]) => list.length) as [title, list] (title)}
     <h2>{title}</h2>
     <ul>
       {#each list as [glyph, label] (glyph)}<li class="flex-row">

@@ -8,6 +8,8 @@ export interface ShownBand {
   readonly shown: Run
   /** The band has arcs. Otherwise the other fields mean nothing. */
   readonly isShown: boolean
+  /** The arcs show routing entries, and not the copies of a publication. */
+  readonly isOfEntries?: boolean
   readonly legend: readonly LegendEntry[]
   /** The hint beside the ring's title, and a shorter hint for a narrow pane. */
   readonly hint: string

@@ -3,6 +3,8 @@ import { introduction } from './introduction.svelte'
 import { learn } from './learn.svelte'
 import { notices } from './notices.svelte'
 import { ui } from './openPanels.svelte'
+import { shownRoutes } from './shownRoutes.svelte'
+import { run } from '../run/run.svelte'
 import { sweepPage } from './sweepPage.svelte'
 import { api, asProblem } from '../wire/api'
 import type { Demo, GalleryCard, NewSession } from '../wire/messages.gen'
@@ -24,6 +26,7 @@ async function play(asked: NewSession, title: string, lookFor: string): Promise<
     return report(error)
   }
   introduction.end()
+  if (!asked.example) shownRoutes.demo = run.session
   // The user may have gone somewhere else while the run was being opened.
   if (sweepPage.sweep === sweep) sweepPage.leave()
   if (ui.viewTurn === viewTurn && ui.lesson === lesson) ui.lesson = null

@@ -66,7 +66,8 @@ function shownKinds(shown: Run): MessageKind[] {
   const calm = !ui.parts && (ui.presenting || ui.why !== null || introduction.chapter !== null)
   const structure = !calm && ui.shows('control')
   const drawn = { publication: true, subscription: structure || (!calm && !ui.shows('count')), structure }
-  const hasArcs = bands.of(shown) !== undefined
+  const band = bands.of(shown)
+  const hasArcs = band !== undefined && !band.isOfEntries
   return shown.kinds.map((kind) => ({
     ...kind,
     hidden: introduction.hidesMessages || !drawn[kind.shape],

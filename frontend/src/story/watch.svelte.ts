@@ -9,7 +9,8 @@ import { previewing } from '../state/previewing.svelte'
 import { sketches } from '../state/sketches.svelte'
 import { askWhy } from './answers.svelte'
 import { deedsOf, ownMarks } from './deeds'
-import type { Story } from './scene'
+import { routeNews } from './routeNews.svelte'
+import type { Scene, Story } from './scene'
 import { tell } from './tell'
 
 /** How long a routine publication's outcome is shown, and how long a publication that never arrives can be shown. */
@@ -87,7 +88,7 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
     const own = publications.findLast(
       ({ node, t }) => node === published?.node && Math.abs(t - (published.t ?? 0)) < 1e-3,
     )
-    return tell({
+    const scene: Scene = {
       facts: run.changed ? { ...facts, failure: '' } : facts,
       topic: headline.topic,
       protocol,
@@ -111,7 +112,9 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       spreadText: sketches.floodOf(run)?.textOf,
       disconnected: run.outage !== null || run.link.state === 'closed',
       comparing: comparing(),
-    })
+    }
+    const told = tell(scene)
+    return routeNews.retell?.(told, scene) ?? told
   })
   return () => story
 }

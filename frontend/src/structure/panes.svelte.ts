@@ -1,11 +1,12 @@
 /** Decides which pictures the stage shows. `ui.pane` holds only the user's choice, and everything else is derived here. */
 import { OVERLAYS } from '../canvas/overlay/overlays'
 import { sendsText } from '../run/measures/outcome'
-import type { Run } from '../run/run.svelte'
+import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { comparison } from '../state/comparison.svelte'
 import { introduction } from '../state/introduction.svelte'
 import { ui, type Pane } from '../state/openPanels.svelte'
+import { shownRoutes } from '../state/shownRoutes.svelte'
 import { embedding, showsPanel } from '../util/embedding'
 import { overlayOf } from './overlayOf'
 
@@ -48,7 +49,8 @@ class Panes {
   /** The pictures that are shown until the user chooses. */
   private usual(): Pane {
     const compares = comparison.compares && ui.why === null
-    if (!ui.parts) return compares || (this.cramped && !embedding) ? 'network' : 'both'
+    const hasSignposts = shownRoutes.demo === run.session && run.builds('routes')
+    if (!ui.parts) return compares || hasSignposts || (this.cramped && !embedding) ? 'network' : 'both'
     // The unfolding lies above the map, which takes the clicks.
     if (!ui.shows('ring') || this.holdsUnfolding) return 'network'
     return ui.shows('map') ? 'both' : 'overlay'

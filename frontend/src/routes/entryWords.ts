@@ -1,0 +1,105 @@
+/** Words the entries of a ring, and what a new subscription has changed. */
+import { clauseOf } from '../story/deeds'
+import { latestDeed } from '../story/plot'
+import type { Scene, Story } from '../story/scene'
+import { plainText, say, sentence, type Words } from '../story/words'
+import { andList, capitalise, count, plural } from '../util/format'
+import type { NewSubscription, RingEntry } from '../wire/messages.gen'
+import { nameOf, wordsOf, type Named } from './migrationWords'
+import type { Entries, Stretch } from './stretches'
+
+const MOST_RANGES = 2
+const MOST_READ_ALOUD = 12
+
+/** Words a position of the ring of `node`, as in "n5 at 5". */
+export function positionText(world: Named, entries: Entries, node: number, position: number): string {
+  const holder = entries.at(node, position)
+  return position < 0
+    ? 'none'
+    : holder
+      ? `${world.names[holder.node]} at ${position}`
+      : `position ${position}`
+}
+
+/** Returns the sentences about one entry. */
+export function entryText(world: Named, entries: Entries, entry: RingEntry): string[] {
+  const { node, position, next, candidate, is_wrong } = entry
+  const text = (p: number): string => positionText(world, entries, node, p)
+  const stored = next < 0 ? 'no next subscriber' : `${text(next)} as the next subscriber`
+  return [
+    `At position ${position}, ${nameOf(world, node)} stores ${stored}.`,
+    ...(is_wrong ? ['That is wrong.'] : []),
+    ...(candidate >= 0 ? [`Its candidate is ${text(candidate)}.`] : []),
+  ]
+}
+
+const rangeText = (positions: readonly number[]): string =>
+  positions.length > 1 ? `${positions[0]} to ${positions.at(-1)}` : String(positions[0])
+
+/** Lists the stretches for a screen reader. */
+export function stretchesText(world: Named, entries: Entries, stretches: readonly Stretch[]): string {
+  const rank = ({ look }: Stretch): number => Number(look === 'right')
+  const chosen = stretches.toSorted((a, b) => rank(a) - rank(b)).slice(0, MOST_READ_ALOUD)
+  const sentences = chosen.map(({ entries: own, look, before }) => {
+    const text = (p: number): string => positionText(world, entries, own[0].node, p)
+    const remark = { right: '', wrong: ', which is wrong', changed: `, instead of ${text(before)}` }[look]
+    const range = rangeText(own.map(({ position }) => position))
+    return `At ${range}, the next subscriber is ${text(own[0].next)}${remark}.`
+  })
+  const more = stretches.length - chosen.length
+  return [...sentences, ...(more ? [`${plural(more, 'further stretch', 'further stretches')}.`] : [])].join(
+    ' ',
+  )
+}
+
+/** Words the positions that a subscriber has taken over, and from which node if that is only one. */
+function takenOver(world: Named, entries: Entries, { changed }: NewSubscription): Words {
+  const positions = changed.map(({ position }) => position).toSorted((a, b) => a - b)
+  const ranges: number[][] = []
+  for (const p of positions)
+    if (ranges.at(-1)?.at(-1) === p - 1) ranges.at(-1)!.push(p)
+    else ranges.push([p])
+  const what =
+    ranges.length > MOST_RANGES
+      ? plural(positions.length, 'position')
+      : `${positions.length > 1 ? 'the positions' : 'position'} ${andList(ranges.map(rangeText))}`
+  const [former = -1, ...others] = new Set(changed.map(({ node, before }) => entries.at(node, before)?.node))
+  return former < 0 || others.length ? [what] : say`${what} from ${wordsOf(world, former)}`
+}
+
+/** Says how many entries have changed, and how many messages that took. */
+function costText(
+  { ring }: Entries,
+  { changed, other_changes, announcement, nodes }: NewSubscription,
+): string {
+  const share = `${count(changed.length)} of the ${plural(ring.entries.length, 'entry', 'entries')}`
+  const entries = other_changes
+    ? `${share} changed to ${nodes.length > 1 ? 'these subscribers' : 'this subscriber'}.`
+    : `${changed.length < ring.entries.length ? 'Only ' : ''}${share} changed.`
+  if (!announcement) return capitalise(entries)
+  const { message, sent, is_broadcast } = announcement
+  const subject = nodes.length > 1 ? `Their ${message}s were` : `Its ${message} was`
+  return `${capitalise(entries)} ${subject} ${is_broadcast ? 'broadcast' : 'sent'} ${sent === 1 ? 'once' : `${count(sent)} times`}.`
+}
+
+/** Adds what a new subscription has changed to a story that is about that subscription, or about nothing. */
+export function withSubscription(story: Story, scene: Scene, world: Named, entries: Entries): Story {
+  const { subscription } = entries.ring
+  const { main, status } = story
+  const deed = latestDeed(scene)
+  if (!subscription?.changed.length || deed?.events[0].do !== 'subscribe' || main.missed) return story
+  const ids = subscription.nodes.map((v) => world.ids[v])
+  const isTold = /^(deed|healed) /.test(main.key) && !main.helped
+  if (!isTold || !deed.events.every(({ node }) => node === undefined || ids.includes(node))) return story
+  const text = costText(entries, subscription)
+  const state = `${status.lead} ${status.text}`.trim()
+  if (ids.length > 1)
+    return { main, status: status.lead ? status : { ...status, text, details: [state, ...status.details] } }
+  const clause = say`${clauseOf(deed, scene.name)}, and ${deed.own ? 'it ' : ''}took over ${takenOver(world, entries, subscription)}`
+  const details = [
+    ...(main.key.startsWith('healed') ? [plainText(main.words)] : []),
+    state,
+    ...status.details,
+  ]
+  return { main: { ...main, words: sentence(clause) }, status: { ...status, text, details } }
+}
