@@ -17,18 +17,8 @@
   }
   $effect(() => () => point(null))
 
-  /** Returns the seconds in a cell such as "4.0 s ago, stale", or null if the cell is not an age. */
-  const seconds = (cell: string): number | null => {
-    const found = /^(\d+(?:\.\d+)?) s(?: ago)?(?:, stale)?$/.exec(cell)
-    return found ? Number(found[1]) : null
-  }
-  /** Splits a cell such as "206 (R9)" into the ring position and its node. */
-  const split = (cell: string): [string, string] => {
-    const found = /^(\S+) \((.+)\)$/.exec(cell)
-    return found ? [found[1] ?? cell, found[2] ?? ''] : [cell, '']
-  }
   const oldest = $derived(
-    Math.max(5, ...table.rows.flatMap((row) => row.cells.map((cell) => seconds(cell) ?? 0))),
+    Math.max(5, ...table.rows.flatMap((row) => row.details.map(({ seconds }) => seconds ?? 0))),
   )
   const wrong = $derived(up && table.rows.some((row) => row.wrong))
 </script>
@@ -56,12 +46,13 @@
           >
             {#each table.columns, i (i)}
               {const cell = $derived(row.cells[i] ?? '')}
-              {const age = $derived(seconds(cell))}
-              {const [position, owner] = $derived(split(cell))}
+              {const details = $derived(row.details.find(({ column }) => column === i))}
+              {const age = $derived(details?.seconds ?? null)}
+              {const [position, owner] = $derived([details?.position ?? cell, details?.owner])}
               <td class={[i === 1 && 'v']} title={cell}>
                 {#if age !== null}
                   <span class="age"><i style:width="{(age / oldest) * 100}%"></i></span><span
-                    class={[up && cell.endsWith('stale') && 'stale']}
+                    class={[up && details?.stale && 'stale']}
                   >
                     {age.toFixed(1)} s
                   </span>
@@ -99,7 +90,7 @@
 <p class="help">
   {#if wrong}<span class="stale">Amber</span> entries are not correct yet.{/if}
   <!-- The choice above the table names the channel. -->
-  {table.note.replace(`Channel ${run.defaultChannel()}. `, '')}
+  {table.channel === run.defaultChannel() ? table.remark : table.note}
   {#if table.rows.length && !run.real}Click an entry to see who set it.{/if}
 </p>
 
