@@ -39,7 +39,7 @@ import { Measures } from './measures/measures.svelte'
 import { clearFlights, createCurves, createFlights, createState, LINK } from './model'
 import type { MessageKind, World } from './model'
 import { carryOver, emptyWorld, sameLink, toWorld } from './network'
-import { radioOf, asEvent, asScenario, sleeps, type Scenario, type ScenarioEvent } from './scenario'
+import { radioFacts, radioOf, asEvent, asScenario, type Scenario, type ScenarioEvent } from './scenario'
 
 /** Called when the model changes. */
 export interface Viewer {
@@ -105,6 +105,8 @@ export class Run {
   selected = $state.raw<Welcome['selected']>({})
   /** The factor by which the radio stretches all times that assume hops of milliseconds. */
   timeScale = $state(1)
+  /** The factor for the time that a publication travels, which leaves out the long periods of `timeScale`. */
+  hopScale = $state(1)
   hasAirTime = $state(false)
   /** If the nodes are real processes, which cannot be paused or replayed: the commands that they can carry out. */
   real = $state.raw<string[] | null>(null)
@@ -150,8 +152,6 @@ export class Run {
   readonly hasIntervals = $derived(Boolean(this.protocol?.messages.some(({ interval }) => interval?.length)))
   /** The session shows a moment of the past. */
   readonly looksBack = $derived(this.state !== null && this.state.present !== null)
-  /** The factor for the time that a publication travels. Sleeping radios have long periods, but quick hops. */
-  readonly hopScale = $derived(sleeps(radioOf(this.scenario)) ? 1 : this.timeScale)
   /** Whether a new run is going faster than `state.speed` through its start-up. */
   readonly hurrying = $derived(Boolean(this.state?.hurrying))
   /** The latest simulated time, even while a past moment is shown. */
@@ -356,6 +356,7 @@ export class Run {
     this.protocol = message.protocol
     this.selected = message.selected
     this.timeScale = this.measures.deliveryRatio.timeScale = message.time_scale
+    this.hopScale = message.hop_scale
     this.hasAirTime = message.has_air_time
     this.real = message.real_commands ?? null
     this.kinds = message.protocol.messages.map(({ name, shape }) => ({
@@ -389,7 +390,7 @@ export class Run {
     }
     this.restoreDeliveries()
     if (this.selection || this.channel) this.select(this.selection)
-    if (!again) this.lossesShown = radioOf(this.scenario).kind !== 'ideal'
+    if (!again) this.lossesShown = !radioFacts(radioOf(this.scenario)).is_lossless
     const isWanted = Object.values(this.wanted).some(Boolean)
     if (this.shownMessages.length || this.lossesShown || isWanted) this.show(this.shownMessages)
     this.measures.summarise()
