@@ -18,6 +18,7 @@
   import { embedding } from '../util/embedding'
   import Announcer from './Announcer.svelte'
   import { undoTitle } from './deeds'
+  import { withCauseOfDuplicates } from './duplicates.svelte'
   import { fitSentence } from './fit'
   import MissingParts from './MissingParts.svelte'
   import NobodySubscribes from './NobodySubscribes.svelte'
@@ -37,7 +38,7 @@
   const BEFORE_S = 1
 
   let comparing = $state.raw<Comparing | null>(null)
-  const latest = watchStory(() => (comparison.compares ? comparing : null))
+  const latest = withCauseOfDuplicates(watchStory(() => (comparison.compares ? comparing : null)))
   /** The story that is frozen while the pointer is on a button, because changing words would move the button away. */
   let held = $state.raw<Story | null>(null)
   let timer: ReturnType<typeof setTimeout> | undefined

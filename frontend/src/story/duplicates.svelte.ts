@@ -1,19 +1,28 @@
-/** Finds the copy that has caused a duplicate, for the story line. It needs no picture of the ring. */
+/** Adds the copy that has caused a duplicate to the story's sentence. It needs no picture of the ring. */
 import { FAULTS } from '../canvas/copies/faults'
+import { missedBy } from '../run/measures/misses'
 import { run } from '../run/run.svelte'
 import { followIntervals } from '../state/described.svelte'
-import type { Scene } from './scene'
-import { nodeWords, say } from './words'
+import type { Story } from './scene'
+import { nodeWords, say, type Words } from './words'
 
-/** Returns the scene's `causeOfDuplicate`. Call it while a component is set up. */
-export function followDuplicates(): NonNullable<Scene['causeOfDuplicate']> {
-  const number = $derived(run.shownPublication ?? run.publications.findLast((p) => p.duplicates)?.number)
-  const latest = followIntervals(() => (number === undefined ? null : { shown: run, number }))
-  const node = (v: number) => nodeWords(run.world.ids[v] ?? '', (id) => run.name(id))
-  return (publication) => {
-    const of = [latest(), ...run.intervals].find((one) => one?.number === publication.number)
+const node = (v: number): Words => nodeWords(run.world.ids[v] ?? '', (id) => run.name(id))
+
+/** Returns a getter for the story with the cause of the duplicates that it tells. Call it while a component is set up. */
+export function withCauseOfDuplicates(told: () => Story | null): () => Story | null {
+  const number = $derived.by(() => {
+    const about = told()?.main.about
+    // The sentence about a publication that was also missed tells only the miss.
+    return about?.duplicates && !missedBy(about).length && !run.hunting ? about.number : null
+  })
+  const described = followIntervals(() => (number === null ? null : { shown: run, number }))
+  const story = $derived.by(() => {
+    const [plain, of] = [told(), described()]
     const copy = of?.copies[of.ends.find(({ cause }) => cause >= 0)?.cause ?? -1]
-    if (!copy?.fault || run.hunting) return undefined
-    return say`the copy from ${node(copy.sender)} to ${node(copy.receiver)} ${FAULTS[copy.fault]}`
-  }
+    if (!plain || !copy?.fault) return plain
+    const cause = say`the copy from ${node(copy.sender)} to ${node(copy.receiver)} ${FAULTS[copy.fault]}`
+    const words = say`${plain.main.words.slice(0, -1)}, because ${cause}.`
+    return { ...plain, main: { ...plain.main, words } }
+  })
+  return () => story
 }

@@ -101,7 +101,6 @@ function outcomeClause(scene: Scene, p: Publication): Words {
   return publicationClause(p, scene.name, {
     own: p.number === scene.ownPublication,
     earlier: isEarlierMiss(scene, p),
-    cause: scene.causeOfDuplicate?.(p),
   })
 }
 

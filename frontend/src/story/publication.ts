@@ -18,16 +18,10 @@ interface Circumstances {
   own?: boolean
   /** It was missed, and the pictures show a later publication, so its time is named. */
   earlier?: boolean
-  /** What has caused its duplicates, as a clause. */
-  cause?: Words | undefined
 }
 
 /** Words the outcome of a publication as a clause, such as "node a missed the publication from node r". */
-export function publicationClause(
-  p: Publication,
-  name: Name,
-  { own, earlier, cause }: Circumstances = {},
-): Words {
+export function publicationClause(p: Publication, name: Name, { own, earlier }: Circumstances = {}): Words {
   const noun = p.is_by_subscriber ? 'other subscriber' : 'subscriber'
   const when = earlier ? ` at ${secondsText(p.t)}` : ''
   const it = say`${own ? 'your' : 'the'} publication from ${nodeWords(p.node, name)}${when}`
@@ -42,8 +36,7 @@ export function publicationClause(
   if (missed.length) return say`${nodeList(missed, name)} missed ${it}`
   if (p.duplicates) {
     const duplicates = plural(p.duplicates, 'duplicate delivery', 'duplicate deliveries')
-    const because = cause ? say`, because ${cause}` : ''
-    return say`${it} ${p.final ? 'caused' : 'has caused'} ${soFar(duplicates, p.final)}${because}`
+    return say`${it} ${p.final ? 'caused' : 'has caused'} ${soFar(duplicates, p.final)}`
   }
   if (!expected) return say`${it} had no ${noun}${inReach}`
   if (arrived === expected)

@@ -41,8 +41,6 @@ export interface Scene {
   offer?: { node: string; publish: () => void } | null
   /** Says how many nodes have sent a publication that was broadcast. */
   spreadText?: ((publication: Publication) => string) | undefined
-  /** Says which copy has caused a duplicate of a publication, as a clause; undefined: that is not known. */
-  causeOfDuplicate?: ((publication: Publication) => Words | undefined) | undefined
   disconnected: boolean
   comparing: Comparing | null
 }

@@ -81,7 +81,9 @@
     if (ui.parts) return ''
     if (ui.why !== null && name === 'ring') return 'The positions that the nodes claim at this moment.'
     // Only the ring has a size.
-    if (!size || shown.world.n <= FEW_NODES) return structure.hint
+    if (!size) return structure.hint
+    if (shown.world.n <= FEW_NODES)
+      return banded ? `${structure.hint} Point at a node to see its shortcuts.` : structure.hint
     return `${size}. ${banded ? 'Point at a node to see its shortcuts.' : 'The grey arcs are shortcuts.'}`
   })
 </script>
