@@ -99,6 +99,10 @@ class IntervalWatch:
         self._divide(one, v, NONE, records)
 
     def _received(self, v: int, m: Any, records: list[Record]) -> None:
+        # A corrupted copy no longer carries its publication, so that publication has lost the copy.
+        for number, sent in self._followed.items():
+            if number != m.publication and self._sim.cause in sent.in_flight:
+                sent.description.lose(sent.in_flight.pop(self._sim.cause), self._sim.now)
         if (one := self._followed.get(m.publication)) is None:
             return
         if (index := one.in_flight.pop(self._sim.cause, None)) is not None:
@@ -144,7 +148,7 @@ class IntervalWatch:
     def _add(self, one: _Followed, send: Record, parent: int, replaces: int) -> int:
         """Describe the copy in a send record, and return its index, or NONE if it is left out."""
         _, t, seq, _, v, to, _, m = send
-        start, goal, end = (getattr(m, name) for name in self._fields[type(m)])
+        start, goal, end = (int(getattr(m, name)) for name in self._fields[type(m)])
         copy: RingCopy = {
             "t": t,
             "sender": v,

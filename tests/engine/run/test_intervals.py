@@ -1,13 +1,16 @@
 """Compares the described intervals with a model of §4.2 of the PSVR paper, and tests them under faults."""
 
+import json
 import random
 from collections import Counter
 from itertools import pairwise
 
 import networkx as nx
+import numpy as np
 import pytest
 
 from engine.core.trace import DELIVER, DROP, RECV, SEND
+from engine.protocols import psvr
 from engine.run._intervals import description
 from engine.run._intervals.watch import IntervalWatch
 from engine.run.run import Run
@@ -15,6 +18,7 @@ from engine.scenario.scenario import load_scenario
 from tests.engine.support import document_of, play, publish, subscribe
 
 READY_S = 24
+FIRST_HOP = {"from": "0", "to": "1", "message": "PUB"}
 
 
 def random_network(seed):
@@ -202,6 +206,10 @@ def test_under_faults_the_description_says_only_what_has_happened(protocol, faul
             assert len({end["index"] for end in one["ends"]}) == len(one["ends"])
             for end in one["ends"]:
                 code = {"lost": DROP, "received": RECV}.get(end["fate"], DELIVER)
+                if code == DROP and fault == "messages" and seqs[end["index"]] not in by_seq[DROP]:
+                    # A copy that was corrupted in flight arrives without its publication.
+                    assert one["copies"][end["index"]]["t"] < 45.6 < end["t"]
+                    code = RECV
                 assert by_seq[code][seqs[end["index"]]][1] == end["t"]
             p = run.publications[number - 1]
             missed = [q for gap in one["gaps"] for q in gap["missed"]]
@@ -240,3 +248,27 @@ def test_a_stopped_watch_leaves_the_rules_as_they_were_and_flooding_is_not_watch
         assert (sim.handlers != before[0]) == is_watched
         watch.stop()
         assert (sim.handlers, sim.fused) == before
+
+
+def test_positions_that_a_rule_sends_as_numpy_integers_are_described_as_json(monkeypatch):
+    closest = psvr.closest
+    monkeypatch.setattr(psvr, "closest", lambda *args: (closest(*args)[0], np.int64(closest(*args)[1])))
+    events = [publish("0", READY_S)]
+    _, described, _ = watched(scenario_of("psvr", nx.path_graph(3), {2}, events, READY_S + 1))
+    assert [copy["goal"] for copy in json.loads(json.dumps(described[1]))["copies"]] == [2, 3]
+
+
+@pytest.mark.parametrize(
+    ("fault", "fates"),
+    [
+        ({"do": "corrupt-messages", "share": 1}, ["lost"]),
+        ({"do": "drop-message", **FIRST_HOP}, ["lost"]),
+        ({"do": "delay-message", "by_s": 1, **FIRST_HOP}, ["received", "delivered"]),
+        ({"do": "deliver-message", **FIRST_HOP}, ["received", "delivered"]),
+    ],
+)
+def test_no_copy_stays_on_its_way_after_a_command_has_hit_it(fault, fates):
+    events, radio = [publish("0", 45), {"t": 45.2, **fault}], {"kind": "ideal", "delay_s": 0.4}
+    _, described, _ = watched(scenario_of("psvr", nx.path_graph(3), {2}, events, 48, radio=radio))
+    assert [end["fate"] for end in described[1]["ends"]] == fates
+    assert len(described[1]["copies"]) == len(fates)
