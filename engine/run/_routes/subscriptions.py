@@ -5,6 +5,7 @@ is the next subscriber, and its second is the candidate. They are what the nodes
 """
 
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import dataclass, field
 
 from engine.core.declare import NONE, Layer, ProtocolSpec
@@ -59,16 +60,23 @@ class SubscriptionWatch(RuleWatch[_Subscription]):
     def _entries(self, v: int, channel: int) -> list[RingEntry]:
         """Return v's entries, without judging them."""
         assert self._layer.table is not None
-        table = self._layer.table(self.sim.st, v, channel, self.sim.now)
-        columns = [k for k, (_, kind) in enumerate(table["columns"]) if kind == "position"]
         found = []
-        for key, position, cells in table["rows"] if columns else ():
-            values = [NONE if cells[k] is None else int(cells[k]) for k in columns] + [NONE]
-            found.append(
-                RingEntry(
-                    node=v, key=key, position=position, next=values[0], candidate=values[1], is_wrong=False
+        # The table of an edited protocol may be faulty. It then has no picture, but the run goes on.
+        with suppress(Exception):
+            table = self._layer.table(self.sim.st, v, channel, self.sim.now)
+            columns = [k for k, (_, kind) in enumerate(table["columns"]) if kind == "position"]
+            for key, position, cells in table["rows"] if columns else ():
+                values = [NONE if cells[k] is None else int(cells[k]) for k in columns] + [NONE]
+                found.append(
+                    RingEntry(
+                        node=v,
+                        key=key,
+                        position=position,
+                        next=values[0],
+                        candidate=values[1],
+                        is_wrong=False,
+                    )
                 )
-            )
         return found
 
     def _next(self, nodes: list[int], channel: int) -> dict[tuple[int, int], int]:

@@ -1,5 +1,7 @@
 """Tests the descriptions of routing entries against the papers' rules, worked out here from the network alone."""
 
+from dataclasses import replace
+
 import networkx as nx
 import pytest
 
@@ -127,3 +129,11 @@ def test_stopping_restores_the_rules():
     watch.stop()
     rules = Run(run.scenario).simulation.sim.handlers
     assert [rule.__name__ for rule in run.simulation.sim.handlers] == [rule.__name__ for rule in rules]
+
+
+def test_a_table_that_raises_an_error_does_not_stop_the_watched_run():
+    run, watch = ring_run("psvr", FIG_4, [command(24, "subscribe", "n2")], root="X")
+    watch.stop()
+    watch = SubscriptionWatch(run, replace(table_layer(run.protocol), table=lambda *_: 1 / 0))
+    run.advance(25)
+    assert watch.entries("news")["entries"] == []
