@@ -157,7 +157,7 @@ def test_steps_of_the_introductory_lessons_display_the_expected_map_ring_and_unf
 def test_the_hashes_under_which_lesson_results_are_stored_change_only_on_purpose():
     """A new hash discards the students' results, so the changelog must name the lesson."""
     assert [title.rules for title in lessons.titles()] == [
-        *("8034fad4", "df999b3b", "a2297664", "1e108b37", "989bc259", "8a67c4b2", "177b4189"),
+        *("8034fad4", "df999b3b", "6c921ce5", "1e108b37", "989bc259", "8a67c4b2", "177b4189"),
         *("ae8e859b", "80417d87", "970f6a12", "16dcb2fe", "c9ee7875", "f5bd5fd1", "7dda7a70"),
         *("3c626ad0", "1dc77141"),
     ]
