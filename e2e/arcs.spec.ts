@@ -39,7 +39,7 @@ test('arcs explain the copies of a publication, and the cause of a duplicate @sl
     )
     await expect(said).toContainText('Node a had to serve only the interval from 3 to 15')
     await expect(arcs).toContainText('The ring shows 6 copies')
-    await expect(page.getByTestId('symbols')).toContainText('pale up to its end point')
+    await expect(page.getByTestId('symbols')).toContainText('faint up to its end point')
   })
 
   await test.step('the pointer and the keyboard choose a copy', async () => {

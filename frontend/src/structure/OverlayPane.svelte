@@ -103,7 +103,7 @@
   <p id="{uid}-text" class="aloud">
     {size && `${size}. `}{caption}
     {remark} Arrow keys move from node to node.
-    {band && 'E and Shift+E move from arc to arc.'}
+    {band && !band.isOfEntries ? 'E and Shift+E move from arc to arc.' : ''}
   </p>
   {#if view && banded}<Lazy part={() => import('./Copies.svelte')} quiet {view} {shown} />{/if}
   {@render children?.()}

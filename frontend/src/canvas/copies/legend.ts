@@ -13,7 +13,7 @@ export const ARC_SYMBOLS = {
       { d: BAR, fill: 'pub-soft', stroke: 'pub', width: 0.5 },
       { d: JUMP, fill: 'pub' },
     ],
-    'a copy: dark up to its goal, pale up to its end point',
+    'a copy: solid up to its goal, faint up to its end point',
   ],
   jump: [
     [{ d: 'M-10 0H-5M5 0H10M-3 -3L3 3M-3 3L3 -3', stroke: 'ink-2', width: 1.3 }],
