@@ -2,6 +2,7 @@
 <script lang="ts">
   import { FLOOD_SYMBOLS } from '../air/map/legend'
   import { ENTRY_SYMBOLS, HOP_SYMBOLS } from '../routes/symbols'
+  import { ARC_SYMBOLS } from '../canvas/copies/legend'
   import type { LegendEntry } from '../state/sketches.svelte'
   import type { Glyph } from '../run/symbols'
   import { lossReasons } from '../run/measures/losses'
@@ -89,6 +90,7 @@
       'Routing entries',
       shown.builds('routes') ? Object.values(HOP_SYMBOLS) : hasEntries ? Object.values(ENTRY_SYMBOLS) : [],
     ],
+    ['Arcs outside the ring', shown.hasIntervals ? Object.values(ARC_SYMBOLS) : []],
     [
       'Broadcasts',
       [

@@ -21,7 +21,8 @@ export function withCauseOfDuplicates(told: () => Story | null): () => Story | n
     const copy = of?.copies[of.ends.find(({ cause }) => cause >= 0)?.cause ?? -1]
     if (!plain || !copy?.fault) return plain
     const cause = say`the copy from ${node(copy.sender)} to ${node(copy.receiver)} ${FAULTS[copy.fault]}`
-    const words = say`${plain.main.words.slice(0, -1)}, because ${cause}.`
+    const which = plain.main.about?.duplicates === 1 ? '' : 'in part '
+    const words = say`${plain.main.words.slice(0, -1)}, ${which}because ${cause}.`
     return { ...plain, main: { ...plain.main, words } }
   })
   return () => story

@@ -143,6 +143,8 @@ export function revisitsNodes(of: Intervals): boolean {
   )
 }
 
-/** Returns the first copy that has caused a duplicate. */
-export const culpritOf = ({ arcs }: Spread): CopyArc | undefined =>
-  arcs.filter(isCopy).find(({ doubled }) => doubled.length)
+/** Returns the first copy that is known to have caused a duplicate. The story line names the same copy. */
+export function culpritOf({ of, arcs }: Spread): CopyArc | undefined {
+  const first = of.ends.find(({ cause }) => cause >= 0)?.cause
+  return arcs.filter(isCopy).find(({ index, doubled }) => index === first && doubled.length)
+}

@@ -3,6 +3,7 @@ import { linkBetween } from '../failures'
 import type { Shade } from '../map/painter'
 import { haloOf } from '../map/scene'
 import { sheetOf } from '../map/sheet'
+import { FEW_POSITIONS } from '../overlay/circle'
 import { along } from '../overlay/curve'
 import { circle, fill, line, polyline, stroke, strokeCurves } from '../pen'
 import { writeLabel } from '../sketch/labels'
@@ -41,7 +42,12 @@ export function shadeOf(spread: Spread, arc: Arc): Shade {
         // A line without length would not be painted.
         line(ctx, sx[v]!, sy[v]!, sx[w]! + 0.1, sy[w]!)
       })
-      const width = font ? 3.4 * r + 6 : 2 * r + 12
+      // The shade of a few nodes must reach beyond their halos, or it would be hidden.
+      const halos =
+        nodes.length > FEW_POSITIONS
+          ? []
+          : nodes.filter((v) => Number.isFinite(sx[v])).map((v) => haloOf(scene, v))
+      const width = font ? 3.4 * r + 6 : 2 * Math.max(r, ...halos) + 12
       ctx.lineCap = 'round'
       stroke(ctx, mix(ink, theme.color.paper, font ? 0.2 : 0.6), width + 2.4)
       stroke(ctx, mix(ink, theme.color.paper, 0.88), width)

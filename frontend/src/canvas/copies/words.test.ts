@@ -53,7 +53,7 @@ describe('the explanation of a copy', () => {
   it('says which interval a faulty copy has left, and who got the duplicate', () => {
     expect(about(TWICE, 'copy 5')).toMatchObject({
       lead: 'The copy from node a to n2 left its interval.',
-      text: 'Node a had to serve only the interval from 3 to 15, but sent this copy into the interval from 1 to 3, so n2 got the publication twice.',
+      text: 'Node a had to serve only the interval from 3 to 15, but sent this copy into the interval from 1 to 3, so n2 got a duplicate.',
     })
     expect(changed({ fault: 'goal-outside', end: 1 }).text).toBe(
       'It had to serve the interval from 19 to 1, but jumped to 2.',

@@ -133,7 +133,7 @@ function explainCopy(spread: Spread, names: Names, arc: CopyArc): Explanation {
       doubled.length > MOST_NAMED
         ? plural(doubled.length, 'node')
         : andList(doubled.map((v) => node(names, v)))
-    const result = who && `, so ${who} got the publication ${doubled.length > 1 ? 'again' : 'twice'}`
+    const result = who && `, so ${who} got a duplicate`
     const text = `${faultText(of, names, copy)}${result}.${fate === 'lost' ? ' It was lost.' : ''}`
     return { lead: `${it} ${FAULTS[fault]}.`, text, details: [goal, ...details], isAmber }
   }
@@ -172,7 +172,7 @@ export function summaryOf(spread: Spread, names: Names): string[] {
     !of.left_out &&
     !revisitsNodes(of) &&
     !of.gaps.some(({ is_flooded }) => is_flooded) &&
-    sent.every(({ copy, fate }) => !copy.fault && fate && fate !== 'duplicate')
+    sent.every(({ copy, fate }) => !copy.fault && (fate === 'received' || fate === 'delivered'))
   const once =
     'Each receiver divides only the rest of its own interval, and the parts do not overlap. So nobody gets two copies.'
   return [...divisionText(spread, names, -1), ...(isOnce ? [once] : [])]
