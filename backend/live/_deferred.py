@@ -31,7 +31,7 @@ class DeferredQueue:
         self._timer: asyncio.TimerHandle | None = None
 
     def announce(self) -> None:
-        """Tell the viewer that descriptions are waiting, unless it knows. Call this when nothing else is queued."""
+        """Tell the viewer that descriptions are waiting, unless it knows. Queue all urgent messages first."""
         if self.waiting and not self._is_announced:
             self._is_announced = True
             self._send(Deferred(left=len(self.waiting)))
@@ -46,8 +46,11 @@ class DeferredQueue:
         self._send_next()
 
     def _send_next(self) -> None:
+        """Send the next description, and always the new count, because the client waits for it."""
         self._is_announced = False
         if self.waiting:
             self.waiting.popitem()[1]()
-        if not self.waiting:
+        if self.waiting:
+            self.announce()
+        else:
             self._send(Deferred(left=0))

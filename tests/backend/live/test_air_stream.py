@@ -1,5 +1,6 @@
 """Tests that viewers who ask for it get the frames of publications, once and completely."""
 
+import asyncio
 import json
 from types import SimpleNamespace
 
@@ -107,6 +108,23 @@ def test_a_jump_in_time_discards_the_deferred_descriptions(server, lecture, monk
         late.send(type="more")
         assert late.until("deferred")["left"] == 0
         assert not late.all("air")
+
+
+def test_every_request_is_answered_with_a_count_even_if_its_description_is_gone():
+    """A client asks for no replay until the count is 0, and the server may discard the descriptions at any moment."""
+
+    async def counts():
+        sent = []
+        queue = _deferred.DeferredQueue(lambda message: sent.append(message.left))
+        queue.waiting.update(dict.fromkeys("abc", lambda: None))
+        queue.announce()
+        queue.ask()
+        queue.waiting.clear()  # a jump in time, before the viewer's queue has drained
+        queue.announce()
+        queue.ask()
+        return sent
+
+    assert asyncio.run(counts()) == [3, 2, 0]
 
 
 def test_a_description_that_grows_while_it_is_deferred_arrives_once_and_completely():
