@@ -49,7 +49,7 @@ async function expectRecovery(page: Page, wifi: FailingProxy, mode: 'refuse' | '
   await expect.poll(arrived, { timeout: PYTHON_MS }).toBeGreaterThan(before)
 }
 
-test('on a slow link, a copy opens on the server, or else in the browser despite interruptions @slow', async ({
+test('on a slow link, a copy opens on the server, or else in the browser despite interruptions @slow @covers:classroom', async ({
   page,
   context,
   ownServer,
