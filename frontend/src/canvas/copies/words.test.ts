@@ -80,6 +80,7 @@ describe('the summary of a publication', () => {
       summary(TWICE, 2.5),
       summary(TWICE),
       summary({ ...ONCE, left_out: 1 }),
+      summary({ ...ONCE, ends: ONCE.ends.with(-1, { ...ONCE.ends.at(-1)!, fate: 'lost' }) }),
     ])
       expect(text).not.toContain('nobody')
   })
