@@ -37,9 +37,9 @@ test('the pictures show which entries a subscription and a migration change @slo
     const rows = (await showDetails(page)).locator('tbody tr')
     await rows.nth(2).hover()
     const entry = page.getByTestId('entry')
-    await expect(entry).toHaveText('At position 7, a stores n10 at 10 as the next subscriber.')
+    await expect(entry).toHaveText('At position 7, node a stores n10 at 10 as the next subscriber.')
     await rows.first().getByRole('button').focus()
-    await expect(entry).toHaveText('At position 1, a stores n2 at 2 as the next subscriber.')
+    await expect(entry).toHaveText('At position 1, node a stores n2 at 2 as the next subscriber.')
     await checkInBothThemes(page, 'a row of the routing table')
   })
 

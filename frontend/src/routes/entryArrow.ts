@@ -86,6 +86,12 @@ export function writeInside(
     shifts.map((dy) => ({ x: g.cx + dx * g.radius, y: g.cy + dy * g.radius })),
   )
   const at = places.reduce((best, place) => (covered(place) < covered(best) ? place : best))
+  // The shortcuts of the inspected node may run through the text.
+  ctx.beginPath()
+  ctx.roundRect(at.x - halfWidth, at.y - halfHeight, 2 * halfWidth, 2 * halfHeight, font)
+  ctx.globalAlpha = 0.8
+  fill(ctx, theme.color.paper)
+  ctx.globalAlpha = 1
   lines.forEach((text, k) => {
     const y = at.y + 1.32 * font * (k - (lines.length - 1) / 2)
     writeWithHalo(ctx, text, at.x, y, theme.color.ink, theme.color.paper)

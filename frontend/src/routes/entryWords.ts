@@ -5,7 +5,7 @@ import type { Scene, Story } from '../story/scene'
 import { plainText, say, sentence, type Words } from '../story/words'
 import { andList, capitalise, count, plural } from '../util/format'
 import type { NewSubscription, RingEntry } from '../wire/messages.gen'
-import { nameOf, wordsOf, type Named } from './migrationWords'
+import { wordsOf, type Named } from './migrationWords'
 import type { Entries, Stretch } from './stretches'
 
 const MOST_RANGES = 2
@@ -27,7 +27,7 @@ export function entryText(world: Named, entries: Entries, entry: RingEntry): str
   const text = (p: number): string => positionText(world, entries, node, p)
   const stored = next < 0 ? 'no next subscriber' : `${text(next)} as the next subscriber`
   return [
-    `At position ${position}, ${nameOf(world, node)} stores ${stored}.`,
+    `At position ${position}, ${plainText(wordsOf(world, node))} stores ${stored}.`,
     ...(is_wrong ? ['That is wrong.'] : []),
     ...(candidate >= 0 ? [`Its candidate is ${text(candidate)}.`] : []),
   ]

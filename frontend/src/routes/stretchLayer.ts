@@ -93,12 +93,13 @@ export class StretchLayer implements BandLayer {
     const g = entry && bandOf(figure, entry)?.g
     if (!entry || !g || !this.chosen) return []
     const { theme, world } = figure.scene
-    const clear = figure.marks.named ? figure.marks.namedRadius + 3 : 5
+    // The arrows leave the numbers of the positions readable.
+    const clear = figure.marks.named ? figure.marks.namedRadius + 22 * theme.scale : 5
     const pointsTo = (to: number, depth: number): Point[] =>
       to < 0 || to >= g.length || to === entry.position
         ? []
         : arrowPoints(g, entry.position, to, clear, depth)
-    const [stored, candidate] = [pointsTo(entry.next, 70), pointsTo(entry.candidate, 130)]
+    const [stored, candidate] = [pointsTo(entry.next, 95), pointsTo(entry.candidate, 150)]
     const middle = paintArrow(ctx, theme, candidate, 'candidate')
     paintArrow(ctx, theme, stored, entry.is_wrong ? 'wrong' : 'right')
     const word: Point[] = []

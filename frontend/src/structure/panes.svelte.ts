@@ -49,6 +49,8 @@ class Panes {
   /** The pictures that are shown until the user chooses. */
   private usual(): Pane {
     const compares = comparison.compares && ui.why === null
+    // With room for only one picture, a row of the routing table needs the ring.
+    if (!ui.parts && !compares && this.cramped && shownRoutes.row && run.builds('ring')) return 'overlay'
     const hasSignposts = shownRoutes.demo === run.session && run.builds('routes')
     if (!ui.parts) return compares || hasSignposts || (this.cramped && !embedding) ? 'network' : 'both'
     // The unfolding lies above the map, which takes the clicks.
