@@ -9,9 +9,8 @@ from engine.core.trace import DELIVER, DROP, SEND, Record
 from engine.run._intervals.beliefs import add_beliefs, owners_of_ring
 from engine.run._intervals.description import Description
 from engine.run._intervals.types import Intervals, RingCopy
+from engine.run._rule_watch import RuleWatch
 from engine.run.run import Run
-
-Rule = Callable[..., None]
 
 
 @dataclass
@@ -22,7 +21,7 @@ class _Followed:
     messages: list[Any] = field(default_factory=list)  # by the index of the copy
 
 
-class IntervalWatch:
+class IntervalWatch(RuleWatch[None]):
     """Describes the latest `most` publications from now on, or only the publication with the number `only`.
 
     The run must be interpreted, and must trace its publications. Pass its records to `read`. Nothing is watched unless
@@ -30,29 +29,22 @@ class IntervalWatch:
     """
 
     def __init__(self, run: Run, most: int = 1, only: int | None = None) -> None:
-        self._simulation, self._most, self.only = run.simulation.interpreted(), most, only
-        self._sim, spec = self._simulation.sim, run.protocol
+        super().__init__(run)
+        self._most, self.only, spec = most, only, run.protocol
         self._followed: dict[int, _Followed] = {}
         self._fields = {m.type: m.interval for m in spec.messages if m.has_interval}
-        self._rules: dict[int, Rule] = {}
         publish = next((m.type for m in spec.requests if m.name == "publish"), None)
         if self._fields and publish is not None:
-            self._wrap(self._sim.kinds[publish], self._published)
-            for kind in map(self._sim.kinds.__getitem__, self._fields):
-                self._wrap(kind, self._received)
+            self._note_after(self.sim.kinds[publish], self._published)
+            for kind in map(self.sim.kinds.__getitem__, self._fields):
+                self._note_after(kind, self._received)
                 if spec.returned[kind] != NONE:
-                    self._wrap(spec.returned[kind], self._returned)
+                    self._note_after(spec.returned[kind], self._returned)
 
     @property
     def described(self) -> dict[int, Intervals]:
         """The descriptions, by the number of the publication."""
         return {number: one.description.intervals for number, one in self._followed.items()}
-
-    def stop(self) -> None:
-        """Stop observing the run."""
-        for kind, rule in self._rules.items():
-            del self._sim.fused[self._sim.handlers[kind]]
-            self._sim.handlers[kind] = rule
 
     def read(self, records: Iterable[Record]) -> None:
         """Note the losses among the next records of the trace."""
@@ -62,19 +54,18 @@ class IntervalWatch:
                 if (index := one.in_flight.pop(record[2], None)) is not None:
                     one.description.lose(index, record[1])
 
-    def _wrap(self, kind: int, note: Callable[[int, Any, list[Record]], None]) -> None:
+    def _note_after(self, kind: int, note: Callable[[int, Any, list[Record]], None]) -> None:
         """Make the rule for a kind of message call `note` with the node, the message and the records that it has made."""
-        sim, rule = self._sim, self._sim.handlers[kind]
 
-        def handle(st: Any, net: Any, v: int, j: int, m: Any) -> None:
-            first = len(sim.trace)
-            rule(st, net, v, j, m)
-            note(v, m, sim.trace[first:])
+        def observe(_kind: int, v: int, _sender: int, m: Any, call: Callable[[], range]) -> None:
+            first = len(self.sim.trace)
+            call()
+            note(v, m, self.sim.trace[first:])
 
-        self._rules[kind], sim.handlers[kind], sim.fused[handle] = rule, handle, None
+        self.wrap(kind, observe, always=True)
 
     def _published(self, v: int, m: Any, records: list[Record]) -> None:
-        simulation = self._simulation
+        simulation = self.simulation
         p = simulation.deliveries.get(m.publication)
         if p is None or p.number in self._followed or self.only not in (None, p.number):
             return
@@ -82,7 +73,7 @@ class IntervalWatch:
             return
 
         def is_waiting(w: int) -> bool:
-            return w in p.expected and self._sim.alive[w] and w in simulation.topics.matching(p.channel)
+            return w in p.expected and self.sim.alive[w] and w in simulation.topics.matching(p.channel)
 
         intervals: Intervals = {
             "number": p.number,
@@ -101,13 +92,13 @@ class IntervalWatch:
     def _received(self, v: int, m: Any, records: list[Record]) -> None:
         # A corrupted copy no longer carries its publication, so that publication has lost the copy.
         for number, sent in self._followed.items():
-            if number != m.publication and self._sim.cause in sent.in_flight:
-                sent.description.lose(sent.in_flight.pop(self._sim.cause), self._sim.now)
+            if number != m.publication and self.sim.cause in sent.in_flight:
+                sent.description.lose(sent.in_flight.pop(self.sim.cause), self.sim.now)
         if (one := self._followed.get(m.publication)) is None:
             return
-        if (index := one.in_flight.pop(self._sim.cause, None)) is not None:
+        if (index := one.in_flight.pop(self.sim.cause, None)) is not None:
             is_delivered = any(record[0] == DELIVER and record[5] == m.publication for record in records)
-            one.description.arrive(index, self._sim.now, is_delivered=is_delivered)
+            one.description.arrive(index, self.sim.now, is_delivered=is_delivered)
         if index is not None and m == one.messages[index]:
             self._divide(one, v, index, records)
         else:  # a fault has forged, repeated or changed the copy, or it was left out itself
@@ -143,7 +134,7 @@ class IntervalWatch:
         added = [self._add(one, record, parent, NONE) for record in self._sends(one, records)]
         if NONE not in added:  # otherwise the interval of a copy that is left out would count as a gap
             is_flooded = any(record[0] == SEND and record[5] == NONE for record in records)
-            one.description.add_gaps(v, parent, self._sim.now, is_flooded=is_flooded)
+            one.description.add_gaps(v, parent, self.sim.now, is_flooded=is_flooded)
 
     def _add(self, one: _Followed, send: Record, parent: int, replaces: int) -> int:
         """Describe the copy in a send record, and return its index, or NONE if it is left out."""
@@ -171,7 +162,7 @@ class IntervalWatch:
             while replaces != NONE:
                 failed.add(copies[replaces]["receiver"])
                 replaces = copies[replaces]["replaces"]
-            add_beliefs(self._simulation, copy, one.channel, failed)
+            add_beliefs(self.simulation, copy, one.channel, failed)
             one.in_flight[seq] = index
             one.messages.append(m)
         return index

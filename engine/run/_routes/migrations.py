@@ -8,8 +8,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from engine.core.declare import NONE, ProtocolSpec
-from engine.run._routes.rule_watch import RuleWatch
 from engine.run._routes.types import Migration, NextHops, TurnedHop
+from engine.run._rule_watch import RuleWatch
 from engine.run.run import Run
 
 KEPT_MIGRATIONS = 16
@@ -51,7 +51,7 @@ class MigrationWatch(RuleWatch[_Migration]):
                 elif message.type in layer.on and "brokers" in layer.overlays and not is_local:
                     self.wrap(kind, self._hear, always=True)
 
-    def _hear(self, _: int, v: int, sender: int, call: Callable[[], range]) -> None:
+    def _hear(self, _: int, v: int, sender: int, _m: object, call: Callable[[], range]) -> None:
         """Remember where v last heard a neighbour, because a picture shows the old hop to a broker that has left."""
         call()
         if sender != NONE:
@@ -68,7 +68,7 @@ class MigrationWatch(RuleWatch[_Migration]):
             return set()
         return {(s, number) for s, number in zip(owed[v], kept[v], strict=True) if s != NONE}
 
-    def _observe(self, kind: int, v: int, sender: int, call: Callable[[], range]) -> None:
+    def _observe(self, kind: int, v: int, sender: int, _m: object, call: Callable[[], range]) -> None:
         sim, migration = self.sim, self.causes.get(self.sim.cause)
         slots, count = self._slots(v), sim.counts[self._kind]
         stored = self._stored(v) if migration else set()

@@ -10,8 +10,8 @@ from dataclasses import dataclass, field
 
 from engine.core.declare import NONE, Layer, ProtocolSpec
 from engine.run import views
-from engine.run._routes.rule_watch import RuleWatch
 from engine.run._routes.types import Announcement, ChangedEntry, NewSubscription, RingEntries, RingEntry
+from engine.run._rule_watch import RuleWatch
 from engine.run.run import Run
 
 TOGETHER_S = 0.5
@@ -88,7 +88,7 @@ class SubscriptionWatch(RuleWatch[_Subscription]):
     def _wants(self, v: int) -> int:
         return int((self.simulation.overlay("subscriptions", "wants") or [])[v])
 
-    def _request(self, _: int, v: int, __: int, call: Callable[[], range]) -> None:
+    def _request(self, _: int, v: int, __: int, _m: object, call: Callable[[], range]) -> None:
         """Begin to follow a request of the application if it adds a subscription."""
         sim, wants, counts = self.sim, self._wants(v), list(self.sim.counts)
         consequences = call()
@@ -115,7 +115,7 @@ class SubscriptionWatch(RuleWatch[_Subscription]):
             if sent := self.sim.counts[kind] - counts[kind]:
                 subscription.sent[kind] = subscription.sent.get(kind, 0) + sent
 
-    def _announce(self, kind: int, v: int, sender: int, call: Callable[[], range]) -> None:
+    def _announce(self, kind: int, v: int, sender: int, _m: object, call: Callable[[], range]) -> None:
         subscription, counts = self.causes[self.sim.cause], list(self.sim.counts)
         before = self._next([v], subscription.channel)
         self._count(subscription, counts, call())

@@ -12,8 +12,8 @@ from engine.run.run import Run
 
 MOST_CONSEQUENCES = 20_000
 Cause = TypeVar("Cause")
-Observer = Callable[[int, int, int, Callable[[], range]], None]
-"""Gets a message's kind, receiver and sender, and must call the rule, which returns the numbers of its consequences."""
+Observer = Callable[[int, int, int, Any, Callable[[], range]], None]
+"""Gets the kind, receiver, sender and message, and must call the rule, which returns the numbers of its consequences."""
 
 
 class RuleWatch(Generic[Cause]):
@@ -40,7 +40,7 @@ class RuleWatch(Generic[Cause]):
                 return range(first, sim.seq)
 
             if is_wanted():
-                observer(kind, v, self.peer(v, j), call)
+                observer(kind, v, self.peer(v, j), m, call)
             else:
                 rule(st, net, v, j, m)
 
