@@ -141,6 +141,8 @@ class Description:
             first = children[0].start if children else owners.index(node) if node in owners else 0
             rest = Arc(first, self._length, self._length)
         for gap in rest.without(children):
+            if any(self.intervals["owners"][p] == NONE for p in gap.positions()):
+                continue  # a subscriber may be among the nodes that claim this position
             self.intervals["gaps"].append(
                 {
                     "t": t,

@@ -19,7 +19,8 @@ from engine.check.stated_limits import Limits
 from engine.core.promises import Promise
 from engine.plugins import load
 from ringcast import declare
-from tests.engine.support import long_unless
+from tests.engine.run.test_intervals import READY_S, amber, random_network, scenario_of, watched
+from tests.engine.support import long_unless, publish
 
 FLOOD, ONCE, RULE, LEASES = NAMES = ["write-flooding", "stop-duplicates", "mend-the-rule", "add-leases"]
 DECLARED = Path(__file__).with_name("declared")
@@ -124,6 +125,18 @@ def test_the_starting_code_of_an_exercise_fails_on_a_small_network(name, kind, p
     assert (report.outcome, report.failure.kind) == ("failed", kind)
     assert [one.promise for one in report.promises if one.state == "failed"] == [promise]
     assert len(report.failure.scenario["topology"]["nodes"]) <= 3
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("part", "is_amber"), [("start", True), ("solution", False)])
+def test_the_arcs_of_an_answer_to_the_ring_exercise_show_its_errors(part, is_amber):
+    graph, subscribers = random_network(5)
+    events = [publish(str(v), READY_S) for v in graph]
+    document = scenario_of(registered(code(RULE, part)), graph, subscribers, events, READY_S + 1)
+    described = watched(document)[1].values()
+    assert all(one["copies"] for one in described if subscribers - {one["node"]})
+    causes = [one["copies"][x["cause"]] for one in described for x in one["ends"] if x["cause"] >= 0]
+    assert (any(map(amber, described)), bool(causes)) == (is_amber, is_amber)
 
 
 @pytest.mark.slow

@@ -272,3 +272,16 @@ def test_no_copy_stays_on_its_way_after_a_command_has_hit_it(fault, fates):
     _, described, _ = watched(scenario_of("psvr", nx.path_graph(3), {2}, events, 48, radio=radio))
     assert [end["fate"] for end in described[1]["ends"]] == fates
     assert len(described[1]["copies"]) == len(fates)
+
+
+def test_an_interval_with_a_disputed_position_is_not_called_empty():
+    # The subscriber 2 takes the position of node 3 too, and the publisher forgets both.
+    star, at = nx.star_graph(3), {"t": READY_S, "do": "corrupt"}
+    ring = ring_of(play(scenario_of("psvr", star, {2}, duration_s=READY_S)))
+    events = [
+        {**at, "node": "2", "layer": "ring", "field": "pos", "value": ring.index(3)},
+        {**at, "node": "0", "layer": "pubsub", "field": "ns", "value": -1},
+        publish("0", READY_S),
+    ]
+    (one,) = watched(scenario_of("psvr", star, {2}, events, READY_S + 1))[1].values()
+    assert (one["owners"][ring.index(3)], one["copies"], one["gaps"]) == (-1, [], [])
