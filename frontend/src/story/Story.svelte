@@ -65,7 +65,10 @@
 
   /** The warnings stay mounted, so that they can withdraw their notice. */
   let hasWarned = false
-  const warns = $derived((hasWarned ||= Boolean(run.state?.warnings.length || run.state?.stop?.form)))
+  const warns = $derived(
+    (hasWarned ||=
+      Boolean(run.state?.stop?.form) || comparison.runs.some(({ state }) => state?.warnings.length)),
+  )
 
   /** Lets the frozen story change again. */
   function release(): void {

@@ -12,10 +12,12 @@
   import { untrack } from 'svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import { comparison } from '../state/comparison.svelte'
   import { notices } from '../state/notices.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Warning from '../ui/Warning.svelte'
   import { plural } from '../util/format'
+  import { comparedWarnings } from './comparedWarnings'
   import Panel from './Panel.svelte'
   import { remedyFor } from '../state/remedy'
   import RemedyButton from '../ui/RemedyButton.svelte'
@@ -24,6 +26,9 @@
   let { announces }: { announces: boolean } = $props()
 
   const warnings = $derived(run.state?.warning_details ?? [])
+  /** These warnings are only listed. They have no remedy button, because the forms change the main run. */
+  const ofCompared = $derived(comparedWarnings(comparison.runs, comparison.titles))
+  const count = $derived(warnings.length + ofCompared.length)
 
   $effect(() => {
     // Until a run is welcomed, the warnings are those of the previous run.
@@ -49,16 +54,17 @@
 </script>
 
 {#if run.state?.stop}<RemedyButton problem={run.state.stop} look="link" />{/if}
-{#if warnings.length}
+{#if count}
   <div class="warnings" data-testid="warning">
     <Panel label="Warnings">
       {#snippet button()}<GlyphIcon name="bad" size={12} /><span>
-          {plural(warnings.length, 'warning')}
+          {plural(count, 'warning')}
         </span>{/snippet}
       {#each warnings as warning, k (k)}
         <Warning text={warning.text} />
         <RemedyButton problem={warning} />
       {/each}
+      {#each ofCompared as text, k (k)}<Warning {text} />{/each}
     </Panel>
   </div>
 {/if}
