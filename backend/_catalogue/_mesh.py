@@ -16,6 +16,10 @@ class MeshProposal(BaseModel):
     """How to simulate the mesh in a file."""
 
     radio: dict[str, Any] = Field(description="the radio, ready for a scenario document")
+    unsuited: dict[str, Any] = Field(
+        default={},
+        description="values of an earlier radio that belong to another firmware, and should not be kept",
+    )
     protocol: str = Field(description="the name of a protocol that does not overload this radio")
     roles: dict[str, list[str]] = Field(
         description="by parameter of that protocol, the roles that it should select, in lower case; "
@@ -32,6 +36,7 @@ def proposed_mesh(opened: OpenedFile) -> MeshProposal | None:
         return None
     return MeshProposal(
         radio=dict(mesh.radio),
+        unsuited=dict(mesh.unsuited),
         protocol=SLOW_PROTOCOL,
         roles={"routers": list(mesh.routers), "mute": list(mesh.mute)},
         # All presets get the rate of the default preset, so that their runs can be compared.

@@ -13,6 +13,8 @@ class Mesh(NamedTuple):
     routers: tuple[str, ...]
     mute: tuple[str, ...]
     radio: Mapping[str, str]
+    unsuited: Mapping[str, str] = {}
+    """Radio settings of another firmware. The radio for a file keeps the user's other settings, but not these values."""
 
 
 ANY_FIRMWARE = Mesh(

@@ -16,12 +16,13 @@ from engine.networks.formats.geography import place_in
 from engine.networks.formats.json_nodes import _are_ids, plain_id
 from engine.networks.formats.json_shapes import graph_in
 
-MESHTASTIC = Mesh(("router", "router_late", "repeater"), ("client_mute",), {"kind": "lora"})
+_MESHCORE_PRESET = {"preset": "meshcore"}
+MESHTASTIC = Mesh(("router", "router_late", "repeater"), ("client_mute",), {"kind": "lora"}, _MESHCORE_PRESET)
 """Source: the firmware's `FloodingRouter`. `router_late` waits longer than a router, but it also never stays silent.
 
 Current firmware turns `router_client` into `client`, and `client_base` is a router only for its favourite nodes.
 """
-MESHCORE = Mesh(("repeater",), ("companion", "room", "sensor"), {"kind": "lora", "preset": "meshcore"})
+MESHCORE = Mesh(("repeater",), ("companion", "room", "sensor"), {"kind": "lora", **_MESHCORE_PRESET})
 """Source: the firmware's defaults. Room servers and sensors start with `disable_fwd`."""
 
 _MESHCORE_ROLES = {"1": "companion", "2": "repeater", "3": "room", "4": "sensor"}

@@ -25,6 +25,14 @@ const uploads = printedBy('tests.backend.choices.uploads', [], {
   'nodes.csv': 'id,x,y,role\na,0,0,ROUTER\nb,9,0,CLIENT\nc,150000,0,CLIENT_MUTE\n',
   'masts.csv': 'id,x,y,antenna_height_m\na,0,0,4\nb,9,0,4\n',
   'contacts.json': JSON.stringify([1, 2, 3, 4].map((type) => contact(type, 50 + type / 1000))),
+  'info.json': JSON.stringify(
+    Object.fromEntries(
+      [1, 2].map((num) => [
+        `!${num}`,
+        { num, user: { id: `!${num}` }, position: { latitude: 50 + num / 1000, longitude: 8 } },
+      ]),
+    ),
+  ),
 }) as Record<string, UploadedNetwork & { topology: Topology }>
 const fileOf = (name: string): Step => ['file', uploads[name]!]
 
@@ -225,9 +233,20 @@ describe('a list of the nodes of a mesh', () => {
     })
   })
 
+  it('leaves the preset of MeshCore for a list of Meshtastic, but keeps a preset of Meshtastic', () => {
+    const earlier = after(fileOf('contacts.json')).scenario()!
+    const radioAfter = (preset: string) =>
+      draftAfter(offers, { ...earlier, radio: { kind: 'lora', preset } }, [fileOf('info.json')]).scenario()![
+        'radio'
+      ]
+    expect(radioAfter('meshcore')).toEqual({ kind: 'lora' })
+    expect(radioAfter('short-fast')).toEqual({ kind: 'lora', preset: 'short-fast' })
+  })
+
   it('follows any radio, protocol and roles that the server proposes', () => {
     const mesh = {
       radio: { kind: 'log-distance' },
+      unsuited: {},
       protocol: 'mft',
       roles: { brokers: ['client'] },
       workload: {},

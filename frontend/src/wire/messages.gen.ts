@@ -1322,6 +1322,8 @@ export interface LossLine {
 export interface MeshProposal {
   /** the radio, ready for a scenario document */
   radio: Record<string, unknown>;
+  /** values of an earlier radio that belong to another firmware, and should not be kept */
+  unsuited: Record<string, unknown>;
   /** the name of a protocol that does not overload this radio */
   protocol: string;
   /** by parameter of that protocol, the roles that it should select, in lower case; the file need not have all of these roles */

@@ -220,7 +220,7 @@ export const SHAPES = {
 
   LossLine: {"t": "number", "node": "number", "kind": {"is": ["loss"]}, "message": "string", "sender": "number", "reason": "number"},
 
-  MeshProposal: {"radio": {"map": "unknown"}, "protocol": "string", "roles": {"map": {"list": "string"}}, "workload": {"map": "unknown"}},
+  MeshProposal: {"radio": {"map": "unknown"}, "unsuited": {"map": "unknown"}, "protocol": "string", "roles": {"map": {"list": "string"}}, "workload": {"map": "unknown"}},
 
   MessageCount: {"sent": "number", "budget": "number"},
 

@@ -71,6 +71,7 @@ export function onMeshOf(base: Scenario | null, radio: Radio, models: readonly V
 export function radioForFile(file: UploadedNetwork, present: Scenario | null): Radio | null {
   if (!file.mesh) return null
   const [topology, proposed] = [file.topology as Topology, file.mesh.radio as Radio]
+  const { unsuited } = file.mesh
   // The settings for an earlier file stay, whereas the power of a generated network may have been raised for it.
   const before = radioOf(present)
   const stays =
@@ -78,7 +79,7 @@ export function radioForFile(file: UploadedNetwork, present: Scenario | null): R
     present?.topology.kind === 'explicit' &&
     hasSignals(present.topology) === hasSignals(topology)
   const kept = Object.entries(stays ? before : {}).filter(
-    ([name]) => name !== 'nodes' && applies(name, topology),
+    ([name, value]) => name !== 'nodes' && value !== unsuited[name] && applies(name, topology),
   )
   return { ...Object.fromEntries(kept), ...proposed }
 }
