@@ -66,3 +66,19 @@ test('two MACs of one radio are titled by their names, and runs with the same MA
     'Flooding (IEEE 802.15.4, tx dbm 5)',
   ])
 })
+
+test('a title gets a further setting if the radio and the MAC do not separate two runs', () => {
+  const mac = 'low-power-listening'
+  const radios = [
+    { kind: 'unit-disk', mac },
+    { kind: 'unit-disk', mac, wake_interval_s: 0.5 },
+    { kind: 'log-distance', mac },
+    { kind: 'log-distance', mac: 'ieee802.15.4' },
+  ]
+  expect(titlesOf(radios.map((radio) => described(FLOODING, {}, radio)))).toEqual([
+    'Flooding (Unit disk radio, sleeping radios)',
+    'Flooding (Unit disk radio, sleeping radios, wake interval 0.5)',
+    'Flooding (Log-distance radio, sleeping radios)',
+    'Flooding (IEEE 802.15.4)',
+  ])
+})

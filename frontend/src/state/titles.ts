@@ -44,12 +44,29 @@ function parameters({ protocol, scenario }: Described, others: readonly Describe
   })
 }
 
+/** Returns the first two differences, and each further difference that separates the run from a rival with the same title. */
+function shortened(differences: readonly string[], rivals: readonly string[][]): string[] {
+  const kept = differences.slice(0, 2)
+  let alike = rivals.filter((rival) => same(rival.slice(0, 2), kept))
+  for (const difference of differences.slice(2)) {
+    const left = alike.filter((rival) => rival.includes(difference))
+    if (left.length < alike.length) kept.push(difference)
+    alike = left
+  }
+  return kept
+}
+
 export function titlesOf(runs: readonly Described[]): string[] {
+  const rivalsOf = (run: Described): Described[] =>
+    runs.filter((other) => other !== run && other.protocol?.name === run.protocol?.name)
+  const differencesOf = (run: Described): string[] => {
+    const others = rivalsOf(run)
+    // The radio comes first, because another radio often brings other parameters with it.
+    return [...radioNames(run, others), ...parameters(run, others), ...settings(run, others)]
+  }
   return runs.map((run) => {
     const title = run.protocol?.title ?? ''
-    const others = runs.filter((other) => other !== run && other.protocol?.name === run.protocol?.name)
-    // The radio comes first, because another radio often brings other parameters with it.
-    const more = [...radioNames(run, others), ...parameters(run, others), ...settings(run, others)]
-    return more.length ? `${title} (${more.slice(0, 2).join(', ')})` : title
+    const more = shortened(differencesOf(run), rivalsOf(run).map(differencesOf))
+    return more.length ? `${title} (${more.join(', ')})` : title
   })
 }
