@@ -146,7 +146,7 @@ def test_a_run_warns_of_overflows_with_a_too_small_table_but_not_with_the_automa
 
 def test_a_run_fails_if_a_nodes_own_subscriptions_exceed_its_records_table():
     events = [subscribe("0", "a"), subscribe("0", "b")]
-    with pytest.raises(ScenarioError, match="records"):
+    with pytest.raises(ScenarioError, match=r"records: .* the limit “Room for subscriptions” \(found 1\)"):
         play(document_of("sb", line(2), events, 2, params={"records": 1}))
 
 
