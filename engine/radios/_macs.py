@@ -1,5 +1,7 @@
 """Lists all MACs. To add a MAC, declare its `MacSettings` in a file of this package, and add them to `MACS`."""
 
+from typing import Any
+
 from engine.documents.variant import Preset
 from engine.radios import _simple_csma, _sleep, ieee802154
 from engine.radios._mac_choice import SIMPLE, MacSettings
@@ -31,3 +33,8 @@ def help_of(kind: str) -> str:
     """Return the description of the setting `mac` of a radio model."""
     effects = (mac.effect for mac in macs_of(kind).values() if mac.effect)
     return "; ".join(("how nodes share the channel", *effects))
+
+
+def titles_of(kind: str) -> dict[str, Any]:
+    """Return the schema keyword that gives forms the titles of the MACs of a radio model, without an article."""
+    return {"choice_titles": {name: mac.title.removeprefix("the ") for name, mac in macs_of(kind).items()}}

@@ -8,7 +8,7 @@ from pydantic import Field
 from engine.core._medium.medium import Medium, Physical
 from engine.networks.network import Position
 from engine.radios._mac_choice import SIMPLE, HintsByMac
-from engine.radios._macs import help_of, macs_of, presets_of
+from engine.radios._macs import help_of, macs_of, presets_of, titles_of
 from engine.radios._sleep import MaySleep
 
 _MACS = macs_of("unit-disk")
@@ -30,6 +30,7 @@ class UnitDisk(MaySleep):
     mac: _MacName = Field(
         default=SIMPLE,
         description=help_of("unit-disk"),
+        json_schema_extra=titles_of("unit-disk"),
         exclude_if=lambda mac: mac == SIMPLE,  # documents without it stay readable for older versions
     )
 

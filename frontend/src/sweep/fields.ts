@@ -126,7 +126,7 @@ function macField(model: Variant | undefined, radio: Radio): SweepField[] {
   const field = model?.fields.find(({ name }) => name === 'mac')
   if (!field || !radioFacts(radio).has_long_periods) return []
   const given = Object.keys(radio).filter((name) => name !== 'kind')
-  const choices = field.choices.filter((mac) => {
+  const choices = field.choices.filter(({ value: mac }) => {
     const accepted = fieldsWith(model, { mac }).filter((one) => !checkField(one, radio[one.name]))
     return given.every((name) => accepted.some((one) => one.name === name))
   })
@@ -138,7 +138,7 @@ function asVary(field: SchemaField, path: string, group: string, given: unknown)
   const { kind, title, unit, lo, hi, open, help } = field
   const options =
     kind === 'choice'
-      ? field.choices.map((value) => ({ value, label: value.replaceAll('-', ' ') }))
+      ? field.choices
       : kind === 'flag'
         ? [false, true].map((value) => ({ value, label: valueText(value) }))
         : []

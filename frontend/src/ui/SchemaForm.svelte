@@ -49,8 +49,8 @@
             aria-describedby="{at}-help"
             onchange={(e) => set(field.name, e.currentTarget.value)}
           >
-            {#each field.choices as choice (choice)}<option value={choice}>
-                {choice.replaceAll('-', ' ')}
+            {#each field.choices as choice (choice.value)}<option value={choice.value}>
+                {choice.label}
               </option>{/each}
           </select>
         {:else if field.kind === 'nodes' || field.kind === 'range'}

@@ -115,3 +115,11 @@ describe('a form from a schema', () => {
     expect(changed(fields, values)).toEqual({ delay_s: 0.2 })
   })
 })
+
+it('labels a choice with its declared title, or else with the words of its value', () => {
+  const mac = { enum: ['simple', 'slotted-aloha'], choice_titles: { simple: 'simple CSMA' } }
+  expect(fieldsOf({ properties: { mac } })[0]?.choices).toEqual([
+    { value: 'simple', label: 'simple CSMA' },
+    { value: 'slotted-aloha', label: 'slotted aloha' },
+  ])
+})

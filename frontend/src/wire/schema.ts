@@ -34,6 +34,8 @@ export interface Schema extends Branch {
   $ref?: string
   /** Keywords of ours. */
   presets?: Preset[]
+  /** By the values of `enum`. */
+  choice_titles?: Record<string, string>
   needs_metres?: boolean
   needs_quality?: boolean
   /** Set if the engine scales generated networks to the radio. */
@@ -74,7 +76,7 @@ export interface SchemaField extends Required<NumberRange> {
   unit: string
   /** May be left empty. */
   optional: boolean
-  choices: string[]
+  choices: { value: string; label: string }[]
   start: unknown
   help: string
 }
@@ -148,7 +150,9 @@ function fieldOf(name: string, declared: Schema): SchemaField | null {
     open: schema.exclusiveMinimum !== undefined,
     integer: schema.type === 'integer',
     optional,
-    choices: (schema.enum ?? []).map(String),
+    choices: (schema.enum ?? [])
+      .map(String)
+      .map((value) => ({ value, label: schema.choice_titles?.[value] ?? value.replaceAll('-', ' ') })),
     start: declared.default,
     help: text && `${capitalise(text)}${/[.!?…]$/.test(text) ? '' : '.'}`,
   }

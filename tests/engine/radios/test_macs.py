@@ -54,6 +54,17 @@ def test_a_mac_names_only_radios_and_settings_that_exist(mac):
     assert set(mac.own) <= {*Physical._fields, *Mac._fields}
 
 
+def test_the_schema_gives_forms_the_title_of_each_mac():
+    field = MODELS["log-distance"].model_json_schema()["properties"]["mac"]
+    assert set(field["choice_titles"]) == set(field["enum"])
+    titles = {
+        "simple": "simple CSMA",
+        "ieee802.15.4": "IEEE 802.15.4",
+        "low-power-listening": "low-power listening",
+    }
+    assert titles.items() <= field["choice_titles"].items()
+
+
 def test_the_names_of_macs_and_the_titles_of_presets_are_distinct():
     titles = [preset.title for model in MODELS.values() for preset in model.presets]
     assert len(set(titles)) == len(titles)
@@ -103,8 +114,13 @@ def test_a_warning_advises_another_mac_if_the_mac_fixes_its_setting(monkeypatch,
     monkeypatch.setitem(UnitDisk.macs, "simple", strict)
     fixed = warning_on({"kind": "unit-disk", "mac": "simple"})
     assert (fixed.kind, fixed.advice) == (free.kind, ("radio", "mac"))
-    assert fixed.text.endswith(f"because the strict MAC does not let you set {setting}")
-    assert fixed.text.count("radio.mac") == 1
+    if setting == "duty_cycle":
+        assert "send less or use a faster radio" in free.text
+        assert fixed.text == free.text
+    else:
+        instead = f"Choose another radio.mac, because the strict MAC does not let you set {setting}"
+        assert "Set it to true" in free.text
+        assert fixed.text == free.text.replace("Set it to true", instead)
 
 
 @pytest.mark.parametrize(
