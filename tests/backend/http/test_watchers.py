@@ -32,7 +32,7 @@ COMPUTED = {
     "/verdict": "",
 }
 """The routes that replay the run in a worker thread, each with a valid query."""
-READ = ["", "/scenario", "/report", "/figures", "/comparison", "/link", "/in-flight"]
+READ = ["", "/scenario", "/report", "/warnings", "/figures", "/comparison", "/link", "/in-flight"]
 """The routes that only read the run."""
 NEED_TOKEN = ["/restart"]
 IN_PATH = {"number": "2", "node": "2", "layer": "tree", "name": "why-a-ring"}

@@ -14,6 +14,7 @@ from engine.core.contents import publications_in
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP, FILTERED, REASONS, RECV, SEND
 from engine.registry import protocols
+from engine.run._air.losses import LossFilter
 from engine.run._interactive.preview import Trial, failure, publish_commands
 from engine.run._measure.delivery_states import states
 from tests.engine import random_scenarios
@@ -76,7 +77,7 @@ def check(run, commands, *, later_s=0.0):
     assert set(outcome.out_of_reach) <= {ids[v] for v in p.out_of_reach}
     assert outcome.transmissions == p.messages
     drawn = Counter((hop.t, hop.sender, hop.receiver, hop.lost) for hop in outcome.hops)
-    real_hops = hops_of(run.drain(), run.simulation.deliveries.kinds, p.number)
+    real_hops = hops_of(LossFilter(run)(run.drain()), run.simulation.deliveries.kinds, p.number)
     assert outcome.left_out or (drawn == real_hops if outcome.finished else drawn >= real_hops)
     if later_s:
         run.advance(end_s + later_s)
