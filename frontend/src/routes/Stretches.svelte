@@ -39,7 +39,7 @@
       return legend
     },
     isOfEntries: true,
-    hint: 'Each position stores only the next subscriber, clockwise.',
+    hint: 'Each position stores only the next subscriber clockwise, other than its own node.',
     brief: 'Each position stores the next subscriber.',
     shade: null,
     mapHint: '',

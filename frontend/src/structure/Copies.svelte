@@ -5,7 +5,7 @@
   import { CopiesLayer, type Seen } from '../canvas/copies/layer'
   import { legendOf } from '../canvas/copies/legend'
   import { shadedBy, shadeOf } from '../canvas/copies/shade'
-  import { explain, leftOutText, summaryOf } from '../canvas/copies/words'
+  import { explain, intervalText, leftOutText, summaryOf } from '../canvas/copies/words'
   import type { OverlayView } from '../canvas/overlay'
   import type { Run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
@@ -69,7 +69,7 @@
       return shade
     },
     get mapHint() {
-      return shaded ? `The shaded nodes hold the interval from ${shaded[0]} to ${shaded[1]}.` : ''
+      return shaded ? `The shaded nodes hold ${intervalText(shaded[0], shaded[1])}.` : ''
     },
     get said() {
       return explanation && hasStory ? { ...explanation, isAsked } : null

@@ -47,7 +47,7 @@ function subscribersAt({ owners }: Intervals, names: Names, positions: readonly 
   return `the subscriber${nodes.length > 1 ? 's' : ''} ${andList(nodes.map((v) => node(names, v)))}`
 }
 
-const intervalText = (start: number, end: number): string =>
+export const intervalText = (start: number, end: number): string =>
   start === end ? 'the whole ring' : `the interval from ${start} to ${end}`
 
 /** Says why the sender has chosen the goal. */
@@ -193,11 +193,10 @@ export function gapLabels(of: Intervals, names: Names, { gap, isAmber }: GapArc)
   if (gap.is_flooded) return ['flooded']
   if (isAmber) return ['a subscriber gets no copy', 'no copy']
   const served = new Set(of.ends.map(({ index, fate }) => fate === 'delivered' && of.copies[index]?.receiver))
-  const isEmpty = positionsIn(of, gap.start, gap.end).every((p) => {
-    const v = of.owners[p]
-    return v === gap.node || !(served.has(v) || v === of.node)
-  })
-  const reason = isEmpty ? 'no subscriber' : 'no subscriber waits'
+  const nodes = positionsIn(of, gap.start, gap.end).map((p) => of.owners[p])
+  const isEmpty = nodes.every((v) => v === gap.node || !(served.has(v) || v === of.node))
+  const hasItself = served.has(gap.node) && nodes.includes(gap.node)
+  const reason = isEmpty ? `no ${hasItself ? 'other ' : ''}subscriber` : 'no subscriber waits'
   return [`${reason}, so ${node(names, gap.node)} sends no copy`, reason, 'no copy']
 }
 
