@@ -150,7 +150,24 @@ class Description:
                     "parent": parent,
                     "start": gap.start,
                     "end": (gap.start + gap.size) % self._length,
+                    "replaces": NONE,
                     "missed": self._missed_in(gap),
                     "is_flooded": is_flooded,
                 }
             )
+
+    def add_flood(self, lost: int, t: float) -> None:
+        """Note that the sender of a lost copy has flooded the publication instead."""
+        copy = self._copies[lost]
+        self.intervals["gaps"].append(
+            {
+                "t": t,
+                "node": copy["sender"],
+                "parent": copy["parent"],
+                "start": copy["start"],
+                "end": copy["end"],
+                "replaces": lost,
+                "missed": self._missed_in(self._arc(lost)),
+                "is_flooded": True,
+            }
+        )

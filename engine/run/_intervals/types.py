@@ -80,13 +80,14 @@ class CopyEnd(TypedDict):
 
 
 class Gap(TypedDict):
-    """An interval that `node` had to serve, and into which it has sent no copy."""
+    """An interval that `node` had to serve, and into which it has sent no copy, or which it floods after a loss."""
 
     t: float
     node: int
     parent: Annotated[int, Field(description="the copy that the node had received; -1: it is the publisher")]
     start: int
     end: int
+    replaces: Annotated[int, Field(description="the lost copy whose interval the node floods instead, or -1")]
     missed: Annotated[
         list[int],
         Field(description="the positions in it of the subscribers that did not have the publication"),

@@ -21,6 +21,10 @@ class _Followed:
     messages: list[Any] = field(default_factory=list)  # by the index of the copy
 
 
+def _has_broadcast(records: list[Record]) -> bool:
+    return any(record[0] == SEND and record[5] == NONE for record in records)
+
+
 class IntervalWatch(RuleWatch[None]):
     """Describes the latest `most` publications from now on, or only the publication with the number `only`.
 
@@ -105,7 +109,7 @@ class IntervalWatch(RuleWatch[None]):
             one.description.intervals["left_out"] += len(self._sends(one, records))
 
     def _returned(self, v: int, m: Any, records: list[Record]) -> None:
-        """Describe the further attempts of a copy that was not acknowledged."""
+        """Describe the further attempts of a copy that was not acknowledged, or the flood that replaces it."""
         if (one := self._followed.get(m.publication)) is None:
             return
         description, copies = one.description, one.description.intervals["copies"]
@@ -117,6 +121,8 @@ class IntervalWatch(RuleWatch[None]):
                 self._add(one, record, copies[earlier[-1]]["parent"], replaces)
             else:
                 description.intervals["left_out"] += 1
+        if earlier and earlier[-1] not in description.arrived and _has_broadcast(records):
+            description.add_flood(earlier[-1], self.sim.now)
 
     def _sends(self, one: _Followed, records: list[Record]) -> list[Record]:
         """Return the records of the unicasts that are copies of this publication."""
@@ -133,8 +139,7 @@ class IntervalWatch(RuleWatch[None]):
         """Describe how node v has divided the rest of the interval of `parent`."""
         added = [self._add(one, record, parent, NONE) for record in self._sends(one, records)]
         if NONE not in added:  # otherwise the interval of a copy that is left out would count as a gap
-            is_flooded = any(record[0] == SEND and record[5] == NONE for record in records)
-            one.description.add_gaps(v, parent, self.sim.now, is_flooded=is_flooded)
+            one.description.add_gaps(v, parent, self.sim.now, is_flooded=_has_broadcast(records))
 
     def _add(self, one: _Followed, send: Record, parent: int, replaces: int) -> int:
         """Describe the copy in a send record, and return its index, or NONE if it is left out."""

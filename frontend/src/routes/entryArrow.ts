@@ -6,9 +6,12 @@ import { boxAround } from '../canvas/room'
 import type { Theme } from '../canvas/theme'
 import type { Point } from '../canvas/types'
 import type { Box } from '../util/box'
+import { minBy } from '../util/lists'
 
 const HEAD = [0, 0, -1.7, 0.75, -1.3, 0, -1.7, -0.75]
 const STEPS = 120
+/** A ring up to this radius is small, px. */
+const SMALL_RING = 130
 
 /** Returns the points of a curve through the inside of the ring, without those within `clear` px of its two positions. */
 export function arrowPoints(g: Circle, from: number, to: number, clear: number, depth: number): Point[] {
@@ -65,15 +68,20 @@ function linesOf(ctx: CanvasRenderingContext2D, sentences: readonly string[], wi
   })
 }
 
-/** Writes sentences near the middle of the ring, as far as possible from the points to `avoid`. Returns their box. */
+/**
+ * Writes sentences near the middle of the ring, as far as possible from the points to `avoid`. Returns their box.
+ * A small ring gets no text that would cover these points, or come within `clear` px of the ring.
+ */
 export function writeInside(
   ctx: CanvasRenderingContext2D,
   theme: Theme,
   g: Circle,
   sentences: readonly string[],
   avoid: readonly Point[],
-): Box {
-  const font = (g.radius > 130 ? 14 : 11) * theme.scale
+  clear: number,
+): Box | undefined {
+  const isSmall = g.radius <= SMALL_RING
+  const font = (isSmall ? 11 : 14) * theme.scale
   setFont(ctx, theme, 500, font)
   const lines = linesOf(ctx, sentences, Math.max(110, Math.min(15 * font, 1.15 * g.radius)))
   const halfWidth = Math.max(...lines.map((text) => ctx.measureText(text).width)) / 2
@@ -85,7 +93,12 @@ export function writeInside(
   const places = [0, -0.2, 0.2].flatMap((dx) =>
     shifts.map((dy) => ({ x: g.cx + dx * g.radius, y: g.cy + dy * g.radius })),
   )
-  const at = places.reduce((best, place) => (covered(place) < covered(best) ? place : best))
+  const isFree = (place: Point): boolean =>
+    !covered(place) &&
+    Math.hypot(Math.abs(place.x - g.cx) + halfWidth, Math.abs(place.y - g.cy) + halfHeight) <=
+      g.radius - clear
+  const at = isSmall ? places.find(isFree) : minBy(places, covered)
+  if (!at) return undefined
   // The shortcuts of the inspected node may run through the text.
   ctx.beginPath()
   ctx.roundRect(at.x - halfWidth, at.y - halfHeight, 2 * halfWidth, 2 * halfHeight, font)

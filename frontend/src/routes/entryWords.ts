@@ -3,7 +3,7 @@ import { clauseOf } from '../story/deeds'
 import { latestDeed } from '../story/plot'
 import type { Scene, Story } from '../story/scene'
 import { plainText, say, sentence, type Words } from '../story/words'
-import { andList, capitalise, count, plural } from '../util/format'
+import { andList, called, capitalise, count, plural } from '../util/format'
 import type { NewSubscription, RingEntry } from '../wire/messages.gen'
 import { wordsOf, type Named } from './migrationWords'
 import type { Entries, Stretch } from './stretches'
@@ -17,8 +17,24 @@ export function positionText(world: Named, entries: Entries, node: number, posit
   return position < 0
     ? 'none'
     : holder
-      ? `${world.names[holder.node]} at ${position}`
+      ? `${called(world.names[holder.node] ?? '?')} at ${position}`
       : `position ${position}`
+}
+
+/** Returns the labels of a stretch that stores a position, the longest first. A bare number could be a node or a position. */
+export function stretchLabels(
+  world: Named,
+  entries: Entries,
+  node: number,
+  word: string,
+  position: number,
+): string[] {
+  const name = world.names[entries.at(node, position)?.node ?? -1]
+  const texts = [
+    positionText(world, entries, node, position),
+    ...(name ? [called(name), `at ${position}`] : []),
+  ]
+  return texts.map((text) => `${word}: ${text}`)
 }
 
 /** Returns the sentences about one entry. */
@@ -68,14 +84,14 @@ function takenOver(world: Named, entries: Entries, { changed }: NewSubscription)
 }
 
 /** Says how many entries have changed, and how many messages that took. */
-function costText(
+export function costText(
   { ring }: Entries,
   { changed, other_changes, announcement, nodes }: NewSubscription,
 ): string {
   const share = `${count(changed.length)} of the ${plural(ring.entries.length, 'entry', 'entries')}`
   const entries = other_changes
     ? `${share} changed to ${nodes.length > 1 ? 'these subscribers' : 'this subscriber'}.`
-    : `${changed.length < ring.entries.length ? 'Only ' : ''}${share} changed.`
+    : `${2 * changed.length < ring.entries.length ? 'Only ' : ''}${share} changed.`
   if (!announcement) return capitalise(entries)
   const { message, sent, is_broadcast } = announcement
   const subject = nodes.length > 1 ? `Their ${message}s were` : `Its ${message} was`

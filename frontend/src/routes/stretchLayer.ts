@@ -11,7 +11,7 @@ import type { Box } from '../util/box'
 import type { RingEntry } from '../wire/messages.gen'
 import type { ChosenEntries } from './chosen'
 import { arrowPoints, paintArrow, writeInside } from './entryArrow'
-import { entryText, positionText } from './entryWords'
+import { entryText, stretchLabels } from './entryWords'
 import type { Stretch } from './stretches'
 
 /** Returns the band of the ring that draws an entry's node at the entry's position. Elsewhere the entry would mislead. */
@@ -58,15 +58,9 @@ export class StretchLayer implements BandLayer {
         ...style,
         isPointed: (position + own.length) % band.g.length === next,
       })
-      const textsOf = (word: string, p: number): string[] => {
-        const [full, name] = [
-          positionText(world, entries, node, p),
-          world.names[entries.at(node, p)?.node ?? -1],
-        ]
-        return [`${word}: ${full}`, ...(name ? [`${word}: ${name}`] : [])]
-      }
+      const textsOf = (word: string, p: number): string[] => stretchLabels(world, entries, node, word, p)
       const texts =
-        look === 'wrong' ? [...textsOf('wrong', next), 'wrong'] : [...textsOf('next', next), `→ ${next}`]
+        look === 'wrong' ? [...textsOf('wrong', next), 'wrong'] : [...textsOf('next', next), `at ${next}`]
       writeAlong(ctx, lane, position, own.length, {
         texts,
         color: text,
@@ -110,7 +104,7 @@ export class StretchLayer implements BandLayer {
         for (const dy of [-6, 6]) word.push({ x: middle.x + dx, y: middle.y + dy })
     }
     const sentences = entryText(world, this.chosen.entries, entry)
-    const box = writeInside(ctx, theme, g, sentences, [...stored, ...candidate, ...word])
-    return middle ? [box, boxAround(middle, 32, 8)] : [box]
+    const box = writeInside(ctx, theme, g, sentences, [...stored, ...candidate, ...word], clear)
+    return [...(box ? [box] : []), ...(middle ? [boxAround(middle, 32, 8)] : [])]
   }
 }

@@ -1,7 +1,11 @@
 /** Tests how the entries of a ring are grouped and worded. */
-import { expect, it } from 'vitest'
+import { afterEach, expect, it, vi } from 'vitest'
+import { FakeBrowser } from '../canvas/browserFixture'
+import type { Circle } from '../canvas/overlay/circle'
+import { example, sceneOf } from '../canvas/overlay/ringFixture'
 import type { NewSubscription, RingEntry } from '../wire/messages.gen'
-import { entryText, stretchesText } from './entryWords'
+import { writeInside } from './entryArrow'
+import { costText, entryText, stretchesText, stretchLabels } from './entryWords'
 import { Entries } from './stretches'
 
 const NAMES = ['n0', 'n1', 'n2', 'n3', 'n4', 'n5']
@@ -22,6 +26,11 @@ const ringOf = (
 ): Entries => new Entries({ channel: 'news', entries, subscription }, part)
 const grouped = (entries: Entries): unknown =>
   entries.stretches().map(({ entries: own, look }) => [own.map(({ position }) => position).join(''), look])
+
+afterEach(() => {
+  vi.unstubAllGlobals()
+  vi.restoreAllMocks()
+})
 
 it('joins a stretch across position 0, and sets the changed entries apart', () => {
   const changed = [2, 3].map((p) => ({ node: p, position: p, before: -1 }))
@@ -59,4 +68,38 @@ it('words a wrong entry with its candidate, and names no node for a position tha
     'That is wrong.',
     'Its candidate is n1 at 1.',
   ])
+})
+
+it('tells a numbered node from a position', () => {
+  const numbers = ['0', '1', '2', '3', '4']
+  const entries = ringOf([entry(0, 2), entry(4, 0, { position: 2 })])
+  expect(stretchLabels({ ids: numbers, names: numbers }, entries, 0, 'next', 2)).toEqual([
+    'next: node 4 at 2',
+    'next: node 4',
+    'next: at 2',
+  ])
+})
+
+it.each([
+  [2, 'Only 2 of the 6 entries changed.'],
+  [3, '3 of the 6 entries changed.'],
+])('says "only" of less than half of the entries: %i', (length, text) => {
+  const changed = Array.from({ length }, (_, p) => ({ node: p, position: p, before: -1 }))
+  const subscription = { t: 1, nodes: [4], changed, other_changes: 0, announcement: null }
+  expect(costText(ringOf(NAMES.map((_, v) => entry(v, 4))), subscription)).toBe(text)
+})
+
+it('writes into a small ring only what covers neither an arrow nor the numbers', () => {
+  const ctx = new FakeBrowser().element().getContext('2d')!
+  const { theme } = sceneOf(example(11), 700, 640)
+  const isWritten = (radius: number, clear: number, arrow: { x: number; y: number }[] = []): boolean =>
+    writeInside(ctx, theme, { cx: 0, cy: 0, radius } as Circle, ['That is wrong.'], arrow, clear) !==
+    undefined
+  const arrow = Array.from({ length: 41 }, (_, k) => ({ x: 0, y: 5 * k - 100 }))
+  expect([
+    isWritten(110, 5),
+    isWritten(110, 100),
+    isWritten(110, 5, arrow),
+    isWritten(200, 5, arrow),
+  ]).toEqual([true, false, false, true])
 })

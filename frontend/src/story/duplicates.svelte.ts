@@ -1,5 +1,5 @@
 /** Adds the copy that has caused a duplicate to the story's sentence. It needs no picture of the ring. */
-import { FAULTS } from '../canvas/copies/faults'
+import { FAULTS, hasOneCause } from '../canvas/copies/faults'
 import { missedBy } from '../run/measures/misses'
 import { run } from '../run/run.svelte'
 import { followIntervals } from '../state/described.svelte'
@@ -19,9 +19,9 @@ export function withCauseOfDuplicates(told: () => Story | null): () => Story | n
   const story = $derived.by(() => {
     const [plain, of] = [told(), described()]
     const copy = of?.copies[of.ends.find(({ cause }) => cause >= 0)?.cause ?? -1]
-    if (!plain || !copy?.fault) return plain
+    if (!plain || !of || !copy?.fault) return plain
     const cause = say`the copy from ${node(copy.sender)} to ${node(copy.receiver)} ${FAULTS[copy.fault]}`
-    const which = plain.main.about?.duplicates === 1 ? '' : 'in part '
+    const which = hasOneCause(of, plain.main.about?.duplicates ?? 0) ? '' : 'in part '
     const words = say`${plain.main.words.slice(0, -1)}, ${which}because ${cause}.`
     return { ...plain, main: { ...plain.main, words } }
   })

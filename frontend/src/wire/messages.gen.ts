@@ -909,7 +909,7 @@ export interface GalleryCard {
   code: string;
 }
 
-/** An interval that `node` had to serve, and into which it has sent no copy. */
+/** An interval that `node` had to serve, and into which it has sent no copy, or which it floods after a loss. */
 export interface Gap {
   t: number;
   node: number;
@@ -917,6 +917,8 @@ export interface Gap {
   parent: number;
   start: number;
   end: number;
+  /** the lost copy whose interval the node floods instead, or -1 */
+  replaces: number;
   /** the positions in it of the subscribers that did not have the publication */
   missed: number[];
   /** the node has broadcast the publication instead */

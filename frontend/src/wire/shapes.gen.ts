@@ -156,7 +156,7 @@ export const SHAPES = {
 
   GalleryCard: {"name": "string", "title": "string", "summary": "string", "picture": {"any": ["Thumbnail", "null"]}, "description": "string", "rules": "string", "code": "string"},
 
-  Gap: {"t": "number", "node": "number", "parent": "number", "start": "number", "end": "number", "missed": {"list": "number"}, "is_flooded": "boolean"},
+  Gap: {"t": "number", "node": "number", "parent": "number", "start": "number", "end": "number", "replaces": "number", "missed": {"list": "number"}, "is_flooded": "boolean"},
 
   GeoOrigin: {"latitude": "number", "longitude": "number", "globe": "boolean"},
 

@@ -285,3 +285,13 @@ def test_an_interval_with_a_disputed_position_is_not_called_empty():
     ]
     (one,) = watched(scenario_of("psvr", star, {2}, events, READY_S + 1))[1].values()
     assert (one["owners"][ring.index(3)], one["copies"], one["gaps"]) == (-1, [], [])
+
+
+def test_the_flood_after_a_lost_copy_replaces_that_copy():
+    events = [{"t": 44.99, "do": "set-loss", "loss": 1}, publish("0", 45)]
+    radio = {"kind": "ideal", "delay_s": 0.4}
+    (one,) = watched(scenario_of("psvr2", nx.path_graph(3), {2}, events, 50, radio=radio))[1].values()
+    (copy,), (gap,) = one["copies"], one["gaps"]
+    assert [end["fate"] for end in one["ends"]] == ["lost"]
+    assert (gap["node"], gap["replaces"], gap["is_flooded"]) == (0, 0, True)
+    assert (gap["start"], gap["end"]) == (copy["start"], copy["end"])

@@ -75,6 +75,24 @@ describe('the arcs of a publication', () => {
     expect(lanes(spreadAt(of, 0, WIDE))).toEqual({ 'copy 0': 0, 'copy 1': 1 })
   })
 
+  it('give a jump out of its interval a lane of its own, and also the copies that follow it', () => {
+    const of = described([
+      copyOf(15, 0, 15),
+      copyOf(0, 1, 8, { t: 1, parent: 0 }),
+      copyOf(12, 2, 14, { t: 1, parent: 0, fault: 'goal-outside' }),
+      copyOf(1, 2, 3, { t: 2, parent: 1 }),
+      copyOf(3, 4, 7, { t: 2, parent: 1 }),
+    ])
+    expect(Object.values(lanes(spreadAt(of, 9, WIDE)))).toEqual([0, 1, 2, 3, 2])
+  })
+
+  it('replace a lost copy by the flood of its sender', () => {
+    const flood = gapOf(15, 19, { t: 2, replaces: 0, missed: [16], is_flooded: true })
+    const of = described([copyOf(15, 16, 19)], [endOf(0, 1, 'lost')], [flood])
+    expect(amber(spreadAt(of, 1, WIDE))).toEqual(['copy 0'])
+    expect([lanes(spreadAt(of, 2, WIDE)), amber(spreadAt(of, 2, WIDE))]).toEqual([{ 'gap 0': 0 }, []])
+  })
+
   it('leave out positions that the ring does not have', () => {
     const of = described([copyOf(20, 1, 2), copyOf(1, -1, 2), copyOf(1, 2, 99)], [], [gapOf(3, 20)])
     expect(spreadAt(of, 9, WIDE).arcs).toEqual([])
@@ -89,6 +107,11 @@ it('shades the interval that a faulty copy has left, and nothing if intervals le
   ])
   const walk = spreadAt(described([copyOf(15, 16, 15)]), 9, WIDE)
   expect([revisitsNodes(walk.of), shadedBy(walk, walk.arcs[0]!)]).toEqual([true, undefined])
+})
+
+it('shades nothing for an interval without a position', () => {
+  const spread = spreadAt(described([copyOf(14, 16, 15, { fault: 'goal-outside' })]), 9, WIDE)
+  expect(shadedBy(spread, spread.arcs[0]!)).toBeUndefined()
 })
 
 describe('a description on a drawn ring', () => {

@@ -43,6 +43,8 @@ export interface Spread {
 
 /** If a lane for each hop would be narrower, only a split starts a new lane, px. */
 export const NARROWEST = 4
+/** Beyond so many lanes, arcs that overlap share a lane, because all lanes would become too narrow. */
+const MOST_LANES = 20
 /** Times that differ by less are the same moment, s. */
 const INSTANT = 1e-6
 
@@ -56,18 +58,42 @@ export const parentOf = (arc: Arc): number => (isCopy(arc) ? arc.copy.parent : a
 export const positionsIn = ({ owners: { length } }: Intervals, start: number, end: number): number[] =>
   Array.from({ length: spanOf(start, end, length) - 1 }, (_, k) => (start + k + 1) % length)
 
-/** Returns the lanes of all copies and gaps. With `onlySplits`, a copy that has no sibling stays in its parent's lane. */
-function lanesOf({ copies, gaps }: Intervals, onlySplits: boolean): { copies: number[]; gaps: number[] } {
+/**
+ * Returns the lanes of all copies and gaps. With `onlySplits`, a copy that has no sibling stays in its parent's lane.
+ * An arc that would hide an unrelated arc moves outwards.
+ */
+function lanesOf(
+  { copies, gaps, owners }: Intervals,
+  onlySplits: boolean,
+): { copies: number[]; gaps: number[] } {
+  const { length } = owners
+  const all = [...copies, ...gaps]
   const parts = new Map<number, number>()
-  for (const { parent } of [...copies.filter(({ replaces }) => replaces < 0), ...gaps])
-    parts.set(parent, (parts.get(parent) ?? 0) + 1)
-  const lanes: number[] = []
-  const after = (parent: number, isFaulty = false): number =>
-    (lanes[parent] ?? -1) + (onlySplits && parent in lanes && parts.get(parent) === 1 && !isFaulty ? 0 : 1)
-  // A copy that overlaps a sibling would hide it in the same lane.
-  for (const { parent, fault } of copies)
-    lanes.push(after(parent, fault !== '') + Number(fault === 'overlap'))
-  return { copies: lanes, gaps: gaps.map(({ parent }) => after(parent)) }
+  for (const { parent, replaces } of all) if (replaces < 0) parts.set(parent, (parts.get(parent) ?? 0) + 1)
+  // The arcs of a chain continue or replace each other, so they may overlap.
+  type Place = { lane: number; chain: number; start: number; span: number }
+  const places: Place[] = []
+  const inLane: Place[][] = []
+  const startsIn = (a: Place, b: Place): boolean => (a.start - b.start + length) % length < b.span
+  const hides = (a: Place, b: Place): boolean => a.chain !== b.chain && (startsIn(a, b) || startsIn(b, a))
+  for (const [k, one] of [...all.entries()].sort(([, a], [, b]) => a.t - b.t)) {
+    const { start, end, parent, replaces } = one
+    const [jump, fault] = 'goal' in one ? [spanOf(start, one.goal, length) % length, one.fault] : [0, '']
+    const stays = onlySplits && parts.get(parent) === 1 && !fault
+    const kept = places[replaces] ?? (stays ? places[parent] : undefined)
+    const place = {
+      lane: kept?.lane ?? (places[parent]?.lane ?? -1) + 1,
+      chain: kept?.chain ?? k,
+      start,
+      span: Math.max(jump, spanOf(start, end, length)),
+    }
+    while (place.lane < MOST_LANES - 1 && inLane[place.lane]?.some((other) => hides(place, other)))
+      place.lane++
+    places[k] = place
+    ;(inLane[place.lane] ??= []).push(place)
+  }
+  const lanes = places.map(({ lane }) => lane)
+  return { copies: lanes.slice(0, copies.length), gaps: lanes.slice(copies.length) }
 }
 
 /** Returns how many copies, ends and gaps have happened by `now`. The arcs change only if this number changes. */
@@ -88,7 +114,7 @@ export function spreadAt(of: Intervals, now: number, width: number): Spread {
   const ends = of.ends.filter(hasHappened)
   const fates = new Map(ends.map(({ index, fate }) => [index, fate]))
   const duplicates = ends.filter(({ fate }) => fate === 'duplicate')
-  const replaced = new Set(of.copies.filter(hasHappened).map(({ replaces }) => replaces))
+  const replaced = new Set([...of.copies, ...of.gaps].filter(hasHappened).map(({ replaces }) => replaces))
   const copies = of.copies.flatMap((copy, index): CopyArc[] => {
     const { start, goal, end } = copy
     if (!hasHappened(copy) || replaced.has(index) || !isOn(of, start, goal, end)) return []

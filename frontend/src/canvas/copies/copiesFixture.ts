@@ -30,6 +30,7 @@ export const gapOf = (start: number, end: number, more: Partial<Gap> = {}): Gap 
   parent: -1,
   start,
   end,
+  replaces: -1,
   missed: [],
   is_flooded: false,
   ...more,

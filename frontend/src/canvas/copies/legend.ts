@@ -28,7 +28,7 @@ export const ARC_SYMBOLS = {
   ],
   unserved: [
     [{ d: BAR, fill: 'wrong-soft', stroke: 'wrong-ink', dash: [3, 2] }],
-    'an interval that no copy reaches',
+    'a lost copy, or a skipped subscriber',
   ],
   gap: [[{ d: BAR, fill: 'line', stroke: 'ghost', dash: [3, 2] }], 'skipped: no subscriber waits there'],
   flooded: [[{ d: BAR, stroke: 'ghost', dash: [3, 2] }], 'flooded instead'],

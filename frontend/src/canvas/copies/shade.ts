@@ -14,14 +14,16 @@ const MOST_LABELS = 3
 const HEAD = [1, 0, -1, 0.8, -1, -0.8]
 
 /**
- * Returns the ends of the interval to shade, or undefined if intervals are no areas of the map. For a copy that has left
- * its sender's interval, it is the interval that the sender had to serve.
+ * Returns the ends of the interval to shade, or undefined if it has no node or is no area of the map. For a copy that has
+ * left its sender's interval, it is the interval that the sender had to serve.
  */
 export function shadedBy({ of }: Spread, arc: Arc): [start: number, end: number] | undefined {
   if (revisitsNodes(of)) return undefined
   const { start, end } = isCopy(arc) ? arc.copy : arc.gap
   const given = isCopy(arc) && arc.copy.fault === 'left' ? of.copies[arc.copy.parent] : undefined
-  return given && isOn(of, given.goal, given.end) ? [given.goal, given.end] : [start, end]
+  const ends: [number, number] =
+    given && isOn(of, given.goal, given.end) ? [given.goal, given.end] : [start, end]
+  return positionsIn(of, ...ends).some((p) => of.owners[p]! >= 0) ? ends : undefined
 }
 
 export function shadeOf(spread: Spread, arc: Arc): Shade {

@@ -3,7 +3,8 @@ import { describe, expect, it } from 'vitest'
 import type { Intervals, RingCopy } from '../../wire/messages.gen'
 import { spreadAt } from './arcs'
 import { copyOf, described, endOf, gapOf, NAMES, ONCE, TWICE } from './copiesFixture'
-import { explain, leftOutText, summaryOf, type Explanation } from './words'
+import { hasOneCause } from './faults'
+import { explain, leftOutText, positionLabels, summaryOf, type Explanation } from './words'
 
 function about(of: Intervals, id = 'copy 0'): Explanation {
   const spread = spreadAt(of, 9, 70)
@@ -22,7 +23,7 @@ describe('the explanation of a copy', () => {
       lead: 'The copy from node b to n2 must serve the interval from 19 to its end point 15.',
       text: 'Its goal is 2, the farthest position that node b can reach without passing its next subscriber, at 2.',
       details: [
-        'Node X at 0 is not as far.',
+        'A jump to node X at 0 would be shorter.',
         'Node X at 8, 12 or 14 lies beyond the next subscriber.',
         'Node n2 divides the rest at its own positions, and sends one copy into each interval with a subscriber: 1 copy.',
       ],
@@ -31,7 +32,11 @@ describe('the explanation of a copy', () => {
   })
 
   it.each<[Partial<RingCopy>, string]>([
-    [{ is_farthest: false, next: 5 }, 'Its goal is 2, and node b has its next subscriber at 5.'],
+    [{ is_farthest: false, next: 5 }, 'Its goal is 2, and node b believes its next subscriber to be at 5.'],
+    [
+      { next: 4 },
+      'Its goal is 2, the farthest position that node b can reach without passing 4, where it believes its next subscriber to be.',
+    ],
     [{ next: -1 }, 'Its goal is 2.'],
     [{ next: -1, length: 31 }, 'Its goal is 2. Node b believes that the ring has 31 positions.'],
     [{ next: -1, receiver: 0 }, 'Its goal is 2. Node b believes that node X is at 2.'],
@@ -80,6 +85,8 @@ describe('the summary of a publication', () => {
       summary(TWICE, 2.5),
       summary(TWICE),
       summary({ ...ONCE, left_out: 1 }),
+      summary({ ...ONCE, gaps: [gapOf(7, 15, { t: 2, parent: 2, missed: [10] })] }),
+      summary({ ...ONCE, copies: ONCE.copies.with(1, copyOf(19, 2, 15, { passed: [0] })) }),
       summary({ ...ONCE, ends: ONCE.ends.with(-1, { ...ONCE.ends.at(-1)!, fate: 'lost' }) }),
     ])
       expect(text).not.toContain('nobody')
@@ -96,4 +103,29 @@ describe('the summary of a publication', () => {
       '1,200 more copies are not drawn.',
     ])
   })
+})
+
+it('says that a flood has followed a lost copy', () => {
+  const flood = gapOf(15, 19, { t: 2, replaces: 0, is_flooded: true })
+  expect(about(described([copyOf(15, 16, 19)], [endOf(0, 1, 'lost')], [flood]), 'gap 0').lead).toBe(
+    'The copy from node b to n16 was lost, so node b flooded the publication.',
+  )
+})
+
+it('labels a position as the next subscriber only if the publication was delivered there', () => {
+  const label = (next: number): unknown => positionLabels(ONCE, copyOf(2, 3, 15, { next })).get(next)
+  expect([label(5), label(9)]).toEqual(['next subscriber at 5', 'believed subscriber at 9'])
+})
+
+it('knows whether one copy has caused all duplicates', () => {
+  const caused = (...causes: number[]): Intervals =>
+    described(
+      [],
+      causes.map((cause, k) => endOf(k, 1, 'duplicate', cause)),
+    )
+  expect([caused(5, 5), caused(5, 6), caused(5, -1)].map((of) => hasOneCause(of, 2))).toEqual([
+    true,
+    false,
+    false,
+  ])
 })

@@ -50,17 +50,37 @@ function subscribersAt({ owners }: Intervals, names: Names, positions: readonly 
 export const intervalText = (start: number, end: number): string =>
   start === end ? 'the whole ring' : `the interval from ${start} to ${end}`
 
+/** Returns the positions of the subscribers that a copy has jumped over, or that a node has skipped. */
+const skippedIn = ({ copies: all, gaps }: Intervals): number[] => [
+  ...all.flatMap(({ passed }) => passed),
+  ...gaps.flatMap(({ missed, is_flooded }) => (is_flooded ? [] : missed)),
+]
+
+/** Whether the publication shows that the sender's entry is true: it was delivered there, and skipped nobody before. */
+function isBorneOut(of: Intervals, { start, next }: RingCopy): boolean {
+  const { length } = of.owners
+  return (
+    of.ends.some(
+      ({ index, fate }) => fate === 'delivered' && of.copies[index]?.receiver === of.owners[next],
+    ) && !skippedIn(of).some((p) => spanOf(start, p, length) < spanOf(start, next, length))
+  )
+}
+
 /** Says why the sender has chosen the goal. */
-function goalText({ owners }: Intervals, names: Names, copy: RingCopy): string {
+function goalText(of: Intervals, names: Names, copy: RingCopy): string {
+  const { owners } = of
   const { goal, next, length, receiver, is_farthest, jumps } = copy
   const sender = node(names, copy.sender)
   const allowed = jumps.some(({ why }) => why === 'barred') ? 'may' : 'can'
+  const limit = isBorneOut(of, copy)
+    ? `its next subscriber, at ${next}`
+    : `${next}, where it believes its next subscriber to be`
   const choice =
     next < 0
       ? ''
       : is_farthest
-        ? `, the farthest position that ${sender} ${allowed} reach without passing its next subscriber, at ${next}`
-        : `, and ${sender} has its next subscriber at ${next}`
+        ? `, the farthest position that ${sender} ${allowed} reach without passing ${limit}`
+        : `, and ${sender} believes its next subscriber to be at ${next}`
   const beliefs = [
     length > 0 && length !== owners.length && `the ring has ${plural(length, 'position')}`,
     owners[goal] !== receiver && `${node(names, receiver)} is at ${goal}`,
@@ -69,8 +89,7 @@ function goalText({ owners }: Intervals, names: Names, copy: RingCopy): string {
   return `Its goal is ${goal}${choice}.${belief}`
 }
 
-const WHY_NOT: Record<Jump['why'], string> = {
-  shorter: 'is not as far',
+const WHY_NOT: Record<Exclude<Jump['why'], 'shorter'>, string> = {
   beyond: 'lies beyond the next subscriber',
   barred: 'is not allowed by the rule for shortcuts',
   failed: 'did not answer an earlier attempt',
@@ -83,6 +102,8 @@ function jumpTexts({ owners }: Intervals, names: Names, { jumps, more_jumps }: R
     const [{ node: v, why }] = same
     const positions = orList(same.map(({ position }) => position))
     const isOneNode = same.every((jump) => jump.node === v && owners[jump.position] === v)
+    if (why === 'shorter')
+      return `A jump to ${isOneNode ? `${node(names, v)} at ` : ''}${positions} would be shorter.`
     return `${isOneNode ? subject(names, v) : 'A neighbour'} at ${positions} ${WHY_NOT[why]}.`
   })
   return more_jumps ? [...texts, `Not drawn: ${plural(more_jumps, 'more possible jump')}.`] : texts
@@ -95,12 +116,18 @@ function divisionText({ of, arcs }: Spread, names: Names, parent: number): strin
   const v = of.copies[parent]?.receiver ?? of.node
   const who = subject(names, v)
   if (!parts.length || of.left_out) return []
-  if (parts.some((arc) => !isCopy(arc) && arc.gap.is_flooded)) return [`${who} floods the publication.`]
+  const [flood] = parts.flatMap((arc) => (!isCopy(arc) && arc.gap.is_flooded ? [arc.gap] : []))
+  if (flood) return [`${who} floods the publication${flood.replaces < 0 ? '' : ' after a lost copy'}.`]
   const { length } = of.owners
   const isAimed = ({ start, end, next }: RingCopy): boolean =>
     of.owners[start] === v && next >= 0 && spanOf(start, next, length) < spanOf(start, end, length)
   if (!sent.length) return [`${who} sends no copy.`]
-  if (parts.some(({ isAmber }) => isAmber) || !sent.every(isAimed) || revisitsNodes(of))
+  if (
+    parts.some(({ isAmber }) => isAmber) ||
+    skippedIn(of).length ||
+    !sent.every(isAimed) ||
+    revisitsNodes(of)
+  )
     return [`${who} sends ${copies(sent.length)}.`]
   const divided = parent < 0 ? 'the ring' : 'the rest'
   return [
@@ -148,6 +175,11 @@ function explainCopy(spread: Spread, names: Names, arc: CopyArc): Explanation {
 }
 
 function explainGap({ of }: Spread, names: Names, { gap, isAmber }: GapArc): Explanation {
+  const lost = of.copies[gap.replaces]
+  if (lost) {
+    const lead = `${copyName(names, lost)} was lost, so ${node(names, gap.node)} flooded the publication.`
+    return { lead, text: `The copy had to serve ${intervalText(gap.start, gap.end)}.`, details: [], isAmber }
+  }
   const text = gap.is_flooded
     ? 'It floods the publication instead.'
     : isAmber
@@ -171,6 +203,7 @@ export function summaryOf(spread: Spread, names: Names): string[] {
     sent.length > 1 &&
     !of.left_out &&
     !revisitsNodes(of) &&
+    !skippedIn(of).length &&
     !of.gaps.some(({ is_flooded }) => is_flooded) &&
     sent.every(({ copy, fate }) => !copy.fault && (fate === 'received' || fate === 'delivered'))
   const once =
@@ -190,6 +223,7 @@ export function jumpLabels(names: Names, { copy: { sender, receiver }, fate }: C
 
 /** Returns the words for the arc of a gap, the longest first. */
 export function gapLabels(of: Intervals, names: Names, { gap, isAmber }: GapArc): string[] {
+  if (gap.replaces >= 0) return [`lost, so ${node(names, gap.node)} flooded`, 'lost, so flooded', 'flooded']
   if (gap.is_flooded) return ['flooded']
   if (isAmber) return ['a subscriber gets no copy', 'no copy']
   const served = new Set(of.ends.map(({ index, fate }) => fate === 'delivered' && of.copies[index]?.receiver))
@@ -201,9 +235,11 @@ export function gapLabels(of: Intervals, names: Names, { gap, isAmber }: GapArc)
 }
 
 /** Returns the labels of the positions that decide a copy's jump. */
-export function positionLabels({ goal, end, next }: RingCopy): Map<number, string> {
+export function positionLabels(of: Intervals, copy: RingCopy): Map<number, string> {
+  const { goal, end, next } = copy
   const labels = new Map([[goal, `goal ${goal}`]])
   if (!labels.has(end)) labels.set(end, `end point ${end}`)
-  if (!labels.has(next)) labels.set(next, `next subscriber ${next}`)
+  if (!labels.has(next))
+    labels.set(next, `${isBorneOut(of, copy) ? 'next' : 'believed'} subscriber at ${next}`)
   return labels
 }
