@@ -194,7 +194,7 @@ export class CopiesLayer implements BandLayer {
     const notes: Note[] = []
     const boxes = (): Box[] => [...taken, ...notes.map(({ box }) => box)]
     if (asked && isCopy(asked))
-      for (const [position, text] of positionLabels(spread.of, asked.copy)) {
+      for (const [position, text] of positionLabels(asked.copy)) {
         const look = position === asked.copy.goal ? 'filled' : 'pill'
         const note = isOn(spread.of, position) && placePill(ctx, theme, g, { position, text, look }, boxes())
         if (note) notes.push(note)

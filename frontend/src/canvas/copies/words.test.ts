@@ -21,7 +21,7 @@ describe('the explanation of a copy', () => {
   it('names its interval, its goal, the other jumps, and what its receiver sends', () => {
     expect(about(ONCE, 'copy 1')).toEqual({
       lead: 'The copy from node b to n2 must serve the interval from 19 to its end point 15.',
-      text: 'Its goal is 2, the farthest position that node b can reach without passing its next subscriber, at 2.',
+      text: 'Its goal is 2, the farthest position that node b can reach without passing 2, the next subscriber in its table.',
       details: [
         'A jump to node X at 0 would be shorter.',
         'Node X at 8, 12 or 14 lies beyond the next subscriber.',
@@ -35,7 +35,7 @@ describe('the explanation of a copy', () => {
     [{ is_farthest: false, next: 5 }, 'Its goal is 2, and node b believes its next subscriber to be at 5.'],
     [
       { next: 4 },
-      'Its goal is 2, the farthest position that node b can reach without passing 4, where it believes its next subscriber to be.',
+      'Its goal is 2, the farthest position that node b can reach without passing 4, the next subscriber in its table.',
     ],
     [{ next: -1 }, 'Its goal is 2.'],
     [{ next: -1, length: 31 }, 'Its goal is 2. Node b believes that the ring has 31 positions.'],
@@ -112,9 +112,8 @@ it('says that a flood has followed a lost copy', () => {
   )
 })
 
-it('labels a position as the next subscriber only if the publication was delivered there', () => {
-  const label = (next: number): unknown => positionLabels(ONCE, copyOf(2, 3, 15, { next })).get(next)
-  expect([label(5), label(9)]).toEqual(['next subscriber at 5', 'believed subscriber at 9'])
+it('labels the next subscriber as what the sender has stored, which may be wrong', () => {
+  expect(positionLabels(copyOf(2, 3, 15, { next: 9 })).get(9)).toBe('stored subscriber at 9')
 })
 
 it('knows whether one copy has caused all duplicates', () => {

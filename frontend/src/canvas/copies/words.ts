@@ -56,30 +56,17 @@ const skippedIn = ({ copies: all, gaps }: Intervals): number[] => [
   ...gaps.flatMap(({ missed, is_flooded }) => (is_flooded ? [] : missed)),
 ]
 
-/** Whether the publication shows that the sender's entry is true: it was delivered there, and skipped nobody before. */
-function isBorneOut(of: Intervals, { start, next }: RingCopy): boolean {
-  const { length } = of.owners
-  return (
-    of.ends.some(
-      ({ index, fate }) => fate === 'delivered' && of.copies[index]?.receiver === of.owners[next],
-    ) && !skippedIn(of).some((p) => spanOf(start, p, length) < spanOf(start, next, length))
-  )
-}
-
 /** Says why the sender has chosen the goal. */
 function goalText(of: Intervals, names: Names, copy: RingCopy): string {
   const { owners } = of
   const { goal, next, length, receiver, is_farthest, jumps } = copy
   const sender = node(names, copy.sender)
   const allowed = jumps.some(({ why }) => why === 'barred') ? 'may' : 'can'
-  const limit = isBorneOut(of, copy)
-    ? `its next subscriber, at ${next}`
-    : `${next}, where it believes its next subscriber to be`
   const choice =
     next < 0
       ? ''
       : is_farthest
-        ? `, the farthest position that ${sender} ${allowed} reach without passing ${limit}`
+        ? `, the farthest position that ${sender} ${allowed} reach without passing ${next}, the next subscriber in its table`
         : `, and ${sender} believes its next subscriber to be at ${next}`
   const beliefs = [
     length > 0 && length !== owners.length && `the ring has ${plural(length, 'position')}`,
@@ -235,11 +222,9 @@ export function gapLabels(of: Intervals, names: Names, { gap, isAmber }: GapArc)
 }
 
 /** Returns the labels of the positions that decide a copy's jump. */
-export function positionLabels(of: Intervals, copy: RingCopy): Map<number, string> {
-  const { goal, end, next } = copy
+export function positionLabels({ goal, end, next }: RingCopy): Map<number, string> {
   const labels = new Map([[goal, `goal ${goal}`]])
   if (!labels.has(end)) labels.set(end, `end point ${end}`)
-  if (!labels.has(next))
-    labels.set(next, `${isBorneOut(of, copy) ? 'next' : 'believed'} subscriber at ${next}`)
+  if (!labels.has(next)) labels.set(next, `stored subscriber at ${next}`)
   return labels
 }
