@@ -390,6 +390,9 @@ test('nothing is covered in four runs with mobile nodes, their brokers and their
   await live(page)
   await openExample(page, /^A passenger/)
   await speed(page, 10)
+  await until(page, () => window.ringcast.t > 70)
+  // At a high speed, the pause could come so late that the next publication is on its way.
+  await speed(page, 2)
   await until(page, () => window.ringcast.t > 84.9)
   await pause(page)
   await compareAll(page, ['Simple Routing', 'MFT-PubSub', 'AODV'])
