@@ -88,7 +88,8 @@ const CLAIMS: [RegExp, (f: Facts, a: number, b: number) => boolean][] = [
  * claim.
  */
 function isTrue(text: string, facts: Facts): boolean {
-  let rest = text.replaceAll(/\bp\d+|(?<=\d),(?=\d)/g, '')
+  // No count includes the publisher, so "other subscribers" makes the same claim as "subscribers".
+  let rest = text.replaceAll(/\bp\d+|(?<=\d),(?=\d)|(?<!also reached \d+) other(?= subscriber)/g, '')
   for (const [wording, holds] of CLAIMS) {
     const found = wording.exec(rest)
     if (found && !holds(facts, Number(found[1]), Number(found[2]))) return false
