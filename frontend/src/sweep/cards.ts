@@ -24,5 +24,9 @@ export interface PreparedCard {
   name: string
   title: string
   sentence: string
+  /** A sentence about the faults of the sweep. */
+  faults?: string
   picture?: CardChart
+  /** The settings with which the chart of the results opens, as in the fragment of its address. */
+  chart?: string
 }

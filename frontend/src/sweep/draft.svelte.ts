@@ -30,6 +30,8 @@ export class Draft {
   /** Why the protocols and the schema could not be loaded. */
   loadProblem = $state.raw<Problem | null>(null)
   origin = $state('')
+  /** The settings with which the chart of the results opens, as in the fragment of its address. */
+  chart = ''
   /** The title. A copied title has the `question` that it names, and a typed title has none. */
   private title = $state.raw<{ text: string; question?: string }>({ text: '' })
   axes = $state.raw<Axis[]>([])
@@ -288,6 +290,9 @@ export class Draft {
   /** Makes a metric the first, which the chart shows, and keeps the `others`. */
   lead(name: string, others: readonly string[] = this.measured): void {
     this.metrics = importantFirst([name], withDeliveryRatio([...others, name], this.protocol))
+    const chart = new URLSearchParams(this.chart)
+    chart.delete('y')
+    this.chart = chart.toString()
   }
 
   /** Starts from a stored sweep. Fields that the user does not change stay exactly as they are stored. */
@@ -298,8 +303,9 @@ export class Draft {
   }
 
   /** Starts from a copy of a document. `origin` says in words where it comes from. */
-  copyDocument(document: SweepDocument, origin = 'Copy of another sweep'): void {
+  copyDocument(document: SweepDocument, origin = 'Copy of another sweep', chart = ''): void {
     this.origin = origin
+    this.chart = chart
     this.editing = true
     this.unfolded = null
     const { version: _, name, base, axes, repetitions, first_seed, compare, metrics, ...rest } = document
@@ -331,6 +337,7 @@ export class Draft {
     this.scenario.start(null)
     if (this.title.question) this.name = ''
     this.rest = {}
+    this.chart = ''
     this.refusal = null
     this.unplayable = {}
     // Remove axes of fields that this run does not have.

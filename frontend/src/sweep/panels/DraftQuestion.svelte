@@ -16,7 +16,7 @@
 
   async function run(): Promise<void> {
     const job = await draft.start()
-    if (job) sweepPage.open(job.id)
+    if (job) sweepPage.open(job.id, draft.chart)
   }
 
   /** Characters that would hide or reorder the title of a copied sweep. */
