@@ -3,21 +3,26 @@
     python -m tools.gen_sweep_cards
 
 A card shows only results that its own sweep produced, with the protocols' default parameters. Its sentence takes every
-number from those results. A prepared sweep without a card here appears with its name and summary, and has no picture.
+number from those results, or from the setting that it names for comparison. Its faults come from the sweep's document.
+A prepared sweep without a card here appears with its name and summary, and has no picture.
 """
 
 import csv
 import json
 from collections.abc import Callable
 from functools import cache
+from string import Formatter
 from typing import Any
 
+from backend import examples
 from backend.research import _lora_comparison as lora
 from backend.research import _wake_interval as wake
 from backend.research import system_sweeps as sweeps
 from backend.research.figures.systems_runs import Point, standings_in
 from backend.settings import ROOT
 from engine.registry import PROTOCOLS
+from engine.run.batch import varied
+from engine.sweeps import load_sweep
 
 TARGET = ROOT / "frontend" / "src" / "sweep" / "cards.gen.ts"
 FIGURES = ROOT / "docs" / "figures"
@@ -79,9 +84,45 @@ def _series(protocol: str, values: list[float]) -> Card:
     }
 
 
-def _bars(sweep: str, title: str, metric: str, sentence: str, protocols: tuple[str, ...] = USUAL) -> Card:
+def _outage(events: list[dict[str, Any]], is_varied: bool) -> str:
+    """Describe the events of a scenario. Raises ValueError for unknown events, so that no card omits a fault."""
+    match events:
+        case [
+            {"do": "fail-node", "t": start, "nodes": nodes},
+            {"do": "restore-node", "t": end, "nodes": {"role": "failed"}},
+        ] if is_varied or nodes == {"role": "router", "count": 1}:
+            return f"{'the root or leader' if is_varied else 'a router'} is off for {end - start:g}\xa0s"
+    raise ValueError(f"a card has no words for the events {events}; add them to _outage")
+
+
+def faults(document: dict[str, Any]) -> str:
+    """Return a sentence with the events, the loss and the weak links at all points of a sweep, or "" if it has none."""
+    sweep = load_sweep(document, checked=True)
+    points = [sweep.point(k) for k in range(sweep.points)]
+    scenarios = [varied(document["base"], point) for point in points]
+    # A failing node that changes with the protocol is that protocol's root or leader.
+    is_varied = "events.0.nodes" in points[0] and "protocol" in points[0]
+    found = list(dict.fromkeys(_outage(x["events"], is_varied) for x in scenarios if x.get("events")))
+    losses = {x.get("radio", {}).get("loss", 0) for x in scenarios}
+    if any(losses):
+        found.append(f"links lose {'up to ' if len(losses) > 1 else ''}{100 * max(losses):g}\xa0%")
+    if any(x["topology"].get("weak_links") for x in scenarios):
+        found.append("some links are weak")
+    return f"Fault{'s' if len(found) > 1 else ''}: {', and '.join(found)}." if found else ""
+
+
+def _bars(
+    sweep: str,
+    title: str,
+    metric: str,
+    sentence: str,
+    otherwise: str = "",
+    protocols: tuple[str, ...] = USUAL,
+    base: str = sweeps.FIRST,
+) -> Card:
     """Return a card with a bar for each protocol, the best first. `sentence` has the values as `{protocol}`.
 
+    `otherwise` describes the sweep `base`, and begins a sentence with the values of the same protocols there.
     A protocol that cannot win a cost or a time comes last, with a star that the sentence explains.
     """
     is_share = metric == "delivered"
@@ -89,7 +130,11 @@ def _bars(sweep: str, title: str, metric: str, sentence: str, protocols: tuple[s
     texts = {protocol: _text(metric, mean) for protocol, mean in means.items()}
     starred = [] if is_share else sorted(_starred(sweep).intersection(protocols))
     ranked = sorted(protocols, key=lambda name: (name in starred, means[name]), reverse=is_share)
+    named = [name for _, name, _, _ in Formatter().parse(sentence) if name]
     sentence = sentence.format_map(texts)
+    if otherwise:
+        values = " and ".join(_text(metric, _compared(base, name, metric)) for name in named)
+        sentence += f" {otherwise}, they {'deliver' if is_share else 'need'} {values}."
     for name in starred:
         texts[name] += "*"
         sentence += (
@@ -113,17 +158,21 @@ def _by_rate() -> Card:
     low, high = (_compared(sweeps.RATES, "flooding", "publications_per_s", rate) for rate in rates)
 
     def totals(protocol: str) -> list[float]:
-        return [_compared(sweeps.RATES, protocol, "total", rate) for rate in rates]
+        # Flooding needs no hellos, which are all of its control overhead and do not depend on the rate.
+        hellos = _compared(sweeps.FIRST, protocol, "upkeep") if protocol == "flooding" else 0
+        return [_compared(sweeps.RATES, protocol, "total", rate) - hellos for rate in rates]
 
-    first, last = (
-        f"{a / b:.0%}".replace("%", "\xa0%") for a, b in zip(totals("psvr2"), totals("flooding"), strict=True)
-    )
+    break_even = _compared(sweeps.FIRST, "psvr2", "break_even_bare")
     return {
         "name": sweeps.RATES,
         "title": "When does routing pay off?",
-        "sentence": f"PSVR\xa02 sends {first} of flooding’s bytes at the low rate, and {last} at the high rate.",
+        "sentence": f"Above {break_even:.1f} publications/s, PSVR\xa02 sends fewer bytes than flooding without hellos. "
+        "The sweep’s totals include flooding’s hellos.",
         "picture": _lines(
-            "Total bytes", [f"{low:.0f} publication/s", f"{high:.0f}"], list(USUAL[:4]), totals
+            "Bytes, without flooding’s hellos",
+            [f"{low:.0f} publication/s", f"{high:.0f}"],
+            list(USUAL[:4]),
+            totals,
         ),
     }
 
@@ -194,37 +243,40 @@ def _by_wake_interval() -> Card:
 
 def cards() -> list[Card]:
     """Return the cards in the order of the start page."""
-    return [
+    ordered = [
         _bars(sweeps.FIRST, "What does a publication cost?", "publication",
               "On 36 nodes, PSVR\xa02 needs {psvr2} bytes, and flooding {flooding}."),
         _by_rate(),
         _by_routers(),
         _by_wake_interval(),
         _bars(sweeps.ROOT, "What if the root fails?", "delivered",
-              "Flooding still delivers {flooding}, and PSVR delivers {psvr}."),
+              "Flooding delivers {flooding}, and PSVR {psvr}.", "If a random router fails instead"),
         _bars(sweeps.LOSSY, "What if links lose 30\xa0%?", "delivered",
-              "Despite the lost frames, MPL delivers {mpl}. PSVR delivers {psvr}."),
+              "MPL delivers {mpl}, and PSVR {psvr}.", "Without loss"),
         _bars(sweeps.ALL_WALK, "What if every node moves?", "delivered",
-              "At 1\xa0m/s, PSVR delivers {psvr}, and PSVR\xa02 delivers {psvr2}."),
+              "At 1\xa0m/s, PSVR delivers {psvr}, and PSVR\xa02 delivers {psvr2}.", "On static nodes"),
         _bars(sweeps.FILTERED, "Do weak links hurt?", "delivered",
-              "If nodes select their links, a single tree delivers {single-tree}, and PSVR {psvr}."),
+              "If nodes select their links, a single tree delivers {single-tree}, and PSVR {psvr}.",
+              "Without weak links"),
         _bars(sweeps.RADIO, "What if frames collide?", "delivered",
-              "On IEEE 802.15.4, flooding delivers {flooding}, and PSVR delivers {psvr}."),
+              "On IEEE 802.15.4, flooding delivers {flooding}, and PSVR {psvr}.", "On an ideal radio"),
         _bars(sweeps.LARGE, "What does a larger network cost?", "publication",
-              "On 64 nodes, PSVR\xa02 needs {psvr2} bytes, and flooding {flooding}."),
+              "On 64 nodes, PSVR\xa02 needs {psvr2} bytes, and flooding {flooding}.", "On 36 nodes"),
         _bars(sweeps.CLIENTS_WALK, "What if only subscribers move?", "delivered",
               "Phoenix was designed for this, and delivers {phoenix}. PSVR delivers {psvr}.",
-              ("phoenix", *USUAL[:4])),
+              "On 36 static nodes, of which one fails", ("phoenix", *USUAL[:4])),
         _bars(sweeps.LATTICE, "What do content filters cost?", "publication",
               "On a lattice, Hash needs {hash} bytes, and flooded subscriptions (SB) {sb}.",
-              ("brokers", "sb", "hash", "spine", "rb")),
+              "On 36 random nodes without filters", ("brokers", "sb", "hash", "spine", "rb")),
         _bars(sweeps.WEAK, "What if weak links are used?", "delivered",
-              "Without link selection, a single tree delivers {single-tree}, and PSVR {psvr}."),
+              "Without link selection, a single tree delivers {single-tree}, and PSVR {psvr}.",
+              "With link selection", base=sweeps.FILTERED),
         _bars(sweeps.DENSE, "Do dense networks heal fast?", "healed_s",
-              "With twelve neighbours, flooding needs {flooding}, and PSVR\xa02 {psvr2}.",
-              ("shen", *USUAL[:4])),
+              "With twelve neighbours, flooding needs {flooding}, and PSVR\xa02 needs {psvr2}.",
+              "With six neighbours", ("shen", *USUAL[:4])),
         _by_size(),
     ]  # fmt: skip
+    return [card | {"faults": faults(examples.document(card["name"]))} for card in ordered]
 
 
 def source() -> str:

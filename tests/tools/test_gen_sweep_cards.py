@@ -1,10 +1,14 @@
 """Tests that the cards of the prepared sweeps are up to date, and true of their sweeps."""
 
+import json
+import re
+
 import pytest
 
 from backend import examples
 from backend.research import _lora_comparison as lora
 from backend.research import _wake_interval as wake
+from backend.research.system_sweeps import FIRST, RATES, SETTINGS
 from engine.sweeps import load_sweep
 from tools import gen_sweep_cards
 
@@ -48,6 +52,54 @@ def test_a_card_names_the_setting_of_its_sweep(name, words, path, value):
     for key in path.split("."):
         found = found.get(key)
     assert found == value
+
+
+@pytest.mark.parametrize("name", examples.SWEEPS)
+def test_a_card_names_every_fault_of_its_sweep(name):
+    document = examples.document(name)
+    written = json.dumps(document)
+    # A sweep without published results shows its summary instead.
+    text = CARDS[name]["faults"].replace("\xa0", " ") if name in CARDS else examples.SWEEPS[name]
+    assert ("is off for 10 s" in text) == ('"do"' in written)
+    assert ("the root or leader is off" in text) == (name == "protocols-root")
+    assert ("are weak" in text) == ("weak_links" in written)
+    assert bool(re.search(r"\b(lose|loss)\b", text)) == ('loss"' in written)
+
+
+def test_faults_on_an_axis_are_named_and_an_event_without_words_is_refused():
+    document = examples.document("density")
+    assert gen_sweep_cards.faults(document) == "Fault: links lose up to 20\xa0%."
+    base = document["base"] | {"events": [{"t": 40, "do": "fail-node", "nodes": ["3"]}]}
+    with pytest.raises(ValueError, match="no words for the events"):
+        gen_sweep_cards.faults(document | {"base": base})
+
+
+@pytest.mark.parametrize("name", [name for name in SETTINGS if name not in (FIRST, RATES)])
+def test_a_card_of_a_varied_setting_gives_the_values_of_the_base_setting(name):
+    assert re.search(r", they (deliver|need) \d\S*(\xa0[%s])? and \d", CARDS[name]["sentence"])
+
+
+@pytest.mark.parametrize(
+    ("name", "words"),
+    [
+        ("protocols-weak-filtered", "PSVR 84 %. Without weak links, they deliver 99 % and 84 %."),
+        ("protocols-radio", "PSVR 82 %. On an ideal radio, they deliver 99.9 % and 84 %."),
+        ("protocols-weak", "PSVR 34 %. With link selection, they deliver 97 % and 84 %."),
+        ("protocols-large", "On 36 nodes, they need 708 and 1,538."),
+    ],
+)
+def test_the_values_of_the_base_setting_are_the_values_of_the_manual(name, words):
+    assert words in CARDS[name]["sentence"].replace("\xa0", " ")
+
+
+def test_the_break_even_card_does_not_charge_flooding_for_hellos():
+    card = CARDS[RATES]
+    lines = {line["protocol"]: line["values"] for line in card["picture"]["series"]}
+    # A flood takes 1,538 bytes on 36 nodes, and the sweep has 1.023 and 3.087 publications per second.
+    assert lines["flooding"] == pytest.approx([1538 / 36 * 1.023, 1538 / 36 * 3.087], rel=0.01)
+    low, high = (a - b for a, b in zip(lines["psvr2"], lines["flooding"], strict=True))
+    assert 1.023 + (3.087 - 1.023) * low / (low - high) == pytest.approx(2.4, abs=0.05)
+    assert card["sentence"].startswith("Above 2.4 publications/s")
 
 
 def test_a_protocol_that_delivers_too_little_comes_last_with_a_star_that_the_card_explains():
