@@ -1,4 +1,4 @@
-# `make docs` builds the site. docs_site/hooks.py adds the generated pages.
+# `make docs` builds the site. docs_site/hooks.py adds the generated parts.
 site_name: Ringcast
 site_description: See, break and measure publish/subscribe protocols for wireless ad-hoc networks.
 site_dir: build/docs
@@ -176,7 +176,6 @@ plugins: [search, offline]
 
 markdown_extensions:
   - attr_list
-  - def_list
   - md_in_html
   - pymdownx.highlight
   - pymdownx.superfences

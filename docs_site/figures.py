@@ -4,7 +4,8 @@ import json
 
 from backend.research.figures import FIGURES
 from backend.settings import ROOT
-from docs_site.markup import blocks, plain
+from docs_site.markup import WRITTEN_BY, blocks, plain
+from engine.registry import BUILT_IN
 
 PAPERS = {
     "psvr": "PSVR",
@@ -23,17 +24,43 @@ def pages() -> dict[str, str]:
     return {
         f"figures/{prefix}.md": blocks(
             f"# Figures of {title}",
+            WRITTEN_BY,
             "This page is for readers who want to check a claim against Ringcast's results. Below each figure are the"
             " command that produces it, the claims that it tests, and a verdict on each claim."
-            " [The overview](README.md) describes the method.",
+            " [The overview](README.md) describes the method."
+            + f" [The protocol's page](../systems/{prefix}.md) describes the algorithm."
+            * (prefix in BUILT_IN),
             *(_figure(name) for name in FIGURES if name.startswith(prefix)),
         )
         for prefix, title in PAPERS.items()
     }
 
 
+def summary(protocol: str) -> str:
+    """Return the plots of a protocol's paper with the verdicts on its claims, for the protocol's page."""
+    parts = []
+    for name in (name for name in FIGURES if name.startswith(f"{protocol}-")):
+        number = name.removeprefix(f"{protocol}-")
+        claims = [f"- {_headline(entry)}" for entry in _verdicts(name) if entry["whose"] == "paper"]
+        parts += [
+            f"### Fig. {number}" if number.isdigit() else f"### {name}",
+            f"[![The figure {name}](../figures/{name}.svg)](../figures/{name}.svg)",
+            "\n".join(claims),
+            f"[The measurements and reasons for `{name}`](../figures/{protocol}.md#{name})",
+        ]
+    introduction = (
+        "These plots show Ringcast's own measurements. Below each plot are the paper's claims, each with"
+        " [a verdict](../figures/README.md#how-claims-are-judged) on whether the measurements agree."
+    )
+    return blocks(introduction, *parts) if parts else ""
+
+
+def _verdicts(name: str) -> list[dict[str, str]]:
+    return list(json.loads((ROOT / "docs" / "figures" / f"{name}.verdict.json").read_text("utf-8")))
+
+
 def _figure(name: str) -> str:
-    verdicts = json.loads((ROOT / "docs" / "figures" / f"{name}.verdict.json").read_text("utf-8"))
+    verdicts = _verdicts(name)
     return blocks(
         f"## {name}",
         f"[![The figure {name}]({name}.svg)]({name}.svg)",
@@ -44,11 +71,16 @@ def _figure(name: str) -> str:
 
 
 def _verdict(entry: dict[str, str]) -> str:
-    verdict = entry["verdict"]
     details = [
         f"- {key.capitalize()}: {plain(entry[key])}" for key in ("measured", "why", "cause") if entry.get(key)
     ]
-    label = f'<span class="verdict {verdict}">{verdict.replace("-", " ")}</span>'
+    return blocks(_headline(entry), "\n".join(details))
+
+
+def _headline(entry: dict[str, str]) -> str:
+    """Return the verdict, the claim and its source. Git hosts ignore classes, but they set `code` apart too."""
+    verdict = entry["verdict"]
+    label = f'<code class="verdict {verdict}">{verdict.replace("-", " ")}</code>'
     is_own_claim = entry["whose"] == "own" and verdict != "finding"
     source = ("our own claim: " if is_own_claim else "") + plain(entry["source"])
-    return blocks(f"{label} **{plain(entry['claim'])}** ({source})", "\n".join(details))
+    return f"{label} **{plain(entry['claim'])}** ({source})"

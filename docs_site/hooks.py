@@ -1,7 +1,7 @@
 """Defines the hooks that MkDocs calls while it builds the site.
 
-Generated pages exist only in memory. A written page asks for a generated part by a line `<!-- generated: NAME -->`, so it
-still reads well in the repository.
+A page asks for a generated part by a line `<!-- generated: NAME -->`, so it still reads well in the repository. These
+parts exist only in memory. The pages of the protocols and the figures are tracked files, which tracked.py writes.
 """
 
 import re
@@ -50,10 +50,11 @@ PARTS: dict[str, Callable[..., str]] = {
     "promise-deadlines": promises.deadlines,
     "promise-meanings": promises.meanings,
     "promises": promises.overview,
+    "protocol-demo": systems.demo_figure,
+    "protocol-details": systems.details,
     "report": reference.report,
     "role": reference.role,
     "scenario": reference.scenario,
-    "sources": systems.sources,
     "systems": systems.overview,
     "weaknesses": promises.weaknesses,
     "wire": wire.reference,
@@ -78,10 +79,9 @@ def on_config(config: MkDocsConfig) -> None:
 
 
 def on_files(files: Files, config: MkDocsConfig) -> None:
-    """Add the generated pages, the redirects of merged pages, and the program's icon and colours."""
-    contents = systems.pages() | figures.pages()
-    for path in Path(config.docs_dir, "notebooks").glob("*.ipynb"):
-        contents[f"notebooks/{path.stem}.md"] = listings.notebook(path)
+    """Add the notebooks, the source files, the redirects of merged pages, and the program's icon and colours."""
+    notebooks = Path(config.docs_dir, "notebooks").glob("*.ipynb")
+    contents = {f"notebooks/{path.stem}.md": listings.notebook(path) for path in notebooks}
     written = [file.content_string for file in files.documentation_pages()]
     contents |= listings.sources("\n".join([*written, *contents.values()]))
     contents |= {name: (ROOT / source).read_text("utf-8") for name, source in COPIES.items()}

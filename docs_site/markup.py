@@ -8,6 +8,8 @@ SITE = "@site/"
 """In an `href`, the root of the site. `hooks.py` makes it relative to each page."""
 PROGRAM = f"{SITE}../index.html"
 """The program is one folder above the site, on a static host and on a server."""
+WRITTEN_BY = "<!-- Written by `python -m docs_site.tracked`. Do not edit the text below. -->"
+"""Precedes the generated text of a tracked page. It follows the title, because MkDocs expects the title first."""
 
 
 def plain(text: str) -> str:

@@ -1,18 +1,23 @@
-"""Generates a page for each registered protocol, from its declaration and the docstring of its module."""
+"""Generates a page for each built-in protocol, from its declaration and the docstring of its module.
+
+The pages are tracked (see tracked.py). The parts that open the web UI, and the long tables, are markers in those pages,
+which only the built manual fills in.
+"""
 
 import sys
 from functools import cache
+from html import escape
 from types import ModuleType
 
 from backend import demos, examples
-from docs_site import demo, docstring
+from docs_site import demo, docstring, figures
 from docs_site.families import FROM_S, NOTES, document, heading
-from docs_site.markup import SITE, blocks, card, cards, plain, section, table
+from docs_site.markup import SITE, WRITTEN_BY, blocks, card, cards, plain, section, table
 from engine.core.contents import argument_names
 from engine.core.declare import Derived, Field, Layer, Message, Param, ProtocolSpec, fields
 from engine.core.profile import SUMMARIES
 from engine.core.promises import ASSUMED
-from engine.registry import PROTOCOLS, families, profile_of
+from engine.registry import BUILT_IN, PROTOCOLS, families, profile_of
 
 AXES = {
     "slot": "neighbours",
@@ -23,11 +28,15 @@ AXES = {
     "node": "nodes",
 }
 """All other axes are a number, or the name of a parameter."""
+_ONLY_IN_A_CLONE = (
+    '<p class="only-in-clone" data-search-exclude>In the manual that <code>./run</code> serves, this page also has'
+    " runnable examples, and tables of the messages, the state and the parameters.</p>"
+)
 
 
 def pages() -> dict[str, str]:
     """Return the Markdown of each page by its path."""
-    return {_path(name): page(spec) for name, spec in PROTOCOLS.items()}
+    return {_path(name): page(spec) for name, spec in BUILT_IN.items()}
 
 
 def navigation() -> list[dict[str, list[str]]]:
@@ -46,7 +55,7 @@ def overview() -> str:
 
 def sources() -> str:
     """The source of each protocol, for a page in the folder of their pages."""
-    rows = [(f"[{plain(spec.title)}]({name}.md)", plain(spec.source)) for name, spec in PROTOCOLS.items()]
+    rows = [(f"[{plain(spec.title)}]({name}.md)", plain(spec.source)) for name, spec in BUILT_IN.items()]
     return table(("protocol", "source"), rows)
 
 
@@ -66,18 +75,34 @@ def page(spec: ProtocolSpec) -> str:
     }
     declared = spec.promised.assumptions.items()
     assumes = [*profile.assumes, *(f"{ASSUMED[a]} {reason}" for a, reason in declared)]
-    layers = spec.layers[::-1]
-    stack = table(("layer", "what it does"), [(plain(layer.title), plain(layer.summary)) for layer in layers])
-    messages = [_message(m) for m in spec.messages if m.shape != "local"]
+    stack = table(("layer", "what it does"), [(plain(x.title), plain(x.summary)) for x in spec.layers[::-1]])
     return blocks(
         f"# {spec.title}",
-        f"{plain(spec.summary)}\n{{.lead}}",
-        played(spec.name).figure(),
-        *(f"{term}\n: {value}" for term, value in facts.items()),
+        WRITTEN_BY,
+        f'<p class="lead">{escape(spec.summary, quote=False)}</p>',
+        f"<!-- generated: protocol-demo {spec.name} -->",
+        "\n".join(f"- **{term}:** {value}" for term, value in facts.items()),
         section("## How it works", plain(profile.how), stack, *description.algorithm),
         section("## What it assumes", "\n".join(f"- {plain(sentence)}" for sentence in assumes)),
         section("## Errata and deviations", *description.deviations),
         section("## Weaknesses", *description.weaknesses),
+        section("## The paper's figures", figures.summary(spec.name)),
+        _ONLY_IN_A_CLONE,
+        f"<!-- generated: protocol-details {spec.name} -->",
+    )
+
+
+def demo_figure(name: str) -> str:
+    """Return the picture of a protocol's demo, which opens the run."""
+    return played(name).figure()
+
+
+def details(name: str) -> str:
+    """Return the sections with a protocol's examples, messages, state and parameters."""
+    spec = PROTOCOLS[name]
+    layers = spec.layers[::-1]
+    messages = [_message(m) for m in spec.messages if m.shape != "local"]
+    return blocks(
         section("## Examples", _examples(spec)),
         section("## Messages", table(("message", "meaning", "fields"), messages)),
         section(
