@@ -130,13 +130,17 @@ def _subscribed(p: Publication) -> set[int]:
 _OUT_OF_REACH = "Node {node} was out of reach of the {publication}."
 
 
-def _out_of_reach(results: Results, _: str) -> MetricMoment | None:
-    """Find the first publication with a subscriber that had failed or was in another partition."""
-    if not (pairs := _pairs(results.published, lambda p: p.out_of_reach)):
-        return None
-    detail = _tally(results, pairs, "could not receive")
-    # *Why?* explains only the subscribers that were reachable.
-    return _about(results, pairs[0], _OUT_OF_REACH, detail) | {"publication": None}
+def _out_of_reach(subscribers: Callable[[Publication], set[int]]) -> Search:
+    """Return a search for the first publication that has such `subscribers`, all of which were out of its reach."""
+
+    def search(results: Results, _: str) -> MetricMoment | None:
+        if not (pairs := _pairs(results.published, subscribers)):
+            return None
+        detail = _tally(results, pairs, "could not receive")
+        # *Why?* explains only the subscribers that were reachable.
+        return _about(results, pairs[0], _OUT_OF_REACH, detail) | {"publication": None}
+
+    return search
 
 
 def _received(results: Results) -> list[Pair]:
@@ -275,7 +279,8 @@ _SEARCHES: dict[str, Search] = {
     "missed": _undelivered(_expected, DeliveryState.MISSED),
     "kept": _undelivered(_expected, DeliveryState.KEPT),
     "on its way": _undelivered(_expected, DeliveryState.ON_ITS_WAY),
-    "out of reach": _out_of_reach,
+    "out of reach": _out_of_reach(lambda p: p.out_of_reach),
+    "cut off": _out_of_reach(lambda p: set(p.cut_off or ())),
     "slowest": _slowest,
     "longest": _longest,
     "costliest": _costliest,

@@ -204,6 +204,7 @@ class Simulation(DeprecatedSimulation):
         expected = {w for w in others if alive[w] and part[w] == part[v] != NONE}
         entry = self.deliveries.published(self.sim.now, v, channel, data, expected, others - expected, number)
         entry.is_by_subscriber = v in subscribers
+        entry.cut_off = frozenset(w for w in entry.out_of_reach if alive[w])
 
     def delivery_log(self) -> DeliveryLog:
         """Return the up-to-date log of all publications. Call `list_sends` before reading their `sends`."""

@@ -56,6 +56,11 @@ def save(simulation: Simulation, *, publications: bool = True) -> dict[str, Any]
             for p in (log.all if publications else ())
         ],
         "by_subscribers": [p.number for p in (log.all if publications else ()) if p.is_by_subscriber],
+        "cut_off": [
+            [p.number, sorted(p.cut_off)]
+            for p in (log.all if publications else ())
+            if p.out_of_reach and p.cut_off is not None
+        ],
         # These are the publications and hop counts of the frames that are still in flight, by sequence number.
         "frames": [
             [k, *frame_entry]
@@ -116,6 +121,7 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
     simulation.interventions = Interventions(**saved.get("interventions", {}))
     message_types = {m.name: m.type for m in simulation.spec.messages}
     by_subscribers = set(saved.get("by_subscribers", ()))
+    cut_off = {number: frozenset(nodes) for number, nodes in saved.get("cut_off", ())}
     # Rebuild the delivery log, which has one flat list for each publication.
     for number, t, node, channel, data, expected, *results, out_of_reach, routed in saved["books"]:
         entry = simulation.deliveries.published(
@@ -127,6 +133,7 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
         entry.sends = [(when, a, b, message_types[name](*m)) for when, a, b, name, m in sends]
         entry.hops, entry.routed = dict(hops), set(routed)
         entry.is_by_subscriber = number in by_subscribers
+        entry.cut_off = cut_off.get(number) if out_of_reach else frozenset()
     simulation.deliveries._set_frames(saved["frames"])
     simulation.deliveries._copy_hops = {(number, v, s): hops for number, v, s, hops in saved["copy_hops"]}
     if simulation.nodes_meet:

@@ -682,6 +682,23 @@ export const METRICS = {
     "after_unit": "",
     "is_ratio": false
   },
+  "cut_off": {
+    "title": "deliveries cut off",
+    "group": "Outcome",
+    "better": "",
+    "unit": "",
+    "counted": true,
+    "help": "The sum over all publications of the working subscribers to which no route was left.",
+    "family": "",
+    "of_delivered": false,
+    "is_offered": true,
+    "says": "",
+    "is_reach": false,
+    "covers": "publications",
+    "what_is_sent": "",
+    "after_unit": "",
+    "is_ratio": false
+  },
   "expected": {
     "title": "deliveries expected",
     "group": "Outcome",

@@ -44,7 +44,7 @@ def run_of(name):
     return played(protocol, topology, "ab", events, 60, radio=radio)
 
 
-def expected_moment(report, column):
+def expected_moment(report, events, column):
     """Return the fields that the report implies, or None for a metric that this test does not know."""
     name, _, member = column.partition(".")
     published = [p for p in report["publications"] if p["t"] >= WARMUP_S]
@@ -53,6 +53,9 @@ def expected_moment(report, column):
     lacking = [(p, v) for p, v in pairs if v not in p["delivered"]]
     missed = [(p, v) for p, v in lacking if v in p["expected"]]
     fault, nodes = report["stabilisation"]["faults"][-1], report["radio_use"]["nodes"]
+
+    def failed(p):
+        return {e["node"] for e in events if e["do"] == "fail-node" and e["t"] <= p["t"]}
 
     def first(found):
         return (
@@ -96,6 +99,7 @@ def expected_moment(report, column):
         "missed": lambda: first([(p, v) for p, v in missed if v not in p["kept"]]),
         "delivery_of_published received": lambda: first(lacking),
         "out_of_reach": lambda: first([(p, v) for p, v in pairs if v in p["out_of_reach"]]),
+        "cut_off": lambda: first([(p, v) for p, v in pairs if v in p["out_of_reach"] and v not in failed(p)]),
         "kept on_its_way": lambda: first([(p, v) for p, v in missed if v in p[name]]),
         "delay_s last_delivery_s late_ratio": lambda: delivery(lambda p, d: round(d["t"] - p["t"], 6)),
         "hops hops_per_delivery most_hops": lambda: delivery(lambda _, d: d["hops"]),
@@ -142,7 +146,7 @@ def test_the_moment_of_every_metric_agrees_with_the_report(name):
             p = report["publications"][found["publication"] - 1]
             assert found["node"] in set(p["expected"]) - set(p["delivered"])
             continue
-        expected = expected_moment(report, column)
+        expected = expected_moment(report, [e.model_dump() for e in run.scenario.events], column)
         assert expected is not None, f"{column} needs a reading"
         assert {key: found[key] for key in expected} == pytest.approx(expected), column
         if found["publication"] and found["healed"] is None:
