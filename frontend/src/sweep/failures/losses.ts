@@ -1,0 +1,163 @@
+/**
+ * Turns the runs of a sweep in which each node fails in turn into the loss that each failure causes.
+ *
+ * A run's possible deliveries are `expected + cut_off`. They leave out the failed node's own publications and deliveries.
+ * Of these, `cut_off` had no route, and `expected − delivered` were lost although a route was left. The shares of the
+ * baseline with the same seed are subtracted.
+ *
+ * The part that is cut off follows from the network, so it is always painted. If frames can be lost, the other part is
+ * noisy, and the largest of many noisy values looks like a result. That part is then painted only if it is large, and if
+ * its paired interval excludes zero after Bonferroni's correction for the number of nodes.
+ */
+import { groupsOf, maxBy, sumBy } from '../../util/lists'
+import type { SweepDocument } from '../document'
+import { equal } from '../intervals'
+import { pointAt, scenarioAt } from './axis'
+import type { FailureAxis } from './axis'
+import { canLoseFrames } from './lossy'
+import { criticalT } from './studentT'
+
+/** The least further loss that is painted if frames can be lost. */
+export const NOTABLE = 0.05
+/** The accepted probability that noise paints any node of a map. */
+const ALPHA = 0.05
+
+export interface Counts {
+  expected: number
+  delivered: number
+  cut_off: number
+}
+
+/** A finished run. A failed run has no `counts`. */
+export interface FailureRun {
+  run: number
+  point: number
+  seed: number
+  counts: Counts | null
+}
+
+/** Shares of the possible deliveries. */
+interface Shares {
+  cutOff: number
+  /** Lost although a route is left. */
+  lost: number
+}
+
+/** Why a node's result is incomplete. The cause may also lie in the baseline. */
+export type Gap = 'failed' | 'pending' | 'nothing expected' | 'one seed'
+
+/** `cutOff` and `lost` are the means that are painted, so they are 0 where the rule paints nothing. */
+export interface NodeLoss extends Shares {
+  node: string
+  /** A node is harmless only if its result has no gap. */
+  state: 'unmeasured' | 'harmless' | 'painted'
+  gap: Gap | null
+  total: number
+  /** The number of seeds for which both this failure and the baseline have a result. */
+  seeds: number
+  /** The mean of the further loss, painted or not, which may be negative. Null without seeds. */
+  measured: number | null
+  /** Half of its corrected interval. Null if no frames can be lost, or with fewer than two seeds. */
+  margin: number | null
+  /** The run with the largest loss, or else any finished run. */
+  run: number | null
+}
+
+export interface FailureMap {
+  /** In the order of the axis. */
+  nodes: NodeLoss[]
+  isLossy: boolean
+  /** The mean share that is not delivered without a failure, or null if it is not known. */
+  baseline: number | null
+}
+
+export const isNotable = (share: number): boolean => share > NOTABLE || equal(share, NOTABLE)
+
+const meanOf = (values: readonly number[]): number => sumBy(values, Number) / values.length
+
+/** Returns 0 for a gain, and for a rounding error. */
+const positive = (share: number): number => (share > 0 && !equal(share, 0) ? share : 0)
+
+/** Returns null for a run that failed, or in which nothing could have been delivered. */
+function sharesOf({ counts }: FailureRun): Shares | null {
+  const possible = counts ? counts.expected + counts.cut_off : 0
+  if (!counts || !possible) return null
+  return { cutOff: counts.cut_off / possible, lost: (counts.expected - counts.delivered) / possible }
+}
+
+/** Returns the map of the points that have the indices `at` along the other axes, such as an axis of protocols. */
+export function failureMapOf(
+  document: SweepDocument,
+  axis: FailureAxis,
+  runs: readonly FailureRun[],
+  at: readonly number[] = [],
+): FailureMap {
+  const indices = (value: number): number[] =>
+    document.axes.map((_, k) => (k === axis.index ? value : (at[k] ?? 0)))
+  const byPoint = new Map(groupsOf(runs, ({ point }) => point).map((own) => [own[0].point, own]))
+  const runsAt = (value: number): FailureRun[] => byPoint.get(pointAt(document, indices(value))) ?? []
+  const baseline = runsAt(0)
+  const isLossy = canLoseFrames(scenarioAt(document, indices(0)))
+  const rule = { isLossy, seeds: document.repetitions, alpha: ALPHA / axis.nodes.length }
+  const undelivered = baseline.flatMap((run) => sharesOf(run) ?? []).map(({ cutOff, lost }) => cutOff + lost)
+  return {
+    nodes: axis.nodes.map((node, k) => lossOf(node, runsAt(k + 1), baseline, rule)),
+    isLossy,
+    baseline: undelivered.length ? meanOf(undelivered) : null,
+  }
+}
+
+interface Rule {
+  isLossy: boolean
+  seeds: number
+  alpha: number
+}
+
+function lossOf(node: string, own: FailureRun[], baseline: FailureRun[], rule: Rule): NodeLoss {
+  const bySeed = new Map(baseline.map((run) => [run.seed, sharesOf(run)]))
+  const pairs = own.flatMap((run) => {
+    const [after, before] = [sharesOf(run), bySeed.get(run.seed)]
+    if (!after || !before) return []
+    return { run: run.run, cutOff: after.cutOff - before.cutOff, lost: after.lost - before.lost }
+  })
+  const isPending = Math.min(own.length, baseline.length) < rule.seeds
+  const gap = gapOf([...own, ...baseline], isPending, pairs.length, rule)
+  const further = pairs.map((pair) => pair.lost)
+  const measured = pairs.length ? meanOf(further) : null
+  const margin = rule.isLossy ? marginOf(further, rule.alpha) : null
+  // Testing again after every seed would give noise several chances.
+  const isClear =
+    !isPending && measured !== null && margin !== null && isNotable(measured) && measured > margin
+  const lost = !rule.isLossy || isClear ? positive(measured ?? 0) : 0
+  const cutOff = pairs.length ? positive(meanOf(pairs.map((pair) => pair.cutOff))) : 0
+  const total = cutOff + lost
+  const worst = maxBy(pairs, (pair) => pair.cutOff + pair.lost) ?? own[0]
+  const state = total ? 'painted' : gap ? 'unmeasured' : 'harmless'
+  return {
+    node,
+    state,
+    gap,
+    cutOff,
+    lost,
+    total,
+    seeds: pairs.length,
+    measured,
+    margin,
+    run: worst?.run ?? null,
+  }
+}
+
+function gapOf(runs: readonly FailureRun[], isPending: boolean, pairs: number, rule: Rule): Gap | null {
+  if (runs.some(({ counts }) => !counts)) return 'failed'
+  if (isPending) return 'pending'
+  if (pairs < rule.seeds) return 'nothing expected'
+  return rule.isLossy && pairs < 2 ? 'one seed' : null
+}
+
+/** Returns half the interval that misses the true mean with probability `alpha`, or null for fewer than two values. */
+function marginOf(values: readonly number[], alpha: number): number | null {
+  const [n, mean] = [values.length, meanOf(values)]
+  if (n < 2) return null
+  const variance = sumBy(values, (value) => (value - mean) ** 2) / (n - 1)
+  return criticalT(alpha, n - 1) * Math.sqrt(variance / n)
+}
