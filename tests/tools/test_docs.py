@@ -86,10 +86,10 @@ def verdicts_of(pattern="*"):
 
 
 def counts(whose, pattern="*"):
-    """Count the verdicts: all, agreeing, differing, undetermined and not tested."""
+    """Count all verdicts, those that agree, differ or are undetermined, and the claims that get no verdict."""
     words = [v["verdict"] for each in verdicts_of(pattern).values() for v in each if v["whose"] == whose]
-    words = [word for word in words if word != "finding"]
-    return [len(words), *map(words.count, ("agrees", "differs", "undetermined", "not-tested"))]
+    verdicts = [*map(words.count, ("agrees", "differs", "undetermined"))]
+    return [sum(verdicts), *verdicts, words.count("not-tested")]
 
 
 @pytest.mark.parametrize("name", ["README.md", "docs/figures/README.md", "docs/trust.md"])
@@ -99,17 +99,16 @@ def test_the_verdict_totals_quoted_in_the_manual_match_the_recorded_verdicts(nam
         assert "verdicts on the papers' claims" not in text
         target = re.search(r"\[reproduces the figures of five papers\]\((.+?)\)", text)[1]
         text = " ".join((ROOT / "docs" / target).read_text("utf-8").split())
-    papers = re.search(
-        r"Of (\d+) verdicts on the papers' claims, (\d+) agree, (\d+) differ, "
-        r"(?:and )?(\d+) \w+ undetermined(?:\.|, and (\d+) )",
-        text,
-    )
-    own = re.search(r"Of (\d+) (?:verdicts )?on our own claims, (\d+) agree and (\d+) differ", text)
-    assert [*map(int, papers.groups("0"))] == counts("paper")  # only a count of 0 may be left out
+    tally = r"(\d+) agree, (\d+) differ, and (\d+) \w+ undetermined"
+    papers = re.search(rf"Of (\d+) verdicts on the papers' claims, {tally}", text)
+    own = re.search(rf"Of (\d+) (?:verdicts )?on our own claims, {tally}", text)
+    *verdicts, by_construction = counts("paper")
+    assert [*map(int, papers.groups())] == verdicts
     if name == "README.md":  # our own claims are no headline result
         assert own is None
     else:
-        assert [*map(int, own.groups()), 0, 0] == counts("own")
+        assert f"Another {by_construction} claims are true by construction" in text
+        assert [*map(int, own.groups()), 0] == counts("own")
         findings = [v for each in verdicts_of().values() for v in each if v["verdict"] == "finding"]
         assert f"Another {len(findings)} statements are *findings*" in text
         assert {v["whose"] for v in findings} == {"own"}

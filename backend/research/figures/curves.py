@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from matplotlib.figure import Figure
 
+from backend.research.figures._evidence import Estimate, Outcome, all_less, ratio
 from backend.research.figures.drawing import draw_means
 from backend.research.figures.result import Cell, FigureResult, Verdict, cell
 from backend.research.plots import GREY, style_axes
@@ -53,8 +54,15 @@ class Points:
 
     def ratios(self, a: str, b: str, metric: str) -> list[float]:
         """Return the mean of series `a` divided by the mean of series `b`, at each x value."""
-        pairs = zip(self.line(a, metric), self.line(b, metric), strict=True)
-        return [one.mean / other.mean for one, other in pairs]
+        return [x.mean for x in self._ratios(a, b, metric)]
+
+    def _ratios(self, a: str, b: str, metric: str) -> list[Estimate]:
+        """Return the `ratios` with their confidence intervals."""
+        return [ratio(*pair) for pair in zip(self.line(a, metric), self.line(b, metric), strict=True)]
+
+    def _always_less(self, a: str, b: str, metric: str) -> Outcome:
+        """Return whether series `a` is below series `b` at every x value."""
+        return all_less(self.line(a, metric), self.line(b, metric))
 
     def where_less(self, a: str, b: str, metric: str) -> list[float]:
         """Return the x values at which series `a` has a smaller mean than series `b`."""

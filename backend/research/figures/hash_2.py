@@ -1,8 +1,9 @@
 """Reproduces Hash Fig. 2: messages of 1,000 subscriptions and 1,000 publications, by the number of zones."""
 
+from backend.research.figures._evidence import all_of, judge
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import HASH, SB, SPINE, play_systems, topics
-from backend.research.figures.result import Verdict, agreement_over
+from backend.research.figures.result import Verdict
 
 PLANS = {"quick": Plan((10, 20), 3), "full": Plan((10, 20, 30, 40, 50, 60), 10)}
 SYSTEMS = {"hash": HASH, "spine": SPINE, "sb": SB}
@@ -23,26 +24,26 @@ def verdicts(points: Points) -> list[Verdict]:
     break_even = extra_subscribing / (points.last("hash", "publishing") - points.last("sb", "publishing"))
     sides_won_with_copies = points.where_less("hash-copies", "spine", "messages")
     return [
-        Verdict(
+        judge(
             "the SB approach generates the highest message overhead",
             "Hash §IV.B, Fig. 2",
             f"total messages with {points.places} zones per side: "
             + points.in_words("messages", "hash", "hash-copies", "spine", "sb"),
-            agreement_over(
-                all(points.where_less(name, "sb", "messages") == points.x for name in (counted, "spine"))
+            (
+                all_of(points._always_less(name, "sb", "messages") for name in (counted, "spine"))
                 for counted in ("hash", "hash-copies")
             ),
             f"SB floods only subscriptions. Hash would need more messages than SB with over {break_even:.0f} "
             f"publications per subscription and {points.x[-1]:g} zones per side.",
         ),
-        Verdict(
+        judge(
             "the Hash approach creates the lowest overhead of the three",
             "Hash §IV.B, Fig. 2",
             "Hash needs fewer messages than SPINE in every network"
             if points.where_less("hash", "spine", "messages") == points.x
             else "Hash does not need fewer messages than SPINE in every network",
-            agreement_over(
-                all(points.where_less(counted, name, "messages") == points.x for name in ("spine", "sb"))
+            (
+                all_of(points._always_less(counted, name, "messages") for name in ("spine", "sb"))
                 for counted in ("hash", "hash-copies")
             ),
             "This excludes the copies that Hash sends to a broker's neighbours. With these copies, the claim holds "

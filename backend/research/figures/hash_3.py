@@ -1,8 +1,9 @@
 """Reproduces Hash Fig. 3: messages of subscriptions, by their number."""
 
+from backend.research.figures._evidence import judge
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import HASH, SPINE, play_systems, topics
-from backend.research.figures.result import Verdict, agreement_over
+from backend.research.figures.result import Verdict
 
 PLANS = {"quick": Plan((200, 1000), 3, 10), "full": Plan((200, 600, 1000), 10, 50)}
 
@@ -16,19 +17,17 @@ def play(count: int, plan: Plan) -> Samples:
 def verdicts(points: Points) -> list[Verdict]:
     """Judge the claim that Hash needs fewer subscription messages than SPINE."""
     # The series "hash-copies" also counts the copies that Hash sends to a broker's neighbours.
-    always_fewer = [
-        points.where_less(name, "spine", "messages") == points.x for name in ("hash", "hash-copies")
-    ]
+    always_fewer = [points._always_less(name, "spine", "messages") for name in ("hash", "hash-copies")]
     ratio, ratio_with_copies = (
         points.last(name, "messages") / points.last("spine", "messages") for name in ("hash", "hash-copies")
     )
     return [
-        Verdict(
+        judge(
             "compared with SPINE, Hash generates fewer subscription messages",
             "Hash §IV.B, Fig. 3",
             f"subscription messages for {points.places} subscriptions: "
             f"{points.in_words('messages', 'hash', 'spine')}; Hash needs {ratio:.2f} times as many as SPINE",
-            agreement_over(always_fewer),
+            always_fewer,
             "The claim agrees if Hash needs fewer messages even with the copies for a broker's neighbours. It "
             f"then needs {ratio_with_copies:.2f} times as many as SPINE. The copies take up to 4 "
             "messages per subscription, "

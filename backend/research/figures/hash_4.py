@@ -5,9 +5,14 @@ The paper's publications match one subscription each. At the right end there are
 
 from itertools import pairwise
 
+from backend.research.figures._evidence import (
+    all_of,
+    judge,
+    within,
+)
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import HASH, SPINE, play_systems, topics
-from backend.research.figures.result import OPEN, Verdict, agreement, finding
+from backend.research.figures.result import OPEN, Verdict, finding
 
 PLANS = {"quick": Plan((200, 1000), 2, 10), "full": Plan((200, 600, 1000), 5, 50)}
 MATCHES = (2, 3, 4)
@@ -38,12 +43,12 @@ def verdicts(points: Points) -> list[Verdict]:
         matches for matches, (hash_total, spine_total) in totals.items() if hash_total < spine_total
     ]
     return [
-        Verdict(
+        judge(
             "the notification messages of Hash and SPINE are similar",
             "Hash §IV.B, Fig. 4",
             f"publication messages for {points.places} publications: "
             f"{points.in_words('publishing', 'hash', 'spine')}; Hash needs {ratio:.2f} times as many as SPINE",
-            agreement(all(abs(x - 1) < 0.1 for x in points.ratios("hash", "spine", "publishing"))),
+            [all_of(within(x, 0.9, 1.1) for x in points._ratios("hash", "spine", "publishing"))],
             "The claim agrees if the counts differ by less than a tenth at every data point. They include the route "
             "to the broker in Hash, and the route along the column in SPINE.",
         ),

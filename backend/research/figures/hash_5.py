@@ -4,9 +4,10 @@ zones.
 In the largest network they also have two, to see what the verdict depends on.
 """
 
+from backend.research.figures._evidence import all_of, judge, within
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import HASH, SPINE, play_systems, topics
-from backend.research.figures.result import Verdict, agreement
+from backend.research.figures.result import Verdict
 
 PLANS = {"quick": Plan((10, 20), 2), "full": Plan((10, 20, 30, 40, 50, 60), 10)}
 
@@ -32,12 +33,12 @@ def verdicts(points: Points) -> list[Verdict]:
     # Interpolate between two and four attributes to find where both protocols cost the same.
     break_even_attributes = 4 - 2 * (hash_total - spine_total) / (hash_total - hash_with_two)
     return [
-        Verdict(
+        judge(
             "with four attributes the message overhead of Hash is similar to SPINE's",
             "Hash §IV.B, Fig. 5",
             f"total messages with {points.places} zones per side: {points.in_words('messages', 'hash', 'spine')}; "
             f"in the largest network, Hash needs {hash_total / spine_total:.2f} times as many as SPINE",
-            agreement(all(abs(x - 1) < 0.1 for x in points.ratios("hash", "spine", "messages"))),
+            [all_of(within(x, 0.9, 1.1) for x in points._ratios("hash", "spine", "messages"))],
             "The claim agrees if the counts differ by less than a tenth at every data point. The two protocols "
             f"need equally many messages with an average of {break_even_attributes:.1f} attributes.",
             cause="The claim contradicts the paper's own algorithm, which publishes to one broker for each attribute "

@@ -4,9 +4,10 @@ publications.
 In SPINE every router in the publisher's column does: the publisher's and those that get a PUB. In Hash it is the broker.
 """
 
+from backend.research.figures._evidence import by_construction
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import HASH, SPINE, add, play, topics
-from backend.research.figures.result import Verdict, agreement
+from backend.research.figures.result import Verdict
 
 PLANS = {"quick": Plan((200, 1000), 2, 10), "full": Plan((200, 600, 1000), 2, 50)}
 
@@ -23,18 +24,16 @@ def play_both(count: int, plan: Plan) -> Samples:
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """Judge the claim that Hash needs far fewer matching operations than SPINE."""
+    """List the claim that Hash needs far fewer matching operations than SPINE, which is true by construction."""
     ratio = points.last("spine", "matchings") / points.last("hash", "matchings")
     return [
-        Verdict(
+        by_construction(
             "Hash saves matching overhead dramatically",
             "Hash §IV.B, Fig. 6",
             f"matching operations for {points.places} publications: "
             f"{points.in_words('matchings', 'hash', 'spine')}; SPINE needs {ratio:.0f} times as many",
-            agreement(min(points.ratios("spine", "hash", "matchings")) > 5),
-            "The claim agrees if SPINE needs more than five times as many at every data point. "
-            "SPINE's matching operations are counted in the simulation, whereas Hash's follow from its rule of "
-            "one broker per publication. The brokers of popular topics do most of the matching; see hash-7.",
+            "Hash's count is not measured, but follows from its rule of one broker per publication. SPINE matches at "
+            "every router of a column. The brokers of popular topics do most of the matching; see hash-7.",
         )
     ]
 

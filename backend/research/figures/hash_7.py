@@ -4,9 +4,10 @@ The paper's topics are equally popular. Popular ones load their broker: with `sk
 proportion to 1/k.
 """
 
+from backend.research.figures._evidence import by_construction
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import HASH, SPINE, play, topics
-from backend.research.figures.result import OPEN, Verdict, agreement, finding
+from backend.research.figures.result import OPEN, Verdict, finding
 
 PLANS = {"quick": Plan((200, 1000), 2, 10), "full": Plan((200, 600, 1000), 3, 50)}
 
@@ -36,14 +37,13 @@ def verdicts(points: Points) -> list[Verdict]:
     ratio = points.last("spine", "kept") / points.last("hash", "kept")
     busiest = [points.last(f"{name}, skewed topics", "most_kept") for name in ("hash", "spine")]
     return [
-        Verdict(
+        by_construction(
             "Hash uses much less memory than SPINE",
             "Hash §IV.B, Fig. 7",
             f"mean number of subscriptions that a router stores, with {points.places} subscriptions in total: "
             f"{points.in_words('kept', 'hash', 'spine')}; SPINE stores {ratio:.1f} times as many",
-            agreement(min(points.ratios("spine", "hash", "kept")) > 2),
-            "The claim agrees if SPINE stores more than twice as many at every data point. The copies at a "
-            "broker's neighbours are included.",
+            "Hash stores a subscription at its broker and at up to four neighbours, and SPINE stores it at every router "
+            "of a row.",
         ),
         Verdict(
             "when topics are not equally popular, the busiest router stores more subscriptions in Hash than in SPINE",

@@ -7,9 +7,15 @@ are the routers here, as in the other figures of this paper, so that both keep t
 
 from collections.abc import Iterator
 
+from backend.research.figures._evidence import (
+    all_of,
+    at_most,
+    judge,
+    ratio,
+)
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import GAP_S, HASH, SPINE, Case, lattice, messages, play
-from backend.research.figures.result import Verdict, agreement_over
+from backend.research.figures.result import Verdict
 from engine.core.rng import Stream
 from engine.layers.zone_state import HANDOVER, needs_handover
 
@@ -104,14 +110,21 @@ def verdicts(points: Points) -> list[Verdict]:
     # The messages that one zone change of every client adds, as a multiple of the messages without mobility.
     added = {name: (line[-1] / line[0] - 1) / points.x[-1] for name, line in lines.items()}
     # The paper gives no scale for mobility, so the range is a setting: up to rare moves, or up to the last data point.
-    holds = (RARELY * max(added.values()) <= 0.5, all(max(line) <= 1.5 * line[0] for line in lines.values()))
+    factors = [
+        [ratio(c, first) for c in rest] for first, *rest in (points.line(x, "messages") for x in lines)
+    ]
+    holds = (
+        # If rare moves add half of the messages, then the moves of the last data point add proportionally more.
+        all_of(at_most(line[-1], 1 + 0.5 * points.x[-1] / RARELY) for line in factors),
+        all_of(at_most(x, 1.5) for line in factors for x in line),
+    )
     return [
-        Verdict(
+        judge(
             "mobility of the clients does not affect the performance too much",
             "Hash §IV.B, Fig. 8",
             f"subscription messages of {CLIENTS} clients that each change their zone {points.places} times: "
             + points.in_words("messages", "hash", "spine"),
-            agreement_over(holds),
+            holds,
             "The claim agrees if mobility adds at most half to the subscription messages of either protocol, at "
             'every data point. The paper\'s text says only "with the increasing degree of mobility", so the test covers '
             f"two ranges: up to {RARELY:g} zone changes per subscription, which is calculated from the mean cost of a zone "

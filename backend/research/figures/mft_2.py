@@ -1,18 +1,31 @@
 """Reproduces MFT Fig. 2: the share of deliveries that each system made, by size and speed."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
+from dataclasses import replace
 
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, agreement_over, overlap
+from backend.research.figures._evidence import (
+    Outcome,
+    all_of,
+    falls,
+    judge,
+    less,
+)
+from backend.research.figures.result import (
+    OPEN,
+    Cell,
+    FigureResult,
+    Verdict,
+)
 from backend.research.figures.walking_lines import (
     SETTINGS,
     Lines,
+    _beside_authors,
     draw_line,
     finish,
     in_words,
-    is_falling,
     parts_by_speed,
     speed_cause,
 )
@@ -37,44 +50,31 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
 
 def verdicts(lines: Lines) -> list[Verdict]:
     """Judge the paper's claims about speed, network size and AODV."""
-    mft, aodv = (lines.over_sizes(series, "delivery") for series in SYSTEMS)
-    # `FITTED` is the variant of MFT-PubSub whose settings are calibrated to the authors' data.
-    by_speed = [lines.over_speeds(series, "delivery") for series in ("mft", FITTED)]
     ringcast_pairs, authors_pairs = (_pairs(lines, "delivery_of_published", whose) for whose in ("", AUTHORS))
     mft_wins = sum(a.mean > b.mean for a, b in ringcast_pairs)
-    # For each pair that differs significantly, this tells whether MFT-PubSub is ahead of AODV.
-    significant_wins = [a.mean > b.mean for a, b in ringcast_pairs if not overlap(a, b)]
+    is_ahead = [less(aodv, mft) for mft, aodv in ringcast_pairs]
     return [
-        Verdict(
-            "MFT-PubSub improves the delivery rate as the speed goes up",
-            "MFT §6.1, Fig. 2",
-            f"delivery rate as the paper defines it, in {SIZE} at {', '.join(f'{x:g}' for x in lines.speeds)} m/s: "
-            + lines.compared("mft", "delivery", by_speed=True)
-            + f"; {SETTINGS[FITTED]}: {in_words(by_speed[-1])}",
-            agreement_over(fast.mean > slow.mean and not overlap(fast, slow) for slow, *_, fast in by_speed),
-            "The claim agrees if the rate is higher at the highest speed than at the lowest speed, and the "
-            "confidence intervals do not overlap.",
-            cause=speed_cause(lines),
-        ),
-        Verdict(
+        _speed(lines),
+        judge(
             "the bigger the network, the harder it is to correctly deliver a message",
             "MFT §6.1, Fig. 2",
             f"delivery rate in {lines.places}: MFT-PubSub, as the paper defines it, "
             f"{lines.compared('mft', 'delivery')}; AODV {lines.compared('aodv', 'delivery')}",
-            agreement(is_falling(mft) and is_falling(aodv)),
-            "The claim agrees if the rates of both protocols decrease from each network size to the next.",
+            [all_of(falls(lines.over_sizes(s, "delivery", v)) for s in SYSTEMS for v in lines.speeds)],
+            "The claim agrees if the rates of both protocols fall over all network sizes, at every speed.",
+            cause=OPEN,
         ),
-        Verdict(
+        judge(
             "we improve on the message delivery rate of AODV",
             "MFT §7",
             f"as a share of all publications, MFT-PubSub delivers more at {mft_wins} of "
             f"{len(ringcast_pairs)} combinations of "
             f"size and speed (authors: {sum(a.mean > b.mean for a, b in authors_pairs)}). It delivers significantly more "
-            f"at {sum(significant_wins)} and significantly less at "
-            f"{len(significant_wins) - sum(significant_wins)}. Shares in {lines.places}: "
+            f"at {is_ahead.count(True)} and significantly less at "
+            f"{is_ahead.count(False)}. Shares in {lines.places}: "
             f"MFT-PubSub {lines.compared('mft', 'delivery_of_published')}; AODV "
             f"{lines.compared('aodv', 'delivery_of_published')}",
-            agreement(mft_wins == len(ringcast_pairs)),
+            [all_of(is_ahead)],
             "The claim agrees if MFT-PubSub delivers more at every combination.",
             cause="The paper compares rates with different denominators: its rate for MFT-PubSub excludes subscribers "
             "that no broker on the route knew, whereas its rate for AODV includes all subscribers. With the "
@@ -82,6 +82,41 @@ def verdicts(lines: Lines) -> list[Verdict]:
             f"{sum(a.mean > b.mean for a, b in _pairs(lines, 'delivery'))} combinations.",
         ),
     ]
+
+
+def _improves(*by_size: Sequence[Cell]) -> Outcome:
+    """Return whether each of these lines is higher at the highest speed than at the lowest speed."""
+    return all_of(less(line[0], line[-1]) for line in by_size)
+
+
+def _speed(lines: Lines) -> Verdict:
+    """Judge the claim about speed, in the networks in which the authors' data show an improvement."""
+    by_size = {size: lines.over_speeds("mft" + AUTHORS, "delivery", size) for size in lines.sizes}
+    theirs = {size: line for size, line in by_size.items() if size == SIZE or _improves(line)}
+    ours = {size: lines.over_speeds("mft", "delivery", size) for size in theirs}
+    # `FITTED` is the variant of MFT-PubSub whose settings are calibrated to the authors' data.
+    fitted = lines.over_speeds(FITTED, "delivery")
+    verdict = judge(
+        "MFT-PubSub improves the delivery rate as the speed goes up",
+        "MFT §6.1, Fig. 2",
+        f"delivery rate as the paper defines it, at {', '.join(f'{x:g}' for x in lines.speeds)} m/s: "
+        + "; ".join(f"{size} {in_words(ours[size])} (authors: {in_words(theirs[size])})" for size in theirs)
+        + f"; {SIZE} {SETTINGS[FITTED]}: {in_words(fitted)}",
+        [_improves(*ours.values()), _improves(fitted)],
+        "The claim holds if the rate is higher at the highest speed than at the lowest speed. The sentence names no "
+        "network size, so the test covers every size at which the authors' data show that. From the lowest to the "
+        "highest speed, the rate changes by "
+        + ", ".join(f"{_change(ours[size])} in {size} (authors: {_change(theirs[size])})" for size in theirs)
+        + f". The calibrated variant is measured only in {SIZE}.",
+    )
+    # The cause of the difference from the authors' data is also given if the runs do not decide the claim.
+    verdict = replace(verdict, cause=f"{verdict.cause} {speed_cause(lines)}".strip())
+    return _beside_authors(verdict, _improves, *theirs.values())
+
+
+def _change(line: Sequence[Cell]) -> str:
+    """Format the difference between the last and the first point, with the sum of their confidence intervals."""
+    return f"{line[-1].mean - line[0].mean:+.2f} ± {line[-1].half + line[0].half:.2f}"
 
 
 def _pairs(lines: Lines, metric: str, whose: str = "") -> list[tuple[Cell, Cell]]:

@@ -15,6 +15,12 @@ from typing import Any
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
+from backend.research.figures._evidence import (
+    all_of,
+    at_most,
+    judge,
+    ratio,
+)
 from backend.research.figures.by_density import line, means, plot_line
 from backend.research.figures.parallel import play_runs
 from backend.research.figures.psvr_8 import NODES, Plan, document
@@ -24,7 +30,7 @@ from backend.research.figures.radio_runs import (
     connected_networks,
     delivery_columns,
 )
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell, finding
+from backend.research.figures.result import Cell, FigureResult, Verdict, cell, finding
 from backend.research.plots import GREY, style_axes
 from backend.research.tuning import QUIET_TREE, candidates
 from engine.networks.network import Network, central_node
@@ -199,13 +205,13 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     for suffix in RADIOS:
         differences = line(cells, f"PSVR 2 - {QUIET_SHEN}{suffix}", "difference")
         verdicts.append(
-            Verdict(
+            judge(
                 f"PSVR 2 delivers as much as Shen's protocol on the same tree{suffix}",
                 "docs/psvr2.md",
                 f"delivery ratio of PSVR 2 minus that of Shen, paired by network, at degree {degrees}: "
                 f"{means(differences)}. Delivery ratios: PSVR 2 {means(line(cells, f'PSVR 2{suffix}', 'ratio'))}; PSVR "
                 f"{means(line(cells, f'PSVR{suffix}', 'ratio'))}",
-                agreement(all(c.mean >= -CLOSE for c in differences)),
+                [all_of(at_most(-CLOSE, c) for c in differences)],
                 f"The claim agrees if the mean difference is at least -{CLOSE:g} at every density.",
                 whose="own",
             )
@@ -216,12 +222,12 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     ):
         psvr2, psvr = line(cells, "PSVR 2", metric), line(cells, QUICK_PSVR, metric)
         verdicts.append(
-            Verdict(
+            judge(
                 f"PSVR 2 recovers at least twice as fast as PSVR with the same tree and a lease of 5 s after {fault}",
                 "docs/psvr2.md",
                 f"recovery time in seconds at degree {degrees}: PSVR 2 {means(psvr2)}; {QUICK_PSVR}: {means(psvr)}; "
                 f"PSVR with default periods {means(line(cells, 'PSVR', metric))}",
-                agreement(all(2 * a.mean <= b.mean for a, b in zip(psvr2, psvr, strict=True))),
+                [all_of(at_most(ratio(a, b), 0.5) for a, b in zip(psvr2, psvr, strict=True))],
                 "The runs use the ideal radio and each protocol's default periods. Recovery times are capped at "
                 f"{HEALING_S:g} s.",
                 whose="own",

@@ -6,12 +6,19 @@ with the opposite sign.
 """
 
 from collections.abc import Callable
+from dataclasses import replace
 from itertools import pairwise
 
 from matplotlib.figure import Figure
 
+from backend.research.figures._evidence import (
+    all_of,
+    judge,
+    less,
+    rises,
+)
 from backend.research.figures.drawing import draw_boxes
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement_over, cell, overlap
+from backend.research.figures.result import Cell, FigureResult, Verdict, cell
 from backend.research.figures.routes import COLOURS, NODES, Hops, hops_by_degree, hops_on
 from backend.research.plots import GREY, style_axes
 from engine.networks.random_networks import Geometric, is_connected, range_for_degree
@@ -97,20 +104,19 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     }
     # The paper's examples use only links outside the tree as shortcuts. Each series runs from sparse to dense.
     non_tree = lines["PSVR, non-tree, ideal"]
-    step_rises = [a.mean < b.mean and not overlap(a, b) for a, b in pairwise(non_tree)]
+    step_rises = [less(a, b) for a, b in pairwise(non_tree)]
     lossy_series = [series for series in lines if not series.endswith("ideal")]
-    rises = {series: a.mean < b.mean and not overlap(a, b) for series, (a, *_, b) in lines.items()}
-    return [
-        Verdict(
+    *on_ideal_radio, on_lossy_radio = [
+        judge(
             "the denser the network, the more messages are saved",
             "PSVR §5, Fig. 10",
             f"messages saved as the degree grows from {DEGREES[0]} to {DEGREES[-1]}: "
             f"{'; '.join(end_texts[x] for x in lines if x not in lossy_series)}",
-            agreement_over(rises[series] for series in lines if series not in lossy_series),
-            f"{sum(step_rises)} of the {len(step_rises)} steps from one radio range to the next are larger than the "
+            (rises(lines[series]) for series in lines if series not in lossy_series),
+            f"{step_rises.count(True)} of the {len(step_rises)} steps from one radio range to the next are larger than the "
             "confidence intervals.",
         ),
-        Verdict(
+        judge(
             "the gain varies substantially depending on the density",
             "PSVR §5, Fig. 10",
             "; ".join(
@@ -118,21 +124,26 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 for c in (non_tree[0], non_tree[-1])
             ),
             # Index 2 of the quantiles is the median, and index 3 the upper quartile.
-            agreement_over(
-                b.quantiles[2] > a.quantiles[3] for a, *_, b in (lines[f"{kind}, ideal"] for kind in KINDS)
+            (
+                all_of(less(a.quantiles[3], x) for x in (b.quantiles[2], b))
+                for a, *_, b in (lines[f"{kind}, ideal"] for kind in KINDS)
             ),
-            "The claim agrees if the median of the densest networks is above the upper quartile of the sparsest "
-            "networks, with both kinds of shortcuts.",
+            "The claim agrees if the median and the mean of the densest networks are above the upper quartile of the "
+            "sparsest networks, with both kinds of shortcuts.",
         ),
-        Verdict(
+        judge(
             "the gain also grows with the density on a realistic radio model",
             "PSVR §5, Fig. 10",
             f"messages saved on the log-distance radio, using links of quality {GOOD:g} or better: "
             f"{'; '.join(end_texts[x] for x in lossy_series)}",
-            agreement_over(rises[series] for series in lossy_series) if lossy_series else "not-tested",
+            [rises(lines[series]) for series in lossy_series] or [None],
             "The routes are those of the stabilised network, with path loss and shadowing. The paper's radio "
             "model also has slow fading.",
         ),
+    ]
+    return [
+        *on_ideal_radio,
+        on_lossy_radio if lossy_series else replace(on_lossy_radio, verdict="not-tested"),
     ]
 
 

@@ -13,9 +13,18 @@ In the long run the testbed's other users interfere at random times: loss bursts
 
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
+from itertools import chain
 from statistics import fmean, median_low
 from typing import Any, NamedTuple
 
+from backend.research.figures._evidence import (
+    all_of,
+    average,
+    falls,
+    judge,
+    less,
+    within,
+)
 from backend.research.figures.psvr_11_plot import cells_by_size, draw, episode_cells
 from backend.research.figures.radio_runs import (
     SETTLED,
@@ -28,10 +37,7 @@ from backend.research.figures.result import (
     Cell,
     FigureResult,
     Verdict,
-    agreement,
-    agreement_over,
     cell,
-    overlap,
 )
 from engine.commands.arrivals import exponential
 from engine.core.rng import Stream
@@ -250,47 +256,47 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         for a, b in zip(power_cells[::2], power_cells[1::2], strict=True)
     ]
     by_size = {name: cells_by_size(cells, name) for name in DRAWS}
-    averages = {name: fmean(c.mean for c in row) for name, row in by_size.items()}
+    averages = {name: average(row) for name, row in by_size.items()}
     # The point at the usual power is part of the setting "connected", and so is no setting of its own.
-    other_powers = [c.mean for c in power_cells[::2] if c.axes["tx_dbm"] != TX_DBM]
+    other_powers = [c for c in power_cells[::2] if c.axes["tx_dbm"] != TX_DBM]
     verdicts = [
-        Verdict(
+        judge(
             "on average the delivery ratio stays between 80 % and 90 %",
             "PSVR §5.1, Fig. 11",
             f"mean delivery ratio over all sizes at {TX_DBM:g} dBm: "
-            + ", ".join(f"{x:.2f} with {name} nodes" for name, x in averages.items())
+            + ", ".join(
+                f"{x.mean:.2f} ± {x.high - x.mean:.2f} with {name} nodes" for name, x in averages.items()
+            )
             + f". With {power_cells[0].axes['nodes']:g} connected nodes, by power: {', '.join(power_texts)}",
-            agreement_over(0.8 <= x <= 0.9 for x in (*averages.values(), *other_powers)),
+            (within(x, 0.8, 0.9) for x in chain(averages.values(), other_powers)),
             f"The runs use PSVR's default lease, and {TX_DBM:g} dBm unless stated otherwise. At that power not all "
             "nodes hear each other, and connected networks of all sizes exist. The depth is the number of hops "
             "from a central node to the farthest node.",
             cause="The paper states neither which nodes of the testbed it used nor their transmit power.",
         ),
-        Verdict(
+        judge(
             "an increasing number of nodes is more demanding: less is delivered",
             "PSVR §5.1, Fig. 11 (left)",
             "delivery ratio (number of nodes), "
             + "; ".join(f"with {name} nodes: {_means(row)}" for name, row in by_size.items()),
-            agreement_over(a.mean > b.mean and not overlap(a, b) for a, *_, b in by_size.values()),
-            "The claim holds if the largest networks deliver significantly less than the smallest networks.",
-            cause="The paper does not state which nodes of the testbed it used. All nodes here are selected from one "
-            "building, so the nodes of a small network are far apart. They may depend on single weak links, unless "
-            "they are selected to be well connected.",
+            map(falls, by_size.values()),
+            "The claim holds for a selection of nodes if the ratio falls over all sizes. All nodes here are selected "
+            "from one building, so the nodes of a small network are far apart. They may depend on single weak "
+            "links, unless they are selected to be well connected.",
+            cause="The paper does not state which nodes of the testbed it used.",
         ),
     ]
     change = {c.series.removeprefix("episodes, "): c for c in cells if c.metric == "change"}
     drop, recovery, remaining = (change[k] for k in ("during - before", "after - during", "after - before"))
     return [
         *verdicts,
-        Verdict(
+        judge(
             "when an error occurs the delivery ratio decreases, and in error-free phases it recovers",
             "PSVR §5.1, Fig. 11 (right)",
             f"over {drop.n} episodes of interference, the ratio changes by {drop.mean:+.2f} ± {drop.half:.2f} "
             f"during an episode and by {recovery.mean:+.2f} ± {recovery.half:.2f} afterwards; the net change is "
             f"{remaining.mean:+.2f} ± {remaining.half:.2f}",
-            agreement(
-                drop.mean + drop.half < 0 < recovery.mean - recovery.half and remaining.mean > -RECOVERED
-            ),
+            [all_of([less(drop, 0), less(0, recovery), less(-RECOVERED, remaining)])],
             f"The claim agrees if the ratio drops and then returns to within {RECOVERED:g} of its earlier value. "
             f"Every run has {len(episode_cells(cells))} episodes. The measurement after an episode starts "
             f"{RECOVERY_S:g} s after its end and lasts {WINDOW_S:g} s.",

@@ -14,15 +14,22 @@ from itertools import product
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
+from backend.research.figures._evidence import (
+    Outcome,
+    Value,
+    all_of,
+    falls,
+    judge,
+    less,
+    magnitude,
+)
 from backend.research.figures.drawing import draw_means
 from backend.research.figures.parallel import map_calls
 from backend.research.figures.result import (
     Cell,
     FigureResult,
     Verdict,
-    agreement_over,
     cell,
-    overlap,
 )
 from backend.research.plots import GREY, style_axes
 from engine.kernels.studies import gains
@@ -42,6 +49,9 @@ WAYS = {"T_D": "tree_of_publisher", "T_S": "tree_of_root"}
 SHORTCUTS = {"all-links": "psvr_all_links", "non-tree": "psvr_non_tree"}
 COLOURS = {("T_D", "all-links"): "#0072B2", ("T_D", "non-tree"): "#56B4E9"}
 COLOURS |= {("T_S", "all-links"): "#D55E00", ("T_S", "non-tree"): "#E69F00"}
+_KINDS = {"all-links": "the shortcuts of Definition 2", "non-tree": "the shortcuts of the paper's examples"}
+_LIMIT, _LIMIT_FROM = 8, 10  # the paper's example: an overhead below 8 % with at least 10 subscribers
+_SIZE = (12.0, 5.4)
 
 
 def _degrees(n: int) -> list[int]:
@@ -88,7 +98,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
             ]
             axes: dict[str, float] = {"nodes": n, "degree": degree, "subscribers": subscribers}
             cells.append(cell(f"over {tree_name}, {kind}", axes, "gain_percent", sample))
-    return FigureResult(cells, _verdicts(cells), _draw, (12.0, 4.6))
+    return FigureResult(cells, _verdicts(cells), _draw, _SIZE)
 
 
 def _text(c: Cell) -> str:
@@ -107,119 +117,162 @@ def _largest_size(cells: list[Cell]) -> int:
     return int(max(c.axes["nodes"] for c in cells if c.axes["nodes"] <= 100))
 
 
-def _not_falling(cells: list[Cell], series: str) -> list[Cell]:
-    """The points with 10 subscribers from which the overhead does not fall to the point with 40."""
-    by_coordinates = {tuple(c.axes.values()): c for c in cells if c.series == series}
-    return [
-        by_coordinates[n, degree, 10]
-        for (n, degree, s), c in by_coordinates.items()
-        if s == 40 and c.mean >= by_coordinates[n, degree, 10].mean
-    ]
+def _lines(cells: list[Cell], series: str, axis: str) -> list[list[Cell]]:
+    """Return the lines of a series along the axis "degree" or "subscribers": a line for each value of the other axes."""
+    lines: dict[tuple[float, ...], list[Cell]] = {}
+    for c in cells:
+        if c.series == series:
+            lines.setdefault(tuple(x for name, x in c.axes.items() if name != axis), []).append(c)
+    return list(lines.values())
+
+
+def _tally(outcomes: list[Outcome]) -> str:
+    """Say how many of these outcomes hold, and how many are undecided."""
+    undecided = f" ({outcomes.count(None)} undecided)" if None in outcomes else ""
+    return f"in {outcomes.count(True)} of {len(outcomes)} cases{undecided}"
+
+
+def _by_kind(outcomes: dict[str, list[Outcome]]) -> str:
+    """Give the `_tally` for each kind of shortcuts."""
+    return ", and ".join(f"{_tally(outcomes[kind])} with {words}" for kind, words in _KINDS.items())
+
+
+def _trend(cells: list[Cell], tree: str, axis: str) -> dict[str, list[Outcome]]:
+    """Return for each kind of shortcuts whether the overhead over `tree` falls in each of its lines along `axis`."""
+    return {kind: [falls(line) for line in _lines(cells, f"over {tree}, {kind}", axis)] for kind in SHORTCUTS}
 
 
 def _verdicts(cells: list[Cell]) -> list[Verdict]:
     """Judge the paper's claims about PSVR's extra messages over per-publisher trees (T_D) and a single tree (T_S)."""
-    in_paper_range = [c for c in cells if c.axes["nodes"] <= 100 and c.axes["subscribers"] >= 10]
-    # The worst overhead with every link as a shortcut (the paper's Definition 2), and with only links outside the tree.
-    worst_all_links, worst_non_tree = (
-        max((c for c in in_paper_range if c.series == f"over T_D, {kind}"), key=lambda c: c.mean)
-        for kind in SHORTCUTS
+    return [_limit(cells), _subscribers(cells), _density(cells), _single_tree(cells), _shorter_paths(cells)]
+
+
+def _limit(cells: list[Cell]) -> Verdict:
+    """Judge the paper's example, which limits the overhead for up to 100 nodes and at least 10 subscribers."""
+    covered = [c for c in cells if c.axes["nodes"] <= 100 and c.axes["subscribers"] >= _LIMIT_FROM]
+    by_kind = {kind: [c for c in covered if c.series == f"over T_D, {kind}"] for kind in SHORTCUTS}
+    worst = {kind: max(points, key=lambda c: c.mean) for kind, points in by_kind.items()}
+    return judge(
+        f"for n ≤ 100 and s ≥ {_LIMIT_FROM} the overhead of PSVR over T_D is less than {_LIMIT} %",
+        "PSVR §5, Fig. 7",
+        "the overhead is "
+        + ", and ".join(f"at most {_text(worst[kind])} with {words}" for kind, words in _KINDS.items()),
+        (all_of(less(c, _LIMIT) for c in points) for points in by_kind.values()),
+        f"The claim holds if every data point is below {_LIMIT} %. Each data point has {covered[0].n} networks.",
+        cause="The paper has two kinds of shortcuts, and does not say which kind it evaluated. By Definition 2, a "
+        "tree link that skips a subtree is a shortcut too. The example in Fig. 4 does not use such links.",
     )
-    not_falling = [_not_falling(in_paper_range, f"over T_D, {kind}") for kind in SHORTCUTS]
-    counterexamples = [c for of_kind in not_falling for c in of_kind]
-    # For each kind of shortcuts and each size, the overhead with a single subscriber, by density.
-    sizes = dict.fromkeys(c.axes["nodes"] for c in cells)
-    one_subscriber = [[_by_density(cells, f"over T_S, {kind}", n, 1) for n in sizes] for kind in SHORTCUTS]
-    sparsest, *_, densest = one_subscriber[-1][-1]
-    return [
-        Verdict(
-            "for n ≤ 100 and s ≥ 10 the overhead of PSVR over T_D is less than 8 %",
-            "PSVR §5, Fig. 7",
-            f"the overhead is at most {_text(worst_all_links)} with the shortcuts of Definition 2, and at most "
-            f"{_text(worst_non_tree)} with the shortcuts of the paper's examples",
-            agreement_over(c.mean < 8 for c in (worst_all_links, worst_non_tree)),
-            f"The claim holds if every mean is below 8 %. Each mean is taken over {worst_all_links.n} networks.",
-            cause="The paper has two kinds of shortcuts, and does not say which kind it evaluated. By Definition 2, a "
-            "tree link that skips a subtree is a shortcut too. The example in Fig. 4 does not use such links.",
-        ),
-        Verdict(
-            "the difference decreases with the number of subscribers",
-            "PSVR §5",
-            "the overhead decreases from 10 to 40 subscribers at every size and density, with both kinds of shortcuts"
-            if not counterexamples
-            else f"the overhead does not decrease from {_text(counterexamples[0])}",
-            agreement_over(not of_kind for of_kind in not_falling),
-            "The test covers the paper's range, n ≤ 100 and s ≥ 10. In the densest networks the overhead is smallest "
-            "with one subscriber, which most publishers reach directly.",
-        ),
-        _density(cells),
-        _single_tree(cells, in_paper_range),
-        Verdict(
-            "with increasing density there are more shortcuts, allowing for shorter routing paths",
-            "PSVR §5",
-            f"overhead over T_S with one subscriber: from {_text(sparsest)} to {_text(densest)}",
-            agreement_over(all(b.mean < a.mean for a, *_, b in rows) for rows in one_subscriber),
-        ),
+
+
+def _subscribers(cells: list[Cell]) -> Verdict:
+    """Judge the claim that PSVR's overhead over per-publisher trees (T_D) decreases as more nodes subscribe."""
+    outcomes, size = _trend(cells, "T_D", "subscribers"), _largest_size(cells)
+    of_size = [c for c in cells if c.axes["nodes"] == size]
+    sparsest, *_, densest = _lines(of_size, "over T_D, all-links", "subscribers")
+    many = [
+        c for c in cells if c.axes["subscribers"] >= _LIMIT_FROM and SUBSCRIBERS[-1] < c.axes["nodes"] <= 100
     ]
-
-
-def _single_tree(cells: list[Cell], covered: list[Cell]) -> Verdict:
-    """Judge the claim that PSVR's overhead over the single tree T_S is lower than over per-publisher trees T_D.
-
-    The overhead must also fall with more subscribers. `covered` holds the data points in the paper's range.
-    """
-    by_coordinates = {(c.series, *c.axes.values()): c for c in cells}
-    is_lower = all(
-        c.mean < by_coordinates[c.series.replace("T_S", "T_D"), *c.axes.values()].mean
-        for c in cells
-        if c.series.startswith("over T_S")
-    )
-    # Count the combinations of size and density, and for each kind of shortcut the combinations in which the overhead
-    # falls from 10 to 40 subscribers.
-    combinations = sum(c.axes["subscribers"] == 40 for c in covered if c.series == "over T_S, non-tree")
-    falling = {kind: combinations - len(_not_falling(covered, f"over T_S, {kind}")) for kind in SHORTCUTS}
-    return Verdict(
-        "the same trend, at a lower level, for T_S",
+    failing = [
+        line[0].axes["degree"] / (line[0].axes["nodes"] - 1)
+        for kind in SHORTCUTS
+        for line in _lines(cells, f"over T_D, {kind}", "subscribers")
+        if falls(line) is False
+    ]
+    return judge(
+        "the difference decreases with the number of subscribers",
         "PSVR §5",
-        f"the overhead over T_S is {'' if is_lower else 'not '}lower than the overhead over T_D at every data point. "
-        f"Of {combinations} combinations of size and density, it decreases from 10 to 40 subscribers in "
-        f"{falling['non-tree']} with the shortcuts of the paper's examples, and in {falling['all-links']} with the "
-        "shortcuts of Definition 2",
-        agreement_over(is_lower and count == combinations for count in falling.values()),
-        "The claim holds for a kind of shortcuts if, at every size and density, the overhead is lower than that over "
-        "T_D, and decreases from 10 to 40 subscribers. The overhead has a sign, as in the paper's formula "
-        "“100B/A - 100”.",
-        cause="With enough shortcuts, PSVR needs fewer messages than T_S. That advantage shrinks as "
-        "more nodes subscribe, so the overhead rises towards zero.",
+        f"over all sizes and densities, the overhead over T_D falls {_by_kind(outcomes)}. With Definition 2, n = {size} "
+        f"and s = {', '.join(str(c.axes['subscribers']) for c in sparsest)}, it is "
+        + "; ".join(f"{_means(row)} % at degree {row[0].axes['degree']}" for row in (sparsest, densest)),
+        map(all_of, outcomes.values()),
+        "The claim holds for a kind of shortcuts if the overhead falls over all numbers of subscribers, at every size "
+        "and density. These are the same data points as for the density, which is the other half of the sentence. "
+        f"In the range of the paper's later example, n ≤ 100 and s ≥ {_LIMIT_FROM}, the overhead falls "
+        f"{_by_kind(_trend(many, 'T_D', 'subscribers'))}.",
+        cause="In dense networks, most publishers reach a single subscriber directly. The overhead therefore starts "
+        "low and first rises with the number of subscribers. The paper does not state its densities, and the claim "
+        f"fails only from p = {min(failing, default=1):.1f} on.",
     )
 
 
 def _density(cells: list[Cell]) -> Verdict:
     """Judge the claim that PSVR's overhead over per-publisher trees (T_D) decreases with increasing density."""
-    # For each kind of shortcuts, the numbers of subscribers with which the claim fails at some size.
-    failing = {kind: set[int]() for kind in SHORTCUTS}
-    for kind, (n, s) in product(SHORTCUTS, {(c.axes["nodes"], c.axes["subscribers"]) for c in cells}):
-        sparse, *_, dense = _by_density(cells, f"over T_D, {kind}", n, s)
-        if dense.mean >= sparse.mean or overlap(sparse, dense):
-            failing[kind].add(s)
-    size = _largest_size(cells)
-    all_links, non_tree = (", ".join(map(str, sorted(x))) or "none" for x in failing.values())
+    outcomes, size = _trend(cells, "T_D", "degree"), _largest_size(cells)
     rows = {s: _by_density(cells, "over T_D, all-links", size, s) for s in PLOTTED_SUBSCRIBERS}
-    return Verdict(
+    return judge(
         "the difference decreases with increasing density",
         "PSVR §5",
-        f"the claim fails for s = {all_links} with the shortcuts of Definition 2, and for s = {non_tree} with the "
-        "shortcuts of the paper's examples. "
-        f"Overhead over T_D with Definition 2 and n = {size}, at degree "
-        f"{', '.join(map(str, _degrees(size)))}: "
-        + "; ".join(f"{', '.join(f'{c.mean:.1f}' for c in row)} % with s = {s}" for s, row in rows.items()),
-        agreement_over(not subscribers for subscribers in failing.values()),
+        f"over all sizes and numbers of subscribers, the overhead over T_D falls {_by_kind(outcomes)}. With "
+        f"Definition 2 and n = {size}, at degree {', '.join(map(str, _degrees(size)))}, it is "
+        + "; ".join(f"{_means(row)} % with s = {s}" for s, row in rows.items()),
+        map(all_of, outcomes.values()),
         "The paper uses “connected graphs G(n, p)”, and does not state p. The claim holds for a kind of shortcuts if "
-        f"the overhead is significantly lower at p = {DENSE[-1]:g} than at degree {DEGREES[0]}, for every size and "
-        "number of subscribers. It may rise in between, so the test is lenient.",
+        f"the overhead falls from degree {DEGREES[0]} to p = {DENSE[-1]:g}, for every size and number of subscribers.",
         cause="With few subscribers the overhead falls steeply. With more subscribers it is small, and "
         "peaks at a medium or high density.",
     )
+
+
+def _single_tree(cells: list[Cell]) -> Verdict:
+    """Judge the claim that the overhead over the single tree T_S falls like the overhead over T_D, and is lower.
+
+    PSVR often needs fewer messages than T_S, so the "difference" can mean the signed overhead or its magnitude.
+    """
+    readings: dict[str, Callable[[Cell], Value]] = {
+        "The signed overhead": lambda c: c,
+        "Its magnitude": magnitude,
+    }
+    outcomes, texts = [], []
+    for (kind, words), (reading, value) in product(_KINDS.items(), readings.items()):
+        single, separate = ([c for c in cells if c.series == f"over {x}, {kind}"] for x in ("T_S", "T_D"))
+        lower = [less(value(a), value(b)) for a, b in zip(single, separate, strict=True)]
+        by_density, by_subscribers = (
+            [falls([value(c) for c in line]) for line in _lines(cells, f"over T_S, {kind}", axis)]
+            for axis in ("degree", "subscribers")
+        )
+        outcomes.append(all_of([*lower, *by_density, *by_subscribers]))
+        texts.append(
+            f"{reading} with {words} falls with the density {_tally(by_density)}, and with the subscribers "
+            f"{_tally(by_subscribers)}. It is lower than for T_D {_tally(lower)}"
+        )
+    return judge(
+        "the same trend, at a lower level, for T_S",
+        "PSVR §5",
+        "the overhead over T_S is often negative, so it is read in two ways. " + ". ".join(texts),
+        outcomes,
+        "The trend covers both the density and the subscribers. The claim holds for a reading and a kind of shortcuts "
+        "if the overhead falls with both, and is lower than the overhead over T_D at every data point. The paper's "
+        "formula “100B/A - 100” has a sign, but its word “difference” can also mean the magnitude.",
+        cause="With enough shortcuts, PSVR needs fewer messages than T_S. That advantage grows with the density and "
+        "vanishes as more nodes subscribe, so neither reading supports both halves of the trend. §5 itself predicts "
+        "the vanishing advantage: “Increasing the number of subscribers diminishes the gain of PSVR”.",
+    )
+
+
+def _shorter_paths(cells: list[Cell]) -> Verdict:
+    """Judge the claim that the shortcuts of denser networks shorten PSVR's routes."""
+    outcomes = _trend(cells, "T_S", "degree")
+    single = [c for c in cells if c.axes["subscribers"] == 1]
+    routes = _trend(single, "T_S", "degree")
+    sparsest, *_, densest = _lines(single, "over T_S, non-tree", "degree")[-1]
+    return judge(
+        "with increasing density there are more shortcuts, allowing for shorter routing paths",
+        "PSVR §5",
+        f"over all sizes and numbers of subscribers, the overhead over T_S falls with the density {_by_kind(outcomes)}. "
+        f"With one subscriber alone, it falls {_by_kind(routes)}, for example from "
+        f"{_text(sparsest)} to {_text(densest)}",
+        map(all_of, [*outcomes.values(), *routes.values()]),
+        "T_S has no shortcuts, so the overhead over T_S shows their effect. A “routing path” can mean the route to one "
+        "subscriber, or all messages of a publication, as in the paper's Fig. 7. The claim holds for a reading and a "
+        "kind of shortcuts if the overhead falls over all densities, at every size.",
+        cause="The route to one subscriber gets shorter. With several subscribers, the overhead over T_S can first rise "
+        "with the density, mostly with the shortcuts of the paper's examples.",
+    )
+
+
+def _means(line: list[Cell]) -> str:
+    """Format the means of a line."""
+    return ", ".join(f"{c.mean:.1f}" for c in line)
 
 
 def _draw(figure: Figure, cells: list[Cell]) -> None:
@@ -246,8 +299,7 @@ def _draw(figure: Figure, cells: list[Cell]) -> None:
     density_panel.axhline(0, color="#999999", linewidth=1)
     density_panel.set(xlabel="link probability p")
     density_panel.set_title(f"{size} nodes, relative to TD", loc="left", fontsize=11)
-    style_axes(density_panel)
-    density_panel.legend(frameon=False, fontsize=9)
+    _finish(density_panel, density_panel.get_xlim()[0])
 
 
 def _panel(axes: Axes, cells: list[Cell]) -> None:
@@ -260,5 +312,14 @@ def _panel(axes: Axes, cells: list[Cell]) -> None:
         draw_means(axes, x, line, colour, linestyle=dashes, markersize=4, label=label)
     axes.set(xscale="log", xlabel="subscribers")
     axes.set_xticks(SUBSCRIBERS, [str(s) for s in SUBSCRIBERS])
+    _finish(axes, _LIMIT_FROM)
+
+
+def _finish(axes: Axes, limit_from: float) -> None:
+    """Draw the paper's limit from this x value to the right edge, and put the legend below the panel, off the data."""
+    left, right = axes.get_xlim()
+    label = f"paper: TD below {_LIMIT} %, s ≥ {_LIMIT_FROM}"
+    axes.plot([limit_from, right], [_LIMIT] * 2, color="#000000", linestyle=":", linewidth=1.5, label=label)
+    axes.set_xlim(left, right)
     style_axes(axes)
-    axes.legend(frameon=False, fontsize=9)
+    axes.legend(frameon=False, fontsize=9, loc="upper left", bbox_to_anchor=(0, -0.16), handlelength=3)

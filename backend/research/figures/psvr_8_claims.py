@@ -3,8 +3,15 @@
 from collections.abc import Iterable
 from statistics import fmean
 
+from backend.research.figures._evidence import (
+    Outcome,
+    all_of,
+    judge,
+    less,
+    within,
+)
 from backend.research.figures.by_density import line, means
-from backend.research.figures.result import OPEN, Cell, Verdict, agreement, agreement_over
+from backend.research.figures.result import OPEN, Cell, Verdict
 
 FAST, SLOW = "repair every 2 s", "repair every 10 s"
 PERIODS = {FAST: 2.0, SLOW: 10.0}
@@ -24,9 +31,9 @@ def _differences(cells: list[Cell], setting: str, metric: str = "difference") ->
     return line(cells, f"PSVR - Shen, {setting}", metric)
 
 
-def _close(cells: list[Cell], settings: Iterable[str]) -> list[bool]:
+def _close(cells: list[Cell], settings: Iterable[str]) -> list[Outcome]:
     """Return for each of these settings whether the delivery ratios are close to identical at every density."""
-    return [all(abs(c.mean) <= CLOSE for c in _differences(cells, setting)) for setting in settings]
+    return [all_of(within(c, -CLOSE, CLOSE) for c in _differences(cells, setting)) for setting in settings]
 
 
 def _ratios(cells: list[Cell], settings: Iterable[str]) -> str:
@@ -55,21 +62,21 @@ def verdicts(cells: list[Cell]) -> list[Verdict]:
         _with_fading(cells),
         _compensation(cells),
         _bounded(cells),
-        Verdict(
+        judge(
             "with repair every 2 s, PSVR's throughput is also close to Shen's on IEEE 802.15.4",
             "PSVR's Fig. 8 on another radio",
             _ratios(cells, [IEEE]),
-            agreement(all(_close(cells, [IEEE]))),
+            _close(cells, [IEEE]),
             f"The claim agrees if the mean difference is at most {CLOSE:g} at every density. It does not extend to "
             "longer periods or to fading, which widen the difference with the simple CSMA.",
             whose="own",
             cause=OPEN,
         ),
-        Verdict(
+        judge(
             "publications travel over several hops",
             "a precondition for a meaningful comparison",
             f"depth of the tree, from the sparsest to the densest networks: {means(depth)}",
-            agreement(all(c.mean > 1.5 for c in depth)),
+            [all_of(less(1.5, c) for c in depth)],
             "The depth is measured from a central node, and is about half the length of the longest route.",
             whose="own",
             cause="The networks are too dense.",
@@ -80,11 +87,11 @@ def verdicts(cells: list[Cell]) -> list[Verdict]:
 def _without_fading(cells: list[Cell]) -> Verdict:
     """Judge the claim that PSVR and Shen deliver equally much without fading."""
     psvr_overhead, shen_overhead = (_mean(cells, f"{name}, {FAST}", "upkeep") for name in ("PSVR", "Shen"))
-    return Verdict(
+    return judge(
         "the throughput of both approaches is close to identical (without fading)",
         "PSVR §5, Fig. 8",
         _ratios(cells, PERIODS),
-        agreement_over(_close(cells, PERIODS)),
+        _close(cells, PERIODS),
         f"The claim holds for a period if the mean difference is at most {CLOSE:g} at every density. "
         "Both protocols “use the same dynamically computed spanning tree”, here with sticky parents, "
         "and PSVR renews subscriptions as often as Shen's "
@@ -103,32 +110,33 @@ def _with_fading(cells: list[Cell]) -> Verdict:
     wrong_without_fading, wrong_with_fading = (
         _mean(cells, f"PSVR, {x}", "wrong_ring") for x in (FAST, list(FADINGS)[-1])
     )
-    is_close = [abs(c.mean) <= CLOSE for setting in FADINGS for c in _differences(cells, setting)]
-    return Verdict(
+    is_close = [within(c, -CLOSE, CLOSE) for setting in FADINGS for c in _differences(cells, setting)]
+    return judge(
         "the throughput of both approaches is close to identical (slow fading)",
         "PSVR §5, Fig. 8",
         _ratios(cells, FADINGS),
-        agreement_over(_close(cells, FADINGS)),
+        _close(cells, FADINGS),
         f"The claim holds for a strength of fading if the mean difference is at most {CLOSE:g} at every density. "
         "The paper's radio model “includes path loss and slow fading” of an unstated strength. The weakest fading "
         "here is that of the Grenoble testbed. Both protocols repair their tables every 2 s, which favours PSVR. "
-        f"The ratios are close at {sum(is_close)} of the {len(is_close)} data points.",
+        f"Of the {len(is_close)} data points, the ratios are close at {is_close.count(True)} and not close at "
+        f"{is_close.count(False)}. At the others, the confidence interval contains the limit.",
         cause="Strong fading keeps changing the tree, and each change renumbers PSVR's ring. "
         "At the end of a run, the ring layer has "
         f"{wrong_with_fading:.0f} wrong variables with the strongest fading, and "
-        f"{wrong_without_fading:.0f} without fading. The cause of the smaller difference with weak fading is open.",
+        f"{wrong_without_fading:.0f} without fading.",
     )
 
 
 def _bounded(cells: list[Cell]) -> Verdict:
     """Judge the claim that PSVR and Shen deliver equally much if the number of neighbours is limited."""
     hops = {setting: _mean(cells, f"PSVR, {setting}", "hops") for setting in BOUNDS}
-    return Verdict(
+    return judge(
         "with repair every 2 s, PSVR's throughput is also close to Shen's if the neighbourhood is bounded",
         "PSVR's Fig. 8 with the limit of its §3",
         f"{_ratios(cells, BOUNDS)}. PSVR's hops per delivery: "
         + ", ".join(f"{x:.1f} with {setting}" for setting, x in hops.items()),
-        agreement(all(_close(cells, BOUNDS))),
+        [all_of(_close(cells, BOUNDS))],
         f"The claim agrees if the mean difference is at most {CLOSE:g} with every limit and density. In the paper, "
         "“the number of maintained neighbors is limited to C_N”. Only the example in Fig. 1 names a value, which is "
         "3. The runs have the short period and no fading, which both favour PSVR.",
@@ -140,17 +148,13 @@ def _bounded(cells: list[Cell]) -> Verdict:
 def _compensation(cells: list[Cell]) -> Verdict:
     """Judge the claim that shorter routes compensate for the cost of maintaining the ring."""
     hop_differences = {setting: _differences(cells, setting, "hops_difference") for setting in ONE_SUBSCRIBER}
-    # PSVR's routes are significantly shorter if the whole confidence interval of the difference is below zero.
-    shorter = [all(c.mean + c.half < 0 for c in row) for row in hop_differences.values()]
-    return Verdict(
+    shorter = [all_of(less(c, 0) for c in row) for row in hop_differences.values()]
+    return judge(
         "shorter routes compensate the handicap of maintaining the ring",
         "PSVR §5, Fig. 8 and 9",
         f"{_ratios(cells, ONE_SUBSCRIBER)}. Hops per delivery, PSVR minus Shen: "
         + "; ".join(f"{setting}: {means(row)}" for setting, row in hop_differences.items()),
-        agreement_over(
-            is_shorter and is_close
-            for is_shorter, is_close in zip(shorter, _close(cells, ONE_SUBSCRIBER), strict=True)
-        ),
+        map(all_of, zip(shorter, _close(cells, ONE_SUBSCRIBER), strict=True)),
         "The sentence explains the throughput by “shorter routes as depicted in Fig. 9”, which has “a single "
         "subscriber and each node is a publisher”. The claim holds for a period if, at every density, PSVR's routes "
         "are significantly shorter in that scenario, and the mean difference of the delivery ratios is at most "

@@ -14,6 +14,7 @@ PANELS = {
 }
 COLOURS = {"PSVR": "#0072B2", "Shen": "#D55E00"}
 DASHES = ("-", "--", ":")
+_SIZE = (11.5, 5.6)
 
 
 def draw(figure: Figure, cells: list[Cell]) -> None:
@@ -31,5 +32,6 @@ def draw(figure: Figure, cells: list[Cell]) -> None:
         panels[0], line(cells, claims.DEFAULTS, "ratio"), 100, "#56B4E9", ":", claims.DEFAULTS, shift=0.5
     )
     panels[0].set_ylabel("publications delivered (%)", color=GREY)
+    # The legends stand below the panels, because strong fading takes the lines far down.
     for axes in panels:
-        axes.legend(frameon=False, fontsize=9, loc="lower right", handlelength=3.5)
+        axes.legend(frameon=False, fontsize=9, loc="upper left", bbox_to_anchor=(0, -0.17), handlelength=3.5)

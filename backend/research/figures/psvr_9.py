@@ -5,20 +5,25 @@ The static kernels count, see `backend.research.figures.routes`. A sample has on
 
 import math
 from collections.abc import Callable
-from itertools import pairwise
 from statistics import fmean
 
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
+from backend.research.figures._evidence import (
+    Estimate,
+    all_less,
+    all_of,
+    judge,
+    ratio,
+    rises,
+    within,
+)
 from backend.research.figures.result import (
     Cell,
     FigureResult,
     Verdict,
-    agreement,
-    agreement_over,
     cell,
-    overlap,
 )
 from backend.research.figures.routes import COLOURS, NODES, WAYS, hops_by_degree, share
 from backend.research.plots import GREY, style_axes
@@ -100,45 +105,43 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             texts.append(f"degree {degree}: {numbers}")
         return f"{' / '.join(WAYS)}: " + "; ".join(texts)
 
-    def better(name: str, metric: str, sign: int) -> bool:
-        """Return whether this PSVR variant is significantly above (`sign` 1) or below (-1) the tree at all degrees."""
-        pairs = [(find(metric, name, degree), find(metric, "tree", degree)) for degree in DEGREES]
-        return all(sign * (a.mean - b.mean) > 0 and not overlap(a, b) for a, b in pairs)
+    def by_degree(metric: str, name: str) -> list[Cell]:
+        """Return the data points of a routing scheme for all degrees."""
+        return [find(metric, name, degree) for degree in DEGREES]
 
-    def saved(name: str, subscribers: int) -> float:
-        """Return the percentage of the tree's messages that this PSVR variant saves."""
-        psvr, tree = (find("messages", x, SUBSCRIBERS_DEGREE, subscribers).mean for x in (name, "tree"))
-        return 100 - 100 * psvr / tree
+    def relative(name: str, subscribers: int) -> Estimate:
+        """Return the messages of this PSVR variant as a share of the tree's messages."""
+        return ratio(*(find("messages", x, SUBSCRIBERS_DEGREE, subscribers) for x in (name, "tree")))
 
     # The two variants of PSVR have the two kinds of shortcuts, between which the paper does not decide.
     variants = list(WAYS)[:2]
-    saved_percent = {name: [saved(name, s) for s in SUBSCRIBERS] for name in variants}
+    shares = {name: [relative(name, s) for s in SUBSCRIBERS] for name in variants}
     all_subscribe = [find("messages", name, SUBSCRIBERS_DEGREE, NODES) for name in WAYS]
     return [
-        Verdict(
+        judge(
             "PSVR constructs more short routes (up to 3 hops) than Shen's approach",
             "PSVR §5, Fig. 9",
             f"percentage of short routes for {compare('share_short', 100, 0)}",
-            agreement_over(better(name, "share_short", 1) for name in variants),
+            (all_less(by_degree("share_short", "tree"), by_degree("share_short", name)) for name in variants),
             "The radio is ideal, and Shen's protocol routes on the same tree as PSVR.",
         ),
-        Verdict(
+        judge(
             "PSVR's routes are shorter on average",
             "PSVR §5, Fig. 9",
             f"hops, {compare('mean_hops', 1, 2)}",
-            agreement_over(better(name, "mean_hops", -1) for name in variants),
+            (all_less(by_degree("mean_hops", name), by_degree("mean_hops", "tree")) for name in variants),
         ),
-        Verdict(
+        judge(
             "more subscribers diminish the gain, until all nodes subscribe and PSVR takes no shortcut any more",
             "PSVR §5",
             f"messages saved at degree {SUBSCRIBERS_DEGREE}, with {', '.join(map(str, SUBSCRIBERS))} subscribers: "
             + "; ".join(
-                f"{name} {', '.join(f'{x:.1f}' for x in row)} %" for name, row in saved_percent.items()
+                f"{name} {', '.join(f'{100 - 100 * x.mean:.1f}' for x in row)} %"
+                for name, row in shares.items()
             ),
-            agreement_over(
-                all(a > b for a, b in pairwise(row))
-                and all((c.mean, c.sd) == (NODES - 1, 0) for c in all_subscribe)
-                for row in saved_percent.values()
+            (
+                all_of([rises(row), *(within(c, NODES - 1, NODES - 1) for c in all_subscribe)])
+                for row in shares.values()
             ),
             "The claim holds for a kind of shortcuts if the saving falls with each larger number of subscribers. "
             f"When all {NODES} nodes subscribe, every routing scheme needs exactly {NODES - 1} messages.",
@@ -169,11 +172,11 @@ def _compare_with_reference(
 
     row = [find(metric, name, degree) for name in WAYS]
     what = "mean hops" if metric == "mean_hops" else f"share of routes of up to {SHORT} hops"
-    return Verdict(
+    return judge(
         f"{what} at degree {degree}: {' / '.join(f'{x:g}' for x in expected)} ({' / '.join(WAYS)})",
         "a reference model of PSVR §4 on the same kind of networks",
         " / ".join(f"{c.mean:.2f} ± {c.half:.2f}" for c in row),
-        agreement(all(near(c, x) for c, x in zip(row, expected, strict=True))),
+        [all(near(c, x) for c, x in zip(row, expected, strict=True))],
         "The tolerance covers the rounding of the reference values, the sampling error of this measurement, and "
         f"the sampling error of the reference model's {REFERENCE_NETWORKS} networks.",
         whose="own",

@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 
 QUANTILES = (0.05, 0.25, 0.5, 0.75, 0.95)
 UNDETERMINED = "undetermined"
-"""The verdict on a claim whose truth depends on a setting that the paper leaves open."""
+"""The verdict on a claim whose truth depends on a setting that the paper leaves open, or that the runs do not decide."""
 OPEN = "The cause is open."
 """The cause of a difference that no run or calculation explains."""
 
@@ -105,7 +105,7 @@ class Verdict:
     whose: Literal["paper", "own"] = "paper"
     """`paper`: a paper says so, and `source` tells where. `own`: all else. The two are counted apart."""
     cause: str = ""
-    """Why the claim differs (or `OPEN`), or which open setting decides it. Other verdicts do not show it."""
+    """Why the claim differs (or `OPEN`), or why it is undetermined. Other verdicts do not show it."""
 
     def _entry(self) -> dict[str, str]:
         """Return this verdict for the JSON file, with the engine version. Only an unconfirmed claim keeps its cause."""

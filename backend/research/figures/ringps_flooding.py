@@ -8,15 +8,23 @@ renewals of subscriptions apart from them. `ringps_radio` repeats the comparison
 """
 
 from collections.abc import Callable
-from itertools import pairwise, product
+from itertools import product
 from typing import Any
 
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from backend.research.figures import ringps_radio
+from backend.research.figures._evidence import (
+    all_less,
+    all_of,
+    by_construction,
+    falls,
+    judge,
+    rises,
+)
 from backend.research.figures.drawing import draw_means
-from backend.research.figures.result import Cell, FigureResult, Verdict, agreement, cell
+from backend.research.figures.result import OPEN, Cell, FigureResult, Verdict, cell
 from backend.research.plots import GREY, style_axes
 from engine.kernels.studies import messages, workload
 from engine.networks.network import Network, central_node, linked_within
@@ -176,11 +184,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     lines = {
         (name, r): [per_publication[name, r, s] for s in SUBSCRIBERS] for name, r in product(WAYS, RANGES)
     }
-    rising = all(a.mean < b.mean for line in lines.values() for a, b in pairwise(line))
-    psvr_is_cheaper = all(
-        per_publication["PSVR", r, s].mean < per_publication["RingPS", r, s].mean
-        for r, s in product(RANGES, SUBSCRIBERS)
-    )
+    psvr_is_cheaper = all_of(all_less(lines["PSVR", r], lines["RingPS", r]) for r in RANGES)
     costliest_ringps = max(
         (c for c in per_publication.values() if c.series == "RingPS"), key=lambda c: c.mean
     )
@@ -192,11 +196,9 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     ]
     flooded = {r: per_publication["flooding", r, COUNTED_SUBSCRIBERS] for r in RANGES}
     densities = list(RANGES)
-    denser_wins = all(
-        per_publication[name, densities[-1], s].mean < per_publication[name, densities[0], s].mean
-        for name in WAYS
-        for s in SUBSCRIBERS
-    )
+    denser_wins = [
+        falls([per_publication[name, r, s] for r in RANGES]) for name, s in product(WAYS, SUBSCRIBERS)
+    ]
     # The publication rates above which PSVR's saving against flooding outweighs its control messages.
     break_even_rates = [
         structure_rate(cells, r) / (NODES - per_publication["PSVR", r, COUNTED_SUBSCRIBERS].mean)
@@ -204,11 +206,11 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     ]
     renewals = [f"{name} {rates[f'{name}, renewals', 20, COUNTED_SUBSCRIBERS].mean:.0f}" for name in WAYS]
     return [
-        Verdict(
+        judge(
             "more subscribers, increased routing efforts, less gain",
             "slides, Comparison vs Flooding",
             f"messages per publication, by number of subscribers: {'; '.join(end_texts)}; flooding {NODES}",
-            agreement(rising),
+            [all_of(map(rises, lines.values()))],
             f"RingPS needs up to {costliest_ringps.mean:.0f} messages, because a publication may "
             "travel around the whole ring. "
             f"Maintaining the neighbourhood, the tree and the ring takes another {structure_rate(cells, max(RANGES)):.0f} "
@@ -218,32 +220,33 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             f"Renewals add these messages per second: {', '.join(renewals)}.",
         ),
         ringps_radio.verdict(cells),
-        Verdict(
+        by_construction(
             "with broadcast the number of messages is constant (not considering message loss)",
             "slides, Message overhead",
             "messages per publication with flooding: "
             + ", ".join(f"{c.mean:g} ± {c.half:g} with {r} in range" for r, c in flooded.items()),
-            agreement(all((c.mean, c.sd) == (NODES, 0) for c in flooded.values())),
             "Every node transmits the publication once, regardless of which nodes subscribe.",
         ),
-        Verdict(
+        judge(
             "PSVR needs fewer messages than RingPS",
             "PSVR §4.2, Resolving drawbacks of [14]",
             "PSVR needs fewer messages at every data point"
             if psvr_is_cheaper
-            else "PSVR does not need fewer messages at every data point",
-            agreement(psvr_is_cheaper),
+            else "PSVR does not need significantly fewer messages at every data point",
+            [psvr_is_cheaper],
             "In PSVR, a publication can branch, and it stops at the last subscriber.",
         ),
-        Verdict(
+        judge(
             "in denser networks shortcuts make paths shorter",
             "slides, Shorter Path; PSVR §5",
-            f"with {densities[-1]} instead of {densities[0]} nodes in range, "
-            "publications need "
-            + ("fewer messages at every data point" if denser_wins else "at least as many messages at some data points"),
-            agreement(denser_wins),
+            f"with {', '.join(map(str, densities))} nodes in range, the messages per publication fall with the density "
+            f"in {denser_wins.count(True)} of {len(denser_wins)} combinations of protocol and number of subscribers",
+            [all_of(denser_wins)],
+            "The claim agrees if the messages fall over all densities, for both protocols and every number of "
+            "subscribers.",
+            cause=OPEN,
         ),
-    ]  # fmt: skip
+    ]
 
 
 def _draw(figure: Figure, cells: list[Cell]) -> None:

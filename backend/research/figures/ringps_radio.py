@@ -4,13 +4,14 @@ The event engine simulates the complete stack on a grid. The slides state neithe
 the fading. The gain counts the messages of publications for each delivery, so that a lost publication is no saving.
 """
 
-from itertools import pairwise, product
+from itertools import product
 from math import sqrt
 from typing import Any, NamedTuple
 
+from backend.research.figures._evidence import Outcome, all_of, falls, judge, less
 from backend.research.figures.by_density import means
 from backend.research.figures.radio_runs import SETTLED, THREADS
-from backend.research.figures.result import OPEN, Cell, Verdict, agreement_over, cell, overlap
+from backend.research.figures.result import OPEN, Cell, Verdict, cell
 from engine.run.batch import run_batch
 
 REACH_M = 30.0  # The longest good link without shadowing. Weak links of up to 43 m do not count as in range.
@@ -109,16 +110,10 @@ def verdict(cells: list[Cell]) -> Verdict:
     ratios = {name: lines(cells, f"{name}, lossy radio", "ratio") for name in PROTOCOLS}
     subscribers = ", ".join(str(c.axes["subscribers"]) for c in next(iter(gains.values())))
     # The slides vary the density, so only the strength of the fading is an open setting.
-    holds = dict.fromkeys((db for _, db in gains), True)
+    holds: dict[float, list[Outcome]] = {}
     for (_, db), row in gains.items():
-        holds[db] &= row[0].mean > 0 and all(a.mean > b.mean for a, b in pairwise(row))
-    overlap_notes = "".join(
-        f" With {in_range} in range and {db:g} dB, the confidence intervals of the first and the last gain overlap, "
-        "so these runs are no evidence for the claim."
-        for (in_range, db), row in gains.items()
-        if overlap(row[0], row[-1])
-    )
-    return Verdict(
+        holds.setdefault(db, []).extend([less(0, row[0]), falls(row)])
+    return judge(
         "more subscribers, less gain (with collisions and fading)",
         "slides, Comparison vs Flooding",
         f"percentage of flooding's messages per delivery that RingPS saves, with {subscribers} subscribers. "
@@ -128,11 +123,11 @@ def verdict(cells: list[Cell]) -> Verdict:
             + ")"
             for (in_range, db), row in gains.items()
         ),
-        agreement_over(holds.values()),
+        map(all_of, holds.values()),
         "The slides compare on a “grid network, multiple densities (up to 20 nodes in range)” with “collisions, "
         "fading”. The claim holds for a strength of fading if, at every density, RingPS saves messages with one "
-        "subscriber, and saves less with each larger "
-        f"number; only the means are compared.{overlap_notes} Control messages and the radio's retries are not counted. "
+        "subscriber, and the saving falls as more nodes subscribe. "
+        "Control messages and the radio's retries are not counted. "
         "RingPS has its default lease, and the slides claim nothing about its delivery ratio.",
         cause=OPEN,
     )

@@ -1,8 +1,9 @@
 """Reproduces SPINE Fig. 10: messages between peers for subscriptions, by how many each of 45 subscribers makes."""
 
+from backend.research.figures._evidence import all_of, judge, less
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import System
-from backend.research.figures.result import Verdict, agreement
+from backend.research.figures.result import Verdict
 from backend.research.figures.scattered import SYSTEMS, costs, requests
 
 PLANS = {"quick": Plan((2, 10, 18), 4), "full": Plan((2, 6, 10, 14, 18), 20)}
@@ -22,21 +23,21 @@ def verdicts(points: Points) -> list[Verdict]:
     """
     spine, rb, sf_with_covering = (points.last(name, "overlay") for name in ("spine", "rb", "sf, covering"))
     return [
-        Verdict(
+        judge(
             "subscription forwarding performs at the largest overhead, SPINE and RB at a significantly lower one",
             "SPINE §4.1.2, Fig. 10",
             f"messages between peers with {points.places} subscriptions per subscriber: "
             + points.in_words("overlay", "sf", "spine", "rb"),
-            agreement(all(min(points.ratios("sf", name, "overlay")) > 2 for name in ("spine", "rb"))),
+            [all_of(less(2, x) for name in ("spine", "rb") for x in points._ratios("sf", name, "overlay"))],
             "The claim agrees if SF needs more than twice as many messages at every data point. SF sends every "
             "subscription to all nodes. If it sent equal subscriptions over a link only once, it would need "
             f"{sf_with_covering / spine:.1f} times as many messages as SPINE at the last data point.",
         ),
-        Verdict(
+        judge(
             "RB is more efficient than SPINE in messages between peers",
             "SPINE §4.1.2, Fig. 10",
             f"SPINE needs {spine / rb:.2f} times as many messages as RB",
-            agreement(points.where_less("rb", "spine", "overlay") == points.x),
+            [points._always_less("rb", "spine", "overlay")],
             "However, RB's peers are more hops apart; see spine-11.",
         ),
     ]

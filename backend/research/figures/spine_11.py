@@ -1,7 +1,8 @@
 """Reproduces SPINE Fig. 11: messages from router to router for 180 subscriptions, by their number of attributes."""
 
+from backend.research.figures._evidence import all_of, by_construction, judge, less
 from backend.research.figures.curves import Curves, Plan, Points, Samples
-from backend.research.figures.result import Verdict, agreement
+from backend.research.figures.result import Verdict
 from backend.research.figures.scattered import SYSTEMS, costs, requests
 
 PLANS = {"quick": Plan((1, 2, 7), 4), "full": Plan((1, 2, 3, 4, 5, 6, 7), 20)}
@@ -14,27 +15,29 @@ def play(attributes: int, plan: Plan) -> Samples:
 
 
 def verdicts(points: Points) -> list[Verdict]:
-    """Judge whether SPINE beats RB from two attributes on, and whether its cost depends on the attributes."""
+    """Judge whether SPINE beats RB from two attributes on. Its own cost is constant by construction."""
     # The metric "underlay" counts hops between routers. The x values are numbers of attributes, beginning with 1.
-    spine_wins_at = points.where_less("spine", "rb", "underlay")
+    with_one, *with_several = (less(x, 1) for x in points._ratios("spine", "rb", "underlay"))
+    one_attribute = {
+        True: "SPINE needs fewer messages too",
+        False: "SPINE needs more messages",
+        None: "the confidence intervals overlap",
+    }
     spine_means = [c.mean for c in points.line("spine", "underlay")]
     return [
-        Verdict(
+        judge(
             "SPINE provides lower overhead than RB already for two attributes",
             "SPINE §4.1.2, Fig. 11",
             f"messages from router to router with {points.places} attributes: "
             + points.in_words("underlay", "sf", "spine", "rb"),
-            agreement(set(points.x[1:]) <= set(spine_wins_at)),
-            "With one attribute, SPINE needs "
-            + ("fewer messages too." if points.x[0] in spine_wins_at else "more messages."),
+            [all_of(with_several)],
+            f"With one attribute, {one_attribute[with_one]}.",
         ),
-        Verdict(
+        by_construction(
             "SPINE's overhead does not increase with the expressiveness of subscriptions",
             "SPINE §4.1.2, Fig. 11",
             f"SPINE needs between {min(spine_means):,.0f} and {max(spine_means):,.0f} messages",
-            agreement(max(spine_means) < 1.05 * min(spine_means)),
-            "The claim agrees if all counts are within 5 % of each other. A subscription takes the same route "
-            "whatever its filter is.",
+            "A subscription takes the same route whatever its filter is.",
         ),
     ]
 

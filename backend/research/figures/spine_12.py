@@ -4,9 +4,10 @@ The paper computes SF's tree in advance and does not say which. `sf` has a bread
 minimum spanning tree by distance.
 """
 
+from backend.research.figures._evidence import all_of, judge, less
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import Case
-from backend.research.figures.result import Verdict, agreement, agreement_over
+from backend.research.figures.result import Verdict
 from backend.research.figures.scattered import SYSTEMS, costs, requests, shortest_tree
 
 PLANS = {"quick": Plan((10, 130), 4), "full": Plan((10, 50, 90, 130), 20)}
@@ -31,28 +32,32 @@ def compare(points: Points, figure: str, what: str) -> list[Verdict]:
         f"{min(x):.2f} to {max(x):.2f} times as many as SF with {tree}" for tree, x in spine_over_sf.items()
     )
     rb_over_spine = points.ratios("rb", "spine", "underlay")
-    holds_at = ", ".join(f"{x:g}" for x, ratio in zip(points.x, rb_over_spine, strict=True) if ratio > 1.5)
+    is_larger = [less(1.5, x) for x in points._ratios("rb", "spine", "underlay")]
+    holds_at = ", ".join(f"{x:g}" for x, holds in zip(points.x, is_larger, strict=True) if holds)
     # RB's messages per unit of x, at the first and at the last data point.
     first, last = (points.line("rb", "underlay")[k].mean / points.x[k] for k in (0, -1))
     return [
-        Verdict(
+        judge(
             "SPINE achieves similar performance to subscription forwarding",
             f"SPINE §4.1.2, {figure}",
             f"messages from router to router with {points.places} {what}: "
             + points.in_words("underlay", "sf", "sf, shortest tree", "spine", "rb"),
-            agreement_over(max(line) < 1.33 for line in spine_over_sf.values()),
+            (
+                all_of(less(x, 1.33) for x in points._ratios("spine", name, "underlay"))
+                for name in trees.values()
+            ),
             "The claim holds for a tree if SPINE needs less than 1.33 times as many messages as SF at every data "
             "point. There is no lower bound, because §6 explains “similar performance” as “a small overhead "
             f"regarding the number of underlay messages”. SPINE needs {by_tree}.",
             cause="The paper does not say which tree SF uses, only that it is “a spanning tree considering the "
             "topology of the WMN” (§4.1.1).",
         ),
-        Verdict(
+        judge(
             "the overhead of RB is significantly larger",
             f"SPINE §4.1.2, {figure}",
             f"RB needs {', '.join(f'{x:.2f}' for x in rb_over_spine)} times as many messages as "
             f"SPINE with {points.places} {what}",
-            agreement(min(rb_over_spine) > 1.5),
+            [all_of(is_larger)],
             "The claim agrees if RB needs more than 1.5 times as many messages at every data point. RB sends a "
             "publication to one peer per character, and from there separately to each subscriber.",
             cause=f"RB's cost is proportional to the {what}: {first:,.0f} messages for each at the first data point, "

@@ -4,9 +4,10 @@ The paper lets a share of the peers be anywhere. Its threshold for new identitie
 all are off by a share of the area's side: `all displaced`.
 """
 
+from backend.research.figures._evidence import all_of, judge, less, ratio
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import Case
-from backend.research.figures.result import Verdict, agreement
+from backend.research.figures.result import Verdict
 from backend.research.figures.scattered import NODES, SYSTEMS, costs, misplaced, requests
 
 PLANS = {"quick": Plan((0, 10, 100), 4), "full": Plan((0, 10, 25, 50, 75, 100), 20)}
@@ -30,25 +31,26 @@ def play(percent: int, plan: Plan, shape: str = "publication") -> Samples:
 
 def compare(points: Points, figure: str) -> list[Verdict]:
     """Judge the SPINE paper's claims about the cost of wrong positions. `figure` is "Fig. 14" or "Fig. 15"."""
-    lines = {name: [c.mean for c in points.line(name, "underlay")] for name in SERIES}
+    lines = {name: points.line(name, "underlay") for name in SERIES}
     # Divide each mean by the mean without errors. Index 1 of a line is an error of 10 %, and the last index is 100 %.
-    factors = {name: [x / line[0] for x in line] for name, line in lines.items()}
+    factors = {name: [ratio(c, line[0]) for c in line] for name, line in lines.items()}
     return [
-        Verdict(
+        judge(
             "accurate location information significantly reduces the message overhead",
             f"SPINE §4.1.2, {figure}",
             f"messages from router to router when {points.places} % of the peers have a random position: "
             + points.in_words("underlay", SERIES[0]),
-            agreement(factors[SERIES[0]][-1] > 1.25),
-            "The claim agrees if SPINE needs more than 1.25 times as many messages when all positions are wrong.",
+            [all_of([less(1.25, factors[SERIES[0]][-1]), *(less(1, x) for x in factors[SERIES[0]][1:])])],
+            "The claim agrees if SPINE needs more messages with every share of wrong positions, and more than 1.25 times "
+            "as many when all positions are wrong.",
         ),
-        Verdict(
+        judge(
             "SPINE tolerates location failures of up to 10 % with only small additional overhead",
             f"SPINE §4.1.2, {figure}",
-            f"SPINE needs {factors[SERIES[0]][1]:.2f} times as many messages when 10 % of the peers have a random "
-            f"position, and {factors[SERIES[1]][1]:.2f} times as many when all positions are off by 10 % of the "
+            f"SPINE needs {factors[SERIES[0]][1].mean:.2f} times as many messages when 10 % of the peers have a random "
+            f"position, and {factors[SERIES[1]][1].mean:.2f} times as many when all positions are off by 10 % of the "
             "area's width",
-            agreement(max(line[1] for line in factors.values()) < 1.2),
+            [all_of(less(line[1], 1.2) for line in factors.values())],
             "The claim agrees if both factors are below 1.2. The paper measures the first kind of error, but "
             "draws its conclusion about the second kind.",
         ),

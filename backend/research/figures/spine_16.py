@@ -12,9 +12,16 @@ from functools import cache
 from statistics import fmean
 from typing import Any
 
+from backend.research.figures._evidence import (
+    all_of,
+    at_most,
+    average,
+    judge,
+    less,
+)
 from backend.research.figures.curves import Curves, Plan, Points, Samples
 from backend.research.figures.mesh_runs import GAP_S
-from backend.research.figures.result import Verdict, agreement_over
+from backend.research.figures.result import Verdict
 from backend.research.figures.scattered import SCATTERED, SIDE_M, several
 from engine.core.rng import Stream
 from engine.run.run import Run
@@ -110,28 +117,26 @@ def verdicts(points: Points) -> list[Verdict]:
         " The paper's burst consists of “concurrent join and leave operations”, so no peer crashes."
     )
     cause = "The paper does not say how often peers send hellos."
-    results = [
-        replace(verdict, why=verdict.why + no_crash_note, cause=cause) for verdict in _judge(points, PAPER)
-    ]
+    results = [replace(verdict, why=verdict.why + no_crash_note) for verdict in _judge(points, PAPER, cause)]
     cause = (
         "Rows and columns end at a crashed peer until its silence has been noticed and its zones taken over."
     )
     # The paper makes no claim about crashes, so the same tests are reported as Ringcast's own claims.
     for variant, setting in ((CRASHES, "CAN's takeover"), (OURS, "position-based zones and leases")):
-        for verdict in _judge(points, variant):
+        for verdict in _judge(points, variant, cause):
             claim = f"when the peers crash, with {setting}: {verdict.claim}"
             why = f"{verdict.why} {SCOPE}"
-            results.append(
-                replace(verdict, claim=claim, source="Ringcast's SPINE", why=why, whose="own", cause=cause)
-            )
+            results.append(replace(verdict, claim=claim, source="Ringcast's SPINE", why=why, whose="own"))
     return results
 
 
-def _judge(points: Points, variant: str) -> list[Verdict]:
-    """Judge the claims about message loss and recovery time for one variant of SPINE."""
+def _judge(points: Points, variant: str, cause: str) -> list[Verdict]:
+    """Judge the claims about message loss and recovery time for one variant of SPINE. `cause` explains a failure."""
     # Each hello period has a line of delivery ratios over time.
-    lines = [[c.mean for c in points.line(series(variant, h), "ratio")] for h in PERIODS_S[variant]]
-    lost_percent = [100 * (1 - fmean(line)) for line in lines]
+    rows = [points.line(series(variant, h), "ratio") for h in PERIODS_S[variant]]
+    lines = [[c.mean for c in row] for row in rows]
+    averages = [average(row) for row in rows]
+    losses = ", ".join(f"{100 * (1 - x.mean):.2f} ± {100 * (x.high - x.mean):.2f} %" for x in averages)
     # The times with a delivery ratio below 99 %. Recovery lasts from the churn until the last of them ends.
     degraded_times = [[t for t, x in zip(points.x, line, strict=True) if x < 0.99] for line in lines]
     recovery_s = [max(times, default=BURST_S - STEP_S) + STEP_S - BURST_S for times in degraded_times]
@@ -141,20 +146,22 @@ def _judge(points: Points, variant: str) -> list[Verdict]:
     ]
     periods = f"with hellos every {', '.join(f'{h:g}' for h in PERIODS_S[variant])} s"
     return [
-        Verdict(
+        judge(
             "only a small message loss, even with a large number of reconfigurations",
             "SPINE §4.1.2, Fig. 16",
-            f"deliveries lost within 40 s, {periods}: {', '.join(f'{x:.1f} %' for x in lost_percent)}",
-            agreement_over(x < 5 for x in lost_percent),
+            f"deliveries lost within 40 s, {periods}: {losses}",
+            (less(0.95, x) for x in averages),
             "The claim agrees if the loss is below 5 %. The delivery ratio in the worst two seconds is "
             f"{', '.join(f'{100 * min(line):.0f} %' for line in lines)}.",
+            cause=cause,
         ),
-        Verdict(
+        judge(
             "the paths converge quickly to a stable configuration",
             "SPINE §4.1.2, Fig. 16",
             f"the delivery ratio returns to 99 % after {', '.join(recovery_texts)}, {periods}",
-            agreement_over(s <= 10 for s in recovery_s),
-            "The claim agrees if this takes at most 10 s.",
+            (all_of(at_most(0.99, c) for c in row if c.axes["t_s"] >= BURST_S + 10) for row in rows),
+            "The claim agrees if the ratio is at least 99 % from 10 s after the burst until the end.",
+            cause=cause,
         ),
     ]
 

@@ -3,7 +3,12 @@
 from statistics import fmean
 from typing import NamedTuple
 
-from backend.research.figures.result import OPEN, Cell, Verdict, agreement, cell
+from backend.research.figures._evidence import (
+    all_of,
+    judge,
+    less,
+)
+from backend.research.figures.result import OPEN, Cell, Verdict, cell
 from backend.research.figures.systems_runs import COLUMNS, REACH, Point, Runs, standings_in
 from backend.research.system_sweeps import (
     ALL_WALK,
@@ -168,15 +173,15 @@ def _better(runs: Runs, claim: Better) -> Verdict:
         cell(label(b.system, b.variant), {}, claim.metric, runs.differences(a, b, claim.metric))
         for b in (_point(claim.file, name) for name in claim.others)
     ]
-    sign, decimals = 1 if column.more_is_better else -1, max(1, column.decimals)
+    is_better = [less(0, d) if column.more_is_better else less(d, 0) for d in differences]
+    decimals = max(1, column.decimals)
     measured = "; ".join(f"{d.series}: {d.mean:+.{decimals}f} ±{d.half:.{decimals}f}" for d in differences)
-    return Verdict(
+    return judge(
         claim.claim,
         SOURCE,
         f"{column.title}: the value of {label(a.system, a.variant)}{_caveat(runs, a)} minus the value of "
         f"{measured}",
-        # The whole confidence interval of each difference must lie on the better side of zero.
-        agreement(a in _ranked(runs, claim.file) and all(sign * d.mean > d.half for d in differences)),
+        [all_of([a in _ranked(runs, claim.file), *is_better])],
         PAIRED,
         whose="own",
         cause=OPEN,
@@ -195,11 +200,11 @@ def _no_best(runs: Runs) -> Verdict:
         best[COLUMNS[metric].title] = {
             label(p.system, p.variant) + _caveat(runs, p) for p, mean in means.items() if mean == best_mean
         }
-    return Verdict(
+    return judge(
         "No protocol is the best in every metric",
         SOURCE,
         "; ".join(f"{title}: {' and '.join(sorted(systems))}" for title, systems in best.items()),
-        agreement(not set.intersection(*best.values())),
+        [not set.intersection(*best.values())],
         "For each metric, the protocol with the best mean when a random node fails is listed, even if the "
         "confidence intervals overlap. A protocol that reaches too few subscribers to win is left out.",
         whose="own",
@@ -223,13 +228,13 @@ def _line(runs: Runs) -> Verdict:
         )
         errors[name] = max(errors.get(name, 0.0), abs(fmean(runs.values(point, "total")) / predicted - 1))
     left_out = {name: errors.pop(name) for name in (label(system, DEFAULT) for system in REACTIVE)}
-    return Verdict(
+    return judge(
         f"Except for {' and '.join(left_out)}, a protocol's total bytes equal its control overhead plus a fixed "
         "amount per publication",
         SOURCE,
         f"the prediction is within {100 * max(errors.values()):.1f} % for {len(errors)} protocols"
         + "".join(f"; {name} is off by {100 * error:.0f} %" for name, error in left_out.items()),
-        agreement(max(errors.values()) <= LINE_WITHIN),
+        [max(errors.values()) <= LINE_WITHIN],
         f"The claim agrees if runs at two higher publication rates are within {100 * LINE_WITHIN:.0f} % of the "
         "prediction from the base setting. It fails for the two exceptions, because publications cause their "
         "control messages.",

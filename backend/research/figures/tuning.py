@@ -10,13 +10,21 @@ from statistics import fmean
 from typing import NamedTuple
 
 from backend.research import tuning
+from backend.research.figures._evidence import (
+    Outcome,
+    all_of,
+    any_of,
+    at_most,
+    judge,
+    less,
+    negated,
+)
 from backend.research.figures.parallel import map_calls
 from backend.research.figures.result import (
     OPEN,
     Cell,
     FigureResult,
     Verdict,
-    agreement,
     cell,
     standings_by_delivery,
 )
@@ -124,7 +132,7 @@ def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
 
     def winners(rivals: Sequence[str], metric: str) -> str:
         """Describe which rivals beat PSVR 2, and at how many points of its curve."""
-        beaten = {x: sum(_is_beaten(point, by_system[x], metric) for point in psvr2_front) for x in rivals}
+        beaten = {x: [_is_beaten(p, by_system[x], metric) for p in psvr2_front].count(True) for x in rivals}
         return ", ".join(f"{PROTOCOLS[system].title} at {count}" for system, count in beaten.items() if count)
 
     results = []
@@ -139,12 +147,16 @@ def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
                 winners([x for x in others if x not in with_tree], metric) if rivals is with_tree else ""
             )
             results.append(
-                Verdict(
+                judge(
                     f"For the same recovery time, PSVR 2 has less control overhead than {rivals_text}, measured in {unit}",
                     "docs/psvr2.md",
                     f"protocols that recover as fast with less overhead, at the {len(psvr2_front)} points of PSVR 2's "
                     f"curve: {winners_text or 'none'}",
-                    agreement(not winners_text),
+                    [
+                        negated(
+                            any_of(_is_beaten(p, by_system[x], metric) for x in rivals for p in psvr2_front)
+                        )
+                    ],
                     "The means are over seeds that were not used for tuning. A setting of another protocol counts "
                     "only if all its runs recovered."
                     + (
@@ -159,17 +171,14 @@ def verdicts(by_system: Mapping[str, Curve]) -> list[Verdict]:
     return results
 
 
-def _is_beaten(point: Point, rival: Curve, metric: str) -> bool:
+def _is_beaten(point: Point, rival: Curve, metric: str) -> Outcome:
     """Return whether some setting of the rival always recovers, is at least as fast, and has less overhead.
 
     A setting that delivers clearly less than `point` or another setting cannot win.
     """
     standings = standings_by_delivery({k: x["delivered"].mean for k, x in enumerate([*rival.points, point])})
-    return any(
-        "healed" in other
-        and other["healed"].mean == 100
-        and other["healing_s"].mean <= point["healing_s"].mean
-        and other[metric].mean < point[metric].mean
-        and not standings[k]["is_starred"]
+    return any_of(
+        all_of([at_most(other["healing_s"], point["healing_s"]), less(other[metric], point[metric])])
         for k, other in enumerate(rival.points)
+        if "healed" in other and other["healed"].mean == 100 and not standings[k]["is_starred"]
     )

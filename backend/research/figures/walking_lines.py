@@ -1,12 +1,14 @@
 """Selects and draws lines over network sizes or speeds for the MFT paper's figures. The authors' results are dashed."""
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
+from dataclasses import replace
 from itertools import pairwise
 
 from matplotlib.axes import Axes
 
+from backend.research.figures._evidence import Outcome
 from backend.research.figures.drawing import draw_means
-from backend.research.figures.result import OPEN, Cell
+from backend.research.figures.result import OPEN, Cell, Verdict
 from backend.research.figures.walking_runs import AGAIN, AUTHORS, FITTED, SIZE, SPEED, SYSTEMS, Part, Plan
 from backend.research.plots import GREY, style_axes
 
@@ -64,8 +66,24 @@ def speed_cause(lines: Lines) -> str:
     return (
         f"{OPEN} In {SIZE} at {SPEED:g} m/s, a subscriber migrates {ringcast} times in Ringcast and {authors} times in the "
         f"authors' data. That does not explain the difference: {SETTINGS[FITTED]} it migrates {fitted} times, and "
-        "the claim still fails."
+        "the runs still do not show the rise."
     )
+
+
+def _beside_authors(verdict: Verdict, test: Callable[..., Outcome], *theirs: Sequence[Cell]) -> Verdict:
+    """Begin the cause of a verdict by saying that the authors' data support the claim, if they pass the same `test`.
+
+    `theirs` are the lines of the authors' data that `test` takes.
+    """
+    if test(*theirs):
+        support = "The authors' own data support this claim"
+    elif test(*([replace(c, sd=0.0) for c in line] for line in theirs)):
+        support = (
+            "The means of the authors' own data support this claim, although some of their intervals overlap"
+        )
+    else:
+        return verdict
+    return replace(verdict, cause=f"{support}. Ringcast does not reproduce their result. {verdict.cause}")
 
 
 def in_words(cells: Sequence[Cell]) -> str:

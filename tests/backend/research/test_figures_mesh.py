@@ -196,5 +196,5 @@ def test_each_hash_and_spine_figure_writes_csv_svg_and_verdict_files(
     assert {int(row[axis]) for row in rows} == set(module.PLANS["quick"].places)
     assert picture.read_text(encoding="utf-8").startswith("<?xml")
     for verdict in json.loads(told.read_text(encoding="utf-8")):
-        assert verdict["verdict"] in ("agrees", "differs", "undetermined", "finding")
+        assert verdict["verdict"] in ("agrees", "differs", "undetermined", "not-tested", "finding")
         assert verdict["why"]
