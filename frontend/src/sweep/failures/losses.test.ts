@@ -103,12 +103,17 @@ describe('failureAxisOf', () => {
 describe('failureMapOf', () => {
   it('subtracts the shares of the baseline seed by seed, and names the worst run', () => {
     const node = first(delivering(50, 100), [
-      [60, 12, 20],
+      [60, 0, 20],
       [60, 36, 20],
     ])
     expect(node).toMatchObject({ state: 'painted', gap: null, cutOff: 0.25, seeds: 2, run: 3 })
-    expect(node.lost).toBeCloseTo((0.6 - 0.5 + 0.3) / 2)
-    expect(node.total).toBeCloseTo(0.45)
+    expect(node.lost).toBeCloseTo((0.75 - 0.5 + 0.3) / 2)
+    expect(node.total).toBeCloseTo(0.525)
+  })
+
+  it('does not blame a failed subscriber for the pairs that the baseline lacks too', () => {
+    // Of six subscribers, one is cut off and one misses everything. Then a third fails.
+    expect(first([[50, 40, 10]], [[40, 30, 10]])).toMatchObject({ state: 'harmless', total: 0 })
   })
 
   it('paints any loss on a lossless radio, but no gain', () => {

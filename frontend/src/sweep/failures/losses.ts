@@ -36,18 +36,22 @@ export interface FailureRun {
   counts: Counts | null
 }
 
-/** Shares of the possible deliveries. */
-interface Shares {
+interface Parts {
   cutOff: number
   /** Lost although a route is left. */
   lost: number
 }
 
+/** The numbers of pairs in one run. */
+interface Undelivered extends Parts {
+  possible: number
+}
+
 /** Why a node's result is incomplete. The cause may also lie in the baseline. */
 export type Gap = 'failed' | 'pending' | 'nothing expected' | 'one seed'
 
-/** `cutOff` and `lost` are the means that are painted, so they are 0 where the rule paints nothing. */
-export interface NodeLoss extends Shares {
+/** `cutOff` and `lost` are the mean shares that are painted, so they are 0 where the rule paints nothing. */
+export interface NodeLoss extends Parts {
   node: string
   /** A node is harmless only if its result has no gap. */
   state: 'unmeasured' | 'harmless' | 'painted'
@@ -79,10 +83,23 @@ const meanOf = (values: readonly number[]): number => sumBy(values, Number) / va
 const positive = (share: number): number => (share > 0 && !equal(share, 0) ? share : 0)
 
 /** Returns null for a run that failed, or in which nothing could have been delivered. */
-function sharesOf({ counts }: FailureRun): Shares | null {
-  const possible = counts ? counts.expected + counts.cut_off : 0
-  if (!counts || !possible) return null
-  return { cutOff: counts.cut_off / possible, lost: (counts.expected - counts.delivered) / possible }
+function undeliveredOf(run: FailureRun | undefined): Undelivered | null {
+  if (!run?.counts) return null
+  const { expected, delivered, cut_off } = run.counts
+  const possible = expected + cut_off
+  return possible ? { cutOff: cut_off, lost: expected - delivered, possible } : null
+}
+
+/**
+ * Returns by how much each share has grown. A failed subscriber reduces the possible deliveries, which raises the share of
+ * the same undelivered pairs. So a share counts as grown only if its count has grown, unless that would bias the test.
+ */
+function growth(before: Undelivered, after: Undelivered, isLossy: boolean): Parts {
+  const of = (part: keyof Parts, isTested: boolean): number => {
+    const difference = after[part] / after.possible - before[part] / before.possible
+    return isTested || after[part] > before[part] ? difference : Math.min(0, difference)
+  }
+  return { cutOff: of('cutOff', false), lost: of('lost', isLossy) }
 }
 
 /** Returns the map of the points that have the indices `at` along the other axes, such as an axis of protocols. */
@@ -99,7 +116,9 @@ export function failureMapOf(
   const baseline = runsAt(0)
   const isLossy = canLoseFrames(scenarioAt(document, indices(0)))
   const rule = { isLossy, seeds: document.repetitions, alpha: ALPHA / axis.nodes.length }
-  const undelivered = baseline.flatMap((run) => sharesOf(run) ?? []).map(({ cutOff, lost }) => cutOff + lost)
+  const undelivered = baseline
+    .flatMap((run) => undeliveredOf(run) ?? [])
+    .map(({ cutOff, lost, possible }) => (cutOff + lost) / possible)
   return {
     nodes: axis.nodes.map((node, k) => lossOf(node, runsAt(k + 1), baseline, rule)),
     isLossy,
@@ -114,11 +133,11 @@ interface Rule {
 }
 
 function lossOf(node: string, own: FailureRun[], baseline: FailureRun[], rule: Rule): NodeLoss {
-  const bySeed = new Map(baseline.map((run) => [run.seed, sharesOf(run)]))
+  const bySeed = new Map(baseline.map((run) => [run.seed, run]))
   const pairs = own.flatMap((run) => {
-    const [after, before] = [sharesOf(run), bySeed.get(run.seed)]
+    const [after, before] = [undeliveredOf(run), undeliveredOf(bySeed.get(run.seed))]
     if (!after || !before) return []
-    return { run: run.run, cutOff: after.cutOff - before.cutOff, lost: after.lost - before.lost }
+    return { run: run.run, ...growth(before, after, rule.isLossy) }
   })
   const isPending = Math.min(own.length, baseline.length) < rule.seeds
   const gap = gapOf([...own, ...baseline], isPending, pairs.length, rule)
