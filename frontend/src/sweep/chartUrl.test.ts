@@ -37,6 +37,7 @@ it('changed chart settings and the selected run are restored from the URL fragme
     logX: false,
     logY: true,
     dots: false,
+    relative: { key: 'protocol', at: 0 },
   }
   expect(read(`#${formatView(view, first, dims, 17)}`)).toEqual({ view, run: 17 })
 })
@@ -46,6 +47,7 @@ it.each([
   '#',
   '#x=unknown&y=nothing&chart=pie&at.topology.n=9&at.radio.loss=-1&run=-2',
   '#run=1.5&dots=perhaps',
+  '#relative.protocol=2&relative.unknown=0&relative.radio.loss=',
 ])('missing and invalid settings fall back to the defaults: %s', (hash) =>
   expect(read(hash)).toEqual({ view: first, run: null }),
 )

@@ -1,6 +1,6 @@
 /** Keeps the settings of a chart in the fragment of its address, so that a link shows the same chart. */
 import { CHARTS } from './results'
-import type { Dimension } from './dimensions'
+import { valueKey, type Dimension } from './dimensions'
 import type { View } from './results'
 
 /** Returns the URL fragment with the selected run and the settings that differ from the initial view `first`. */
@@ -10,6 +10,9 @@ export function formatView(view: View, first: View, dims: readonly Dimension[], 
     Object.entries(textsOf(view)).filter(([key, text]) => text !== usual[key]),
   )
   for (const { key } of dims) if (view.fixed[key]) parts.set(`at.${key}`, String(view.fixed[key]))
+  // The reference is named by its value, so that a preset stays right if the user changes the values of the axis.
+  for (const { key, values } of dims)
+    if (view.relative?.key === key) parts.set(`relative.${key}`, valueKey(values[view.relative.at]))
   if (run !== null) parts.set('run', String(run))
   return parts.toString()
 }
@@ -42,6 +45,11 @@ export function parseView(
       return Number.isInteger(at) && at > 0 && at < values.length ? [[key, at]] : []
     }),
   )
+  const [relative] = dims.flatMap(({ key, values }) => {
+    const name = parts.get(`relative.${key}`)
+    const at = name === null ? -1 : values.findIndex((value) => valueKey(value) === name)
+    return at >= 0 && values.length > 1 ? { key, at } : []
+  })
   const log = parts.get('log') ?? textsOf(first)['log'] ?? ''
   const run = Number(parts.get('run') ?? NaN)
   return {
@@ -59,6 +67,7 @@ export function parseView(
       logX: log.includes('x'),
       logY: log.includes('y'),
       dots: among('dots', ['on', 'off'], first.dots ? 'on' : 'off') === 'on',
+      relative,
     },
     run: Number.isInteger(run) && run >= 0 ? run : null,
   }

@@ -14,6 +14,8 @@ import { few, relating, withInterval } from './intervals'
 import { DELIVERY_RATIO, formatMeasure } from './measures'
 import type { Measure } from './measures'
 import { differInReachability, everybodyReached, sharesOfAll, withReach } from './reach'
+import type { Relative } from './relative'
+import { relativeAnswer } from './relativeText'
 import { fixedAxes, type Cell, type View } from './results'
 import { STARRED } from './standing'
 
@@ -41,6 +43,8 @@ export interface Shown {
   /** The values of the axes that the chart holds fixed, such as "loss 5 %". */
   held?: readonly string[]
   differences: readonly SweepDifference[]
+  /** The reference, if the cells are relative to one. */
+  relative?: Relative | null
   progress: Progress
 }
 
@@ -53,7 +57,7 @@ const unhealedRuns = (cells: readonly Cell[]): number =>
  * details.
  */
 export function findingOf(shown: Shown): Answer {
-  const found = answerOf(shown)
+  const found = shown.relative ? relativeAnswer(shown.cells, shown.x, shown.relative) : answerOf(shown)
   const { state, runs, done, failed, truncated, covered = done } = shown.progress
   const instead = (headline: string, lead: string): Answer => ({
     headline,
@@ -66,6 +70,7 @@ export function findingOf(shown: Shown): Answer {
   if (state === 'pending') return instead(`No answer yet, after ${count(done)} ${of}`, soFar)
   if (state === 'stopped') return instead(`No answer: stopped after ${count(done)} ${of}`, soFar)
   if (failed) return instead(`No final answer: ${count(failed)} ${of} failed`, 'Without them')
+  if (shown.relative?.isSample) return instead('No final answer: too many runs to pair', 'From a sample')
   const points = [shown.x, shown.series, shown.facet].reduce((n, dim) => n * (dim?.values.length ?? 1), 1)
   if (truncated && shown.cells.length < points)
     return instead('No final answer: the chart lacks some points', 'Without them')

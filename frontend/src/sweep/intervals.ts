@@ -12,10 +12,10 @@ export const mean = (cell: Cell): number => cell.spread.mean ?? 0
 export const few = ({ spread: s }: Cell): boolean => s.n < 2 || s.ci95_low === null || s.ci95_high === null
 
 /** Returns a cell's confidence interval, without any part below 0 or above 100 %, where no run can be. */
-export function intervalOf(cell: Cell, { unit }: Measure): [number, number] {
+export function intervalOf(cell: Cell, { unit, is_relative }: Measure): [number, number] {
   const { min, max, ci95_low, ci95_high } = cell.spread
-  const least = (min ?? 0) >= 0 ? 0 : -Infinity
-  const most = unit === '%' && (max ?? 0) <= 1 ? 1 : Infinity
+  const least = !is_relative && (min ?? 0) >= 0 ? 0 : -Infinity
+  const most = !is_relative && unit === '%' && (max ?? 0) <= 1 ? 1 : Infinity
   return [Math.max(least, ci95_low ?? mean(cell)), Math.min(most, ci95_high ?? mean(cell))]
 }
 

@@ -28,6 +28,8 @@ export interface Measure {
   says: string
   /** A quotient, such as hops per delivery, keeps its decimals. */
   is_ratio?: boolean
+  /** The values are B/A − 1 for a reference A, so they may be negative or above 100 %. */
+  is_relative?: boolean
   /** The object in "sends the fewest …", if that phrase suits the metric. */
   what_is_sent?: string
   /** The words after a value whose unit replaces a part of the title, as in "12 kB sent". */

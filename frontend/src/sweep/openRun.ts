@@ -13,7 +13,7 @@ import { replayTimes } from './replayTimes'
 import type { Result } from './result.svelte'
 
 /** Returns what the pane beside the chart and Play say about the chosen run. */
-export function wordsOf({ runSession, measure, dims, job }: Result, run: SweepRun) {
+export function wordsOf({ runSession, recorded: { measure }, dims, job }: Result, run: SweepRun) {
   const { replay } = runSession
   // The names of the nodes come with the connection.
   const moment = replay?.run.welcomed ? runSession.moment : null

@@ -27,11 +27,14 @@ import { cellsOf, summaryOfDots, defaultView, fixedAxes, rolesOf } from './resul
 import type { View } from './results'
 import { CLOSE } from '../wire/messages.gen'
 import { parseView, formatView } from './chartUrl'
+import { relativeTo, type Measured } from './relative'
 import { RunSession } from './runSession.svelte'
 import { worstRun } from './worst'
 
 /** The server thins out more dots. */
 export const MOST_DOTS = 5000
+/** A relative chart computes its means from single runs, so it asks for as many runs as the server sends. */
+const MOST_PAIRED = 50_000
 const RETRY_MS = [500, 1000, 2000, 4000, 8000]
 const FEWEST_SEEDS = 12
 
@@ -39,7 +42,7 @@ export class Result {
   job = $state.raw<Job | null>(null)
   document = $state.raw<SweepDocument | null>(null)
   summary = $state.raw<SweepSummary | null>(null)
-  dots = $state.raw<SweepDots | null>(null)
+  private loadedDots = $state.raw<SweepDots | null>(null)
   failures = $state.raw<SweepFailure[]>([])
   /** Why the sweep cannot be shown. */
   problem = $state.raw<Problem | null>(null)
@@ -73,6 +76,7 @@ export class Result {
   private summaryVersion = $state(-1)
   private fetching = false
   private dotsMetric = ''
+  private dotsLimit = MOST_DOTS
   /** Whether the user or the address has chosen the selected run. Otherwise it is the worst run. */
   private isChosen = false
   /** The chart settings and the state of the sweep for which the worst run was selected. */
@@ -94,12 +98,26 @@ export class Result {
     return importantFirst(wanted, there)
   })
   private readonly compared = $derived(protocolsOnAxes(this.document?.axes ?? [], this.protocols))
-  readonly measure = $derived(this.measureOf(this.view?.metric ?? ''))
-  /** The server's summary, or one of the first runs. */
-  readonly shownSummary = $derived.by(() => {
-    if (this.summary?.points.length || !this.dots?.run.length) return this.summary
-    return summaryOfDots(this.dots, this.dims, this.dotsMetric)
+  /** The chart's metric as the sweep recorded it, with the server's summary or a summary of the first runs. */
+  readonly recorded = $derived.by((): Measured => {
+    const { summary, loadedDots: dots } = this
+    const isEarly = !summary?.points.length && dots?.run.length
+    return {
+      measure: this.measureOf(this.view?.metric ?? ''),
+      summary: isEarly ? summaryOfDots(dots, this.dims, this.dotsMetric) : summary,
+      dots,
+    }
   })
+  readonly relative = $derived(
+    this.view?.relative ? relativeTo(this.view.relative, this.recorded, this.dims, MOST_DOTS) : null,
+  )
+  /** What the chart shows: the recorded or the relative values. */
+  readonly measure = $derived((this.relative ?? this.recorded).measure)
+  readonly shownSummary = $derived((this.relative ?? this.recorded).summary)
+  readonly dots = $derived((this.relative ?? this.recorded).dots)
+  private readonly wantedDots = $derived(
+    this.view?.relative && (this.job?.runs ?? 0) > MOST_DOTS ? MOST_PAIRED : MOST_DOTS,
+  )
   readonly cells = $derived(
     this.shownSummary && this.view
       ? cellsOf(this.shownSummary, this.dims, this.view, this.document?.compare)
@@ -114,7 +132,9 @@ export class Result {
   readonly progress = $derived.by((): Progress => {
     const { state = 'queued', runs = 0, done = 0, failed = 0 } = this.job ?? {}
     // The last summary arrives after the news that the sweep is done.
-    const complete = state === 'done' && this.summaryVersion === this.job?.summary_version
+    const isSummarised = state === 'done' && this.summaryVersion === this.job?.summary_version
+    // A relative chart also waits for the last runs, which arrive after that summary.
+    const complete = isSummarised && (this.shownSummary?.runs_done ?? 0) >= (this.summary?.runs_done ?? 0)
     const stopped = state === 'failed' || state === 'cancelled'
     const truncated = this.summary?.truncated ?? false
     const covered = this.shownSummary?.runs_done ?? 0
@@ -149,9 +169,9 @@ export class Result {
     return this.dims.find((d) => d.key === key) ?? null
   }
 
-  /** The statistics of the shown measure at a point. */
-  spreadAt(point: number | undefined): SweepSpread | undefined {
-    return this.shownSummary?.points.find((p) => p.point === point)?.metrics[this.measure.name]
+  /** The statistics of the shown measure at a point, by default as the chart shows them. */
+  spreadAt(point: number | undefined, summary = this.shownSummary): SweepSpread | undefined {
+    return summary?.points.find((p) => p.point === point)?.metrics[this.measure.name]
   }
 
   /** Fetches the sweep and connects to its progress socket. Retries later if the server does not answer. */
@@ -228,7 +248,7 @@ export class Result {
     this.job = job
     // Draw finished runs also without a summary, or after the last one.
     const last = !this.summary?.points.length || this.ended
-    const more = job.done > (this.dots?.of ?? 0)
+    const more = job.done > (this.loadedDots?.of ?? 0)
     if (job.summary_version !== this.summaryVersion || (last && more)) void this.refresh()
   }
 
@@ -265,10 +285,12 @@ export class Result {
   private async fetchDots(): Promise<void> {
     const metric = this.view?.metric
     if (!metric || !this.job?.done) return this.selectWorst()
-    const dots = await sweepsApi.dots(this.id, metric, MOST_DOTS)
-    if (this.closed || metric !== this.view?.metric) return
+    const limit = this.wantedDots
+    const dots = await sweepsApi.dots(this.id, metric, limit)
+    if (this.closed || metric !== this.view?.metric || limit !== this.wantedDots) return
     this.dotsMetric = metric
-    this.dots = dots
+    this.dotsLimit = limit
+    this.loadedDots = dots
     this.selectWorst()
   }
 
@@ -276,8 +298,8 @@ export class Result {
     if (!this.view) return
     this.view = { ...this.view, ...change }
     this.updateUrl()
-    if (this.view.metric !== this.dotsMetric) {
-      this.dots = null
+    if (this.view.metric !== this.dotsMetric || this.wantedDots !== this.dotsLimit) {
+      this.loadedDots = null
       this.fetchDots().catch((error: unknown) => (this.actionError = asProblem(error)))
     } else this.selectWorst()
   }
@@ -295,6 +317,7 @@ export class Result {
     const { view, cells, dots, measure, progress } = this
     const key = JSON.stringify([
       view?.metric,
+      view?.relative,
       view && fixedAxes(view, this.dims).map(({ at }) => at),
       progress.state,
     ])

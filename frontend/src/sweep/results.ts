@@ -18,6 +18,12 @@ export const CHARTS: readonly (readonly [ChartKind, string])[] = [
   ['table', 'Table'],
 ]
 
+/** The value of an axis to which a chart relates the other values: the key of the axis, and an index. */
+export interface Reference {
+  key: string
+  at: number
+}
+
 /** The settings of a chart. */
 export interface View {
   chart: ChartKind
@@ -32,6 +38,8 @@ export interface View {
   logX: boolean
   logY: boolean
   dots: boolean
+  /** Missing: the chart shows the metric itself. */
+  relative?: Reference | undefined
 }
 
 /** One point of the grid in a chart. */

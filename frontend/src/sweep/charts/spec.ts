@@ -125,6 +125,8 @@ export function coloredOf({ view, x, series, facet }: Layout): ChartSpec['colore
 
 export function specOf(given: Given): ChartSpec {
   const { view, cells, measure, x, series, facet } = given
+  // Relative values include 0 and may be negative, so they have no logarithm.
+  const hasLog = !measure.is_relative
   const { name, size } = unitOf(
     measure,
     cells.map(({ spread }) => spread.mean),
@@ -140,7 +142,7 @@ export function specOf(given: Given): ChartSpec {
     unit: name,
     colored: coloredOf(given),
     x: alongX(x, view.logX),
-    y: { label: outcome, log: view.logY },
+    y: { label: outcome, log: hasLog && view.logY },
     series: series ? fullNames(series) : [],
     facets: facet ? fullNames(facet).map(capitalise) : [],
     rows: hasRows(view, x) ? rowsOf(given, name) : [],
@@ -164,9 +166,9 @@ export function specOf(given: Given): ChartSpec {
       Object.assign(spec, histogram(spec.dots))
       break
     case 'ecdf':
-      spec.x = { label: outcome, log: view.logX }
+      spec.x = { label: outcome, log: hasLog && view.logX }
       spec.y = { label: 'cumulative share of runs (%)', extent: [0, 100] }
-      if (!view.logX) spec.x.extent = aroundOne(spec, measure)
+      if (!spec.x.log) spec.x.extent = aroundOne(spec, measure)
       Object.assign(spec, ecdf(spec.dots, cells, unit))
       break
     case 'heat':
@@ -195,6 +197,7 @@ function aroundOne({ means, boxes, dots }: ChartSpec, measure: Measure): [number
   ])
   const [only] = all
   if (only === undefined || all.size > 1) return undefined
+  if (measure.is_relative) return [only - 1, only + 1]
   if (measure.unit === '%') return [0, 100]
   return [0, 2 * only || 1]
 }

@@ -39,7 +39,9 @@
   const isTable = $derived(result.view?.chart === 'table')
   const { hues } = $derived(chartColors(result))
   const isFinal = $derived(result.progress.state === 'final')
-  const tie = $derived(isFinal ? tieOf(spec.rows, result.summary?.differences ?? [], result.measure) : null)
+  const tie = $derived(
+    isFinal ? tieOf(spec.rows, result.shownSummary?.differences ?? [], result.measure) : null,
+  )
 
   $effect(() => {
     if (!host || !charts || width < 80 || height < 80) return undefined

@@ -2,8 +2,9 @@
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte'
   import Popover from '../../ui/Popover.svelte'
+  import { valueName } from '../dimensions'
   import { CHARTS, fixedAxes, assignAxis, rolesOf } from '../results'
-  import type { View } from '../results'
+  import type { Reference, View } from '../results'
   import type { Result } from '../result.svelte'
 
   let { result, view }: { result: Result; view: View } = $props()
@@ -18,6 +19,15 @@
   const isNumeric = $derived(result.dim(view.x)?.numeric ?? false)
   const inRows = $derived(view.chart === 'lines' && !isNumeric)
   const hasScales = $derived(view.chart !== 'heat' && view.chart !== 'table')
+  /** The values that can be the reference: the values of the series, of x, and of the present reference's axis. */
+  const references = $derived(
+    [...new Set([roles.series, roles.x, view.relative?.key])].flatMap((key) => {
+      const dim = result.dim(key)
+      if (!dim || dim.values.length < 2) return []
+      return dim.names.slice(0, MOST_OPTIONS).map((_, at) => ({ key: dim.key, at, name: valueName(dim, at) }))
+    }),
+  )
+  const idOf = (reference?: Reference): string => (reference ? `${reference.key}=${reference.at}` : '')
 
   /** Switches to another kind of chart. */
   function chart(kind: View['chart']): void {
@@ -74,7 +84,7 @@
       (index) => result.setView({ fixed: { ...view.fixed, [dim.key]: Number(index) } }),
     )}
   {/each}
-  {#if many || hasScales}
+  {#if many || hasScales || references.length}
     <Popover label="Axes and scales" side="above" width={250} buttonClass="chip">
       {#snippet button()}Options<Icon name="chevron" small />{/snippet}
       <div class="stack">
@@ -83,12 +93,23 @@
           {@render axis(view.chart === 'heat' ? 'y' : 'series', 'series')}
         {/if}
         {#if many}{@render axis('facets', 'facet')}{/if}
+        {#if references.length}
+          {@render select(
+            'relative to',
+            idOf(view.relative),
+            [['', 'none'], ...references.map((reference) => [idOf(reference), reference.name])],
+            (id) => result.setView({ relative: references.find((reference) => idOf(reference) === id) }),
+          )}
+        {/if}
         {#if hasScales}
-          {#if view.chart === 'ecdf' || result.shown.x?.numeric}{@render toggle(
+          {#if (view.chart === 'ecdf' && !view.relative) || result.shown.x?.numeric}{@render toggle(
               'Logarithmic x axis',
               'logX',
             )}{/if}
-          {#if !spread}{@render toggle(inRows ? 'Logarithmic axis' : 'Logarithmic y axis', 'logY')}{/if}
+          {#if !spread && !view.relative}{@render toggle(
+              inRows ? 'Logarithmic axis' : 'Logarithmic y axis',
+              'logY',
+            )}{/if}
           {@render toggle('A dot for each run', 'dots')}
         {/if}
       </div>

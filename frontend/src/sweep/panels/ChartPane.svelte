@@ -10,6 +10,7 @@
   import { biasNote, caption, coverage, findingOf } from '../finding'
   import { splitAtNames } from '../headline'
   import { withoutBreaks } from '../measures'
+  import { formula, unpaired } from '../relativeText'
   import type { Result } from '../result.svelte'
   import { fixedAxes } from '../results'
   import { unmeasuredNote } from '../unmeasured'
@@ -20,7 +21,7 @@
 
   /** `children` are further links beside the progress. */
   let { result, children }: { result: Result; children: Snippet } = $props()
-  const { view, cells, dots, measure, shown, progress, job } = $derived(result)
+  const { view, cells, dots, measure, shown, progress, job, relative } = $derived(result)
   const spec = $derived(view && specOf({ view, cells, dots, measure, ...shown }))
   const finding = $derived(
     findingOf({
@@ -35,6 +36,7 @@
           )
         : [],
       differences: result.summary?.differences ?? [],
+      relative,
     }),
   )
   const seeds = $derived(progress.state === 'final' ? (result.document?.repetitions ?? null) : null)
@@ -51,22 +53,26 @@
     return [network, size, name, warmup, repeated].filter(Boolean).join(', ')
   })
   const drawn = $derived(view?.dots ? dots : null)
-  const averaged = $derived(averaging(measure, cells, seeds))
+  const averaged = $derived(relative ? formula(relative) : averaging(measure, cells, seeds))
   const under = $derived(
     spec && view ? `${caption(base, view, result.dims, cells, spec)} ${averaged}`.trim() : '',
   )
-  const thinned = $derived(view && dots ? leftOut(dots, result.summary, view) : '')
+  const thinned = $derived.by(() => {
+    if (relative) return unpaired(cells, shown, progress, relative, result.document?.repetitions ?? 0)
+    return view && dots ? leftOut(dots, result.summary, view) : ''
+  })
   const isEmpty = $derived(!result.shownSummary?.points.length)
   const hasDots = $derived(Boolean(drawn?.run.length) && !['heat', 'table'].includes(view?.chart ?? ''))
   const details = $derived([...finding.details, finding.uncertainty ?? ''].join(' ').trim())
   /** What the chart leaves out. A reader needs to see this without a click. */
   const gaps = $derived(
     [
+      relative && formula(relative),
       thinned,
       coverage(progress, drawn?.of ?? null),
       result.summary?.truncated && 'Only the first points are drawn; the export has them all.',
       biasNote(cells),
-      unmeasuredNote(cells, measure, shown),
+      !relative && unmeasuredNote(cells, measure, shown),
     ]
       .filter(Boolean)
       .join(' '),

@@ -10,7 +10,7 @@
   const MOST_PAIRS = 500
   const VERDICTS = { apart: 'clear', same: 'equal', open: 'not clear' }
 
-  const { measure, summary } = $derived(result)
+  const { measure, shownSummary: summary } = $derived(result)
   const cells = $derived(new Map(result.cells.map((cell) => [cell.point, cell])))
   const values = $derived(new Map(summary?.points.map((point) => [point.point, point.values])))
   const pairs = $derived(

@@ -1,5 +1,6 @@
 <!-- Tabulates the means of the chart with their confidence intervals, one row per series, and the paired differences. -->
 <script lang="ts">
+  import { capitalise } from '../../util/format'
   import { groupsOf, sortBy } from '../../util/lists'
   import { blocksOf } from '../columns'
   import { meanTexts } from '../intervals'
@@ -11,6 +12,7 @@
 
   let { result }: { result: Result } = $props()
   const { x, series, facet } = $derived(result.shown)
+  const title = $derived(result.relative ? `${capitalise(result.measure.title)},` : 'Table')
   const columns = $derived(sortBy([...new Set(result.cells.map(({ xi }) => xi))], Number))
   const rows = $derived(groupsOf(result.cells, ({ fi, si }) => `${fi}/${si}`))
   const facetNames = $derived(facet && fullNames(facet))
@@ -65,7 +67,7 @@
   <div class="table scroll" tabindex="0" role="region" aria-label="Table of results" bind:offsetWidth={width}>
     {#each blocks as block, k (k)}
       <table>
-        {#if x && !k}<caption>Table by {x.title.toLowerCase()}</caption>{/if}
+        {#if x && !k}<caption>{title} by {x.title.toLowerCase()}</caption>{/if}
         <thead>
           <tr>
             <th scope="col" style:width="{labels_px}px">

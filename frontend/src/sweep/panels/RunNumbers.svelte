@@ -9,23 +9,23 @@
   import Seeds from './Seeds.svelte'
 
   let { result, run }: { result: Result; run: SweepRun } = $props()
-  const metric = $derived(result.measure.name)
+  const { measure, summary, dots } = $derived(result.recorded)
+  const metric = $derived(measure.name)
   const own = $derived.by(() => {
-    const { dots } = result
     if (!dots) return []
     return dots.run.flatMap((number, i) =>
       dots.point[i] === run.point ? { run: number, value: dots.value[i]! } : [],
     )
   })
   const value = $derived(run.metrics[metric] ?? null)
-  const spread = $derived(result.spreadAt(run.point))
+  const spread = $derived(result.spreadAt(run.point, summary))
   const median = $derived(spread?.median_run ?? null)
   const rank = $derived.by(() => {
     if (value === null || !own.length) return ''
     const at = rankOf(
       value,
       own.map((d) => d.value),
-      result.measure.better,
+      measure.better,
     )
     // The dots may be only a sample of the runs.
     const all = spread?.n ?? own.length
@@ -42,12 +42,12 @@
 {#if run.warnings}<p class="amber" data-testid="run-warnings">{run.warnings}</p>{/if}
 <dl>
   {#if value !== null}
-    <dt>{titleWithUnit(result.measure)}</dt>
+    <dt>{titleWithUnit(measure)}</dt>
     <dd>
-      <b>{formatMeasure(value, { ...result.measure, unit: result.measure.unit === '%' ? '%' : '' })}</b>
+      <b>{formatMeasure(value, { ...measure, unit: measure.unit === '%' ? '%' : '' })}</b>
     </dd>
     {#if rank}
-      <dt>Rank{result.measure.better ? ', best first' : ''}</dt>
+      <dt>Rank{measure.better ? ', best first' : ''}</dt>
       <dd>{rank}</dd>
     {/if}
   {/if}
@@ -55,12 +55,12 @@
     <dt>Reach</dt>
     <dd>{shareText(run.reach)}</dd>
   {/if}
-  {#each figures as [measure, v] (measure.name)}
-    <dt>{titleWithUnit(measure)}</dt>
-    <dd>{formatMeasure(v, { ...measure, unit: measure.unit === '%' ? '%' : '' })}</dd>
+  {#each figures as [other, v] (other.name)}
+    <dt>{titleWithUnit(other)}</dt>
+    <dd>{formatMeasure(v, { ...other, unit: other.unit === '%' ? '%' : '' })}</dd>
   {/each}
 </dl>
-{#if !run.error && own.length > 1}<Seeds measure={result.measure} {own} selected={run.run} />{/if}
+{#if !run.error && own.length > 1}<Seeds {measure} {own} selected={run.run} />{/if}
 {#if median !== null && median !== run.run}
   <p><button class="link" onclick={() => void result.select(median)}>Show the median run</button></p>
 {/if}

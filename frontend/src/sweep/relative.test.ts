@@ -1,0 +1,154 @@
+/** Tests the chart option *Relative to*, from the runs to the chart and its words. */
+import { expect, it } from 'vitest'
+import { specOf } from './charts/spec'
+import { parseView } from './chartUrl'
+import { dimensionsOf } from './dimensions'
+import { findingOf, type Progress } from './finding'
+import { measureOf } from './measures'
+import { relativeTo } from './relative'
+import { unpaired } from './relativeText'
+import { cellsOf, rolesOf, summaryOfDots, type View } from './results'
+
+const METRIC = 'transmissions_per_publication'
+const NAME = 'Transmissions per publication relative to'
+const SEEDS = 3
+const dims = dimensionsOf(
+  [
+    { path: 'workload.subscribers', values: [1, 10] },
+    { path: 'protocol', values: [{ name: 'psvr' }, { name: 'source-trees' }] },
+  ],
+  (path) => ({ title: path === 'protocol' ? 'Protocol' : 'Subscribers', unit: '' }),
+  [
+    { name: 'psvr', title: 'PSVR' },
+    { name: 'source-trees', title: 'Source trees' },
+  ],
+)
+const FIRST: View = {
+  chart: 'lines',
+  metric: METRIC,
+  x: 'workload.subscribers',
+  series: 'protocol',
+  facet: '',
+  fixed: {},
+  logX: false,
+  logY: false,
+  dots: true,
+}
+const TREES = 'relative.protocol=source-trees'
+/** By point and seed. PSVR needs 50, 100 and 30 % more with one subscriber, and 10, 10 and 40 % fewer with ten. */
+const RUNS = [
+  [3, 8, 13],
+  [2, 4, 10],
+  [18, 36, 6],
+  [20, 40, 10],
+]
+
+/** Returns what the page shows for the runs. `loaded` selects the runs that the server sends. */
+function chart(
+  hash: string,
+  runs: (number | null)[][] = RUNS,
+  { state = 'final', failed = 0 }: Partial<Progress> = {},
+  { mostDots = 100, loaded = (_run: number): boolean => true } = {},
+) {
+  const dotsOf = (test: (run: number) => boolean) => {
+    const run = runs.flat().flatMap((value, k) => (value !== null && test(k) ? k : []))
+    const [point, seed] = [run.map((k) => Math.floor(k / SEEDS)), run.map((k) => 1 + (k % SEEDS))]
+    return { run, point, seed, value: run.map((k) => runs.flat()[k]!), of: runs.flat().length }
+  }
+  const { view } = parseView(hash, FIRST, dims, [METRIC])
+  const summary = summaryOfDots(
+    dotsOf(() => true),
+    dims,
+    METRIC,
+  )
+  const recorded = { measure: measureOf(METRIC), summary, dots: dotsOf(loaded) }
+  const relative = relativeTo(view.relative!, recorded, dims, mostDots)!
+  const { measure, dots } = relative
+  const cells = cellsOf(relative.summary!, dims, view, 'protocol')
+  const dim = (role: 'x' | 'series') => dims.find(({ key }) => key === rolesOf(view)[role]) ?? null
+  const progress = { state, runs: 12, done: summary.runs_done, failed, truncated: false }
+  const shown = { cells, measure, x: dim('x'), series: dim('series'), facet: null, progress }
+  return {
+    spec: specOf({ view, dots, ...shown }),
+    ...findingOf({ ...shown, compared: 'protocol', differences: [], relative }),
+    note: unpaired(cells, shown, progress, relative, SEEDS),
+  }
+}
+
+const rounded = (...values: number[]): number[] => values.map((value) => Number(value.toFixed(1)))
+
+it('each dot is 100·B/A − 100 for one seed, and belongs to the run B', () => {
+  const { spec, note } = chart(TREES)
+  expect(spec.dots.map(({ run }) => run)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11])
+  expect(rounded(...spec.dots.map(({ y }) => y))).toEqual([50, 100, 30, 0, 0, 0, -10, -10, -40, 0, 0, 0])
+  expect(note).toBe('')
+})
+
+it('the mean is taken over the seeds’ ratios, and its interval is not cut at 0 or 100 %', () => {
+  // The ratio of the sums would be 50 %. The half widths are 4.303 · 36.06 / √3 and 4.303 · 17.32 / √3.
+  expect(chart(TREES).spec.means.map(({ low, y, high }) => rounded(low, y, high))).toEqual([
+    [-29.6, 60, 149.6],
+    [-63, -20, 23],
+    [0, 0, 0],
+    [0, 0, 0],
+  ])
+})
+
+it('the axis and the headline name the reference, and negative values survive a logarithmic axis', () => {
+  const { spec, headline, open } = chart(`${TREES}&log=y`)
+  expect(spec.y).toMatchObject({ label: `${NAME.toLowerCase()} Source trees (%)`, log: false })
+  expect(spec.means.map(({ value }) => value)).toEqual(['60.0', '-20.0', '0.0', '0.0'])
+  expect(headline).toBe(
+    `${NAME} Source trees: PSVR goes from +60.0 % to −20.0 % as the number of subscribers grows from 1 to 10, ` +
+      'but no difference is clear yet',
+  )
+  expect(open).toBe(true)
+})
+
+it('a single point has its interval in the headline', () => {
+  const { headline, open } = chart(`${TREES}&x=protocol`, [[14, 15, 16], [10, 10, 10], ...RUNS.slice(2)])
+  expect(headline).toBe(`${NAME} Source trees: PSVR is at +50.0 ± 24.8 %`)
+  expect(open).toBe(false)
+})
+
+it('the reference may be on any axis', () => {
+  const { spec, headline } = chart('relative.workload.subscribers=1')
+  expect(rounded(...spec.dots.slice(6).map(({ y }) => y))).toEqual([500, 350, -53.8, 900, 900, 0])
+  expect(headline).toContain(`${NAME} subscribers 1: subscribers 10 is between +265 % and +600 %`)
+})
+
+it('a chart of the reference alone says so', () =>
+  expect(chart('relative.protocol=psvr&series=')).toMatchObject({
+    headline: `${NAME} PSVR: the chart shows only the reference`,
+    note: '',
+  }))
+
+it('pairs with a reference of zero or without a value are counted, and do not shift the other pairs', () => {
+  const runs = [[3, 8, 13], [0, null, 10], [null, 36, 6], RUNS[3]!]
+  const { spec, note } = chart(TREES, runs)
+  expect(rounded(...spec.means.slice(0, 2).map(({ y }) => y))).toEqual([30, -25])
+  expect(note).toBe(
+    'Of 6 pairs, the chart leaves out 1 in which the value of Source trees is zero, and 2 in which a run has no value.',
+  )
+  expect(chart(TREES, runs, { failed: 1 }).note).toContain('2 in which a run has no value or has failed.')
+})
+
+it('pairs whose runs have not finished are counted', () => {
+  const { note, headline } = chart(TREES, [RUNS[0]!, [2]], { state: 'pending' })
+  expect(note).toBe('Of 6 pairs, the chart leaves out 5 in which a run has no value or has not finished.')
+  expect(headline).toBe('No answer yet, after 4 of 12 runs')
+})
+
+it('a reference that is always zero gives no answer', () =>
+  expect(chart(TREES, [RUNS[0]!, [0, 0, 0], RUNS[2]!, [0, 0, 0]]).headline).toBe(
+    `${NAME} Source trees: no pair of runs can be compared`,
+  ))
+
+it('thinning out the dots keeps the means, but a sample of the runs gives no final answer', () => {
+  const thinned = chart(TREES, RUNS, {}, { mostDots: 2 })
+  expect(thinned.spec.means).toEqual(chart(TREES).spec.means)
+  expect(thinned.note).toContain('the dots are a sample')
+  const sample = chart(TREES, RUNS, {}, { loaded: (run) => run !== 4 })
+  expect(sample.headline).toBe('No final answer: too many runs to pair')
+  expect(sample.note).toContain('1 in which a run has no value or was not loaded')
+})

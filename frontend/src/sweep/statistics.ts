@@ -1,0 +1,59 @@
+/** Computes the statistics of a point from its runs, with the definitions of `engine/sweeps/_statistics.py`. */
+import { maxBy, minBy, range, sortBy, sumBy } from '../util/lists'
+import type { SweepSpread } from '../wire/messages.gen'
+import type { Measure } from './measures'
+
+const MIN_FOR_QUANTILES = 5
+
+/** Returns the 97.5 % quantile of Student's t, by bisection on Abramowitz and Stegun's formulas 26.7.3 and 26.7.4. */
+export function t95(df: number): number {
+  const odd = df % 2
+  /** The probability that |t| is below √df · tan(angle). */
+  function within(angle: number): number {
+    const cos = Math.cos(angle)
+    let [sum, term] = [0, odd ? cos : 1]
+    for (let k = odd + 2; k <= df; k += 2) {
+      sum += term
+      term *= (cos * cos * (k - 1)) / k
+    }
+    return odd ? (2 / Math.PI) * (angle + Math.sin(angle) * sum) : Math.sin(angle) * sum
+  }
+  let [low, high] = [0, Math.PI / 2]
+  while (high - low > 1e-11) {
+    const middle = (low + high) / 2
+    if (within(middle) < 0.95) low = middle
+    else high = middle
+  }
+  return Math.sqrt(df) * Math.tan(low)
+}
+
+/** Returns the mean of the runs with its 95 % confidence interval, their percentiles, and the median and the worst run. */
+export function spreadOfRuns(
+  runs: readonly { run: number; value: number }[],
+  better: Measure['better'],
+): SweepSpread {
+  const n = runs.length
+  const values = sortBy(runs, ({ value }) => value).map(({ value }) => value)
+  function percentile(percent: number): number {
+    const rank = (percent / 100) * (n - 1)
+    const [below = NaN, above = NaN] = [values[Math.floor(rank)], values[Math.ceil(rank)]]
+    return below + (above - below) * (rank % 1)
+  }
+  const mean = sumBy(values, Number) / n
+  const sd = n > 1 ? Math.sqrt(sumBy(values, (value) => (value - mean) ** 2) / (n - 1)) : null
+  const half = sd && (t95(n - 1) * sd) / Math.sqrt(n)
+  const median = percentile(50)
+  return {
+    n,
+    mean: n ? mean : null,
+    sd,
+    ci95_low: half === null ? null : mean - half,
+    ci95_high: half === null ? null : mean + half,
+    min: values[0] ?? null,
+    max: values.at(-1) ?? null,
+    q: n >= MIN_FOR_QUANTILES ? range(101).map(percentile) : null,
+    median_run: minBy(runs, ({ value }) => Math.abs(value - median))?.run ?? null,
+    worst_run: maxBy(runs, ({ value }) => (better === 'more' ? -value : value))?.run ?? null,
+    unhealed: null,
+  }
+}
