@@ -1,16 +1,6 @@
 /** Tests the statistics that the web UI computes from single runs. */
 import { expect, it } from 'vitest'
-import { spreadOfRuns, t95 } from './statistics'
-
-it.each([
-  [1, 12.7062],
-  [2, 4.3027],
-  [3, 3.1824],
-  [4, 2.7764],
-  [29, 2.0452],
-  [100, 1.984],
-  [10_000, 1.9602],
-])('Student’s t for %i degrees of freedom is the tabulated %f', (df, t) => expect(t95(df)).toBeCloseTo(t, 4))
+import { spreadOfRuns } from './statistics'
 
 const runsOf = (...values: number[]) => values.map((value, run) => ({ run, value }))
 

@@ -1,31 +1,10 @@
 /** Computes the statistics of a point from its runs, with the definitions of `engine/sweeps/_statistics.py`. */
 import { maxBy, minBy, range, sortBy, sumBy } from '../util/lists'
 import type { SweepSpread } from '../wire/messages.gen'
+import { criticalT } from './failures/studentT'
 import type { Measure } from './measures'
 
 const MIN_FOR_QUANTILES = 5
-
-/** Returns the 97.5 % quantile of Student's t, by bisection on Abramowitz and Stegun's formulas 26.7.3 and 26.7.4. */
-export function t95(df: number): number {
-  const odd = df % 2
-  /** The probability that |t| is below √df · tan(angle). */
-  function within(angle: number): number {
-    const cos = Math.cos(angle)
-    let [sum, term] = [0, odd ? cos : 1]
-    for (let k = odd + 2; k <= df; k += 2) {
-      sum += term
-      term *= (cos * cos * (k - 1)) / k
-    }
-    return odd ? (2 / Math.PI) * (angle + Math.sin(angle) * sum) : Math.sin(angle) * sum
-  }
-  let [low, high] = [0, Math.PI / 2]
-  while (high - low > 1e-11) {
-    const middle = (low + high) / 2
-    if (within(middle) < 0.95) low = middle
-    else high = middle
-  }
-  return Math.sqrt(df) * Math.tan(low)
-}
 
 /** Returns the mean of the runs with its 95 % confidence interval, their percentiles, and the median and the worst run. */
 export function spreadOfRuns(
@@ -41,7 +20,7 @@ export function spreadOfRuns(
   }
   const mean = sumBy(values, Number) / n
   const sd = n > 1 ? Math.sqrt(sumBy(values, (value) => (value - mean) ** 2) / (n - 1)) : null
-  const half = sd && (t95(n - 1) * sd) / Math.sqrt(n)
+  const half = sd && (criticalT(0.05, n - 1) * sd) / Math.sqrt(n)
   const median = percentile(50)
   return {
     n,
