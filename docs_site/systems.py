@@ -10,7 +10,7 @@ from html import escape
 from types import ModuleType
 
 from backend import demos, examples
-from docs_site import demo, docstring, figures
+from docs_site import demo, docstring, figures, references
 from docs_site.families import FROM_S, NOTES, document, heading
 from docs_site.markup import SITE, WRITTEN_BY, blocks, card, cards, plain, section, table
 from engine.core.contents import argument_names
@@ -67,7 +67,7 @@ def page(spec: ProtocolSpec) -> str:
     profile = profile_of(spec)
     facts = {
         "Full name": plain(profile.full_name),
-        "Source": plain(spec.source),
+        "Based on": references.markdown(*references.OF_PROTOCOL.get(spec.name, ())) or plain(spec.source),
         "Self-stabilising": "yes" if spec.stabilises else "no",
         "Subscriptions": "none" if not spec.services else "by content" if spec.by_content else "by channel",
         "Name in scenarios": f"`{spec.name}`",

@@ -1,22 +1,29 @@
 """Writes the generated text that is tracked, so that it can be read in a clone: `python -m docs_site.tracked`.
 
-The built manual reads these files like any written page. A test compares them with what this module writes.
+These are the pages of the protocols and the figures, and the citations in CITATION.cff and the web UI. The built manual
+reads the pages like any written page. A test compares them with what this module writes.
 """
 
+import json
 from pathlib import Path
 
 from backend.settings import ROOT
-from docs_site import figures, systems
-from docs_site.markup import WRITTEN_BY
+from docs_site import figures, references, systems
+from docs_site.markup import WRITTEN_BY, blocks
 
 DOCS = ROOT / "docs"
+_NOTICE = WRITTEN_BY.removeprefix("<!-- ").removesuffix(" -->")
 
 
 def generate() -> dict[Path, str]:
     """Return the text of each file."""
-    overview = DOCS / "systems" / "README.md"
+    overview, citation = DOCS / "systems" / "README.md", ROOT / "CITATION.cff"
     texts = {DOCS / name: text for name, text in (systems.pages() | figures.pages()).items()}
-    texts[overview] = f"{_up_to(WRITTEN_BY, overview)}\n\n{systems.sources()}"
+    texts[overview] = blocks(_up_to(WRITTEN_BY, overview), references.short_names(), systems.sources())
+    texts[citation] = f"{_up_to(f'# {_NOTICE}', citation)}\n{references.cff()}"
+    texts[ROOT / "frontend" / "src" / "palette" / "citation.gen.ts"] = (
+        f"// {_NOTICE}\nexport const CITATION = {json.dumps(references.psvr_text(), ensure_ascii=False)}"
+    )
     return {path: f"{text}\n" for path, text in texts.items()}
 
 

@@ -22,7 +22,7 @@ MERCATOR = (
     "openwsn-berkeley/mercator, positions of the FIT IoT-LAB testbed",
     "published without a licence text",
 )
-PAPER = ("Siegemund, Turau: PSVR (SSS 2015)", "example of the paper, drawn anew")
+PAPER = ("Siegemund, Turau: PSVR (SSS 2016), long version", "example of the paper, drawn anew")
 
 
 class CatalogueEntry(BaseModel):

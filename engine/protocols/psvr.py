@@ -1,30 +1,39 @@
 """PSVR provides self-stabilising publish/subscribe on a virtual ring with shortcuts.
 
 Source: PSVR §4, Alg. 1 (subscribing), Alg. 2 (publications), Alg. 3 (unsubscriptions). Stabilises: yes.
-Symbols: C_S = wants; RS[c, p] = (ns, heard, spare), printed as (ns, t_s, nstmp); δ_S = lease_s; T_wb = forget_s.
-Deviations: The first four correct errata of the printed paper.
-  1. Alg. 1 updates RS for the channels a node subscribes to; it must be for the message's channels, as all nodes route. As
-     printed: `update = own-channels`.
+Symbols: C_S = wants; RS[c, p] = (ns, heard, spare), printed as (ns, t_s, nstmp); δ_S = lease_s; T_wb = forget_s, printed
+as T_w/back.
+Deviations: Items 1 to 3 correct errors in the printed pseudo-code. Items 4 to 6 are Ringcast's additions.
+  1. Alg. 1 updates RS only for the channels that a node subscribes to. It must update RS for the message's channels, as the
+     text of §4.1 describes, because all nodes route. The printed rule is `update = own-channels`.
   2. Alg. 2 has two errors, and each alone causes duplicates. (a) It forwards from every own position p; it must forward
      only from those in the received interval, from the position reached (curPos) to the end point. (b) It looks for the
-     next subscriber between curPos and the new end point; it must look between p and the new end point. The printed rule,
-     with both errors, can be chosen (`rule = as-printed`), and needs a hop limit.
-  3. nstmp carries no time stamp and can come back long after: it is dropped whenever ns is renewed. As printed:
-     `update = old-candidates`.
+     next subscriber between curPos and the new end point; it must look between p and the new end point. The text of §4.2
+     describes the corrected rule. The printed rule, with both errors, is `rule = as-printed`, and needs a hop limit.
+  3. Alg. 3 keeps the candidate nstmp when ns is renewed, so an outdated candidate can replace ns much later. Ringcast
+     drops the candidate at each renewal. The printed rule is `update = old-candidates`.
   4. A SUB also carries whether it is on its way down. While a tree is being repaired, nodes disagree about parents, and
      without this SUBs multiply in cycles; with it a SUB climbs, then descends, and ends.
   5. On a wrong ring the intervals of a PUB's copies can overlap, and on a wrong tree SUBs can still multiply. Nodes
      limit both, so that no state causes a message storm (engine.layers.storm_limits).
-  6. Only with `early_renewals`, which is Ringcast's addition: a subscriber whose positions have changed renews before the
-     end of its lease (engine.layers.early_renewal).
+  6. Only with `early_renewals`: a subscriber whose positions have changed renews before the end of its lease
+     (engine.layers.early_renewal).
+
+The definition of isBetween leaves open whether it includes the right end. Here it does in Alg. 3, so that a SUB renews its
+own entry, and it does not in Alg. 2, so that no PUB reaches its end point. By Definition 2, a tree link can be a shortcut
+too, which is the default. The example of Fig. 4 uses only links outside the tree (`shortcuts = non-tree`).
+
+For the lower layers, the paper refers to its reference [14]. Its topology control selects stable links of high quality
+(§3). Ringcast's neighbourhood layer is a reconstruction, which considers a link's quality only if `quality_in` is set.
 
 The lease is constant, or follows from the length of the ring (§4.3). The paper gives no formula. With
 `lease_per_position_s`, δ_S is that time for each ring position, rounded to a multiple of `lease_s`, from 1 to 4,096 times.
 T_wb grows by the same factor. Each node uses the length that the ring layer has told it.
 
-Weaknesses: with very few subscribers a publication takes more messages than on a tree. After a fault, entries for old ring
-positions stay until they expire; `psvr2` fixes that. Two claims of §4.3 hold only for `psvr2`: if subscribers leave one
-after the other, PSVR can skip another subscriber, and RS can take longer than T_wb to become consistent.
+Weaknesses: with few subscribers, a publication takes more messages on average than on a tree for each publisher (T_D of
+§5). With one subscriber and the default shortcuts, it still takes fewer than on a single tree (T_S). After a fault, entries
+for old ring positions stay until they expire; `psvr2` fixes that. Two claims of §4.3 hold only for `psvr2`: if subscribers
+leave one after the other, PSVR can skip another subscriber, and RS can take longer than T_wb to become consistent.
 """
 
 from typing import Annotated, Any, NamedTuple, Protocol
@@ -325,7 +334,8 @@ PSVR = ProtocolSpec(
     name="psvr",
     title="PSVR",
     summary="Self-stabilising publish/subscribe on a virtual ring with shortcuts.",
-    source="Siegemund, Turau: PSVR – Self-stabilizing Publish/Subscribe Communication for Ad-hoc Networks (SSS 2015)",
+    source="Siegemund, Turau: PSVR – Self-stabilizing Publish/Subscribe Communication for Ad-hoc Networks (SSS 2016), "
+    "long version arXiv:1609.06841",
     layers=(*on_ring.LAYERS, PUBSUB),
     params=(
         on_tree.ROOT,

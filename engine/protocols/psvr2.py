@@ -392,7 +392,7 @@ PSVR2 = ProtocolSpec(
     name="psvr2",
     title="PSVR 2",
     summary="PSVR that heals in seconds: neighbours tell each other where the next subscriber is.",
-    source="Siegemund, Turau: PSVR (SSS 2015), Alg. 2; subscriptions as in docs/psvr2.md",
+    source="Siegemund, Turau: PSVR (SSS 2016), long version, Alg. 2; subscriptions as in docs/psvr2.md",
     layers=(
         *with_defaults(quiet_ring.LAYERS, parent="sticky", beacon_s=0.25, number_s=0.25, repeat=16),
         PUBSUB,

@@ -1,7 +1,7 @@
 """In RB, subscriptions and events meet at the peer that the hash of an attribute leads to. Stabilises: yes, by leases.
 
-Source: the rendezvous-based system that SPINE is compared with: Briones, Koldehofe, Rothermel: SPINE (I2CS 2008), §V. Peers
-form a Chord circle; the rendezvous of an attribute is the first peer at or after its hash.
+Source: the rendezvous-based system that SPINE is compared with: Briones, Koldehofe, Rothermel: SPINE (I2CS 2008), §4.1.1.
+Peers form a Chord circle; the rendezvous of an attribute is the first peer at or after its hash.
 
   SUB   from finger to finger to the rendezvous of each attribute of the filter.
   PUB   in the same manner to the rendezvous of each attribute of the event.
@@ -389,7 +389,7 @@ RB = ProtocolSpec(
     name="rb",
     title="RB",
     summary="Subscriptions and events meet at the peer that the hash of an attribute leads to.",
-    source="Briones, Koldehofe, Rothermel: SPINE: Publish/Subscribe for Wireless Mesh Networks (I2CS 2008), §V",
+    source="Briones, Koldehofe, Rothermel: SPINE: Publish/Subscribe for Wireless Mesh Networks (I2CS 2008), §4.1.1",
     layers=(with_routing(CHORD), RENDEZVOUS),
     requests=by_content.REQUESTS,
     stabilises=True,

@@ -1,8 +1,8 @@
 """In subscription forwarding (SF), a subscription is sent once over every link of the tree, and events follow it back.
 
-Source: Castelli, Costa, Picco: Modeling the Communication Costs of Content-based Routing (2008), the SF of SPINE §4.
-Stabilises: no. Deviation: the paper computes the tree in advance; here it is the spanning tree, and subscriptions wait
-until the tree is first complete.
+Source: Castelli, Costa, Picco: Modeling the Communication Costs of Content-based Routing (DEBS 2007), the SF of
+SPINE §4.1.1. Stabilises: no. Deviation: SPINE computes the tree in advance; here it is the spanning tree, and
+subscriptions wait until the tree is first complete.
 
   SUB, UNSUB   over every link of the tree, away from the subscriber.
   PUB          over every link behind which a filter matches (engine.layers.filters).
@@ -209,7 +209,7 @@ SF = ProtocolSpec(
     name="sf",
     title="Subscription forwarding (SF)",
     summary="A subscription is sent once over every link of the tree; events follow it back.",
-    source="Castelli, Costa, Picco: Modeling the Communication Costs of Content-based Routing (2008)",
+    source="Castelli, Costa, Picco: Modeling the Communication Costs of Content-based Routing (DEBS 2007)",
     layers=(*on_tree.LAYERS, FORWARDED_FILTERS),
     params=(on_tree.ROOT,),
     requests=by_content.REQUESTS,

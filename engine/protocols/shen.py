@@ -278,7 +278,8 @@ SHEN = ProtocolSpec(
     title="Shen",
     summary="Publish/subscribe on the spanning tree. It needs few messages, but entries that "
     "several nodes lose at once stay lost.",
-    source="Z. Shen: Techniques for building a scalable and reliable distributed content-based pub/sub system (2007)",
+    source="Z. Shen: Techniques for building a scalable and reliable distributed content-based "
+    "publish/subscribe system (2007)",
     layers=(*on_tree.LAYERS, PUBSUB),
     params=(on_tree.ROOT, application.CHANNELS),
     requests=application.REQUESTS,

@@ -69,7 +69,7 @@ def test_a_scenario_with_events_that_its_protocol_does_not_support_is_refused(se
 
 @pytest.mark.parametrize(
     ("name", "short_title", "published"),
-    [("single-tree", "Single tree", "SSS 2015"), ("mpl", "MPL", "2016"), ("flooding", "Flooding", "")],
+    [("single-tree", "Single tree", "SSS 2016"), ("mpl", "MPL", "2016"), ("flooding", "Flooding", "")],
 )
 def test_a_description_has_a_short_title_and_the_year_of_the_source(name, short_title, published):
     described = registry.describe(registry.protocol(name))

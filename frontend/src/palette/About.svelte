@@ -4,9 +4,7 @@
   import { session } from '../run/session.svelte'
   import { TERMS } from '../guide/terms'
   import DocsLink from '../ui/DocsLink.svelte'
-
-  const CITATION =
-    'G. Siegemund, V. Turau: PSVR – Self-stabilizing Publish/Subscribe Communication for Ad-hoc Networks. SSS 2015.'
+  import { CITATION } from './citation.gen'
 </script>
 
 <h2>See, break and measure publish/subscribe protocols</h2>
