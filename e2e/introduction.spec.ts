@@ -44,6 +44,7 @@ const STEPS: Step[] = [
       [/\bring\b/i, 'follow this ring'],
       [/protocol/i, 'This is the protocol'],
       [/PSVR/, 'PSVR: publish/subscribe on a virtual ring'],
+      [/PSVR 2/, 'Leipzig ran PSVR 2, our variant, because it heals much sooner'],
     ],
   },
 ]

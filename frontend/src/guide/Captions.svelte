@@ -123,7 +123,7 @@
     }),
     ring: () => ({
       title: 'Publications follow this ring.',
-      text: 'The walk gives a node one position for each visit, and the other links become shortcuts. This is the protocol PSVR: publish/subscribe on a virtual ring.',
+      text: 'The walk gives a node one position for each visit, and the other links become shortcuts. This is the protocol PSVR: publish/subscribe on a virtual ring. Leipzig ran PSVR 2, our variant, because it heals much sooner.',
       action: 'Explore',
       next: () => introduction.end(),
     }),
