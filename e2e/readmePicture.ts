@@ -1,30 +1,32 @@
 /**
- * Records the README's moving picture: `make picture`. It shows a preview, a fault, the healing, and the unfolding of the ring.
+ * Records the README's moving picture: `make picture`. It shows the intervals of a publication in PSVR, a fault, and the healing.
  *
  * The page runs on a fake clock, and the server simulates only up to the time of each frame. So a slow machine drops none.
  */
 import { execFileSync } from 'node:child_process'
-import { readFileSync, rmSync } from 'node:fs'
+import { rmSync } from 'node:fs'
 import { type Page, type WebSocketRoute, chromium } from '@playwright/test'
 import { ARGUMENTS, findBrowser } from './browser.ts'
-import { node, openSession } from './page.ts'
+import { openSession } from './page.ts'
 import { Server } from './server.ts'
 
 const FRAMES = 'build/frames'
 const FRAME_MS = 48 // three animation frames of the fake clock
-const PUBLISH = { do: 'publish', node: '6', channel: 'weather' }
-/** Four subscribers lie behind this router, and there is a way around it. */
-const FAIL = { do: 'fail-node', node: '118' }
-const START_S = 13
+const PUBLISH = { do: 'publish', node: '12', channel: 'news' }
+/** This node relays the publication, and there is a way around it. */
+const FAIL = { do: 'fail-node', node: '10' }
+const START_S = 30
 /** Without the top bar. */
-const CLIP = { x: 0, y: 52, width: 1100, height: 748 }
-
-/** The first visit's network and subscribers, without its publications. */
-function scenario(): object {
-  const example = JSON.parse(readFileSync('backend/examples/first-visit.json', 'utf8')) as {
-    scenario: { events: { do: string }[] }
-  }
-  return { ...example.scenario, events: example.scenario.events.filter((event) => event.do === 'subscribe') }
+const CLIP = { x: 0, y: 52, width: 1280, height: 790 }
+const SCENARIO = {
+  version: 1,
+  name: 'Thirty nodes',
+  topology: { kind: 'geometric', n: 30, mean_degree: 6 },
+  seed: 1,
+  radio: { kind: 'ideal', delay_s: 0.05 },
+  protocol: { name: 'psvr', params: { lease_s: 4, forget_s: 12 } },
+  events: ['3', '8', '17', '21', '26'].map((node) => ({ t: 1, do: 'subscribe', node, channel: 'news' })),
+  duration_s: 600,
 }
 
 /** CSS transitions ignore the fake clock, so they are paused when they start, and advanced frame by frame. */
@@ -65,39 +67,37 @@ async function record(page: Page, url: string): Promise<void> {
   await page.routeWebSocket(/\/ws\//, (route) => void (socket = route.connectToServer()))
   await page.clock.install({ time: 0 })
   await page.clock.pauseAt(3_600_000)
-  await openSession(page, scenario(), url)
-  await page.getByRole('button', { name: 'Map', exact: true }).dispatchEvent('click')
+  await openSession(page, SCENARIO, url)
+  await page.getByRole('button', { name: 'Both', exact: true }).dispatchEvent('click')
   await advance(START_S)
   await page.clock.runFor(5000)
 
-  // A network of this size has previews only while it is paused, so the run stands still.
-  const { x, y } = (await node(page, PUBLISH.node)).screen!
-  await page.mouse.move(x, y)
-  while (!(await page.getByTestId('preview').isVisible())) await page.clock.runFor(FRAME_MS)
-  await film(36, 0)
-  await page.mouse.move(0, 0)
   command(PUBLISH)
-  await film(42, 1)
+  await film(60, 0.17)
+  await film(20, 0)
+  const ring = page.locator('[data-picture=overlay]')
+  await ring.press('e')
+  await ring.press('e')
+  await film(60, 0)
+  await ring.press('Escape')
+  await ring.blur()
   command(FAIL)
-  do await film(5, 2.7)
+  do await film(5, 5)
   while (await page.evaluate(() => window.ringcast.phase !== 'legitimate'))
-  await film(10, 1.5)
-  await page.keyboard.press('o')
-  await page.locator('[data-picture=swap]').waitFor()
-  while (await page.locator('[data-swap]').count()) await film(1, 1)
+  await film(10, 1)
   command(PUBLISH)
-  await film(52, 1)
+  await film(70, 0.17)
 }
 
 rmSync(FRAMES, { recursive: true, force: true })
 const browser = await chromium.launch({ ...(await findBrowser()), args: ARGUMENTS })
 const server = await Server.start()
 try {
-  const page = await browser.newPage({ viewport: { width: 1100, height: 800 } })
+  const page = await browser.newPage({ viewport: { width: CLIP.width, height: CLIP.y + CLIP.height } })
   page.setDefaultTimeout(120_000)
   await record(page, server.url)
 } finally {
   await browser.close()
   await server.dispose()
 }
-execFileSync('.venv/bin/python', ['-m', 'docs_site.gif', FRAMES, 'docs/images/healing.gif'])
+execFileSync('.venv/bin/python', ['-m', 'docs_site.gif', FRAMES, 'docs/images/intervals.gif'])
