@@ -55,6 +55,7 @@ PARTS: dict[str, Callable[..., str]] = {
     "report": reference.report,
     "role": reference.role,
     "scenario": reference.scenario,
+    "source": listings.source,
     "systems": systems.overview,
     "weaknesses": promises.weaknesses,
     "wire": wire.reference,

@@ -19,9 +19,11 @@ from engine.core._author_code.quiet import quiet
 from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
 from engine.run._measure.books import books_of
+from engine.run._measure.radio_budget import rounded_columns
+from engine.run._measure.tables import pair_columns, radio_columns
 from engine.run._measure.window import after_warmup
 from engine.run.batch import results
-from engine.run.report import radios, run_report
+from engine.run.report import run_report
 from engine.sweeps.metrics import with_ratios
 
 _ALLOCATIONS_PER_COLLECTION = 100_000
@@ -134,28 +136,19 @@ class Played:
 
         The values are in the order of `DELIVERY_COLUMNS`. Times are rounded as in the report.
         """
-        nodes, channels = self.nodes, self.run.channels
-        return [
-            (
-                *(publication.id, channels[publication.channel], nodes[publication.node], nodes[subscriber]),
-                *(round(seconds, 9) for seconds in (publication.t, delivered_s, delivered_s - publication.t)),
-                *(hops, subscriber in publication.expected),
-            )
-            for publication in self.books.publications
-            for subscriber, (delivered_s, hops) in sorted(
-                publication.delivered.items(), key=lambda entry: (entry[1][0], entry[0])
-            )
-        ]
+        arrivals = (
+            (p, [v for _, v in sorted((t, v) for v, (t, _) in p.delivered.items())])
+            for p in self.books.publications
+        )
+        columns = pair_columns(self.run, self.books, arrivals, self.nodes)
+        columns |= rounded_columns({name: columns[name] for name in DELIVERY_COLUMNS if name.endswith("_s")})
+        return list(zip(*(columns[name] for name in DELIVERY_COLUMNS), strict=True))
 
     def radio_use(self) -> dict[str, list[Any]]:
         """The report's columns of `radio_use` and `radio_budget`, without the ids."""
-        window, split = after_warmup(self.run), not self.books.untraced
-        columns: dict[str, Any] = {
-            **radios(self.run.simulation, split=split, use=window.radio_use)["nodes"],
-            **window.radio_budget.reported(self.run.network.ids)["nodes"],
-        }
-        del columns["node"]
-        return columns
+        window = after_warmup(self.run)
+        use = radio_columns(window.radio_use, split=not self.books.untraced)
+        return rounded_columns(use | window.radio_budget.columns())
 
     def title(self) -> str:
         """Return a caption with the protocol, the number of nodes and the simulated time."""

@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import socket
 import subprocess
 import sys
@@ -11,6 +12,7 @@ from pathlib import Path
 import pytest
 
 from spark_batch.java import java_home, java_options, spark_home
+from tests.spark_batch import study
 from tests.spark_batch.support import command, folder, plain_loop, rows, sweep
 
 pytestmark = pytest.mark.long
@@ -131,7 +133,7 @@ def test_large_task_code_is_uploaded_once_instead_of_with_each_task(server: str,
 OWN_SESSION = """
 import json, sys
 from pyspark.sql import SparkSession
-import ringcast, spark_batch.upload
+import ringcast, spark_batch.upload, study
 
 spark = SparkSession.builder.remote(sys.argv[1]).getOrCreate()
 spark.addTag("mine")
@@ -139,7 +141,7 @@ before = spark.conf.getAll
 rows = [row.asDict() for row in ringcast.sweep("sweep.json", spark=spark).collect()]
 spark_batch.upload.BATCH_VALUES = 60
 in_batches = [row.asDict() for row in ringcast.sweep("sweep.json", spark=spark, out="out").collect()]
-json.dump([rows, in_batches, spark.conf.getAll == before, list(spark.getTags())], sys.stdout)
+json.dump([rows, in_batches, study.totals(spark), spark.conf.getAll == before, list(spark.getTags())], sys.stdout)
 """
 
 
@@ -148,7 +150,8 @@ def test_a_sweep_on_a_users_connect_session_leaves_its_settings_and_tags_unchang
 ) -> None:
     of = sweep(repetitions=1, method="interpreted")
     (tmp_path / "sweep.json").write_text(json.dumps(of.plain))
+    shutil.copy(study.__file__, tmp_path)
     words = [sys.executable, "-c", OWN_SESSION, server]
     result = subprocess.run(words, cwd=tmp_path, check=False, capture_output=True, text=True, timeout=900)
     assert result.returncode == 0, result.stderr
-    assert json.loads(result.stdout) == [plain_loop(of), plain_loop(of), True, ["mine"]]
+    assert json.loads(result.stdout) == [plain_loop(of), plain_loop(of), study.TOTALS, True, ["mine"]]

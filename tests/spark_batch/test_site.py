@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -18,6 +19,7 @@ from spark_batch.cluster import HOST, WORKER, Cluster
 from spark_batch.java import java_home, java_options, spark_home
 from spark_batch.worker_check import PACKAGES
 from tests.backend.support import wait_for
+from tests.spark_batch import study
 from tests.spark_batch.support import command, folder, plain_loop, ringcast, rows, sweep
 from tests.spark_batch.test_worker import Worker
 
@@ -159,8 +161,10 @@ def test_spark_submit_options_and_spark_defaults_conf_override_our_defaults(site
 
 def test_a_script_under_spark_submit_can_run_a_sweep_without_creating_a_session(tmp_path):
     (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    shutil.copy(study.__file__, tmp_path)
     (tmp_path / "script.py").write_text(
         "import ringcast; rows = ringcast.sweep('sweep.json'); print(rows.count(), rows.sparkSession.sparkContext.master)"
+        "; import study; print(study.totals())"
     )
     words = [
         spark_home() / "bin/spark-submit",
@@ -174,11 +178,12 @@ def test_a_script_under_spark_submit_can_run_a_sweep_without_creating_a_session(
         [*words, "script.py"], cwd=tmp_path, env=env, capture_output=True, text=True, check=False
     )
     assert f"{SWEEP.runs} local[1]" in done.stdout.splitlines(), done.stdout + done.stderr
+    assert str(study.TOTALS) in done.stdout.splitlines(), done.stdout + done.stderr
 
 
 LOSES_AN_EXECUTOR = """
 import json, sys, time
-import ringcast, spark_batch.upload
+import ringcast, spark_batch.upload, study
 from spark_batch.session import connect
 
 session = connect(sys.argv[1], {"spark.executor.memory": "512m", "spark.executor.cores": "1"})
@@ -186,22 +191,24 @@ while session.count_slots() < 2:
     time.sleep(0.1)
 spark_batch.upload.BATCH_VALUES = 60
 rows = ringcast.sweep("sweep.json", spark=session.spark)
+totals = study.totals(session.spark)
 context = session.spark.sparkContext._jsc.sc()
 executors = [executor for executor in "01" if context.statusStore().executorSummary(executor).rddBlocks()]
 assert context.killExecutor(executors[0])
 while context.statusStore().executorSummary(executors[0]).isActive():
     time.sleep(0.1)
-json.dump([row.asDict() for row in rows.collect()], sys.stdout)
+json.dump([[row.asDict() for row in rows.collect()], totals], sys.stdout)
 """
 
 
 def test_the_returned_data_frame_survives_the_loss_of_an_executor(site, tmp_path):
     site.add_worker()
     (tmp_path / "sweep.json").write_text(json.dumps(SWEEP.plain))
+    shutil.copy(study.__file__, tmp_path)  # it also tries the tables of deliveries and nodes on this cluster
     words = [sys.executable, "-c", LOSES_AN_EXECUTOR, site.master]
     done = subprocess.run(words, cwd=tmp_path, env=ENV, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr[-3000:]
-    assert json.loads(done.stdout) == plain_loop(SWEEP)
+    assert json.loads(done.stdout) == [plain_loop(SWEEP), study.TOTALS]
 
 
 OTHER_PYTHONS = """

@@ -10,6 +10,7 @@ import pytest
 
 import ringcast
 from engine.run._measure import figure_types
+from engine.run._measure.tables import TABLES
 from engine.sweeps._columns import axis_columns
 from engine.sweeps.document import load_sweep
 from engine.sweeps.rows import row_columns
@@ -43,6 +44,12 @@ def test_the_manual_names_every_column_of_the_tables_of_a_sweep():
     summary = _statistics.summary(sweep, rows, ["delivery_ratio"], lambda *_: None)
     differences = _statistics.differences(sweep, rows, ["delivery_ratio"])
     assert missing({*columns, *summary, *differences} - axes, page("sweeps.md") + page("python.md")) == []
+
+
+def test_the_manual_names_every_column_of_the_tables_of_deliveries_and_nodes():
+    assert (
+        missing([name for table in TABLES.values() for name in table.types], page("sweep-reference.md")) == []
+    )
 
 
 @pytest.mark.parametrize("name", ["ComparisonFigures", "Figures", "HealingFigures", "OwnMetricFigure"])

@@ -1,0 +1,31 @@
+"""A user's module that aggregates both tables for a protocol class. Tests copy it beside their scripts."""
+
+import ringcast
+
+TOTALS = [[["delivered", 1, 2], ["delivered", 3, 2]], [[0, 4], [1, 4]]]
+"""Each of two runs has a delivery over one hop and over three hops, and each of its four nodes sends once."""
+
+
+class StudyFlood(ringcast.Protocol):
+    def start(self):
+        self.seen = set()
+
+    def publish(self, p):
+        self.flood(None, p)
+
+    @ringcast.message
+    def flood(self, sender, p: ringcast.Publication):
+        if p.id not in self.seen:
+            self.seen.add(p.id)
+            self.deliver(p)
+            self.all.flood(p)
+
+
+def totals(spark=None):
+    events = [{"t": 0, "do": "subscribe", "node": node, "channel": "a"} for node in "13"]
+    events.append({"t": 6, "do": "publish", "node": "0", "channel": "a"})
+    base = {"protocol": StudyFlood, "topology": {"kind": "line", "n": 4}, "events": events, "duration_s": 9}
+    deliveries = ringcast.sweep_deliveries(base=base, repetitions=2, spark=spark)
+    nodes = ringcast.sweep_nodes(base=base, repetitions=2, spark=spark)
+    frames = deliveries.groupBy("state", "hops").count(), nodes.groupBy("run").sum("sent")
+    return [sorted(map(list, frame.collect())) for frame in frames]
