@@ -6,6 +6,7 @@ after the colon is the description for --help. A contender is an engine or progr
 
 import argparse
 from importlib import import_module
+from types import ModuleType
 
 PARTS = (
     "engine",
@@ -23,16 +24,24 @@ PARTS = (
     "scale",
     "spark",
     "steps",
+    "tables",
     "waits",
 )
 """The names of the benchmarks. The first is the default."""
 FORMER_DEFAULT = "backend.research.bench.interpreted"
 """The default of version 1.0.0. Its options still choose it."""
+_PRIVATE_MODULES = {"tables": "_tables"}
+
+
+def _module(part: str | None) -> ModuleType:
+    """Import the module of the benchmark `part`, or of the default benchmark for None."""
+    name = part or PARTS[0]
+    return import_module(f"backend.research.bench.{_PRIVATE_MODULES.get(name, name)}")
 
 
 def parser(part: str | None) -> argparse.ArgumentParser:
     """Return the argument parser of the benchmark `part`, or of the default benchmark for None."""
-    module = import_module(f"backend.research.bench.{part or PARTS[0]}")
+    module = _module(part)
     others = ", ".join(f"ringcast bench {other}" for other in PARTS[1:])
     options = argparse.ArgumentParser(
         prog=f"ringcast bench {part}" if part else "ringcast bench",
@@ -58,5 +67,5 @@ def main(argv: list[str]) -> int:
     if part is None and not {"-h", "--help"} & set(argv):
         part, argv = PARTS[0], [PARTS[0], *argv]  # which refuses the options of the former default
     args = parser(part).parse_args(argv[1:] if part else argv)
-    code: int = import_module(f"backend.research.bench.{part or PARTS[0]}").measure(args)
+    code: int = _module(part).measure(args)
     return code

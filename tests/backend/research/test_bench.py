@@ -171,6 +171,7 @@ def test_the_general_help_lists_the_benchmarks_and_each_benchmark_has_its_own_he
         (["kernels", "--way", "ringps"], "--way: the benchmark always measures all routing schemes"),
         (["radio", "--stretch", "0"], "--stretch: '0'; the value must be above 0 and at most"),
         (["radio", "--stretch", "nan"], "--stretch: 'nan'; the value must be above 0 and at most"),
+        (["tables", "--runs", "0"], "--runs: '0'; use a whole number from 1 to"),
         (["spark", "--runs", "1.5"], "--runs: '1.5'; use a whole number from 1 to"),
     ],
 )

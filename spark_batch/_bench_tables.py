@@ -1,0 +1,98 @@
+"""Measures one sweep or table for `ringcast bench tables`, and prints its rows, CPU time and peak memory as JSON.
+
+Usage: python -m spark_batch._bench_tables sweep|deliveries|nodes RUNS. Each measurement needs a process of its own,
+because neither Python nor Java returns its memory.
+"""
+
+import json
+import sys
+import threading
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+
+import psutil
+
+from engine.sweeps import Sweep, load_sweep
+from spark_batch._table_frame import lazy_table
+from spark_batch.data_frame import play_sweep
+from spark_batch.session import Session, connect
+
+SAMPLE_S = 0.1
+
+
+def sweep_of(runs: int) -> Sweep:
+    """Return a sweep of PSVR on 100 nodes, in which each run has 200 publications and about 10,000 deliveries."""
+    traffic = {
+        "publishers": 10,
+        "subscribers": 50,
+        "publications": "periodic",
+        "rate_per_s": 1,
+        "start_s": 40,
+    }
+    base = {
+        "version": 1,
+        "topology": {"kind": "geometric", "n": 100, "mean_degree": 12},
+        "protocol": {"name": "psvr"},
+        "workload": traffic,
+        "duration_s": 60,
+    }
+    fields = {"repetitions": runs, "method": "compiled", "metrics": ["hops_per_delivery", "delay_s"]}
+    return load_sweep({"version": 1, "base": base, **fields})
+
+
+def aggregate(session: Session, kind: str, runs: int) -> int:
+    """Simulate the runs, aggregate their rows on Spark, and return the number of rows."""
+    if kind == "sweep":
+        return play_sweep(sweep_of(runs), session.spark, None).count()
+    table = lazy_table(kind, sweep_of(runs), session.spark, None)
+    key, value = ("hops", "delay_s") if kind == "deliveries" else ("node", "energy_j")
+    return sum(row["count(1)"] for row in table.groupBy(key).agg({"*": "count", value: "avg"}).collect())
+
+
+def cpu_seconds() -> float:
+    """Return the CPU time of this process and its descendants, including those that have ended."""
+    seconds = 0.0
+    for process in (psutil.Process(), *psutil.Process().children(recursive=True)):
+        with suppress(psutil.NoSuchProcess):
+            times = process.cpu_times()
+            seconds += times.user + times.system + times.children_user + times.children_system
+    return seconds
+
+
+@contextmanager
+def peak_memory() -> Iterator[dict[str, int]]:
+    """Yield a dict that holds the highest resident memory of this process and of Java while the block runs."""
+    java = next(x for x in psutil.Process().children(recursive=True) if x.name().startswith("java"))
+    processes = {"python_bytes": psutil.Process(), "java_bytes": java}
+    peaks, ended = {name: x.memory_info().rss for name, x in processes.items()}, threading.Event()
+
+    def sample() -> None:
+        while not ended.wait(SAMPLE_S):
+            peaks.update({name: max(peaks[name], x.memory_info().rss) for name, x in processes.items()})
+
+    thread = threading.Thread(target=sample)
+    thread.start()
+    try:
+        yield peaks
+    finally:
+        ended.set()
+        thread.join()
+
+
+def main(kind: str, runs: int) -> None:
+    """Print the measurement of this kind and size."""
+    # Spark fails a job whose results for the driver exceed this size.
+    session = connect("local[1]", {"spark.driver.maxResultSize": "1m"})
+    try:
+        aggregate(session, kind, 2)  # loading code is not measured
+        with peak_memory() as peaks:
+            before = cpu_seconds()
+            rows = aggregate(session, kind, runs)
+            cpu_s = cpu_seconds() - before
+    finally:
+        session.stop()
+    sys.stdout.write(json.dumps({"kind": kind, "runs": runs, "rows": rows, "cpu_s": cpu_s, **peaks}) + "\n")
+
+
+if __name__ == "__main__":
+    main(sys.argv[1], int(sys.argv[2]))
