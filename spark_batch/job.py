@@ -18,6 +18,7 @@ from typing import TypeVar
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, _extension, _sources
+from engine.sweeps._baseline import baseline_first
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import _SOURCES
 from engine.sweeps.rows import disk_bytes
@@ -144,7 +145,7 @@ class Job:
             # Workers on other machines need a copy of Ringcast's code.
             program = None if self.session.local else self._in_thread(lambda: self._pack_program(sweep))
             with Waves(self.session, sweep, plan, self.tag, program, origin, earlier_rows) as waves:
-                self._play_missing(waves, summaries, counter, ownership, run_s)
+                self._play_missing(sweep, waves, summaries, counter, ownership, run_s)
         self._report(counter.progress("summarising"))
         ownership.check()
         summaries.write_final(counter.done, counter.failed)
@@ -161,7 +162,13 @@ class Job:
             self.folder.write(_SOURCES, _sources.pack(sweep))
 
     def _play_missing(
-        self, waves: Waves, summaries: Summaries, counter: ChunkCounter, ownership: Ownership, run_s: float
+        self,
+        sweep: Sweep,
+        waves: Waves,
+        summaries: Summaries,
+        counter: ChunkCounter,
+        ownership: Ownership,
+        run_s: float,
     ) -> None:
         """Simulate the missing chunks, the small ones first, and report progress until they are done.
 
@@ -197,7 +204,7 @@ class Job:
             if seconds_per_run * (counter.plan.runs - counter.done) > SHORT_S:
                 summarise(pairs=False)
         with _PartialSummaries(self, summarise, counter):
-            waves.play(self._missing(counter), store, poll)
+            waves.play(self._missing(sweep, counter), store, poll)
 
     def _stop_if_cancelled(self) -> None:
         if self._cancelled.is_set():
@@ -227,9 +234,9 @@ class Job:
             raise errors[0]
         return results[0]
 
-    def _missing(self, counter: ChunkCounter) -> Iterator[int]:
-        """Return the numbers of the unfinished chunks, in the order of the plan."""
-        return (number for number in counter.plan.order() if number not in counter.chunks)
+    def _missing(self, sweep: Sweep, counter: ChunkCounter) -> Iterator[int]:
+        """Return the numbers of the unfinished chunks, in the order in which they are simulated."""
+        return (number for number in baseline_first(sweep, counter.plan) if number not in counter.chunks)
 
 
 class _PartialSummaries:
