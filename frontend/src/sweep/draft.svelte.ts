@@ -9,11 +9,12 @@ import { BaseScenario } from './baseScenario.svelte'
 import { isSameValue } from './compositeAxes'
 import { lengthOf, pathOf, pathsOf, runsOf, valueAt, withChanges, withOnly } from './document'
 import type { Axis, PlainAxis, SweepDocument, ZipAxis } from './document'
+import { failureAxisOf } from './failures/axis'
 import { fieldsToVary, isComposite, SEEDS, titleOfPath } from './fields'
 import type { SweepField } from './fields'
 import { measureOf, defaultMeasures, importantFirst, withDeliveryRatio } from './measures'
 import { candidates, editable, inProportion, proposal } from './proposals'
-import { defaultTitle } from './title'
+import { defaultTitle, FAILURE_QUESTION } from './title'
 import { missingTraffic, withTimeToArrive } from './traffic'
 
 const REPETITIONS = 60
@@ -85,14 +86,18 @@ export class Draft {
   )
   /** The first fields of the axes that have several values. */
   private readonly varied = $derived(this.axes.filter((axis) => lengthOf(axis) > 1).map(pathOf))
+  /** The axis along which each node fails in turn, if there is one. */
+  readonly failureAxis = $derived(failureAxisOf({ axes: this.axes, metrics: this.metrics }))
   readonly defaultTitle = $derived(
-    defaultTitle(
-      this.varied.map((path) => titleOfPath(path, this.fields).title),
-      this.compare !== null && this.varied.includes(this.compare)
-        ? titleOfPath(this.compare, this.fields).title
-        : null,
-      measureOf(this.measured[0] ?? 'messages', this.protocol).title,
-    ),
+    this.failureAxis
+      ? FAILURE_QUESTION
+      : defaultTitle(
+          this.varied.map((path) => titleOfPath(path, this.fields).title),
+          this.compare !== null && this.varied.includes(this.compare)
+            ? titleOfPath(this.compare, this.fields).title
+            : null,
+          measureOf(this.measured[0] ?? 'messages', this.protocol).title,
+        ),
   )
   /** What a title may name: the first metric, the fault, the fields that vary, and the number of protocols or networks. */
   private readonly question = $derived(
@@ -189,7 +194,7 @@ export class Draft {
 
   /** Returns the part of an axis that the form can edit, or null if the axis is read-only. */
   editable(axis: Axis): PlainAxis | null {
-    return editable(axis, this.field(pathOf(axis)))
+    return pathOf(axis) === this.failureAxis?.path ? null : editable(axis, this.field(pathOf(axis)))
   }
 
   has(path: string): boolean {

@@ -19,6 +19,15 @@ const GNP = { topology: { kind: 'gnp', n: 30 } }
 
 const sweep = (axes: Axis[], base: object = {}, compare?: string): SweepDocument =>
   asSweep({ base: { ...FIG5, ...base }, axes, repetitions: 20, compare })
+const NOTE = { t: 5, do: 'note', text: 'No node fails.' }
+const failing = (axes: Axis[], compare?: string): SweepDocument => ({
+  ...sweep(
+    [...axes, { path: 'events.0', values: [NOTE, { t: 5, do: 'fail-node', node: 'a' }] }],
+    { events: [NOTE] },
+    compare,
+  ),
+  metrics: ['expected', 'delivered', 'cut_off'],
+})
 const said = (document: SweepDocument): string =>
   phrasesOf(document, NAMES)
     .map(({ lead, text }) => `${lead} [${text}]`)
@@ -32,6 +41,11 @@ describe('the sentence of a sweep', () => {
       sweep([], { topology: { kind: 'builtin', name: 'psvr-fig4' } }),
     ],
     ['Compare [3 protocols] by [delay] in [Fig. 5]', sweep([PROTOCOLS], {}, 'protocol')],
+    ['Measure [delay] for [PSVR] across [the node that fails] in [Fig. 5]', failing([])],
+    [
+      'Measure [delay] for [3 protocols] across [the node that fails] in [Fig. 5]',
+      failing([PROTOCOLS], 'protocol'),
+    ],
     ['Measure [delay] across [3 protocols] in [Fig. 5]', sweep([PROTOCOLS])],
     ['Measure [delay] for [PSVR] across [loss from 0 % to 20 %] in [Fig. 5]', sweep([LOSS])],
     ['Compare [3 values of loss] by [delay] for [PSVR] in [Fig. 5]', sweep([LOSS], {}, 'radio.loss')],

@@ -14,6 +14,7 @@ import { sizeOf } from './compositeAxes'
 import { asPercent, dimensionsOf, withUnit } from './dimensions'
 import { lengthOf, pathOf, pathsOf, plainAxes } from './document'
 import type { Axis, SweepDocument } from './document'
+import { failureAxisOf } from './failures/axis'
 import { isComposite, titleOfPath } from './fields'
 import type { SweepField } from './fields'
 import { eventText, isFault } from './questions/fault'
@@ -46,11 +47,15 @@ export function phrasesOf(document: SweepDocument, names: Names): Phrase[] {
   const paths = pathsOf(axes)
   const varies: Varies = (path) => paths.some((own) => `${path}.`.startsWith(`${own}.`))
   const several = axes.filter((axis) => lengthOf(axis) !== 1)
-  const compared = several.find((axis) => pathsOf([axis]).includes(compare ?? ''))
+  const failing = axes[failureAxisOf(document)?.index ?? -1]
+  // A sweep over failures has a map for each protocol, and ranks nodes instead of protocols.
+  const compared = failing ? undefined : several.find((axis) => pathsOf([axis]).includes(compare ?? ''))
+  const mapped = failing ? several.filter((axis) => pathOf(axis) === 'protocol') : []
   const phrase = (lead: string, axis: Axis): Phrase => {
     const path = pathOf(axis)
     // The server refuses two axes of one field, but the draft has to be shown until it is corrected.
     const key = axes.find((other) => pathOf(other) === path) === axis ? path : `axes.${axes.indexOf(axis)}`
+    if (axis === failing) return { key, lead, text: 'the node that fails', part: 'axes' }
     // A single list of events without a label reads like the events of the base scenario.
     if (path === 'events' && 'values' in axis && axis.values.length === 1 && !axis.labels) {
       const faults = faultsText({ ...base, events: axis.values[0] as unknown as ScenarioEvent[] }, [])
@@ -70,10 +75,10 @@ export function phrasesOf(document: SweepDocument, names: Names): Phrase[] {
     ...(compared ? [phrase('Compare', compared)] : []),
     ...fixed('metrics', compared ? 'by' : 'Measure', names.measure, 'measure'),
     ...fixed('protocol', 'for', varies('protocol.name') ? '' : names.protocol, 'axes'),
-    ...listed('for', only('protocol')),
+    ...listed('for', [...only('protocol'), ...mapped]),
     ...listed(
       'across',
-      several.filter((axis) => axis !== compared),
+      several.filter((axis) => axis !== compared && !mapped.includes(axis)),
     ),
     ...listed('using', others),
     ...fixed('faults', 'after', faultsText(base, paths), 'events'),

@@ -1,6 +1,9 @@
 /** Builds the default title of a sweep, which is the question that it answers. */
 import { andList, capitalise } from '../util/format'
 
+/** The title of a sweep in which each node fails in turn. */
+export const FAILURE_QUESTION = 'Which failure hurts most?'
+
 /** Phrases the question from the titles of all axes, of the compared axis, and of the first metric. */
 export function defaultTitle(axes: readonly string[], compared: string | null, measure: string): string {
   const varied = axes.filter((title) => title !== compared).map(inside)

@@ -18,7 +18,10 @@ export interface FailureAxis {
  * Returns the axis that replaces one event, first by a `note` and then by `fail-node` for different nodes. Returns null
  * if the sweep has no such axis, does not record the `COUNTS`, or varies the network.
  */
-export function failureAxisOf({ axes, metrics }: SweepDocument): FailureAxis | null {
+export function failureAxisOf({
+  axes,
+  metrics,
+}: Pick<SweepDocument, 'axes' | 'metrics'>): FailureAxis | null {
   if (!COUNTS.every((name) => metrics.includes(name))) return null
   if (pathsOf(axes).some((path) => /^(topology|mobility)\b/.test(path))) return null
   for (const [index, axis] of axes.entries()) {

@@ -63,9 +63,13 @@
     />{:else}
     <div class="box">
       <span>
-        {pathsOf([axis])
-          .map((of) => titleOf(of).title)
-          .join(' with ')}
+        {#if draft.failureAxis?.path === pathOf(axis)}
+          Each of {plural(draft.failureAxis.nodes.length, 'node')} fails in turn
+        {:else}
+          {pathsOf([axis])
+            .map((of) => titleOf(of).title)
+            .join(' with ')}
+        {/if}
       </span><button type="button" class="link" onclick={() => draft.remove(pathOf(axis))}> remove </button>
     </div>
     {#if isZip(axis) && (!part || axis === own)}

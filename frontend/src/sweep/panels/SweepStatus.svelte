@@ -4,6 +4,7 @@
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Popover from '../../ui/Popover.svelte'
   import { durationText, count, plural, capitalise } from '../../util/format'
+  import { failureAxisOf } from '../failures/axis'
   import { paceText } from '../pace'
   import type { Result } from '../result.svelte'
   import StateSign from './StateSign.svelte'
@@ -22,6 +23,14 @@
   const active = $derived(job?.state === 'running' || job?.state === 'queued')
   const isComplete = $derived(job?.state === 'done' && !job.failed)
   let failures = $state<ReturnType<typeof Popover>>()
+
+  /** Where every node fails in turn, these warnings only repeat the question. A run's own results still list them. */
+  const OF_FAILURES = ['out-of-reach', 'ignored-requests']
+  const warnings = $derived.by(() => {
+    const all = result.summary?.warnings ?? []
+    const failsNodes = result.document && failureAxisOf(result.document)
+    return failsNodes ? all.filter(({ kind }) => !OF_FAILURES.includes(kind)) : all
+  })
 
   const how = $derived.by(() => {
     if (!job) return ''
@@ -97,7 +106,7 @@
     </div>
   </div>
 {/if}
-{#each result.summary?.warnings ?? [] as { kind, message } (kind)}
+{#each warnings as { kind, message } (kind)}
   <p class="note warned" data-testid="sweep-warnings">{message}</p>
 {/each}
 {#if result.offline}
