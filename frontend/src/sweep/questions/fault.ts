@@ -65,7 +65,7 @@ export const inOrder = (events: readonly ScenarioEvent[] = []): ScenarioEvent[] 
  * Returns whether an event is a fault storm that adds or removes nodes. Later events may name such nodes, which differ
  * between seeds.
  */
-function reshapes(event: ScenarioEvent): boolean {
+export function reshapes(event: ScenarioEvent): boolean {
   const { joins_per_s, leaves_per_s } = event as { joins_per_s?: number; leaves_per_s?: number }
   return Boolean(joins_per_s || leaves_per_s)
 }

@@ -6,6 +6,7 @@ import type { Thumbnail } from '../../wire/messages.gen'
 import { asPercent } from '../dimensions'
 import { labelOf, plainAxes, valuesOf } from '../document'
 import type { SweepDocument } from '../document'
+import { failureAxisOf } from '../failures/axis'
 import { isFault } from './fault'
 
 /** `cut` has both ends of each failed link in turn. */
@@ -109,8 +110,15 @@ function markFaults(picture: Picture, faults: readonly ScenarioEvent[], ids: rea
   picture.route = reached.slice(1).flatMap((v, k) => [reached[k]!, v])
 }
 
+/** Draws a few nodes as failed, at equal distances along a long route. */
+function markSomeFailures(picture: Picture): void {
+  const route = longRoute(picture, longRoute(picture, picture.links[0] ?? 0).at(-1)!)
+  for (const share of [0.2, 0.5, 0.8]) picture.symbols[route[Math.floor(share * route.length)]!] = 'failed'
+}
+
 /** Returns the illustration of a question. `world` is its network, or null if it does not use the run's static network. */
-export function illustrationOf({ base, axes }: SweepDocument, world: World | null): Illustration {
+export function illustrationOf(document: SweepDocument, world: World | null): Illustration {
+  const { base, axes } = document
   const axis = plainAxes(axes[0]!)[0]!
   const values = valuesOf(axis).map(Number)
   const several = (noun: string, draw: (value: number) => Thumbnail): Illustration => ({
@@ -134,6 +142,11 @@ export function illustrationOf({ base, axes }: SweepDocument, world: World | nul
           world.unit_m,
         )
       : madeUp(20, undefined, 0)
+  const failing = failureAxisOf(document)?.nodes.length
+  if (failing) {
+    markSomeFailures(picture)
+    return { networks: [{ picture }], varied: { title: 'node that fails', values: [`1 of ${failing}`] } }
+  }
   const faults = (base.events ?? []).filter(isFault)
   const last = faults.filter(({ t }) => t === faults.at(-1)?.t)
   markFaults(picture, last, world && world.n <= MOST_NODES ? world.ids : [])

@@ -17,10 +17,12 @@ import { runsOf } from '../document'
 import type { ListAxis, SweepDocument } from '../document'
 import { fieldsToVary, titleOfPath } from '../fields'
 import { pageOf } from '../pageFixture'
+import { failureQuestion, whyNoFailures } from './failure'
 import { questionsAbout } from './questions'
 import type { Question } from './questions'
 import { needsWriting } from './setting'
 import { shapeOf } from './situation'
+import type { Situation } from './situation'
 
 interface Start {
   group: string
@@ -42,9 +44,13 @@ const { starts, protocols, schema } = engine<{ starts: Start[]; protocols: Proto
   'starts',
 )
 
-/** Returns the ready questions for a starting point after `now` simulated seconds. */
-function ask({ scenario, ids, links, judged, written }: Start, now = 600, plugIn?: Protocol): Question[] {
-  return questionsAbout({
+/** Returns the facts about a starting point after `now` simulated seconds. */
+function situationAt(
+  { scenario, ids, links, judged, written }: Start,
+  now = 600,
+  plugIn?: Protocol,
+): Situation {
+  return {
     scenario,
     protocol: plugIn ?? protocols.find(({ name }) => name === scenario.protocol.name)!,
     protocols,
@@ -53,8 +59,10 @@ function ask({ scenario, ids, links, judged, written }: Start, now = 600, plugIn
     now,
     network: shapeOf(worldOf(ids, links)),
     written: needsWriting(scenario, schema, ids.length) ? written : null,
-  })
+  }
 }
+const ask = (one: Start, now?: number, plugIn?: Protocol): Question[] =>
+  questionsAbout(situationAt(one, now, plugIn))
 const start = (title: string): Start => starts.find((one) => one.title === title)!
 const names = (title: string): string[] => ask(start(title)).map(({ document }) => document.name)
 /** Returns the question that compares how fast protocols heal. */
@@ -92,6 +100,18 @@ describe('the ready questions', () => {
     const documents = all.map(({ document }) => document)
     const problems = engine<(string | null)[]>('check', documents)
     expect(all.flatMap(({ title }, i) => (problems[i] === null ? [] : `${title} ${problems[i]}`))).toEqual([])
+  }, 120_000)
+
+  it('include a question about failures that the server accepts for edited runs and the first visit', () => {
+    const offered = starts
+      .filter(({ group, title }) => group === 'run' || title === 'first-visit')
+      .filter((one) => !whyNoFailures(situationAt(one)))
+    const documents = offered.map((one) => failureQuestion(situationAt(one)).document)
+    const problems = engine<(string | null)[]>('check', documents)
+    expect(
+      offered.flatMap(({ title }, i) => (problems[i] === null ? [] : `${title} ${problems[i]}`)),
+    ).toEqual([])
+    expect(offered.map(({ title }) => title)).toEqual(expect.arrayContaining(['first-visit', 'clients']))
   }, 120_000)
 
   it('ask about loss, healing and size on the first visit', () =>

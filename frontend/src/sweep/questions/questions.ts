@@ -31,6 +31,8 @@ export interface Question {
   notes: string[]
   /** Its name is the question. */
   document: SweepDocument
+  /** Whether the sweep takes so long that the user should see its estimate before it starts. */
+  isLong?: boolean
 }
 
 const MOST_QUESTIONS = 3
@@ -83,14 +85,9 @@ function delivery(situation: Situation, name: string, varies: string, axis: List
   const roles = rolesOf(situation, setting, { fewest: isMobile(setting.scenario) ? 1 : USUAL_SUBSCRIBERS })
   const base = withTraffic(setting, protocol, roles)
   const work = axis.values.length * workOf(setting, base.duration_s)
-  const faulty = situation.scenario.events?.some((event) => !ROUTINE.has(event.do))
   return {
     varies: `${varies}, with ${protocol.title}${setting.own ? ' on this network' : ''}.`,
-    notes: [
-      ...setting.notes,
-      roles.note,
-      faulty ? 'Faults and changes during the run are left out.' : '',
-    ].filter(Boolean),
+    notes: [...setting.notes, roles.note, leftOutNote(situation)].filter(Boolean),
     document: sweep(name, base, axis, [DELIVERY_RATIO, 'transmissions_per_delivery', 'messages'], work, [
       protocol,
     ]),
@@ -98,6 +95,12 @@ function delivery(situation: Situation, name: string, varies: string, axis: List
 }
 
 const ROUTINE = new Set(['subscribe', 'unsubscribe', 'publish', 'note', 'guess', 'plant'])
+
+/** Returns the note of a question that leaves out the run's faults, or an empty string if the run has none. */
+export const leftOutNote = ({ scenario }: Situation): string =>
+  scenario.events?.some((event) => !ROUTINE.has(event.do))
+    ? 'Faults and changes during the run are left out.'
+    : ''
 
 /**
  * Builds the question of which protocol heals fastest, or null if it does not apply. Mobile nodes never let a protocol
@@ -210,7 +213,7 @@ function growing(situation: Situation): { settings: Setting[]; axis: ListAxis; n
  */
 const widest = (settings: readonly Setting[]): Setting => maxBy(settings, ({ extent }) => extent.diameter)!
 
-type Timed = Scenario & { duration_s: number }
+export type Timed = Scenario & { duration_s: number }
 
 /** Returns the name of the base scenario. The result page shows only this name, so it mentions changed traffic. */
 function nameOf({ scenario }: Setting, { note }: Roles, fault = ''): string {
@@ -219,7 +222,7 @@ function nameOf({ scenario }: Setting, { note }: Roles, fault = ''): string {
 }
 
 /** Returns the setting's scenario with traffic, and with a duration that lets the last publication arrive. */
-function withTraffic(setting: Setting, protocol: Protocol, roles: Roles): Timed {
+export function withTraffic(setting: Setting, protocol: Protocol, roles: Roles): Timed {
   const timing = timingOf(setting, [protocol])
   const traffic = publishes(protocol) ? trafficOf(roles, timing) : {}
   const name = roles.note ? { name: nameOf(setting, roles) } : {}

@@ -34,7 +34,11 @@ export const usesContent = ({ events = [], workload }: Scenario, { by_content }:
  * The publishers of the run, and its subscribers at the time `at`. If it lacks either, or has fewer subscribers than
  * `fewest`, more are chosen from its largest component. A workload is not extended, because the user has chosen its size.
  */
-export function rolesOf(situation: Situation, { own }: Setting, { fewest = 1, at = NaN } = {}): Roles {
+export function rolesOf(
+  situation: Situation,
+  { own }: Setting,
+  { fewest = 1, at = NaN, mostPublishers = MOST_PUBLISHERS } = {},
+): Roles {
   if (!own) return GENERATED_ROLES
   const { scenario, network } = situation
   const events = inOrder(scenario.events)
@@ -52,7 +56,7 @@ export function rolesOf(situation: Situation, { own }: Setting, { fewest = 1, at
   const workload = scenario['workload'] as Workload | undefined
   const lasting = network.connected.filter((id) => !transient.has(id))
   const roles = workload
-    ? { workload: withFewPublishers(workload), subscriptions, note: '' }
+    ? { workload: withFewPublishers(workload, mostPublishers), subscriptions, note: '' }
     : completed(situation, lasting, subscriptions, distinct(usable, 'publish').slice(0, PUBLICATIONS), fewest)
   if (usable.length === requests.length) return roles
   return { ...roles, note: `The traffic of added and removed nodes is left out. ${roles.note}`.trim() }
@@ -72,10 +76,13 @@ function subscriptionsAfter(events: readonly ScenarioEvent[]): ScenarioEvent[] {
   return distinct([...latest.values()], 'subscribe')
 }
 
-function withFewPublishers({ publishers = 1, ...rest }: Workload): NonNullable<Roles['workload']> {
+function withFewPublishers(
+  { publishers = 1, ...rest }: Workload,
+  most: number,
+): NonNullable<Roles['workload']> {
   const few = Array.isArray(publishers)
-    ? publishers.slice(0, MOST_PUBLISHERS)
-    : Math.min(MOST_PUBLISHERS, typeof publishers === 'number' ? publishers : 1)
+    ? publishers.slice(0, most)
+    : Math.min(most, typeof publishers === 'number' ? publishers : 1)
   // A subscription that moves would count as a further fault.
   return { ...rest, publishers: few, churn_per_s: 0 }
 }
@@ -141,7 +148,7 @@ function spaced(ids: readonly string[], taken: readonly string[], most: number):
   return Array.from({ length }, (_, i) => free[Math.floor((i * free.length) / length)] ?? '')
 }
 
-const PUBLICATIONS = 20
+export const PUBLICATIONS = 20
 
 /** The traffic in which the nodes subscribe once the protocol is `built`, and publish regularly once it is `ready`. */
 export function trafficOf(

@@ -51,7 +51,7 @@ export const radioSchema = ({ scenario, schema }: Situation): Schema =>
   radioModels(schema).find(({ name }) => name === radioOf(scenario).kind)?.schema ?? {}
 
 /** Returns why the run's network is too small or too large for a question, or an empty string if it is suitable. */
-function unsuitable({ scenario, protocol, network }: Situation): string {
+export function unsuitable({ scenario, protocol, network }: Situation): string {
   if (network.connected.length < 2 && !isMobile(scenario)) return 'has no links'
   if (network.nodes < 2) return 'has only one node'
   const most = Math.min(

@@ -31,6 +31,7 @@ export interface Extent {
 }
 
 export interface NetworkShape extends Extent {
+  ids: readonly string[]
   /** The ids in the largest component. */
   connected: string[]
   nameOf: (id: string) => string
@@ -53,5 +54,5 @@ export function shapeOf({ n, m, ids, names, from, to }: World): NetworkShape {
   // A second search from the farthest node of the first search gives the diameter, or nearly so.
   const diameter = [...hopsFrom(largest.at(-1) ?? 0, peers).values()].at(-1) ?? 0
   const connected = largest.map((v) => ids[v] ?? '')
-  return { nodes: n, links: m, diameter, connected, nameOf: (id) => names[ids.indexOf(id)] ?? id }
+  return { nodes: n, links: m, diameter, ids, connected, nameOf: (id) => names[ids.indexOf(id)] ?? id }
 }

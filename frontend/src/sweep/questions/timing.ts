@@ -88,6 +88,10 @@ export const workOf = ({ scenario, extent, timeScale }: Setting, duration_s: num
   (duration_s / timeScale) *
   (radioFacts(radioOf(scenario)).shares_medium ? MEDIUM_FACTOR : 1)
 
+/** Returns whether this `work` needs more than about three minutes on one core. */
+export const takesLong = (work: number, { compiled }: Protocol): boolean =>
+  work > 6 * (compiled ? WORK.compiled : WORK.interpreted)
+
 /**
  * Returns the number of seeds for this `work` per seed. The server chooses the engine, and a small question stays small
  * enough to be quick without compiled code.

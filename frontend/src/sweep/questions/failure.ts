@@ -1,0 +1,83 @@
+/** Builds the ready question "Which failure hurts most?", in which every node of the run's network fails in turn. */
+import type { ScenarioEvent } from '../../run/scenario'
+import { plural } from '../../util/format'
+import type { ListAxis } from '../document'
+import { COUNTS } from '../failures/axis'
+import { canLoseFrames } from '../failures/lossy'
+import { DELIVERY_RATIO } from '../measures'
+import { FAILURE_QUESTION } from '../title'
+import { reshapes } from './fault'
+import { leftOutNote, withTraffic } from './questions'
+import type { Question } from './questions'
+import { PUBLICATIONS, USUAL_SUBSCRIBERS, rolesOf } from './roles'
+import { isMobile, publishes, risksMessageStorm, settingOf, unsuitable } from './setting'
+import type { Situation } from './situation'
+import { takesLong, timingOf, workOf } from './timing'
+
+const MOST_NODES = 300
+/** If frames can be lost, the map's test of significance needs more seeds. */
+const SEEDS = { lossless: 2, lossy: 10 }
+const BASELINE = 'no failure'
+/** The labels that the server accepts. */
+const LABEL = /^(?:[^\p{C}\p{Z}]| ){1,100}$/u
+
+/** Returns why the question does not suit the run, as the end of a sentence, or an empty string if it does. */
+export function whyNoFailures(situation: Situation): string {
+  const { scenario, protocol, network } = situation
+  if (!publishes(protocol)) return `${protocol.title} delivers no publications`
+  if (isMobile(scenario)) return 'the nodes of this run move'
+  if (scenario.events?.some(reshapes)) return 'the nodes of this run come and go'
+  if (network.nodes > MOST_NODES) return `this network has more than ${MOST_NODES} nodes`
+  if (unsuitable(situation)) return `this network ${unsuitable(situation)}`
+  if (nodesOf(situation).length < 2) return 'this network has only one node at the start of the run'
+  if (risksMessageStorm(protocol) && canLoseFrames(settingOf(situation).scenario))
+    return `this radio loses frames, which can cause a message storm in ${protocol.title}`
+  return ''
+}
+
+/** Returns the ids of the nodes that exist at the start of the run. */
+function nodesOf({ scenario, network }: Situation): string[] {
+  const added = new Set(scenario.events?.map(({ id }) => id))
+  return network.ids.filter((id) => !added.has(id))
+}
+
+/** Builds the question for a run that `whyNoFailures` accepts. */
+export function failureQuestion(situation: Situation): Question {
+  const { protocol, network } = situation
+  const setting = settingOf(situation)
+  const roles = rolesOf(situation, setting, { fewest: USUAL_SUBSCRIBERS, mostPublishers: PUBLICATIONS })
+  const { events = [], ...rest } = withTraffic(setting, protocol, roles)
+  // The publications begin with the failure, so none of them is on its way to the node that fails.
+  const { ready: t, traffic } = timingOf(setting, [protocol])
+  const baseline: ScenarioEvent = { t, do: 'note', text: 'No node fails.' }
+  const base = { ...rest, events: [baseline, ...events] }
+  const nodes = nodesOf(situation)
+  const labels = [BASELINE, ...nodes.map(network.nameOf)]
+  const canLabel = new Set(labels).size === labels.length && labels.every((label) => LABEL.test(label))
+  const axis: ListAxis = {
+    path: 'events.0',
+    values: [baseline, ...nodes.map((node) => ({ t, do: 'fail-node', node }))],
+    ...(canLabel && { labels }),
+  }
+  const isLossy = canLoseFrames(base)
+  const repetitions = isLossy ? SEEDS.lossy : SEEDS.lossless
+  const isLong = takesLong(repetitions * axis.values.length * workOf(setting, base.duration_s), protocol)
+  return {
+    varies: `Each of ${plural(nodes.length, 'node')} fails in turn. A map shows what ${protocol.title} loses in the next ${traffic} s.`,
+    notes: [
+      roles.note,
+      leftOutNote(situation),
+      isLong ? 'The sweep takes long, so you first see an estimate.' : '',
+    ].filter(Boolean),
+    isLong,
+    document: {
+      version: 1,
+      name: FAILURE_QUESTION,
+      base,
+      axes: [axis],
+      first_seed: 1,
+      metrics: [DELIVERY_RATIO, ...COUNTS],
+      repetitions,
+    },
+  }
+}
