@@ -43,6 +43,9 @@ def network_of(document: dict[str, Any]) -> SweepNetwork:
         links=[end for link in run.network.links for end in link],
         parent=None,
         roots=[] if run.root == NONE else [run.root],
+        ids=list(run.network.ids),
+        names=list(run.network.names),
+        unit_m=run.network.scale_m,
     )
     # If nodes choose links by their quality or under a limit, the tree depends on the frames that they will receive.
     if "tree" in run.protocol.overlays and not (run.simulation.by_use or run.simulation.is_crowded):

@@ -200,6 +200,11 @@ class SweepPicture(BaseModel):
         description="in the tree once all layers are legitimate, -1: none; null: depends on the run"
     )
     roots: list[int] = Field(description="one root for each connected component that has a tree")
+    ids: list[str] = Field(default=[], description="the id of each node, as events name it")
+    names: list[str] = Field(default=[], description="the name of each node")
+    unit_m: float | None = Field(
+        default=None, description="the metres in one unit of x and y; null: the positions are only a drawing"
+    )
 
 
 class SweepNetwork(BaseModel):

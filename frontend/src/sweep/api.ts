@@ -10,6 +10,7 @@ import type {
   SweepEstimate,
   SweepFailure,
   SweepGone,
+  SweepNetwork,
   SweepRun,
   SweepSummary,
   SweepValues,
@@ -57,9 +58,10 @@ export const sweepsApi = {
   dots: (id: string, metric: string, limit: number) =>
     json<SweepDots>(at(id, `/dots?metric=${part(metric)}&limit=${limit}`)),
   run: (id: string, run: number) => json<SweepRun>(at(id, `/runs/${run}`)),
+  network: (id: string, run: number) => json<SweepNetwork>(at(id, `/runs/${run}/network`)),
   moment: (session: string, metric: string, signal: AbortSignal) =>
     json<MetricMoment>(`/api/sessions/${part(session)}/moment?metric=${part(metric)}`, { signal }),
-  failures: (id: string) => json<SweepFailure[]>(at(id, '/failures?limit=20')),
+  failures: (id: string, limit = 20) => json<SweepFailure[]>(at(id, `/failures?limit=${limit}`)),
   file: (id: string, rest: string): string => publicPath(at(id, rest)),
   live: (id: string): string => socketUrl(at(id, '/live')),
 }

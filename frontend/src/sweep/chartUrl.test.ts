@@ -47,6 +47,7 @@ it.each([
   '#',
   '#x=unknown&y=nothing&chart=pie&at.topology.n=9&at.radio.loss=-1&run=-2',
   '#run=1.5&dots=perhaps',
+  '#chart=map',
   '#relative.protocol=2&relative.unknown=0&relative.radio.loss=',
 ])('missing and invalid settings fall back to the defaults: %s', (hash) =>
   expect(read(hash)).toEqual({ view: first, run: null }),

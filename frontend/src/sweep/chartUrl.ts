@@ -56,7 +56,8 @@ export function parseView(
     view: {
       chart: among(
         'chart',
-        CHARTS.map(([kind]) => kind),
+        // Only a sweep that opens with the map has one.
+        CHARTS.map(([kind]) => kind).filter((kind) => kind !== 'map' || first.chart === 'map'),
         first.chart,
       ),
       metric: among('y', metrics, first.metric),

@@ -58,23 +58,32 @@ const unhealedRuns = (cells: readonly Cell[]): number =>
  */
 export function findingOf(shown: Shown): Answer {
   const found = shown.relative ? relativeAnswer(shown.cells, shown.x, shown.relative) : answerOf(shown)
-  const { state, runs, done, failed, truncated, covered = done } = shown.progress
-  const instead = (headline: string, lead: string): Answer => ({
-    headline,
-    details: [`${lead}: ${found.headline}.`],
-    open: false,
-  })
+  const early = provisional(found, shown.progress)
+  if (early) return early
+  if (shown.relative?.isSample)
+    return instead(found, 'No final answer: too many runs to pair', 'From a sample')
+  const points = [shown.x, shown.series, shown.facet].reduce((n, dim) => n * (dim?.values.length ?? 1), 1)
+  if (shown.progress.truncated && shown.cells.length < points)
+    return instead(found, 'No final answer: the chart lacks some points', 'Without them')
+  return shown.held?.length ? { ...found, headline: `${found.headline} (${shown.held.join(', ')})` } : found
+}
+
+/** Returns another headline, with the headline that was `found` among the details. */
+export const instead = (found: Answer, headline: string, lead: string): Answer => ({
+  headline,
+  details: [`${lead}: ${found.headline}.`],
+  open: false,
+})
+
+/** Returns what stands in for the answer that was `found`, or null if all runs have succeeded. */
+export function provisional(found: Answer, progress: Progress): Answer | null {
+  const { state, runs, done, failed, covered = done } = progress
   const of = `of ${plural(runs, 'run')}`
   const soFar = covered < done ? `So far, from ${count(covered)} of these runs` : 'So far'
-  if (state === 'pending' && done === runs) return instead(`Summarising ${plural(runs, 'run')}`, soFar)
-  if (state === 'pending') return instead(`No answer yet, after ${count(done)} ${of}`, soFar)
-  if (state === 'stopped') return instead(`No answer: stopped after ${count(done)} ${of}`, soFar)
-  if (failed) return instead(`No final answer: ${count(failed)} ${of} failed`, 'Without them')
-  if (shown.relative?.isSample) return instead('No final answer: too many runs to pair', 'From a sample')
-  const points = [shown.x, shown.series, shown.facet].reduce((n, dim) => n * (dim?.values.length ?? 1), 1)
-  if (truncated && shown.cells.length < points)
-    return instead('No final answer: the chart lacks some points', 'Without them')
-  return shown.held?.length ? { ...found, headline: `${found.headline} (${shown.held.join(', ')})` } : found
+  if (state === 'pending' && done === runs) return instead(found, `Summarising ${plural(runs, 'run')}`, soFar)
+  if (state === 'pending') return instead(found, `No answer yet, after ${count(done)} ${of}`, soFar)
+  if (state === 'stopped') return instead(found, `No answer: stopped after ${count(done)} ${of}`, soFar)
+  return failed ? instead(found, `No final answer: ${count(failed)} ${of} failed`, 'Without them') : null
 }
 
 /** Answers the sweep's question from the cells, regardless of whether all runs have finished. */

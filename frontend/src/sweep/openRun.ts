@@ -1,4 +1,5 @@
 /** Words the chosen run, and opens it in Play, where its digest is compared. */
+import { tick } from 'svelte'
 import { introduction } from '../state/introduction.svelte'
 import { notices } from '../state/notices.svelte'
 import { opening } from '../state/open.svelte'
@@ -7,23 +8,51 @@ import { sweepPage } from '../state/sweepPage.svelte'
 import { capitalise } from '../util/format'
 import type { SweepRun } from '../wire/messages.gen'
 import { pointName } from './dimensions'
+import { countsOf } from './failures/losses'
+import { runText } from './failures/words'
 import { DELIVERY_RATIO } from './measures'
 import { runSentence } from './moment'
 import { replayTimes } from './replayTimes'
 import type { Result } from './result.svelte'
 
+/** Selects a run, and scrolls to its replay, which is below the chart in a narrow window. */
+export async function chooseRun(result: Result, run: number): Promise<void> {
+  await result.select(run)
+  await tick()
+  document.querySelector('.run-pane')?.scrollIntoView({ block: 'nearest' })
+}
+
+/** Returns the metric at whose moment a run opens. A run of the map opens at its first miss, which *Why?* explains. */
+export function momentMetric({ maps, measure }: Result, run: SweepRun | null): string {
+  const counts = run && maps.isShown && countsOf(run.metrics)
+  if (!counts) return measure.name
+  return counts.delivered === counts.expected && counts.cut_off ? 'cut_off' : DELIVERY_RATIO
+}
+
 /** Returns what the pane beside the chart and Play say about the chosen run. */
-export function wordsOf({ runSession, recorded: { measure }, dims, job }: Result, run: SweepRun) {
+export function wordsOf({ runSession, recorded: { measure }, dims, job, maps }: Result, run: SweepRun) {
   const { replay } = runSession
   // The names of the nodes come with the connection.
   const moment = replay?.run.welcomed ? runSession.moment : null
   const value = run.metrics[measure.name] ?? null
+  const counts = maps.isShown && countsOf(run.metrics)
+  const failed = maps.nodeAt(run.point)
+  // The sentence about a failure names its node already.
+  const axes = counts ? maps.held.map(({ dim }) => dim) : dims
   return {
     sentence: run.error
       ? 'This run failed.'
-      : runSentence(measure, value, moment, (id) => replay?.run.name(id) ?? id, run.metrics[DELIVERY_RATIO]),
-    name: `${capitalise([pointName(run.values, dims), `seed ${run.seed}`].filter(Boolean).join(', '))}.`,
-    detail: moment?.detail ?? '',
+      : counts
+        ? runText(failed && maps.nameOf(failed), counts)
+        : runSentence(
+            measure,
+            value,
+            moment,
+            (id) => replay?.run.name(id) ?? id,
+            run.metrics[DELIVERY_RATIO],
+          ),
+    name: `${capitalise([pointName(run.values, axes), `seed ${run.seed}`].filter(Boolean).join(', '))}.`,
+    detail: (counts ? moment?.cause : moment?.detail) ?? '',
     caveat: job?.outdated ? `Engine ${run.engine} measured this dot, so its replay may differ.` : '',
   }
 }

@@ -17,6 +17,7 @@ import { plural } from '../util/format'
 import { Draft } from './draft.svelte'
 import { asSweep, pathsOf, pointsOf } from './document'
 import type { SweepDocument } from './document'
+import { FailureMaps } from './failures/maps.svelte'
 import { fieldsToVary, titleOfPath } from './fields'
 import type { Progress } from './finding'
 import { sweepPage } from '../state/sweepPage.svelte'
@@ -128,7 +129,21 @@ export class Result {
     const roles = this.view && rolesOf(this.view)
     return { x: this.dim(roles?.x), series: this.dim(roles?.series), facet: this.dim(roles?.facet) }
   })
-  private readonly firstView = $derived(this.document && defaultView(this.document, this.dims, this.metrics))
+  readonly maps: FailureMaps = new FailureMaps(() => ({
+    document: this.document,
+    schema: this.schema,
+    dims: this.dims,
+    view: this.view,
+    metric: this.metrics[0],
+  }))
+  /** The node that fails in the selected run, if the map shows that run. */
+  readonly selectedNode = $derived(
+    this.maps.map?.nodes.find(({ runs }) => runs.includes(this.selected ?? -1))?.node,
+  )
+  private readonly firstView = $derived.by((): View | null => {
+    const view = this.document && defaultView(this.document, this.dims, this.metrics)
+    return view && this.maps.axis ? { ...view, chart: 'map' } : view
+  })
   readonly progress = $derived.by((): Progress => {
     const { state = 'queued', runs = 0, done = 0, failed = 0 } = this.job ?? {}
     // The last summary arrives after the news that the sweep is done.
@@ -264,6 +279,7 @@ export class Result {
       this.summaryVersion = version
       if (!this.view && this.firstView) this.readUrl(this.firstView)
       if (this.job.failed) this.failures = await sweepsApi.failures(this.id)
+      await this.maps.refresh(this.job)
       await this.fetchDots()
     } catch {
       this.summaryVersion = -1
@@ -304,6 +320,14 @@ export class Result {
     } else this.selectWorst()
   }
 
+  /** Holds an axis at the value with index `at`. In the map, the user's choice of a node stays. */
+  hold(key: string, at: number): void {
+    const node = this.isChosen && this.maps.isShown ? this.selectedNode : undefined
+    this.setView({ fixed: { ...this.view?.fixed, [key]: at } })
+    const run = this.maps.map?.nodes.find((loss) => loss.node === node)?.run ?? null
+    if (run !== null) void this.select(run)
+  }
+
   /** Selects the user's choice, which the address then names. */
   select(run: number | null): Promise<void> {
     this.isChosen = true
@@ -314,15 +338,17 @@ export class Result {
 
   /** Selects the worst run of the chart, unless a run is chosen. While runs arrive, it stays until the sweep has ended. */
   private selectWorst(): void {
-    const { view, cells, dots, measure, progress } = this
+    const { view, cells, dots, measure, progress, maps } = this
     const key = JSON.stringify([
       view?.metric,
       view?.relative,
       view && fixedAxes(view, this.dims).map(({ at }) => at),
       progress.state,
+      maps.isShown && maps.at,
     ])
     if (this.isChosen || key === this.worstFor) return
-    const run = worstRun(cells, dots, measure.better) ?? (this.ended ? this.failures[0]?.run : undefined)
+    const worst = maps.isShown ? maps.worstRun : worstRun(cells, dots, measure.better)
+    const run = worst ?? (this.ended ? this.failures[0]?.run : undefined)
     if (run === undefined) return
     this.worstFor = key
     void this.show(run)
@@ -382,6 +408,7 @@ export class Result {
     )
     const metric = wanted ?? view?.metric
     if (draft.isRevised && metric) chart.set('y', metric)
+    if (wanted && view?.chart === 'map') chart.set('chart', 'lines')
     this.starting = true
     await this.attempt(async () => {
       const job = await (draft.isRevised

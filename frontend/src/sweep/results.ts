@@ -8,8 +8,9 @@ import { measureOf } from './measures'
 import { concerning, isStarred } from './standing'
 import type { SweepDocument } from './document'
 
-export type ChartKind = 'lines' | 'box' | 'histogram' | 'ecdf' | 'heat' | 'table'
+export type ChartKind = 'map' | 'lines' | 'box' | 'histogram' | 'ecdf' | 'heat' | 'table'
 export const CHARTS: readonly (readonly [ChartKind, string])[] = [
+  ['map', 'Map'],
   ['lines', 'Lines'],
   ['box', 'Boxes'],
   ['histogram', 'Histogram'],

@@ -2771,6 +2771,12 @@ export interface SweepPicture {
   parent: number[] | null;
   /** one root for each connected component that has a tree */
   roots: number[];
+  /** the id of each node, as events name it */
+  ids: string[];
+  /** the name of each node */
+  names: string[];
+  /** the metres in one unit of x and y; null: the positions are only a drawing */
+  unit_m: number | null;
 }
 
 /** One combination of the axes' values. */

@@ -448,7 +448,7 @@ export const SHAPES = {
 
   SweepNetwork: {"facts": "NetworkFacts", "depth": {"any": ["number", "null"]}, "picture": {"any": ["SweepPicture", "null"]}},
 
-  SweepPicture: {"x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}, "parent": {"any": [{"list": "number"}, "null"]}, "roots": {"list": "number"}},
+  SweepPicture: {"x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}, "parent": {"any": [{"list": "number"}, "null"]}, "roots": {"list": "number"}, "ids": {"list": "string"}, "names": {"list": "string"}, "unit_m": {"any": ["number", "null"]}},
 
   SweepPoint: {"point": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": "SweepSpread"}, "reach": {"any": ["number", "null"]}, "standings": {"map": "Standing"}},
 

@@ -137,6 +137,7 @@ def test_the_network_route_returns_a_runs_links_coordinates_and_tree(finished: t
     assert schemas.SweepNetwork.model_validate(found).model_dump() == found
     assert (found["facts"]["nodes"], found["facts"]["links"], found["facts"]["diameter"]) == (5, 4, 4)
     assert found["picture"]["links"] == [0, 1, 1, 2, 2, 3, 3, 4]
+    assert found["picture"]["ids"] == found["picture"]["names"] == ["0", "1", "2", "3", "4"]
     assert len(found["picture"]["x"]) == len(found["picture"]["y"]) == 5
     assert (found["picture"]["roots"], found["picture"]["parent"]) == ([0], [-1, 0, 1, 2, 3])
     assert found["depth"] == 4

@@ -1,22 +1,24 @@
 /** Exports a chart as SVG with its title, or as PNG at twice the size. */
+import type { Theme } from '../../canvas/theme'
 import { validXml } from '../../util/xml'
 import type { Chart } from './chart'
-import type { ChartTheme } from './style'
 import { svgElement, svgText, wrapped } from './svg'
 
 const PAD = 16
 const TITLE = 20
 const CAPTION = 13
 
-/** The chart on the page, with the text that belongs to it. */
-export interface DrawnChart extends Chart {
-  theme: ChartTheme
+/** A picture on the page, with the text that belongs to it. */
+export interface Exportable extends Pick<Chart, 'layers'> {
+  theme: Theme
   /** The text changes with the progress of a sweep, which does not redraw the chart. */
   words: () => { title: string; caption: string }
 }
 
+export type DrawnChart = Chart & Exportable
+
 /** Returns a standalone SVG of the chart, with a background and with its title and caption above it. */
-export function asSvg({ layers, words, theme: { color, sans } }: DrawnChart): string {
+export function asSvg({ layers, words, theme: { color, sans } }: Exportable): string {
   const { title, caption } = words()
   const [width, height] = [layers[0].width.baseVal.value, layers[0].height.baseVal.value]
   let y = PAD

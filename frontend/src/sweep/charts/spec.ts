@@ -69,7 +69,7 @@ export interface Scale {
 }
 
 export interface ChartSpec {
-  kind: Exclude<ChartKind, 'table'>
+  kind: Exclude<ChartKind, 'table' | 'map'>
   /** The title and the unit of the measure. */
   title: string
   unit: string
@@ -135,7 +135,7 @@ export function specOf(given: Given): ChartSpec {
   const unit = measure.unit === '%' ? 100 : 1 / size
   const outcome = name ? `${measure.title} (${name})` : measure.title
   const place = (cell: Cell): number => (x ? (x.numeric ? Number(x.values[cell.xi]) : cell.xi) : 0)
-  const kind = view.chart === 'table' ? 'lines' : view.chart
+  const kind = view.chart === 'table' || view.chart === 'map' ? 'lines' : view.chart
   const spec: ChartSpec = {
     kind,
     title: measure.title,

@@ -28,6 +28,16 @@ export interface Counts {
   cut_off: number
 }
 
+/** Returns the counts among a run's metrics, or null if any is missing. */
+export function countsOf({
+  expected,
+  delivered,
+  cut_off,
+}: Partial<Record<string, number | null>>): Counts | null {
+  const has = typeof expected === 'number' && typeof delivered === 'number' && typeof cut_off === 'number'
+  return has ? { expected, delivered, cut_off } : null
+}
+
 /** A finished run. A failed run has no `counts`. */
 export interface FailureRun {
   run: number
@@ -65,6 +75,8 @@ export interface NodeLoss extends Parts {
   margin: number | null
   /** The run with the largest loss, or else any finished run. */
   run: number | null
+  /** All finished runs. */
+  runs: number[]
 }
 
 export interface FailureMap {
@@ -76,6 +88,12 @@ export interface FailureMap {
 }
 
 export const isNotable = (share: number): boolean => share > NOTABLE || equal(share, NOTABLE)
+
+const STATES = ['painted', 'unmeasured', 'harmless']
+
+/** Returns the painted nodes from the largest loss on, then the unmeasured nodes, and then the harmless nodes. */
+export const ranked = ({ nodes }: FailureMap): NodeLoss[] =>
+  nodes.toSorted((a, b) => b.total - a.total || STATES.indexOf(a.state) - STATES.indexOf(b.state))
 
 const meanOf = (values: readonly number[]): number => sumBy(values, Number) / values.length
 
@@ -163,6 +181,7 @@ function lossOf(node: string, own: FailureRun[], baseline: FailureRun[], rule: R
     measured,
     margin,
     run: worst?.run ?? null,
+    runs: own.map(({ run }) => run),
   }
 }
 

@@ -14,7 +14,7 @@
   import { pointName } from '../dimensions'
   import type { Result } from '../result.svelte'
   import { isNavigationKey, nextInChart } from '../keyboard'
-  import { openRun } from '../openRun'
+  import { chooseRun, openRun } from '../openRun'
   import ChartWithoutValues from './ChartWithoutValues.svelte'
   import ResultTable from './ResultTable.svelte'
 
@@ -94,14 +94,7 @@
     clicked = runs[0]
     if (run === undefined) return
     hovered = null
-    await choose(run)
-  }
-
-  /** Selects a run, and scrolls to its replay, which is below the chart in a narrow window. */
-  async function choose(run: number): Promise<void> {
-    await result.select(run)
-    await tick()
-    document.querySelector('.run-pane')?.scrollIntoView({ block: 'nearest' })
+    await chooseRun(result, run)
   }
 
   /** Moves the selection on a navigation key, and opens the selected run on Enter. */
@@ -125,7 +118,7 @@
 {#if isTable}
   <ResultTable {result} />
 {:else if result.cells.every(({ spread }) => spread.mean === null)}
-  <ChartWithoutValues {result} {choose} />
+  <ChartWithoutValues {result} choose={(run) => chooseRun(result, run)} />
 {:else}
   <div class="frame">
     <!-- A chart with many rows is higher than its frame. -->

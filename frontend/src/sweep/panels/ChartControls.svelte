@@ -9,8 +9,19 @@
 
   let { result, view }: { result: Result; view: View } = $props()
   const roles = $derived(rolesOf(view))
-  const held = $derived(fixedAxes(view, result.dims).filter(({ dim }) => dim.values.length > 1))
-  const kinds = $derived(CHARTS.filter(([kind]) => kind !== 'heat' || result.dims.length > 1))
+  const { maps } = $derived(result)
+  const held = $derived.by(() => {
+    if (!maps.isShown) return fixedAxes(view, result.dims).filter(({ dim }) => dim.values.length > 1)
+    // The small maps choose among the values of their axis, if they show them all.
+    const hasAll = view.chart === 'map' && maps.network && !maps.leftOut
+    return maps.held.filter((axis) => !hasAll || axis !== maps.compared)
+  })
+  const kinds = $derived(
+    CHARTS.filter(([kind]) => {
+      if (kind === 'map') return maps.axis !== null
+      return maps.isShown ? kind === 'table' : kind !== 'heat' || result.dims.length > 1
+    }),
+  )
   const spread = $derived(view.chart === 'histogram' || view.chart === 'ecdf')
   /** An axis may have a million values, and a menu with all of them would block the page. */
   const MOST_OPTIONS = 1000
@@ -31,6 +42,8 @@
 
   /** Switches to another kind of chart. */
   function chart(kind: View['chart']): void {
+    if (kind === 'map')
+      return result.setView({ chart: kind, metric: result.metrics[0] ?? '', relative: undefined })
     // A heat map needs a second axis. A distribution has no x axis, so the rows of dots become its series.
     const other = result.dims.find((d) => d.key !== view.x)?.key
     const distribution = kind === 'histogram' || kind === 'ecdf'
@@ -81,10 +94,10 @@
       dim.title.toLowerCase(),
       String(at),
       Object.entries(dim.names.slice(0, MOST_OPTIONS)),
-      (index) => result.setView({ fixed: { ...view.fixed, [dim.key]: Number(index) } }),
+      (index) => result.hold(dim.key, Number(index)),
     )}
   {/each}
-  {#if many || hasScales || references.length}
+  {#if !maps.isShown && (many || hasScales || references.length)}
     <Popover label="Axes and scales" side="above" width={250} buttonClass="chip">
       {#snippet button()}Options<Icon name="chevron" small />{/snippet}
       <div class="stack">

@@ -7,6 +7,7 @@
   import { averaging, leftOut } from '../averaging'
   import { specOf } from '../charts/spec'
   import { colorsOf, valueName } from '../dimensions'
+  import { answerOf, captionOf, mapFinding } from '../failures/words'
   import { biasNote, caption, coverage, findingOf } from '../finding'
   import { splitAtNames } from '../headline'
   import { withoutBreaks } from '../measures'
@@ -17,27 +18,33 @@
   import Chart from './Chart.svelte'
   import ChartControls from './ChartControls.svelte'
   import Exports from './Exports.svelte'
+  import FailureChart from './FailureChart.svelte'
   import SweepStatus from './SweepStatus.svelte'
 
   /** `children` are further links beside the progress. */
   let { result, children }: { result: Result; children: Snippet } = $props()
   const { view, cells, dots, measure, shown, progress, job, relative } = $derived(result)
   const spec = $derived(view && specOf({ view, cells, dots, measure, ...shown }))
+  const { maps } = $derived(result)
+  const map = $derived(maps.isShown ? maps.map : null)
+  const subject = $derived(maps.protocolName ?? result.protocol?.title ?? 'the protocol')
   const finding = $derived(
-    findingOf({
-      cells,
-      measure,
-      ...shown,
-      compared: result.document?.compare ?? null,
-      progress,
-      held: view
-        ? fixedAxes(view, result.dims).flatMap(({ dim, at }) =>
-            dim.values.length > 1 ? valueName(dim, at) : [],
-          )
-        : [],
-      differences: result.summary?.differences ?? [],
-      relative,
-    }),
+    map
+      ? mapFinding(answerOf(map, subject, maps.nameOf, maps.setting), progress, maps.rows)
+      : findingOf({
+          cells,
+          measure,
+          ...shown,
+          compared: result.document?.compare ?? null,
+          progress,
+          held: view
+            ? fixedAxes(view, result.dims).flatMap(({ dim, at }) =>
+                dim.values.length > 1 ? valueName(dim, at) : [],
+              )
+            : [],
+          differences: result.summary?.differences ?? [],
+          relative,
+        }),
   )
   const seeds = $derived(progress.state === 'final' ? (result.document?.repetitions ?? null) : null)
   const base = $derived.by(() => {
@@ -55,7 +62,11 @@
   const drawn = $derived(view?.dots ? dots : null)
   const averaged = $derived(relative ? formula(relative) : averaging(measure, cells, seeds))
   const under = $derived(
-    spec && view ? `${caption(base, view, result.dims, cells, spec)} ${averaged}`.trim() : '',
+    map
+      ? captionOf(result.document?.repetitions ?? 1)
+      : spec && view
+        ? `${caption(base, view, result.dims, cells, spec)} ${averaged}`.trim()
+        : '',
   )
   const thinned = $derived.by(() => {
     if (relative) return unpaired(cells, shown, progress, relative, result.document?.repetitions ?? 0)
@@ -113,14 +124,18 @@
 <SweepStatus
   {result}
   needsSeeds={finding.open && !result.chart?.action}
-  hint={hasDots ? 'Each dot is one run. Click it to watch it.' : ''}
+  hint={map
+    ? 'Each node fails in turn. Click a node to watch its run.'
+    : hasDots
+      ? 'Each dot is one run. Click it to watch it.'
+      : ''}
 >
   {#if !isEmpty}
     <Popover label="Details" width={440} floats buttonClass="link">
       {#snippet button()}Details{/snippet}
       <div class="stack">
         <h2 class="heading">{job?.name || 'Untitled sweep'}</h2>
-        {#if details}<p data-testid="finding-details">{details}</p>{/if}
+        {#if details && !map}<p data-testid="finding-details">{details}</p>{/if}
         <p class="mute">{under}</p>
       </div>
     </Popover>
@@ -146,6 +161,21 @@
       </g>
     </svg>
     <p class="lead">{whyEmpty()[1]}</p>
+  </div>
+{:else if map}
+  <p class="subline" data-testid="map-details">
+    {withoutBreaks(details)}
+    {#if maps.leftOut && view?.chart === 'map'}The small maps leave out {maps.leftOut} more, which the menu below
+      offers.{/if}
+  </p>
+  <div class={['figure', view?.chart === 'map' && maps.network && 'map']}>
+    <FailureChart
+      {result}
+      {map}
+      {subject}
+      title={finding.headline}
+      caption="{details} {under} Engine {job?.engine}."
+    />
   </div>
 {:else if view && spec}
   {#if gaps}<p class="help">{gaps}</p>{/if}
@@ -174,6 +204,14 @@
     display: flex;
     flex-direction: column;
     margin-top: 12px;
+  }
+  .map {
+    min-height: auto;
+  }
+  .subline {
+    margin-top: 2px;
+    color: var(--ink-2);
+    overflow-wrap: anywhere;
   }
   .bottom {
     display: flex;

@@ -25,6 +25,7 @@
     ['rows.csv', 'All runs, CSV'],
     ['summary.csv', 'Means and quantiles, CSV'],
   ] as const
+  const shown = $derived(result.chart ?? result.maps.drawn)
   const some = $derived((result.summary?.runs_done ?? 0) > 0)
 
   function save(blob: Blob, ending: string): void {
@@ -34,7 +35,6 @@
 
   /** Downloads the chart as SVG or PNG. */
   async function picture(kind: 'svg' | 'png'): Promise<void> {
-    const shown = result.chart
     if (!shown) return
     await result.attempt(async () => {
       const svg = new Blob([asSvg(shown)], { type: 'image/svg+xml' })
@@ -63,12 +63,8 @@
         {title}
       </a>
     {/each}
-    <button class="entry" disabled={!result.chart} onclick={() => void picture('svg')}>
-      This chart, SVG
-    </button>
-    <button class="entry" disabled={!result.chart} onclick={() => void picture('png')}>
-      This chart, PNG
-    </button>
+    <button class="entry" disabled={!shown} onclick={() => void picture('svg')}> This chart, SVG </button>
+    <button class="entry" disabled={!shown} onclick={() => void picture('png')}> This chart, PNG </button>
     <button class="entry" disabled={!result.document} onclick={plan}>Sweep document, JSON</button>
   </div>
   {#await publicOrigin().catch(() => location.origin) then origin}

@@ -14,6 +14,9 @@
     result.wanted = result.metrics.includes(name) ? null : name
     draft.metrics = stored.metrics
     if (result.wanted) draft.lead(name, stored.metrics.length ? stored.metrics : result.metrics)
+    // The map has no other metric.
+    else if (result.view?.chart === 'map' && name !== result.metrics[0])
+      result.setView({ metric: name, chart: 'lines' })
     else result.setView({ metric: name })
   }
 
@@ -25,7 +28,13 @@
 </script>
 
 <div class="question" bind:this={root}>
-  <Sentence {draft} {metric} recorded={result.metrics} onmeasure={measure} />
+  <Sentence
+    {draft}
+    {metric}
+    measure={result.maps.isShown && !result.wanted ? 'deliveries lost' : undefined}
+    recorded={result.metrics}
+    onmeasure={measure}
+  />
   {#if draft.isRevised}
     <div class="changed">
       <RunOffer {draft} onrun={() => void result.startAgain()}>

@@ -9,6 +9,7 @@
   import type { Cell } from '../results'
   import type { Result } from '../result.svelte'
   import Differences from './Differences.svelte'
+  import TableFrame from './TableFrame.svelte'
 
   let { result }: { result: Result } = $props()
   const { x, series, facet } = $derived(result.shown)
@@ -63,8 +64,7 @@
 {/snippet}
 
 {#if rows.length}
-  <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-  <div class="table scroll" tabindex="0" role="region" aria-label="Table of results" bind:offsetWidth={width}>
+  <TableFrame bind:width>
     {#each blocks as block, k (k)}
       <table>
         {#if x && !k}<caption>{title} by {x.title.toLowerCase()}</caption>{/if}
@@ -94,56 +94,14 @@
       </table>
     {/each}
     <Differences {result} />
-  </div>
+  </TableFrame>
 {/if}
 
 <style>
-  .table {
-    flex: 1 1 0;
-    min-height: 0;
-  }
   .unhealed {
     display: block;
     margin-left: auto;
     min-height: 24px;
     text-decoration: underline;
-  }
-  /* These rules also apply to the table of differences. */
-  .table :global {
-    table {
-      width: 100%;
-      margin-bottom: 16px;
-      border-collapse: collapse;
-      table-layout: fixed;
-      overflow-wrap: anywhere;
-    }
-    caption {
-      padding-top: 8px;
-      font-weight: 600;
-      text-align: left;
-    }
-    td span {
-      white-space: nowrap;
-    }
-    th,
-    td {
-      padding: 7px 12px 7px 0;
-      font-weight: 400;
-      text-align: left;
-    }
-    thead th {
-      font-size: var(--t0);
-      color: var(--ink-3);
-      position: sticky;
-      top: 0;
-      background: var(--panel);
-    }
-    tr {
-      border-bottom: 1px solid var(--line);
-    }
-    .r {
-      text-align: right;
-      padding-inline: 10px 0;
-    }
   }
 </style>

@@ -7,7 +7,7 @@
   import { chartColors } from '../chartColors'
   import { valueKey } from '../dimensions'
   import { withoutBreaks } from '../measures'
-  import { openRun, wordsOf } from '../openRun'
+  import { momentMetric, openRun, wordsOf } from '../openRun'
   import type { Result } from '../result.svelte'
   import RunNumbers from './RunNumbers.svelte'
   import RunStage from './RunStage.svelte'
@@ -19,7 +19,7 @@
   /** The run before stays in the heading while the next run loads, so that the heading does not flicker. */
   const { run } = $derived(result)
   const isCurrent = $derived(run?.run === result.selected)
-  const metric = $derived(result.measure.name)
+  const metric = $derived(momentMetric(result, run))
   let tries = $state(0)
   let unfolded = $state(false)
 

@@ -15,11 +15,13 @@
   interface Props {
     draft: Draft
     metric: string
+    /** What is measured, if the chart shows something other than the metric itself. */
+    measure?: string | undefined
     /** The metrics that can be shown without new runs. */
     recorded?: readonly string[]
     onmeasure: (name: string) => void
   }
-  let { draft, metric, recorded = [], onmeasure }: Props = $props()
+  let { draft, metric, measure, recorded = [], onmeasure }: Props = $props()
   const PANELS: Record<FormPart, { label: string; width: number; only?: (field: SweepField) => boolean }> = {
     axes: { label: 'What varies', width: 560 },
     measure: { label: 'What is measured', width: 340 },
@@ -33,7 +35,7 @@
     const { name } = document.base.protocol
     return phrasesOf(document, {
       protocol: protocol?.name === name ? protocol.title : name,
-      measure: measureOf(metric, protocol, protocolsOnAxes(axes, protocols)).title,
+      measure: measure ?? measureOf(metric, protocol, protocolsOnAxes(axes, protocols)).title,
       fields,
       networks,
       schema: scenario.schema,

@@ -1,0 +1,120 @@
+/** Holds the maps of a sweep in which each node fails in turn, for the chart settings of its result. */
+import { range } from '../../util/lists'
+import { asProblem } from '../../wire/api'
+import type { Job, Problem, SweepPicture } from '../../wire/messages.gen'
+import type { Schema } from '../../wire/schema'
+import { sweepsApi } from '../api'
+import type { Exportable } from '../charts/export'
+import { fullNames, valueName } from '../dimensions'
+import type { Dimension } from '../dimensions'
+import type { SweepDocument } from '../document'
+import { isMobile, needsWriting } from '../questions/setting'
+import type { View } from '../results'
+import { failureAxisOf, indicesOf } from './axis'
+import { failureMapOf, ranked } from './losses'
+import type { FailureMap } from './losses'
+import { fetchRows } from './rows'
+import type { Rows } from './rows'
+
+const MOST_SMALL_MAPS = 4
+
+interface Source {
+  document: SweepDocument | null
+  schema: Schema | null
+  dims: readonly Dimension[]
+  view: View | null
+  /** The first metric of the sweep. The table shows the losses until the user chooses another metric. */
+  metric: string | undefined
+}
+
+export class FailureMaps {
+  rows = $state.raw<Rows>({ runs: [], of: 0 })
+  /** Undefined until it is fetched, and null if the network is too large. */
+  network = $state.raw<SweepPicture | null | undefined>()
+  /** Why the network could not be fetched. */
+  problem = $state.raw<Problem | null>(null)
+  /** The map on the page, for the export. */
+  drawn = $state.raw<Exportable | null>(null)
+
+  constructor(private readonly source: () => Source) {}
+
+  /** Null unless all runs have the same static network. */
+  readonly axis = $derived.by(() => {
+    const { document, schema } = this.source()
+    if (!document || !schema || isMobile(document.base) || needsWriting(document.base, schema, 0)) return null
+    return failureAxisOf(document)
+  })
+  /** Whether the chart is the map or its table. */
+  readonly isShown = $derived.by(() => {
+    const { view, metric } = this.source()
+    return (
+      !!this.axis &&
+      (view?.chart === 'map' || (view?.chart === 'table' && view.metric === metric && !view.relative))
+    )
+  })
+  /** The chosen index along each axis. */
+  readonly at = $derived.by(() => {
+    const { dims, view } = this.source()
+    return dims.map(({ key }) => view?.fixed[key] ?? 0)
+  })
+  /** The other axes, with their chosen values. */
+  readonly held = $derived.by(() =>
+    this.source()
+      .dims.map((dim, index) => ({ dim, index, at: this.at[index] ?? 0 }))
+      .filter(({ dim, index }) => index !== this.axis?.index && dim.values.length > 1),
+  )
+  /** The axis of the small maps. */
+  readonly compared = $derived(this.held.find(({ dim }) => dim.protocols) ?? this.held[0])
+  /** The name of the chosen protocol, if an axis varies the protocol. */
+  readonly protocolName = $derived(this.compared?.dim.protocols && this.compared.dim.names[this.compared.at])
+  /** The chosen values of the other axes, such as "loss 5 %". */
+  readonly setting = $derived(
+    this.held.flatMap(({ dim, at }) => (dim.protocols ? [] : valueName(dim, at))).join(', '),
+  )
+  readonly map = $derived(this.mapAt(this.at))
+  /** The maps of the first values of the compared axis. A later value replaces the last map while it is chosen. */
+  readonly smallMaps = $derived.by(() => {
+    if (!this.compared) return []
+    const { dim, index, at: chosen } = this.compared
+    const last = Math.min(MOST_SMALL_MAPS, dim.values.length) - 1
+    return [...range(last), Math.max(last, chosen)].flatMap((at) => {
+      const map = at === chosen ? this.map : this.mapAt(this.at.with(index, at))
+      return map ? { at, title: fullNames(dim)[at] ?? '', map, isChosen: at === chosen } : []
+    })
+  })
+  /** The number of values that have no small map. */
+  readonly leftOut = $derived((this.compared?.dim.values.length ?? 0) - this.smallMaps.length)
+  readonly worstRun = $derived(this.map && ranked(this.map).find(({ run }) => run !== null)?.run)
+  private readonly names = $derived(new Map(this.network?.ids.map((id, v) => [id, this.network?.names[v]])))
+
+  readonly nameOf = (id: string): string => this.names.get(id) ?? id
+
+  private mapAt(at: readonly number[]): FailureMap | null {
+    const { document } = this.source()
+    return document && this.axis && failureMapOf(document, this.axis, this.rows.runs, at)
+  }
+
+  /** Returns the id of the node that fails at a point, or undefined for the baseline. */
+  nodeAt(point: number): string | undefined {
+    const { document } = this.source()
+    return document && this.axis
+      ? this.axis.nodes[indicesOf(document, point)[this.axis.index]! - 1]
+      : undefined
+  }
+
+  /** Fetches the finished runs, and the network if it is missing. Throws ApiError. */
+  async refresh({ id, done, failed }: Job): Promise<void> {
+    if (!this.axis) return
+    if (this.network === undefined && !this.problem) await this.fetchNetwork(id)
+    if (done) this.rows = await fetchRows(id, failed > 0)
+  }
+
+  async fetchNetwork(id: string): Promise<void> {
+    try {
+      this.network = (await sweepsApi.network(id, 0)).picture
+      this.problem = null
+    } catch (error) {
+      this.problem = asProblem(error)
+    }
+  }
+}

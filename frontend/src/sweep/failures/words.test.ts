@@ -1,0 +1,100 @@
+/** Tests that the words of the failure map claim no more than its runs show, and that its discs have the right areas. */
+import { describe, expect, it } from 'vitest'
+import type { Progress } from '../finding'
+import { place } from './discs'
+import type { FailureMap, NodeLoss } from './losses'
+import { joined } from './rows'
+import { answerOf, mapFinding, runText, shareText } from './words'
+
+function node(id: string, cutOff: number, lost: number, more: Partial<NodeLoss> = {}): NodeLoss {
+  const total = cutOff + lost
+  const state = total ? 'painted' : more.gap ? 'unmeasured' : 'harmless'
+  const sample = { seeds: 2, measured: lost, margin: null, run: 0, runs: [0] }
+  return { node: id, state, gap: null, cutOff, lost, total, ...sample, ...more }
+}
+const mapOf = (nodes: NodeLoss[], baseline = 0): FailureMap => ({ nodes, baseline, isLossy: baseline > 0 })
+const answer = (map: FailureMap) => answerOf(map, 'PSVR', (id) => id)
+const HARMLESS = node('z', 0, 0)
+
+describe('the headline', () => {
+  it.each<[string, FailureMap]>([
+    ['No single failure stands out', mapOf([HARMLESS], 0.2)],
+    ['No failure has been measured', mapOf([node('a', 0, 0, { gap: 'nothing expected' })])],
+    [
+      'The failure of node 7 hurts most: PSVR then loses 50 %',
+      mapOf([node('a', 0, 0.2), node('7', 0.3, 0.2)]),
+    ],
+    [
+      'Every failure hurts about equally: PSVR then loses 20 %',
+      mapOf([node('a', 0.2, 0), node('b', 0.2, 0)]),
+    ],
+    [
+      'Three failures hurt most: PSVR then loses 88 to 96 %',
+      mapOf([node('a', 0, 0.88), node('b', 0.96, 0), node('c', 0, 0.9), node('d', 0, 0.7)]),
+    ],
+    [
+      'The failures of a and b hurt most: PSVR then loses a further 30 to 50 %',
+      mapOf([node('a', 0, 0.5, { margin: 0.1 }), node('b', 0, 0.3, { margin: 0.15 }), HARMLESS], 0.1),
+    ],
+  ])('says "%s"', (headline, map) => expect(answer(map).headline).toBe(headline))
+
+  const counts = { expected: 1, delivered: 1, cut_off: 0 }
+  const runs = [0, 1].map((run) => ({ run, point: run, seed: 1, counts }))
+  it.each<[string, Partial<Progress>, number, number]>([
+    ['No single failure stands out', {}, 2, 2],
+    ['No answer yet, after 1 of 2 runs', { state: 'pending', done: 1 }, 1, 1],
+    ['Summarising 2 runs', {}, 1, 1],
+    ['No answer: stopped after 1 of 2 runs', { state: 'stopped', done: 1 }, 1, 1],
+    ['No final answer: 1 of 2 runs failed', { failed: 1 }, 2, 2],
+    ['No final answer: too many runs for the map', {}, 1, 2],
+  ])('gives the progress as "%s"', (headline, change, fetched, of) => {
+    const progress: Progress = { state: 'final', runs: 2, done: 2, failed: 0, truncated: false, ...change }
+    const rows = { runs: runs.slice(0, fetched), of }
+    expect(mapFinding(answer(mapOf([HARMLESS])), progress, rows).headline).toBe(headline)
+  })
+})
+
+it('names the worst avoidable loss, the baseline, and the nodes without a result', () => {
+  const nodes = [node('a', 0.5, 0.4), node('b', 0, 0.3), node('c', 0, 0, { gap: 'failed' })]
+  expect(answer(mapOf(nodes)).details).toEqual([
+    'The failure of b cuts off no subscriber, but costs 30 %.',
+    'Without a failure, nothing is lost.',
+    'The result is incomplete for c, because a run failed.',
+  ])
+})
+
+it('never rounds a share to 0 % or 100 %', () => {
+  expect([0, 0.0001, 0.004, 0.9999, 1].map(shareText)).toEqual(['0 %', '0.1 %', '0.4 %', '99.9 %', '100 %'])
+})
+
+it.each([
+  [0, 0, 0, 'no delivery was expected'],
+  [8, 8, 0, 'no delivery was lost'],
+  [8, 8, 2, '2 of 10 deliveries were cut off'],
+  [8, 7, 2, '1 of 10 deliveries was lost although a route was left, and 2 were cut off'],
+])('words a run with %i expected, %i delivered and %i cut off', (expected, delivered, cut_off, text) => {
+  expect(runText('a', { expected, delivered, cut_off })).toBe(`After a failed, ${text}.`)
+})
+
+it('leaves out a run that finished between the requests, and keeps a failed run', () => {
+  const dots = (run: number[], value: number[]) => ({ run, point: run, seed: run, value, of: run.length + 1 })
+  const columns = [dots([0, 2], [9, 8]), dots([2], [7]), dots([0, 2], [0, 1])]
+  expect(joined(columns, [{ run: 3, point: 3, seed: 3, error: 'broken' }])).toEqual({
+    runs: [
+      { run: 2, point: 2, seed: 2, counts: { expected: 8, delivered: 7, cut_off: 1 } },
+      { run: 3, point: 3, seed: 3, counts: null },
+    ],
+    of: 2,
+  })
+})
+
+it('gives four times the loss twice the radius, and finds the nodes by their ids', () => {
+  const nodes = { ids: ['b', 'a'], names: ['B', 'A'], x: [0, 1], y: [0, 1] }
+  const network = { ...nodes, links: [0, 1], parent: null, roots: [], unit_m: null }
+  const box = { left: 0, top: 0, right: 400, bottom: 300 }
+  const { spots } = place(network, mapOf([node('a', 0.25, 0), node('b', 0.5, 0.5)]), box, 20)
+  expect(spots.map(({ name, r }) => [name, r])).toEqual([
+    ['B', 20],
+    ['A', 10],
+  ])
+})

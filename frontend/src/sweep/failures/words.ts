@@ -1,0 +1,123 @@
+/** Words the failure map: its headline, the sentences below it, the result of a node, and the chosen run. */
+import { called, count, percentOf, plural } from '../../util/format'
+import { groupsOf } from '../../util/lists'
+import type { Answer } from '../answer'
+import { instead, provisional } from '../finding'
+import type { Progress } from '../finding'
+import { equal } from '../intervals'
+import { NOTABLE, ranked } from './losses'
+import type { Counts, FailureMap, Gap, NodeLoss } from './losses'
+import type { Rows } from './rows'
+
+type Name = (id: string) => string
+
+/** Formats a share, and never rounds it to 0 % or 100 %. */
+export function shareText(share: number): string {
+  if (share > 0 && share < 0.01) return `${Math.max(0.1, 100 * share).toFixed(1)} %`
+  return percentOf(equal(share, 1) ? 1 : share, 1)
+}
+
+export const harmlessText = ({ isLossy }: FailureMap): string => (isLossy ? 'no clear loss' : 'no loss')
+
+const GAPS: Record<Gap, string> = {
+  pending: 'runs are missing',
+  failed: 'a run failed',
+  'nothing expected': 'no delivery was expected in a run',
+  'one seed': 'one seed cannot tell loss from chance',
+}
+
+/** Returns a node's loss, or why it has none: "88 %", "no loss" or "not measured". */
+export function lossText({ state, total, gap }: NodeLoss, map: FailureMap): string {
+  if (state === 'painted') return shareText(total) + (gap === 'pending' ? ' so far' : '')
+  if (state === 'harmless') return harmlessText(map)
+  return gap === 'pending' ? 'not yet measured' : 'not measured'
+}
+
+/** Says why a result is incomplete, unless `lossText` does. */
+export const gapText = ({ gap }: NodeLoss): string => (gap && gap !== 'pending' ? GAPS[gap] : '')
+
+/** Losses above this share of the largest loss are named together with it. */
+const NEARLY = 0.9
+const NUMBERS = ['Three', 'Four', 'Five', 'Six', 'Seven', 'Eight', 'Nine']
+
+/** Returns the worst of these ranked nodes, with the nodes that are nearly as bad or whose intervals overlap its own. */
+function worstOf(painted: readonly NodeLoss[]): NodeLoss[] {
+  const blur = ({ lost, margin }: NodeLoss): number => (lost && margin) || 0
+  const [top] = painted
+  if (!top) return []
+  return painted.filter(
+    (one) => one.total >= NEARLY * top.total || one.total + blur(one) >= top.total - blur(top),
+  )
+}
+
+function headlineOf(map: FailureMap, worst: readonly NodeLoss[], subject: string, name: Name): string {
+  const [top, last] = [worst[0], worst.at(-1)]
+  if (!top || !last)
+    return map.nodes.some(({ state }) => state === 'harmless')
+      ? 'No single failure stands out'
+      : 'No failure has been measured'
+  const [low, high] = [shareText(last.total), shareText(top.total)]
+  const amount = low === high ? high : `${low.replace(' %', '')} to ${high}`
+  const loses = `${subject} then loses ${map.baseline ? 'a further ' : ''}${amount}`
+  const names = called(...worst.map(({ node }) => name(node)))
+  if (worst.length === 1) return `The failure of ${names} hurts most: ${loses}`
+  if (worst.length === map.nodes.length) return `Every failure hurts about equally: ${loses}`
+  if (worst.length === 2) return `The failures of ${names} hurt most: ${loses}`
+  return `${NUMBERS[worst.length - 3] ?? count(worst.length)} failures hurt most: ${loses}`
+}
+
+/** Returns the answer for the runs so far. `subject` names the protocol, and `setting` the values of other axes. */
+export function answerOf(map: FailureMap, subject: string, name: Name, setting = ''): Answer {
+  const painted = ranked(map).filter(({ state }) => state === 'painted')
+  const avoidable = painted.find(({ cutOff, total }) => !cutOff && total >= NOTABLE)
+  const gaps = groupsOf(map.nodes.filter(gapText), gapText)
+  const details = [
+    avoidable &&
+      `The failure of ${called(name(avoidable.node))} cuts off no subscriber, but costs ${shareText(avoidable.total)}.`,
+    painted.length > 0 &&
+      painted.every(({ lost }) => !lost) &&
+      `Only deliveries that are cut off are ${map.isLossy ? 'clearly ' : ''}lost.`,
+    map.baseline === 0 && 'Without a failure, nothing is lost.',
+    map.baseline && `Without a failure, ${shareText(map.baseline)} are lost, which the map subtracts.`,
+    map.isLossy &&
+      `Frames can be lost, so loss with a route left is painted only if it is at least ${100 * NOTABLE} points and unlikely to be chance.`,
+    ...gaps.map((own) => {
+      const who = own.length > 2 ? plural(own.length, 'node') : called(...own.map(({ node }) => name(node)))
+      return `The result is incomplete for ${who}, because ${gapText(own[0])}.`
+    }),
+  ]
+  return {
+    headline: headlineOf(map, worstOf(painted), subject, name) + (setting && ` (${setting})`),
+    details: details.filter((text) => typeof text === 'string'),
+    open: map.nodes.some(({ gap }) => gap === 'one seed'),
+  }
+}
+
+/** Returns the answer if the map has all runs of the sweep, and otherwise says what it lacks. */
+export function mapFinding(found: Answer, progress: Progress, { runs, of }: Rows): Answer {
+  // The last runs arrive after the last summary.
+  const state = progress.state === 'final' && of < progress.runs ? 'pending' : progress.state
+  const early = provisional(found, { ...progress, state, covered: of })
+  if (early) return state === 'pending' ? early : { ...early, details: [...early.details, ...found.details] }
+  return runs.length < of
+    ? instead(found, 'No final answer: too many runs for the map', 'From a sample')
+    : found
+}
+
+/** Describes the map for its export and its details. */
+export const captionOf = (seeds: number): string =>
+  "Each node fails in turn. A disc's area is the share of the deliveries to working subscribers that are then lost, " +
+  `minus that share without a failure${seeds > 1 ? `, as the mean of ${plural(seeds, 'seed')}` : ''}.`
+
+/** Describes one run, without subtracting the baseline. `failed` is undefined for the baseline. */
+export function runText(failed: string | undefined, { expected, delivered, cut_off }: Counts): string {
+  const lead = failed === undefined ? 'Without a failure' : `After ${called(failed)} failed`
+  const [lost, possible] = [expected - delivered, expected + cut_off]
+  const were = (n: number): string => (n === 1 ? 'was' : 'were')
+  const some = (n: number): string =>
+    `${count(n)} of ${plural(possible, 'delivery', 'deliveries')} ${were(n)}`
+  if (!possible) return `${lead}, no delivery was expected.`
+  if (!lost) return `${lead}, ${cut_off ? `${some(cut_off)} cut off` : 'no delivery was lost'}.`
+  const rest = cut_off ? `, and ${count(cut_off)} ${were(cut_off)} cut off` : ''
+  return `${lead}, ${some(lost)} lost although a route was left${rest}.`
+}
