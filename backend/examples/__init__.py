@@ -39,6 +39,12 @@ ORDER = (
 )
 SWEEPS_FOLDER = built("sweeps", ROOT / "examples" / "sweeps")
 SWEEPS = {
+    "psvr-fig7": "Fig. 7 of the PSVR paper for 100 nodes and two densities: the messages of PSVR, of a tree for each "
+    "publisher and of a single tree, by the number of subscribers.",
+    "psvr-fig8": "A small version of Fig. 8 of the PSVR paper, without fading: the delivery ratios of PSVR and Shen's "
+    "protocol by density, with repair every 2 s and every 10 s.",
+    "subscription-changes": "The transmissions and deliveries of PSVR with four leases, and of three other protocols, "
+    "while subscriptions move from node to node.",
     "protocols": "Each protocol's publication cost, control overhead and memory use, and how long it needs to "
     "heal when a node restarts. The networks, subscribers and publications are the same for all.",
     "protocols-root": "Each protocol's delivery ratio and time to heal when its root, leader or rendezvous restarts.",
