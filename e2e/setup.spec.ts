@@ -239,16 +239,26 @@ test('the sweep page lists every prepared sweep @slow', async ({ page }) => {
   const files = (await readdir(new URL('../examples/sweeps', import.meta.url))).filter((name) =>
     name.endsWith('.json'),
   )
+  const papers = page.getByRole('region', { name: 'From the papers' }).getByRole('listitem')
+  await expect(papers).toHaveText([
+    /PSVR, Fig\. 7: of our \d+ verdicts/,
+    /PSVR, Fig\. 8/,
+    /PSVR, §1/,
+    /MFT-PubSub, Figs/,
+  ])
+  const others = files.length - (await papers.count())
   const prepared = page.getByRole('region', { name: 'Prepared sweeps' })
-  await prepared.getByRole('button', { name: `All ${files.length} sweeps` }).click()
-  await expect(prepared.getByRole('listitem')).toHaveCount(files.length)
+  await prepared.getByRole('button', { name: `All ${others} sweeps` }).click()
+  await expect(prepared.getByRole('listitem')).toHaveCount(others)
   expect(posted.filter((url) => url.includes('/api/sweeps'))).toEqual([])
   await prepared.getByRole('button', { name: 'What does a larger network cost?' }).click()
   await expect(page.getByRole('textbox', { name: 'Title of the sweep' })).toHaveValue(
     'All protocols on 64 nodes',
   )
   await expect(page.getByTestId('sweep-start')).toBeEnabled()
-  await expect(page.getByRole('button', { name: 'Show the ready questions' })).toBeVisible()
+  await page.getByRole('button', { name: 'Show the ready questions' }).click()
+  await page.getByRole('button', { name: 'Edit PSVR, Fig. 8' }).click()
+  await expect(page.getByRole('textbox', { name: 'Title of the sweep' })).toHaveValue(/^PSVR, Fig\. 8/)
   await goTo(page, 'Play')
   await expect(page.getByRole('application', { name: 'Network', exact: true })).toBeVisible()
 })

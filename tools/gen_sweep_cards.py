@@ -5,14 +5,11 @@
 A card shows only results that its own sweep produced, with the protocols' default parameters. Its sentence takes every
 number from those results, or from the setting that it names for comparison. Its faults come from the sweep's document.
 A prepared sweep without a card here appears with its name and summary, and has no picture.
+`paper_cards` defines the cards of the group "From the papers".
 """
 
-import csv
 import json
-from collections.abc import Callable
-from functools import cache
 from string import Formatter
-from typing import Any
 
 from backend import examples
 from backend.research import _lora_comparison as lora
@@ -20,34 +17,18 @@ from backend.research import _wake_interval as wake
 from backend.research import system_sweeps as sweeps
 from backend.research.figures.systems_runs import Point, standings_in
 from backend.settings import ROOT
-from engine.registry import PROTOCOLS
-from engine.run.batch import varied
-from engine.sweeps import load_sweep
+from tools import card_parts as parts
+from tools import paper_cards
+from tools.card_parts import Card
 
 TARGET = ROOT / "frontend" / "src" / "sweep" / "cards.gen.ts"
-FIGURES = ROOT / "docs" / "figures"
 USUAL = ("psvr", "psvr2", "single-tree", "flooding", "mpl")
-SHORT_TITLES = {"single-tree": "Single tree", "sb": "SB", "brokers": "Brokers", "mft": "MFT"}
 MEASURES = {"delivered": "Delivered", "publication": "Bytes per publication", "healed_s": "Time to heal"}
-
-Card = dict[str, Any]
-
-
-@cache
-def _rows(figure: str) -> list[dict[str, str]]:
-    with (FIGURES / f"{figure}.csv").open(encoding="utf-8") as table:
-        return list(csv.DictReader(table))
-
-
-def _mean(figure: str, **columns: str) -> float:
-    """Return the mean in the only row of the figure's data that has these values."""
-    (row,) = (row for row in _rows(figure) if columns.items() <= row.items())
-    return float(row["mean"])
 
 
 def _compared(sweep: str, protocol: str, metric: str, rate: str = "") -> float:
     """Return a mean of the figure `systems`."""
-    return _mean(
+    return parts.mean(
         "systems", series=protocol, sweep=sweep, parameters=sweeps.DEFAULT, metric=metric, rate_per_s=rate
     )
 
@@ -56,59 +37,13 @@ def _starred(sweep: str) -> set[str]:
     """Return the protocols that deliver too little with their defaults to win in this sweep."""
     means = {
         (Point(x["sweep"], x["series"], x["parameters"]), x["metric"]): float(x["mean"])
-        for x in _rows("systems")
+        for x in parts.rows("systems")
     }
     return {
         p.system
         for p, x in standings_in(sweep, means).items()
         if p.variant == sweeps.DEFAULT and x["is_starred"]
     }
-
-
-def _text(metric: str, value: float) -> str:
-    """Format a value. A share is never rounded up to 100 %."""
-    if metric == "delivered":
-        return f"{min(value, 99.9):.1f}\xa0%" if 99 <= value < 100 else f"{value:.0f}\xa0%"
-    return f"{value:.1f}\xa0s" if metric == "healed_s" else f"{value:,.0f}"
-
-
-def _label(protocol: str) -> str:
-    return SHORT_TITLES.get(protocol, PROTOCOLS[protocol].title)
-
-
-def _series(protocol: str, values: list[float]) -> Card:
-    return {
-        "protocol": protocol,
-        "label": _label(protocol),
-        "values": [float(f"{value:.4g}") for value in values],
-    }
-
-
-def _outage(events: list[dict[str, Any]], is_varied: bool) -> str:
-    """Describe the events of a scenario. Raises ValueError for unknown events, so that no card omits a fault."""
-    match events:
-        case [
-            {"do": "fail-node", "t": start, "nodes": nodes},
-            {"do": "restore-node", "t": end, "nodes": {"role": "failed"}},
-        ] if is_varied or nodes == {"role": "router", "count": 1}:
-            return f"{'the root or leader' if is_varied else 'a router'} is off for {end - start:g}\xa0s"
-    raise ValueError(f"a card has no words for the events {events}; add them to _outage")
-
-
-def faults(document: dict[str, Any]) -> str:
-    """Return a sentence with the events, the loss and the weak links at all points of a sweep, or "" if it has none."""
-    sweep = load_sweep(document, checked=True)
-    points = [sweep.point(k) for k in range(sweep.points)]
-    scenarios = [varied(document["base"], point) for point in points]
-    # A failing node that changes with the protocol is that protocol's root or leader.
-    is_varied = "events.0.nodes" in points[0] and "protocol" in points[0]
-    found = list(dict.fromkeys(_outage(x["events"], is_varied) for x in scenarios if x.get("events")))
-    losses = {x.get("radio", {}).get("loss", 0) for x in scenarios}
-    if any(losses):
-        found.append(f"links lose {'up to ' if len(losses) > 1 else ''}{100 * max(losses):g}\xa0%")
-    if any(x["topology"].get("weak_links") for x in scenarios):
-        found.append("some links are weak")
-    return f"Fault{'s' if len(found) > 1 else ''}: {', and '.join(found)}." if found else ""
 
 
 def _bars(
@@ -127,30 +62,25 @@ def _bars(
     """
     is_share = metric == "delivered"
     means = {protocol: _compared(sweep, protocol, metric) for protocol in protocols}
-    texts = {protocol: _text(metric, mean) for protocol, mean in means.items()}
+    texts = {protocol: parts.text(metric, mean) for protocol, mean in means.items()}
     starred = [] if is_share else sorted(_starred(sweep).intersection(protocols))
     ranked = sorted(protocols, key=lambda name: (name in starred, means[name]), reverse=is_share)
     named = [name for _, name, _, _ in Formatter().parse(sentence) if name]
     sentence = sentence.format_map(texts)
     if otherwise:
-        values = " and ".join(_text(metric, _compared(base, name, metric)) for name in named)
+        values = " and ".join(parts.text(metric, _compared(base, name, metric)) for name in named)
         sentence += f" {otherwise}, they {'deliver' if is_share else 'need'} {values}."
     for name in starred:
         texts[name] += "*"
-        sentence += (
-            f" *{_label(name)} delivers only {_text('delivered', _compared(sweep, name, 'delivered'))}."
-        )
+        sentence += f" *{parts.label(name)} delivers only {parts.text('delivered', _compared(sweep, name, 'delivered'))}."
     picture = {
         "measure": MEASURES[metric],
         "most": 100 if is_share else None,
-        "series": [_series(protocol, [means[protocol]]) | {"text": texts[protocol]} for protocol in ranked],
+        "series": [
+            parts.series(protocol, [means[protocol]]) | {"text": texts[protocol]} for protocol in ranked
+        ],
     }
     return {"name": sweep, "title": title, "sentence": sentence, "picture": picture}
-
-
-def _lines(measure: str, ends: list[str], protocols: list[str], values: Callable[[str], list[float]]) -> Card:
-    """Return a picture with a line for each protocol. `ends` names the first and the last value of the x axis."""
-    return {"measure": measure, "ends": ends, "series": [_series(name, values(name)) for name in protocols]}
 
 
 def _by_rate() -> Card:
@@ -168,7 +98,7 @@ def _by_rate() -> Card:
         "title": "When does routing pay off?",
         "sentence": f"Above {break_even:.1f} publications/s, PSVR\xa02 sends fewer bytes than flooding without hellos. "
         "The sweep’s totals include flooding’s hellos.",
-        "picture": _lines(
+        "picture": parts.lines(
             "Bytes, without flooding’s hellos",
             [f"{low:.0f} publication/s", f"{high:.0f}"],
             list(USUAL[:4]),
@@ -177,35 +107,18 @@ def _by_rate() -> Card:
     }
 
 
-def _by_size() -> Card:
-    """Return the card of the MFT paper's table, whose size Cn has n brokers, n subscribers and 2 publishers."""
-    sizes, speed = (2, 4, 8, 16, 32), "8"
-
-    def delivered(protocol: str) -> list[float]:
-        columns = {"series": protocol, "speed": speed, "metric": "delivery_of_published"}
-        return [100 * _mean("mft-2", configuration=f"C{n}", **columns) for n in sizes]
-
-    few, *_, many = (2 * n + 2 for n in sizes)
-    first, *_, last = (_text("delivered", value) for value in delivered("mft"))
-    return {
-        "name": "everybody-walks",
-        "title": "Do mobile brokers scale?",
-        "sentence": f"MFT-PubSub delivers {first} with {few} nodes, and {last} with {many} nodes.",
-        "picture": _lines(
-            f"Delivered at {speed} m/s", [f"{few} nodes", f"{many}"], ["mft", "aodv"], delivered
-        ),
-    }
-
-
 def _by_routers() -> Card:
     def mean(routers: int, metric: str) -> float:
-        return _mean(lora.DATA.stem, sweep=lora.HOPS_FILE, parameters=f"{routers} routers", metric=metric)
+        return parts.mean(
+            lora.DATA.stem, sweep=lora.HOPS_FILE, parameters=f"{routers} routers", metric=metric
+        )
 
     counts = lora.router_counts()
-    none, every = (_text("delivered", mean(routers, "delivered")) for routers in (0, counts[-1]))
+    none, every = (parts.text("delivered", mean(routers, "delivered")) for routers in (0, counts[-1]))
     times = {routers: mean(routers, "total_air_time_s") for routers in counts}
     series = [
-        _series("managed-flooding", [time_s]) | {"label": f"{routers} routers", "text": f"{time_s:.0f}\xa0s"}
+        parts.series("managed-flooding", [time_s])
+        | {"label": f"{routers} routers", "text": f"{time_s:.0f}\xa0s"}
         for routers, time_s in times.items()
     ]
     return {
@@ -217,11 +130,11 @@ def _by_routers() -> Card:
 
 
 def _by_wake_interval() -> Card:
-    intervals = list(dict.fromkeys(row["wake_interval_s"] for row in _rows(wake.FILE)))
+    intervals = list(dict.fromkeys(row["wake_interval_s"] for row in parts.rows(wake.FILE)))
 
     def days(protocol: str) -> list[float]:
         return [
-            _mean(wake.FILE, series=protocol, wake_interval_s=x, metric="least_battery_days")
+            parts.mean(wake.FILE, series=protocol, wake_interval_s=x, metric="least_battery_days")
             for x in intervals
         ]
 
@@ -232,7 +145,7 @@ def _by_wake_interval() -> Card:
         "title": "Does sleeping longer pay?",
         "sentence": f"Only up to a point: flooding lasts {most:.0f} days at {best}\xa0s, "
         f"and {flooding[-1]:.0f} at {intervals[-1]}\xa0s.",
-        "picture": _lines(
+        "picture": parts.lines(
             "Battery life by wake-up interval",
             [f"{intervals[0]} s", f"{intervals[-1]} s"],
             ["flooding", "single-tree"],
@@ -242,7 +155,7 @@ def _by_wake_interval() -> Card:
 
 
 def cards() -> list[Card]:
-    """Return the cards in the order of the start page."""
+    """Return the cards other than those from the papers, in the order of the start page."""
     ordered = [
         _bars(sweeps.FIRST, "What does a publication cost?", "publication",
               "On 36 nodes, PSVR\xa02 needs {psvr2} bytes, and flooding {flooding}."),
@@ -274,18 +187,23 @@ def cards() -> list[Card]:
         _bars(sweeps.DENSE, "Do dense networks heal fast?", "healed_s",
               "With twelve neighbours, flooding needs {flooding}, and PSVR\xa02 needs {psvr2}.",
               "With six neighbours", ("shen", *USUAL[:4])),
-        _by_size(),
     ]  # fmt: skip
-    return [card | {"faults": faults(examples.document(card["name"]))} for card in ordered]
+    return [card | {"faults": parts.faults(examples.document(card["name"]))} for card in ordered]
+
+
+def _constant(name: str, kind: str, listed: list[Card]) -> str:
+    """Return the definition of a list in TypeScript, with one line for each card."""
+    lines = (json.dumps(card, ensure_ascii=False, separators=(",", ":")) for card in listed)
+    return f"\nexport const {name}: {kind}[] = [\n" + "".join(f"  {line},\n" for line in lines) + "]\n"
 
 
 def source() -> str:
-    """Return the text of the generated module, with one line for each card."""
-    lines = (json.dumps(card, ensure_ascii=False, separators=(",", ":")) for card in cards())
+    """Return the text of the generated module."""
     return (
         "// Generated by `python -m tools.gen_sweep_cards`. Do not edit.\n"
-        "import type { PreparedCard } from './cards'\n\n"
-        "export const CARDS: PreparedCard[] = [\n" + "".join(f"  {line},\n" for line in lines) + "]\n"
+        "import type { PaperCard, PreparedCard } from './cards'\n"
+        + _constant("PAPER_CARDS", "PaperCard", paper_cards.cards())
+        + _constant("CARDS", "PreparedCard", cards())
     )
 
 

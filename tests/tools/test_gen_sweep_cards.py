@@ -10,9 +10,9 @@ from backend.research import _lora_comparison as lora
 from backend.research import _wake_interval as wake
 from backend.research.system_sweeps import FIRST, RATES, SETTINGS
 from engine.sweeps import load_sweep
-from tools import gen_sweep_cards
+from tools import card_parts, gen_sweep_cards, paper_cards
 
-CARDS = {card["name"]: card for card in gen_sweep_cards.cards()}
+CARDS = {card["name"]: card for card in paper_cards.cards() + gen_sweep_cards.cards()}
 
 
 def test_the_generated_cards_are_up_to_date():
@@ -21,8 +21,15 @@ def test_the_generated_cards_are_up_to_date():
 
 
 def test_every_sweep_with_published_results_has_a_card_with_its_own_title():
-    published = {row["sweep"] for row in gen_sweep_cards._rows("systems")}
-    published |= {"everybody-walks", "lora-hops", "wake-interval"}
+    published = {row["sweep"] for row in card_parts.rows("systems")}
+    published |= {
+        "everybody-walks",
+        "lora-hops",
+        "wake-interval",
+        "psvr-fig7",
+        "psvr-fig8",
+        "subscription-changes",
+    }
     assert set(CARDS) == published <= set(examples.SWEEPS)
     assert len({card["title"] for card in CARDS.values()}) == len(CARDS)
 
@@ -68,10 +75,10 @@ def test_a_card_names_every_fault_of_its_sweep(name):
 
 def test_faults_on_an_axis_are_named_and_an_event_without_words_is_refused():
     document = examples.document("density")
-    assert gen_sweep_cards.faults(document) == "Fault: links lose up to 20\xa0%."
+    assert card_parts.faults(document) == "Fault: links lose up to 20\xa0%."
     base = document["base"] | {"events": [{"t": 40, "do": "fail-node", "nodes": ["3"]}]}
     with pytest.raises(ValueError, match="no words for the events"):
-        gen_sweep_cards.faults(document | {"base": base})
+        card_parts.faults(document | {"base": base})
 
 
 @pytest.mark.parametrize("name", [name for name in SETTINGS if name not in (FIRST, RATES)])
@@ -125,14 +132,14 @@ def test_the_card_of_mobile_brokers_names_the_sizes_of_its_sweep():
 def test_the_lora_card_has_results_that_its_sweep_still_gives():
     assert lora.HOP_LIMIT in examples.document(lora.HOPS_FILE)["axes"][0]["values"]
     for found in lora.with_routers(lora.router_counts()[1]):
-        stored = gen_sweep_cards._mean(lora.DATA.stem, metric=found.metric, **found.axes)
+        stored = card_parts.mean(lora.DATA.stem, metric=found.metric, **found.axes)
         assert found.mean == pytest.approx(stored, rel=1e-5), "python -m backend.research._lora_comparison"
 
 
 @pytest.mark.parametrize("protocol", ["flooding", "single-tree"])
 def test_sleeping_longer_stops_paying_although_no_point_is_overloaded_or_delivers_little(protocol):
     def column(metric, name="mean"):
-        rows = gen_sweep_cards._rows(wake.FILE)
+        rows = card_parts.rows(wake.FILE)
         return [float(row[name]) for row in rows if (row["series"], row["metric"]) == (protocol, metric)]
 
     assert column("warned", "wake_interval_s") == examples.document(wake.FILE)["axes"][0]["values"]
@@ -145,10 +152,42 @@ def test_sleeping_longer_stops_paying_although_no_point_is_overloaded_or_deliver
 @pytest.mark.slow
 def test_the_card_of_the_wake_interval_has_results_that_its_sweep_still_gives():
     for found in wake.measured(point=15):  # the tree at the longest interval is the first to get a warning
-        stored = gen_sweep_cards._mean(wake.FILE, series=found.series, metric=found.metric, **found.axes)
+        stored = card_parts.mean(wake.FILE, series=found.series, metric=found.metric, **found.axes)
         assert found.mean == pytest.approx(stored, rel=1e-5), "python -m backend.research._wake_interval"
 
 
 @pytest.mark.parametrize(("share", "text"), [(100, "100"), (99.979, "99.9"), (99.29, "99.3"), (98.6, "99")])
 def test_only_a_complete_delivery_is_shown_as_100_percent(share, text):
-    assert gen_sweep_cards._text("delivered", share) == f"{text}\xa0%"
+    assert card_parts.text("delivered", share) == f"{text}\xa0%"
+
+
+@pytest.mark.parametrize(
+    ("outcomes", "words"),
+    [
+        (["agrees"], "verdicts, 1 agrees"),
+        (
+            ["undetermined", "differs", "undetermined", "not-tested"],
+            "3 verdicts, 1 differs and 2 are undetermined",
+        ),
+        (
+            ["differs", "agrees", "undetermined", "agrees", "differs"],
+            "5 verdicts, 2 agree, 2 differ and 1 is undetermined",
+        ),
+    ],
+)
+def test_a_card_counts_only_the_verdicts_on_the_papers_claims(outcomes, words, tmp_path, monkeypatch):
+    entries = [{"verdict": outcome, "whose": "paper"} for outcome in outcomes]
+    (tmp_path / "a.verdict.json").write_text(json.dumps(entries[:1]))
+    (tmp_path / "b.verdict.json").write_text(
+        json.dumps([*entries[1:], {"verdict": "agrees", "whose": "own"}])
+    )
+    monkeypatch.setattr(card_parts, "FIGURES", tmp_path)
+    assert paper_cards.verdicts("a", "b").replace("\xa0", " ") == f"of our {words}."
+
+
+@pytest.mark.parametrize("card", paper_cards.cards(), ids=lambda card: card["name"])
+def test_a_card_from_a_paper_links_to_a_section_of_the_manual(card):
+    page, _, anchor = card["page"].partition("#")
+    text = (card_parts.FIGURES.parent / page).with_suffix(".md").read_text("utf-8")
+    headings = [heading.lower().replace(" ", "-") for heading in re.findall(r"^#+ (.+)", text, re.MULTILINE)]
+    assert not anchor or anchor in headings

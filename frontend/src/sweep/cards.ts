@@ -30,3 +30,14 @@ export interface PreparedCard {
   /** The settings with which the chart of the results opens, as in the fragment of its address. */
   chart?: string
 }
+
+/** The card of a sweep that repeats an experiment of a paper. */
+export interface PaperCard extends Required<PreparedCard> {
+  runs: number
+  /** The paper, and its figure or section. */
+  source: string
+  /** A sentence with the numbers of our verdicts on the paper's claims about that figure. */
+  verdicts: string
+  /** The manual's page with these verdicts, or with the results. */
+  page: string
+}

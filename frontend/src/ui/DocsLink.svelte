@@ -1,14 +1,14 @@
 <!-- Links to the documentation. A copy of the web UI without documentation says where to find it. -->
 <script lang="ts">
-  import { docsAddress } from '../wire/api'
+  import { docsPage } from '../wire/api'
 
   /** `page`: its path in the site; without one, the first page. */
   let { page = '', label = 'Documentation' }: { page?: string; label?: string } = $props()
-  const home = docsAddress()
+  const href = $derived(docsPage(page))
 </script>
 
-{#if home}
-  <p><a href={page ? home.replace(/index\.html$/, '') + page : home} target="_blank">{label}</a></p>
+{#if href}
+  <p><a {href} target="_blank">{label}</a></p>
 {:else if !page}
   <p>
     This copy of the playground has no documentation. The installed program shows it at <code>/docs/</code>,

@@ -196,6 +196,12 @@ export function docsAddress(): string {
   )
 }
 
+/** Returns the address of a page of the manual, or '' if this copy of the web UI has no manual. */
+export function docsPage(page: string): string {
+  const home = docsAddress()
+  return home && page ? home.replace(/index\.html$/, '') + page : home
+}
+
 /** The path of this server's web UI that simulates in the browser. */
 export const OWN_PAGE = publicPath('/page/')
 

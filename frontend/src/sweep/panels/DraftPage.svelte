@@ -14,6 +14,7 @@
   import { EarlierSweeps } from '../earlierSweeps.svelte'
   import { sweepKey } from '../key.svelte'
   import DraftQuestion from './DraftQuestion.svelte'
+  import PaperSweeps from './PaperSweeps.svelte'
   import PreparedSweeps from './PreparedSweeps.svelte'
   import Questions from './Questions.svelte'
   import SavedSweeps from './SavedSweeps.svelte'
@@ -26,6 +27,9 @@
   let page = $state<HTMLElement>()
   let width = $state(innerWidth)
   const fitting = (card: number): number => Math.max(1, Math.min(5, Math.floor((width - 32) / card)))
+  /** The columns of a group of four cards, which fill their rows. */
+  const ofFour = $derived(fitting(CARD.question) > 3 ? 4 : Math.min(2, fitting(CARD.question)))
+  const refused = $derived(Boolean(availability?.refusal))
   const code = editor.draft
   /** The editor has changes to the code of this run, which the run does not execute. */
   const omitsEdit = $derived(
@@ -88,11 +92,8 @@
         text="Your latest edit has not run yet, so these sweeps leave it out. To include it, press Run in Code first."
       />
     {/if}
-    <Questions
-      refused={Boolean(availability?.refusal)}
-      jobs={earlier.jobs}
-      columns={fitting(CARD.question) > 3 ? 4 : Math.min(2, fitting(CARD.question))}
-    />
+    <Questions {refused} jobs={earlier.jobs} columns={ofFour} />
+    <PaperSweeps {refused} columns={ofFour} />
     <PreparedSweeps columns={fitting(CARD.prepared)} />
     <SavedSweeps {earlier} columns={fitting(CARD.prepared)} />
   </div>

@@ -6,7 +6,7 @@
   import { api, asProblem } from '../../wire/api'
   import type { Example, Problem } from '../../wire/messages.gen'
   import type { PreparedCard } from '../cards'
-  import { CARDS } from '../cards.gen'
+  import { CARDS, PAPER_CARDS } from '../cards.gen'
   import { asSweep } from '../document'
   import { draft } from '../draft.svelte'
   import CardChart from './CardChart.svelte'
@@ -27,7 +27,9 @@
   const cardsOf = (examples: Example[]): PreparedCard[] => [
     ...CARDS,
     ...examples
-      .filter(({ name, is_sweep }) => is_sweep && !CARDS.some((card) => card.name === name))
+      .filter(
+        ({ name, is_sweep }) => is_sweep && ![...PAPER_CARDS, ...CARDS].some((card) => card.name === name),
+      )
       .map(({ name, title, summary }) => ({ name, title, sentence: summary })),
   ]
 </script>

@@ -2,7 +2,6 @@
 <script lang="ts">
   import { run } from '../../run/run.svelte'
   import { opening } from '../../state/open.svelte'
-  import { sweepPage } from '../../state/sweepPage.svelte'
   import CardFrame from '../../ui/CardFrame.svelte'
   import CardRow from '../../ui/CardRow.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
@@ -12,6 +11,7 @@
   import type { Job, Problem } from '../../wire/messages.gen'
   import { sweepsApi } from '../api'
   import { draft } from '../draft.svelte'
+  import { Launcher } from '../launcher.svelte'
   import { answerTo, rememberSweep } from '../questions/answered'
   import { illustrationOf } from '../questions/illustration'
   import { questionsAbout } from '../questions/questions'
@@ -25,7 +25,7 @@
   /** `refused`: the server cannot run sweeps. */
   let { refused, jobs, columns }: { refused: boolean; jobs: Job[]; columns: number } = $props()
 
-  let starting = $state('')
+  const launcher = new Launcher()
   let problem = $state.raw<Problem | null>(null)
 
   const network = $derived(shapeOf(run.world))
@@ -59,33 +59,19 @@
       writeNetwork(run.scenario).catch((error: unknown) => (problem = asProblem(error)))
   })
 
-  let shown = true
-  $effect(() => () => (shown = false))
-
-  let isPrepared = false
-
-  /** Starts Spark as soon as the visitor turns to the questions. The click on a question reports what is wrong. */
   function prepare(): void {
-    if (!isPrepared && !refused) sweepsApi.prepare().catch(() => null)
-    isPrepared = true
+    if (!refused) launcher.prepare()
   }
 
-  /** Starts the sweep of a question, and opens its result page. */
-  async function ask({ document }: Question): Promise<void> {
-    if (starting) return
-    ;[starting, problem] = [document.name, null]
-    try {
-      const { id } = await sweepsApi.start(document)
-      rememberSweep(document, id)
-      if (shown) sweepPage.open(id)
-    } catch (error) {
-      problem = asProblem(error)
-    }
-    starting = ''
-  }
+  const ask = ({ document }: Question): Promise<void> =>
+    launcher.start(document.name, async () => {
+      const job = await sweepsApi.start(document)
+      rememberSweep(document, job.id)
+      return job
+    })
 </script>
 
-<ErrorMessage problem={problem ?? draft.loadProblem} />
+<ErrorMessage problem={launcher.problem ?? problem ?? draft.loadProblem} />
 {#if opening.isPostponed}
   <p class="mute">
     No run is open yet.
@@ -114,7 +100,7 @@
             number={i + 1}
             illustration={illustrationOf(question.document, usesThisNetwork(question) ? run.world : null)}
             answer={answerTo(question.document, jobs)?.id}
-            starting={starting === question.document.name}
+            starting={launcher.starting === question.document.name}
             start={() => void ask(question)}
           />
         {:else}
