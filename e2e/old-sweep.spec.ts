@@ -63,6 +63,33 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
     await expect(start).toBeHidden()
   })
 
+  await test.step('a relative chart pairs the seeds, stays after a reload, and opens its runs', async () => {
+    const dots = await page.request.get(`${ownServer.url}/api/sweeps/${ID}/dots?metric=delivery_ratio`)
+    const { value } = (await dots.json()) as { value: number[] }
+    // The runs 0 to 2 are PSVR's, and the runs 3 to 5 are Shen's with the same seeds.
+    const gain = [0, 1, 2].reduce((sum, k) => sum + (100 * value[k]!) / value[k + 3]! - 100, 0) / 3
+    const relateTo = async (name: RegExp) => {
+      await page.getByRole('button', { name: 'Options' }).click()
+      const menu = page.getByRole('combobox', { name: 'relative to' })
+      await menu.selectOption({ label: await menu.getByRole('option', { name }).innerText() })
+      await page.keyboard.press('Escape')
+    }
+    await relateTo(/^Shen/)
+    await expect(page).toHaveURL(/#relative\.protocol=shen$/)
+    await page.reload()
+    const [finding, chart] = [page.getByTestId('finding'), page.getByTestId('sweep-chart')]
+    await expect(finding).toContainText(/^Delivery ratio relative to Shen.*: PSVR is at/)
+    const shown = /is at\s([−+]?[\d.]+)/.exec(await finding.innerText())?.[1] ?? ''
+    expect(Number(shown.replace('−', '-'))).toBeCloseTo(gain, 1)
+    await expect(chart).toContainText('Delivery ratio relative to Shen')
+    await expect(chart).toHaveAttribute('data-dots', '6')
+    // The selected run is the worst pair's, and its pane gives the run's own value.
+    await expect(page.getByTestId('run-detail')).toContainText('PSVR')
+    await expect(page.getByTestId('sweep-run')).toContainText(/delivery ratio was\s[\d.]+\s%/)
+    await relateTo(/^none$/)
+    await expect(page).toHaveURL(`${ownServer.url}/sweep/${ID}`)
+  })
+
   await measureBy(page, 'delivery ratio', /^Time until the pub/)
   await expect(page.getByTestId('finding')).toContainText('3 of 6 runs did not heal')
   await page.getByRole('button', { name: 'Table', exact: true }).click()

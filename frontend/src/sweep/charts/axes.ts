@@ -72,9 +72,11 @@ export function drawAxes(spec: ChartSpec, size: Size, theme: ChartTheme): Pictur
 
   const [x, y, fx, fy] = (['x', 'y', 'fx', 'fy'] as const).map((name) => svg.scale(name))
   const title = { fill: color.ink, 'font-size': 12, 'font-weight': 650 }
+  // A long title gets smaller letters, because its end has the reference and the unit.
+  const fitting = Math.min(12, size.width / (0.56 * spec.y.label.length))
   svg.append(
     ...key.elements,
-    svgText(capitalise(spec.y.label), { ...title, x: 0, y: key.height + 12 }),
+    svgText(capitalise(spec.y.label), { ...title, 'font-size': fitting, x: 0, y: key.height + 12 }),
     svgText(capitalise(spec.x.label), {
       ...title,
       x: marginLeft + inner / 2,
