@@ -142,6 +142,7 @@ test.describe('a sweep', () => {
       /How does loss affect delivery\?.*\d+ runs.*adds a publisher/s,
       /Which protocol heals fastest after this fault\?.*3 fails/s,
       /How does cost grow with size\?/,
+      /Which failure hurts most\?.*\d+ runs.*fails in turn/s,
       /Your own question/,
     ])
     await expect(page.getByRole('searchbox', { name: 'Search parameters' })).toBeHidden()

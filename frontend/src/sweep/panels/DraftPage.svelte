@@ -92,7 +92,7 @@
         text="Your latest edit has not run yet, so these sweeps leave it out. To include it, press Run in Code first."
       />
     {/if}
-    <Questions {refused} jobs={earlier.jobs} columns={ofFour} />
+    <Questions {refused} jobs={earlier.jobs} fitting={fitting(CARD.question)} />
     <PaperSweeps {refused} columns={ofFour} />
     <PreparedSweeps columns={fitting(CARD.prepared)} />
     <SavedSweeps {earlier} columns={fitting(CARD.prepared)} />

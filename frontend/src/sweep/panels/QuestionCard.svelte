@@ -5,6 +5,7 @@
   import { sweepsApi } from '../api'
   import { runsOf } from '../document'
   import { draft } from '../draft.svelte'
+  import { failureAxisOf } from '../failures/axis'
   import { chartOf } from '../questions/answered'
   import type { Illustration } from '../questions/illustration'
   import type { Question } from '../questions/questions'
@@ -26,7 +27,11 @@
 
   const { document, varies, notes } = $derived(question)
   // Without a summary, the card keeps its illustration, and the result page reports what is wrong.
-  const summary = $derived(answer ? sweepsApi.summary(answer).catch(() => null) : null)
+  // Bars of the summary's means would ignore the map's rule against noise, so that card keeps its illustration too.
+  const summary = $derived(
+    answer && !failureAxisOf(document) ? sweepsApi.summary(answer).catch(() => null) : null,
+  )
+  const edit = (): void => draft.copyDocument(document, 'A ready question')
 </script>
 
 <StartCard
@@ -36,9 +41,9 @@
   answered={Boolean(answer)}
   disabled={refused && !answer}
   {starting}
-  onclick={() => (answer ? sweepPage.open(answer) : start())}
+  onclick={() => (answer ? sweepPage.open(answer) : question.isLong ? edit() : start())}
   editLabel="Edit question {number}"
-  onedit={() => draft.copyDocument(document, 'A ready question')}
+  onedit={edit}
 >
   {#snippet figure()}
     {#await summary then found}

@@ -13,17 +13,20 @@
   import { draft } from '../draft.svelte'
   import { Launcher } from '../launcher.svelte'
   import { answerTo, rememberSweep } from '../questions/answered'
+  import { failureQuestion, whyNoFailures } from '../questions/failure'
   import { illustrationOf } from '../questions/illustration'
   import { questionsAbout } from '../questions/questions'
   import type { Question } from '../questions/questions'
   import { isMobile, needsWriting } from '../questions/setting'
   import { shapeOf } from '../questions/situation'
+  import type { Situation } from '../questions/situation'
+  import { FAILURE_QUESTION } from '../title'
   import { writeNetwork, writtenNetwork } from '../writtenNetwork.svelte'
   import EditedCode from './EditedCode.svelte'
   import QuestionCard from './QuestionCard.svelte'
 
-  /** `refused`: the server cannot run sweeps. */
-  let { refused, jobs, columns }: { refused: boolean; jobs: Job[]; columns: number } = $props()
+  /** `refused`: the server cannot run sweeps. `fitting`: how many cards fit side by side. */
+  let { refused, jobs, fitting }: { refused: boolean; jobs: Job[]; fitting: number } = $props()
 
   const launcher = new Launcher()
   let problem = $state.raw<Problem | null>(null)
@@ -33,10 +36,10 @@
   const isRandom = $derived(run.scenario && schema && needsWriting(run.scenario, schema, network.nodes))
   const written = $derived(isRandom && run.scenario ? writtenNetwork(run.scenario) : null)
   const lacksNetwork = $derived(isRandom && !written)
-  const questions = $derived.by(() => {
+  const situation = $derived.by((): Situation | null => {
     const { scenario, protocol } = run
-    if (!run.welcomed || !scenario || !protocol || !schema || lacksNetwork) return []
-    return questionsAbout({
+    if (!run.welcomed || !scenario || !protocol || !schema || lacksNetwork) return null
+    return {
       scenario,
       protocol,
       protocols: withEdited(draft.protocols),
@@ -46,7 +49,20 @@
       timeScale: run.timeScale,
       network,
       written,
-    })
+    }
+  })
+  const questions = $derived(situation ? questionsAbout(situation) : [])
+  const noFailures = $derived(situation && whyNoFailures(situation))
+  // Only the web UI draws the map, so edited code, which is swept on the command line, does not get this question.
+  const cards = $derived([
+    ...questions,
+    ...(situation && !noFailures ? [failureQuestion(situation)] : []),
+    null,
+  ])
+  /** The cards fill one row if they fit, and otherwise rows of nearly equal length. */
+  const columns = $derived.by(() => {
+    const slots = Math.max(4, cards.length)
+    return Math.ceil(slots / Math.ceil(slots / fitting))
   })
   const about = $derived(
     `A sweep repeats ${run.protocol?.title ?? 'the run'} with many variations, and draws the answer.`,
@@ -91,7 +107,7 @@
     onpointerdown={prepare}
     onfocusin={prepare}
   >
-    <CardRow title="Ask about this run" {about} cards={[...questions, null]} {columns} most={Infinity}>
+    <CardRow title="Ask about this run" {about} {cards} {columns} most={Infinity}>
       {#snippet card(question, i)}
         {#if question}
           <QuestionCard
@@ -125,10 +141,15 @@
         {/if}
       {/snippet}
     </CardRow>
+    {#if noFailures}<p class="mute absent">“{FAILURE_QUESTION}” is not offered, because {noFailures}.</p>{/if}
   </div>
 {/if}
 
 <style>
+  .absent {
+    grid-column: 1 / -1;
+    margin-top: 8px;
+  }
   .sentence {
     display: grid;
     grid-template-columns: auto auto;

@@ -216,9 +216,9 @@ const widest = (settings: readonly Setting[]): Setting => maxBy(settings, ({ ext
 export type Timed = Scenario & { duration_s: number }
 
 /** Returns the name of the base scenario. The result page shows only this name, so it mentions changed traffic. */
-function nameOf({ scenario }: Setting, { note }: Roles, fault = ''): string {
+function nameOf({ scenario, extent }: Setting, { note }: Roles, fault = ''): string {
   const name = [scenario.name, fault].filter(Boolean).join(': ').slice(0, 170)
-  return [name, note && 'with changed traffic'].filter(Boolean).join(', ')
+  return note ? `${name || `a network of ${plural(extent.nodes, 'node')}`}, with changed traffic` : name
 }
 
 /** Returns the setting's scenario with traffic, and with a duration that lets the last publication arrive. */
