@@ -1,7 +1,6 @@
 """Tests the tables of a run's deliveries and nodes: their rows in small cases, and that they aggregate to its metrics."""
 
 from collections import Counter
-from itertools import product
 from math import fsum
 from statistics import fmean
 from typing import get_args
@@ -10,6 +9,7 @@ import numpy as np
 import pytest
 
 from engine.radios.registry import Models
+from engine.registry import protocol
 from engine.run._measure import tables
 from engine.run.batch import results
 from engine.run.run import Run
@@ -25,11 +25,15 @@ RADIOS = recount.RADIOS | {
     "sleeping": {"kind": "unit-disk", "mac": "low-power-listening", "battery_mah": 2000},
 }
 SETTINGS = [*RADIOS, "mobile", "content"]
-SAMPLE = [(name, SETTINGS[k % len(SETTINGS)]) for k, name in enumerate(recount.PUBLISHERS)]
+CASES = [
+    (name, x) for name in recount.PUBLISHERS for x in SETTINGS if x != "content" or protocol(name).by_content
+]
+SAMPLE = [(name, SETTINGS[k % (len(SETTINGS) - 1)]) for k, name in enumerate(recount.PUBLISHERS)]
+SAMPLE.append(("hash", "content"))
 
 
-def finished(document):
-    run = Run(load_scenario(document), trace="none", engine="interpreted", drawn=False, judged=False)
+def finished(document, engine="interpreted"):
+    run = Run(load_scenario(document), trace="none", engine=engine, drawn=False, judged=False)
     run.advance(document["duration_s"])
     return run
 
@@ -91,10 +95,17 @@ def scenario_of(name, setting):
     document = recount.scenario_of(name, setting if setting in recount.RADIOS else "ideal", "light", True)
     document |= {"radio": RADIOS.get(setting, {"kind": "ideal"}), "warmup_s": 21.5}
     if setting == "mobile":
-        if name != "spine":  # where there are clients, only they move
+        if (
+            name == "spine"
+        ):  # it needs clients, which are then the only mobile nodes and evade a failed router
+            events = [*document["events"], {"t": 22, "do": "fail-node", "node": "c3"}]
+        else:
             del document["clients"]
-        users = {"c0": "a", "c1": "d"} if name != "spine" else {}
-        events = [e | {"node": users[e["node"]]} if e.get("node") in users else e for e in document["events"]]
+            routers = {"c0": "a", "c1": "d"}
+            events = [
+                e | {"node": routers[e["node"]]} if e.get("node") in routers else e
+                for e in document["events"]
+            ]
         document["events"] = [e for e in events if "link" not in e]
         document["mobility"] = {"kind": "waypoint", "speed_m_per_s": 2, "width_m": 70, "height_m": 40}
     if setting == "content":
@@ -105,9 +116,7 @@ def scenario_of(name, setting):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "case", [long_unless(x in SAMPLE, x) for x in product(recount.PUBLISHERS, SETTINGS)], ids="-".join
-)
+@pytest.mark.parametrize("case", [long_unless(x in SAMPLE, x) for x in CASES], ids="-".join)
 def test_the_tables_aggregate_to_the_metrics_for_each_protocol_and_radio(case):
     deliveries, nodes = checked(scenario_of(*case))
     assert min(row["published_s"] for row in deliveries) >= 21.5
@@ -119,6 +128,12 @@ def test_the_cases_cover_every_kind_of_radio():
     kinds = {get_args(model.model_fields["kind"].annotation)[0] for model in get_args(Models)}
     assert {radio["kind"] for radio in RADIOS.values()} == kinds
     assert {setting for _, setting in SAMPLE} == set(SETTINGS)
+
+
+def test_both_engines_give_the_same_rows():
+    runs = [finished(scenario_of("psvr", "ideal"), engine) for engine in ("interpreted", "compiled")]
+    for table in tables.TABLES:
+        assert rows_of(table, runs[0]) == rows_of(table, runs[1]) != []
 
 
 def line(events, duration_s=10, **more):

@@ -8,6 +8,7 @@ from pydantic import TypeAdapter
 import ringcast
 from engine.run._measure.figures import figures
 from engine.run._measure.report_types import Report
+from engine.run._measure.tables import TABLES
 from engine.run.batch import results
 from engine.sweeps.metrics import with_ratios
 from ringcast.declare import (
@@ -138,6 +139,8 @@ def test_hops_and_transmissions_are_none_if_publications_cannot_be_traced(layer,
     assert report["radio_use"]["total"]["publication_bytes"] is None
     assert run.deliveries["hops"].isna().all()
     assert run.radio_use["upkeep_bytes"].isna().all()
+    (deliveries,), (nodes,) = (table.parts(run._played.run) for table in TABLES.values())
+    assert {*deliveries["hops"], *nodes["publication_bytes"], *nodes["upkeep_bytes"]} == {None}
     row = with_ratios(results(run._played.run))
     unknown = (
         "hops_per_delivery",
