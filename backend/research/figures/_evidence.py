@@ -10,7 +10,7 @@ cautious whatever their correlation is. For the same reason, two means differ on
 
 from collections.abc import Iterable, Sequence
 from itertools import combinations, pairwise, product
-from math import inf
+from math import inf, nan
 from statistics import fmean
 from typing import Literal, NamedTuple, TypeAlias
 
@@ -42,7 +42,7 @@ def ratio(a: Value, b: Value) -> Estimate:
     """Return a / b. Its interval is unbounded if the interval of `b` contains zero."""
     a, b = _estimate(a), _estimate(b)
     if b.low <= 0 <= b.high:
-        return Estimate(a.mean / b.mean, -inf, inf)
+        return Estimate(a.mean / b.mean if b.mean else nan, -inf, inf)
     corners = [x / y for x, y in product((a.low, a.high), (b.low, b.high))]
     return Estimate(a.mean / b.mean, min(corners), max(corners))
 

@@ -6,19 +6,8 @@ from dataclasses import replace
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
-from backend.research.figures._evidence import (
-    Outcome,
-    all_of,
-    falls,
-    judge,
-    less,
-)
-from backend.research.figures.result import (
-    OPEN,
-    Cell,
-    FigureResult,
-    Verdict,
-)
+from backend.research.figures._evidence import Outcome, all_of, falls, judge, less
+from backend.research.figures.result import OPEN, Cell, FigureResult, Verdict
 from backend.research.figures.walking_lines import (
     SETTINGS,
     Lines,

@@ -13,18 +13,10 @@ In the long run the testbed's other users interfere at random times: loss bursts
 
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from itertools import chain
 from statistics import fmean, median_low
 from typing import Any, NamedTuple
 
-from backend.research.figures._evidence import (
-    all_of,
-    average,
-    falls,
-    judge,
-    less,
-    within,
-)
+from backend.research.figures._evidence import Value, all_of, average, falls, judge, less, within
 from backend.research.figures.psvr_11_plot import cells_by_size, draw, episode_cells
 from backend.research.figures.radio_runs import (
     SETTLED,
@@ -33,12 +25,7 @@ from backend.research.figures.radio_runs import (
     delivery_columns,
     network_of,
 )
-from backend.research.figures.result import (
-    Cell,
-    FigureResult,
-    Verdict,
-    cell,
-)
+from backend.research.figures.result import Cell, FigureResult, Verdict, cell
 from engine.commands.arrivals import exponential
 from engine.core.rng import Stream
 from engine.networks.network import central_node, hops_from
@@ -259,6 +246,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
     averages = {name: average(row) for name, row in by_size.items()}
     # The point at the usual power is part of the setting "connected", and so is no setting of its own.
     other_powers = [c for c in power_cells[::2] if c.axes["tx_dbm"] != TX_DBM]
+    settings: list[Value] = [*averages.values(), *other_powers]
     verdicts = [
         judge(
             "on average the delivery ratio stays between 80 % and 90 %",
@@ -268,7 +256,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 f"{x.mean:.2f} ± {x.high - x.mean:.2f} with {name} nodes" for name, x in averages.items()
             )
             + f". With {power_cells[0].axes['nodes']:g} connected nodes, by power: {', '.join(power_texts)}",
-            (within(x, 0.8, 0.9) for x in chain(averages.values(), other_powers)),
+            (within(x, 0.8, 0.9) for x in settings),
             f"The runs use PSVR's default lease, and {TX_DBM:g} dBm unless stated otherwise. At that power not all "
             "nodes hear each other, and connected networks of all sizes exist. The depth is the number of hops "
             "from a central node to the farthest node.",

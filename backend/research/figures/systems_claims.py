@@ -3,11 +3,7 @@
 from statistics import fmean
 from typing import NamedTuple
 
-from backend.research.figures._evidence import (
-    all_of,
-    judge,
-    less,
-)
+from backend.research.figures._evidence import all_of, judge, less
 from backend.research.figures.result import OPEN, Cell, Verdict, cell
 from backend.research.figures.systems_runs import COLUMNS, REACH, Point, Runs, standings_in
 from backend.research.system_sweeps import (

@@ -10,24 +10,9 @@ from statistics import fmean
 from typing import NamedTuple
 
 from backend.research import tuning
-from backend.research.figures._evidence import (
-    Outcome,
-    all_of,
-    any_of,
-    at_most,
-    judge,
-    less,
-    negated,
-)
+from backend.research.figures._evidence import Outcome, all_of, any_of, at_most, judge, less, negated
 from backend.research.figures.parallel import map_calls
-from backend.research.figures.result import (
-    OPEN,
-    Cell,
-    FigureResult,
-    Verdict,
-    cell,
-    standings_by_delivery,
-)
+from backend.research.figures.result import OPEN, Cell, FigureResult, Verdict, cell, standings_by_delivery
 from backend.research.figures.tuning_plot import REPORTED, TUNING, Curve, Point, curves, draw
 from backend.research.tuning import PUBLISHED, SCENARIO, WATCH_S, Score
 from engine.registry import PROTOCOLS

@@ -25,8 +25,8 @@ from engine import ENGINE_VERSION
 
 BY_THEMSELVES = ("psvr-8", "psvr-11", "psvr2", "tuning", "hash-", "spine-", "mft-")  # other files test these
 PUBLISHED = Path(__file__).parents[3] / "docs" / "figures"
-TOO_FEW_NETWORKS = {"psvr-7": 3, "psvr-9": 1, "ringps-flooding": 0}
-"""By figure: the one claim that the small samples here cannot decide. All others have their published verdicts."""
+TOO_FEW_NETWORKS = {"psvr-7": [2], "psvr-9": [1], "psvr-10": [2], "ringps-flooding": [0, 3]}
+"""By figure: the claims that only the published samples decide. All others have their published verdicts here too."""
 
 
 @pytest.fixture
@@ -82,9 +82,8 @@ def test_a_paper_figure_writes_identical_csv_svg_and_verdict_files_when_made_twi
     published = json.loads((PUBLISHED / names[2]).read_text(encoding="utf-8"))
     assert len(verdicts) == (1 if figure == "systems" else len(published))  # the others need all its sweeps
     wanted = {v["claim"]: v["verdict"] for v in published}
-    for k, (verdict, claim) in enumerate(printed):
-        if k != TOO_FEW_NETWORKS.get(figure):
-            assert verdict == wanted[claim], claim
+    deviating = {k: verdict for k, (verdict, claim) in enumerate(printed) if verdict != wanted[claim]}
+    assert deviating == dict.fromkeys(TOO_FEW_NETWORKS.get(figure, []), "undetermined")
     for name in names:
         assert (first / name).read_bytes() == (tmp_path / name).read_bytes()
 

@@ -254,7 +254,8 @@ def test_the_psvr_papers_testbed_claims_hold_or_fail_according_to_the_delivery_r
 
     assert words(0.88, 0.82, -0.5) == ["agrees"] * 3
     assert words(0.82, 0.88, -0.5) == ["agrees", "differs", "agrees"]
-    assert words(0.98, 0.92, 0.0) == ["differs", "agrees", "differs"]
+    assert words(0.98, 0.92, 0.1) == ["differs", "agrees", "differs"]
+    assert words(0.9, 0.89, 0.0) == ["undetermined"] * 3
 
 
 def test_psvr_testbed_claims_are_undetermined_if_they_depend_on_node_choice_or_transmit_power() -> None:
