@@ -49,7 +49,7 @@ def summary(protocol: str) -> str:
             f"[The measurements and reasons for `{name}`](../figures/{protocol}.md#{name})",
         ]
     introduction = (
-        "These plots show Ringcast's own measurements. Below each plot are the paper's claims, each with"
+        "Ringcast has measured the paper's figures anew. Below each plot are the paper's claims, each with"
         " [a verdict](../figures/README.md#how-claims-are-judged) on whether the measurements agree."
     )
     return blocks(introduction, *parts) if parts else ""

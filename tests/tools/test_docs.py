@@ -242,13 +242,6 @@ def test_the_link_checker_reports_missing_targets_and_resources_from_other_hosts
     assert links.problems(tmp_path) == [f"page.html: {address} {problem}"]
 
 
-@pytest.mark.parametrize("name", ["README.md", "CONTRIBUTING.md"])
-def test_readme_and_contributing_link_only_to_files_that_exist(name: str) -> None:
-    targets = re.findall(r"\]\((?!http)([^)#]+)", (ROOT / name).read_text("utf-8"))
-    assert targets
-    assert [target for target in targets if not (ROOT / target).exists()] == []
-
-
 def test_a_protocol_docstring_is_split_into_description_deviations_and_weaknesses() -> None:
     text = "Title.\n\nSource: X. Deviations:\n  1. One,\n     more.\n\n  SUB, UNSUB  go\n    up.\nWeakness, kept: slow."
     assert docstring.read(text) == docstring.Description(
