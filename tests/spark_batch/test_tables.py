@@ -129,8 +129,9 @@ def test_spark_gives_the_tables_of_the_sweeps_rows_and_fails_an_action_only_for_
 
 @pytest.mark.slow
 def test_the_queries_in_the_manual_print_their_documented_output(session, tmp_path, monkeypatch, capsys):
-    monkeypatch.chdir(tmp_path)
-    page = (ROOT / "docs/sweeps.md").read_text("utf-8")
+    # Java resolves a relative path in the folder in which the shared session has started.
+    stored = f"parquet({str(tmp_path / 'deliveries')!r})"
+    page = (ROOT / "docs/sweeps.md").read_text("utf-8").replace('parquet("deliveries")', stored)
     examples = re.findall(r"```python\n(.*?)```\n\n```text\n(.*?)```", page, re.DOTALL)
     assert len(examples) == page.count("```python") > 0
     scope, printed = {"__name__": "__main__"}, []
@@ -140,6 +141,7 @@ def test_the_queries_in_the_manual_print_their_documented_output(session, tmp_pa
         exec(compile(code, path, "exec"), scope)
         printed.append(capsys.readouterr().out.split())
     assert printed == [expected.split() for _, expected in examples]
+    assert sorted(x.name for x in tmp_path.glob("deliveries/loss=*")) == ["loss=0.1", "loss=0.3"]
 
 
 @pytest.mark.long
