@@ -205,6 +205,7 @@ export function caption(
     ecdf: 'Share of runs at or below each value.',
     heat: 'Colour: the mean.',
     table: '',
+    map: '',
   }
   const held = fixedAxes(view, dims).map(({ dim, at }) => valueName(dim, at))
   const first = [base, ...held].filter(Boolean).join(', ')

@@ -1,6 +1,7 @@
 /** Recognises a sweep in which each node fails in turn, and finds the points that belong to one map. */
 import type { Scenario } from '../../run/scenario'
-import { isObject, lengthOf, pathsOf, plainAxes, pointsOf, valuesOf } from '../document'
+import { maxBy } from '../../util/lists'
+import { isObject, lengthOf, pathsOf, plainAxes, pointsOf, valueAt, valuesOf } from '../document'
 import type { SweepDocument } from '../document'
 
 /** The metrics from which a loss is computed. */
@@ -63,4 +64,19 @@ function withValue(place: unknown, [name, ...rest]: readonly string[], value: un
     return place.map((item: unknown, i) => (String(i) === name ? withValue(item, rest, value) : item))
   const fields = isObject(place) ? place : {}
   return { ...fields, [name]: withValue(fields[name], rest, value) }
+}
+
+/** Returns the seconds from the failure until the last publication, or null unless all publications are in that time. */
+export function periodOf(scenario: Scenario, { path }: FailureAxis): number | null {
+  const [t, workload] = [Number(valueAt(scenario, `${path}.t`)), scenario['workload']]
+  const times = [
+    ...(scenario.events ?? []).flatMap((event) => (event.do === 'publish' ? Number(event.t) : [])),
+    ...(isObject(workload) && workload['publishers'] !== 0
+      ? [workload['start_s'], workload['end_s']].map(Number)
+      : []),
+  ]
+  const last = maxBy(times, Number)
+  return last !== undefined && last > t && times.every((time) => time >= t)
+    ? Math.ceil(last - t - 1e-9)
+    : null
 }

@@ -34,11 +34,11 @@ export const tenths = (value: number): number => Math.round(10 * value) / 10
 export function place(network: SweepPicture, map: FailureMap, box: Box, given?: number): Placed {
   const [width, height] = [box.right - box.left, box.bottom - box.top]
   const full =
-    given ?? clamp(0.4 * Math.sqrt((width * height) / network.ids.length), 5, Math.min(30, height / 8))
-  const least = clamp(full / 6, 0.9, 4)
+    given ?? clamp(0.4 * Math.sqrt((width * height) / network.ids.length), 3.5, Math.min(22, height / 8))
+  const least = clamp(full / 6, 0.7, 4)
   const layout = new Layout()
   layout.setWorld(columnsOf(network).world, 0, false)
-  const edge = full + 5 * Math.min(1, least / 2)
+  const edge = full + 5
   const padding = { top: edge, right: edge, bottom: edge, left: edge }
   const { x, y, scale, ax, ay } = fitFrame(layout.box, width, height, padding, network.unit_m ? 1 : undefined)
   const losses = new Map(map.nodes.map((loss) => [loss.node, loss]))

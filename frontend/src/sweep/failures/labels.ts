@@ -5,6 +5,7 @@ import type { Theme } from '../../canvas/theme'
 import type { Box } from '../../util/box'
 import { minBy, range, sumBy } from '../../util/lists'
 import { halo, svgElement, svgText } from '../charts/svg'
+import type { Point } from '../charts/svg'
 import { tenths } from './discs'
 import type { Spot } from './discs'
 
@@ -20,10 +21,10 @@ export interface Label {
   gap: number
 }
 
-/** Returns the best place for a label that covers nothing `taken`, or undefined. A `near` label gets no line. */
+/** Returns the best place for a label that avoids the `others`, or undefined. A `near` label gets no line. */
 export function placeLabel(
   { spot, text, size }: Pick<Label, 'spot' | 'text' | 'size'>,
-  room: { spots: readonly Spot[]; bounds: Box; taken: readonly Box[] },
+  room: { spots: readonly Spot[]; bounds: Box; others: readonly Label[] },
   near = false,
 ): Label | undefined {
   const [halfWidth, halfHeight] = [(emWidth(text) * size) / 2 + 1, 0.6 * size]
@@ -36,25 +37,37 @@ export function placeLabel(
       return { spot, text, size, box, gap }
     }),
   )
-  // Without a line, a label between two discs could belong to either.
-  const cost = ({ box, gap }: Label): number =>
-    gap +
-    sumBy(room.spots, (other) => {
-      const reach = other.r + (gap === GAPS[0] ? 8 : 1)
-      return other !== spot && overlap(box, boxAround(other, reach)) ? 12 + 4 * other.r : 0
-    })
-  return minBy(
-    candidates.filter(({ box }) => isFree(box, room.bounds, room.taken)),
-    cost,
-  )
+  const cost = (label: Label): number => {
+    const line = lineOf(label)
+    const confusion = (other: Spot): number => {
+      // Without a line, a label between two discs could belong to either.
+      const hides = overlap(label.box, boxAround(other, other.r + (line.length ? 1 : 8)))
+      const crosses = line.some(({ x, y }) => Math.hypot(x - other.x, y - other.y) < other.r + 1)
+      return (hides ? 8 + 3 * other.r : 0) + (crosses ? other.r ** 2 : 0)
+    }
+    return label.gap + sumBy(room.spots, (other) => (other === spot ? 0 : confusion(other)))
+  }
+  const taken = room.others.flatMap(boxesOf)
+  const free = candidates.filter((label) => boxesOf(label).every((box) => isFree(box, room.bounds, taken)))
+  return minBy(free, cost)
 }
 
-export function drawLabel(
-  { spot, text, size, box, gap }: Label,
-  fill: string,
-  weight: number,
-  theme: Theme,
-): SVGElement[] {
+/** Returns points along the line from a disc to its label, or no points if the label is next to the disc. */
+function lineOf({ spot, box, gap }: Label): Point[] {
+  if (gap === GAPS[0]) return []
+  const { x, y } = middleOf(box)
+  const [steps, length] = [Math.ceil(gap / 4), Math.hypot(x - spot.x, y - spot.y)]
+  return range(steps + 1).map((k) => {
+    const share = (spot.r + 1 + ((gap - 1) * k) / steps) / length
+    return { x: tenths(spot.x + (x - spot.x) * share), y: tenths(spot.y + (y - spot.y) * share) }
+  })
+}
+
+/** Returns the boxes that a label and its line cover. */
+const boxesOf = (label: Label): Box[] => [label.box, ...lineOf(label).map((point) => boxAround(point, 2))]
+
+export function drawLabel(label: Label, fill: string, weight: number, theme: Theme): SVGElement[] {
+  const { text, size, box } = label
   const { x, y } = middleOf(box)
   const words = svgText(text, {
     x: tenths(x),
@@ -65,9 +78,8 @@ export function drawLabel(
     fill,
     ...halo(theme),
   })
-  if (gap === GAPS[0]) return [words]
-  const length = Math.hypot(x - spot.x, y - spot.y)
-  const at = (away: number): string =>
-    `${tenths(spot.x + ((x - spot.x) * away) / length)} ${tenths(spot.y + ((y - spot.y) * away) / length)}`
-  return [svgElement('path', { d: `M${at(spot.r + 1)}L${at(spot.r + gap)}`, stroke: fill }), words]
+  const line = lineOf(label)
+  const [from, to] = [line[0], line.at(-1)]
+  if (!from || !to) return [words]
+  return [svgElement('path', { d: `M${from.x} ${from.y}L${to.x} ${to.y}`, stroke: fill }), words]
 }

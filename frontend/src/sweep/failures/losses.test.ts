@@ -5,7 +5,7 @@ import { range } from '../../util/lists'
 import { RADIOS } from '../../wire/radios.gen'
 import { asSweep } from '../document'
 import type { Axis, SweepDocument } from '../document'
-import { failureAxisOf, indicesOf, pointAt } from './axis'
+import { failureAxisOf, indicesOf, periodOf, pointAt } from './axis'
 import { failureMapOf } from './losses'
 import type { FailureRun } from './losses'
 import { canLoseFrames } from './lossy'
@@ -98,6 +98,25 @@ describe('failureAxisOf', () => {
   ])('refuses a sweep with %s', (_, document) => {
     expect(failureAxisOf(document)).toBeNull()
   })
+})
+
+it.each<[Partial<Scenario>, number | null]>([
+  [{ workload: { start_s: 5, end_s: 25 } }, 20],
+  [
+    {
+      events: [
+        { t: 5, do: 'note' },
+        { t: 14.5, do: 'publish' },
+      ],
+    },
+    10,
+  ],
+  [{ workload: { start_s: 4, end_s: 25 } }, null],
+  [{ workload: { start_s: 5 } }, null],
+  [{}, null],
+])('the period after the failure with %j is %s', (fields, period_s) => {
+  const document = sweep([failing('a')])
+  expect(periodOf({ ...document.base, ...fields }, failureAxisOf(document)!)).toBe(period_s)
 })
 
 describe('failureMapOf', () => {

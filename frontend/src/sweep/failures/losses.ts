@@ -12,7 +12,7 @@
 import { groupsOf, maxBy, sumBy } from '../../util/lists'
 import type { SweepDocument } from '../document'
 import { equal } from '../intervals'
-import { pointAt, scenarioAt } from './axis'
+import { periodOf, pointAt, scenarioAt } from './axis'
 import type { FailureAxis } from './axis'
 import { canLoseFrames } from './lossy'
 import { criticalT } from './studentT'
@@ -85,6 +85,8 @@ export interface FailureMap {
   isLossy: boolean
   /** The mean share that is not delivered without a failure, or null if it is not known. */
   baseline: number | null
+  /** For how long after the failure publications are made, if that is known. */
+  period_s: number | null
 }
 
 export const isNotable = (share: number): boolean => share > NOTABLE || equal(share, NOTABLE)
@@ -132,7 +134,8 @@ export function failureMapOf(
   const byPoint = new Map(groupsOf(runs, ({ point }) => point).map((own) => [own[0].point, own]))
   const runsAt = (value: number): FailureRun[] => byPoint.get(pointAt(document, indices(value))) ?? []
   const baseline = runsAt(0)
-  const isLossy = canLoseFrames(scenarioAt(document, indices(0)))
+  const scenario = scenarioAt(document, indices(0))
+  const isLossy = canLoseFrames(scenario)
   const rule = { isLossy, seeds: document.repetitions, alpha: ALPHA / axis.nodes.length }
   const undelivered = baseline
     .flatMap((run) => undeliveredOf(run) ?? [])
@@ -140,6 +143,7 @@ export function failureMapOf(
   return {
     nodes: axis.nodes.map((node, k) => lossOf(node, runsAt(k + 1), baseline, rule)),
     isLossy,
+    period_s: periodOf(scenario, axis),
     baseline: undelivered.length ? meanOf(undelivered) : null,
   }
 }

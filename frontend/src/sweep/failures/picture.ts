@@ -19,9 +19,8 @@ const WORST_LABELS = 4
 /** A network with at most this many nodes has all its names. */
 const ALL_NAMES = 40
 const LONGEST_NAME = 20
-const LEAST_MAP_PX = 240
-/** The height of the legend on a phone. */
-const LEGEND_PX = 100
+/** The least height of the map with its legend, which needs more lines on a phone. */
+const LEAST_PX = { phone: 340, usual: 280 }
 
 export interface MapPicture {
   /** The picture, and above it the rings around the marked nodes. */
@@ -48,7 +47,7 @@ export function drawMap(
   const boxes = cardBoxes(smallMaps.length, width)
   const cardsHeight = boxes.at(-1)?.bottom ?? 0
   const boundsAbove = (legend_px: number): Box => {
-    const bottom = Math.max(LEAST_MAP_PX / 2, frame.height - cardsHeight - legend_px)
+    const bottom = Math.max(LEAST_PX.usual / 2, frame.height - cardsHeight - legend_px)
     return { left: 0, top: 0, right: width, bottom }
   }
   // The legend's height depends on the size of the discs, so a first placement settles that size.
@@ -65,11 +64,11 @@ export function drawMap(
 
   const result = (spot: Spot) => ({
     spot,
-    text: `${cut(spot.name, LONGEST_NAME)}${spot.loss?.total ? '' : ':'} ${spot.loss ? lossText(spot.loss, map) : 'not measured'}`,
+    text: `${cut(spot.name, LONGEST_NAME)}: ${spot.loss ? lossText(spot.loss, map) : 'not measured'}`,
     size: 13,
   })
   const labels: Label[] = []
-  const room = (others: readonly Label[]) => ({ spots, bounds, taken: others.map(({ box }) => box) })
+  const room = (others: readonly Label[]) => ({ spots, bounds, others })
   const worst = sortBy(
     spots.filter(({ loss }) => loss?.total),
     ({ loss }) => -(loss?.total ?? 0),
@@ -97,7 +96,7 @@ export function drawMap(
     layers: [svg, overlay],
     spots,
     cards,
-    least_px: LEAST_MAP_PX + LEGEND_PX + cardsHeight,
+    least_px: (width < 480 ? LEAST_PX.phone : LEAST_PX.usual) + cardsHeight,
     spotAt(x, y, reach) {
       if (y > bounds.bottom) return undefined
       const distance = (spot: Spot): number => Math.hypot(spot.x - x, spot.y - y)

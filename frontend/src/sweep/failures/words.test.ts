@@ -12,21 +12,27 @@ function node(id: string, cutOff: number, lost: number, more: Partial<NodeLoss> 
   const sample = { seeds: 2, measured: lost, margin: null, run: 0, runs: [0] }
   return { node: id, state, gap: null, cutOff, lost, total, ...sample, ...more }
 }
-const mapOf = (nodes: NodeLoss[], baseline = 0): FailureMap => ({ nodes, baseline, isLossy: baseline > 0 })
+const mapOf = (nodes: NodeLoss[], baseline = 0): FailureMap => ({
+  nodes,
+  baseline,
+  isLossy: baseline > 0,
+  period_s: null,
+})
 const answer = (map: FailureMap) => answerOf(map, 'PSVR', (id) => id)
 const HARMLESS = node('z', 0, 0)
 
 describe('the headline', () => {
   it.each<[string, FailureMap]>([
     ['No single failure stands out', mapOf([HARMLESS], 0.2)],
+    ['The failure of a hurts most: PSVR then loses at least 50 %', mapOf([node('a', 0.5, 0)], 0.2)],
     ['No failure has been measured', mapOf([node('a', 0, 0, { gap: 'nothing expected' })])],
     [
       'The failure of node 7 hurts most: PSVR then loses 50 %',
       mapOf([node('a', 0, 0.2), node('7', 0.3, 0.2)]),
     ],
     [
-      'Every failure hurts about equally: PSVR then loses 20 %',
-      mapOf([node('a', 0.2, 0), node('b', 0.2, 0)]),
+      'Every failure hurts about equally: PSVR then loses 20 % in 20 s',
+      { ...mapOf([node('a', 0.2, 0), node('b', 0.2, 0)]), period_s: 20 },
     ],
     [
       'Three failures hurt most: PSVR then loses 88 to 96 %',

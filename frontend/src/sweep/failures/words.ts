@@ -58,7 +58,10 @@ function headlineOf(map: FailureMap, worst: readonly NodeLoss[], subject: string
       : 'No failure has been measured'
   const [low, high] = [shareText(last.total), shareText(top.total)]
   const amount = low === high ? high : `${low.replace(' %', '')} to ${high}`
-  const loses = `${subject} then loses ${map.baseline ? 'a further ' : ''}${amount}`
+  // The baseline may have lost some of the deliveries that are now cut off, so these are not all further losses.
+  const beyond = worst.some(({ cutOff }) => cutOff) ? 'at least ' : 'a further '
+  const period = map.period_s ? ` in ${count(map.period_s)} s` : ''
+  const loses = `${subject} then loses ${map.baseline ? beyond : ''}${amount}${period}`
   const names = called(...worst.map(({ node }) => name(node)))
   if (worst.length === 1) return `The failure of ${names} hurts most: ${loses}`
   if (worst.length === map.nodes.length) return `Every failure hurts about equally: ${loses}`

@@ -49,7 +49,7 @@
         <th scope="col">Failed node</th>
         <th scope="col" class="r">Loss</th>
         <th scope="col" class="r">Cut off</th>
-        <th scope="col" class="r">
+        <th scope="col" class="r further">
           Lost although a route is left{map.isLossy ? ', points ± corrected 95 % CI' : ''}
         </th>
         <th scope="col" class="r seeds">Seeds</th>
@@ -86,6 +86,9 @@
 </TableFrame>
 
 <style>
+  .further {
+    width: 32%;
+  }
   .seeds {
     width: 52px;
   }

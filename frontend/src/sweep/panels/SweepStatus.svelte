@@ -29,7 +29,7 @@
   const warnings = $derived.by(() => {
     const all = result.summary?.warnings ?? []
     const failsNodes = result.document && failureAxisOf(result.document)
-    return failsNodes ? all.filter(({ kind }) => !OF_FAILURES.includes(kind)) : all
+    return failsNodes ? all.filter(({ kind }) => !OF_FAILURES.includes(kind ?? '')) : all
   })
 
   const how = $derived.by(() => {

@@ -56,7 +56,7 @@ export function failureQuestion(situation: Situation): Question {
   const canLabel = new Set(labels).size === labels.length && labels.every((label) => LABEL.test(label))
   const axis: ListAxis = {
     path: 'events.0',
-    values: [baseline, ...nodes.map((node) => ({ t, do: 'fail-node', node }))],
+    values: [{ ...baseline }, ...nodes.map((node) => ({ t, do: 'fail-node', node }))],
     ...(canLabel && { labels }),
   }
   const isLossy = canLoseFrames(base)
