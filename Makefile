@@ -15,7 +15,7 @@ page:
 docs:
 	$(or $(PYTHON),python3) -E -m tools.boot docs
 
-# The README's moving picture, docs/images/healing.gif.
+# The README's moving picture, docs/images/intervals.gif.
 picture: setup
 	.cache/bin/node e2e/readmePicture.ts
 

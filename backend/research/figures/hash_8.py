@@ -104,31 +104,23 @@ def verdicts(points: Points) -> list[Verdict]:
     lines = {name: [c.mean for c in points.line(name, "messages")] for name in ("hash", "spine")}
     # The messages that one zone change of every client adds, as a multiple of the messages without mobility.
     added = {name: (line[-1] / line[0] - 1) / points.x[-1] for name, line in lines.items()}
-    # The paper gives no scale for mobility, so the range is a setting: up to rare moves, or up to the last data point.
-    factors = [
-        [ratio(c, first) for c in rest] for first, *rest in (points.line(x, "messages") for x in lines)
-    ]
-    holds = (
-        # If rare moves add half of the messages, then the moves of the last data point add proportionally more.
-        all_of(at_most(line[-1], 1 + 0.5 * points.x[-1] / RARELY) for line in factors),
-        all_of(at_most(x, 1.5) for line in factors for x in line),
-    )
+    factors = [ratio(c, first) for first, *rest in (points.line(x, "messages") for x in lines) for c in rest]
     return [
         judge(
             "mobility of the clients does not affect the performance too much",
             "Hash §IV.B, Fig. 8",
             f"subscription messages of {CLIENTS} clients that each change their zone {points.places} times: "
             + points.in_words("messages", "hash", "spine"),
-            holds,
+            [all_of(at_most(factor, 1.5) for factor in factors)],
             "The claim agrees if mobility adds at most half to the subscription messages of either protocol, at "
-            'every data point. The paper\'s text says only "with the increasing degree of mobility", so the test covers '
-            f"two ranges: up to {RARELY:g} zone changes per subscription, which is calculated from the mean cost of a zone "
-            f"change, and up to {points.x[-1]:g}. If SPINE moved a subscription at every zone change, it would "
+            'every data point. The paper\'s text says only "with the increasing degree of mobility", so the '
+            "numbers of zone changes are our choice. If SPINE moved a subscription at every zone change, it would "
             f"need {points.last('spine, no threshold', 'messages'):,.0f} messages at the last data point.",
             cause=f"A client that moves subscribes again. Each zone change adds {100 * added['hash']:.0f} % to a "
             f"client's messages in Hash, and {100 * added['spine']:.0f} % in SPINE."
             + (
                 f" The claim therefore holds only up to {0.5 / most:.1f} zone changes per subscription."
+                f" With {RARELY:g} zone changes, mobility would add at most {100 * RARELY * most:.0f} %."
                 if (most := max(added.values())) > 0
                 else ""
             ),

@@ -6,12 +6,11 @@ from dataclasses import replace
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
-from backend.research.figures._evidence import Outcome, all_of, falls, judge, less
+from backend.research.figures._evidence import all_of, falls, judge, less, rises
 from backend.research.figures.result import OPEN, Cell, FigureResult, Verdict
 from backend.research.figures.walking_lines import (
     SETTINGS,
     Lines,
-    _beside_authors,
     draw_line,
     finish,
     in_words,
@@ -73,16 +72,12 @@ def verdicts(lines: Lines) -> list[Verdict]:
     ]
 
 
-def _improves(*by_size: Sequence[Cell]) -> Outcome:
-    """Return whether each of these lines is higher at the highest speed than at the lowest speed."""
-    return all_of(less(line[0], line[-1]) for line in by_size)
-
-
 def _speed(lines: Lines) -> Verdict:
-    """Judge the claim about speed, in the networks in which the authors' data show an improvement."""
-    by_size = {size: lines.over_speeds("mft" + AUTHORS, "delivery", size) for size in lines.sizes}
-    theirs = {size: line for size, line in by_size.items() if size == SIZE or _improves(line)}
-    ours = {size: lines.over_speeds("mft", "delivery", size) for size in theirs}
+    """Judge the claim about speed, at every network size."""
+    ours, theirs = (
+        {size: lines.over_speeds(series, "delivery", size) for size in lines.sizes}
+        for series in ("mft", "mft" + AUTHORS)
+    )
     # `FITTED` is the variant of MFT-PubSub whose settings are calibrated to the authors' data.
     fitted = lines.over_speeds(FITTED, "delivery")
     verdict = judge(
@@ -91,16 +86,22 @@ def _speed(lines: Lines) -> Verdict:
         f"delivery rate as the paper defines it, at {', '.join(f'{x:g}' for x in lines.speeds)} m/s: "
         + "; ".join(f"{size} {in_words(ours[size])} (authors: {in_words(theirs[size])})" for size in theirs)
         + f"; {SIZE} {SETTINGS[FITTED]}: {in_words(fitted)}",
-        [_improves(*ours.values()), _improves(fitted)],
-        "The claim holds if the rate is higher at the highest speed than at the lowest speed. The sentence names no "
-        "network size, so the test covers every size at which the authors' data show that. From the lowest to the "
-        "highest speed, the rate changes by "
+        [all_of(map(rises, ours.values())), rises(fitted)],
+        "The claim holds if the rate rises over all speeds. The sentence names no network size, so the test covers "
+        "every size. From the lowest to the highest speed, the rate changes by "
         + ", ".join(f"{_change(ours[size])} in {size} (authors: {_change(theirs[size])})" for size in theirs)
         + f". The calibrated variant is measured only in {SIZE}.",
+        cause="With the default settings, the rate falls significantly between two speeds in "
+        + ", ".join(size for size, line in ours.items() if rises(line) is False)
+        + ".",
+    )
+    supported = " and ".join(size for size, line in theirs.items() if rises(line))
+    support = (
+        f"The authors' own data support this claim in {supported}. Ringcast does not reproduce their result."
     )
     # The cause of the difference from the authors' data is also given if the runs do not decide the claim.
-    verdict = replace(verdict, cause=f"{verdict.cause} {speed_cause(lines)}".strip())
-    return _beside_authors(verdict, _improves, *theirs.values())
+    causes = [support if supported else "", verdict.cause, speed_cause(lines)]
+    return replace(verdict, cause=" ".join(filter(None, causes)))
 
 
 def _change(line: Sequence[Cell]) -> str:

@@ -207,7 +207,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 f"{means(differences)}. Delivery ratios: PSVR 2 {means(line(cells, f'PSVR 2{suffix}', 'ratio'))}; PSVR "
                 f"{means(line(cells, f'PSVR{suffix}', 'ratio'))}",
                 [all_of(at_most(-CLOSE, c) for c in differences)],
-                f"The claim agrees if the mean difference is at least -{CLOSE:g} at every density.",
+                f"The claim agrees if the difference's confidence interval lies above -{CLOSE:g} at every density.",
                 whose="own",
             )
         )

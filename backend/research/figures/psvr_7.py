@@ -156,9 +156,11 @@ def _subscribers(cells: list[Cell]) -> Verdict:
     outcomes, size = _trend(cells, "T_D", "subscribers"), _largest_size(cells)
     of_size = [c for c in cells if c.axes["nodes"] == size]
     sparsest, *_, densest = _lines(of_size, "over T_D, all-links", "subscribers")
-    many = [
-        c for c in cells if c.axes["subscribers"] >= _LIMIT_FROM and SUBSCRIBERS[-1] < c.axes["nodes"] <= 100
-    ]
+    many = [c for c in cells if c.axes["subscribers"] >= _LIMIT_FROM and c.axes["nodes"] <= 100]
+    on_many = {
+        kind: [falls(line) for line in _lines(many, f"over T_D, {kind}", "subscribers") if len(line) > 1]
+        for kind in SHORTCUTS
+    }
     failing = [
         line[0].axes["degree"] / (line[0].axes["nodes"] - 1)
         for kind in SHORTCUTS
@@ -175,7 +177,7 @@ def _subscribers(cells: list[Cell]) -> Verdict:
         "The claim holds for a kind of shortcuts if the overhead falls over all numbers of subscribers, at every size "
         "and density. These are the same data points as for the density, which is the other half of the sentence. "
         f"In the range of the paper's later example, n ≤ 100 and s ≥ {_LIMIT_FROM}, the overhead falls "
-        f"{_by_kind(_trend(many, 'T_D', 'subscribers'))}.",
+        f"{_by_kind(on_many)}.",
         cause="In dense networks, most publishers reach a single subscriber directly. The overhead therefore starts "
         "low and first rises with the number of subscribers. The paper does not state its densities, and the claim "
         f"fails only from p = {min(failing, default=1):.1f} on.",

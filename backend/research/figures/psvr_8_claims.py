@@ -18,6 +18,7 @@ IEEE = "IEEE 802.15.4"
 PATIENT = f"PSVR, {SLOW}, forgetting after 125 s"
 DEFAULTS = "PSVR, default periods"
 CLOSE = 0.05  # the largest difference in the ratio that counts as "close to identical"
+_CRITERION = f"the confidence interval of the difference in delivery lies within ±{CLOSE:g}"
 
 
 def _differences(cells: list[Cell], setting: str, metric: str = "difference") -> list[Cell]:
@@ -61,7 +62,7 @@ def verdicts(cells: list[Cell]) -> list[Verdict]:
             "PSVR's Fig. 8 on another radio",
             _ratios(cells, [IEEE]),
             _close(cells, [IEEE]),
-            f"The claim agrees if the mean difference is at most {CLOSE:g} at every density. It does not extend to "
+            f"The claim agrees if {_CRITERION} at every density. It does not extend to "
             "longer periods or to fading, which widen the difference with the simple CSMA.",
             whose="own",
             cause=OPEN,
@@ -86,7 +87,7 @@ def _without_fading(cells: list[Cell]) -> Verdict:
         "PSVR §5, Fig. 8",
         _ratios(cells, PERIODS),
         _close(cells, PERIODS),
-        f"The claim holds for a period if the mean difference is at most {CLOSE:g} at every density. "
+        f"The claim holds for a period if {_CRITERION} at every density. "
         "Both protocols “use the same dynamically computed spanning tree”, here with sticky parents, "
         "and PSVR renews subscriptions as often as Shen's "
         f"protocol exchanges tables. With {FAST}, PSVR sends {psvr_overhead:.1f} control messages per node and second, and "
@@ -110,7 +111,7 @@ def _with_fading(cells: list[Cell]) -> Verdict:
         "PSVR §5, Fig. 8",
         _ratios(cells, FADINGS),
         _close(cells, FADINGS),
-        f"The claim holds for a strength of fading if the mean difference is at most {CLOSE:g} at every density. "
+        f"The claim holds for a strength of fading if {_CRITERION} at every density. "
         "The paper's radio model “includes path loss and slow fading” of an unstated strength. The weakest fading "
         "here is that of the Grenoble testbed. Both protocols repair their tables every 2 s, which favours PSVR. "
         f"Of the {len(is_close)} data points, the ratios are close at {is_close.count(True)} and not close at "
@@ -131,7 +132,7 @@ def _bounded(cells: list[Cell]) -> Verdict:
         f"{_ratios(cells, BOUNDS)}. PSVR's hops per delivery: "
         + ", ".join(f"{x:.1f} with {setting}" for setting, x in hops.items()),
         [all_of(_close(cells, BOUNDS))],
-        f"The claim agrees if the mean difference is at most {CLOSE:g} with every limit and density. In the paper, "
+        f"The claim agrees if {_CRITERION} with every limit and density. In the paper, "
         "“the number of maintained neighbors is limited to C_N”. Only the example in Fig. 1 names a value, which is "
         "3. The runs have the short period and no fading, which both favour PSVR.",
         whose="own",
@@ -151,7 +152,7 @@ def _compensation(cells: list[Cell]) -> Verdict:
         map(all_of, zip(shorter, _close(cells, ONE_SUBSCRIBER), strict=True)),
         "The sentence explains the throughput by “shorter routes as depicted in Fig. 9”, which has “a single "
         "subscriber and each node is a publisher”. The claim holds for a period if, at every density, PSVR's routes "
-        "are significantly shorter in that scenario, and the mean difference of the delivery ratios is at most "
-        f"{CLOSE:g}.",
+        "are significantly shorter in that scenario, and "
+        f"{_CRITERION}.",
         cause="The paper states no timer period, and PSVR needs a short period to deliver as much as Shen's protocol.",
     )

@@ -131,8 +131,8 @@ def test_the_cost_claims_of_the_hash_paper_get_the_expected_verdicts_for_analyti
 @pytest.mark.parametrize(
     ("of_hash", "words"),
     [
-        ((100, 1100, 2100), ["undetermined"]),
-        ((100, 140, 180), ["undetermined"]),
+        ((100, 1100, 2100), ["differs"]),
+        ((100, 140, 180), ["differs"]),
         ((100, 6100, 12100), ["differs"]),
         ((100, 110, 120), ["agrees"]),
     ],

@@ -42,6 +42,12 @@ def as_published(system: str, size: str, speed: float, count: int) -> list[Mappi
     return [with_ratios(found)] * count
 
 
+def rising(system, size, speed, count):
+    """Return the authors' rows for 2 m/s, with deliveries that grow with the speed instead."""
+    rows = as_published(system, size, 2.0, count)
+    return [with_ratios({**row, "received": row["received"] * speed / 10}) for row in rows]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_the_mft_authors_data_supports_all_their_claims_except_the_lead_over_aodv(
@@ -117,12 +123,27 @@ def test_an_mft_claim_about_node_speed_must_hold_with_both_default_and_calibrate
 ):
     def play(system, size, speed, count):
         """Return the authors' results, which for the series in `flat` are those of 2 m/s at every speed."""
+        if figure is mft_2 and system not in flat:  # the authors' rate cannot rise in C2, where it is 100 %
+            return rising(system, size, speed, count)
         return as_published(system, size, 2.0 if system in flat else speed, count)
 
     monkeypatch.setattr(walking_runs, "play", play)
     verdict = figure.measure("full", lambda share: None).verdicts[0]
     assert verdict.verdict == word
     assert "and 10 times in the authors' data" in verdict.cause
+
+
+@pytest.mark.parametrize("falling", ["C2", "C4", "C8", "C32"])
+def test_the_mft_claim_about_the_delivery_rate_does_not_agree_if_the_rate_falls_at_any_size(
+    falling, monkeypatch
+):
+    def play(system, size, speed, count):
+        return rising(system, size, 12 - speed if size == falling else speed, count)
+
+    monkeypatch.setattr(walking_runs, "play", play)
+    verdict = mft_2.measure("full", lambda share: None).verdicts[0]
+    assert verdict.verdict == "undetermined"
+    assert f"falls significantly between two speeds in {falling}." in verdict.cause
 
 
 @pytest.mark.parametrize("scale", ["quick", "full"])
