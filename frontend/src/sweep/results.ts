@@ -1,11 +1,12 @@
 /** Selects the points of a sweep that a chart shows. */
-import { groupsOf, maxBy, sortBy, sumBy } from '../util/lists'
+import { groupsOf, maxBy } from '../util/lists'
 import type { Standing, SweepDots, SweepPoint, SweepSpread, SweepSummary } from '../wire/messages.gen'
 import { valueKey } from './dimensions'
 import type { Dimension } from './dimensions'
 import { plainAxes } from './document'
 import { measureOf } from './measures'
 import { concerning, isStarred } from './standing'
+import { spreadOfRuns } from './statistics'
 import type { SweepDocument } from './document'
 
 export type ChartKind = 'map' | 'lines' | 'box' | 'histogram' | 'ecdf' | 'heat' | 'table'
@@ -70,19 +71,13 @@ export function summaryOfDots(dots: SweepDots, dims: readonly Dimension[], metri
   const runs = dots.run.map((run, i) => ({ run, point: dots.point[i]!, value: dots.value[i]! }))
   const points = groupsOf(runs, ({ point }) => point).map((own): SweepPoint => {
     const { point } = own[0]
-    const sorted = sortBy(own, ({ value }) => value)
-    const spread: SweepSpread = {
-      n: own.length,
-      mean: sumBy(own, ({ value }) => value) / own.length,
+    const spread = {
+      ...spreadOfRuns(own, ''),
       sd: null,
       ci95_low: null,
       ci95_high: null,
-      min: sorted[0]?.value ?? null,
-      max: sorted.at(-1)?.value ?? null,
       q: [],
-      median_run: sorted[sorted.length >> 1]?.run ?? null,
       worst_run: null,
-      unhealed: null,
     }
     return { point, values: valuesAt(point, dims), metrics: { [metric]: spread }, reach: null, standings: {} }
   })
