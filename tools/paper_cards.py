@@ -99,9 +99,9 @@ def _fig_8() -> Card:
         "verdicts": verdicts("psvr-8"),
         "page": "figures/psvr.html#psvr-8",
         "title": "Does PSVR match Shen?",
-        "sentence": f"With {first}, PSVR delivers {sparsest['PSVR, 10 s']} to {sparsest['PSVR, 2 s']}, "
-        f"and Shen {sparsest['Shen, 2 s']}. Unlike the paper’s figure, this small version has no fading, "
-        f"and uses our own repair periods on {document['repetitions']} networks.",
+        "sentence": f"With {first}, Shen delivers {sparsest['Shen, 2 s']}, and PSVR {sparsest['PSVR, 2 s']} if both "
+        f"repair every 2\xa0s. With 10\xa0s, PSVR delivers {sparsest['PSVR, 10 s']}. Unlike the paper’s figure, "
+        f"this version has no fading, our own periods and {document['repetitions']} networks.",
         "chart": "",
         "picture": _picture(papers.FIG_8, "Delivered, by repair period", [first, last.split()[0]], lines),
     }
@@ -122,10 +122,9 @@ def _changes() -> Card:
         "verdicts": "the paper states this purpose, but has no figure for it.",
         "page": "comparison.html#frequent-subscription-changes",
         "title": "What if subscribers change?",
-        "sentence": f"At {last} change/s, PSVR needs {lines[usual][-1]:.0f} transmissions, "
-        f"and Shen\xa0{lines['Shen'][-1]:.0f}. "
-        f"With a lease of 1\xa0s, PSVR needs {lines[short][-1]:.0f}, "
-        f"but {subs[short] / subs[usual]:.0f} times the SUBs. "
+        "sentence": f"PSVR keeps routing to departed subscribers, so {last} change/s raises its transmissions per "
+        f"publication from {lines[usual][0]:.0f} to {lines[usual][-1]:.0f}, and Shen’s to\xa0{lines['Shen'][-1]:.0f}. "
+        f"A lease of 1\xa0s gives {lines[short][-1]:.0f}, for {subs[short] / subs[usual]:.0f} times the SUBs. "
         f"RingPS delivers {ringps}, mostly because of how we refill its expired entries.",
         "chart": "",
         "picture": _picture(
