@@ -40,7 +40,7 @@
     most={Infinity}
   >
     {#snippet card(paper)}
-      {const href = docsPage(paper.page)}
+      {const href = $derived(docsPage(paper.page))}
       <StartCard
         title={paper.title}
         text="{paper.sentence} {paper.faults}"
