@@ -1,5 +1,4 @@
 /** Builds the ready question "Which failure hurts most?", in which every node of the run's network fails in turn. */
-import type { ScenarioEvent } from '../../run/scenario'
 import { plural } from '../../util/format'
 import type { ListAxis } from '../document'
 import { COUNTS } from '../failures/axis'
@@ -49,7 +48,7 @@ export function failureQuestion(situation: Situation): Question {
   const { events = [], ...rest } = withTraffic(setting, protocol, roles)
   // The publications begin with the failure, so none of them is on its way to the node that fails.
   const { ready: t, traffic } = timingOf(setting, [protocol])
-  const baseline: ScenarioEvent = { t, do: 'note', text: 'No node fails.' }
+  const baseline = { t, do: 'note' as const, text: 'No node fails.' }
   const base = { ...rest, events: [baseline, ...events] }
   const nodes = nodesOf(situation)
   const labels = [BASELINE, ...nodes.map(network.nameOf)]
