@@ -1,5 +1,7 @@
 /** Tests setting up, running, cancelling and viewing sweeps on Spark. */
+import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
+import { violations } from './axe.ts'
 import { test as base } from './fixtures.ts'
 import {
   conditions,
@@ -162,6 +164,70 @@ test.describe('a sweep', () => {
     await page.reload()
     await expect(finding).toHaveText(answer)
     await expectUncovered(page, 'the answer')
+  })
+
+  test('maps the failures of single nodes, and explains the run of a node @slow', async ({ page }) => {
+    const TAIL = '<b>x</b>'
+    const places = { a: [0, 1], b: [1, 0], c: [1, 2], d: [2, 1], e: [3, 1], f: [4, 1] }
+    const nodes = Object.entries(places).map(([id, [x, y]]) => ({ id, x, y, name: id === 'e' ? TAIL : id }))
+    const links = ['ab', 'ac', 'bd', 'cd', 'de', 'ef'].map((ends) => ends.split(''))
+    const workload = { publishers: ['a'], subscribers: ['b', 'c', 'd', 'f'], rate_per_s: 1 }
+    const button = (name: string) => page.getByRole('button', { name, exact: true })
+    const [map, heading] = [page.getByTestId('failure-map'), page.getByTestId('sweep-run')]
+    const row = (name: string) => page.getByRole('row').filter({ has: button(name) })
+    await page.goto('/')
+    await live(page)
+    await openScenario(page, { ...SCENARIO, topology: { kind: 'explicit', nodes, links }, workload })
+    await page.getByRole('button', { name: 'Sweep' }).click()
+    await page.getByRole('button', { name: /^Which failure hurts most\?/ }).click()
+    await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', { timeout: 200_000 })
+
+    await test.step('the map answers, names nodes as text, and can be exported', async () => {
+      await expect(page.getByTestId('finding')).toHaveText(/hurts? most: PSVR then loses/)
+      await expect(page.getByTestId('map-details')).toContainText('incomplete for a, because no delivery')
+      await expect(map).toContainText(TAIL)
+      await expect(page.getByTestId('run-stage')).toHaveAttribute('aria-busy', 'false')
+      expect(await violations(page)).toEqual([])
+      await button('Export').click()
+      const [download] = await Promise.all([page.waitForEvent('download'), button('This chart, SVG').click()])
+      const svg = readFileSync(await download.path(), 'utf8')
+      for (const text of ['most: PSVR', 'cut off: no route is left', '&lt;b&gt;x'])
+        expect(svg).toContain(text)
+    })
+
+    await test.step('a click opens the run of a node, and Why? explains its first miss', async () => {
+      // Node b is the topmost node.
+      const at = await map.locator('circle').evaluateAll((circles) =>
+        circles
+          .map((circle) => ({ x: Number(circle.getAttribute('cx')), y: Number(circle.getAttribute('cy')) }))
+          .filter((_, k) => !circles[k]?.closest('g'))
+          .reduce((top, point) => (point.y < top.y ? point : top)),
+      )
+      await map.click({ position: at })
+      await expect(heading).toHaveText(/^After b failed,\s\d+\sof\s\d+\sdeliveries were lost although/)
+      await newRun(page, () => button('Why?').click())
+      await expect(page.getByRole('list', { name: 'Steps' })).toBeVisible()
+      await button('Back to the sweep').click()
+      await expect(map.getByRole('status')).toHaveText(/^b:\s\d+\s%$/)
+    })
+
+    await test.step('the table opens runs with the keyboard, and the address keeps both', async () => {
+      await button('Table').press('Enter')
+      // Without e, one of the four subscribers has no route.
+      await expect(row(TAIL).getByRole('cell').nth(1)).toHaveText('25 %')
+      await expect(row('a')).toContainText('not measured')
+      await page.getByRole('region', { name: 'Table of results' }).press('Tab')
+      await expect(button('b')).toBeFocused()
+      for (const key of ['Home', 'ArrowDown', 'End', 'Enter']) await page.keyboard.press(key)
+      const last = page.getByRole('rowheader').last().getByRole('button')
+      await expect(last).toHaveAttribute('aria-current', 'true')
+      await expect(heading).toContainText(`After ${(await last.innerText()).trim()} failed`)
+      expect(await violations(page)).toEqual([])
+      const sentence = await heading.innerText()
+      await page.reload()
+      await expect(last).toHaveAttribute('aria-current', 'true')
+      await expect(heading).toHaveText(sentence)
+    })
   })
 
   test('opens a ready question in the form, and returns to the questions @slow', async ({ page }) => {
