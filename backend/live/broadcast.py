@@ -25,7 +25,7 @@ from backend.live.frames import EVERY_LOSS, Frames, Shown
 from backend.live.history import Curves, history, thinned
 from backend.live.messages import MAX_HISTORY, MAX_LINES, MAX_LOG, By, EventMessage, Log, RunState, Welcome
 from backend.live.radio_meter import RadioMeter
-from backend.live.roles import listed_nodes, special_nodes, waiting_nodes
+from backend.live.roles import listed_nodes, special_nodes, waiting_nodes, workload_nodes
 from backend.live.start import ExpectedDigest
 from backend.live.state_machine import Playback, State
 from backend.live.trace_reader import TraceBatch, TraceReader
@@ -162,6 +162,7 @@ class Broadcast:
                 has_air_time=run.scenario.radio.shares_medium,
                 time_scale=run.scenario.radio.time_scale,
                 hop_scale=run.scenario.radio.hop_scale,
+                workload_nodes=workload_nodes(run),
                 columns=list(self.frames.state.columns),
                 layers=run.layers,
                 world=self.frames.world,

@@ -1358,6 +1358,10 @@ class Welcome(Outgoing):
     hop_scale: int = Field(
         default=1, description="the part of `time_scale` that is due to slow hops, and not to long periods"
     )
+    workload_nodes: dict[str, list[str]] = Field(
+        default={},
+        description="the ids of the workload's `publishers` and first `subscribers`; empty without a workload",
+    )
     columns: list[str] = Field(description="names of the node columns, in the order of their ids")
     layers: list[str] = Field(
         description="names of the judged layers, bottom up: the order of `history` and of flag bits"

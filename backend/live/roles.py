@@ -147,3 +147,10 @@ def special_nodes(run: Run) -> list[SpecialNode]:
         SpecialNode(node=run.network.ids[v], role=role.title, of=subject(wanted))
         for v, wanted in sorted(filters_by_node.items())
     ]
+
+
+def workload_nodes(run: Run) -> dict[str, list[str]]:
+    """Return the ids of the workload's `publishers` and first `subscribers`, which may depend on the run's seed."""
+    workload, network = run.scenario.workload, run.schedule.registry.network
+    chosen = {} if workload is None else workload._nodes(network, run.scenario.seed)
+    return {name: [network.ids[v] for v in nodes] for name, nodes in chosen.items()}

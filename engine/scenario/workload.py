@@ -100,6 +100,14 @@ class Workload(Part):
             return Channels(self.names, self.zipf)
         return Contents(self.content, self.attributes, self.zipf)
 
+    def _nodes(self, network: Network, seed: int) -> dict[str, list[int]]:
+        """Return the indices of the `publishers` and of the first `subscribers`. Raises ScenarioError."""
+        choices = {"publishers": self.publishers, "subscribers": self.subscribers}
+        return {
+            name: choose(choice, network, Stream(seed, f"workload {name}"), f"workload.{name}")
+            for name, choice in choices.items()
+        }
+
 
 def expand(workload: Workload, network: Network, seed: int, duration_s: float) -> list[Command]:
     """Generate the subscribe, unsubscribe and publish commands of a workload, sorted by time.
@@ -107,10 +115,8 @@ def expand(workload: Workload, network: Network, seed: int, duration_s: float) -
     Raises: ScenarioError for unknown nodes and for more than MAX_EVENTS commands.
     """
     end = duration_s if workload.end_s is None else workload.end_s
-    stream = Stream(seed, "workload publishers")
-    publishers = choose(workload.publishers, network, stream, "workload.publishers")
-    stream = Stream(seed, "workload subscribers")
-    subscribers = choose(workload.subscribers, network, stream, "workload.subscribers")
+    nodes = workload._nodes(network, seed)
+    publishers, subscribers = nodes["publishers"], nodes["subscribers"]
     # Estimate the number of commands before generating them. Moving a subscription (churn) takes two commands.
     expected_count = max(0.0, end - workload.start_s) * workload.rate_per_s * len(publishers)
     expected_count += max(0.0, end - workload.subscribe_s) * workload.churn_per_s * 2

@@ -107,6 +107,8 @@ export class Run {
   timeScale = $state(1)
   /** The factor for the time that a publication travels, which leaves out the long periods of `timeScale`. */
   hopScale = $state(1)
+  /** The publishers and the first subscribers that the workload has with this run's seed. */
+  workloadNodes = $state.raw<Welcome['workload_nodes']>({})
   hasAirTime = $state(false)
   /** If the nodes are real processes, which cannot be paused or replayed: the commands that they can carry out. */
   real = $state.raw<string[] | null>(null)
@@ -357,6 +359,7 @@ export class Run {
     this.selected = message.selected
     this.timeScale = this.measures.deliveryRatio.timeScale = message.time_scale
     this.hopScale = message.hop_scale
+    this.workloadNodes = message.workload_nodes
     this.hasAirTime = message.has_air_time
     this.real = message.real_commands ?? null
     this.kinds = message.protocol.messages.map(({ name, shape }) => ({

@@ -1,8 +1,8 @@
 /** Computes the statistics of a point from its runs, with the definitions of `engine/sweeps/_statistics.py`. */
 import { maxBy, minBy, range, sortBy, sumBy } from '../util/lists'
 import type { SweepSpread } from '../wire/messages.gen'
-import { criticalT } from './failures/studentT'
 import type { Measure } from './measures'
+import { criticalT } from './studentT'
 
 const MIN_FOR_QUANTILES = 5
 

@@ -3129,6 +3129,8 @@ export interface Welcome {
   time_scale: number;
   /** the part of `time_scale` that is due to slow hops, and not to long periods */
   hop_scale: number;
+  /** the ids of the workload's `publishers` and first `subscribers`; empty without a workload */
+  workload_nodes: Record<string, string[]>;
   /** names of the node columns, in the order of their ids */
   columns: string[];
   /** names of the judged layers, bottom up: the order of `history` and of flag bits */

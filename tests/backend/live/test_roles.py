@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from backend.live.roles import listed_nodes, special_nodes, waiting_nodes
+from backend.live.roles import listed_nodes, special_nodes, waiting_nodes, workload_nodes
 from engine.plugins.starting_point import copy_of
 from engine.registry import BUILT_IN, register
 from engine.run.run import Run
@@ -100,3 +100,20 @@ def test_the_map_marks_routers_mute_nodes_and_a_node_that_waits_on_a_slow_radio(
     assert waiting_nodes(run) == ["1"]
     run.advance(30)
     assert waiting_nodes(run) == []
+
+
+@pytest.mark.parametrize("seed", [1, 7])
+def test_the_listed_nodes_of_a_workload_give_the_same_run_as_its_counts(seed: int) -> None:
+    def finished(**choices: object) -> Run:
+        workload = {"publications": "periodic", "rate_per_s": 1, "start_s": 1, **choices}
+        topology, protocol = {"kind": "line", "n": 12}, {"name": "flooding"}
+        joins = {"t": 2, "do": "add-node", "id": "new", "x": 0, "y": 1, "links": ["0"]}
+        document = {"version": 1, "seed": seed, "topology": topology, "protocol": protocol, "duration_s": 4}
+        run = Run(load_scenario(document | {"workload": workload, "events": [joins]}))
+        run.advance(4)
+        return run
+
+    drawn = finished(publishers=2, subscribers={"share": 0.25})
+    nodes = workload_nodes(drawn)
+    assert {name: len(ids) for name, ids in nodes.items()} == {"publishers": 2, "subscribers": 3}
+    assert finished(**nodes).digest == drawn.digest != finished(publishers=["0"], subscribers=["1"]).digest

@@ -8,7 +8,7 @@ import type { SweepPicture } from '../../wire/messages.gen'
 import { cut } from '../charts/scales'
 import { svgElement, svgText } from '../charts/svg'
 import { drawDiscs, place, symbol, tenths } from './discs'
-import { NOTABLE, isNotable } from './losses'
+import { NOTABLE, isIncomplete, isNotable } from './losses'
 import type { FailureMap, NodeLoss } from './losses'
 import { harmlessText, shareText } from './words'
 
@@ -102,7 +102,7 @@ export function cardBoxes(n: number, width: number): Box[] {
 export function cardWords({ nodes }: FailureMap): [string, string, string] {
   const n = nodes.filter(({ total }) => isNotable(total)).length
   if (nodes.every(({ state }) => state === 'unmeasured')) return ['–', 'no failure', 'is measured']
-  const least = nodes.some(({ gap }) => gap === 'pending') ? 'or more so far' : 'or more'
+  const least = nodes.some(isIncomplete) ? 'or more so far' : 'or more'
   return [count(n), `${n === 1 ? 'failure costs' : 'failures cost'} ${shareText(NOTABLE)}`, least]
 }
 
@@ -127,10 +127,15 @@ export function drawCard(
         ...lines.map((line, k) => svgText(line, { ...small, y: box.bottom - 25 + 15 * k })),
       ]
     : [
-        svgText(number === '–' ? 'not measured' : `${number} cost ≥ ${shareText(NOTABLE)}`, {
-          ...small,
-          y: box.bottom - 7,
-        }),
+        svgText(
+          number === '–'
+            ? 'not measured'
+            : `${number}${map.nodes.some(isIncomplete) ? '+' : ''} cost ≥ ${shareText(NOTABLE)}`,
+          {
+            ...small,
+            y: box.bottom - 7,
+          },
+        ),
       ]
   return [
     svgElement('rect', {

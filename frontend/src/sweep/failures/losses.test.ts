@@ -5,11 +5,12 @@ import { range } from '../../util/lists'
 import { RADIOS } from '../../wire/radios.gen'
 import { asSweep } from '../document'
 import type { Axis, SweepDocument } from '../document'
+import { criticalT } from '../studentT'
 import { failureAxisOf, indicesOf, periodOf, pointAt } from './axis'
 import { failureMapOf } from './losses'
 import type { FailureRun } from './losses'
 import { canLoseFrames } from './lossy'
-import { criticalT } from './studentT'
+import { redrawnIn } from './redrawn'
 
 const NOTE = { t: 5, do: 'note', text: 'No node fails.' }
 const fail = (node: string) => ({ t: 5, do: 'fail-node', node })
@@ -42,6 +43,7 @@ function first(baseline: Row[], own: Row[], loss = 0, nodes = 'a') {
 }
 
 const delivering = (...delivered: number[]): Row[] => delivered.map((d) => [100, d, 0])
+const tenTimes = (row: Row): Row[] => range(10).map(() => row)
 const ALL = delivering(100, 100)
 
 describe('criticalT', () => {
@@ -119,20 +121,41 @@ it.each<[Partial<Scenario>, number | null]>([
   expect(periodOf({ ...document.base, ...fields }, failureAxisOf(document)!)).toBe(period_s)
 })
 
+const LISTED = { publishers: ['0'], subscribers: { share: 1 } }
+it.each<[Partial<Scenario>, string[]]>([
+  [{ workload: LISTED, clients: { at: '*' }, radio: { kind: 'unit-disk' } }, []],
+  [{ radio: { kind: 'log-distance' } }, ['the shadowing of the links']],
+  [{ radio: { kind: 'log-distance', shadowing_db: 0 } }, []],
+  [{ radio: { kind: 'log-distance' }, topology: { kind: 'explicit', nodes: [], snr: [[3, 4]] } }, []],
+  [{ clients: { count: 3 } }, ["the clients' routers"]],
+  [{ workload: { subscribers: { share: 0.5 } } }, ['the publishers', 'the subscribers']],
+  [{ workload: { ...LISTED, channels: 2 } }, ['the channels']],
+  [{ workload: { ...LISTED, content: { kind: 3 } } }, ['the filters']],
+])('with %j, each seed draws %j again', (fields, phrases) =>
+  expect(redrawnIn({ ...BASE, ...fields })).toEqual(phrases),
+)
+
 describe('failureMapOf', () => {
-  it('subtracts the shares of the baseline seed by seed, and names the worst run', () => {
+  it('subtracts the counts of the baseline seed by seed, and names the worst run', () => {
     const node = first(delivering(50, 100), [
       [60, 0, 20],
       [60, 36, 20],
     ])
     expect(node).toMatchObject({ state: 'painted', gap: null, cutOff: 0.25, seeds: 2, run: 3 })
-    expect(node.lost).toBeCloseTo((0.75 - 0.5 + 0.3) / 2)
-    expect(node.total).toBeCloseTo(0.525)
+    expect(node.lost).toBeCloseTo(((60 - 50) / 80 + 24 / 80) / 2)
+    expect(node.total).toBeCloseTo(0.4625)
   })
 
   it('does not blame a failed subscriber for the pairs that the baseline lacks too', () => {
     // Of six subscribers, one is cut off and one misses everything. Then a third fails.
     expect(first([[50, 40, 10]], [[40, 30, 10]])).toMatchObject({ state: 'harmless', total: 0 })
+  })
+
+  it('does not blame a well-placed publisher for the loss of the other publishers', () => {
+    // The near publisher loses 10 of its 30 deliveries, and the far publisher 20 of 30. So the share rises by 17 points.
+    const node = first(tenTimes([60, 30, 0]), tenTimes([30, 10, 0]), 0.2)
+    expect(node).toMatchObject({ state: 'harmless', total: 0 })
+    expect(node.measured).toBeCloseTo((20 - 30) / 30)
   })
 
   it('paints any loss on a lossless radio, but no gain', () => {
@@ -144,12 +167,14 @@ describe('failureMapOf', () => {
     ['pending', ALL, [undefined, undefined], 0],
     ['pending', ALL, [[100, 100, 0], undefined], 0],
     ['pending', [undefined, undefined], delivering(0, 0), 0],
-    ['pending', delivering(90, 90, 90), [...delivering(10, 10), undefined], 0.1],
+    ['pending', [...tenTimes([100, 90, 0]), [100, 90, 0]], [...tenTimes([100, 10, 0]), undefined], 0.1],
     ['failed', ALL, [[100, 100, 0], null], 0],
     ['failed', [null, null], ALL, 0],
     ['nothing expected', ALL, range(2).map(() => [0, 0, 0]), 0],
     ['nothing expected', range(2).map(() => [0, 0, 0]), ALL, 0],
-    ['one seed', delivering(90), delivering(10), 0.1],
+    ['too few seeds', delivering(90), delivering(10), 0.1],
+    ['too few seeds', delivering(80, 70), delivering(75, 65), 0.1],
+    ['too few seeds', tenTimes([100, 90, 0]).slice(1), tenTimes([100, 10, 0]).slice(1), 0.1],
   ])('does not call a node harmless: %s', (gap, baseline, own, loss) => {
     expect(first(baseline, own, loss)).toMatchObject({ state: 'unmeasured', gap, total: 0 })
   })
@@ -160,20 +185,21 @@ describe('failureMapOf', () => {
   })
 
   it('corrects the interval for the number of nodes', () => {
-    // The differences 4, 8, 10, 12 and 16 points have the standard error 2, so t is 5. With 4 degrees of freedom, the
-    // table has 4.604 for 0.05 / 5, and 5.598 for 0.05 / 10.
-    const [baseline, own] = [delivering(90, 50, 70, 30, 80), delivering(86, 42, 60, 18, 64)]
+    // Five differences of 1 point and five of 19 points have the standard error 3, so t is 3.33. With 9 degrees of
+    // freedom, the table has 3.250 for 0.05 / 5, and 3.690 for 0.05 / 10.
+    const baseline = range(5).flatMap(() => delivering(90, 50))
+    const own = range(5).flatMap(() => delivering(89, 31))
     const [ofFive, ofTen] = [first(baseline, own, 0.1, 'abcde'), first(baseline, own, 0.1, 'abcdefghij')]
     expect([ofFive.state, ofTen.state, ofTen.total]).toEqual(['painted', 'harmless', 0])
-    expect(ofFive.margin).toBeCloseTo(0.02 * 4.604, 4)
-    expect(ofTen.margin).toBeCloseTo(0.02 * 5.598, 4)
+    expect(ofFive.margin).toBeCloseTo(0.03 * 3.25, 4)
+    expect(ofTen.margin).toBeCloseTo(0.03 * 3.69, 4)
     expect(ofTen.measured).toBeCloseTo(0.1)
   })
 
   it('needs 5 points of further loss if frames can be lost', () => {
-    const baseline = delivering(90, 80, 70)
-    expect(first(baseline, delivering(86, 76, 66), 0.1).state).toBe('harmless')
-    expect(first(baseline, delivering(85, 75, 65), 0.1).state).toBe('painted')
+    const baseline = tenTimes([100, 90, 0])
+    expect(first(baseline, tenTimes([100, 86, 0]), 0.1).state).toBe('harmless')
+    expect(first(baseline, tenTimes([100, 85, 0]), 0.1).state).toBe('painted')
   })
 
   it('gives each value of another axis its own baseline and rule', () => {
@@ -182,7 +208,7 @@ describe('failureMapOf', () => {
     const maps = [0, 1].map((k) => failureMapOf(document, failureAxisOf(document)!, runs, [0, k]))
     expect(maps).toMatchObject([
       { isLossy: false, baseline: 0, nodes: [{ state: 'painted' }] },
-      { isLossy: true, baseline: 0.25, nodes: [{ state: 'harmless' }] },
+      { isLossy: true, baseline: 0.25, nodes: [{ state: 'unmeasured', gap: 'too few seeds' }] },
     ])
   })
 })

@@ -2,7 +2,7 @@
  * Turns the runs of a sweep in which each node fails in turn into the loss that each failure causes.
  *
  * A run's possible deliveries are `expected + cut_off`. They leave out the failed node's own publications and deliveries.
- * Of these, `cut_off` had no route, and `expected − delivered` were lost although a route was left. The shares of the
+ * Of these, `cut_off` had no route, and `expected − delivered` were lost although a route was left. The counts of the
  * baseline with the same seed are subtracted.
  *
  * The part that is cut off follows from the network, so it is always painted. If frames can be lost, the other part is
@@ -12,13 +12,16 @@
 import { groupsOf, maxBy, sumBy } from '../../util/lists'
 import type { SweepDocument } from '../document'
 import { equal } from '../intervals'
+import { criticalT } from '../studentT'
 import { periodOf, pointAt, scenarioAt } from './axis'
 import type { FailureAxis } from './axis'
 import { canLoseFrames } from './lossy'
-import { criticalT } from './studentT'
+import { redrawnIn } from './redrawn'
 
 /** The least further loss that is painted if frames can be lost. */
 export const NOTABLE = 0.05
+/** The seeds that the test of further loss needs. With few seeds, equal differences often give an interval of width 0. */
+export const LOSSY_SEEDS = 10
 /** The accepted probability that noise paints any node of a map. */
 const ALPHA = 0.05
 
@@ -58,7 +61,7 @@ interface Undelivered extends Parts {
 }
 
 /** Why a node's result is incomplete. The cause may also lie in the baseline. */
-export type Gap = 'failed' | 'pending' | 'nothing expected' | 'one seed'
+export type Gap = 'failed' | 'pending' | 'nothing expected' | 'too few seeds'
 
 /** `cutOff` and `lost` are the mean shares that are painted, so they are 0 where the rule paints nothing. */
 export interface NodeLoss extends Parts {
@@ -71,7 +74,7 @@ export interface NodeLoss extends Parts {
   seeds: number
   /** The mean of the further loss, painted or not, which may be negative. Null without seeds. */
   measured: number | null
-  /** Half of its corrected interval. Null if no frames can be lost, or with fewer than two seeds. */
+  /** Half of its corrected interval. Null if no frames can be lost, or with fewer than `LOSSY_SEEDS`. */
   margin: number | null
   /** The run with the largest loss, or else any finished run. */
   run: number | null
@@ -87,9 +90,15 @@ export interface FailureMap {
   baseline: number | null
   /** For how long after the failure publications are made, if that is known. */
   period_s: number | null
+  /** The parts of the network and its traffic that each seed draws again. */
+  redrawn: string[]
 }
 
 export const isNotable = (share: number): boolean => share > NOTABLE || equal(share, NOTABLE)
+
+/** Whether a node's loss may be larger than is painted. A failure that leaves nothing to deliver has no loss to find. */
+export const isIncomplete = ({ gap, seeds }: NodeLoss): boolean =>
+  gap === 'nothing expected' ? seeds > 0 : gap !== null
 
 const STATES = ['painted', 'unmeasured', 'harmless']
 
@@ -111,16 +120,14 @@ function undeliveredOf(run: FailureRun | undefined): Undelivered | null {
 }
 
 /**
- * Returns by how much each share has grown. A failed subscriber reduces the possible deliveries, which raises the share of
- * the same undelivered pairs. So a share counts as grown only if its count has grown, unless that would bias the test.
+ * Returns the growth of each count, as a share of the deliveries that are still possible. A difference of shares would
+ * blame a well-placed publisher or subscriber, because the remaining pairs lose a larger share even without a failure.
+ * The baseline's counts include the failed node's own pairs, so the result is a lower bound if the baseline loses any.
  */
-function growth(before: Undelivered, after: Undelivered, isLossy: boolean): Parts {
-  const of = (part: keyof Parts, isTested: boolean): number => {
-    const difference = after[part] / after.possible - before[part] / before.possible
-    return isTested || after[part] > before[part] ? difference : Math.min(0, difference)
-  }
-  return { cutOff: of('cutOff', false), lost: of('lost', isLossy) }
-}
+const growth = (before: Undelivered, after: Undelivered): Parts => ({
+  cutOff: (after.cutOff - before.cutOff) / after.possible,
+  lost: (after.lost - before.lost) / after.possible,
+})
 
 /** Returns the map of the points that have the indices `at` along the other axes, such as an axis of protocols. */
 export function failureMapOf(
@@ -144,6 +151,7 @@ export function failureMapOf(
     nodes: axis.nodes.map((node, k) => lossOf(node, runsAt(k + 1), baseline, rule)),
     isLossy,
     period_s: periodOf(scenario, axis),
+    redrawn: redrawnIn(scenario),
     baseline: undelivered.length ? meanOf(undelivered) : null,
   }
 }
@@ -159,7 +167,7 @@ function lossOf(node: string, own: FailureRun[], baseline: FailureRun[], rule: R
   const pairs = own.flatMap((run) => {
     const [after, before] = [undeliveredOf(run), undeliveredOf(bySeed.get(run.seed))]
     if (!after || !before) return []
-    return { run: run.run, ...growth(before, after, rule.isLossy) }
+    return { run: run.run, ...growth(before, after) }
   })
   const isPending = Math.min(own.length, baseline.length) < rule.seeds
   const gap = gapOf([...own, ...baseline], isPending, pairs.length, rule)
@@ -193,13 +201,13 @@ function gapOf(runs: readonly FailureRun[], isPending: boolean, pairs: number, r
   if (runs.some(({ counts }) => !counts)) return 'failed'
   if (isPending) return 'pending'
   if (pairs < rule.seeds) return 'nothing expected'
-  return rule.isLossy && pairs < 2 ? 'one seed' : null
+  return rule.isLossy && pairs < LOSSY_SEEDS ? 'too few seeds' : null
 }
 
-/** Returns half the interval that misses the true mean with probability `alpha`, or null for fewer than two values. */
+/** Returns half the interval that misses the true mean with probability `alpha`, or null for too few values. */
 function marginOf(values: readonly number[], alpha: number): number | null {
   const [n, mean] = [values.length, meanOf(values)]
-  if (n < 2) return null
+  if (n < LOSSY_SEEDS) return null
   const variance = sumBy(values, (value) => (value - mean) ** 2) / (n - 1)
   return criticalT(alpha, n - 1) * Math.sqrt(variance / n)
 }

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Progress } from '../finding'
 import { place } from './discs'
+import { cardWords } from './legend'
 import type { FailureMap, NodeLoss } from './losses'
 import { joined } from './rows'
 import { answerOf, mapFinding, runText, shareText } from './words'
@@ -17,6 +18,7 @@ const mapOf = (nodes: NodeLoss[], baseline = 0): FailureMap => ({
   baseline,
   isLossy: baseline > 0,
   period_s: null,
+  redrawn: [],
 })
 const answer = (map: FailureMap) => answerOf(map, 'PSVR', (id) => id)
 const HARMLESS = node('z', 0, 0)
@@ -24,7 +26,6 @@ const HARMLESS = node('z', 0, 0)
 describe('the headline', () => {
   it.each<[string, FailureMap]>([
     ['No single failure stands out', mapOf([HARMLESS], 0.2)],
-    ['The failure of a hurts most: PSVR then loses at least 50 %', mapOf([node('a', 0.5, 0)], 0.2)],
     ['No failure has been measured', mapOf([node('a', 0, 0, { gap: 'nothing expected' })])],
     [
       'The failure of node 7 hurts most: PSVR then loses 50 %',
@@ -41,6 +42,18 @@ describe('the headline', () => {
     [
       'The failures of a and b hurt most: PSVR then loses a further 30 to 50 %',
       mapOf([node('a', 0, 0.5, { margin: 0.1 }), node('b', 0, 0.3, { margin: 0.15 }), HARMLESS], 0.1),
+    ],
+    [
+      'The failure of a hurts most: with PSVR, 100 % are then newly cut off',
+      mapOf([node('a', 1, 0), HARMLESS], 0.52),
+    ],
+    [
+      'The failure of a hurts most: with PSVR, 40 % are then newly cut off or lost',
+      mapOf([node('a', 0.3, 0.1), HARMLESS], 0.52),
+    ],
+    [
+      'Too few seeds to tell which failure hurts most',
+      mapOf([node('a', 0, 0, { gap: 'too few seeds' })], 0.2),
     ],
   ])('says "%s"', (headline, map) => expect(answer(map).headline).toBe(headline))
 
@@ -67,6 +80,28 @@ it('names the worst avoidable loss, the baseline, and the nodes without a result
     'Without a failure, nothing is lost.',
     'The result is incomplete for c, because a run failed.',
   ])
+})
+
+it('says that the baseline may lose the part that is cut off, and what each seed draws again', () => {
+  const map = { ...mapOf([node('a', 1, 0)], 0.52), redrawn: ['the publishers', 'the channels'] }
+  expect(answer(map).details.slice(1, 3)).toEqual([
+    'Without a failure, 52 % are lost. The part that is cut off may include deliveries that would have been lost anyway.',
+    'Each seed draws the publishers and the channels again, so a failure may cost more or less in your own run.',
+  ])
+})
+
+it.each<[Partial<NodeLoss>, boolean, boolean]>([
+  [{}, true, false],
+  [{ gap: 'nothing expected', seeds: 0 }, true, false],
+  [{ gap: 'nothing expected', seeds: 1 }, false, false],
+  [{ gap: 'pending' }, false, false],
+  [{ gap: 'failed' }, false, false],
+  [{ gap: 'too few seeds' }, false, true],
+])('with a node that has %j, the words are final: %s, and offer more seeds: %s', (more, isFinal, open) => {
+  const map = mapOf([node('a', 0.5, 0), node('b', 0, 0, more)], 0.2)
+  expect(answer(map).details.includes('Only deliveries that are cut off are clearly lost.')).toBe(isFinal)
+  expect(cardWords(map)).toEqual(['1', 'failure costs 5 %', isFinal ? 'or more' : 'or more so far'])
+  expect(answer(map).open).toBe(open)
 })
 
 it('never rounds a share to 0 % or 100 %', () => {

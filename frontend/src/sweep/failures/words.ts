@@ -5,7 +5,7 @@ import type { Answer } from '../answer'
 import { instead, provisional } from '../finding'
 import type { Progress } from '../finding'
 import { equal } from '../intervals'
-import { NOTABLE, ranked } from './losses'
+import { LOSSY_SEEDS, NOTABLE, isIncomplete, ranked } from './losses'
 import type { Counts, FailureMap, Gap, NodeLoss } from './losses'
 import type { Rows } from './rows'
 
@@ -23,7 +23,7 @@ const GAPS: Record<Gap, string> = {
   pending: 'runs are missing',
   failed: 'a run failed',
   'nothing expected': 'no delivery was expected in a run',
-  'one seed': 'one seed cannot tell loss from chance',
+  'too few seeds': `fewer than ${LOSSY_SEEDS} seeds cannot tell loss from chance`,
 }
 
 /** Returns a node's loss, or why it has none: "88 %", "no loss" or "not measured". */
@@ -50,18 +50,24 @@ function worstOf(painted: readonly NodeLoss[]): NodeLoss[] {
   )
 }
 
+const lacksSeeds = ({ nodes }: FailureMap): boolean => nodes.some(({ gap }) => gap === 'too few seeds')
+
 function headlineOf(map: FailureMap, worst: readonly NodeLoss[], subject: string, name: Name): string {
   const [top, last] = [worst[0], worst.at(-1)]
-  if (!top || !last)
+  if (!top || !last) {
+    if (lacksSeeds(map)) return 'Too few seeds to tell which failure hurts most'
     return map.nodes.some(({ state }) => state === 'harmless')
       ? 'No single failure stands out'
       : 'No failure has been measured'
+  }
   const [low, high] = [shareText(last.total), shareText(top.total)]
   const amount = low === high ? high : `${low.replace(' %', '')} to ${high}`
-  // The baseline may have lost some of the deliveries that are now cut off, so these are not all further losses.
-  const beyond = worst.some(({ cutOff }) => cutOff) ? 'at least ' : 'a further '
   const period = map.period_s ? ` in ${count(map.period_s)} s` : ''
-  const loses = `${subject} then loses ${map.baseline ? beyond : ''}${amount}${period}`
+  // The baseline may lose deliveries that a failure cuts off, so the part that is cut off is not all further loss.
+  const loses =
+    map.baseline && worst.some(({ cutOff }) => cutOff)
+      ? `with ${subject}, ${amount} are then newly cut off${worst.some(({ lost }) => lost) ? ' or lost' : ''}${period}`
+      : `${subject} then loses ${map.baseline ? 'a further ' : ''}${amount}${period}`
   const names = called(...worst.map(({ node }) => name(node)))
   if (worst.length === 1) return `The failure of ${names} hurts most: ${loses}`
   if (worst.length === map.nodes.length) return `Every failure hurts about equally: ${loses}`
@@ -79,9 +85,16 @@ export function answerOf(map: FailureMap, subject: string, name: Name, setting =
       `The failure of ${called(name(avoidable.node))} cuts off no subscriber, but costs ${shareText(avoidable.total)}.`,
     painted.length > 0 &&
       painted.every(({ lost }) => !lost) &&
+      !map.nodes.some(isIncomplete) &&
       `Only deliveries that are cut off are ${map.isLossy ? 'clearly ' : ''}lost.`,
     map.baseline === 0 && 'Without a failure, nothing is lost.',
-    map.baseline && `Without a failure, ${shareText(map.baseline)} are lost, which the map subtracts.`,
+    map.baseline &&
+      `Without a failure, ${shareText(map.baseline)} are lost` +
+        (painted.some(({ cutOff }) => cutOff)
+          ? '. The part that is cut off may include deliveries that would have been lost anyway.'
+          : ', which the map subtracts.'),
+    map.redrawn.length > 0 &&
+      `Each seed draws ${new Intl.ListFormat('en-GB').format(map.redrawn)} again, so a failure may cost more or less in your own run.`,
     map.isLossy &&
       `Frames can be lost, so loss with a route left is painted only if it is at least ${100 * NOTABLE} points and unlikely to be chance.`,
     ...gaps.map((own) => {
@@ -92,7 +105,7 @@ export function answerOf(map: FailureMap, subject: string, name: Name, setting =
   return {
     headline: headlineOf(map, worstOf(painted), subject, name) + (setting && ` (${setting})`),
     details: details.filter((text) => typeof text === 'string'),
-    open: map.nodes.some(({ gap }) => gap === 'one seed'),
+    open: lacksSeeds(map),
   }
 }
 
@@ -109,8 +122,8 @@ export function mapFinding(found: Answer, progress: Progress, { runs, of }: Rows
 
 /** Describes the map for its export and its details. */
 export const captionOf = (seeds: number): string =>
-  "Each node fails in turn. A disc's area is the share of the deliveries to working subscribers that are then lost, " +
-  `minus that share without a failure${seeds > 1 ? `, as the mean of ${plural(seeds, 'seed')}` : ''}.`
+  "Each node fails in turn. A disc's area is the share of the deliveries to working subscribers that are then newly cut off, " +
+  `plus any growth of the loss although a route is left${seeds > 1 ? `, as the mean of ${plural(seeds, 'seed')}` : ''}.`
 
 /** Describes one run, without subtracting the baseline. `failed` is undefined for the baseline. */
 export function runText(failed: string | undefined, { expected, delivered, cut_off }: Counts): string {

@@ -4,7 +4,6 @@
   import { sweepPage } from '../../state/sweepPage.svelte'
   import Icon from '../../ui/Icon.svelte'
   import { draft } from '../draft.svelte'
-  import { DELIVERY_RATIO } from '../measures'
   import DocumentText from './DocumentText.svelte'
   import DraftForm from './DraftForm.svelte'
   import FieldList from './FieldList.svelte'
@@ -49,12 +48,7 @@
     aria-label="Title of the sweep"
     placeholder={draft.defaultTitle}
     bind:value={() => draft.name.replace(CONTROLS, '\ufffd'), (text) => (draft.name = text)}></textarea>
-  <Sentence
-    {draft}
-    metric={draft.measured[0] ?? 'messages'}
-    measure={draft.failureAxis && draft.measured[0] === DELIVERY_RATIO ? 'deliveries lost' : undefined}
-    onmeasure={(name) => draft.lead(name)}
-  />
+  <Sentence {draft} metric={draft.measured[0] ?? 'messages'} onmeasure={(name) => draft.lead(name)} />
   {@render children?.()}
   <RunOffer {draft} onrun={() => void run()} />
   <div class="buttons folds">

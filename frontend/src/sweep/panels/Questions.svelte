@@ -47,6 +47,7 @@
       judged: protocol.wholly_judged,
       now: run.present,
       timeScale: run.timeScale,
+      workloadNodes: run.workloadNodes,
       network,
       written,
     }

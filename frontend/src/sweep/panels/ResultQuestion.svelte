@@ -31,7 +31,7 @@
   <Sentence
     {draft}
     {metric}
-    measure={result.maps.isShown && !result.wanted ? 'deliveries lost' : undefined}
+    isMap={result.maps.isShown && !result.wanted}
     recorded={result.metrics}
     onmeasure={measure}
   />

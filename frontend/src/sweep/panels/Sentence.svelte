@@ -4,7 +4,7 @@
   import Popover from '../../ui/Popover.svelte'
   import type { Draft } from '../draft.svelte'
   import type { SweepField } from '../fields'
-  import { measureOf, protocolsOnAxes } from '../measures'
+  import { DELIVERY_RATIO, measureOf, protocolsOnAxes } from '../measures'
   import { isOfFault, phrasesOf } from '../sentence'
   import type { FormPart } from '../sentence'
   import DraftForm from './DraftForm.svelte'
@@ -15,13 +15,13 @@
   interface Props {
     draft: Draft
     metric: string
-    /** What is measured, if the chart shows something other than the metric itself. */
-    measure?: string | undefined
+    /** Whether the answer is the failure map. The default is the draft's first chart. */
+    isMap?: boolean | undefined
     /** The metrics that can be shown without new runs. */
     recorded?: readonly string[]
     onmeasure: (name: string) => void
   }
-  let { draft, metric, measure, recorded = [], onmeasure }: Props = $props()
+  let { draft, metric, isMap, recorded = [], onmeasure }: Props = $props()
   const PANELS: Record<FormPart, { label: string; width: number; only?: (field: SweepField) => boolean }> = {
     axes: { label: 'What varies', width: 560 },
     measure: { label: 'What is measured', width: 340 },
@@ -35,7 +35,10 @@
     const { name } = document.base.protocol
     return phrasesOf(document, {
       protocol: protocol?.name === name ? protocol.title : name,
-      measure: measure ?? measureOf(metric, protocol, protocolsOnAxes(axes, protocols)).title,
+      measure:
+        (isMap ?? (draft.failureAxis && metric === DELIVERY_RATIO))
+          ? 'deliveries lost'
+          : measureOf(metric, protocol, protocolsOnAxes(axes, protocols)).title,
       fields,
       networks,
       schema: scenario.schema,

@@ -63,6 +63,23 @@ describe('the question about failures', () => {
     expect(failureQuestion(star(5, { workload })).document.base['workload']).toMatchObject(workload)
   })
 
+  it.each([[1], [{ share: 0.2 }], ['role:sensor']])(
+    "lists the run's own nodes for the choice %j, and begins with its seed",
+    (choice) => {
+      const workloadNodes = { publishers: ['4'], subscribers: ['2'] }
+      const situation = star(5, { seed: 7, workload: { publishers: choice, subscribers: choice } })
+      const { base, first_seed } = failureQuestion({ ...situation, workloadNodes }).document
+      expect(base['workload']).toMatchObject(workloadNodes)
+      expect(first_seed).toBe(7)
+    },
+  )
+
+  it('says if it leaves out publishers', () => {
+    const workloadNodes = { publishers: range(21).map(String), subscribers: ['2'] }
+    const { notes } = failureQuestion({ ...star(30, { workload: { publishers: 21 } }), workloadNodes })
+    expect(notes).toContain('Only the first 20 publishers publish.')
+  })
+
   it.each([
     [['Town hall', 'Zürich'], true],
     [['same', 'same'], false],

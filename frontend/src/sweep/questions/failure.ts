@@ -1,7 +1,9 @@
 /** Builds the ready question "Which failure hurts most?", in which every node of the run's network fails in turn. */
 import { plural } from '../../util/format'
+import { isObject } from '../document'
 import type { ListAxis } from '../document'
 import { COUNTS } from '../failures/axis'
+import { LOSSY_SEEDS } from '../failures/losses'
 import { canLoseFrames } from '../failures/lossy'
 import { DELIVERY_RATIO } from '../measures'
 import { FAILURE_QUESTION } from '../title'
@@ -14,8 +16,7 @@ import type { Situation } from './situation'
 import { takesLong, timingOf, workOf } from './timing'
 
 const MOST_NODES = 300
-/** If frames can be lost, the map's test of significance needs more seeds. */
-const SEEDS = { lossless: 2, lossy: 10 }
+const LOSSLESS_SEEDS = 2
 const BASELINE = 'no failure'
 /** The labels that the server accepts. */
 const LABEL = /^(?:[^\p{C}\p{Z}]| ){1,100}$/u
@@ -40,11 +41,22 @@ function nodesOf({ scenario, network }: Situation): string[] {
   return network.ids.filter((id) => !added.has(id))
 }
 
+/** Lists the nodes of the run's workload, because each seed would draw other nodes for a count or a share. */
+function withListedNodes(situation: Situation): Situation {
+  const { scenario, workloadNodes } = situation
+  const workload = scenario['workload']
+  if (!isObject(workload)) return situation
+  return { ...situation, scenario: { ...scenario, workload: { ...workload, ...workloadNodes } } }
+}
+
 /** Builds the question for a run that `whyNoFailures` accepts. */
 export function failureQuestion(situation: Situation): Question {
-  const { protocol, network } = situation
+  const { scenario, protocol, network, workloadNodes } = situation
   const setting = settingOf(situation)
-  const roles = rolesOf(situation, setting, { fewest: USUAL_SUBSCRIBERS, mostPublishers: PUBLICATIONS })
+  const roles = rolesOf(withListedNodes(situation), setting, {
+    fewest: USUAL_SUBSCRIBERS,
+    mostPublishers: PUBLICATIONS,
+  })
   const { events = [], ...rest } = withTraffic(setting, protocol, roles)
   // The publications begin with the failure, so none of them is on its way to the node that fails.
   const { ready: t, traffic } = timingOf(setting, [protocol])
@@ -59,12 +71,15 @@ export function failureQuestion(situation: Situation): Question {
     ...(canLabel && { labels }),
   }
   const isLossy = canLoseFrames(base)
-  const repetitions = isLossy ? SEEDS.lossy : SEEDS.lossless
+  const repetitions = isLossy ? LOSSY_SEEDS : LOSSLESS_SEEDS
   const isLong = takesLong(repetitions * axis.values.length * workOf(setting, base.duration_s), protocol)
   return {
     varies: `Each of ${plural(nodes.length, 'node')} fails in turn. A map shows what ${protocol.title} loses in the next ${traffic} s.`,
     notes: [
       roles.note,
+      (workloadNodes?.['publishers']?.length ?? 0) > PUBLICATIONS
+        ? `Only the first ${PUBLICATIONS} publishers publish.`
+        : '',
       leftOutNote(situation),
       isLong ? 'The sweep takes long, so you first see an estimate.' : '',
     ].filter(Boolean),
@@ -74,7 +89,8 @@ export function failureQuestion(situation: Situation): Question {
       name: FAILURE_QUESTION,
       base,
       axes: [axis],
-      first_seed: 1,
+      // What the document cannot list, such as the shadowing of links, is as in the run at least for the first seed.
+      first_seed: Number.isSafeInteger(scenario.seed) ? Number(scenario.seed) : 1,
       metrics: [DELIVERY_RATIO, ...COUNTS],
       repetitions,
     },

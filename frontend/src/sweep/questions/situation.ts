@@ -17,6 +17,8 @@ export interface Situation {
   now: number
   /** The factor by which the run's radio stretches all times; missing: 1. */
   timeScale?: number
+  /** The `publishers` and the first `subscribers` that the workload has with the run's seed. */
+  workloadNodes?: Record<string, string[]>
   network: NetworkShape
   /** The network as a list of nodes and links, if other seeds would generate other networks. */
   written: Topology | null
