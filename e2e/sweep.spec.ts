@@ -230,6 +230,23 @@ test.describe('a sweep', () => {
     })
   })
 
+  test('shows Fig. 7 relative to a tree for each publisher after one click on its card @slow', async ({
+    page,
+  }) => {
+    // Three seeds instead of 100 keep the test short.
+    await page.route('**/api/examples/psvr-fig7', async (route) => {
+      const document = (await (await route.fetch()).json()) as object
+      await route.fulfill({ json: { ...document, repetitions: 3 } })
+    })
+    await page.goto('/')
+    await live(page)
+    await page.getByRole('button', { name: 'Sweep' }).click()
+    await page.getByRole('button', { name: /^What does the ring cost\?/ }).click()
+    await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', { timeout: 200_000 })
+    await expect(page).toHaveURL(/relative\.protocol=Tree\+per\+publisher/)
+    await expect(page.getByTestId('sweep-chart')).toContainText(/relative to Tree per publisher/i)
+  })
+
   test('opens a ready question in the form, and returns to the questions @slow', async ({ page }) => {
     await page.goto('/')
     await live(page)
