@@ -165,6 +165,11 @@ def _mft() -> Card:
 def cards() -> list[Card]:
     """Return the cards in the order of the start page."""
     return [
-        card | {"runs": sweep(card["name"]).runs, "faults": parts.faults(examples.document(card["name"]))}
+        card
+        | {
+            "sweep": examples.document(card["name"])["name"],
+            "runs": sweep(card["name"]).runs,
+            "faults": parts.faults(examples.document(card["name"])),
+        }
         for card in (_fig_7(), _fig_8(), _changes(), _mft())
     ]

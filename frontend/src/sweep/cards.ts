@@ -33,6 +33,8 @@ export interface PreparedCard {
 
 /** The card of a sweep that repeats an experiment of a paper. */
 export interface PaperCard extends Required<PreparedCard> {
+  /** The title of the sweep document, by which the page of results finds the card. */
+  sweep: string
   runs: number
   /** The paper, and its figure or section. */
   source: string

@@ -48,7 +48,33 @@ it.each([
   '#x=unknown&y=nothing&chart=pie&at.topology.n=9&at.radio.loss=-1&run=-2',
   '#run=1.5&dots=perhaps',
   '#chart=map',
-  '#relative.protocol=2&relative.unknown=0&relative.radio.loss=',
 ])('missing and invalid settings fall back to the defaults: %s', (hash) =>
   expect(read(hash)).toEqual({ view: first, run: null }),
 )
+
+it.each(['relative.protocol=2', 'relative.unknown=0', 'relative.radio.loss='])(
+  'a reference that does not exist is reported: %s',
+  (hash) =>
+    expect(read(hash)).toEqual({ view: first, run: null, note: expect.stringContaining(`“${hash}”`) }),
+)
+
+it.each([
+  ['Trees', 2],
+  ['source-trees', 2],
+  ['Slow', 1],
+  ['psvr', undefined],
+])('a reference is named by its label, or by a protocol that occurs once: %s', (name, at) => {
+  const protocols = ['psvr', 'psvr', 'source-trees']
+  const labelled = { ...dim('protocol', 3), values: ['Fast', 'Slow', 'Trees'], protocols }
+  expect(parseView(`relative.protocol=${name}`, first, [labelled], metrics).view.relative?.at).toBe(at)
+})
+
+it('a preset applies only if the address names no chart, and the user can leave it', () => {
+  const preset = 'dots=off&relative.protocol=1'
+  const open = (hash: string) => parseView(hash, first, dims, metrics, preset)
+  const view = { ...first, dots: false, relative: { key: 'protocol', at: 1 } }
+  expect(open('')).toEqual({ view, run: null })
+  expect(open('#run=3')).toEqual({ view, run: 3 })
+  expect(open('#chart=box').view).toEqual({ ...first, chart: 'box' })
+  expect(open(formatView(first, first, dims, 3, preset))).toEqual({ view: first, run: 3 })
+})

@@ -3,8 +3,17 @@ import { CHARTS } from './results'
 import { valueKey, type Dimension } from './dimensions'
 import type { View } from './results'
 
-/** Returns the URL fragment with the selected run and the settings that differ from the initial view `first`. */
-export function formatView(view: View, first: View, dims: readonly Dimension[], run: number | null): string {
+/**
+ * Returns the URL fragment with the selected run and the settings that differ from the initial view `first`. `preset` is
+ * as in `parseView`.
+ */
+export function formatView(
+  view: View,
+  first: View,
+  dims: readonly Dimension[],
+  run: number | null,
+  preset = '',
+): string {
   const usual = textsOf(first)
   const parts = new URLSearchParams(
     Object.entries(textsOf(view)).filter(([key, text]) => text !== usual[key]),
@@ -13,6 +22,7 @@ export function formatView(view: View, first: View, dims: readonly Dimension[], 
   // The reference is named by its value, so that a preset stays right if the user changes the values of the axis.
   for (const { key, values } of dims)
     if (view.relative?.key === key) parts.set(`relative.${key}`, valueKey(values[view.relative.at]))
+  if (preset && !parts.toString()) parts.set('chart', view.chart)
   if (run !== null) parts.set('run', String(run))
   return parts.toString()
 }
@@ -28,14 +38,25 @@ const textsOf = ({ chart, metric, x, series, facet, logX, logY, dots }: View): R
   dots: dots ? 'on' : 'off',
 })
 
-/** Reads the fragment; missing and unknown settings have their initial values. */
+/** Returns the index of the value with this name, or else of the only value with this protocol, or else -1. */
+function indexOfName({ values, protocols = [] }: Dimension, name: string): number {
+  const at = values.findIndex((value) => valueKey(value) === name)
+  return at < 0 && protocols.indexOf(name) === protocols.lastIndexOf(name) ? protocols.indexOf(name) : at
+}
+
+/**
+ * Reads the fragment; missing and unknown settings have their initial values. A fragment without any setting of the chart
+ * stands for the fragment `preset`. `note` says if the reference was not found.
+ */
 export function parseView(
   hash: string,
   first: View,
   dims: readonly Dimension[],
   metrics: readonly string[],
-): { view: View; run: number | null } {
-  const parts = new URLSearchParams(hash.replace(/^#/, ''))
+  preset = '',
+): { view: View; run: number | null; note?: string } {
+  const given = new URLSearchParams(hash.replace(/^#/, ''))
+  const parts = [...given.keys()].some((key) => key !== 'run') ? given : new URLSearchParams(preset)
   const among = <T extends string>(key: string, allowed: readonly T[], otherwise: T): T =>
     allowed.find((value) => value === parts.get(key)) ?? otherwise
   const keys = dims.map(({ key }) => key)
@@ -45,13 +66,15 @@ export function parseView(
       return Number.isInteger(at) && at > 0 && at < values.length ? [[key, at]] : []
     }),
   )
-  const [relative] = dims.flatMap(({ key, values }) => {
+  const [relative] = dims.flatMap((dim) => {
+    const { key, values } = dim
     const name = parts.get(`relative.${key}`)
-    const at = name === null ? -1 : values.findIndex((value) => valueKey(value) === name)
+    const at = name === null ? -1 : indexOfName(dim, name)
     return at >= 0 && values.length > 1 ? { key, at } : []
   })
+  const unknown = relative ? undefined : [...parts].find(([key]) => key.startsWith('relative.'))
   const log = parts.get('log') ?? textsOf(first)['log'] ?? ''
-  const run = Number(parts.get('run') ?? NaN)
+  const run = Number(given.get('run') ?? NaN)
   return {
     view: {
       chart: among(
@@ -71,5 +94,8 @@ export function parseView(
       relative,
     },
     run: Number.isInteger(run) && run >= 0 ? run : null,
+    ...(unknown && {
+      note: `The address has “${unknown.join('=')}”, but this sweep has no such reference. The chart shows the recorded values.`,
+    }),
   }
 }

@@ -57,7 +57,7 @@ const unhealedRuns = (cells: readonly Cell[]): number =>
  * details.
  */
 export function findingOf(shown: Shown): Answer {
-  const found = shown.relative ? relativeAnswer(shown.cells, shown.x, shown.relative) : answerOf(shown)
+  const found = shown.relative ? relativeAnswer(shown.cells, shown, shown.relative) : answerOf(shown)
   const early = provisional(found, shown.progress)
   if (early) return early
   if (shown.relative?.isSample)
@@ -65,7 +65,10 @@ export function findingOf(shown: Shown): Answer {
   const points = [shown.x, shown.series, shown.facet].reduce((n, dim) => n * (dim?.values.length ?? 1), 1)
   if (shown.progress.truncated && shown.cells.length < points)
     return instead(found, 'No final answer: the chart lacks some points', 'Without them')
-  return shown.held?.length ? { ...found, headline: `${found.headline} (${shown.held.join(', ')})` } : found
+  // A relative answer already names the value on the axis of its reference.
+  const axis = shown.relative?.dim
+  const held = shown.held?.filter((name) => !axis?.values.some((_, at) => valueName(axis, at) === name))
+  return held?.length ? { ...found, headline: `${found.headline} (${held.join(', ')})` } : found
 }
 
 /** Returns another headline, with the headline that was `found` among the details. */

@@ -22,13 +22,13 @@ export class Launcher {
     this.isPrepared = true
   }
 
-  /** `submit` sends the sweep to the server, and `chart` presets the chart of its result. */
-  async start(name: string, submit: () => Promise<Job>, chart = ''): Promise<void> {
+  /** `submit` sends the sweep to the server. */
+  async start(name: string, submit: () => Promise<Job>): Promise<void> {
     if (this.starting) return
     ;[this.starting, this.problem] = [name, null]
     try {
       const { id } = await submit()
-      if (this.isShown) sweepPage.open(id, chart)
+      if (this.isShown) sweepPage.open(id)
     } catch (error) {
       this.problem = asProblem(error)
     }

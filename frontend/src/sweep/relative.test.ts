@@ -47,7 +47,7 @@ const RUNS = [
 function chart(
   hash: string,
   runs: (number | null)[][] = RUNS,
-  { state = 'final', failed = 0 }: Partial<Progress> = {},
+  { state = 'final', failed = 0, done }: Partial<Progress> = {},
   { mostDots = 100, loaded = (_run: number): boolean => true } = {},
 ) {
   const dotsOf = (test: (run: number) => boolean) => {
@@ -66,7 +66,14 @@ function chart(
   const { measure, dots } = relative
   const cells = cellsOf(relative.summary!, dims, view, 'protocol')
   const dim = (role: 'x' | 'series') => dims.find(({ key }) => key === rolesOf(view)[role]) ?? null
-  const progress = { state, runs: 12, done: summary.runs_done, failed, truncated: false }
+  const progress = {
+    state,
+    runs: 12,
+    done: done ?? summary.runs_done,
+    covered: summary.runs_done,
+    failed,
+    truncated: false,
+  }
   const shown = { cells, measure, x: dim('x'), series: dim('series'), facet: null, progress }
   return {
     spec: specOf({ view, dots, ...shown }),
@@ -137,6 +144,50 @@ it('pairs whose runs have not finished are counted', () => {
   const { note, headline } = chart(TREES, [RUNS[0]!, [2]], { state: 'pending' })
   expect(note).toBe('Of 6 pairs, the chart leaves out 5 in which a run has no value or has not finished.')
   expect(headline).toBe('No answer yet, after 4 of 12 runs')
+})
+
+it('finished runs that the chart does not cover yet are not called unfinished', () =>
+  expect(chart(TREES, [RUNS[0]!, [2]], { state: 'pending', done: 12 }).note).toBe(
+    'Of 6 pairs, the chart leaves out 5 in which a run has no value or awaits the chart’s next update.',
+  ))
+
+it.each([
+  ['facet=topology.mean_degree', []],
+  ['series=topology.mean_degree', ['PSVR']],
+])('with a further axis, the headline gives the trend at its first value: %s', (hash, held) => {
+  const degrees = dimensionsOf([{ path: 'topology.mean_degree', values: [8, 16] }], () => ({
+    title: 'Mean degree',
+    unit: '',
+  }))
+  const three = [...degrees, ...dims]
+  const value = [15, 10, 11, 10, 30, 10, 5, 10].flatMap((v) => [v, v, v])
+  const run = value.map((_, k) => k)
+  const dots = {
+    run,
+    point: run.map((k) => Math.floor(k / SEEDS)),
+    seed: run.map((k) => k % SEEDS),
+    value,
+    of: 24,
+  }
+  const { view } = parseView(`${TREES}&${hash}`, FIRST, three, [METRIC])
+  const recorded = { measure: measureOf(METRIC), summary: summaryOfDots(dots, three, METRIC), dots }
+  const relative = relativeTo(view.relative!, recorded, three, 100)!
+  const dim = (key: string) => three.find((d) => d.key === key) ?? null
+  const { headline } = findingOf({
+    cells: cellsOf(relative.summary!, three, view, 'protocol'),
+    measure: relative.measure,
+    x: dim(view.x),
+    series: dim(view.series),
+    facet: dim(view.facet),
+    compared: 'protocol',
+    held,
+    differences: [],
+    relative,
+    progress: { state: 'final', runs: 24, done: 24, failed: 0, truncated: false },
+  })
+  expect(headline.replaceAll(/\.0+ %/g, ' %')).toBe(
+    `${NAME} Source trees: at mean degree 8, PSVR goes from +50 % to +10 % as the number of subscribers grows from 1 to 10`,
+  )
 })
 
 it('a reference that is always zero gives no answer', () =>

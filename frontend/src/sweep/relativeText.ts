@@ -1,7 +1,7 @@
 /** Writes the headline and the notes of a chart whose values are relative to a reference. */
 import { andList, capitalise, count, plural } from '../util/format'
 import { groupsOf, maxBy, minBy, sortBy, sumBy } from '../util/lists'
-import { answer, named, type Answer } from './answer'
+import { answer, named, where, type Answer } from './answer'
 import { valueName, withUnit, type Dimension } from './dimensions'
 import { equal, few, mean, meanTexts } from './intervals'
 import { withReach } from './reach'
@@ -20,8 +20,15 @@ function isOpen(cell: Cell): boolean {
   return few(cell) || (low! <= 0 && high! >= 0 && !equal(low!, high!))
 }
 
-/** Gives the means of each value on the reference's axis, with the digits of the chart and the table. */
-export function relativeAnswer(all: readonly Cell[], x: Dimension | null, relative: Relative): Answer {
+/**
+ * Gives the means of each value on the reference's axis, with the digits of the chart and the table. A trend along x is
+ * given at the first value of the chart's further axes, which the headline names.
+ */
+export function relativeAnswer(
+  all: readonly Cell[],
+  { x, series, facet }: { x: Dimension | null; series: Dimension | null; facet?: Dimension | null },
+  relative: Relative,
+): Answer {
   const { measure, dim, indexOf } = relative
   const name = capitalise(measure.title)
   const others = withoutReference(all, relative)
@@ -37,14 +44,12 @@ export function relativeAnswer(all: readonly Cell[], x: Dimension | null, relati
   }
   const rival = ({ point }: Cell): string => valueName(dim, indexOf(point))
   const rivals = groupsOf(cells, rival)
-  const lines = rivals.map((own) => sortBy(own, ({ xi }) => Number(x?.values[xi])))
-  // A trend needs lines along x that have the same ends, and one line for each rival.
-  const isTrend =
-    x?.numeric &&
-    x.values.length > 1 &&
-    lines.every(
-      (line) => line.length === x.values.length && groupsOf(line, (c) => c.xi).length === line.length,
-    )
+  const further = [series, facet].flatMap((d) => (d && d !== dim && d.values.length > 1 ? d : []))
+  const isFirst = ({ si, fi }: Cell): boolean => further.every((d) => (d === series ? si : fi) === 0)
+  const trends = rivals.map((own) => sortBy(own.filter(isFirst), ({ xi }) => Number(x?.values[xi])))
+  // A trend needs lines along x that have the same ends.
+  const isTrend = x?.numeric && x.values.length > 1 && trends.every((line) => line.length === x.values.length)
+  const lines = isTrend ? trends : rivals
   function range(line: Cell[]): string {
     if (line.length === 1) return `is at ${text(line[0]!, true)}`
     return isTrend
@@ -56,10 +61,11 @@ export function relativeAnswer(all: readonly Cell[], x: Dimension | null, relati
   const along = isTrend
     ? ` as ${named(x)} grows from ${withUnit(x, first.xi)} to ${withUnit(x, last.xi)}`
     : ''
+  const place = isTrend ? further.map((d) => `${where(d, [0])}, `).join('') : ''
   const values =
     rivals.length > MOST_RIVALS
       ? `between ${text(lowest)} (${rival(lowest)}) and ${text(highest)} (${rival(highest)})`
-      : andList(lines.map((line) => `${rival(line[0]!)} ${range(line)}`)) + along
+      : place + andList(lines.map((line) => `${rival(line[0]!)} ${range(line)}`)) + along
   const open = cells.filter(isOpen).length
   const caveats = [
     open === cells.length ? ', but no difference is clear yet' : '',
@@ -84,7 +90,14 @@ export const formula = ({ dim, at }: Relative): string =>
 export function unpaired(
   all: readonly Cell[],
   { x, series, facet }: Record<'x' | 'series' | 'facet', Dimension | null>,
-  progress: { state: string; failed: number; truncated: boolean },
+  progress: {
+    state: string
+    runs: number
+    done: number
+    covered?: number
+    failed: number
+    truncated: boolean
+  },
   relative: Relative,
   seeds: number,
 ): string {
@@ -98,7 +111,9 @@ export function unpaired(
   const causes = [
     'has no value',
     progress.failed && 'has failed',
-    progress.state !== 'final' && 'has not finished',
+    progress.state !== 'final' && progress.done < progress.runs && 'has not finished',
+    // The runs are loaded with each summary, and the server pauses between summaries.
+    (progress.covered ?? progress.done) < progress.done && 'awaits the chart’s next update',
     (isSample || progress.truncated) && 'was not loaded',
   ].filter(Boolean)
   const reasons = [

@@ -12,6 +12,7 @@ import type {
   SweepSummary,
 } from '../wire/messages.gen'
 import { sweepsApi } from './api'
+import { PAPER_CARDS } from './cards.gen'
 import type { DrawnChart } from './charts/export'
 import { plural } from '../util/format'
 import { Draft } from './draft.svelte'
@@ -58,6 +59,8 @@ export class Result {
   chart = $state.raw<DrawnChart | null>(null)
   /** Address of this result with the present chart. */
   address = $state(location.pathname + location.hash)
+  /** What is wrong with the address, until the chart's settings change. */
+  addressNote = $state('')
   selected = $state<number | null>(null)
   /** The selected run, or the one before while it loads. */
   run = $state.raw<SweepRun | null>(null)
@@ -84,6 +87,8 @@ export class Result {
   private worstFor = ''
 
   readonly ended = $derived(this.job !== null && ['done', 'failed', 'cancelled'].includes(this.job.state))
+  /** The card of the paper's experiment whose title this sweep has. */
+  readonly paper = $derived(PAPER_CARDS.find(({ sweep }) => sweep === this.document?.name))
   readonly protocol = $derived(
     this.protocols.find((p) => p.name === this.document?.base.protocol.name) ?? null,
   )
@@ -293,7 +298,12 @@ export class Result {
 
   /** Restores the chart's settings and the selected run from the URL fragment. */
   private readUrl(first: View): void {
-    const { view, run } = parseView(sweepPage.chart, first, this.dims, this.metrics)
+    const {
+      view,
+      run,
+      note = '',
+    } = parseView(sweepPage.chart, first, this.dims, this.metrics, this.paper?.chart)
+    this.addressNote = note
     this.view = view
     if (run !== null) void this.select(run)
   }
@@ -313,6 +323,7 @@ export class Result {
   setView(change: Partial<View>): void {
     if (!this.view) return
     this.view = { ...this.view, ...change }
+    this.addressNote = ''
     this.updateUrl()
     if (this.view.metric !== this.dotsMetric || this.wantedDots !== this.dotsLimit) {
       this.loadedDots = null
@@ -375,7 +386,8 @@ export class Result {
   /** Writes the settings of the chart into the address. */
   private updateUrl(): void {
     if (!this.view || !this.firstView || this.closed) return
-    const hash = formatView(this.view, this.firstView, this.dims, this.isChosen ? this.selected : null)
+    const run = this.isChosen ? this.selected : null
+    const hash = formatView(this.view, this.firstView, this.dims, run, this.paper?.chart)
     this.address = `${location.pathname}${hash ? `#${hash}` : ''}`
     sweepPage.chart = hash
   }
@@ -404,7 +416,7 @@ export class Result {
     if (!document) return
     const isSameChart = pathsOf(draft.axes).join() === pathsOf(document.axes).join()
     const chart = new URLSearchParams(
-      isSameChart && view && firstView ? formatView(view, firstView, this.dims, null) : '',
+      isSameChart && view && firstView ? formatView(view, firstView, this.dims, null, this.paper?.chart) : '',
     )
     const metric = wanted ?? view?.metric
     if (draft.isRevised && metric) chart.set('y', metric)

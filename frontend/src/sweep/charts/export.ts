@@ -28,6 +28,7 @@ export function asSvg({ layers, words, theme: { color, sans } }: Exportable): st
       return svgText(line, { x: PAD, y, 'font-size': size, 'font-weight': weight, fill })
     })
   const heading = paragraph(title, TITLE, 0.56, color.ink, 650)
+  y += CAPTION / 2
   const below = paragraph(caption, CAPTION, 0.52, color['ink-3'], 400)
   const copies = layers.map((layer) => layer.cloneNode(true))
   const size = { width: Math.ceil(width) + 2 * PAD, height: Math.ceil(y + height) + 2 * PAD }

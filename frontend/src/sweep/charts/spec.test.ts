@@ -223,6 +223,7 @@ it('ticks at uneven values are left out where they would touch', () => {
 
 it('the title of an exported chart is wrapped between words', () => {
   expect(wrapped('a line that is long', 9)).toEqual(['a line', 'that is', 'long'])
+  expect(wrapped('from −18.55 % to 3 %', 11)).toEqual(['from', '−18.55 % to', '3 %'])
   expect(wrapped('unbreakable', 4)).toEqual(['unbreakable'])
 })
 

@@ -44,10 +44,10 @@ export const halo = ({ color }: Theme): Attributes => ({
   'paint-order': 'stroke',
 })
 
-/** Breaks text between words into lines of about `most` characters, because SVG does not wrap text. */
+/** Breaks text into lines of about `most` characters, because SVG does not wrap text. “%” stays with its number. */
 export function wrapped(text: string, most: number): string[] {
   const lines: string[] = []
-  for (const word of text.split(' ')) {
+  for (const word of text.split(/ (?!%)/)) {
     const last = lines.at(-1)
     if (last !== undefined && last.length + 1 + word.length <= most)
       lines[lines.length - 1] = `${last} ${word}`

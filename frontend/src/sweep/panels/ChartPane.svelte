@@ -19,6 +19,7 @@
   import ChartControls from './ChartControls.svelte'
   import Exports from './Exports.svelte'
   import FailureChart from './FailureChart.svelte'
+  import PaperSource from './PaperSource.svelte'
   import SweepStatus from './SweepStatus.svelte'
 
   /** `children` are further links beside the progress. */
@@ -78,6 +79,7 @@
   /** What the chart leaves out. A reader needs to see this without a click. */
   const gaps = $derived(
     [
+      result.addressNote,
       relative && formula(relative),
       thinned,
       coverage(progress, drawn?.of ?? null),
@@ -142,6 +144,7 @@
   {/if}
   {@render children()}
 </SweepStatus>
+{#if result.paper}<p class="help"><PaperSource paper={result.paper} /></p>{/if}
 {#if isEmpty}
   <div class="figure empty" data-testid="sweep-empty">
     <svg width="240" height="72" viewBox="0 0 240 72" aria-hidden="true">
@@ -179,7 +182,7 @@
   </div>
 {:else if view && spec}
   {#if gaps}<p class="help">{gaps}</p>{/if}
-  <div class="figure">
+  <div class={['figure', view.chart === 'table' ? 'tabular' : 'panels']} style:--panels={spec.facets.length}>
     <Chart
       {result}
       {spec}
@@ -226,6 +229,16 @@
     align-items: center;
     justify-content: center;
     overflow-wrap: anywhere;
+  }
+  /* On a phone, panels stand below each other, and a table scrolls with the page. */
+  @media (width <= 640px) {
+    .panels {
+      min-height: clamp(320px, 160px + var(--panels) * 180px, 880px);
+    }
+    .tabular,
+    .tabular > :global(.table) {
+      flex: 1 0 auto;
+    }
   }
   @media (641px <= width <= 1320px) {
     h1 {

@@ -67,6 +67,9 @@
     <button class="entry" disabled={!shown} onclick={() => void picture('png')}> This chart, PNG </button>
     <button class="entry" disabled={!result.document} onclick={plan}>Sweep document, JSON</button>
   </div>
+  {#if result.relative}
+    <p class="help">The Parquet and CSV files have the recorded values, not the chart’s relative values.</p>
+  {/if}
   {#await publicOrigin().catch(() => location.origin) then origin}
     <CopyField url={origin + result.address} label="Link to this sweep" oncopy={() => (isCopied = true)} />
     {#if isCopied}<Unreachable address={origin} />{/if}
@@ -76,6 +79,9 @@
 <style>
   .list {
     margin: -6px -8px 8px;
+  }
+  p {
+    margin-bottom: 12px;
   }
   a {
     text-decoration: none;

@@ -2,7 +2,7 @@
 <script lang="ts">
   import CardRow from '../../ui/CardRow.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
-  import { api, asProblem, docsPage } from '../../wire/api'
+  import { api, asProblem } from '../../wire/api'
   import { sweepsApi } from '../api'
   import type { PaperCard } from '../cards'
   import { PAPER_CARDS } from '../cards.gen'
@@ -10,6 +10,7 @@
   import { draft } from '../draft.svelte'
   import { Launcher } from '../launcher.svelte'
   import CardChart from './CardChart.svelte'
+  import PaperSource from './PaperSource.svelte'
   import StartCard from './StartCard.svelte'
 
   /** `refused`: the server cannot run sweeps. */
@@ -18,8 +19,8 @@
   const launcher = new Launcher()
 
   // The server answers with the earlier job if it already has this sweep.
-  const start = ({ name, chart }: PaperCard): Promise<void> =>
-    launcher.start(name, async () => sweepsApi.start(asSweep(await api.example(name))), chart)
+  const start = ({ name }: PaperCard): Promise<void> =>
+    launcher.start(name, async () => sweepsApi.start(asSweep(await api.example(name))))
 
   async function edit({ name, chart }: PaperCard): Promise<void> {
     try {
@@ -40,7 +41,6 @@
     most={Infinity}
   >
     {#snippet card(paper)}
-      {const href = $derived(docsPage(paper.page))}
       <StartCard
         title={paper.title}
         text="{paper.sentence} {paper.faults}"
@@ -52,9 +52,7 @@
         onedit={() => void edit(paper)}
       >
         {#snippet figure()}<CardChart chart={paper.picture} />{/snippet}
-        <p class="verdicts">
-          {#if href}<a {href} target="_blank">{paper.source}</a>{:else}{paper.source}{/if}: {paper.verdicts}
-        </p>
+        <p class="verdicts"><PaperSource {paper} /></p>
       </StartCard>
     {/snippet}
   </CardRow>
@@ -64,10 +62,5 @@
   .verdicts {
     margin-top: auto;
     padding-top: 4px;
-  }
-  /* The link lies above the button that covers the card. */
-  a {
-    position: relative;
-    font-weight: 600;
   }
 </style>

@@ -1,6 +1,6 @@
 <!-- Tabulates the means of the chart with their confidence intervals, one row per series, and the paired differences. -->
 <script lang="ts">
-  import { capitalise } from '../../util/format'
+  import { capitalise, count, plural } from '../../util/format'
   import { groupsOf, sortBy } from '../../util/lists'
   import { blocksOf } from '../columns'
   import { meanTexts } from '../intervals'
@@ -21,10 +21,8 @@
   const nameOf = ({ fi, si }: Cell): string =>
     [facetNames?.[fi], seriesNames?.[si] ?? result.measure.title].filter(Boolean).join(', ')
   const counts = $derived([...new Set(result.cells.map((c) => c.spread.n))])
-  const n = $derived(
-    counts.length === 1
-      ? `n\u00a0=\u00a0${counts[0]}`
-      : `n = ${Math.min(...counts)} to ${Math.max(...counts)}`,
+  const seeds = $derived(
+    (counts.length > 1 ? `${count(Math.min(...counts))} to ` : '') + plural(Math.max(...counts), 'seed'),
   )
   const unit = $derived(
     unitOf(
@@ -71,7 +69,7 @@
         <thead>
           <tr>
             <th scope="col" style:width="{labels_px}px">
-              mean ± 95 % CI{unit.name && `, ${unit.name}`}, {n}
+              mean ± 95 % CI{unit.name && `, ${unit.name}`}, {seeds}
             </th>
             {#each block as xi (xi)}<th scope="col" class="r">{x?.names[xi] ?? ''}</th>{/each}
           </tr>
