@@ -17,6 +17,11 @@ PAPERS = {
     "tuning": "the parameter tuning",
 }
 """By how the names of their figures begin."""
+NOTES = {
+    "psvr-11": "The paper's Fig. 11 shows a real deployment at the FIT IoT-LAB. Ringcast only simulates that"
+    " experiment, on the positions of the testbed in Grenoble."
+}
+"""What a reader must know before seeing a figure."""
 
 
 def pages() -> dict[str, str]:
@@ -41,9 +46,10 @@ def summary(protocol: str) -> str:
     parts = []
     for name in (name for name in FIGURES if name.startswith(f"{protocol}-")):
         number = name.removeprefix(f"{protocol}-")
-        claims = [f"- {_headline(entry)}" for entry in _verdicts(name) if entry["whose"] == "paper"]
+        claims = [_summary_item(entry) for entry in _verdicts(name) if entry["whose"] == "paper"]
         parts += [
             f"### Fig. {number}" if number.isdigit() else f"### {name}",
+            NOTES.get(name, ""),
             f"[![The figure {name}](../figures/{name}.svg)](../figures/{name}.svg)",
             "\n".join(claims),
             f"[The measurements and reasons for `{name}`](../figures/{protocol}.md#{name})",
@@ -55,6 +61,12 @@ def summary(protocol: str) -> str:
     return blocks(introduction, *parts) if parts else ""
 
 
+def _summary_item(entry: dict[str, str]) -> str:
+    """Return a list item with a verdict, and with its cause if the verdict has a cause."""
+    cause = f"<br>{plain(entry['cause'])}" if entry.get("cause") else ""
+    return f"- {_headline(entry)}{cause}"
+
+
 def _verdicts(name: str) -> list[dict[str, str]]:
     return list(json.loads((ROOT / "docs" / "figures" / f"{name}.verdict.json").read_text("utf-8")))
 
@@ -63,6 +75,7 @@ def _figure(name: str) -> str:
     verdicts = _verdicts(name)
     return blocks(
         f"## {name}",
+        NOTES.get(name, ""),
         f"[![The figure {name}]({name}.svg)]({name}.svg)",
         f"`ringcast figure {name} --scale full --out docs/figures` · [Download the data as CSV]({name}.csv)"
         f" · Measured with engine version {verdicts[0]['engine']}",

@@ -241,7 +241,7 @@ test.describe('a sweep', () => {
     await page.goto('/')
     await live(page)
     await page.getByRole('button', { name: 'Sweep' }).click()
-    await page.getByRole('button', { name: /^What does the ring cost\?/ }).click()
+    await page.getByRole('button', { name: /^Are PSVR’s routes longer\?/ }).click()
     await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', { timeout: 200_000 })
     await expect(page).toHaveURL(/relative\.protocol=Tree\+per\+publisher/)
     await expect(page.getByTestId('sweep-chart')).toContainText(/relative to Tree per publisher/i)

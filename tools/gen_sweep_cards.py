@@ -26,10 +26,12 @@ USUAL = ("psvr", "psvr2", "single-tree", "flooding", "mpl")
 MEASURES = {"delivered": "Delivered", "publication": "Bytes per publication", "healed_s": "Time to heal"}
 
 
-def _compared(sweep: str, protocol: str, metric: str, rate: str = "") -> float:
+def _compared(
+    sweep: str, protocol: str, metric: str, rate: str = "", parameters: str = sweeps.DEFAULT
+) -> float:
     """Return a mean of the figure `systems`."""
     return parts.mean(
-        "systems", series=protocol, sweep=sweep, parameters=sweeps.DEFAULT, metric=metric, rate_per_s=rate
+        "systems", series=protocol, sweep=sweep, parameters=parameters, metric=metric, rate_per_s=rate
     )
 
 
@@ -182,6 +184,7 @@ def cards() -> list[Card]:
               "On a lattice, Hash needs {hash} bytes, and flooded subscriptions (SB) {sb}.",
               "On 36 random nodes without filters", ("brokers", "sb", "hash", "spine", "rb")),
         _bars(sweeps.WEAK, "What if weak links are used?", "delivered",
+              "PSVR’s §3 requires good links. "
               "Without link selection, a single tree delivers {single-tree}, and PSVR {psvr}.",
               "With link selection", base=sweeps.FILTERED),
         _bars(sweeps.DENSE, "Do dense networks heal fast?", "healed_s",
@@ -189,6 +192,18 @@ def cards() -> list[Card]:
               "With six neighbours", ("shen", *USUAL[:4])),
     ]  # fmt: skip
     return [card | {"faults": parts.faults(examples.document(card["name"]))} for card in ordered]
+
+
+def timers() -> str:
+    """Return the note above the cards, which says that their protocols are not tuned, and what that costs PSVR."""
+    default, tuned = (
+        parts.text("delivered", _compared(sweeps.FIRST, "psvr", "delivered", parameters=parameters))
+        for parameters in (sweeps.DEFAULT, sweeps.TUNED_VARIANT)
+    )
+    return (
+        "The pictures show means with Ringcast’s default timers, not the papers’ or tuned values; PSVR\xa02’s "
+        f"defaults are already tuned. In the base setting, tuned PSVR delivers {tuned} instead of {default}."
+    )
 
 
 def _constant(name: str, kind: str, listed: list[Card]) -> str:
@@ -204,6 +219,7 @@ def source() -> str:
         "import type { PaperCard, PreparedCard } from './cards'\n"
         + _constant("PAPER_CARDS", "PaperCard", paper_cards.cards())
         + _constant("CARDS", "PreparedCard", cards())
+        + f"\nexport const TIMERS = {json.dumps(timers(), ensure_ascii=False)}\n"
     )
 
 

@@ -62,11 +62,12 @@ def _fig_7() -> Card:
     return {
         "name": papers.FIG_7,
         "source": "PSVR, Fig. 7",
-        "verdicts": verdicts("psvr-7"),
+        "verdicts": f"{verdicts('psvr-7')} They come from a larger experiment with denser networks.",
         "page": "figures/psvr.html#psvr-7",
-        "title": "What does the ring cost?",
+        "title": "Are PSVR’s routes longer?",
         "sentence": f"PSVR needs {gain[1]:.0f}\xa0% more messages than a tree for each publisher if one node subscribes, "
-        f"and {gain[10]:.0f}\xa0% more if ten subscribe. The {document['base']['topology']['n']} nodes have "
+        f"and {gain[10]:.0f}\xa0% more if ten subscribe. The paper claims under 8\xa0% from ten subscribers on. "
+        f"The {document['base']['topology']['n']} nodes have "
         f"{degree} neighbours on average.",
         "chart": urlencode(
             {

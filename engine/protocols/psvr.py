@@ -20,8 +20,9 @@ Deviations: Items 1 to 3 correct errors in the printed pseudo-code. Items 4 to 6
      (engine.layers.early_renewal).
 
 The definition of isBetween leaves open whether it includes the right end. Here it does in Alg. 3, so that a SUB renews its
-own entry, and it does not in Alg. 2, so that no PUB reaches its end point. By Definition 2, a tree link can be a shortcut
-too, which is the default. The example of Fig. 4 uses only links outside the tree (`shortcuts = non-tree`).
+own entry, and it does not in Alg. 2, so that no PUB reaches its end point. §3 introduces shortcuts as links outside the
+tree, and the example of Fig. 4 uses only such links (`shortcuts = non-tree`). Definition 2 allows a wider reading, in which
+a tree link can be a shortcut too. That reading is Ringcast's default.
 
 For the lower layers, the paper refers to its reference [14]. Its topology control selects stable links of high quality
 (§3). Ringcast's neighbourhood layer is a reconstruction, which considers a link's quality only if `quality_in` is set.
@@ -394,8 +395,9 @@ PSVR = ProtocolSpec(
         family=Family.RINGS,
         how="A traversal of a spanning tree gives each node one or more positions on a ring. "
         "Subscribers send a SUB over the tree periodically, so each node knows the next "
-        "subscriber after each of its positions. A PUB follows the ring, splits where a node "
-        "has several positions, and takes shortcuts that skip no subscriber.",
+        "subscriber after each of its positions. Leaves and subscribers do not forward a SUB. "
+        "A PUB follows the ring, splits where a node has several positions, and takes shortcuts "
+        "that skip no subscriber.",
         assumes=(on_tree.ASSUMES_ROOT,),
     ),
 )

@@ -1,7 +1,7 @@
 """PSVR 2 is a variant of PSVR whose routing entries follow from what neighbours in the tree tell each other.
 
-Source: PSVR §4. Alg. 2 (publications) is the same as in `psvr.py`. Alg. 1 and 3, which flood subscriptions and let them
-expire, are replaced. Stabilises: yes. Symbols: RS[c, p] = ns; C_S = wants.
+Source: PSVR §4. Alg. 2 (publications) is the same as in `psvr.py`. Alg. 1 and 3, which renew subscriptions over the tree
+and let them expire, are replaced. Stabilises: yes. Symbols: RS[c, p] = ns; C_S = wants.
 
 The rule: a node tells each neighbour in the tree how many steps the walk around the ring takes, from where it enters this
 side of their link, to the next subscriber here. So each node knows the next subscriber after every own position. Unlike

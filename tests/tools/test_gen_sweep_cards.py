@@ -99,6 +99,10 @@ def test_the_values_of_the_base_setting_are_the_values_of_the_manual(name, words
     assert words in CARDS[name]["sentence"].replace("\xa0", " ")
 
 
+def test_the_note_on_timers_gives_the_tuned_and_the_default_value_of_the_manual():
+    assert "tuned PSVR delivers 97 % instead of 84 %" in gen_sweep_cards.timers().replace("\xa0", " ")
+
+
 def test_the_break_even_card_does_not_charge_flooding_for_hellos():
     card = CARDS[RATES]
     lines = {line["protocol"]: line["values"] for line in card["picture"]["series"]}

@@ -53,7 +53,7 @@ def verdicts(points: Points) -> list[Verdict]:
                 else "in none of these networks"
             )
             + ". Each publication matches one subscription; hash-4 has results for several matches.",
-            cause="The paper does not say whether it counts the copies that a broker sends to its neighbours. They "
+            cause="The paper's text does not say whether it counts the copies that a broker sends to its neighbours. They "
             "cost up to 4 messages per subscription, which outweighs Hash's lead in the smallest networks.",
         ),
     ]

@@ -124,7 +124,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 for a, *_, b in (lines[f"{kind}, ideal"] for kind in KINDS)
             ),
             "The claim agrees if the median and the mean of the densest networks are above the upper quartile of the "
-            "sparsest networks, with both kinds of shortcuts.",
+            "sparsest networks, with both readings of shortcuts.",
         ),
         judge(
             "the gain also grows with the density on a realistic radio model",

@@ -260,7 +260,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             f"The runs use PSVR's default lease, and {TX_DBM:g} dBm unless stated otherwise. At that power not all "
             "nodes hear each other, and connected networks of all sizes exist. The depth is the number of hops "
             "from a central node to the farthest node.",
-            cause="The paper states neither which nodes of the testbed it used nor their transmit power.",
+            cause="The paper's text states neither which nodes of the testbed it used nor their transmit power.",
         ),
         judge(
             "an increasing number of nodes is more demanding: less is delivered",
@@ -271,7 +271,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "The claim holds for a selection of nodes if the ratio falls over all sizes. All nodes here are selected "
             "from one building, so the nodes of a small network are far apart. They may depend on single weak "
             "links, unless they are selected to be well connected.",
-            cause="The paper does not state which nodes of the testbed it used.",
+            cause="The paper's text does not state which nodes of the testbed it used.",
         ),
     ]
     change = {c.series.removeprefix("episodes, "): c for c in cells if c.metric == "change"}

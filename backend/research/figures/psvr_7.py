@@ -4,8 +4,8 @@ The static kernels (`engine.kernels`) count on connected G(n, p) without faults;
 engine. T_D is a pruned breadth-first tree of the publisher, T_S one tree from a central node. Gain = 100·B/A - 100 for B
 messages of PSVR and A of the tree, summed over the publications of one network (PSVR §5).
 
-The paper's text does not state p, so the densities range from a mean degree of 8 to p = 0.9. It also has two kinds of
-shortcuts: Definition 2 allows every link, but its examples use only links outside the tree.
+The paper's text does not state p, so the densities range from a mean degree of 8 to p = 0.9. We read its shortcuts in
+two ways: §3 introduces them as links outside the ring, as in its examples, but Definition 2 also allows tree links.
 """
 
 from collections.abc import Callable
@@ -120,12 +120,12 @@ def _tally(outcomes: list[Outcome]) -> str:
 
 
 def _by_kind(outcomes: dict[str, list[Outcome]]) -> str:
-    """Give the `_tally` for each kind of shortcuts."""
+    """Give the `_tally` for each reading of shortcuts."""
     return ", and ".join(f"{_tally(outcomes[kind])} with {words}" for kind, words in _KINDS.items())
 
 
 def _trend(cells: list[Cell], tree: str, axis: str) -> dict[str, list[Outcome]]:
-    """Return for each kind of shortcuts whether the overhead over `tree` falls in each of its lines along `axis`."""
+    """Return for each reading of shortcuts whether the overhead over `tree` falls in each of its lines along `axis`."""
     return {kind: [falls(line) for line in _lines(cells, f"over {tree}, {kind}", axis)] for kind in SHORTCUTS}
 
 
@@ -146,8 +146,9 @@ def _limit(cells: list[Cell]) -> Verdict:
         + ", and ".join(f"at most {_text(worst[kind])} with {words}" for kind, words in _KINDS.items()),
         (all_of(less(c, _LIMIT) for c in points) for points in by_kind.values()),
         f"The claim holds if every data point is below {_LIMIT} %. Each data point has {covered[0].n} networks.",
-        cause="The paper has two kinds of shortcuts, and does not say which kind it evaluated. By Definition 2, a "
-        "tree link that skips a subtree is a shortcut too. The example in Fig. 4 does not use such links.",
+        cause="The result depends on how we read the paper's shortcuts. §3 introduces them as links that are not part of "
+        "the ring, and the example in Fig. 4 uses only such links. Definition 2 allows a wider reading, in which a tree "
+        "link that skips a subtree is a shortcut too. The claim holds with the wider reading.",
     )
 
 
@@ -174,12 +175,12 @@ def _subscribers(cells: list[Cell]) -> Verdict:
         f"and s = {', '.join(str(c.axes['subscribers']) for c in sparsest)}, it is "
         + "; ".join(f"{_means(row)} % at degree {row[0].axes['degree']}" for row in (sparsest, densest)),
         map(all_of, outcomes.values()),
-        "The claim holds for a kind of shortcuts if the overhead falls over all numbers of subscribers, at every size "
+        "The claim holds for a reading of shortcuts if the overhead falls over all numbers of subscribers, at every size "
         "and density. These are the same data points as for the density, which is the other half of the sentence. "
         f"In the range of the paper's later example, n ≤ 100 and s ≥ {_LIMIT_FROM}, the overhead falls "
         f"{_by_kind(on_many)}.",
         cause="In dense networks, most publishers reach a single subscriber directly. The overhead therefore starts "
-        "low and first rises with the number of subscribers. The paper does not state its densities, and the claim "
+        "low and first rises with the number of subscribers. The paper's text does not state its densities, and the claim "
         f"fails only from p = {min(failing, default=1):.1f} on.",
     )
 
@@ -195,8 +196,9 @@ def _density(cells: list[Cell]) -> Verdict:
         f"Definition 2 and n = {size}, at degree {', '.join(map(str, _degrees(size)))}, it is "
         + "; ".join(f"{_means(row)} % with s = {s}" for s, row in rows.items()),
         map(all_of, outcomes.values()),
-        "The paper uses “connected graphs G(n, p)”, and does not state p. The claim holds for a kind of shortcuts if "
-        f"the overhead falls from degree {DEGREES[0]} to p = {DENSE[-1]:g}, for every size and number of subscribers.",
+        "The paper uses “connected graphs G(n, p)”, and its text does not state p. The claim holds for a reading "
+        f"of shortcuts if the overhead falls from degree {DEGREES[0]} to p = {DENSE[-1]:g}, "
+        "for every size and number of subscribers.",
         cause="With few subscribers the overhead falls steeply. With more subscribers it is small, and "
         "peaks at a medium or high density.",
     )
@@ -229,9 +231,9 @@ def _single_tree(cells: list[Cell]) -> Verdict:
         "PSVR §5",
         "the overhead over T_S is often negative, so it is read in two ways. " + ". ".join(texts),
         outcomes,
-        "The trend covers both the density and the subscribers. The claim holds for a reading and a kind of shortcuts "
-        "if the overhead falls with both, and is lower than the overhead over T_D at every data point. The paper's "
-        "formula “100B/A - 100” has a sign, but its word “difference” can also mean the magnitude.",
+        "The trend covers both the density and the subscribers. The claim holds for a reading of the overhead "
+        "and of shortcuts if the overhead falls with both, and is lower than the overhead over T_D at every data point. "
+        "The paper's formula “100B/A - 100” has a sign, but its word “difference” can also mean the magnitude.",
         cause="With enough shortcuts, PSVR needs fewer messages than T_S. That advantage grows with the density and "
         "vanishes as more nodes subscribe, so neither reading supports both halves of the trend. §5 itself predicts "
         "the vanishing advantage: “Increasing the number of subscribers diminishes the gain of PSVR”.",
@@ -252,8 +254,8 @@ def _shorter_paths(cells: list[Cell]) -> Verdict:
         f"{_text(sparsest)} to {_text(densest)}",
         map(all_of, [*outcomes.values(), *routes.values()]),
         "T_S has no shortcuts, so the overhead over T_S shows their effect. A “routing path” can mean the route to one "
-        "subscriber, or all messages of a publication, as in the paper's Fig. 7. The claim holds for a reading and a "
-        "kind of shortcuts if the overhead falls over all densities, at every size.",
+        "subscriber, or all messages of a publication, as in the paper's Fig. 7. The claim holds for a reading of paths "
+        "and of shortcuts if the overhead falls over all densities, at every size.",
         cause="The route to one subscriber gets shorter. With several subscribers, the overhead over T_S can first rise "
         "with the density, mostly with the shortcuts of the paper's examples.",
     )

@@ -3,9 +3,9 @@
 The event engine simulates the complete stack. In each setting, both protocols have the same networks, tree layer,
 subscribers, publications and repair period, so they are compared network by network. The square's side sets the density.
 
-The paper states neither its timer periods, nor the strength of its slow fading, nor C_N, so the settings vary them one at
-a time. The paper's claims are judged with the simple CSMA. IEEE 802.15.4 has a longer range, so its power is reduced until
-nodes have as many neighbours.
+The paper's text states neither its timer periods, nor the strength of its slow fading, nor C_N, so the settings vary them
+one at a time. The paper's claims are judged with the simple CSMA. IEEE 802.15.4 has a longer range, so its power is reduced
+until nodes have as many neighbours.
 """
 
 from collections.abc import Callable

@@ -92,7 +92,7 @@ def _without_fading(cells: list[Cell]) -> Verdict:
         "and PSVR renews subscriptions as often as Shen's "
         f"protocol exchanges tables. With {FAST}, PSVR sends {psvr_overhead:.1f} control messages per node and second, and "
         f"Shen's protocol sends {shen_overhead:.1f}.",
-        cause="The paper states no timer period. PSVR needs a short period because its entries expire when "
+        cause="The paper's text states no timer period. PSVR needs a short period because its entries expire when "
         "unacknowledged renewals are lost, and become wrong when the ring is renumbered. Shen's entries do "
         f"neither. If entries expire after 125 s instead of 25 s, PSVR with {SLOW} delivers "
         f"{means(line(cells, PATIENT, 'ratio'))} at the lowest densities.",
@@ -112,7 +112,7 @@ def _with_fading(cells: list[Cell]) -> Verdict:
         _ratios(cells, FADINGS),
         _close(cells, FADINGS),
         f"The claim holds for a strength of fading if {_CRITERION} at every density. "
-        "The paper's radio model “includes path loss and slow fading” of an unstated strength. The weakest fading "
+        "The paper's radio model “includes path loss and slow fading”, and its text gives no strength. The weakest fading "
         "here is that of the Grenoble testbed. Both protocols repair their tables every 2 s, which favours PSVR. "
         f"Of the {len(is_close)} data points, the ratios are close at {is_close.count(True)} and not close at "
         f"{is_close.count(False)}. At the others, the confidence interval contains the limit.",
@@ -154,5 +154,5 @@ def _compensation(cells: list[Cell]) -> Verdict:
         "subscriber and each node is a publisher”. The claim holds for a period if, at every density, PSVR's routes "
         "are significantly shorter in that scenario, and "
         f"{_CRITERION}.",
-        cause="The paper states no timer period, and PSVR needs a short period to deliver as much as Shen's protocol.",
+        cause="The paper's text states no timer period, and PSVR needs a short period to come close to Shen's protocol.",
     )

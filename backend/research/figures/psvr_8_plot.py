@@ -1,4 +1,4 @@
-"""Draws the plots of PSVR Fig. 8: one panel for each setting that the paper leaves open."""
+"""Draws the plots of PSVR Fig. 8: one panel for each setting that the paper's text leaves open."""
 
 from matplotlib.figure import Figure
 

@@ -100,7 +100,7 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
         """Return the messages of this PSVR variant as a share of the tree's messages."""
         return ratio(*(find("messages", x, SUBSCRIBERS_DEGREE, subscribers) for x in (name, "tree")))
 
-    # The two variants of PSVR have the two kinds of shortcuts, between which the paper does not decide.
+    # The two variants of PSVR are our two readings of the shortcuts in §3 of the paper.
     variants = list(WAYS)[:2]
     shares = {name: [relative(name, s) for s in SUBSCRIBERS] for name in variants}
     all_subscribe = [find("messages", name, SUBSCRIBERS_DEGREE, NODES) for name in WAYS]
@@ -130,9 +130,9 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
                 all_of([rises(row), *(within(c, NODES - 1, NODES - 1) for c in all_subscribe)])
                 for row in shares.values()
             ),
-            "The claim holds for a kind of shortcuts if the saving falls with each larger number of subscribers. "
+            "The claim holds for a reading of shortcuts if the saving falls with each larger number of subscribers. "
             f"When all {NODES} nodes subscribe, every routing scheme needs exactly {NODES - 1} messages.",
-            cause="The paper does not say which kind of shortcuts it evaluated. With only the links outside the tree, "
+            cause="The result depends on how we read the paper's shortcuts. With only the links outside the tree, "
             "the gain turns into a small loss, which shrinks again as more nodes subscribe.",
         ),
         *(

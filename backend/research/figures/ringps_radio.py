@@ -1,7 +1,8 @@
 """Reproduces the slide "Comparison vs Flooding" for RingPS on the slides' kind of radio, with collisions and fading.
 
-The event engine simulates the complete stack on a grid. The slides state neither the size of the grid nor the strength of
-the fading. The gain counts the messages of publications for each delivery, so that a lost publication is no saving.
+The event engine simulates the complete stack on a grid. The slides' text states neither the size of the grid nor the
+strength of the fading. The gain counts the messages of publications for each delivery, so that a lost publication is no
+saving.
 """
 
 from itertools import product

@@ -1,7 +1,7 @@
 """Reproduces SPINE Fig. 12: messages from router to router for publications of nine characters, by their number.
 
-The paper computes SF's tree in advance and does not say which. `sf` has a breadth-first tree, `sf, shortest tree` the
-minimum spanning tree by distance.
+The paper computes SF's tree in advance and its text does not say which. `sf` has a breadth-first tree, `sf, shortest tree`
+the minimum spanning tree by distance.
 """
 
 from backend.research.figures._evidence import all_of, judge, less
@@ -49,7 +49,7 @@ def compare(points: Points, figure: str, what: str) -> list[Verdict]:
             "The claim holds for a tree if SPINE needs less than 1.33 times as many messages as SF at every data "
             "point. There is no lower bound, because §6 explains “similar performance” as “a small overhead "
             f"regarding the number of underlay messages”. SPINE needs {by_tree}.",
-            cause="The paper does not say which tree SF uses, only that it is “a spanning tree considering the "
+            cause="The paper's text does not say which tree SF uses, only that it is “a spanning tree considering the "
             "topology of the WMN” (§4.1.1).",
         ),
         judge(

@@ -1,7 +1,7 @@
 """Reproduces SPINE Fig. 16: the share of 66 subscribers that get each publication while a quarter of the peers changes.
 
 A node publishes every half second for 40 s. After 10 s eight subscribers leave and eight peers join at the same moment. The
-paper does not say how often peers send hellos, so three periods are tried.
+paper's text does not say how often peers send hellos, so three periods are tried.
 
 The paper's claims are judged on its protocol: zones as peers joined, CAN's takeover, and no leases. Two claims of Ringcast
 let the eight subscribers crash instead: in the same protocol, and with zones that follow from positions and with leases.
@@ -110,7 +110,7 @@ def verdicts(points: Points) -> list[Verdict]:
     no_crash_note = (
         " The paper's burst consists of “concurrent join and leave operations”, so no peer crashes."
     )
-    cause = "The paper does not say how often peers send hellos."
+    cause = "The paper's text does not say how often peers send hellos."
     results = [replace(verdict, why=verdict.why + no_crash_note) for verdict in _judge(points, PAPER, cause)]
     cause = (
         "Rows and columns end at a crashed peer until its silence has been noticed and its zones taken over."

@@ -4,8 +4,8 @@ The sweep `everybody-walks` is the complete table: five sizes, five speeds, ten 
 are called as in the paper: C8 has 8 brokers, 8 subscribers and 2 publishers. As there, MFT-PubSub gets acknowledgements
 of its messages, three tries of each, and AODV gets none: it notices by hellos that a neighbour is gone.
 
-The paper gives neither the shadowing nor the time after which a node gives up a silent broker. The sweep uses the defaults
-for both, and the variant `FITTED` uses the values that the authors' data suggests.
+The paper's text gives neither the shadowing nor the time after which a node gives up a silent broker. The sweep uses the
+defaults for both, and the variant `FITTED` uses the values that the authors' data suggests.
 """
 
 import csv

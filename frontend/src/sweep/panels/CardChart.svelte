@@ -16,7 +16,8 @@
   })
   const all = $derived(series.flatMap(({ values }) => values))
   const most = $derived(chart.most ?? (Math.max(...all) || 1))
-  const least = $derived(Math.min(...all))
+  // The y axis has no labels, so it includes zero.
+  const least = $derived(Math.min(0, ...all))
   const y = (value: number): number => (100 * (most - value)) / (most - least)
   /** The lines from top to bottom, with the heights of their labels. */
   const lines = $derived.by(() => {
@@ -40,6 +41,7 @@
       aria-label="A line for each of {lines.map(({ label }) => label).join(', ')}"
     >
       <svg>
+        <line class="zero" x2="100%" y1="{y(0)}%" y2="{y(0)}%" />
         {#each lines as { values, color }}
           {const x = (i: number): string => `${(100 * i) / (values.length - 1)}%`}
           {#each values as value, i}
@@ -116,6 +118,10 @@
     overflow: visible;
     border-inline: 1px solid var(--line);
     stroke-width: 2;
+  }
+  .zero {
+    stroke: var(--line-2);
+    stroke-width: 1;
   }
   .labels {
     position: relative;

@@ -6,7 +6,7 @@
   import { api, asProblem } from '../../wire/api'
   import type { Example, Problem } from '../../wire/messages.gen'
   import type { PreparedCard } from '../cards'
-  import { CARDS, PAPER_CARDS } from '../cards.gen'
+  import { CARDS, PAPER_CARDS, TIMERS } from '../cards.gen'
   import { asSweep } from '../document'
   import { draft } from '../draft.svelte'
   import CardChart from './CardChart.svelte'
@@ -39,7 +39,7 @@
   <div class="cards" style:--columns={columns}>
     <CardRow
       title="Prepared sweeps"
-      about="The pictures show mean results of selected protocols. Open a sweep to change it and run it."
+      about="{TIMERS} Open a sweep to change it and run it."
       cards={cardsOf(examples)}
       {columns}
       most={Math.max(4, 2 * columns)}
