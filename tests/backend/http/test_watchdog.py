@@ -1,8 +1,10 @@
 """Tests how long the watchdog waits for a silent session process, on a simulated clock."""
 
 import asyncio
+import threading
 from types import SimpleNamespace
 
+import psutil
 import pytest
 
 from backend.http.players import process as module
@@ -22,10 +24,13 @@ from backend.settings import Settings
     ],
 )
 def test_a_copy_that_waits_for_the_processor_gets_more_time(is_copy, cpu_share, ended_after_s, monkeypatch):
-    now = [0.0]
+    now, thread = [0.0], threading.current_thread()
 
     async def sleep(seconds):
-        now[0] += seconds
+        if threading.current_thread() is thread:
+            now[0] += seconds
+        else:  # the watchdog of a server that other tests share
+            await asyncio.sleep(seconds)
 
     def end(fault):
         raise Ended(fault)
@@ -35,7 +40,8 @@ def test_a_copy_that_waits_for_the_processor_gets_more_time(is_copy, cpu_share, 
         memory_info=lambda: SimpleNamespace(rss=0),
     )
     monkeypatch.setattr(module, "asyncio", SimpleNamespace(sleep=sleep))
-    monkeypatch.setattr(module, "psutil", SimpleNamespace(Process=lambda _: measured, Error=OSError))
+    faked = SimpleNamespace(Process=lambda pid: psutil.Process(pid) if pid else measured, Error=psutil.Error)
+    monkeypatch.setattr(module, "psutil", faked)
     monkeypatch.setattr(module, "lower_priority", lambda _: None)
     process = PlayerProcess(Settings(step_s=20), lambda: now[0])
     process.pid, process._silent_s, process._started, process.end = None, 0.0, True, end
