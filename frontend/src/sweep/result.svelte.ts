@@ -306,6 +306,7 @@ export class Result {
     this.addressNote = note
     this.view = view
     if (run !== null) void this.select(run)
+    else if (this.paper && !sweepPage.chart) this.updateUrl()
   }
 
   private async fetchDots(): Promise<void> {
