@@ -19,7 +19,7 @@ PAPERS = {
 """By how the names of their figures begin."""
 NOTES = {
     "psvr-11": "The paper's Fig. 11 shows a real deployment at the FIT IoT-LAB. Ringcast only simulates that"
-    " experiment, on the positions of the testbed in Grenoble."
+    " experiment, on the positions of its testbed in Grenoble. The paper does not name the site."
 }
 """What a reader must know before seeing a figure."""
 

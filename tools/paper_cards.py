@@ -101,8 +101,8 @@ def _fig_8() -> Card:
         "page": "figures/psvr.html#psvr-8",
         "title": "Does PSVR match Shen?",
         "sentence": f"With {first}, Shen delivers {sparsest['Shen, 2 s']}, and PSVR {sparsest['PSVR, 2 s']} if both "
-        f"repair every 2\xa0s. With 10\xa0s, PSVR delivers {sparsest['PSVR, 10 s']}. Unlike the paper’s figure, "
-        f"this version has no fading, our own periods and {document['repetitions']} networks.",
+        f"repair every 2\xa0s. With 10\xa0s, PSVR delivers {sparsest['PSVR, 10 s']}. Unlike the paper’s radio, "
+        f"this radio has no fading. The periods and the {document['repetitions']} networks are our choice.",
         "chart": "",
         "picture": _picture(papers.FIG_8, "Delivered, by repair period", [first, last.split()[0]], lines),
     }

@@ -115,8 +115,10 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "the gain varies substantially depending on the density",
             "PSVR §5, Fig. 10",
             "; ".join(
-                f"degree {c.axes['degree']:g}: 90 % of subscriptions save {c.quantiles[0]:.0f} to {c.quantiles[-1]:.0f} %"
-                for c in (non_tree[0], non_tree[-1])
+                f"{kind}, degree {c.axes['degree']:g}: 90 % of subscriptions save {c.quantiles[0]:.0f} to "
+                f"{c.quantiles[-1]:.0f} %"
+                for kind in KINDS
+                for c in (lines[f"{kind}, ideal"][0], lines[f"{kind}, ideal"][-1])
             ),
             # Index 2 of the quantiles is the median, and index 3 the upper quartile.
             (

@@ -236,7 +236,7 @@ def _single_tree(cells: list[Cell]) -> Verdict:
         "The paper's formula “100B/A - 100” has a sign, but its word “difference” can also mean the magnitude.",
         cause="With enough shortcuts, PSVR needs fewer messages than T_S. That advantage grows with the density and "
         "vanishes as more nodes subscribe, so neither reading supports both halves of the trend. §5 itself predicts "
-        "the vanishing advantage: “Increasing the number of subscribers diminishes the gain of PSVR”.",
+        "that the advantage over Shen's tree vanishes: “Increasing the number of subscribers diminishes the gain of PSVR”.",
     )
 
 

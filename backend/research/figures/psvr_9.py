@@ -110,7 +110,8 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             "PSVR §5, Fig. 9",
             f"percentage of short routes for {compare('share_short', 100, 0)}",
             (all_less(by_degree("share_short", "tree"), by_degree("share_short", name)) for name in variants),
-            "The radio is ideal, and Shen's protocol routes on the same tree as PSVR.",
+            "The radio is ideal, whereas the paper used “a radio model and the complete network stack”. Shen's "
+            "protocol routes on the same tree as PSVR.",
         ),
         judge(
             "PSVR's routes are shorter on average",
