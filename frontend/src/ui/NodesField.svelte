@@ -1,6 +1,8 @@
 <!-- Lets the user choose nodes by count, by share or by ids. -->
 <script lang="ts">
+  import { run } from '../run/run.svelte'
   import type { Chosen } from '../wire/schema'
+  import { splitNodes } from './nodeList'
 
   type Unit = 'nodes' | '%' | 'ids'
   interface Props {
@@ -8,9 +10,11 @@
     title: string
     value: unknown
     wrong: boolean
+    /** The nodes of a network that has not started yet. The run's nodes are always known. */
+    newIds: readonly string[]
     onset: (value: Chosen | null) => void
   }
-  let { id, title, value, wrong, onset }: Props = $props()
+  let { id, title, value, wrong, newIds, onset }: Props = $props()
 
   const chosen = $derived(value as Chosen | null)
   const unit = $derived<Unit>(
@@ -20,18 +24,23 @@
         ? '%'
         : 'nodes',
   )
+  /** The typed text stays while it means the value, because the first words of a name are not yet a node. */
+  let typed = $state('')
+  const known = $derived([...newIds, ...run.world.ids, ...run.world.names])
   const shown = $derived(
     typeof chosen === 'object' && chosen && 'share' in chosen
       ? String(Math.round(chosen.share * 1e4) / 100)
       : Array.isArray(chosen)
-        ? chosen.join(', ')
+        ? String(splitNodes(typed, known)) === String(chosen)
+          ? typed
+          : chosen.join(', ')
         : String(chosen ?? ''),
   )
 
   /** Parses the field's text in the given unit. Returns null if a number is needed and the text is none. */
   function read(text: string, as: Unit): Chosen | null {
     if (as === 'ids') {
-      const ids = text.split(/[\s,]+/).filter(Boolean)
+      const ids = splitNodes(text, known)
       return ids.length === 1 && ids[0]!.endsWith('*') ? ids[0]! : ids
     }
     const number = text.trim() ? Number(text) : NaN
@@ -48,7 +57,10 @@
     value={shown}
     aria-invalid={wrong}
     aria-describedby="{id}-help"
-    oninput={(e) => onset(read(e.currentTarget.value, unit))}
+    oninput={(e) => {
+      typed = e.currentTarget.value
+      onset(read(typed, unit))
+    }}
   />
   <select
     class="input unit"

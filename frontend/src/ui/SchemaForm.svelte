@@ -13,8 +13,10 @@
     values: Record<string, unknown>
     /** Distinguishes forms with the same fields. */
     id: string
+    /** As in `NodesField`. */
+    newIds?: readonly string[]
   }
-  let { fields, values = $bindable(), id }: Props = $props()
+  let { fields, values = $bindable(), id, newIds = [] }: Props = $props()
 
   function set(name: string, value: unknown): void {
     values = { ...values, [name]: value }
@@ -53,9 +55,17 @@
                 {choice.label}
               </option>{/each}
           </select>
-        {:else if field.kind === 'nodes' || field.kind === 'range'}
-          {const Field = $derived(field.kind === 'nodes' ? NodesField : RangeField)}
-          <Field
+        {:else if field.kind === 'nodes'}
+          <NodesField
+            id={at}
+            title={field.title}
+            {value}
+            wrong={wrong !== null}
+            {newIds}
+            onset={(v) => set(field.name, v)}
+          />
+        {:else if field.kind === 'range'}
+          <RangeField
             id={at}
             title={field.title}
             {value}

@@ -66,6 +66,7 @@
       fields={mobility.fields}
       bind:values={() => mobility.values, (values) => mobility.edit(values)}
       id="mobility"
+      newIds={draft.network.listedIds}
     />
   {/if}
 </Section>

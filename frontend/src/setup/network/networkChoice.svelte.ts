@@ -69,6 +69,12 @@ export class NetworkChoice {
     return this.source === 'file' && !this.file ? 'Choose a file' : 'Correct the settings'
   }
 
+  /** The ids of a new network whose document lists its nodes, such as a network from a file. */
+  get listedIds(): string[] {
+    const nodes = this.scenario?.topology['nodes']
+    return Array.isArray(nodes) ? nodes.map((node: { id?: unknown }) => String(node.id ?? node)) : []
+  }
+
   /** The number of nodes in the next run, or 0 if it is unknown. */
   get nodes(): number {
     if (!this.isChanged) return nodeCount(run.world)

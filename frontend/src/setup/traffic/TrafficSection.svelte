@@ -48,6 +48,7 @@
       fields={traffic.fields}
       bind:values={() => traffic.values, (values) => traffic.edit(values)}
       id="traffic"
+      newIds={draft.network.listedIds}
     />
   {:else}
     <div>
