@@ -183,7 +183,9 @@ test.describe('a sweep', () => {
     await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', { timeout: 200_000 })
 
     await test.step('the map answers, names nodes as text, and can be exported', async () => {
-      await expect(page.getByTestId('finding')).toHaveText(/hurts? most: PSVR then loses/)
+      await expect(page.getByTestId('finding')).toHaveText(
+        /hurts? most: PSVR loses .* of the deliveries in the next 20\ss/,
+      )
       await expect(page.getByTestId('map-details')).toContainText('incomplete for a, because no delivery')
       await expect(map).toContainText(TAIL)
       await expect(page.getByTestId('run-stage')).toHaveAttribute('aria-busy', 'false')

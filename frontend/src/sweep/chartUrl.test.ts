@@ -78,3 +78,12 @@ it('a preset applies only if the address names no chart, and the user can leave 
   expect(open('#chart=box').view).toEqual({ ...first, chart: 'box' })
   expect(open(formatView(first, first, dims, 3, preset))).toEqual({ view: first, run: 3 })
 })
+
+it.each([
+  [{ protocol: 1 }, ''],
+  [{}, 'at.protocol=0'],
+])('restores the values %j if the first view holds a later value', (fixed, hash) => {
+  const own = { ...first, fixed: { protocol: 1 } }
+  expect(formatView({ ...own, fixed }, own, dims, null)).toBe(hash)
+  expect(parseView(hash, own, dims, metrics).view.fixed).toEqual(fixed)
+})

@@ -18,7 +18,10 @@ export function formatView(
   const parts = new URLSearchParams(
     Object.entries(textsOf(view)).filter(([key, text]) => text !== usual[key]),
   )
-  for (const { key } of dims) if (view.fixed[key]) parts.set(`at.${key}`, String(view.fixed[key]))
+  for (const { key } of dims) {
+    const at = view.fixed[key] ?? 0
+    if (at !== (first.fixed[key] ?? 0)) parts.set(`at.${key}`, String(at))
+  }
   // The reference is named by its value, so that a preset stays right if the user changes the values of the axis.
   for (const { key, values } of dims)
     if (view.relative?.key === key) parts.set(`relative.${key}`, valueKey(values[view.relative.at]))
@@ -62,7 +65,7 @@ export function parseView(
   const keys = dims.map(({ key }) => key)
   const fixed = Object.fromEntries(
     dims.flatMap(({ key, values }): [string, number][] => {
-      const at = Number(parts.get(`at.${key}`) ?? 0)
+      const at = Number(parts.get(`at.${key}`) ?? first.fixed[key] ?? 0)
       return Number.isInteger(at) && at > 0 && at < values.length ? [[key, at]] : []
     }),
   )

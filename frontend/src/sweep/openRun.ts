@@ -9,7 +9,7 @@ import { capitalise } from '../util/format'
 import type { SweepRun } from '../wire/messages.gen'
 import { pointName } from './dimensions'
 import { countsOf } from './failures/losses'
-import { runText } from './failures/words'
+import { runText, seedText } from './failures/words'
 import { DELIVERY_RATIO } from './measures'
 import { runSentence } from './moment'
 import { replayTimes } from './replayTimes'
@@ -51,7 +51,7 @@ export function wordsOf({ runSession, recorded: { measure }, dims, job, maps }: 
             (id) => replay?.run.name(id) ?? id,
             run.metrics[DELIVERY_RATIO],
           ),
-    name: `${capitalise([pointName(run.values, axes), `seed ${run.seed}`].filter(Boolean).join(', '))}.`,
+    name: `${capitalise([pointName(run.values, axes), seedText(run, counts ? maps.map : null)].filter(Boolean).join(', '))}.`,
     detail: (counts ? moment?.cause : moment?.detail) ?? '',
     caveat: job?.outdated ? `Engine ${run.engine} measured this dot, so its replay may differ.` : '',
   }

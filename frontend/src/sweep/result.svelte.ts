@@ -18,6 +18,7 @@ import { plural } from '../util/format'
 import { Draft } from './draft.svelte'
 import { asSweep, pathsOf, pointsOf } from './document'
 import type { SweepDocument } from './document'
+import { ownProtocol } from './failures/axis'
 import { FailureMaps } from './failures/maps.svelte'
 import { fieldsToVary, titleOfPath } from './fields'
 import type { Progress } from './finding'
@@ -147,7 +148,9 @@ export class Result {
   )
   private readonly firstView = $derived.by((): View | null => {
     const view = this.document && defaultView(this.document, this.dims, this.metrics)
-    return view && this.maps.axis ? { ...view, chart: 'map' } : view
+    return view && this.maps.axis
+      ? { ...view, chart: 'map', fixed: ownProtocol(this.dims, this.document?.base.protocol.name) }
+      : view
   })
   readonly progress = $derived.by((): Progress => {
     const { state = 'queued', runs = 0, done = 0, failed = 0 } = this.job ?? {}

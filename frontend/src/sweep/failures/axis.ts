@@ -1,6 +1,7 @@
 /** Recognises a sweep in which each node fails in turn, and finds the points that belong to one map. */
 import type { Scenario } from '../../run/scenario'
 import { maxBy } from '../../util/lists'
+import type { Dimension } from '../dimensions'
 import { isObject, lengthOf, pathsOf, plainAxes, pointsOf, valueAt, valuesOf } from '../document'
 import type { SweepDocument } from '../document'
 
@@ -40,6 +41,15 @@ export function failureAxisOf({
 
 const isId = (value: unknown): boolean => typeof value === 'string' || typeof value === 'number'
 
+/** Returns the index of the run's own protocol along an axis of protocols, by the axis's key. Its map is shown first. */
+export const ownProtocol = (
+  dims: readonly Pick<Dimension, 'key' | 'protocols'>[],
+  name = '',
+): Record<string, number> =>
+  Object.fromEntries(
+    dims.flatMap(({ key, protocols }) => (protocols?.includes(name) ? [[key, protocols.indexOf(name)]] : [])),
+  )
+
 /** Returns the number of the point with these indices along the axes. The last axis changes fastest. */
 export const pointAt = ({ axes }: SweepDocument, at: readonly number[]): number =>
   axes.reduce((point, axis, k) => point * lengthOf(axis) + (at[k] ?? 0), 0)
@@ -66,13 +76,16 @@ function withValue(place: unknown, [name, ...rest]: readonly string[], value: un
   return { ...fields, [name]: withValue(fields[name], rest, value) }
 }
 
+/** The default of a workload's `start_s`, which a stored document leaves out. */
+const WORKLOAD_START_S = 30
+
 /** Returns the seconds from the failure until the last publication, or null unless all publications are in that time. */
 export function periodOf(scenario: Scenario, { path }: FailureAxis): number | null {
   const [t, workload] = [Number(valueAt(scenario, `${path}.t`)), scenario['workload']]
   const times = [
     ...(scenario.events ?? []).flatMap((event) => (event.do === 'publish' ? Number(event.t) : [])),
     ...(isObject(workload) && workload['publishers'] !== 0
-      ? [workload['start_s'], workload['end_s']].map(Number)
+      ? [workload['start_s'] ?? WORKLOAD_START_S, workload['end_s']].map(Number)
       : []),
   ]
   const last = maxBy(times, Number)

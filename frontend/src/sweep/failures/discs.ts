@@ -2,7 +2,6 @@
 import { fitFrame } from '../../canvas/camera'
 import { Layout } from '../../canvas/layout'
 import { columnsOf } from '../../canvas/staticNetwork'
-import { mix } from '../../canvas/theme'
 import type { Theme } from '../../canvas/theme'
 import type { Box } from '../../util/box'
 import { range, sortBy } from '../../util/lists'
@@ -60,7 +59,7 @@ export function symbol(
   state: NodeLoss['state'],
   { x, y, r }: Point & { r: number },
   core: number,
-  { color, dark }: Theme,
+  { color }: Theme,
 ): SVGElement[] {
   if (state === 'unmeasured')
     return [svgElement('path', { d: `M${x} ${y}${diamond(1.5 * r)}`, fill: color.ghost })]
@@ -68,16 +67,14 @@ export function symbol(
     svgElement('circle', { cx: x, cy: y, r: tenths(radius), ...paint })
   const thin = { 'stroke-width': tenths(Math.min(1, r / 2.5)) }
   if (state === 'harmless') return [circle(r, { fill: color.panel, stroke: color['ink-3'], ...thin })]
-  // In the dark theme, the usual dark colour would look like a hole.
-  const inner = dark ? mix(color.wrong, color.panel, 0.55) : color.tri
   const disc = circle(r, {
-    fill: core < 1 ? color.wrong : inner,
+    fill: core < 1 ? color.wrong : color.dot,
     stroke: color.panel,
     'paint-order': 'stroke',
     ...thin,
   })
   return core > 0 && core < 1
-    ? [disc, circle(Math.max(r * Math.sqrt(core), Math.min(1.2, r / 2)), { fill: inner })]
+    ? [disc, circle(Math.max(r * Math.sqrt(core), Math.min(1.2, r / 2)), { fill: color.dot })]
     : [disc]
 }
 

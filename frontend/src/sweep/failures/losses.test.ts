@@ -6,7 +6,7 @@ import { RADIOS } from '../../wire/radios.gen'
 import { asSweep } from '../document'
 import type { Axis, SweepDocument } from '../document'
 import { criticalT } from '../studentT'
-import { failureAxisOf, indicesOf, periodOf, pointAt } from './axis'
+import { failureAxisOf, indicesOf, ownProtocol, periodOf, pointAt } from './axis'
 import { failureMapOf } from './losses'
 import type { FailureRun } from './losses'
 import { canLoseFrames } from './lossy'
@@ -115,10 +115,17 @@ it.each<[Partial<Scenario>, number | null]>([
   ],
   [{ workload: { start_s: 4, end_s: 25 } }, null],
   [{ workload: { start_s: 5 } }, null],
+  [{ workload: { end_s: 50 }, events: [{ t: 30, do: 'note' }] }, 20],
   [{}, null],
 ])('the period after the failure with %j is %s', (fields, period_s) => {
   const document = sweep([failing('a')])
   expect(periodOf({ ...document.base, ...fields }, failureAxisOf(document)!)).toBe(period_s)
+})
+
+it("starts with the map of the run's own protocol", () => {
+  const dims = [{ key: 'protocol', protocols: ['psvr', 'psvr2'] }, { key: 'events.0' }]
+  expect(ownProtocol(dims, 'psvr2')).toEqual({ protocol: 1 })
+  expect(ownProtocol(dims, 'flooding')).toEqual({})
 })
 
 const LISTED = { publishers: ['0'], subscribers: { share: 1 } }

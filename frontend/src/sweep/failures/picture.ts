@@ -1,21 +1,20 @@
 /** Draws the failure map with its labels, legend and small maps as one picture, so that the export has them all. */
 import type { Theme } from '../../canvas/theme'
 import type { Box } from '../../util/box'
-import { minBy, sortBy } from '../../util/lists'
+import { minBy } from '../../util/lists'
 import type { SweepPicture } from '../../wire/messages.gen'
 import { cut } from '../charts/scales'
 import type { Size } from '../charts/scales'
 import { svgElement } from '../charts/svg'
 import { drawDiscs, place } from './discs'
 import type { Spot } from './discs'
-import { drawLabel, placeLabel } from './labels'
+import { drawLabel, placeLabel, worstGroups } from './labels'
 import type { Label } from './labels'
 import { cardBoxes, drawCard, drawLegend } from './legend'
 import type { SmallMap } from './legend'
 import type { FailureMap } from './losses'
 import { lossText } from './words'
 
-const WORST_LABELS = 4
 /** A network with at most this many nodes has all its names. */
 const ALL_NAMES = 40
 const LONGEST_NAME = 20
@@ -69,11 +68,12 @@ export function drawMap(
   })
   const labels: Label[] = []
   const room = (others: readonly Label[]) => ({ spots, bounds, others })
-  const worst = sortBy(
-    spots.filter(({ loss }) => loss?.total),
-    ({ loss }) => -(loss?.total ?? 0),
-  ).slice(0, WORST_LABELS)
-  for (const spot of worst) labels.push(...[placeLabel(result(spot), room(labels)) ?? []].flat())
+  for (const tied of worstGroups(spots)) {
+    const own: Label[] = []
+    for (const spot of tied) own.push(...[placeLabel(result(spot), room([...labels, ...own])) ?? []].flat())
+    if (own.length === tied.length) labels.push(...own)
+  }
+  const worst = labels.map(({ spot }) => spot)
   const results = [...labels]
   for (const spot of spots.length > ALL_NAMES ? [] : spots.filter((one) => !worst.includes(one))) {
     const name = { spot, text: cut(spot.name, LONGEST_NAME), size: 12 }

@@ -5,7 +5,8 @@ import { place } from './discs'
 import { cardWords } from './legend'
 import type { FailureMap, NodeLoss } from './losses'
 import { joined } from './rows'
-import { answerOf, mapFinding, runText, shareText } from './words'
+import { runWarnings } from './warnings'
+import { answerOf, mapFinding, runText, seedText, shareText } from './words'
 
 function node(id: string, cutOff: number, lost: number, more: Partial<NodeLoss> = {}): NodeLoss {
   const total = cutOff + lost
@@ -28,27 +29,27 @@ describe('the headline', () => {
     ['No single failure stands out', mapOf([HARMLESS], 0.2)],
     ['No failure has been measured', mapOf([node('a', 0, 0, { gap: 'nothing expected' })])],
     [
-      'The failure of node 7 hurts most: PSVR then loses 50 %',
+      'The failure of node 7 hurts most: PSVR loses 50 % of the deliveries',
       mapOf([node('a', 0, 0.2), node('7', 0.3, 0.2)]),
     ],
     [
-      'Every failure hurts about equally: PSVR then loses 20 % in 20 s',
+      'Every failure hurts about equally: PSVR loses 20 % of the deliveries in the next 20 s',
       { ...mapOf([node('a', 0.2, 0), node('b', 0.2, 0)]), period_s: 20 },
     ],
     [
-      'Three failures hurt most: PSVR then loses 88 to 96 %',
+      'Three failures hurt most: PSVR loses 88 to 96 % of the deliveries',
       mapOf([node('a', 0, 0.88), node('b', 0.96, 0), node('c', 0, 0.9), node('d', 0, 0.7)]),
     ],
     [
-      'The failures of a and b hurt most: PSVR then loses a further 30 to 50 %',
+      'The failures of a and b hurt most: PSVR loses a further 30 to 50 % of the deliveries',
       mapOf([node('a', 0, 0.5, { margin: 0.1 }), node('b', 0, 0.3, { margin: 0.15 }), HARMLESS], 0.1),
     ],
     [
-      'The failure of a hurts most: with PSVR, 100 % are then newly cut off',
+      'The failure of a hurts most: with PSVR, 100 % of the deliveries are newly cut off',
       mapOf([node('a', 1, 0), HARMLESS], 0.52),
     ],
     [
-      'The failure of a hurts most: with PSVR, 40 % are then newly cut off or lost',
+      'The failure of a hurts most: with PSVR, 40 % of the deliveries are newly cut off or lost',
       mapOf([node('a', 0.3, 0.1), HARMLESS], 0.52),
     ],
     [
@@ -104,6 +105,34 @@ it.each<[Partial<NodeLoss>, boolean, boolean]>([
   expect(answer(map).open).toBe(open)
 })
 
+it('says why the failure of the only publisher or subscriber has no result', () => {
+  expect(answer(mapOf([node('a', 0, 0, { gap: 'nothing expected', seeds: 0 })])).details).toContain(
+    'The result is incomplete for a, because no delivery is expected without the only publisher or subscriber.',
+  )
+})
+
+it.each<[NodeLoss, string]>([
+  [node('a', 0.1, 0), 'seed 7, the worst of 2 seeds'],
+  [node('a', 0.1, 0, { run: 1, runs: [0, 1] }), 'seed 7'],
+  [node('a', 0.1, 0, { seeds: 1 }), 'seed 7'],
+  [HARMLESS, 'seed 7'],
+])('calls a run the worst only among several runs of a painted node (%#)', (loss, text) => {
+  expect(seedText({ run: 0, seed: 7 }, mapOf([loss]))).toBe(text)
+})
+
+it.each([
+  [['out-of-reach', 'ignored-requests'], null],
+  [['out-of-reach', 'overflow'], 'Text.'],
+  [[], 'Text.'],
+])("hides a run's warnings only if the sweep's warnings %j are all intended", (kinds, shown) => {
+  expect(
+    runWarnings(
+      'Text.',
+      kinds.map((kind) => ({ kind })),
+    ),
+  ).toBe(shown)
+})
+
 it('never rounds a share to 0 % or 100 %', () => {
   expect([0, 0.0001, 0.004, 0.9999, 1].map(shareText)).toEqual(['0 %', '0.1 %', '0.4 %', '99.9 %', '100 %'])
 })
@@ -112,7 +141,8 @@ it.each([
   [0, 0, 0, 'no delivery was expected'],
   [8, 8, 0, 'no delivery was lost'],
   [8, 8, 2, '2 of 10 deliveries were cut off'],
-  [8, 7, 2, '1 of 10 deliveries was lost although a route was left, and 2 were cut off'],
+  [8, 7, 2, '2 of 10 deliveries were cut off, and 1 was lost although a route was left'],
+  [9, 6, 1, '3 of 10 deliveries were lost although a route was left, and 1 was cut off'],
 ])('words a run with %i expected, %i delivered and %i cut off', (expected, delivered, cut_off, text) => {
   expect(runText('a', { expected, delivered, cut_off })).toBe(`After a failed, ${text}.`)
 })

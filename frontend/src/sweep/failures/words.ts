@@ -22,7 +22,7 @@ export const harmlessText = ({ isLossy }: FailureMap): string => (isLossy ? 'no 
 const GAPS: Record<Gap, string> = {
   pending: 'runs are missing',
   failed: 'a run failed',
-  'nothing expected': 'no delivery was expected in a run',
+  'nothing expected': 'no delivery is expected without the only publisher or subscriber',
   'too few seeds': `fewer than ${LOSSY_SEEDS} seeds cannot tell loss from chance`,
 }
 
@@ -62,12 +62,12 @@ function headlineOf(map: FailureMap, worst: readonly NodeLoss[], subject: string
   }
   const [low, high] = [shareText(last.total), shareText(top.total)]
   const amount = low === high ? high : `${low.replace(' %', '')} to ${high}`
-  const period = map.period_s ? ` in ${count(map.period_s)} s` : ''
+  const period = map.period_s ? ` in the next ${count(map.period_s)} s` : ''
   // The baseline may lose deliveries that a failure cuts off, so the part that is cut off is not all further loss.
   const loses =
     map.baseline && worst.some(({ cutOff }) => cutOff)
-      ? `with ${subject}, ${amount} are then newly cut off${worst.some(({ lost }) => lost) ? ' or lost' : ''}${period}`
-      : `${subject} then loses ${map.baseline ? 'a further ' : ''}${amount}${period}`
+      ? `with ${subject}, ${amount} of the deliveries${period} are newly cut off${worst.some(({ lost }) => lost) ? ' or lost' : ''}`
+      : `${subject} loses ${map.baseline ? 'a further ' : ''}${amount} of the deliveries${period}`
   const names = called(...worst.map(({ node }) => name(node)))
   if (worst.length === 1) return `The failure of ${names} hurts most: ${loses}`
   if (worst.length === map.nodes.length) return `Every failure hurts about equally: ${loses}`
@@ -96,7 +96,7 @@ export function answerOf(map: FailureMap, subject: string, name: Name, setting =
     map.redrawn.length > 0 &&
       `Each seed draws ${new Intl.ListFormat('en-GB').format(map.redrawn)} again, so a failure may cost more or less in your own run.`,
     map.isLossy &&
-      `Frames can be lost, so loss with a route left is painted only if it is at least ${100 * NOTABLE} points and unlikely to be chance.`,
+      `Frames can be lost, so loss with a route left is painted only if it is at least ${100 * NOTABLE} percentage points and unlikely to be chance.`,
     ...gaps.map((own) => {
       const who = own.length > 2 ? plural(own.length, 'node') : called(...own.map(({ node }) => name(node)))
       return `The result is incomplete for ${who}, because ${gapText(own[0])}.`
@@ -125,7 +125,13 @@ export const captionOf = (seeds: number): string =>
   "Each node fails in turn. A disc's area is the share of the deliveries to working subscribers that are then newly cut off, " +
   `plus any growth of the loss although a route is left${seeds > 1 ? `, as the mean of ${plural(seeds, 'seed')}` : ''}.`
 
-/** Describes one run, without subtracting the baseline. `failed` is undefined for the baseline. */
+/** Names a run's seed. The map shows a mean, so the name says if the run is the worst of several runs of its node. */
+export function seedText({ run, seed }: { run: number; seed: number }, map: FailureMap | null): string {
+  const seeds = map?.nodes.find((loss) => loss.run === run && loss.state === 'painted')?.seeds ?? 0
+  return `seed ${seed}${seeds > 1 ? `, the worst of ${plural(seeds, 'seed')}` : ''}`
+}
+
+/** Describes one run with the larger part first, without subtracting the baseline. `failed` is undefined for the baseline. */
 export function runText(failed: string | undefined, { expected, delivered, cut_off }: Counts): string {
   const lead = failed === undefined ? 'Without a failure' : `After ${called(failed)} failed`
   const [lost, possible] = [expected - delivered, expected + cut_off]
@@ -134,6 +140,8 @@ export function runText(failed: string | undefined, { expected, delivered, cut_o
     `${count(n)} of ${plural(possible, 'delivery', 'deliveries')} ${were(n)}`
   if (!possible) return `${lead}, no delivery was expected.`
   if (!lost) return `${lead}, ${cut_off ? `${some(cut_off)} cut off` : 'no delivery was lost'}.`
+  if (cut_off > lost)
+    return `${lead}, ${some(cut_off)} cut off, and ${count(lost)} ${were(lost)} lost although a route was left.`
   const rest = cut_off ? `, and ${count(cut_off)} ${were(cut_off)} cut off` : ''
   return `${lead}, ${some(lost)} lost although a route was left${rest}.`
 }

@@ -8,11 +8,12 @@
   import { shareText } from '../standing'
   import Seeds from './Seeds.svelte'
 
-  let { result, run }: { result: Result; run: SweepRun } = $props()
+  let { result, run, warnings }: { result: Result; run: SweepRun; warnings: string | null } = $props()
   const { measure, summary, dots } = $derived(result.recorded)
   const metric = $derived(measure.name)
   const own = $derived.by(() => {
-    if (!dots) return []
+    // The map orders runs by their whole loss, and the metric leaves out the part that is cut off.
+    if (!dots || result.maps.isShown) return []
     return dots.run.flatMap((number, i) =>
       dots.point[i] === run.point ? { run: number, value: dots.value[i]! } : [],
     )
@@ -39,7 +40,7 @@
   )
 </script>
 
-{#if run.warnings}<p class="amber" data-testid="run-warnings">{run.warnings}</p>{/if}
+{#if warnings}<p class="amber" data-testid="run-warnings">{warnings}</p>{/if}
 <dl>
   {#if value !== null}
     <dt>{titleWithUnit(measure)}</dt>

@@ -6,6 +6,7 @@
   import { secondsText } from '../../util/format'
   import { chartColors } from '../chartColors'
   import { valueKey } from '../dimensions'
+  import { runWarnings } from '../failures/warnings'
   import { withoutBreaks } from '../measures'
   import { momentMetric, openRun, wordsOf } from '../openRun'
   import type { Result } from '../result.svelte'
@@ -20,6 +21,9 @@
   const { run } = $derived(result)
   const isCurrent = $derived(run?.run === result.selected)
   const metric = $derived(momentMetric(result, run))
+  const warnings = $derived(
+    runWarnings(run?.warnings ?? null, (result.maps.isShown && result.summary?.warnings) || []),
+  )
   let tries = $state(0)
   let unfolded = $state(false)
 
@@ -95,15 +99,15 @@
         </div>
       {/if}
     </header>
-    {#if !run.error || run.warnings}
+    {#if !run.error || warnings}
       <details
         class="scroll"
         bind:open={() => unfolded || !hasStage, (open) => hasStage && (unfolded = open)}
       >
         <summary>
-          All results of this run{#if run.warnings}<b class="amber">, with a warning</b>{/if}
+          All results of this run{#if warnings}<b class="amber">, with a warning</b>{/if}
         </summary>
-        <div class="stack"><RunNumbers {result} {run} /></div>
+        <div class="stack"><RunNumbers {result} {run} {warnings} /></div>
       </details>
     {/if}
     {#if hasStage}<RunStage {replay} {moment} {metric} {interval} />{/if}

@@ -5,6 +5,7 @@
   import Popover from '../../ui/Popover.svelte'
   import { durationText, count, plural, capitalise } from '../../util/format'
   import { failureAxisOf } from '../failures/axis'
+  import { isIntended } from '../failures/warnings'
   import { paceText } from '../pace'
   import type { Result } from '../result.svelte'
   import StateSign from './StateSign.svelte'
@@ -24,12 +25,10 @@
   const isComplete = $derived(job?.state === 'done' && !job.failed)
   let failures = $state<ReturnType<typeof Popover>>()
 
-  /** Where every node fails in turn, these warnings only repeat the question. A run's own results still list them. */
-  const OF_FAILURES = ['out-of-reach', 'ignored-requests']
   const warnings = $derived.by(() => {
     const all = result.summary?.warnings ?? []
     const failsNodes = result.document && failureAxisOf(result.document)
-    return failsNodes ? all.filter(({ kind }) => !OF_FAILURES.includes(kind ?? '')) : all
+    return failsNodes ? all.filter((warning) => !isIntended(warning)) : all
   })
 
   const how = $derived.by(() => {
