@@ -2,7 +2,7 @@
 
 Source: slides, from "Self-stabilizing Publish/Subscribe Layer" on; PSVR §4.2 and Fig. 6, on its reference [14]. They give
 no pseudo-code; this follows their description. Stabilises: yes, above a stable ring, if SUBs come around.
-Symbols: C_S = wants; fPos of a position = ns, the next subscriber on the ring; renewals every lease_s; expiry = forget_s.
+Symbols: C_S = wants; ns is the next subscriber on the ring; renewals every lease_s; expiry = forget_s.
 
   SUB    Once per lease and channel, from the first position through all others: each node stores the next subscriber for
          each of its positions. Entries that are not renewed in time are deleted.
@@ -11,7 +11,8 @@ Symbols: C_S = wants; fPos of a position = ns, the next subscriber on the ring; 
 
 Weaknesses, kept on purpose: the walk continues beyond the last subscriber, and may come to a node several times (PSVR §4.2
 improves on both); a SUB takes L - 1 messages for each channel, and losing one message loses the rest of its walk.
-Deviations: a subscriber delivers only at the first of its positions on the route, and therefore once. Walks count their
+Deviations: the slides store fPos, the next position on the way to the next subscriber, but Ringcast stores ns and computes
+fPos from it. A subscriber delivers only at the first of its positions on the route, and therefore once. Walks count their
 hops, which ends them while positions are out of order. Only with `early_renewals`, which is Ringcast's addition, a
 subscriber whose positions have changed renews before the end of its lease (engine.layers.early_renewal).
 """
