@@ -1,6 +1,7 @@
 /** Recognises a sweep in which each node fails in turn, and finds the points that belong to one map. */
 import type { Scenario } from '../../run/scenario'
 import { maxBy } from '../../util/lists'
+import { TRAFFIC } from '../../wire/traffic.gen'
 import type { Dimension } from '../dimensions'
 import { isObject, lengthOf, pathsOf, plainAxes, pointsOf, valueAt, valuesOf } from '../document'
 import type { SweepDocument } from '../document'
@@ -76,16 +77,13 @@ function withValue(place: unknown, [name, ...rest]: readonly string[], value: un
   return { ...fields, [name]: withValue(fields[name], rest, value) }
 }
 
-/** The default of a workload's `start_s`, which a stored document leaves out. */
-const WORKLOAD_START_S = 30
-
 /** Returns the seconds from the failure until the last publication, or null unless all publications are in that time. */
 export function periodOf(scenario: Scenario, { path }: FailureAxis): number | null {
   const [t, workload] = [Number(valueAt(scenario, `${path}.t`)), scenario['workload']]
   const times = [
     ...(scenario.events ?? []).flatMap((event) => (event.do === 'publish' ? Number(event.t) : [])),
     ...(isObject(workload) && workload['publishers'] !== 0
-      ? [workload['start_s'] ?? WORKLOAD_START_S, workload['end_s']].map(Number)
+      ? [workload['start_s'] ?? TRAFFIC.workload.start_s, workload['end_s']].map(Number)
       : []),
   ]
   const last = maxBy(times, Number)
