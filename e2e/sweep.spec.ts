@@ -184,7 +184,7 @@ test.describe('a sweep', () => {
 
     await test.step('the map answers, names nodes as text, and can be exported', async () => {
       await expect(page.getByTestId('finding')).toHaveText(
-        /hurts? most: PSVR loses .* of the deliveries in the next 20\ss/,
+        /hurts? most: PSVR loses\s.* of the deliveries in the next\s20\ss/,
       )
       await expect(page.getByTestId('map-details')).toContainText('incomplete for a, because no delivery')
       await expect(map).toContainText(TAIL)
