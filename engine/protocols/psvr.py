@@ -394,8 +394,8 @@ PSVR = ProtocolSpec(
         full_name="PSVR: publish/subscribe on a virtual ring",
         family=Family.RINGS,
         how="A traversal of a spanning tree gives each node one or more positions on a ring. "
-        "Subscribers send a SUB over the tree periodically, so each node knows the next "
-        "subscriber after each of its positions. Leaves and subscribers do not forward a SUB. "
+        "Subscribers send a SUB periodically, which travels over the tree until it reaches a leaf or "
+        "another subscriber, so each node knows the next subscriber after each of its positions. "
         "A PUB follows the ring, splits where a node has several positions, and takes shortcuts "
         "that skip no subscriber.",
         assumes=(on_tree.ASSUMES_ROOT,),
