@@ -31,7 +31,11 @@ const SECTIONS = { network: 'Networks', protocol: 'Protocols', radio: 'Radios', 
 /** Returns the HTML of the set-up panel in a run of this scenario. */
 function panelOf(scenario: Scenario): string {
   draftAfter(offers, scenario, [])
-  Object.assign(run, { events: [], selected: {}, world: { ...run.world, x: [], y: [], from: [], to: [] } })
+  Object.assign(run, {
+    events: [],
+    selected: {},
+    world: { ...run.world, names: [], x: [], y: [], from: [], to: [] },
+  })
   return render(SetupForm, { props: { offers } }).body
 }
 
