@@ -64,7 +64,14 @@ def test_the_mft_authors_data_supports_all_their_claims_except_the_lead_over_aod
             assert mean == pytest.approx(theirs, rel=0.03)
     assert picture.read_text(encoding="utf-8").startswith("<?xml")
     differing = [v["claim"] for v in json.loads(told.read_text(encoding="utf-8")) if v["verdict"] != "agrees"]
-    assert differing == (["we improve on the message delivery rate of AODV"] if name == "mft-2" else [])
+    if name != "mft-2":
+        assert differing == []
+        return
+    # Their rate rises over all speeds only in C32. In C2 it is always 100 %, and in C16 it peaks at 8 m/s.
+    speed = "MFT-PubSub improves the delivery rate as the speed goes up"
+    assert differing == [speed, "we improve on the message delivery rate of AODV"]
+    cause = json.loads(told.read_text(encoding="utf-8"))[0]["cause"]
+    assert cause.startswith("The authors' own data support this claim in C32.")
 
 
 @pytest.mark.parametrize(("received", "higher", "word"), [(400, 0, "differs"), (600, 25, "agrees")])
