@@ -27,14 +27,14 @@ export interface PreparedCard {
   /** A sentence about the faults of the sweep. */
   faults?: string
   picture?: CardChart
-  /** The settings with which the chart of the results opens, as in the fragment of its address. */
-  chart?: string
 }
 
 /** The card of a sweep that repeats an experiment of a paper. */
 export interface PaperCard extends Required<PreparedCard> {
   /** The title of the sweep document, by which the page of results finds the card. */
   sweep: string
+  /** The settings with which the chart of the results opens, as in the fragment of its address. */
+  chart: string
   runs: number
   /** The paper, and its figure or section. */
   source: string

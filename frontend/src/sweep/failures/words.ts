@@ -1,5 +1,5 @@
 /** Words the failure map: its headline, the sentences below it, the result of a node, and the chosen run. */
-import { called, count, percentOf, plural } from '../../util/format'
+import { andList, called, count, percentOf, plural } from '../../util/format'
 import { groupsOf } from '../../util/lists'
 import type { Answer } from '../answer'
 import { instead, provisional } from '../finding'
@@ -94,7 +94,7 @@ export function answerOf(map: FailureMap, subject: string, name: Name, setting =
           ? '. The part that is cut off may include deliveries that would have been lost anyway.'
           : ', which the map subtracts.'),
     map.redrawn.length > 0 &&
-      `Each seed draws ${new Intl.ListFormat('en-GB').format(map.redrawn)} again, so a failure may cost more or less in your own run.`,
+      `Each seed draws ${andList(map.redrawn)} again, so a failure may cost more or less in your own run.`,
     map.isLossy &&
       `Frames can be lost, so loss with a route left is painted only if it is at least ${100 * NOTABLE} percentage points and unlikely to be chance.`,
     ...gaps.map((own) => {

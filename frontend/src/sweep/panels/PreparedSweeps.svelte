@@ -15,9 +15,9 @@
 
   let problem = $state.raw<Problem | null>(null)
 
-  async function open(name: string, chart?: string): Promise<void> {
+  async function open(name: string): Promise<void> {
     try {
-      draft.copyDocument(asSweep(await api.example(name)), 'Prepared sweep', chart)
+      draft.copyDocument(asSweep(await api.example(name)), 'Prepared sweep')
     } catch (error) {
       problem = asProblem(error)
     }
@@ -44,13 +44,13 @@
       {columns}
       most={Math.max(4, 2 * columns)}
     >
-      {#snippet card({ name, title, sentence, faults, picture, chart })}
+      {#snippet card({ name, title, sentence, faults, picture })}
         <CardFrame>
           {#snippet figure()}
             {#if picture}<CardChart chart={picture} />
             {:else}<div class="unknown mute">Run this sweep to see its results.</div>{/if}
           {/snippet}
-          <h3><button class="opens" onclick={() => void open(name, chart)}>{title}</button></h3>
+          <h3><button class="opens" onclick={() => void open(name)}>{title}</button></h3>
           <p>{sentence}</p>
           {#if faults}<p class="faults">{faults}</p>{/if}
         </CardFrame>
