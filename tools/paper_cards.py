@@ -124,8 +124,8 @@ def _changes() -> Card:
         "page": "comparison.html#frequent-subscription-changes",
         "title": "What if subscribers change?",
         "sentence": f"PSVR keeps routing to departed subscribers, so {last} change/s raises its transmissions per "
-        f"publication from {lines[usual][0]:.0f} to {lines[usual][-1]:.0f}, and Shen’s to\xa0{lines['Shen'][-1]:.0f}. "
-        f"A lease of 1\xa0s gives {lines[short][-1]:.0f}, for {subs[short] / subs[usual]:.0f} times the SUBs. "
+        f"publication from {lines[usual][0]:.0f} to {lines[usual][-1]:.0f}. Shen needs\xa0{lines['Shen'][-1]:.0f}. "
+        f"With a lease of 1\xa0s, PSVR needs {lines[short][-1]:.0f}, but {subs[short] / subs[usual]:.0f} times the SUBs. "
         f"RingPS delivers {ringps}, mostly because of how we refill its expired entries.",
         "chart": "",
         "picture": _picture(

@@ -82,7 +82,7 @@ export function parseView(
     view: {
       chart: among(
         'chart',
-        // Only a sweep that opens with the map has one.
+        // A sweep has a map only if the map is its first chart.
         CHARTS.map(([kind]) => kind).filter((kind) => kind !== 'map' || first.chart === 'map'),
         first.chart,
       ),

@@ -86,7 +86,7 @@ export class Draft {
   )
   /** The first fields of the axes that have several values. */
   private readonly varied = $derived(this.axes.filter((axis) => lengthOf(axis) > 1).map(pathOf))
-  /** The axis along which each node fails in turn, if there is one. */
+  /** The axis along which each node fails in turn, or null. */
   readonly failureAxis = $derived(failureAxisOf({ axes: this.axes, metrics: this.metrics }))
   readonly defaultTitle = $derived(
     this.failureAxis

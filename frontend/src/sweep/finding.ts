@@ -43,7 +43,7 @@ export interface Shown {
   /** The values of the axes that the chart holds fixed, such as "loss 5 %". */
   held?: readonly string[]
   differences: readonly SweepDifference[]
-  /** The reference, if the cells are relative to one. */
+  /** The reference, if the cells have relative values. */
   relative?: Relative | null
   progress: Progress
 }
