@@ -86,7 +86,7 @@ describe('a comparison', () => {
     const far = (least: number, name: string): string =>
       find([cell(0, 0, least, least / 9), cell(0, 1, least * 1000, least)], measureOf(name))
     expect(far(1200, 'bytes')).toContain('PSVR has 1.20 kB sent, Shen 1.20 MB')
-    expect(far(0.004, 'energy_j')).toContain('PSVR has an energy use of 4.00 mJ, Shen 4.00 J')
+    expect(far(0.004, 'total_energy_j')).toContain('PSVR has a total energy use of 4.00 mJ, Shen 4.00 J')
   })
 
   it('tells where the series are furthest apart, in per cent', () =>

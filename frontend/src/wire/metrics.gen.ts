@@ -376,13 +376,30 @@ export const METRICS = {
     "after_unit": "",
     "is_ratio": false
   },
-  "energy_j": {
-    "title": "energy use",
+  "total_energy_j": {
+    "title": "total energy use",
     "group": "Cost",
     "better": "less",
     "unit": "J",
     "counted": false,
-    "help": "Of all nodes, to send and receive. Overheard frames count. It favours broadcasts unless the radios sleep.",
+    "help": "Of all radios, to send, receive and listen. Listening takes most of it unless the radios sleep.",
+    "family": "",
+    "of_delivered": true,
+    "is_offered": true,
+    "says": "",
+    "is_reach": false,
+    "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
+    "is_ratio": false
+  },
+  "energy_j": {
+    "title": "energy use for sending and receiving",
+    "group": "Cost",
+    "better": "less",
+    "unit": "J",
+    "counted": false,
+    "help": "Of all nodes, without listening and idle wake-ups. Overheard frames count. It favours broadcasts on radios that are always on.",
     "family": "",
     "of_delivered": true,
     "is_offered": true,
@@ -445,12 +462,12 @@ export const METRICS = {
     "is_ratio": false
   },
   "most_energy_j": {
-    "title": "energy use of the busiest node",
+    "title": "energy use of the busiest node for sending and receiving",
     "group": "Cost",
     "better": "less",
     "unit": "J",
     "counted": false,
-    "help": "The most that one node has used to send and receive.",
+    "help": "The most that one node has used, without listening and idle wake-ups.",
     "family": "",
     "of_delivered": true,
     "is_offered": true,

@@ -75,7 +75,7 @@ MAY_BE_AFFECTED_BY = {
     "dropped events upkeep upkeep_per_s subscription_upkeep_per_s transmissions_per_subscription bytes bytes_for "
     "most_bytes air_time_s most_air_time_s energy_j most_energy_j listening_j memory records wrong count mean "
     "most_air_time_share least_battery_days mean_channel_utilisation most_channel_utilisation "
-    "mean_radio_on_share most_radio_on_share",
+    "mean_radio_on_share most_radio_on_share total_energy_j",
 }
 AFFECTING = {name: changes for changes, names in MAY_BE_AFFECTED_BY.items() for name in names.split()}
 

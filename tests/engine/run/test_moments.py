@@ -126,7 +126,7 @@ def expected_moment(report, events, column):
         "overflows events end_s": lambda: {"t": 0},
         "all_messages_per_publication messages_per_publication messages sent_by upkeep_per_s upkeep bytes bytes_for "
         "subscription_upkeep_per_s transmissions_per_subscription air_time_s energy_j listening_j sent travel dropped "
-        "count mean briefly_on mean_channel_utilisation mean_radio_on_share": lambda: {
+        "total_energy_j count mean briefly_on mean_channel_utilisation mean_radio_on_share": lambda: {
             "t": WARMUP_S,
             "publication": None,
         },

@@ -68,6 +68,7 @@ def aggregated(deliveries, nodes):
         "delay_s.p99": over(deliveries, "delay_s", lambda x: np.percentile(x, 99)),
         "last_delivery_s": fmean(last.values()) if last else None,
         **{name: over(nodes, name, fsum) for name in ("bytes", "air_time_s", "energy_j", "listening_j")},
+        "total_energy_j": over(nodes, "energy_j", fsum) + over(nodes, "listening_j", fsum),
         "bytes_for.publications": over(nodes, "publication_bytes", sum),
         "bytes_for.upkeep": over(nodes, "upkeep_bytes", sum),
         "sent_by.mean": over(nodes, "sent", sum) / over(nodes, "on_share", fsum),
