@@ -42,6 +42,8 @@ PLACES = {
     "Clients": "`clients`",
     "Expectation": "`expect`",
     "GeoOrigin": "`explicit`",
+    "Device": "`explicit`",
+    "DeviceRadio": "`explicit`",
     "LinkTrace": "`explicit`",
     "NodeSettings": "Values of single nodes",
     "NodeSpec": "`explicit`",
