@@ -1024,7 +1024,7 @@ class NodeBudget(Outgoing):
         default=None,
         exclude_if=lambda share: share is None,
         json_schema_extra={"x-optional": True},
-        description="the share spent sending or receiving; only if `world` has `own`",
+        description="the share in which the node or a neighbour sent; only if `world` has `own`",
     )
     radio_on_share: float | None = Field(
         default=None,

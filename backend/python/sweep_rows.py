@@ -60,7 +60,7 @@ def _has_values(table: pa.Table, column: str) -> bool:
 def _format_of(table: pa.Table) -> int:
     """Return the format of the rows, inferred from their engine version, because an exported file does not state it."""
     engine = table["engine"][0].as_py() if _has_values(table, "engine") else UNRECORDED_ENGINE
-    return {"2.0.": 1, "2.1.": 2, "2.2.": 3, "2.3.": 4, "2.4.": 5}.get(str(engine)[:4], FORMAT)
+    return {"2.0.": 1, "2.1.": 2, "2.2.": 3, "2.3.": 4, "2.4.": 5, "2.5.": 6}.get(str(engine)[:4], FORMAT)
 
 
 def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:

@@ -85,7 +85,7 @@ from engine.core._medium.medium import (
     UNUSED,
     scheduler_delay_s,
 )
-from engine.core._medium.meter import BYTE, HEARD_S, SENT_S, note_too_long, occupy
+from engine.core._medium.meter import BYTE, HEARD_S, SENT_S, note_too_long, occupy, time_access
 from engine.core._medium.transmissions import lacks_room, latest_end
 from engine.core.declare import NONE
 from engine.core.rng import GOLD, P_LOSS
@@ -108,6 +108,7 @@ _GOLD = np.uint64(GOLD)
 
 inlined(occupy)
 not_inlined(note_too_long)
+not_inlined(time_access)
 
 _RULES = ("enqueue", "continue_frame", "frame_loss", "finish_transmission")
 _MACS = (medium, ieee802154)
@@ -322,6 +323,13 @@ def start_flight(net: Any, v: int, j: int, kind: int, size: int, publication: In
     if net.mac[ORDER] != FIFO:
         count_frame(net, v, j, kind, size, publication)
     return f
+
+
+@not_inlined
+def _time_access_frame(net: Any, v: int, j: int, kind: int, size: int) -> None:
+    """Count the air time of a frame with `size` list entries, if slot j is the link between a client and its router."""
+    if j < NONE:
+        time_access(net, v, NONE - 1 - j, net.sizes[kind][1] + net.sizes[kind][2] * size)
 
 
 @not_inlined

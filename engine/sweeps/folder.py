@@ -19,6 +19,7 @@ Formats 1 to 3 have no columns `out_of_reach`, `overflows` and `warnings`, and o
 Formats 1 to 4 have other definitions of the healing times and the control overhead, and name the column of every axis
 after its path. `engine.sweeps.problems` describes the old definitions.
 Formats 1 to 5 have no column `warnings_by_kind`, and their rows lack some kinds of warning.
+Formats 1 to 6 have other definitions of the channel utilisation of sleeping radios, and of the radio time of clients.
 """
 
 import json
@@ -44,7 +45,7 @@ from engine.sweeps.problems import format_warning
 PART = "part.parquet"
 CHUNK = re.compile(rf"rows/chunk=([0-9]+)/{re.escape(PART)}")
 SUMMARY_FILE = re.compile(r"summary\.json|summary\.parquet/part-[0-9]+\.parquet")
-FORMAT = 6
+FORMAT = 7
 MAX_POINTS = 2_000
 """The largest number of points in summary.json. summary.parquet has all points."""
 MIN_FOR_QUANTILES = 5

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, fields
 from typing import Any, ClassVar
 
@@ -47,6 +47,19 @@ _WITH_ABSENT_NODES = (
     "Ringcast 2.4.0 and earlier counted nodes that were off, removed or not yet added in averages, and let a node that was "
     "on only briefly set the highest share of air time and the shortest battery life."
 )
+_WITHOUT_TRAINS = (
+    "Ringcast 2.5.0 and earlier counted only the copies that a sleeping radio received after its wake-ups, "
+    "and not the whole trains of its neighbours, so the utilisation is far too low."
+)
+_FREE_CLIENTS = (
+    "On LoRa and sleeping radios, Ringcast 2.5.0 and earlier counted no time and no energy for the frames between a "
+    "client and its router under Hash, SPINE and RB."
+)
+_OF_UTILISATION = ("mean_channel_utilisation", "most_channel_utilisation")
+_OF_RADIO_TIME = (
+    *("air_time_s", "most_air_time_s", "most_air_time_share", "mean_radio_on_share", "most_radio_on_share"),
+    *("energy_j", "most_energy_j", "listening_j", "least_battery_days", *_OF_UTILISATION),
+)
 _EMPTY_FRAMES = re.compile('"(token-ring|corrupt-messages|inject)"')
 """Finds the built-in protocol and the commands in a document that can send such a frame without a publication."""
 
@@ -71,6 +84,8 @@ def format_warning(folder_format: int, metrics: Iterable[str], sweep: Sweep | No
     if folder_format <= 5 and sweep is not None:
         flaws.append(("the end of a recovery", _OF_LOWER_LAYERS, _without_judge(sweep, metrics)))
         flaws.append(("the metrics per node", _WITH_ABSENT_NODES, affected_by_absent_nodes(sweep, metrics)))
+    if folder_format <= 6 and sweep is not None:
+        flaws += _of_radio_time(sweep, metrics)
     messages = [
         f"This sweep uses an old definition of {subject}. {flaw} "
         f"Run the sweep again before you quote or compare these metrics: {', '.join(affected)}."
@@ -90,6 +105,25 @@ def _without_judge(sweep: Sweep, metrics: Sequence[str]) -> list[str]:
         return names
     # A protocol without any judge never had a `healed_s`.
     return [name for name in names if any(spec.judged or name != "healed_s" for spec in unjudged)]
+
+
+def _of_radio_time(sweep: Sweep, metrics: Sequence[str]) -> Iterator[tuple[str, str, list[str]]]:
+    """Yield the subject, the flaw and the metrics of each old definition that concerns sleeping radios or LoRa."""
+    document = json.dumps(sweep.plain)
+    sleeps = '"low-power-listening"' in document
+    if sleeps:
+        yield "the channel utilisation", _WITHOUT_TRAINS, _in_families(metrics, *_OF_UTILISATION)
+    if (sleeps or '"lora"' in document) and '"clients' in document and _has_client_links(sweep):
+        yield "the radio time of clients", _FREE_CLIENTS, _in_families(metrics, *_OF_RADIO_TIME)
+
+
+def _has_client_links(sweep: Sweep) -> bool:
+    """Return whether a protocol reaches its clients without the radio medium, or is an unknown plug-in."""
+    try:
+        sweep.check_plugins()
+        return any(spec.has_far_messages for spec in sweep.protocols)
+    except ScenarioError:
+        return True
 
 
 def _in_families(metrics: Iterable[str], *families: str) -> list[str]:

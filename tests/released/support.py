@@ -35,7 +35,10 @@ SLOW_SERVERS = "2.1.0* 2.3.0* 2.4.0* 2.5.0*"
 """Patterns for the cases whose server no fast test starts."""
 WRONG_RATIOS = dict.fromkeys(("1.0.0", "2.0.0", "2.0.1", "2.1.0"), "too low") | {"2.2.0": "too high"}
 """The versions whose sweeps define the delivery ratio differently, with the effect."""
-OLD_DEFINITIONS = WRONG_RATIOS | {"2.4.0": "compare these metrics: delivery_while_healing."}
+OLD_DEFINITIONS = WRONG_RATIOS | {
+    "2.4.0": "compare these metrics: delivery_while_healing.",
+    "2.5.0": "compare these metrics: mean_channel_utilisation, most_channel_utilisation.",
+}
 """The versions whose server's sweep has a metric with an old definition, with a part of the warning."""
 OF_REACH = "look better than they are"
 """A part of the warning that a compared value reaches fewer subscribers, which is true of several released sweeps."""

@@ -226,7 +226,7 @@ def test_rerunning_a_released_unfinished_sweep_gives_the_digests_of_its_finished
 @each_version("exported.parquet")
 def test_an_exported_sweep_opens(version):
     rows = exported_table(version, "rows.csv")
-    of_rows = {"2.4.0": "old definition|2 of 8 runs come", "2.5.0": "of 8 runs"}
+    of_rows = {"2.4.0": "old definition|2 of 8 runs come", "2.5.0": "old definition|of 8 runs"}
     warning = of_rows.get(version, "old definition" if version in OLD_DEFINITIONS else None)
     with pytest.warns(UserWarning, match=warning) if warning else nullcontext():
         exported = read_sweep(HERE / version / "exported.parquet")

@@ -15,7 +15,7 @@ Both tables have a row for each name below and a column for each node: lists in 
 from collections.abc import Iterable, Sequence
 from typing import Any, NamedTuple
 
-from engine.core._medium.medium import FIFO, M_BITS, M_KIND, M_NODE, Medium
+from engine.core._medium.medium import BIT_S, FIFO, M_BITS, M_KIND, M_NODE, Medium
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import ProtocolSpec, int_fields
 
@@ -133,6 +133,29 @@ def count_access(net: Any, v: int, w: int, row: int, size: int) -> None:
         net.traffic[SETTLED][v] += size
         if net.alive[w]:
             net.traffic[HEARD][w] += size
+
+
+def time_access(net: Any, v: int, w: int, size: int) -> None:
+    """Add the air time of a frame that `count_access` has counted, on a medium that sums seconds.
+
+    `net` is described in `engine.core._medium.medium`. The frame is sent once, also by a radio that sleeps.
+    """
+    radio_s = net.radio_s
+    if v == w or len(radio_s) <= SENT_S:
+        return
+    seconds = BYTE * size * net.radio[BIT_S]
+    if len(net.air_s) > 0:
+        # This link loses nothing, so a frame that is too long for the table takes the time of several frames.
+        longest = len(net.air_s) - 1
+        full = max(0, size - 1) // longest
+        seconds = full * net.air_s[longest] + net.air_s[size - full * longest]
+    radio_s[SENT_S][v] += seconds
+    if net.alive[w]:
+        radio_s[HEARD_S][w] += seconds
+    if len(radio_s) > TRAINS_S:
+        radio_s[TRAINS_S][v] += seconds
+        if net.alive[w]:
+            radio_s[TRAINS_S][w] += seconds
 
 
 def occupy(radio_s: Any, w: int, now: float, begin: float, end: float) -> None:

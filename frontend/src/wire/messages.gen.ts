@@ -1556,7 +1556,7 @@ export interface NodeBudget {
   air_time_share: number;
   /** null without the radio's `battery_mah` */
   battery_days: number | null;
-  /** the share spent sending or receiving; only if `world` has `own` */
+  /** the share in which the node or a neighbour sent; only if `world` has `own` */
   channel_utilisation?: number | null;
   /** from 0 to 1; only if the radios sleep */
   radio_on_share?: number | null;

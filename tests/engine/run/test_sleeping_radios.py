@@ -90,6 +90,17 @@ def test_the_shares_and_the_battery_life_follow_from_the_trains_after_the_warm_u
     assert row["least_battery_days"] == pytest.approx(1000 / mean_ma / 24)
 
 
+@pytest.mark.parametrize(("later_s", "trains"), [(0.0625, 1.5), (1, 2)])
+def test_the_utilisation_of_a_sleeping_node_counts_whole_trains_and_their_overlap_once(later_s, trains):
+    """The ends of the line do not hear each other. A train lasts an interval and two copies of 1 ms and a gap."""
+    radio = ASLEEP | {"bitrate_bps": 1_000_000, "field_bytes": 0, "payload_bytes": 108}
+    run = floods([publish("0", 1), publish("2", 1 + later_s)], 10, radio)
+    train_s = 0.125 + 2 * 0.0014
+    assert run_report(run)["radio_budget"]["nodes"]["channel_utilisation"] == pytest.approx(
+        [train_s / 10, trains * train_s / 10, train_s / 10], rel=0.03
+    )
+
+
 def test_a_radio_that_is_always_on_has_a_share_of_1_and_its_utilisation_counts_damaged_frames():
     radio = {
         "kind": "unit-disk",

@@ -171,6 +171,30 @@ def test_an_axis_can_make_a_node_absent():
     assert named_in_format_5(PER_NODE, sweep) == [TIME, STATE, EXTREME]
 
 
+ASLEEP, LORA = {"kind": "unit-disk", "mac": "low-power-listening"}, {"kind": "lora"}
+CLIENTS = {"clients": {"count": 2}, "protocol": {"name": "rb"}}
+BUSY, ENERGY = "most_channel_utilisation", "energy_j"
+
+
+@pytest.mark.parametrize(
+    ("base", "axes", "expected"),
+    [
+        ({"radio": LORA}, [], []),
+        ({"radio": ASLEEP}, [], [BUSY]),
+        ({"radio": {"kind": "unit-disk"}}, [{"path": "radio.mac", "values": [ASLEEP["mac"]]}], [BUSY]),
+        (CLIENTS | {"radio": {"kind": "unit-disk"}}, [], []),
+        (CLIENTS | {"radio": LORA}, [], [BUSY, ENERGY]),
+        (CLIENTS | {"radio": ASLEEP}, [], [BUSY, ENERGY]),
+        (CLIENTS | {"radio": LORA, "protocol": {"name": "mft"}}, [], []),
+    ],
+)
+def test_an_old_sweep_warns_about_sleeping_channels_and_the_radio_time_of_clients(base, axes, expected):
+    sweep, metrics = stored(base, *axes), ["bytes", BUSY, ENERGY]
+    warning = format_warning(6, metrics, sweep) or ""
+    assert [name for name in metrics if name in warning] == expected
+    assert format_warning(7, metrics, sweep) is None
+
+
 @pytest.mark.slow
 @pytest.mark.covers("released")
 def test_a_folder_of_format_4_warns_everywhere_and_keeps_its_own_warnings_and_axes(tmp_path):
