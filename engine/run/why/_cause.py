@@ -79,6 +79,20 @@ def _undone(change: LeftOut) -> str:
     return f"the subscription is made {span(change.command.t - change.earlier_t)} earlier"
 
 
+def _without(event: Event) -> str:
+    """Return a clause that says which replays have confirmed an event."""
+    if event.condition:
+        return "the radio loses no message between the subscription and the publication"
+    if event.is_subscription or (event.hindered and len(event.changes) == 1):
+        clause = _undone(event.changes[0])
+    else:
+        clause = (
+            f"the {'event is' if len(event.changes) == 1 else f'{len(event.changes)} events are'} left out"
+        )
+    is_either = len(event.hindered) == len(event.changes) == 1 and not event.hinders_subscription
+    return f"{clause}, or if {_undone(event.hindered[0])}" if is_either else clause
+
+
 class _Teller:
     """Words the result of one search."""
 
@@ -150,7 +164,8 @@ class _Teller:
         if isinstance(correction, LeftOut):
             changes = [x.correction for x in told if isinstance(x.correction, LeftOut)]
             if len(changes) == len(told):
-                return Event(changes, is_cause=True)
+                left_out = Event(changes, is_cause=True)
+                return events.with_faults(changes) if left_out.is_subscription else left_out
         if first.loss in NEEDS_NO_EVENT:
             return events.suspected(first.suspects)
         is_tested = False
@@ -182,7 +197,9 @@ class _Teller:
             is_named = first.loss == "command"  # the clause says so
             return f"because {first.clause}{'' if is_named else f', {self.events.headline(event)}'}{more}"
         effect = first.effect
-        if isinstance(first.correction, Restored) and not event.is_subscription:
+        if event.hinders_subscription and not isinstance(first.correction, Saved):
+            effect = self.events.subscription(event)
+        elif isinstance(first.correction, Restored) and not event.is_subscription:
             effect = f"{self.names[first.correction.node]} {event.effect}"
         return self.events.headline(event) + (effect and f", and {effect}") + more
 
@@ -202,14 +219,11 @@ class _Teller:
         """Return the steps of an event, and of the repairs that have followed it."""
         if event is None:
             return []
-        if event.condition:
-            return [
-                self.describe.step(
-                    "fault", event.condition.t, event.condition.title, event.condition.text, []
-                )
-            ]
         commands = [x for c in event.commands[-NAMED_EVENTS:] for x in (c, self.events.repair_of(c)) if x]
-        return list(map(self.describe.fault, commands))
+        steps = list(map(self.describe.fault, commands))
+        if condition := event.condition:
+            steps.append(self.describe.step("fault", condition.t, condition.title, condition.text, []))
+        return steps
 
     def _note(self, first: Told, told: list[Told], event: Event | None) -> str:
         """Return the sentences that say how the cause was confirmed."""
@@ -222,10 +236,8 @@ class _Teller:
                 else "without faults"
             )
             note += f" The corrected values are those of the run {origin}."
-        if event and event.is_cause and not isinstance(first.correction, LeftOut):
-            events = "the event is" if len(event.changes) == 1 else f"the {len(event.changes)} events are"
-            undone = _undone(event.changes[0]) if event.is_subscription else f"{events} left out"
-            note += f" The publication also arrives if {undone}."
+        if event and event.is_cause and (event.hindered or not isinstance(first.correction, LeftOut)):
+            note += f" The publication also arrives if {_without(event)}."
         elif event and not event.is_cause and first.loss not in NEEDS_NO_EVENT:
             note += " The headline says “after”, because no replay has confirmed that event itself."
         if self.search.is_too_long:

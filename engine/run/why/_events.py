@@ -4,12 +4,14 @@ Theory of operation. The search for corrections shows what was wrong, but not wh
 protocol either. It replays the run without each of the latest commands, or with an earlier subscription, and calls a
 command the cause only if the subscriber then receives the publication. Otherwise the headline says "after": it names the
 movement, the start, the radio's losses or the latest command, none of which a replay has confirmed.
+
+Such a replay may deliver only because it also avoids a fault: an earlier subscription passes before the loss burst that
+has destroyed the real subscription. So a fault is named too if a replay without that fault alone delivers.
 """
 
 from __future__ import annotations
 
 from collections.abc import Sequence
-from contextlib import suppress
 from dataclasses import dataclass
 from itertools import takewhile
 from typing import NamedTuple
@@ -54,11 +56,13 @@ class Event:
     changes: Sequence[LeftOut] = ()
     is_cause: bool = False
     condition: Condition | None = None
+    hindered: Sequence[LeftOut] = ()
+    """Other changes with which a replay delivers too, but whose commands do no harm without this event."""
 
     @property
     def commands(self) -> list[Command]:
         """The commands, in the order of time."""
-        return sorted((change.command for change in self.changes), key=lambda command: command.t)
+        return sorted((x.command for x in (*self.changes, *self.hindered)), key=lambda command: command.t)
 
     @property
     def effect(self) -> str:
@@ -72,7 +76,16 @@ class Event:
     @property
     def is_subscription(self) -> bool:
         """Whether the cause is only that the subscription was new."""
-        return self.is_cause and all(change.earlier_t is not None for change in self.changes)
+        return self.is_cause and _is_subscription(self.changes)
+
+    @property
+    def hinders_subscription(self) -> bool:
+        """Whether the subscription was new, and would have been in time without this event."""
+        return _is_subscription(self.hindered)
+
+
+def _is_subscription(changes: Sequence[LeftOut]) -> bool:
+    return bool(changes) and all(change.earlier_t is not None for change in changes)
 
 
 def _latest_movement(
@@ -129,19 +142,52 @@ class Events:
 
         `by_chance`: whether the miss may depend on the protocol's random numbers. Raises TooLong.
         """
-        search, changes = self._search, self._changes(until, suspects, by_chance=by_chance)
+        changes = self._changes(until, suspects, by_chance=by_chance)
+        fewest = self._fewest(changes)
+        return self.with_faults(fewest, changes) if fewest else None
+
+    def with_faults(self, found: Sequence[LeftOut], others: Sequence[LeftOut] | None = None) -> Event:
+        """Return the event behind changes that deliver. It is a fault among `others`, if they also avoid that fault."""
+        if others is None:
+            others = self._changes(self._t, (), by_chance=False)
+        faults = [x for x in found if x.command.effect == "fault"]
+        harmless = [x for x in found if x not in faults]
+        # Beside a fault, only lost messages mislead: they make the protocol look slow to recover from it.
+        rivals = [x for x in others if x.command.effect == "fault" and (harmless or x.command.changes_loss)]
+        try:
+            if more := self._fewest([x for x in rivals if x not in found], faults if harmless else ()):
+                if not harmless:
+                    return Event(more, is_cause=True, hindered=faults)
+                repairs = [self.repair_of(x.command) for x in (*faults, *more)]
+                hindered = [x for x in harmless if x.command not in repairs]
+                return Event([*faults, *more], is_cause=True, hindered=hindered)
+            if _is_subscription(found) and (losses := self._losses_after(found)):
+                return losses
+        except TooLong:
+            return Event(found, is_cause=not harmless)
+        return Event(found, is_cause=True)
+
+    def _fewest(self, changes: Sequence[LeftOut], beside: Sequence[LeftOut] = ()) -> list[LeftOut]:
+        """Return the fewest changes with which a replay delivers, if it also makes those `beside`. Raises TooLong."""
+        search = self._search
 
         def works(some: Sequence[LeftOut]) -> bool:
             """Return whether the subscriber receives the publication if nothing but these commands is changed."""
-            return search.v in search.replays.replay(some, {search.v}).story.delivered
+            return search.v in search.replays.replay([*beside, *some], {search.v}).story.delivered
 
         for change in changes[:MOST_SINGLES]:
             if works([change]):
-                return Event([change], is_cause=True)
-        if len(changes) > 1 and works(changes):
-            with suppress(TooLong):
-                return Event(needed(changes, works), is_cause=True)
-        return None
+                return [change]
+        return needed(changes, works) if len(changes) > 1 and works(changes) else []
+
+    def _losses_after(self, subscriptions: Sequence[LeftOut]) -> Event | None:
+        """Return the radio's losses, if a new subscription is in time in a replay without them. Raises TooLong."""
+        t = min(x.command.t for x in subscriptions)
+        if not (self._is_lossy and t < self._t and self._search.replays.without_losses(t, self._search.v)):
+            return None
+        text = "The radio loses messages while the subscription is on its way."
+        condition = Condition("because the radio lost messages", t, "Messages get lost", text)
+        return Event(is_cause=True, condition=condition, hindered=subscriptions)
 
     def suspected(self, suspects: Sequence[Command]) -> Event | None:
         """Return the latest of these commands."""
@@ -225,7 +271,7 @@ class Events:
         """Return the words that follow "missed the publication", such as "because the link e–c failed 5 s earlier"."""
         if event.condition:
             return event.condition.phrase
-        commands = event.commands
+        commands = [c for c in event.commands if not (event.hinders_subscription and c.do == "subscribe")]
         last = commands[-1]
         if not event.is_cause and last.t <= self._t and not self.repair_of(last):
             return f"{self._after(last.t)} {' '.join(self._words.brief(last))}"
@@ -239,6 +285,12 @@ class Events:
         if (more := len(commands) - NAMED_EVENTS) > 0:
             phrases[-1] += f", after {'another event' if more == 1 else f'{more} other events'}"
         return f"{'because' if event.is_cause else 'after'} {enumerated(phrases)}"
+
+    def subscription(self, event: Event) -> str:
+        """Return a clause that says what an event has done to the subscription that it has hindered."""
+        is_lost = all(x.command.changes_loss for x in event.changes)
+        when = self._when(max(x.command.t for x in event.hindered))
+        return f"its subscription, made {when}, {'was lost on the way' if is_lost else 'did not get through in time'}"
 
     def _phrase(self, command: Command) -> tuple[str, str]:
         """Return a command's subject, and its predicate with its age and with the repair that has followed a failure."""

@@ -193,6 +193,16 @@ class Replays:
             self.spread(run, self.publication.number, subscribers)
         return Outcome(story_of(run, self.publication.number), saved)
 
+    def without_losses(self, since: float, v: int) -> bool:
+        """Return whether subscriber v gets the publication if the radio loses no frame between `since` and its start."""
+        run, t = self.before(since), self.publication.t
+        sim = run.simulation.interpreted().sim
+        _save_frames(sim, {}, lambda frame: frame[0] < t, lambda v, w, how: how in BY_CHANCE)
+        with suppress(PluginError, ScenarioError):
+            self.advance(run, t)
+            self.spread(run, self.publication.number, {v})
+        return any(v in p.delivered for p in run.publications[self.publication.number - 1 :][:1])
+
     def spread(self, run: Run, number: int, subscribers: Collection[int]) -> None:
         """Advance in growing steps while a publication of this run can still reach one of the subscribers."""
         if number > len(run.publications):
@@ -271,25 +281,43 @@ def _correct_copies(
 ) -> dict[tuple[int, int], str]:
     """Make a publication's saved and repeated copies arrive. Return `Outcome.saved`, which fills during the run."""
     links = {(c.node, c.to) for c in corrections if isinstance(c, Saved)}
-    saved: dict[tuple[int, int], str] = {}
-    copies: dict[int, Any] = {}  # the frames, by sequence number
+    copies: dict[int, Any] = {}
     repeated = [c for c in corrections if isinstance(c, Repeated)]
     repeaters = _repeat_copies(sim, number, repeated, copies)
+
+    def is_copy(frame: Any) -> bool:
+        """Whether the frame carries the publication."""
+        return bool(sim.traced[frame[4]]) and number in publications_in(frame[5])
+
+    def is_chosen(v: int, w: int, how: str) -> bool:
+        """Whether a copy from v that w misses for this reason is to be saved."""
+        # A repetition is sent without the protocol's own wait, so it must not collide for that reason.
+        is_repetition = v in repeaters and how in ("collision", "busy")
+        return is_repetition or ((v, w) in links and how in CAN_BE_SAVED) or (lucky and how in BY_CHANCE)
+
+    return _save_frames(sim, copies, is_copy, is_chosen) if links or lucky or repeated else {}
+
+
+def _save_frames(
+    sim: Simulator,
+    frames: dict[int, Any],
+    is_watched: Callable[[Any], bool],
+    is_chosen: Callable[[int, int, str], bool],
+) -> dict[tuple[int, int], str]:
+    """Enter the watched frames into `frames` by sequence number, and undo the chosen losses. Return `Outcome.saved`."""
+    saved: dict[tuple[int, int], str] = {}
     transmit, record_drop, return_message = sim.transmit, sim.record_drop, sim.return_message
 
     def note(frame: Any) -> None:
-        """Transmit a frame, which is (time, sequence number, sender, slot, kind, message), and remember a copy."""
-        if sim.traced[frame[4]] and number in publications_in(frame[5]):
-            copies[frame[1]] = frame
+        """Transmit a frame, which is (time, sequence number, sender, slot, kind, message), and remember a watched frame."""
+        if is_watched(frame):
+            frames[frame[1]] = frame
         transmit(frame)
 
     def drop(t: float, seq: int, v: int, kind: int, w: int, reason: int) -> None:
         """Let w receive the frame if it is to be saved and w accepts v as a neighbour, and otherwise record its loss."""
         how = REASONS[reason]
-        is_chosen = ((v, w) in links and how in CAN_BE_SAVED) or (lucky and how in BY_CHANCE)
-        # A repetition is sent without the protocol's own wait, so it must not collide for that reason.
-        is_chosen |= v in repeaters and how in ("collision", "busy")
-        if seq not in copies or not is_chosen:
+        if seq not in frames or not is_chosen(v, w, how):
             return record_drop(t, seq, v, kind, w, reason)
         slot, gate = sim.peers[w].index(v) if v in sim.peers[w] else LOCAL, sim.gates[kind]
         if slot != LOCAL and gate is not None and not gate[w][slot]:
@@ -299,15 +327,14 @@ def _correct_copies(
             sim.update_receivers_around(w)
         saved[seq, w] = how
         sim.trace.append((RECV, t, seq, w, v, kind))
-        return sim.event_queue.push((t, seq, w, slot, kind, copies[seq][5]))
+        return sim.event_queue.push((t, seq, w, slot, kind, frames[seq][5]))
 
     def give_back(v: int, j: int, kind: int, m: Any, seq: int = NONE) -> None:
         """Return a lost message to its sender, unless it was saved."""
         if not any(seq == saved_seq for saved_seq, _ in saved):
             return_message(v, j, kind, m, seq)
 
-    if links or lucky or repeated:
-        vars(sim).update(transmit=note, record_drop=drop, return_message=give_back)
+    vars(sim).update(transmit=note, record_drop=drop, return_message=give_back)
     return saved
 
 
