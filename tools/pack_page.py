@@ -56,7 +56,7 @@ OURS = ("backend/", "engine/", "ringcast/")
 """Other modules lose their documentation."""
 _UNDOCUMENTED = (
     "backend/jobs/", "backend/live/", "engine/check/", "engine/mobility/formats/", "engine/networks/formats/",
-    "engine/run/",
+    "engine/run/", "engine/compat/", "engine/plugins/", "engine/sweeps/",
 )  # fmt: skip
 """These modules lose their documentation too, because no schema or view shows it."""
 STDLIB_LEFT_OUT = (
