@@ -8,22 +8,13 @@ from engine.documents._device_info import is_node_list
 from engine.documents.field_types import as_printable, is_blank
 from engine.documents.wording import listed, plural
 from engine.networks.explicit import OWN_KEYS
-from engine.networks.formats._mesh import ANY_FIRMWARE, Mesh
+from engine.networks.formats._mesh import ANY_FIRMWARE, MESHCORE, MESHTASTIC, Mesh
 from engine.networks.formats.attributes import Unused, number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.formats.json_nodes import _are_ids, plain_id
 from engine.networks.formats.json_shapes import graph_in
-
-_MESHCORE_PRESET = {"preset": "meshcore"}
-MESHTASTIC = Mesh(("router", "router_late", "repeater"), ("client_mute",), {"kind": "lora"}, _MESHCORE_PRESET)
-"""Source: the firmware's `FloodingRouter`. `router_late` waits longer than a router, but it also never stays silent.
-
-Current firmware turns `router_client` into `client`, and `client_base` is a router only for its favourite nodes.
-"""
-MESHCORE = Mesh(("repeater",), ("companion", "room", "sensor"), {"kind": "lora", **_MESHCORE_PRESET})
-"""Source: the firmware's defaults. Room servers and sensors start with `disable_fwd`."""
 
 _MESHCORE_ROLES = {"1": "companion", "2": "repeater", "3": "room", "4": "sensor"}
 _APP_KEYS = {"name": "adv_name", "latitude": "adv_lat", "longitude": "adv_lon"}
