@@ -27,11 +27,27 @@ _KEPT = {
 }
 _HIDDEN = "settings that may contain secret keys"
 _REMEDY = "the whole output of one call of a current meshtastic --info, opened as a network"
+_OTHER_OUTPUTS = (
+    (
+        re.compile(r"^(?:Sending traceroute request to |Route traced)", re.MULTILINE),
+        "this is the output of meshtastic --traceroute",
+        "a table with the header source,target,snr, and a row for each hop: A --> B (6.0dB) becomes A,B,6.0. "
+        "docs/data.md has a program that makes this table",
+    ),
+    (
+        re.compile(r"^\?++ ++N \?++ ++(?:User|ID|AKA|Hardware|Role|Latitude|SNR) ++\?", re.MULTILINE),
+        "this is the output of meshtastic --nodes",
+        "the output of meshtastic --info, which has the same nodes; "
+        "or a table with the header id,latitude,longitude,role",
+    ),
+)
+"""The mark, the problem and the remedy for the outputs that have no node list. `?` is a part of a table's frame."""
 
 
 def refuse_device_info(text: str, what: str) -> None:
     """Raise ScenarioError if a document that should not be a network is such output."""
     if _has_mark(text) and not _is_json(text):
+        refuse_other_output(text, what)
         raise ScenarioError(what, _HIDDEN, _REMEDY, "this is the output of Meshtastic's command line")
 
 
@@ -57,7 +73,17 @@ def node_list_in(data: bytes, what: str) -> bytes | None:
             return json.dumps(kept, indent=1).encode()
         elif nodes == {}:
             problem = "the list of Meshtastic nodes is empty"
+    refuse_other_output(text, what)
     raise ScenarioError(what, _HIDDEN, _REMEDY, problem)
+
+
+def refuse_other_output(text: str, what: str) -> None:
+    """Raise ScenarioError if a text that cannot be read is the output of `--traceroute` or `--nodes`."""
+    # Some shells write the frame of a table in the wrong encoding, so any character outside ASCII may be a part of it.
+    text = _COLOUR.sub("", text).encode("ascii", "replace").decode()
+    for mark, problem, remedy in () if _LIST.search(text) else _OTHER_OUTPUTS:
+        if mark.search(text):
+            raise ScenarioError(what, "text for people to read", remedy, problem) from None
 
 
 def is_node_list(tree: object) -> bool:
