@@ -80,7 +80,7 @@ class Inputs:
                 topology = load_topology(converted.get("topology", {}))
                 seed = as_whole(builtin(given.get("seed")))
                 file = self._input(data_of(mobility), options["mobility"])
-                loaded = load_movements(file, topology, seed if isinstance(seed, int) else 1)
+                loaded = load_movements(file, topology, seed if isinstance(seed, int) else 1, may_reuse=True)
                 return converted | {"mobility": self._plain(loaded, file)["mobility"]}
         # No mobility was given, so the inherited mobility applies. Unless it is a model, movements from the
         # topology's file replace it.
@@ -117,7 +117,7 @@ class Inputs:
         value = frames.as_frame(value) if frames.is_table(value) else value
         file = self._input(value, options)
         try:
-            loaded = load_network(file)
+            loaded = load_network(file, may_reuse=True)
         except Refusal as refusal:
             allowed = f"a NetworkX graph, a DataFrame, a dict, a file, or a built-in network: {refusal.error.allowed}"
             raise ScenarioError("topology", file.name, allowed, "no such file or network") from None
