@@ -49,24 +49,29 @@ def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, An
             raise ScenarioError(path, node_id, allowed, "this label cannot be the id of a node")
         by_id[node_id] = label
         nodes.append({"id": node_id, **_coordinates(data.get("pos"), f"{path}.nodes[{label!r}].pos")})
-    ids = {label: node_id for node_id, label in by_id.items()}
-    links = [[ids[a], ids[b]] for a, b in _links(graph, path)]
     unit = {"unit": "m"} if all("x" in node for node in nodes) else {}
-    of_nodes, of_links = _radio_values(graph, [])
+    of_nodes, of_links = _radio_values(graph, [], path)
     nodes = [node | of_nodes.get(node_id, {}) for node_id, node in zip(by_id, nodes, strict=True)]
-    return {"kind": "explicit", "nodes": nodes, "links": links, **unit, **of_links}
+    return {"kind": "explicit", "nodes": nodes, **unit, **of_links}
 
 
-def _radio_values(graph: nx.Graph[Any], notes: list[str]) -> tuple[dict[str, dict[str, Any]], dict[str, Any]]:
-    """Return the values of the nodes by id, and the topology's fields for signals. Remarks are added to `notes`."""
+def _radio_values(
+    graph: nx.Graph[Any], notes: list[str], path: str = "topology"
+) -> tuple[dict[str, dict[str, Any]], dict[str, Any]]:
+    """Return the values of the nodes by id, and the topology's links and signals. Remarks are added to `notes`."""
     values, ids = RadioValues(), {label: text_of(label) for label in graph}
     for label, data in graph.nodes(data=True):
         values.node(ids[label], _plain(data), f"node {ids[label]}")
     for a, b, data in graph.edges(data=True):
         values.link(ids[a], ids[b], _plain(data), f"the edge from {ids[a]} to {ids[b]}")
-    links = [(ids[a], ids[b]) for a, b in _links(graph, "topology")]
-    fields = values.finish(ids.values(), links, notes)
-    return values.of_nodes, fields | {key: list(map(list, fields[key])) for key in SIGNALS if key in fields}
+    links = [(ids[a], ids[b]) for a, b in _links(graph, path)]
+    # An unknown hop stays as a node, because a program may refer to all nodes of its graph.
+    hops = values.leave_out_unknown_hops(links, notes)
+    links = [link for link in links if hops.isdisjoint(link)]
+    fields = {"links": links} | values.finish(ids.values(), links, notes)
+    return values.of_nodes, fields | {
+        key: list(map(list, fields[key])) for key in ("links", *SIGNALS) if key in fields
+    }
 
 
 def _plain(attributes: dict[Any, Any]) -> dict[str, Any]:

@@ -4,7 +4,7 @@ A reader does not know the radio, and most radios need none of these values. An 
 here. It is recorded in the topology's `unusable`, and a radio that needs its column refuses to run.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from statistics import fmean
 from typing import Any, NamedTuple
@@ -14,12 +14,11 @@ from pydantic_core import PydanticCustomError
 
 from engine.documents.field_types import Number, as_printable
 from engine.networks.explicit import OWN_KEYS, SIGNALS, NodeSpec
+from engine.networks.formats._markers import UNKNOWN_SNR, doubtful_units, unknown_hops
 from engine.networks.formats.cells import MISSING, number_in
 
 _UNITS = {"snr": "db", "rssi": "dbm", "tx_dbm": "dbm", "gain_dbi": "dbi", "antenna_height_m": "m"}
 _RANGES = {"snr": Number(-200, 200, "dB"), "rssi": Number(-200, 0, "dBm")}
-_LEAST_SNR_DB = -32
-"""A LoRa chip reports the SNR as a signed byte, in quarters of a dB."""
 
 
 class _Unusable(NamedTuple):
@@ -52,9 +51,35 @@ class RadioValues:
         """Return the node's role in lower case, if it has a role."""
         return self.of_nodes.get(node, {}).get("role")
 
+    def leave_out_unknown_hops(self, links: Collection[tuple[str, str]], notes: list[str]) -> set[str]:
+        """Forget the signals of Meshtastic's unknown hops, and return their ids. The caller leaves out their links.
+
+        If no link or no signal would remain, the hops stay, because a radio would refuse the network.
+        """
+        hops = set(unknown_hops({end for link in links for end in link}, "snr" in self.signals))
+        if not hops:
+            return hops
+        names, count = ", ".join(sorted(hops)), sum(not hops.isdisjoint(link) for link in links)
+        signals = {
+            key: kept
+            for key, heard in self.signals.items()
+            if (kept := {ends: values for ends, values in heard.items() if hops.isdisjoint(ends)})
+        }
+        if count == len(links) or (self.signals and not signals):
+            notes.append(
+                f"{names} stands for all unknown hops in Meshtastic, so its links are not real: {count:,}"
+            )
+            return set()
+        self.signals = signals
+        notes.append(
+            f"links of {names} left out, because it stands for all unknown hops in Meshtastic: {count:,}"
+        )
+        return hops
+
     def finish(self, nodes: Iterable[str], links: list[tuple[str, str]], notes: list[str]) -> dict[str, Any]:
         """Return the fields `snr`, `rssi` and `unusable` of a topology with these nodes and links, and add notes."""
         fields: dict[str, Any] = {}
+        self._leave_out_unknown_snr(notes)
         signals = [key for key in SIGNALS if links and (key in self.signals or key in self.unusable)]
         if signals[1:]:
             notes.append("rssi was left out, because the links also have snr")
@@ -71,6 +96,26 @@ class RadioValues:
                     fields.setdefault("unusable", {})[key] = reasons[0]
         return fields
 
+    def _leave_out_unknown_snr(self, notes: list[str]) -> None:
+        """Treat the markers like empty cells. If they are the only signals, they stay, and give LoRa no link either."""
+        heard = self.signals.get("snr", {})
+        if not (count := sum(x in UNKNOWN_SNR for values in heard.values() for x in values)):
+            return
+        markers = " and ".join(map(str, UNKNOWN_SNR))
+        known = {
+            ends: kept
+            for ends, values in heard.items()
+            if (kept := [x for x in values if x not in UNKNOWN_SNR])
+        }
+        if known:
+            self.signals["snr"] = known
+        elif "rssi" in self.signals:
+            del self.signals["snr"]
+        else:
+            notes.append(f'no link has a real snr, because {markers} mean "unknown" in Meshtastic')
+            return
+        notes.append(f'values of snr left out, because {markers} mean "unknown" in Meshtastic: {count:,}')
+
     def _pairs(
         self, key: str, links: list[tuple[str, str]], notes: list[str]
     ) -> tuple[tuple[float | None, float | None], ...]:
@@ -85,10 +130,7 @@ class RadioValues:
             f"links without {key} in either direction": gaps.count(2),
         }
         if key == "snr":
-            too_low = sum(x < _LEAST_SNR_DB for values in heard.values() for x in values)
-            counts[f"values of snr below {_LEAST_SNR_DB} dB (if they are in dBm, rename snr to rssi)"] = (
-                too_low
-            )
+            counts |= doubtful_units([x for values in heard.values() for x in values if x not in UNKNOWN_SNR])
         notes += [f"{what}: {count:,}" for what, count in counts.items() if count]
         return pairs
 

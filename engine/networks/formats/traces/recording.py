@@ -139,6 +139,7 @@ class Recording:
                 ", at" if min(first_change_times) == last_s else f" from {min(first_change_times):,.10g} s to"
             )
             read_as += f"; links change {how_often}{when} {last_s:,.10g} s"
+        self.draft.is_trace = True
         file = self.draft.finish(kind, self.name)
         trace = LinkTrace.model_construct(ratios=tuple(map(tuple, histories.values())))
         return replace(file, read_as=read_as, topology=file.topology.model_copy(update={"trace": trace}))
