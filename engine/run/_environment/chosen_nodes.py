@@ -7,7 +7,7 @@ from engine.commands.add_node import AddNode
 from engine.core.declare import ProtocolSpec
 from engine.core.rng import Stream
 from engine.networks.network import Network, central_node
-from engine.networks.node_choice import ShareOfNodes, choose, is_pattern, is_role, matches
+from engine.networks.node_choice import ShareOfNodes, _is_vacant, choose, is_pattern, is_role, matches
 from engine.run._environment.live_network import LiveNetwork
 from engine.scenario._parameters import is_one_name, names_in, renamed
 from engine.scenario.scenario import Scenario
@@ -22,9 +22,18 @@ class ChosenNodes:
     """
 
     def __init__(
-        self, name: str, choice: Any, scenario: Scenario, network: Network, ids: Sequence[str]
+        self,
+        name: str,
+        choice: Any,
+        scenario: Scenario,
+        network: Network,
+        ids: Sequence[str],
+        may_be_empty: bool,
     ) -> None:
-        """Select among the initial nodes. `choice` is the value of parameter `name`: ids, a count, a share or a pattern."""
+        """Select among the initial nodes. `choice` is the value of parameter `name`: ids, a count, a share or a pattern.
+
+        Unless the set `may_be_empty`, a choice is refused if it has only roles that no node has.
+        """
         self._choice, self._ids, self._first_joined = choice, ids, network.n
         clients = set(network.clients())
         routers = [node for node in network.ids if node not in clients]
@@ -35,12 +44,16 @@ class ChosenNodes:
         self._patterns, self._sites = patterns, scenario._sites()
         candidates = network.ids if isinstance(choice, int) and choice > len(routers) else routers
 
+        roles = [self._sites.role(node) for node in known] if any(map(is_role, patterns)) else []
+        vacant = [x for x in patterns if _is_vacant(x, roles)]
+        skipped = vacant if may_be_empty or len(vacant) < len(entries) else []
+
         def at_start(pattern: str) -> list[str]:
             """Return the matching routers, or else clients. `choose` refuses a pattern that matches no node at all."""
             for nodes in (routers, network.ids, joining):
                 if found := [x for x in nodes if self._matches(pattern, x)]:
                     return [] if nodes is joining else found
-            return [pattern]
+            return [] if pattern in skipped else [pattern]
 
         stream, path = Stream(scenario.seed, name), f"protocol.params.{name}"
         # Errors are raised before the patterns are expanded, so that they have the index in the user's list.

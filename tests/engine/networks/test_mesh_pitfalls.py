@@ -70,7 +70,7 @@ def test_the_first_remedy_for_partitions_is_the_height(tmp_path):
 
 
 @pytest.mark.filterwarnings("ignore::UserWarning")
-@pytest.mark.parametrize("unknown", ["role:repeater", "x*", "hill"])
+@pytest.mark.parametrize("unknown", ["role:repeter", "x*", "hill"])
 def test_an_error_has_the_index_in_the_users_list(tmp_path, unknown):
     with pytest.raises(ScenarioError, match=r"routers\[1\]"):
         run(tmp_path, routers=["role:router", unknown])
