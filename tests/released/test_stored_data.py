@@ -4,6 +4,8 @@ import json
 import shutil
 import sys
 from contextlib import nullcontext
+from copy import deepcopy
+from operator import gt
 
 import pytest
 from packaging.version import Version
@@ -60,6 +62,11 @@ def test_a_released_scenario_keeps_its_run_digest_unless_a_documented_fix_change
     assert set(then.get("keys", ())) <= {*report, *paths(report)}
     results = results_of(version, name)
     assert (report["digest"] == results["digest"]) == keeps_digest(version, name), "see corrected/README.md"
+    if version == "2.5.0" and name.startswith("sleep"):
+        # That version counted only a part of each train as utilisation. See corrected/README.md.
+        results = deepcopy(results)
+        too_low = results["radio_budget"]["nodes"].pop("channel_utilisation")
+        assert all(map(gt, report["radio_budget"]["nodes"]["channel_utilisation"], too_low))
     if keeps_digest(version, name):
         assert within(as_recorded(version, report), results) == results
 
