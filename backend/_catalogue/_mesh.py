@@ -4,10 +4,11 @@ from typing import Any
 
 from pydantic import BaseModel, Field
 
+from engine.networks._device import Device
 from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats._mesh import ANY_FIRMWARE
 from engine.networks.formats.draft import NetworkFile
-from engine.radios.lora import LoRa
+from engine.radios.lora import LoRa, Modulation
 from engine.scenario.proposal import RATE_PER_S, SLOW_PROTOCOL
 from engine.scenario.read_file import OpenedFile
 
@@ -20,6 +21,11 @@ class MeshProposal(BaseModel):
         default={},
         description="values of an earlier radio that belong to another firmware, and should not be kept",
     )
+    stated: list[str] = Field(
+        default=[],
+        description="the settings of the radio that the file decides, so that no earlier value is kept",
+    )
+    params: dict[str, Any] = Field(default={}, description="the file's values for parameters of `protocol`")
     protocol: str = Field(description="the name of a protocol that does not overload this radio")
     roles: dict[str, list[str]] = Field(
         description="by parameter of that protocol, the roles that it should select, in lower case; "
@@ -34,8 +40,13 @@ def proposed_mesh(opened: OpenedFile) -> MeshProposal | None:
     mesh = file.mesh or (ANY_FIRMWARE if _has_radio_values(file) else None)
     if mesh is None or mobility is not None or file.topology.trace is not None:
         return None
+    device = file.topology.device or Device()
+    settings = device.radio.model_dump() if device.radio else {}
+    has_modulation = device.radio is not None and device.radio.has_modulation
     return MeshProposal(
-        radio=dict(mesh.radio),
+        radio={**mesh.radio, **settings},
+        stated=sorted({*settings, *(("preset", *Modulation._fields) if has_modulation else ())}),
+        params={} if device.hop_limit is None else {"hop_limit": device.hop_limit},
         unsuited=dict(mesh.unsuited),
         protocol=SLOW_PROTOCOL,
         roles={"routers": list(mesh.routers), "mute": list(mesh.mute)},

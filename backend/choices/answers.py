@@ -6,6 +6,7 @@ from pydantic import BaseModel, Field
 
 from backend._catalogue.run_problems import WarningDetail
 from backend.errors import Problem
+from engine.run._warnings.direct_links import DirectLinks
 
 Chosen: TypeAlias = Literal["network", "radio", "protocol", "other"]
 """The part of a scenario that the user has just chosen. A remedy changes the other parts if it can."""
@@ -34,6 +35,9 @@ class Proposal(BaseModel):
     warning_details: list[WarningDetail] = Field(default=[], description="`warnings` with their kinds")
     selected: dict[str, float | str] = Field(
         default={}, description="the parameters that automatic link selection would set"
+    )
+    direct_links: DirectLinks | None = Field(
+        default=None, description="how many measured links the run would have; null: none were measured"
     )
     problem: Problem | None = Field(
         default=None, description="why the scenario cannot start; null: it can start"

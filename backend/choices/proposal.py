@@ -33,6 +33,7 @@ from engine.networks.network import Network
 from engine.radios.propagation import Propagation
 from engine.registry import protocol
 from engine.run._setup.setup import Setup
+from engine.run._warnings.direct_links import direct_links
 from engine.run._warnings.overload import expected_overload
 from engine.run._warnings.weak_links import accepting_s, traffic_start_s, weak_routes
 from engine.scenario.proposal import START_S
@@ -87,6 +88,7 @@ def _proposal(
             way_out=_way_out(document, remedy, chosen, settings),
         )
     proposal = Proposal(notes=links.waiting_note(setup), selected=setup.selected)
+    proposal.direct_links = direct_links(setup.scenario, setup.first_network)
     warnings = links._of_partitions(setup, network)
     if setup.selected:
         proposal.notes.insert(0, SELECTED)

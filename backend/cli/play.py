@@ -58,7 +58,12 @@ def add_to(commands: Any) -> None:
         help="simulate this network (a built-in name or a file); without a scenario, it runs "
         "PSVR 2 with sample traffic",
     )
-    run.add_argument("--protocol", metavar="NAME", help="use this protocol, with its default parameters")
+    run.add_argument(
+        "--protocol",
+        metavar="NAME_OR_JSON",
+        help="use this protocol, with its default parameters or as in "
+        '{"name": "managed-flooding", "params": {"hop_limit": 5}}',
+    )
     run.add_argument(
         "--radio",
         metavar="KIND_OR_JSON",
@@ -158,6 +163,7 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
         json.dump(document, report, indent=2, ensure_ascii=False)
         report.write("\n")
         print_notes([f"note: {run.selection_note}"] if run.selected else [])
+        print_notes([f"note: {links['note']}"] if (links := document.get("direct_links")) else [])
         print_notes(_budget_notes(document))
         print_notes([f"warning: {warning}" for warning in document["warnings"]])
         files.close()  # the results are complete, even if the second simulation is interrupted
@@ -252,7 +258,7 @@ def read_scenario(
             "file", "nothing", "a scenario document, or --topology NAME_OR_FILE", "nothing to simulate"
         )
     scenario = None if name is None else _read_document(name)
-    model = None if radio is None else load_radio(_radio_settings(radio))
+    model = None if radio is None else load_radio(_settings(radio, "--radio", "kind"))
     if scenario is None and topology is None:
         scenario = proposed_scenario(proposed_topology(model or IdealRadio()), radio=model)
     elif scenario is not None and model is not None:
@@ -275,9 +281,8 @@ def read_scenario(
             scenario = scenario.model_copy(update={"topology": loaded.topology, "mobility": moves})
     assert scenario is not None
     if protocol is not None:
-        scenario = scenario.model_copy(
-            update={"protocol": load_part(ProtocolChoice, {"name": protocol}, "protocol")}
-        )
+        choice = load_part(ProtocolChoice, _settings(protocol, "--protocol", "name"), "protocol")
+        scenario = scenario.model_copy(update={"protocol": choice})
     # Periods that a document has written are never scaled.
     if scenario.radio.period_scale > 1 and (name is None or protocol is not None):
         scenario = _with_longer_timers(scenario)
@@ -286,11 +291,12 @@ def read_scenario(
 
 def _with_longer_timers(scenario: Scenario) -> Scenario:
     """Return the scenario with the timers that suit its radio instead of the defaults, and print them."""
-    name = scenario.protocol.name
-    params = longer_timers(registry.protocol(name), scenario.radio, {})
+    name, given = scenario.protocol.name, scenario.protocol.params
+    suited = longer_timers(registry.protocol(name), scenario.radio, {})
+    params = {key: value for key, value in suited.items() if key not in given}
     values = ", ".join(f"{key} = {value:g}" for key, value in params.items())
     print_notes([f"The radios sleep, so {name} runs with {values}."] if params else [])
-    return scenario.model_copy(update={"protocol": ProtocolChoice(name=name, params={**params})})
+    return scenario.model_copy(update={"protocol": ProtocolChoice(name=name, params={**params, **given})})
 
 
 def _read_document(name: str) -> Scenario:
@@ -301,9 +307,9 @@ def _read_document(name: str) -> Scenario:
     return load_scenario(text, source_name)
 
 
-def _radio_settings(text: str) -> Any:
-    """Return the settings that the value of --radio stands for: a JSON object, or only the kind."""
-    return parse_json(text, "--radio") if text.lstrip().startswith("{") else {"kind": text}
+def _settings(text: str, option: str, key: str) -> Any:
+    """Return the settings that the value of an option stands for: a JSON object, or only the value of `key`."""
+    return parse_json(text, option) if text.lstrip().startswith("{") else {key: text}
 
 
 def _ignore(run: Run, records: list[Record]) -> None:

@@ -15,6 +15,7 @@ from engine.run._air.types import Air
 from engine.run._intervals.types import Intervals
 from engine.run._measure import outlook as outlooks
 from engine.run._routes.types import NextHops, RingEntries
+from engine.run._warnings.direct_links import DirectLinks
 
 VERSION = 1
 MIN_SPEED, MAX_SPEED = 0.1, 100.0
@@ -468,6 +469,9 @@ class World(Outgoing):
         default=[], description="the indices of the mobile nodes, which `move-node` cannot move"
     )
     links: list[int] = Field(description="the node indices of the links, as a flat list: a0, b0, a1, b1 …")
+    direct_links: DirectLinks | None = Field(
+        default=None, description="how many measured links the run had at its start; null: none were measured"
+    )
     removed: list[int] = Field(
         description="the indices of removed nodes. These nodes keep their indices, but are not drawn"
     )

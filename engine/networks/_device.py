@@ -26,6 +26,11 @@ class DeviceRadio(Part):
     coding_rate: CodingRate | None = optional("its coding rate, if the preset does not set it")
     tx_dbm: Annotated[float, Number(-150.0, 50.0, "dBm")] | None = optional("its transmit power")
 
+    @property
+    def has_modulation(self) -> bool:
+        """Whether the settings determine the modulation. They may state only the power."""
+        return self.preset is not None or self.spreading_factor is not None
+
 
 class Device(Part):
     """The device whose node list gave the network. Ids that the network lacks are ignored, so nodes can be removed."""

@@ -131,6 +131,16 @@ CASES = {
         "silent", topology=explicit(300, unit="m", links=[]), radio=LORA, workload=LOAD, duration_s=4
     ),
     Kind.RADIO_RANGE: line("silent", topology=explicit(90_000, unit="m", links=[]), radio=LORA),
+    Kind.MISSING_LINKS: line(
+        "silent",
+        topology=explicit(900, unit="m", links=[], device={"node": "0", "heard": {"2": 5}}),
+        radio=LORA,
+    ),
+    Kind.DEVICE_SETTINGS: line(
+        "silent",
+        topology=explicit(300, unit="m", links=[], device={"radio": {"preset": "medium-fast"}}),
+        radio=LORA,
+    ),
     Kind.LONG_FRAMES: one_percent(payload_bytes=250),
     Kind.OVERLOAD: line(radio=SLOW | {"bitrate_bps": 1000}, duration_s=6),
     Kind.NO_CARRIER_SENSE: line("listens", radio={"kind": "unit-disk", "carrier_sense": False}),

@@ -57,6 +57,12 @@ OTHER_CASES = {
     (Kind.RADIO_RANGE, "clique"): line(
         "silent", topology={"kind": "geometric", "n": 12, "mean_degree": 6, "side_m": 500}, radio=LORA
     ),
+    (Kind.DEVICE_SETTINGS, "power"): line(
+        "silent", topology=explicit(300, unit="m", links=[], device={"radio": {"tx_dbm": 19}}), radio=LORA
+    ),
+    (Kind.DEVICE_SETTINGS, "hop limit"): line(
+        "managed-flooding", topology=explicit(300, unit="m", links=[], device={"hop_limit": 5}), radio=LORA
+    ),
     (Kind.OVERLOAD, "too slow"): line(
         topology={"kind": "grid", "rows": 5, "cols": 5}, radio=LORA | {"preset": "long-slow"}, duration_s=30
     ),

@@ -97,6 +97,7 @@
   <section>
     <h2 class="subheading">All radios</h2>
     <RadioTotals {shown} />
+    {#if shown.world.directLinks}<p class="help">{shown.world.directLinks.note}</p>{/if}
   </section>
   {#if summary}
     <section class="mute">

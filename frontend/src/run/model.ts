@@ -6,7 +6,7 @@
  */
 
 import type { Glyph } from './symbols'
-import { DROP_REASONS, type OwnValues } from '../wire/messages.gen'
+import { DROP_REASONS, type DirectLinks, type OwnValues } from '../wire/messages.gen'
 
 /** The network. A change has a new epoch. */
 export interface World {
@@ -26,6 +26,8 @@ export interface World {
   range_m?: number | null
   /** The signals of links and the values of nodes, if the scenario has any. */
   own?: OwnValues | null | undefined
+  /** How many of the links that the file's device has measured existed at the start. */
+  directLinks?: DirectLinks | null | undefined
   /** The nodes that move by themselves. */
   mobile?: readonly number[]
   from: Uint32Array

@@ -42,6 +42,7 @@ export function toWorld(message: WorldMessage): World {
     z: message.z,
     range_m: message.range_m,
     own: message.own,
+    directLinks: message.direct_links,
     mobile: message.mobile,
     from,
     to,

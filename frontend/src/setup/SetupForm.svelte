@@ -60,7 +60,7 @@
       </button>
     {/each}
   </div>
-  {#if ui.setup === 'network'}<NetworkSection {draft} />
+  {#if ui.setup === 'network'}<NetworkSection {draft} preflight={starter.preflight} />
   {:else if ui.setup === 'protocol'}<ProtocolSection {draft} {starter} />
   {:else if ui.setup === 'radio'}<RadioSection {draft} {starter} />
   {:else if ui.setup === 'traffic'}<TrafficSection {draft} />

@@ -247,6 +247,8 @@ describe('a list of the nodes of a mesh', () => {
     const mesh = {
       radio: { kind: 'log-distance' },
       unsuited: {},
+      stated: [],
+      params: {},
       protocol: 'mft',
       roles: { brokers: ['client'] },
       workload: {},

@@ -25,6 +25,7 @@ const NO_OBJECTION: Proposal = {
   warnings: [],
   warning_details: [],
   selected: {},
+  direct_links: null,
   problem: null,
   reason: '',
   way_out: null,

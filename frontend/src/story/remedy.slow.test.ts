@@ -34,6 +34,7 @@ function panelOf(scenario: Scenario): string {
   Object.assign(run, {
     events: [],
     selected: {},
+    direct_links: null,
     world: { ...run.world, names: [], x: [], y: [], from: [], to: [] },
   })
   return render(SetupForm, { props: { offers } }).body

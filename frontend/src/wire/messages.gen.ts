@@ -563,6 +563,24 @@ export interface Difference {
   more: number;
 }
 
+/** The links towards the device of a node list at the start, compared with the nodes that it has heard directly. */
+export interface DirectLinks {
+  /** the device's node */
+  node: string;
+  /** the nodes of the run that the device has heard directly */
+  measured: number;
+  /** how many of these nodes it also hears in the simulation */
+  found: number;
+  /** the further nodes that it hears in the simulation */
+  others: number;
+  /** the nodes that it hears only in the real mesh */
+  missing: string[];
+  /** whether so many links are missing that the run warns */
+  lacks_many: boolean;
+  /** the counts in words */
+  note: string;
+}
+
 /** The run's scenario has changed: it keeps its first `common` events, and `events` follow them. */
 export interface Document {
   type: 'document';
@@ -1326,6 +1344,10 @@ export interface MeshProposal {
   radio: Record<string, unknown>;
   /** values of an earlier radio that belong to another firmware, and should not be kept */
   unsuited: Record<string, unknown>;
+  /** the settings of the radio that the file decides, so that no earlier value is kept */
+  stated: string[];
+  /** the file's values for parameters of `protocol` */
+  params: Record<string, unknown>;
   /** the name of a protocol that does not overload this radio */
   protocol: string;
   /** by parameter of that protocol, the roles that it should select, in lower case; the file need not have all of these roles */
@@ -1931,6 +1953,8 @@ export interface Proposal {
   warning_details: WarningDetail[];
   /** the parameters that automatic link selection would set */
   selected: Record<string, number | string>;
+  /** how many measured links the run would have; null: none were measured */
+  direct_links: DirectLinks | null;
   /** why the scenario cannot start; null: it can start */
   problem: Problem | null;
   /** `problem` in a student's words; empty if there are no simpler words */
@@ -3089,7 +3113,7 @@ export interface WarningDetail {
   form: 'network' | 'protocol' | 'radio' | 'traffic' | null;
   /** the setting to change in `form`; null: no single setting */
   field: string | null;
-  kind: 'removed-parameter' | 'after-the-end' | 'trace-times' | 'wildcards' | 'similar-channels' | 'positions' | 'ignored-data' | 'code' | 'protocol-check' | 'replaced-protocol' | 'small-table' | 'overflow' | 'neighbour-limit' | 'depth-limit' | 'reordering' | 'unreachable-nodes' | 'strict-threshold' | 'no-link-selection' | 'weak-routes' | 'early-publications' | 'client-out-of-range' | 'default-rate' | 'radio-range' | 'long-frames' | 'overload' | 'no-carrier-sense' | 'no-acks' | 'no-effect' | 'untraced' | 'duty-cycle' | 'sleep-overload' | 'briefly-on' | 'traffic-gap' | 'battery-current' | 'warm-up' | 'unknown-metric' | 'out-of-reach' | 'ignored-requests' | 'unfinished' | 'kept' | 'load-ended' | 'healing-not-final';
+  kind: 'removed-parameter' | 'after-the-end' | 'trace-times' | 'wildcards' | 'similar-channels' | 'positions' | 'ignored-data' | 'code' | 'protocol-check' | 'replaced-protocol' | 'small-table' | 'overflow' | 'neighbour-limit' | 'depth-limit' | 'reordering' | 'unreachable-nodes' | 'strict-threshold' | 'no-link-selection' | 'weak-routes' | 'early-publications' | 'client-out-of-range' | 'default-rate' | 'radio-range' | 'missing-links' | 'device-settings' | 'long-frames' | 'overload' | 'no-carrier-sense' | 'no-acks' | 'no-effect' | 'untraced' | 'duty-cycle' | 'sleep-overload' | 'briefly-on' | 'traffic-gap' | 'battery-current' | 'warm-up' | 'unknown-metric' | 'out-of-reach' | 'ignored-requests' | 'unfinished' | 'kept' | 'load-ended' | 'healing-not-final';
   /** what it concerns, such as the table that has overflowed; may be empty */
   subject: string;
   /** identifies the warning within its run, while the numbers in its text change */
@@ -3351,6 +3375,8 @@ export interface World {
   mobile: number[];
   /** the node indices of the links, as a flat list: a0, b0, a1, b1 … */
   links: number[];
+  /** how many measured links the run had at its start; null: none were measured */
+  direct_links: DirectLinks | null;
   /** the indices of removed nodes. These nodes keep their indices, but are not drawn */
   removed: number[];
   /** index of the dedicated root, -1 for none */

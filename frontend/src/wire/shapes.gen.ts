@@ -106,6 +106,8 @@ export const SHAPES = {
 
   Difference: {"events": {"list": {"map": "unknown"}}, "more": "number"},
 
+  DirectLinks: {"node": "string", "measured": "number", "found": "number", "others": "number", "missing": {"list": "string"}, "lacks_many": "boolean", "note": "string"},
+
   Document: {"type": {"is": ["document"]}, "common": "number", "events": {"list": {"map": "unknown"}}},
 
   Done: {"type": {"is": ["done"]}, "ref": "number", "index": "number"},
@@ -220,7 +222,7 @@ export const SHAPES = {
 
   LossLine: {"t": "number", "node": "number", "kind": {"is": ["loss"]}, "message": "string", "sender": "number", "reason": "number"},
 
-  MeshProposal: {"radio": {"map": "unknown"}, "unsuited": {"map": "unknown"}, "protocol": "string", "roles": {"map": {"list": "string"}}, "workload": {"map": "unknown"}},
+  MeshProposal: {"radio": {"map": "unknown"}, "unsuited": {"map": "unknown"}, "stated": {"list": "string"}, "params": {"map": "unknown"}, "protocol": "string", "roles": {"map": {"list": "string"}}, "workload": {"map": "unknown"}},
 
   MessageCount: {"sent": "number", "budget": "number"},
 
@@ -322,7 +324,7 @@ export const SHAPES = {
 
   PromiseResult: {"promise": "string", "title": "string", "state": {"is": ["ok", "failed", "not promised", "not tested"]}, "cases": "number", "deliveries": "number", "reason": "string", "reconstructed": "boolean"},
 
-  Proposal: {"change": {"map": "unknown"}, "notes": {"list": "string"}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}, "selected": {"map": {"any": ["number", "string"]}}, "problem": {"any": ["Problem", "null"]}, "reason": "string", "way_out": {"any": ["WayOut", "null"]}},
+  Proposal: {"change": {"map": "unknown"}, "notes": {"list": "string"}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}, "selected": {"map": {"any": ["number", "string"]}}, "direct_links": {"any": ["DirectLinks", "null"]}, "problem": {"any": ["Problem", "null"]}, "reason": "string", "way_out": {"any": ["WayOut", "null"]}},
 
   Protocol: {"name": "string", "title": "string", "summary": "string", "source": "string", "short_title": "string", "published": "string", "full_name": "string", "family": "string", "how": "string", "assumes": {"list": "string"}, "weaknesses": {"map": "string"}, "stabilises": "boolean", "wholly_judged": "boolean", "compiled": "boolean", "corruptible": "boolean", "services": {"list": {"is": ["subscribe", "unsubscribe", "publish"]}}, "has_table": "boolean", "timers": {"list": "string"}, "by_content": "boolean", "losses": {"list": "number"}, "replaceable": "boolean", "metrics": {"any": ["undefined", {"any": [{"map": "OwnMetric"}, "null"]}]}, "layers": {"list": "DeclaredLayer"}, "messages": {"list": "DeclaredMessage"}, "params": {"list": "Param"}, "overlays": {"map": {"map": "string"}}},
 
@@ -498,7 +500,7 @@ export const SHAPES = {
 
   Voted: {"type": {"is": ["voted"]}, "ref": "number", "state": {"is": ["open", "closed", "replaced", "lost"]}, "answer": {"any": [{"list": "string"}, "null"]}},
 
-  WarningDetail: {"text": "string", "form": {"any": [{"is": ["network", "protocol", "radio", "traffic"]}, "null"]}, "field": {"any": ["string", "null"]}, "kind": {"is": ["removed-parameter", "after-the-end", "trace-times", "wildcards", "similar-channels", "positions", "ignored-data", "code", "protocol-check", "replaced-protocol", "small-table", "overflow", "neighbour-limit", "depth-limit", "reordering", "unreachable-nodes", "strict-threshold", "no-link-selection", "weak-routes", "early-publications", "client-out-of-range", "default-rate", "radio-range", "long-frames", "overload", "no-carrier-sense", "no-acks", "no-effect", "untraced", "duty-cycle", "sleep-overload", "briefly-on", "traffic-gap", "battery-current", "warm-up", "unknown-metric", "out-of-reach", "ignored-requests", "unfinished", "kept", "load-ended", "healing-not-final"]}, "subject": "string", "key": "string"},
+  WarningDetail: {"text": "string", "form": {"any": [{"is": ["network", "protocol", "radio", "traffic"]}, "null"]}, "field": {"any": ["string", "null"]}, "kind": {"is": ["removed-parameter", "after-the-end", "trace-times", "wildcards", "similar-channels", "positions", "ignored-data", "code", "protocol-check", "replaced-protocol", "small-table", "overflow", "neighbour-limit", "depth-limit", "reordering", "unreachable-nodes", "strict-threshold", "no-link-selection", "weak-routes", "early-publications", "client-out-of-range", "default-rate", "radio-range", "missing-links", "device-settings", "long-frames", "overload", "no-carrier-sense", "no-acks", "no-effect", "untraced", "duty-cycle", "sleep-overload", "briefly-on", "traffic-gap", "battery-current", "warm-up", "unknown-metric", "out-of-reach", "ignored-requests", "unfinished", "kept", "load-ended", "healing-not-final"]}, "subject": "string", "key": "string"},
 
   WayOut: {"label": "string", "change": {"map": "unknown"}, "outcome": "string"},
 
@@ -522,6 +524,6 @@ export const SHAPES = {
 
   WhyStep: {"kind": {"is": ["fault", "belief", "omitted", "misdirected", "lost", "observed", "learns"]}, "t": "number", "title": "string", "text": "string", "nodes": {"list": "string"}, "link": {"any": [{"list": "string"}, "null"]}},
 
-  World: {"type": {"is": ["world"]}, "epoch": "number", "ids": {"list": "string"}, "names": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "z": {"any": [{"list": "number"}, "null"]}, "range_m": {"any": ["number", "null"]}, "mobile": {"list": "number"}, "links": {"list": "number"}, "removed": {"list": "number"}, "root": "number", "channels": {"list": "string"}, "components": {"list": "number"}, "corners": {"list": "number"}, "quality": {"list": "number"}, "unit_m": {"any": ["number", "null"]}, "own": {"any": ["undefined", {"any": ["OwnValues", "null"]}]}},
+  World: {"type": {"is": ["world"]}, "epoch": "number", "ids": {"list": "string"}, "names": {"list": "string"}, "x": {"list": "number"}, "y": {"list": "number"}, "z": {"any": [{"list": "number"}, "null"]}, "range_m": {"any": ["number", "null"]}, "mobile": {"list": "number"}, "links": {"list": "number"}, "direct_links": {"any": ["DirectLinks", "null"]}, "removed": {"list": "number"}, "root": "number", "channels": {"list": "string"}, "components": {"list": "number"}, "corners": {"list": "number"}, "quality": {"list": "number"}, "unit_m": {"any": ["number", "null"]}, "own": {"any": ["undefined", {"any": ["OwnValues", "null"]}]}},
 
 } as const;

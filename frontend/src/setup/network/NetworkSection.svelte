@@ -6,6 +6,7 @@
   import SchemaForm from '../../ui/SchemaForm.svelte'
   import { andList, plural } from '../../util/format'
   import type { Draft } from '../draft.svelte'
+  import type { Preflight } from '../preflight.svelte'
   import type { Entry, Group } from '../entry'
   import { marksOf } from '../marks.svelte'
   import Section from '../Section.svelte'
@@ -14,7 +15,7 @@
   import KnownNetwork from './KnownNetwork.svelte'
   import OpenFile from './OpenFile.svelte'
 
-  let { draft }: { draft: Draft } = $props()
+  let { draft, preflight }: { draft: Draft; preflight: Preflight } = $props()
   const { network, offers } = $derived(draft)
   const marks = marksOf(() => draft, 'network')
 
@@ -96,7 +97,7 @@
     </div>
     <SchemaForm fields={network.generator?.fields ?? []} bind:values={network.values} id="generator" />
   {:else if network.source === 'file'}
-    <OpenFile {draft} />
+    <OpenFile {draft} {preflight} />
   {:else}
     <KnownNetwork {draft} />
   {/if}

@@ -5,10 +5,11 @@
   import FileDrop from '../../ui/FileDrop.svelte'
   import { api } from '../../wire/api'
   import type { Draft } from '../draft.svelte'
+  import type { Preflight } from '../preflight.svelte'
   import FileFormat from './FileFormat.svelte'
   import NetworkPreview from './NetworkPreview.svelte'
 
-  let { draft }: { draft: Draft } = $props()
+  let { draft, preflight }: { draft: Draft; preflight: Preflight } = $props()
 
   const outcome = $derived(upload.isQuestion ? ': how should it be read?' : ' cannot be opened')
 </script>
@@ -26,7 +27,7 @@
     {#if upload.reading}<FileFormat reading={upload.reading} {formats} />{/if}
     {#if upload.problem}<p class="mute">Your current run continues.</p>{/if}
   {/if}
-  {#if draft.network.file}<NetworkPreview {draft} file={draft.network.file} />{/if}
+  {#if draft.network.file}<NetworkPreview {draft} {preflight} file={draft.network.file} />{/if}
 {/await}
 
 <style>

@@ -113,7 +113,8 @@ export class FileNetwork {
       const { name } = this.protocol ?? made.protocol
       const params = {
         ...(name === made.protocol.name && made.protocol.params),
-        ...(name === mesh.protocol && !run.edited && paramsForRoles(mesh, chosen.nodes)),
+        ...(name === mesh.protocol &&
+          !run.edited && { ...mesh.params, ...paramsForRoles(mesh, chosen.nodes) }),
       }
       return suited(made, { radio, protocol: { name, params } }, this.catalogue)
     }

@@ -56,7 +56,8 @@ export function onMeshOf(base: Scenario | null, radio: Radio, models: readonly V
   const schema = models.find(({ name }) => name === radio.kind)?.schema
   const settings = schema?.properties ?? {}
   const usualHz = schema?.bandwidths_hz?.[String(settings['preset']?.default)]
-  if (!hasOwnPowers(base?.topology, before)) return radio
+  // The power of a file's device is a fact about the mesh too.
+  if (!hasOwnPowers(base?.topology, before) && !base?.topology['device']) return radio
   const same: Partial<Radio> = before.kind === radio.kind ? before : {}
   const kept = Object.entries({
     nodes: before['nodes'],
@@ -71,7 +72,7 @@ export function onMeshOf(base: Scenario | null, radio: Radio, models: readonly V
 export function radioForFile(file: UploadedNetwork, present: Scenario | null): Radio | null {
   if (!file.mesh) return null
   const [topology, proposed] = [file.topology as Topology, file.mesh.radio as Radio]
-  const { unsuited } = file.mesh
+  const { unsuited, stated } = file.mesh
   // The settings for an earlier file stay, whereas the power of a generated network may have been raised for it.
   const before = radioOf(present)
   const stays =
@@ -79,7 +80,8 @@ export function radioForFile(file: UploadedNetwork, present: Scenario | null): R
     present?.topology.kind === 'explicit' &&
     hasSignals(present.topology) === hasSignals(topology)
   const kept = Object.entries(stays ? before : {}).filter(
-    ([name, value]) => name !== 'nodes' && value !== unsuited[name] && applies(name, topology),
+    ([name, value]) =>
+      name !== 'nodes' && !stated.includes(name) && value !== unsuited[name] && applies(name, topology),
   )
   return { ...Object.fromEntries(kept), ...proposed }
 }

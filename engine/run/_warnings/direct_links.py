@@ -1,0 +1,101 @@
+"""Compares a run's links with the nodes that the device of a node list has heard directly.
+
+The device received these nodes' frames, so only the direction towards its node counts. The comparison covers the nodes
+that are switched on at the start. It changes nothing in the run.
+"""
+
+from bisect import bisect_left
+from typing import Annotated
+
+from pydantic import Field, with_config
+from typing_extensions import TypedDict
+
+from engine.commands.fail_node import FailNode, RestoreNode
+from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.networks._device import Device
+from engine.networks.explicit import Explicit
+from engine.networks.network import Network
+from engine.radios.lora import LoRa
+from engine.scenario.scenario import Scenario
+
+
+@with_config(extra="forbid")
+class DirectLinks(TypedDict):
+    """The links towards the device of a node list at the start, compared with the nodes that it has heard directly."""
+
+    node: Annotated[str, Field(description="the device's node")]
+    measured: Annotated[int, Field(description="the nodes of the run that the device has heard directly")]
+    found: Annotated[int, Field(description="how many of these nodes it also hears in the simulation")]
+    others: Annotated[int, Field(description="the further nodes that it hears in the simulation")]
+    missing: Annotated[list[str], Field(description="the nodes that it hears only in the real mesh")]
+    lacks_many: Annotated[bool, Field(description="whether so many links are missing that the run warns")]
+    note: Annotated[str, Field(description="the counts in words")]
+
+
+def lora_device(scenario: Scenario) -> Device | None:
+    """Return the device of the network's file, or None if there is none or the run's radio is not the device's kind."""
+    topology = scenario.topology
+    return topology.device if isinstance(topology, Explicit) and isinstance(scenario.radio, LoRa) else None
+
+
+def direct_links(scenario: Scenario, network: Network) -> DirectLinks | None:
+    """Return the comparison, or None if nothing was measured or the links do not follow from the file's positions.
+
+    `network` has the links that the radio makes at the start.
+    """
+    device = lora_device(scenario)
+    if device is None or device.node is None or scenario.mobility.moves:
+        return None
+    if (own := scenario._own_mesh()) is not None and own.is_measured:
+        return None
+    working = set(network.ids) - _off_at_start(scenario)
+    if not (heard := device.heard_among(working)):
+        return None
+    v = network.index_by_id[device.node]
+    simulated = {network.ids[w] for w in network.adjacency[v] if _reaches(network, w, v)} & working
+    missing = [node for node in heard if node not in simulated]
+    found, others = len(heard) - len(missing), len(simulated - heard.keys())
+    return {
+        "node": device.node,
+        "measured": len(heard),
+        "found": found,
+        "others": others,
+        "missing": missing,
+        # Shadowing and coarse positions explain why up to a third of the links is missing.
+        "lacks_many": 3 * len(missing) > len(heard),
+        "note": f"The simulation has {found:,} of {_described(len(heard), network, device.node)}, and adds "
+        f"{others:,} other neighbour{'s' * (others != 1)} there.",
+    }
+
+
+def of_direct_links(scenario: Scenario, network: Network) -> list[RunWarning]:
+    """Return a warning if the run lacks many of the measured links."""
+    links = direct_links(scenario, network)
+    if links is None or not links["lacks_many"]:
+        return []
+    return WarningKind.MISSING_LINKS.of(
+        f"The simulation lacks {len(links['missing']):,} of {_described(links['measured'], network, links['node'])}, "
+        "so it may deliver far less than the real mesh. If the radio has the device's settings, try a greater "
+        "antenna_height_m in radio.nodes"
+    )
+
+
+def _described(measured: int, network: Network, node: str) -> str:
+    name = network.names[network.index_by_id[node]]
+    return f"{measured:,} measured direct link{'s' * (measured != 1)} to {name}"
+
+
+def _reaches(network: Network, sender: int, receiver: int) -> bool:
+    """Return whether the link between two neighbours works in this direction."""
+    k = bisect_left(network.links, (min(sender, receiver), max(sender, receiver)))
+    return network.quality is None or network.quality[k][sender > receiver] > 0
+
+
+def _off_at_start(scenario: Scenario) -> set[str]:
+    """Return the nodes that the events at 0 s switch off by their ids, such as a router that is only planned."""
+    off: set[str] = set()
+    for event in scenario.events:
+        if event.t == 0 and isinstance(event, FailNode | RestoreNode):
+            ids = event.nodes if isinstance(event.nodes, tuple) else [event.node] if event.node else []
+            off = off.union(ids) if isinstance(event, FailNode) else off.difference(ids)
+    return off
