@@ -93,7 +93,25 @@ class Player:
     """Simulates one lesson to its end. Raises ScenarioError with file, line and remedy."""
 
     def __init__(self, lesson: LessonFile) -> None:
-        """Simulate each step of the lesson in turn, and store the result for the web UI in `self.lesson`."""
+        """Simulate each step of the lesson in turn, and store the result for the web UI in `self.lesson`.
+
+        Up to Ringcast 2.5.0, an unused good link was no error. A lesson that fails is therefore tried again with that rule.
+        """
+        self._accepts_unused_links = False
+        try:
+            self._play_all(lesson)
+        except ScenarioError as error:
+            if not any(run.simulation.by_use for run in self.runs):
+                raise
+            self._accepts_unused_links = True
+            self._play_all(lesson)
+            self.warnings.append(
+                f"{lesson.file}: The lesson's measures ignore good links that are still unused, although the map shows "
+                f"their nodes as wrong. If such links count, the lesson fails: {error}"
+            )
+
+    def _play_all(self, lesson: LessonFile) -> None:
+        """Simulate the lesson from its beginning."""
         self.file = lesson
         self.document: dict[str, Any] = {}
         self.runs: list[Run] = []
@@ -148,6 +166,13 @@ class Player:
 
     # --- runs
 
+    def _run(self, scenario: Scenario, saved: bytes | None = None) -> Run:
+        """Create or resume a run with the judges that this lesson needs."""
+        run = Run(scenario, saved=saved)
+        if self._accepts_unused_links:
+            run.simulation._expect_links(None)
+        return run
+
     def _start(self, step: Step) -> None:
         """Begin a run with the step's changes to the scenario, and simulate it to where the lesson begins."""
         changes = dict(step.scenario or {})
@@ -160,7 +185,7 @@ class Player:
             scenario = load_scenario(self.document)
             # Texts and answers of earlier formats were written for runs without automatic link selection.
             is_earlier = self.file.format < 5 and "link_selection" not in self.document
-            return Run(scenario.without_link_selection() if is_earlier else scenario)
+            return self._run(scenario.without_link_selection() if is_earlier else scenario)
 
         self.runs.append(self._attempt(Text(step.scenario_line, ""), start, fields=True))
         if self.file.intro.until is not None:
@@ -462,7 +487,7 @@ class Player:
     def _tried(self, step: Step, commands: list[Text]) -> tuple[Run, Result]:
         """Simulate an attempt at the challenge with these commands, and judge it like a student's attempt."""
         assert step.best is not None
-        run = Run(self.challenged.run.scenario, saved=self.saved)
+        run = self._run(self.challenged.run.scenario, self.saved)
         self._play(replace(step, do=commands), replace(self.challenged, run=run))
         return run, self._attempt(step.best, lambda: self.judge(run.scenario, run.now))
 
@@ -499,7 +524,7 @@ class Player:
         previous, snapshot, reached = self._judged, self.saved, False
         if previous and previous.leads_to(scenario, end_s):
             snapshot, reached = previous.saved, previous.reached
-        run = Run(scenario, saved=snapshot)
+        run = self._run(scenario, snapshot)
         now = replace(self.challenged, run=run)
         while True:
             # An attempt ends once its `Until:` condition has held, and no publication in transit can change the verdict.

@@ -25,6 +25,7 @@ def blank(links: Links) -> Truth:
         "works": Ragged(np.zeros(link_count, np.int8), links.offset),
         "alive": np.zeros(n, np.int8),
         "up": Ragged(np.zeros(link_count, np.int8), links.offset),
+        "good_links": Ragged(np.zeros(link_count, np.int8), links.offset),
         "pos": Ragged(np.zeros(int(position_offsets[-1]), np.int64), position_offsets),
         **{name: np.zeros(2 * n + 1, np.int64) for name in ("owner", "visit", "spare")},
     }

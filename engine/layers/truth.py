@@ -45,6 +45,8 @@ class Truth(NamedTuple):
     ]  # the live nodes, tree after tree, each from the root down; the remaining entries are NONE
     changed: Column[int]  # [0]: whether the latest update changed any parent
     spare: Column[int]  # scratch: 2n + 1 entries
+    # [v][j]: whether this direction is good, even if `works` has only the links in use; for the neighbourhood's judge
+    good_links: Table[int] = ()  # type: ignore[assignment]
 
 
 def structure(
@@ -54,10 +56,12 @@ def structure(
     *,
     root: int,
     most: int,
+    good_links: Sequence[Sequence[int]] | None = None,
 ) -> Truth:
     """Compute the ground truth for the interpreted engine.
 
     `works` says for each slot whether frames get through. `root` and `most` are as for `work_out`.
+    Without `good_links`, no further link is expected to be in use.
     """
     n, slots = len(peers), [{w: j for j, w in enumerate(row)} for row in peers]
     back = [[slots[w][v] for w in row] for v, row in enumerate(peers)]
@@ -66,6 +70,7 @@ def structure(
     made |= {name: [0] * (2 * n + 1) for name in ("owner", "visit", "spare")}
     made |= {"peer": peers, "back": back, "works": works, "alive": alive}
     made |= {"up": [[0] * len(row) for row in peers], "pos": [[0] * max(1, len(row)) for row in peers]}
+    made["good_links"] = made["up"] if good_links is None else good_links
     truth = Truth(**made)
     work_out(truth, root, most)
     return truth
@@ -136,7 +141,7 @@ def entry_at(truth: Truth, top: int, p: int, column: Any) -> Any:
 
 
 def work_out(truth: Truth, root: int, most: int) -> None:
-    """Compute all fields of `truth` after `alive`: the links in use, the partitions, the trees and the rings.
+    """Compute the fields of `truth` from `up` on: the links in use, the partitions, the trees and the rings.
 
     `root` is the configured root, or NONE. `most` is the number of links that a node may use.
     """

@@ -1,9 +1,8 @@
 """Estimates whether nodes are still measuring which of their links are good enough to use.
 
-Where links are measured, the layers are judged by the links in use, so nodes that use no link yet count as correct. A poor
-link is never used, which looks the same as a link that is not used yet. The measurement therefore counts as running for the
-time that a good link needs, from the start and from each command that may have brought new links. The changes of a trace
-do not count, like the steps of mobile nodes: they may never end.
+The web UI uses the estimate to explain why links are still unused, and to hurry through that time. The judges do not use
+it. The measurement counts as running for the time that a good link needs, from the start and from each command that may
+have brought new links. The changes of a trace do not count, like the steps of mobile nodes: they may never end.
 """
 
 from math import log

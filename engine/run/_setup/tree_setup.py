@@ -45,8 +45,14 @@ class TreeSetup:
             return bool(sim.now >= PATIENCE * self._enough_s)
         layers = simulation.spec.layers
         judged_below = sum(layer.judge is not None for layer in layers[: layers.index(self._layer)])
+        if sim.now >= self._enough_s:
+            return True
         # `judged` counts the wrong variables of each layer, from the bottom up.
-        return sim.now >= self._enough_s or not any(simulation.judged()[:judged_below])
+        wrong = simulation.judged()[:judged_below]
+        # A tree over the links in use is enough, so unused good links, which count in one layer, must not delay it.
+        if simulation.by_use and sum(map(bool, wrong)) == 1:
+            wrong = simulation._judged_by_use()[:judged_below]
+        return not any(wrong)
 
     def _waits(self, simulation: Simulation) -> Any:
         """Return the per-node input that tells the nodes to wait for the tree."""
