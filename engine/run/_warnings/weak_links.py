@@ -21,6 +21,7 @@ from engine.run._setup.link_selection import (
 )
 from engine.run._setup.link_selection import LUCK as LUCK
 from engine.run._setup.setup import Setup
+from engine.run._warnings.radio_fit import radio_partitions
 from engine.scenario.scenario import Scenario
 
 USABLE = 0.5
@@ -151,7 +152,11 @@ def weak_routes(made: Setup) -> list[RunWarning]:
     if spec.has_routing and made.params[ROUTE_METRIC.name] == "etx":
         return []
     # A link's quality is a pair of delivery ratios, one for each direction. The worse direction is counted.
-    if not (weak_links := sum(min(ratios) < USABLE for ratios in network.quality or ())):
+    # Routes take only links that work in both directions, so a one-way link does no harm.
+    one_way = {way for way, ratio in network.first_ratios().items() if not ratio}
+    qualities = zip(network.links, network.quality or (), strict=False)
+    weak_links = sum(min(x) < USABLE and one_way.isdisjoint([(a, b), (b, a)]) for (a, b), x in qualities)
+    if not weak_links:
         return []
     remedy = f' Set "{ROUTE_METRIC.title}" to the expected number of transmissions.' * spec.has_routing
     return WarningKind.WEAK_ROUTES.of(
@@ -269,9 +274,9 @@ def _too_strict(made: Setup, name: str) -> list[RunWarning]:
 
     def partitions(step: int) -> int:
         """Count the partitions that remain with only the links whose delivery ratio is at least `step` / STEPS."""
-        return len(usable(made, step / STEPS + LUCK - 1e-9).components())
+        return len(radio_partitions(usable(made, step / STEPS + LUCK - 1e-9)))
 
-    parts = usable(made).components()
+    parts = radio_partitions(usable(made))
     if len(parts) == 1 or len(parts) <= (fewest_partitions := partitions(1)):
         return []
     # Suggest the highest threshold that leaves no more partitions than the lowest threshold does.
@@ -286,7 +291,7 @@ def _too_strict(made: Setup, name: str) -> list[RunWarning]:
     )
     return WarningKind.STRICT_THRESHOLD.of(
         f"{name} = {threshold:g} excludes so many weak links that the network falls into about {len(parts):,} "
-        f"partitions; the largest has {len(parts[0]):,} of {network.n:,} nodes. "
+        f"partitions; the largest has {len(parts[0]):,} of {sum(map(len, parts)):,} nodes. "
         f"With {name} = {better_threshold:g}{quality_out_advice}, the weak links between them are used",
         params=[name, quality_out] if quality_out_advice else [name],
     )
