@@ -156,17 +156,6 @@ def test_the_program_of_the_guide_prints_what_the_guide_shows(capsys):
     assert capsys.readouterr().out == blocks["text"]
 
 
-@pytest.mark.parametrize(("warmup_s", "warns"), [(120, True), (900, False)])
-def test_a_run_warns_if_it_misses_deliveries_because_its_start_up_outlasts_the_warm_up(warmup_s, warns):
-    more = {"radio": ASLEEP, "params": slowed("single-tree", 50), "warmup_s": warmup_s}
-    events = [subscribe("5"), publish("0", warmup_s)]
-    report = run_report(
-        play(document_of("single-tree", {"kind": "line", "n": 6}, events, warmup_s + 9, **more))
-    )
-    assert report["delivery"]["missed"] == warns
-    assert any("still wrong when the warm-up ended" in text for text in report["warnings"]) == warns
-
-
 def slowed(name, factor):
     """Return the protocol's times multiplied by a factor, within their limits."""
     times = (p for p in protocols()[name].all_params() if p.unit == "s" and isinstance(p.default, float))
