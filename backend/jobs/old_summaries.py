@@ -3,6 +3,7 @@
 Nobody continues such a sweep, so the summary of an unfinished sweep would lag behind its rows for ever. It is computed
 from the rows instead. Format 1 does not count unhealed runs, and names the wrong worst run for some metrics. Both also
 follow from the rows, and so does the reach, which formats 1 to 5 lack. Reading rows needs the extra `spark`.
+Before format 7, the total energy follows from the rows, and the incomparable points follow from the document.
 """
 
 import json
@@ -17,7 +18,9 @@ from backend.jobs.row_statistics import StoredRows
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, _extension
+from engine.sweeps._incomparable import incomparable_points
 from engine.sweeps._reach import REACH_COLUMNS, Reaches
+from engine.sweeps._total_energy import TOTAL
 from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.metrics import declaration
 from engine.sweeps.problems import Problems
@@ -106,6 +109,25 @@ def _with_reach(folder: Folder, summary: dict[str, Any]) -> dict[str, Any]:
     return summary | {"reach_warning": warning, "points": points}
 
 
+def _with_total_energy(folder: Folder, summary: dict[str, Any]) -> dict[str, Any]:
+    """Return a summary of the folder with the statistics of a total energy that only its rows can give."""
+    points = summary["points"]
+    if (
+        not points
+        or TOTAL in points[0]["metrics"]
+        or TOTAL not in folder.sweep().metrics
+        or not _can_read_rows()
+    ):
+        return summary
+    with suppress(OSError, ScenarioError):  # an intact summary stays readable beside a damaged chunk
+        of_rows = json.loads(_summary_of_rows(folder.path))
+        if of_rows["runs_done"] == summary.get("runs_done"):
+            for point, found in zip(points, of_rows["points"], strict=True):
+                point["metrics"][TOTAL] = found["metrics"][TOTAL]
+            summary["differences"] += [pair for pair in of_rows["differences"] if pair["metric"] == TOTAL]
+    return summary
+
+
 def all_points(folder: Folder) -> Iterator[dict[str, Any]]:
     """Yield the statistics of every parameter combination of a sweep that another engine version left unfinished."""
     return _stored_rows(folder).points()
@@ -113,6 +135,14 @@ def all_points(folder: Folder) -> Iterator[dict[str, Any]]:
 
 def current_summary(folder: Folder) -> dict[str, Any] | None:
     """Return the latest summary of a sweep in the current format, or None if there is none yet. Raises DamagedFile."""
+    summary = _with_statistics(folder)
+    if summary is None or "incomparable" in summary:
+        return summary
+    return summary | {"incomparable": incomparable_points(folder.sweep(), MAX_POINTS)}
+
+
+def _with_statistics(folder: Folder) -> dict[str, Any] | None:
+    """Return the latest summary, with all that its format lacks and its rows can tell. Raises DamagedFile."""
     # If another engine version left the sweep unfinished, its summary file may lag behind the stored rows.
     if is_abandoned(folder):
         return _with_reach(folder, {"engine": folder.engine, **json.loads(_summary_of_rows(folder.path))})
@@ -126,6 +156,8 @@ def current_summary(folder: Folder) -> dict[str, Any] | None:
                 statistics.update(corrections(folder.path).of(point["point"], metric))
     if folder.versions().format <= 5 and folder.local:
         summary = _with_reach(folder, summary)
+    if folder.versions().format <= 6 and folder.local:
+        summary = _with_total_energy(folder, summary)
     # Add the fields about failed and warned runs that an older summary lacks.
     if "warnings" in summary:
         return summary

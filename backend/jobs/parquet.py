@@ -18,6 +18,7 @@ import pyarrow.parquet as pq
 from backend.jobs.csv_cells import FORMULA
 from engine.sweeps import Folder, Plan
 from engine.sweeps._columns import AXIS_PREFIX
+from engine.sweeps._total_energy import PARTS, TOTAL
 from engine.sweeps.axes import RowType
 from engine.sweeps.damage import DamagedFile, matches_checksum
 from engine.sweeps.folder import UNRECORDED_ENGINE, chunk_name
@@ -67,12 +68,20 @@ def _current_names(stored: Sequence[str], columns: Iterable[str]) -> dict[str, s
     return {name: renamed.get(name, name) for name in stored}
 
 
+def _with_total_energy(table: pa.Table) -> pa.Table:
+    """Return the rows with the total energy, if they have only its parts."""
+    if TOTAL in table.column_names or not {*PARTS} <= {*table.column_names}:
+        return table
+    return table.append_column(TOTAL, pc.add(*(table[part] for part in PARTS)))
+
+
 def _table(path: Source, columns: Sequence[str]) -> pa.Table:
     """Read these columns of a chunk, filling in the columns and default metrics that an old chunk lacks."""
     file = pq.ParquetFile(path)
     names = _current_names(file.schema_arrow.names, columns)
-    table = file.read(columns=[stored for stored, name in names.items() if name in columns])
-    table = table.rename_columns([names[stored] for stored in table.column_names])
+    needed = {*columns, *(PARTS if TOTAL in columns else ())}
+    table = file.read(columns=[stored for stored, name in names.items() if name in needed])
+    table = _with_total_energy(table.rename_columns([names[stored] for stored in table.column_names]))
     for name in set(columns) - set(table.column_names):
         value = UNRECORDED_ENGINE if name == "engine" else None
         table = table.append_column(name, pa.repeat(value, table.num_rows))

@@ -140,6 +140,16 @@ class SweepWarning(BaseModel):
     message: str = Field(description="names the runs and the points, and quotes the first run")
 
 
+class SweepIncomparable(BaseModel):
+    """Points that one metric cannot compare with the points that differ from them only on one axis."""
+
+    metric: str
+    axis: str = Field(description="the first path of the axis")
+    reason: str = Field(description='a clause that follows "because"')
+    instead: str | None = Field(description="a related metric that can compare them; null: there is none")
+    points: list[int]
+
+
 class SweepSummary(BaseModel):
     """Statistics of the runs finished so far."""
 
@@ -153,6 +163,7 @@ class SweepSummary(BaseModel):
     reach_warning: str | None = Field(
         default=None, description="the compared values that reach clearly fewer subscribers than their rivals"
     )
+    incomparable: list[SweepIncomparable] = Field(default=[], json_schema_extra={"x-optional": True})
     points: list[SweepPoint] = []
     differences: list[SweepDifference] = []
     truncated: bool = Field(False, description="there are more points; summary.csv has all")

@@ -8,11 +8,12 @@ import numpy as np
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from backend.jobs.parquet import _current_names, opened
+from backend.jobs.parquet import _current_names, _with_total_energy, opened
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, _extension, _sources, load_sweep
 from engine.sweeps._columns import axis_columns
 from engine.sweeps._reach import REACH_COLUMNS, Reaches
+from engine.sweeps._total_energy import with_total_energy
 from engine.sweeps.damage import REPAIR, DamagedFile, matches_checksum
 from engine.sweeps.folder import FORMAT, UNRECORDED_ENGINE, chunk_name
 from engine.sweeps.problems import _COLUMNS, OF_DELIVERIES, Problems, _sweep_warnings, format_warning
@@ -31,6 +32,8 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     table = table.rename_columns(
         list(_current_names(table.column_names, axis_columns(sweep).values()).values())
     )
+    if _format_of(table) <= 6:
+        sweep, table = with_total_energy(sweep), _with_total_energy(table)
     columns = table.select(
         [name for name in (*_COLUMNS, *REACH_COLUMNS) if name in table.column_names]
     ).to_pydict()

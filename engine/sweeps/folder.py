@@ -35,6 +35,7 @@ from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.documents.locations import local_path
 from engine.scenario.scenario import dump
+from engine.sweeps._total_energy import with_total_energy
 from engine.sweeps.damage import DamagedFile, checksum, matches_checksum
 from engine.sweeps.document import Sweep, load_sweep, sweep_id
 from engine.sweeps.files import Files, LocalFiles
@@ -305,7 +306,8 @@ class Folder:
         # For the results of another engine version, take the list of metrics from the stored summary.
         with suppress(DamagedFile):  # the rows stay readable
             if self.engine != ENGINE_VERSION and (points := (self.read_summary() or {}).get("points")):
-                return replace(sweep, metrics=tuple(points[0]["metrics"]))  # the defaults may have changed
+                sweep = replace(sweep, metrics=tuple(points[0]["metrics"]))  # the defaults may have changed
+                return with_total_energy(sweep)
         return sweep
 
     def plan(self, runs: int | None = None) -> Plan | None:

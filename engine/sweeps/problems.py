@@ -11,6 +11,7 @@ from typing import Any, ClassVar
 from engine.core.errors import ScenarioError
 from engine.run._measure.metrics import METRICS
 from engine.sweeps._absent_nodes import affected_by_absent_nodes
+from engine.sweeps._incomparable import incomparable_warnings
 from engine.sweeps._late_subscriptions import may_subscribe_late
 from engine.sweeps._warnings import Affected, in_rows, merged
 from engine.sweeps.grid import Sweep
@@ -58,7 +59,7 @@ _FREE_CLIENTS = (
 _OF_UTILISATION = ("mean_channel_utilisation", "most_channel_utilisation")
 _OF_RADIO_TIME = (
     *("air_time_s", "most_air_time_s", "most_air_time_share", "mean_radio_on_share", "most_radio_on_share"),
-    *("energy_j", "most_energy_j", "listening_j", "least_battery_days", *_OF_UTILISATION),
+    *("total_energy_j", "energy_j", "most_energy_j", "listening_j", "least_battery_days", *_OF_UTILISATION),
 )
 _EMPTY_FRAMES = re.compile('"(token-ring|corrupt-messages|inject)"')
 """Finds the built-in protocol and the commands in a document that can send such a frame without a publication."""
@@ -217,5 +218,6 @@ def _sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | No
         *failures,
         *(warning["message"] for warning in of_runs),
         summary.get("reach_warning"),
+        *incomparable_warnings(sweep),
     ]
     return list(filter(None, messages))

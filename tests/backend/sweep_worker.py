@@ -25,6 +25,7 @@ import pyarrow.parquet as pq
 from engine import ENGINE_VERSION
 from engine.run.batch import play_one
 from engine.sweeps import Folder, Plan, Sweep
+from engine.sweeps._incomparable import incomparable_points
 from engine.sweeps._reach import REACH_COLUMNS, Reaches
 from engine.sweeps.problems import _COLUMNS, Problems
 from engine.sweeps.rows import Rows, row_columns
@@ -102,6 +103,7 @@ def summarise(folder: Folder, sweep: Sweep, rows: list[dict[str, Any]]) -> None:
     reaches = Reaches(sweep)
     reaches.add({name: [row.get(name) for row in rows] for name in ("point", *REACH_COLUMNS)})
     tree |= {"reach_warning": reaches.warning(), "points": reaches.added_to(points)}
+    tree["incomparable"] = incomparable_points(sweep, sweep.points)
     folder.write("summary.json", json.dumps({**tree, "differences": [], "truncated": False}).encode())
 
 

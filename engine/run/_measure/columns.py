@@ -1,9 +1,11 @@
 """Computes metrics by the names of their columns, such as `delay_s.p95`, for comparisons, time series and sweeps."""
 
 from collections.abc import Mapping, Sequence
+from functools import cache
 from typing import Any
 
 from engine.documents.wording import one_of
+from engine.run._measure.comparability import Incomparable, Rival
 from engine.run._measure.metrics import METRICS, Metric, Results
 from engine.run._measure.percentiles import delay_percentiles
 
@@ -20,6 +22,24 @@ def declaration(name: str) -> Metric:
 def alternatives(name: str, known: Sequence[str]) -> str:
     """Return the phrase of an error message that suggests known columns instead of `name`."""
     return one_of(name, [column for column in known if declaration(column).is_offered], 40)
+
+
+def incomparable(names: Sequence[str], rivals: Sequence[Rival]) -> dict[str, Incomparable]:
+    """Return those of the columns by which these rivals must not be ranked, each with the reason and an alternative."""
+    applies = cache(lambda obstacle: len(rivals) > 1 and obstacle.applies(rivals))
+
+    def why_not(name: str, tried: tuple[str, ...] = ()) -> Incomparable | None:
+        for obstacle, instead in declaration(name).obstacles:
+            if applies(obstacle):
+                # The alternative may meet an obstacle too, and then its own alternative is tried.
+                if instead in tried:
+                    instead = None
+                elif instead and (further := why_not(instead, (*tried, name))):
+                    instead = further["instead"]
+                return {"reason": obstacle.reason, "instead": instead}
+        return None
+
+    return {name: why for name in names if (why := why_not(name))}
 
 
 def parts_of(names: Sequence[str]) -> set[Metric]:

@@ -5,6 +5,7 @@ from typing import Annotated, Any, Literal, NotRequired
 from pydantic import Field
 from typing_extensions import TypedDict
 
+from engine.run._measure.comparability import Incomparable
 from engine.run._measure.reach import Standing
 
 
@@ -122,6 +123,12 @@ class Figures(TypedDict):
         Field(
             description="the rows of the comparison's table, by the names that the metrics have in a sweep"
         ),
+    ]
+    incomparable: NotRequired[
+        Annotated[
+            dict[str, Incomparable] | None,
+            _optional("the metrics that must not rank the runs at the same simulated time, if there are any"),
+        ]
     ]
     preliminary: NotRequired[
         Annotated[

@@ -130,6 +130,27 @@ describe('the comparison table', () => {
     expect(row(runs, 'meanwhile 80')).toEqual(['12 of 14', '14 of 14 best'])
   })
 
+  test('marks no value of a metric that cannot compare the runs, says why, and does not sweep it', () => {
+    const why = { reason: 'the clocks differ', instead: 'delivery_ratio' }
+    const incomparable = {
+      bytes: { reason: 'trains count once', instead: 'air_time_s' },
+      healed_s: why,
+      delivery_while_healing: why,
+    }
+    const runs = [psvr, flooding].map((run) => ({ ...run, figures: { ...run.figures, incomparable } }))
+    expect(row(runs, 'bytes')).toEqual(['7.4 MB', '820 kB'])
+    expect(row(runs, 'healed 80')).toEqual(['27 s', '3.5 s'])
+    expect(row(runs, 'meanwhile 80')).toEqual(['12 of 14', '14 of 14'])
+    expect(row(runs, 'energy_j')).toEqual(['58.2 J', '950 mJ best'])
+    expect(totalsOf(runs)).not.toContain('fewest bytes')
+    expect(notesOf(runs)).toEqual([
+      'Bytes sent are not comparable, because trains count once; compare the air time instead.',
+      'Time to heal and delivery ratio while healing are not comparable, because the clocks differ; compare the delivery ratio instead.',
+    ])
+    const scenario = { version: 1, topology: { kind: 'line' }, protocol: { name: 'psvr' } } as const
+    expect(questionOf(runs, scenario, []).metrics).toEqual(Object.keys(METRICS).filter((x) => x !== 'bytes'))
+  })
+
   test('labels each metric as a sweep does', () => {
     const labels = rowsOf([psvr, flooding]).map(({ label }) => label.toLowerCase())
     expect(labels.slice(0, -3)).toEqual(Object.keys(METRICS).map((name) => measureOf(name).title))
@@ -519,7 +540,7 @@ describe('sleeping radios', () => {
   test('bytes and energy do not pass for their load', () => {
     const runs = [tree, asleep('Flood', 116, 0.048, { metrics: { ...flood.figures.metrics, most_bytes: 9 } })]
     expect(totalsOf(runs)).toBe('')
-    expect(rowsOf(runs).map(({ label }) => label)).toContain('Energy use, without wake-ups')
+    expect(rowsOf(runs).map(({ label }) => label)).toContain('Energy use for sending and receiving')
   })
 
   test('the head of a run that delivers too little says so beside its battery life', () => {

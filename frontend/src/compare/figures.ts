@@ -6,7 +6,7 @@ import type { ScenarioEvent } from '../run/scenario'
 import { DELIVERY_RATIO, REACH, formatMeasure, measureOf, type Measure } from '../sweep/measures'
 import { isStarred, shareText } from '../sweep/standing'
 import { quantityText } from '../util/units'
-import type { Figures, HealingFigures } from '../wire/messages.gen'
+import type { Figures, HealingFigures, Incomparable } from '../wire/messages.gen'
 
 export interface ComparedFigures {
   title: string
@@ -35,6 +35,8 @@ export interface Row {
 
 interface Measured {
   key: string
+  /** The metric of sweeps that the row shows. By default, it is the key. */
+  metric?: string
   label: string
   help: string
   /** By default, less is better. */
@@ -67,6 +69,10 @@ const isReachOpen = ({ standing }: Figures): boolean => standing.caveats.include
 
 export const differInReachability = (runs: readonly ComparedFigures[]): boolean =>
   runs.some(({ figures }) => figures.standing.reachability === 'different')
+
+/** Returns why the runs must not be ranked by this metric, or undefined if they may be. */
+export const obstacleTo = (metric: string, runs: readonly ComparedFigures[]): Incomparable | undefined =>
+  runs.map(({ figures }) => figures.incomparable?.[metric]).find(Boolean)
 
 /** Returns a value with its unit. Delays are shown in seconds, and totals with a prefix that suits their size. */
 function textOf(value: number, { unit, group }: Measure): string {
@@ -130,9 +136,9 @@ export const hasStopped = ({ t }: Figures, runs: readonly ComparedFigures[]): bo
 
 /** Builds the row of one metric, with a cell for each run, and marks the best cells. */
 function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
-  const { key, label, help, better, ofReachable } = measured
+  const { key, metric = key, label, help, better, ofReachable } = measured
   const isDiluted = NEED_TRAFFIC.includes(key) && runs.some(({ figures }) => figures.traffic_gap)
-  const isRanked = !isDiluted && !(ofReachable && differInReachability(runs))
+  const isRanked = !isDiluted && !obstacleTo(metric, runs) && !(ofReachable && differInReachability(runs))
   const cells = runs.map(({ figures }): Cell => {
     const value = measured.value(figures)
     const own = hasStopped(figures, runs) ? 'not comparable' : (measured.state?.(figures) ?? 'final')
@@ -151,8 +157,7 @@ function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
   const ties = ({ text, value }: Cell): boolean => text === top?.text || value === top?.value
   if (top && !isOpen && final.some((cell) => !ties(cell) && cost(cell) > cost(top)))
     for (const cell of eligible) cell.best = ties(cell)
-  const omitted = key === 'energy_j' && lifeMetricOf(runs) ? ', without wake-ups' : ''
-  return { key, label: label + omitted, help, cells }
+  return { key, label, help, cells }
 }
 
 export const metricRow = (key: string, runs: readonly ComparedFigures[]): Row => rowOf(measuredOf(key), runs)
@@ -192,6 +197,7 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
     rowOf(
       {
         key: `healed ${t}`,
+        metric: 'healed_s',
         label: cause ? `Healed after ${titleWithNouns(cause, name)}${others}` : 'Ready after the start',
         help: 'The time until the state of every node was correct.',
         state: (f) => healingState(after(t, f), shortest),
@@ -206,6 +212,7 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
     rowOf(
       {
         key: `meanwhile ${t}`,
+        metric: 'delivery_while_healing',
         label: cause
           ? `Delivered while healing after ${titleWithNouns(cause, name)}`
           : 'Delivered during the start-up',

@@ -2,6 +2,7 @@
 import { andList, count, durationText, momentText, plural } from '../util/format'
 import { groupsOf } from '../util/lists'
 import { OVERLOADED, offText } from '../radioUse/sleeping'
+import { notComparable } from '../sweep/incomparable'
 import { REACH, measureOf } from '../sweep/measures'
 import { STARRED, butOf, caveatOf, concerning, keeping, shareText } from '../sweep/standing'
 import type { Figures, Standing } from '../wire/messages.gen'
@@ -215,6 +216,15 @@ export function marksOf(runs: readonly ComparedFigures[], rows: readonly Row[]):
   ]
 }
 
+/** Returns a note for each reason why metrics do not rank the runs. */
+function obstacleNotes(runs: readonly ComparedFigures[]): string[] {
+  const all = Object.entries(runs.find(({ figures }) => figures.incomparable)?.figures.incomparable ?? {})
+  return groupsOf(all, ([, { reason }]) => reason).map((group) => {
+    const [measures, whys] = [group.map(([key]) => measureOf(key)), group.map(([, why]) => why)]
+    return `${notComparable(measures, whys)}.`
+  })
+}
+
 /** Returns notes about what the metrics leave out, and why. */
 export function notesOf(runs: readonly ComparedFigures[]): string[] {
   const stopped = runs.filter(({ figures }) => hasStopped(figures, runs))
@@ -227,6 +237,7 @@ export function notesOf(runs: readonly ComparedFigures[]): string[] {
     ...(differInReachability(runs)
       ? ['The runs differ in who is reachable, so rows that count only reachable subscribers are not ranked.']
       : []),
+    ...obstacleNotes(runs),
     ...runs
       .filter(({ figures }) => figures.is_overloaded)
       .map(({ title }) => `${title} overloads the channel, so its radio times and delays are not validated.`),

@@ -5,13 +5,14 @@ import { isSameValue } from '../sweep/compositeAxes'
 import { pathOf, type Axis, type PlainAxis, type SweepDocument, type Value } from '../sweep/document'
 import { paramValue } from '../run/paramText'
 import type { Param, Protocol } from '../wire/messages.gen'
-import { metricsOf, type ComparedFigures } from './figures'
+import { metricsOf, obstacleTo, type ComparedFigures } from './figures'
 
 const SEEDS = 30
 
 /**
  * Returns a sweep with the same network, traffic and faults up to the present moment, and an axis for what differs
- * between the runs. Events that one of the protocols does not support are left out.
+ * between the runs. Events that one of the protocols does not support are left out, and so are metrics that cannot
+ * compare the runs.
  */
 export function questionOf(
   runs: readonly ComparedFigures[],
@@ -28,6 +29,9 @@ export function questionOf(
     (event) => (event.t ?? 0) <= t && compared.every((protocol) => fits(event, protocol)),
   )
   const own = runs.flatMap(({ figures }) => Object.keys(figures.own_metrics ?? {}))
+  const comparable = [...metricsOf(runs), 'healed_s', 'delivery_while_healing'].filter(
+    (metric) => !obstacleTo(metric, runs),
+  )
   return {
     version: 1,
     name: `Is it always so? ${runs.map(({ title }) => title).join(', ')}`.slice(0, 200),
@@ -36,7 +40,7 @@ export function questionOf(
     repetitions: SEEDS,
     first_seed: 1,
     ...(axes[0] ? { compare: pathOf(axes[0]) } : {}),
-    metrics: [...metricsOf(runs), 'healed_s', 'delivery_while_healing', ...new Set(own)],
+    metrics: [...comparable, ...new Set(own)],
   }
 }
 

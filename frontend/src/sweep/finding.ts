@@ -2,7 +2,7 @@
 import { capitalise, count, plural } from '../util/format'
 import { sortBy } from '../util/lists'
 import type { SweepDifference } from '../wire/messages.gen'
-import { answer } from './answer'
+import { answer, kinds } from './answer'
 import type { Answer } from './answer'
 import { whichIsBest } from './best'
 import type { ChartSpec } from './charts/spec'
@@ -10,13 +10,14 @@ import { valueName } from './dimensions'
 import type { Dimension } from './dimensions'
 import { effectOf, trend } from './effect'
 import { HEALING_TIME, whichHealsFastest } from './healing'
+import { notComparable } from './incomparable'
 import { few, relating, withInterval } from './intervals'
 import { DELIVERY_RATIO, formatMeasure } from './measures'
 import type { Measure } from './measures'
 import { differInReachability, everybodyReached, sharesOfAll, withReach } from './reach'
 import type { Relative } from './relative'
 import { relativeAnswer } from './relativeText'
-import { fixedAxes, type Cell, type View } from './results'
+import { fixedAxes, obstacleOf, type Cell, type View } from './results'
 import { STARRED } from './standing'
 
 /** Which runs the cells are made of. */
@@ -102,6 +103,10 @@ function answerOf(shown: Shown): Answer {
     ...roles.filter(({ dim }) => dim?.key === shown.compared),
     ...roles.filter(({ dim }) => dim?.key !== shown.compared),
   ]
+  // A ranking holds at each value of the other axis, whereas an answer without a ranking is about both axes.
+  const answered = shown.cells.filter((c) => !third?.at(c))
+  const why = obstacleOf(answered, asked?.dim, asked?.dim?.key === shown.compared ? null : other?.dim)
+  if (why) return answer(notComparable([shown.measure], [why]))
   if (asked?.dim && asked.dim.key === shown.compared && !other && shown.measure.name === HEALING_TIME) {
     const compared = shown.cells.map((c) => ({ ...c, si: asked.at(c), xi: 0 }))
     return whichHealsFastest(compared, shown.measure, asked.dim, relating(shown.differences, HEALING_TIME))
@@ -151,6 +156,11 @@ function answerAlong(
     if (cells.every(({ biased }) => biased)) return answer(`${name}: too few subscribers are reached to tell`)
     const best = whichIsBest(cells, measure, asked, other, relating(differences, measure.name))
     if (!other) return best
+    const why = obstacleOf(all, other)
+    if (why) {
+      const effect = `${notComparable([{ ...measure, title: `${measure.title} across ${kinds(other)}` }], [why])}.`
+      return { ...best, details: [...best.details, effect] }
+    }
     const { text, open } = effectOf(cells, other, asked, measure.title)
     const effect = `${capitalise(text)}${withReach(all, [other], measure)}.`
     return { ...best, details: [...best.details, effect], open: best.open || open }

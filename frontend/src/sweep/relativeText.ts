@@ -3,10 +3,12 @@ import { andList, capitalise, count, plural } from '../util/format'
 import { groupsOf, maxBy, minBy, sortBy, sumBy } from '../util/lists'
 import { answer, named, where, type Answer } from './answer'
 import { valueName, withUnit, type Dimension } from './dimensions'
+import { notComparable } from './incomparable'
 import { equal, few, mean, meanTexts } from './intervals'
+import { measureOf } from './measures'
 import { withReach } from './reach'
 import type { Relative } from './relative'
-import type { Cell } from './results'
+import { obstacleOf, type Cell } from './results'
 
 /** A headline has room for so many values of the reference's axis. */
 const MOST_RIVALS = 3
@@ -35,6 +37,8 @@ export function relativeAnswer(
   if (all.length && !others.length) return answer(`${name}: the chart shows only the reference`)
   const cells = others.filter(({ spread }) => spread.mean !== null)
   if (!cells.length) return answer(`${name}: no pair of runs can be compared`)
+  const why = obstacleOf(cells, dim)
+  if (why) return answer(notComparable([measureOf(measure.name)], [why]))
 
   const textsOf = meanTexts(all, measure)
   function text(cell: Cell, withMargin = false): string {

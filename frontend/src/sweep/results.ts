@@ -1,6 +1,13 @@
 /** Selects the points of a sweep that a chart shows. */
 import { groupsOf, maxBy } from '../util/lists'
-import type { Standing, SweepDots, SweepPoint, SweepSpread, SweepSummary } from '../wire/messages.gen'
+import type {
+  Incomparable,
+  Standing,
+  SweepDots,
+  SweepPoint,
+  SweepSpread,
+  SweepSummary,
+} from '../wire/messages.gen'
 import { valueKey } from './dimensions'
 import type { Dimension } from './dimensions'
 import { plainAxes } from './document'
@@ -56,7 +63,16 @@ export interface Cell {
   biased: boolean
   /** By the key of an axis: how its reach compares along that axis. Missing if the metric is the reach itself. */
   standings?: Record<string, Standing>
+  /** By the key of an axis of the chart: why the metric cannot compare the cell along that axis. */
+  incomparable?: Record<string, Incomparable>
 }
+
+/** Returns why the metric cannot compare some of the cells along one of these axes, or undefined if it can. */
+export const obstacleOf = (
+  cells: readonly Cell[],
+  ...axes: (Dimension | null | undefined)[]
+): Incomparable | undefined =>
+  axes.flatMap((axis) => cells.flatMap(({ incomparable }) => (axis && incomparable?.[axis.key]) ?? []))[0]
 
 /** Returns the keys of the axes that the view uses as x, series and facet. An unused role is an empty string. */
 export function rolesOf(view: View): { x: string; series: string; facet: string } {
@@ -175,6 +191,9 @@ export function cellsOf(
   const measure = measureOf(view.metric)
   const shown = dims.filter(({ key, values }) => Object.values(roles).includes(key) && values.length > 1)
   const ranked = shown.find(({ key }) => key === compared) ?? shown.find(({ numeric }) => !numeric)
+  const obstacles = (summary.incomparable ?? [])
+    .filter(({ metric, axis }) => metric === view.metric && shown.some(({ key }) => key === axis))
+    .map(({ axis, points, reason, instead }) => ({ axis, points: new Set(points), why: { reason, instead } }))
   return summary.points
     .flatMap((point): Cell[] => {
       const spread = point.metrics[view.metric]
@@ -187,7 +206,11 @@ export function cellsOf(
         Object.entries(point.standings).map(([key, standing]) => [key, concerning(standing, [measure])]),
       )
       const biased = isStarred(ranked && standings[ranked.key], measure) || !!spread.unhealed
-      return [{ point: point.point, xi, si, fi, spread, biased, ...(!measure.is_reach && { standings }) }]
+      const cell: Cell = { point: point.point, xi, si, fi, spread, biased }
+      if (!measure.is_reach) cell.standings = standings
+      for (const { axis, points, why } of obstacles)
+        if (points.has(cell.point)) cell.incomparable = { ...cell.incomparable, [axis]: why }
+      return [cell]
     })
     .toSorted((a, b) => a.fi - b.fi || a.si - b.si || a.xi - b.xi)
 }

@@ -770,6 +770,8 @@ export interface Figures {
   settled: SettledDeliveries;
   /** the rows of the comparison's table, by the names that the metrics have in a sweep */
   metrics: Record<string, number | null>;
+  /** the metrics that must not rank the runs at the same simulated time, if there are any */
+  incomparable?: Record<string, Incomparable> | null;
   /** the cost, delays and duplicates of the publications that are final in this run; only while none of them is final in all compared runs */
   preliminary?: Record<string, number | null> | null;
   /** the metric `transmissions_per_publication`, without control messages */
@@ -1064,6 +1066,14 @@ export interface InFlight {
   offset: number;
   /** in order of arrival */
   messages: MessageInFlight[];
+}
+
+/** Why rivals are not ranked by a metric. */
+export interface Incomparable {
+  /** a clause that follows "because" */
+  reason: string;
+  /** a related metric that can compare these rivals; null: there is none */
+  instead: string | null;
 }
 
 /** The internal state of the selected node. */
@@ -2775,6 +2785,18 @@ export interface SweepGone {
   id: string;
 }
 
+/** Points that one metric cannot compare with the points that differ from them only on one axis. */
+export interface SweepIncomparable {
+  metric: string;
+  /** the first path of the axis */
+  axis: string;
+  /** a clause that follows "because" */
+  reason: string;
+  /** a related metric that can compare them; null: there is none */
+  instead: string | null;
+  points: number[];
+}
+
 /** The network at the start of a run. */
 export interface SweepNetwork {
   facts: NetworkFacts;
@@ -2877,6 +2899,7 @@ export interface SweepSummary {
   warnings: SweepWarning[];
   /** the compared values that reach clearly fewer subscribers than their rivals */
   reach_warning: string | null;
+  incomparable?: SweepIncomparable[];
   points: SweepPoint[];
   differences: SweepDifference[];
   /** there are more points; summary.csv has all */

@@ -134,7 +134,7 @@ export const SHAPES = {
 
   FieldValue: {"name": "string", "value": "string"},
 
-  Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "standing": "Standing", "settled": "SettledDeliveries", "metrics": {"map": {"any": ["number", "null"]}}, "preliminary": {"any": ["undefined", {"any": [{"map": {"any": ["number", "null"]}}, "null"]}]}, "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "delay_p95_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "is_overloaded": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "traffic_gap": {"any": ["undefined", {"any": ["TrafficGap", "null"]}]}, "off_node": {"any": ["undefined", {"any": ["string", "null"]}]}, "own_metrics": {"any": ["undefined", {"any": [{"map": "OwnMetricFigure"}, "null"]}]}, "healings": {"list": "HealingFigures"}},
+  Figures: {"t": "number", "warmup_s": {"any": ["undefined", {"any": ["number", "null"]}]}, "protocol": {"map": "unknown"}, "radio": {"map": "unknown"}, "publications": "number", "pending": "number", "kept": "number", "expected": "number", "delivered": "number", "awaited": "number", "standing": "Standing", "settled": "SettledDeliveries", "metrics": {"map": {"any": ["number", "null"]}}, "incomparable": {"any": ["undefined", {"any": [{"map": "Incomparable"}, "null"]}]}, "preliminary": {"any": ["undefined", {"any": [{"map": {"any": ["number", "null"]}}, "null"]}]}, "messages_per_publication": {"any": ["number", "null"]}, "messages_per_subscription": {"any": ["number", "null"]}, "last_delivery_s": {"any": ["number", "null"]}, "delay_p95_s": {"any": ["number", "null"]}, "duplicates": "number", "subscription_upkeep_per_s": {"any": ["number", "null"]}, "upkeep_per_s": {"any": ["number", "null"]}, "bytes": "number", "most_bytes": "number", "air_time_s": "number", "energy_j": "number", "is_overloaded": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "traffic_gap": {"any": ["undefined", {"any": ["TrafficGap", "null"]}]}, "off_node": {"any": ["undefined", {"any": ["string", "null"]}]}, "own_metrics": {"any": ["undefined", {"any": [{"map": "OwnMetricFigure"}, "null"]}]}, "healings": {"list": "HealingFigures"}},
 
   FileCandidate: {"format": "string", "columns": {"list": "string"}, "sheet": "string", "header": {"any": ["number", "null"]}, "size": "string", "read_as": "string", "sample": "string"},
 
@@ -175,6 +175,8 @@ export const SHAPES = {
   Hunt: {"t": "number", "state": {"is": ["open", "found", "given up"]}, "guesses": "number", "latest": {"list": "string"}, "close": "boolean"},
 
   InFlight: {"t": "number", "shared_medium": "boolean", "counts": {"map": "number"}, "held": "number", "matching": "number", "offset": "number", "messages": {"list": "MessageInFlight"}},
+
+  Incomparable: {"reason": "string", "instead": {"any": ["string", "null"]}},
 
   Inspect: {"type": {"is": ["inspect"]}, "node": "string", "t": "number", "name": "string", "layers": {"list": "LayerFacts"}, "subscriptions": {"list": "string"}, "table": {"any": ["Table", "null"]}, "messages": {"list": {"any": ["SendLine", "ReceiveLine", "LossLine", "DeliveryLine", "LayerLine", "PublicationLine", "CompletionLine"]}}, "radio_use": "Usage", "budget": {"any": ["NodeBudget", "null"]}, "sleep": {"any": ["undefined", {"any": ["SleepingRadios", "null"]}]}},
 
@@ -448,6 +450,8 @@ export const SHAPES = {
 
   SweepGone: {"id": "string"},
 
+  SweepIncomparable: {"metric": "string", "axis": "string", "reason": "string", "instead": {"any": ["string", "null"]}, "points": {"list": "number"}},
+
   SweepNetwork: {"facts": "NetworkFacts", "depth": {"any": ["number", "null"]}, "picture": {"any": ["SweepPicture", "null"]}},
 
   SweepPicture: {"x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}, "parent": {"any": [{"list": "number"}, "null"]}, "roots": {"list": "number"}, "ids": {"list": "string"}, "names": {"list": "string"}, "unit_m": {"any": ["number", "null"]}},
@@ -458,7 +462,7 @@ export const SHAPES = {
 
   SweepSpread: {"n": "number", "mean": {"any": ["number", "null"]}, "sd": {"any": ["number", "null"]}, "ci95_low": {"any": ["number", "null"]}, "ci95_high": {"any": ["number", "null"]}, "min": {"any": ["number", "null"]}, "max": {"any": ["number", "null"]}, "q": {"any": [{"list": "number"}, "null"]}, "median_run": {"any": ["number", "null"]}, "worst_run": {"any": ["number", "null"]}, "unhealed": {"any": ["number", "null"]}},
 
-  SweepSummary: {"engine": "string", "runs_done": "number", "runs_failed": "number", "first_error": {"any": ["string", "null"]}, "runs_warned": "number", "first_warning": {"any": ["string", "null"]}, "warnings": {"list": "SweepWarning"}, "reach_warning": {"any": ["string", "null"]}, "points": {"list": "SweepPoint"}, "differences": {"list": "SweepDifference"}, "truncated": "boolean"},
+  SweepSummary: {"engine": "string", "runs_done": "number", "runs_failed": "number", "first_error": {"any": ["string", "null"]}, "runs_warned": "number", "first_warning": {"any": ["string", "null"]}, "warnings": {"list": "SweepWarning"}, "reach_warning": {"any": ["string", "null"]}, "incomparable": {"any": ["undefined", {"list": "SweepIncomparable"}]}, "points": {"list": "SweepPoint"}, "differences": {"list": "SweepDifference"}, "truncated": "boolean"},
 
   SweepValues: {"problems": {"list": {"any": ["string", "null"]}}},
 

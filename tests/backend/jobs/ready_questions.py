@@ -24,6 +24,7 @@ from engine.radios.unit_disk import UnitDisk
 from engine.run._setup.checks import checked
 from engine.run.batch import columns
 from engine.scenario.scenario import as_document, load_scenario
+from engine.sweeps._incomparable import incomparable_points
 from engine.sweeps._reach import Reaches
 from engine.sweeps.metrics import null_is_unhealed
 from engine.sweeps.student_t import TABLE
@@ -188,6 +189,7 @@ def simulate(document):
         "points": reaches.added_to(points),
         "differences": differences,
         "reach_warning": reaches.warning(),
+        "incomparable": incomparable_points(sweep, sweep.points),
     }
     return {"rows": rows, "summary": summary}
 

@@ -17,6 +17,7 @@ export function tieOf(
   differences: readonly SweepDifference[],
   measure: Measure,
 ): Tie | null {
+  if (rows.some(({ cell }) => cell.incomparable)) return null
   const relate = relating(differences, measure.name)
   const sign = measure.better === 'less' ? 1 : -1
   const fair = rows.filter(({ cell }) => !cell.biased && cell.spread.mean !== null)

@@ -5,6 +5,7 @@
   import { pathsOf } from '../document'
   import { differenceText, relating } from '../intervals'
   import type { Result } from '../result.svelte'
+  import { obstacleOf, type Cell } from '../results'
 
   let { result }: { result: Result } = $props()
   const MOST_PAIRS = 500
@@ -27,6 +28,8 @@
   )
   const compared = $derived(result.dims.filter(({ key }) => key === paths?.[0]))
   const others = $derived(result.dims.filter((dim) => !compared.includes(dim)))
+  const verdict = (a: Cell, b: Cell): string =>
+    obstacleOf([a, b], ...compared) ? 'not comparable' : VERDICTS[relate(a, b)]
   const star = (point: number): string => (cells.get(point)?.biased ? '*' : '')
   const name = (point: number, dims = compared): string => pointName(values.get(point) ?? {}, dims)
 </script>
@@ -55,7 +58,7 @@
               : differenceText(mean, ci95_high === null ? null : ci95_high - mean, measure)}
           </td>
           <td class="r">
-            {VERDICTS[relate(cells.get(a)!, cells.get(b)!)]} <span class="mute">({plural(n, 'pair')})</span>
+            {verdict(cells.get(a)!, cells.get(b)!)} <span class="mute">({plural(n, 'pair')})</span>
           </td>
         </tr>
       {/each}

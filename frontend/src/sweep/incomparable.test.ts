@@ -1,0 +1,86 @@
+/** Tests that no headline compares values along an axis on which the server says that the metric cannot. */
+import { expect, it } from 'vitest'
+import type { SweepDots, SweepSummary } from '../wire/messages.gen'
+import { dimensionsOf } from './dimensions'
+import type { SweepDocument } from './document'
+import { findingOf } from './finding'
+import { measureOf } from './measures'
+import { relativeTo } from './relative'
+import { cellsOf, summaryOfDots, type View } from './results'
+
+const [PROTOCOL, INTERVAL, SEEDS] = ['protocol.name', 'radio.wake_interval_s', 8]
+const axes: SweepDocument['axes'] = [
+  { path: PROTOCOL, values: ['a', 'b'] },
+  { path: INTERVAL, values: [0.1, 0.2] },
+]
+const dims = dimensionsOf(axes, (path) => ({ title: path === INTERVAL ? 'Interval' : 'Protocol', unit: '' }))
+const run = Array.from({ length: 4 * SEEDS }, (_, k) => k)
+const point = run.map((k) => Math.floor(k / SEEDS))
+const dots: SweepDots = {
+  run,
+  point,
+  seed: run.map((k) => k % SEEDS),
+  value: point.map((k) => k + 1),
+  of: 32,
+}
+
+interface Case {
+  view: Partial<View>
+  compared?: string
+  /** The axis along which the metric cannot compare the `points`. */
+  axis?: string
+  points?: number[]
+  metric?: string
+}
+
+function found({ view: own, compared, axis = INTERVAL, points = [0, 1, 2, 3], metric = 'energy_j' }: Case) {
+  const flags = { logX: false, logY: false, dots: true }
+  const view: View = { chart: 'lines', metric, x: '', series: '', facet: '', fixed: {}, ...flags, ...own }
+  const means = summaryOfDots(dots, dims, metric)
+  for (const { metrics } of means.points) {
+    const spread = metrics[metric]!
+    Object.assign(spread, { sd: 0, ci95_low: spread.mean, ci95_high: spread.mean })
+  }
+  const why = { reason: 'listening is left out', instead: 'total_energy_j' }
+  const summary: SweepSummary = { ...means, incomparable: [{ metric, axis, points, ...why }] }
+  const recorded = { measure: measureOf(metric), summary, dots }
+  const relative = view.relative ? relativeTo(view.relative, recorded, dims, 100) : null
+  const dim = (key: string) => dims.find((d) => d.key === key) ?? null
+  return findingOf({
+    cells: cellsOf(relative?.summary ?? summary, dims, view, compared),
+    measure: (relative ?? recorded).measure,
+    x: dim(view.x),
+    series: dim(view.series),
+    compared: compared ?? null,
+    differences: [],
+    relative,
+    progress: { state: 'final', runs: 32, done: 32, failed: 0, truncated: false },
+  })
+}
+
+const BOTH = { x: INTERVAL, series: PROTOCOL }
+const WHY = 'not comparable, because listening is left out; compare the total energy use instead'
+
+it.each<[string, Case]>([
+  ['a trend', { view: { x: INTERVAL } }],
+  ['a ranking', { view: { x: INTERVAL }, compared: INTERVAL }],
+  ['a ranking of names', { view: { x: PROTOCOL }, axis: PROTOCOL }],
+  ['a ranking that is spoilt in one place', { view: BOTH, compared: INTERVAL, points: [2, 3] }],
+  ['the effect of the first axis', { view: BOTH }],
+  ['the effect of the second axis', { view: BOTH, axis: PROTOCOL }],
+  ['a relative value', { view: { ...BOTH, relative: { key: INTERVAL, at: 0 } } }],
+  ['the fastest healing', { view: { x: INTERVAL }, compared: INTERVAL, metric: 'healed_s' }],
+])('gives the reason and another metric instead of %s', (_, given) => {
+  const title = given.metric ? 'Time to heal' : 'Energy use for sending and receiving'
+  expect(found(given)).toEqual({ headline: `${title} is ${WHY}`, details: [], open: false })
+})
+
+it('still answers where the metric can compare', () => {
+  const ranking = found({ view: BOTH, compared: PROTOCOL })
+  expect(ranking.headline).toMatch(/^Protocol a has the lowest energy use .* at every interval/)
+  expect(ranking.details.at(-1)).toContain(`across values of interval is ${WHY}`)
+  expect(found({ view: { x: INTERVAL }, points: [2, 3] }).headline).toContain('rises from 1.00 J to 2.00 J')
+  expect(found({ view: { ...BOTH, relative: { key: PROTOCOL, at: 0 } } }).headline).toContain(
+    'goes from +200',
+  )
+})
