@@ -1045,7 +1045,7 @@ class SleepingRadios(Outgoing):
     mean_radio_on_share: float | None = Field(description="null until a node has been on after the warm-up")
     most_awake: NodeBudget | None
     is_overloaded: bool = Field(description="if so, the radio times and battery lives are not validated")
-    has_traffic_gap: bool = Field(description="if so, time without the workload overstates the battery lives")
+    has_traffic_gap: bool = Field(description="if so, time without traffic overstates the battery lives")
 
 
 def _sleeping() -> Any:

@@ -89,8 +89,10 @@ export class BaseScenario {
     const times = { duration_s: this.duration ?? 0, ...(this.warmup ? { warmup_s: this.warmup } : {}) }
     const radio = this.ofThisRun && shortRadio(this.source, this.schema)
     const document = { ...source, ...radio, protocol, topology, events, ...times }
-    // Measured time without traffic would overstate the battery life of sleeping radios.
-    const from_s = sleeps(radioOf(this.source)) ? times.warmup_s : 0
+    // Measured time without traffic would overstate a battery life, and hide an exceeded duty cycle.
+    const used = radioOf(this.source)
+    const hasBudget = sleeps(used) || Boolean(used['battery_mah']) || Number(used['duty_cycle'] ?? 1) < 1
+    const from_s = hasBudget ? times.warmup_s : 0
     return this.traffic
       ? { ...document, workload: usualTraffic(document.duration_s, run.world.n, this.timeScale, from_s) }
       : document

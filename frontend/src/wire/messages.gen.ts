@@ -2577,7 +2577,7 @@ export interface SleepingRadios {
   most_awake: NodeBudget | null;
   /** if so, the radio times and battery lives are not validated */
   is_overloaded: boolean;
-  /** if so, time without the workload overstates the battery lives */
+  /** if so, time without traffic overstates the battery lives */
   has_traffic_gap: boolean;
 }
 

@@ -86,3 +86,13 @@ def test_a_comparison_names_a_deciding_node_that_is_off():
     assert "off_node" not in figures(play(document))
     document["events"].append({"t": 140, "do": "fail-node", "node": "a"})
     assert figures(play(document))["off_node"] == "a"
+
+
+def test_a_session_judges_a_duty_cycle_after_the_warmup_like_its_report():
+    events = [publish("0", t) for t in range(900, 1000, 20)]  # five frames of about 0.5 s
+    more = {"radio": {"kind": "lora", "duty_cycle": 0.01}, "warmup_s": 900}
+    run = play(document_of("managed-flooding", {"kind": "line", "n": 2}, events, 1000, **more), judged=False)
+    meter, (reported,) = RadioMeter(run), run_report(run)["warnings"]
+    assert "duty_cycle allows 1 %" in reported
+    assert [x.text for x in current_warnings(run, "", meter._limited_budget())] == [reported]
+    assert meter._message(None).warnings == [reported]
