@@ -67,16 +67,21 @@ def _kind(kind: Model, earlier: list[Model]) -> str:
         if len(shared) >= MANY_ROWS and shared <= set(rows):
             rows = [row for row in rows if row not in shared]
             inherited = f"It has all the fields of [`{_tag(other)}`](#{_tag(other)}), and also these fields:"
-    entries = [
+    return blocks(f"### `{_tag(kind)}`", _summary(kind), inherited, _table(rows), _macs(kind), *_inner(kind))
+
+
+def _inner(outer: Model, path: str = "") -> list[str]:
+    """Return a table for each object inside this model, unless the object has a section of its own."""
+    return [
         blocks(
-            f"{'Each entry of ' * bool(_step(field.annotation))}`{name}` has these fields:",
+            f"{'Each entry of ' * bool(_step(field.annotation))}`{path}{name}` has these fields:",
             _table(_rows(model)),
+            *_inner(model, f"{path}{name}."),
         )
-        for name, field in fields(kind).items()
+        for name, field in fields(outer).items()
         for model in models(field)
         if model not in SECTIONS
     ]
-    return blocks(f"### `{_tag(kind)}`", _summary(kind), inherited, _table(rows), _macs(kind), *entries)
 
 
 def _macs(kind: Model) -> str:

@@ -34,7 +34,7 @@ def run(
     scenario: a dict, a file, a share link, the name of an example, or a network as a NetworkX graph or a DataFrame.
     fields: fields of a scenario, which replace those of the first argument. None removes a field.
     `topology` and `mobility` may be files or DataFrames. The keywords `format`, `columns`, `sheet`, `header`, `channel`,
-    `start_s`, `speed` and `range_m` say how they are read.
+    `active_only`, `start_s`, `speed` and `range_m` say how they are read.
     Issues a UserWarning for each warning of the run, for each note on a file, and if links are selected automatically.
     Raises: ScenarioError
     """

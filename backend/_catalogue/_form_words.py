@@ -4,7 +4,9 @@ import re
 
 from engine.scenario.read_file import all_formats
 
-_OPTION = re.compile(r"(?<![\w-])(other )?--(format|columns|header|channel)\b(?:([ =])([\w,…-]*[\w…-]))?")
+_OPTION = re.compile(
+    r"(?<![\w-])(other )?--(format|columns|header|channel|active-only)\b(?:([ =])([\w,…-]*[\w…-]))?"
+)
 
 
 def in_form_words(text: str) -> str:
@@ -31,5 +33,6 @@ def _as_choice(found: re.Match[str]) -> str:
         "columns": "choice of columns",
         "header": "line of the header",
         "channel": "list of channels",
+        "active-only": "choice “Only active nodes”",
     }
     return f"{article} {nouns[option]}{separator}{word}"

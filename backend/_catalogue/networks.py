@@ -125,11 +125,13 @@ def read(
     channel: int | None = None,
     sheet: str = "",
     header: int | None = None,
+    active_only: bool = False,
 ) -> UploadedNetwork:
     """Read an uploaded file, and return its network and any node movements. Raises RefusedFile.
 
     `most_nodes` and `most_bytes` are the server's limits. The remaining arguments are the user's choices of how to read
-    the file: its format, the meaning of its columns, the radio channel of a trace, and the sheet and header of a table.
+    the file: its format, the meaning of its columns, the radio channel of a trace, the sheet and header of a table, and
+    whether a Meshtastic list gives only its active nodes.
     """
     try:
         opened = open_file(
@@ -141,6 +143,7 @@ def read(
             sheet=sheet,
             header=header,
             channel=channel,
+            active_only=active_only,
         )
         file_preview = preview(
             data, filename, most_bytes, [_choice(opened)], opened.network.sheet, header, columns

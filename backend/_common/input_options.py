@@ -11,7 +11,10 @@ from engine.networks.formats.format import COLUMNS
 
 
 class Option(NamedTuple):
-    """The definition of one option. `parse` converts the flag's text to a value, or raises ArgumentTypeError."""
+    """The definition of one option. `parse` converts the flag's text to a value, or raises ArgumentTypeError.
+
+    A flag without a `metavar` takes no value, and means True.
+    """
 
     flag: str
     metavar: str
@@ -39,6 +42,12 @@ def _from_zero(text: str) -> float:
     return float(text)
 
 
+def _boolean(text: str) -> bool:
+    if text not in ("True", "False"):
+        raise ArgumentTypeError(f"{text!r}; True or False")
+    return text == "True"
+
+
 OPTIONS = {
     "format": Option(
         "--format",
@@ -61,6 +70,12 @@ OPTIONS = {
         index,
         "the radio channel to read from a table of links, or from a K7 trace (default there: the highest)",
     ),
+    "active_only": Option(
+        "--active-only",
+        "",
+        _boolean,
+        "leave out the nodes of a Meshtastic list that were last heard through MQTT, or have been silent for over a week",
+    ),
     "start_s": Option(
         "--start",
         "SECONDS",
@@ -75,8 +90,8 @@ OPTIONS = {
     ),
     "range_m": Option("--range", "METRES", metres, "link the nodes that are at most this far apart"),
 }
-"""The options by their Python names. Those up to `channel` are keywords of `engine.scenario.read_file.open_file`."""
-_OF_NETWORKS = ("channel", "start_s", "speed", "range_m")
+"""The options by their Python names. Those up to `active_only` are keywords of `engine.scenario.read_file.open_file`."""
+_OF_NETWORKS = ("channel", "active_only", "start_s", "speed", "range_m")
 
 
 class FileFlag(Action):
@@ -91,15 +106,14 @@ class _OptionFlag(Action):
     """The action that appends an option to `args.options`, together with the file flag that preceded it."""
 
     def __call__(self, parser: ArgumentParser, args: Namespace, value: Any, flag: str | None = None) -> None:
-        args.options = (*args.options, Given(self.const, value, args.last_file))
+        args.options = (*args.options, Given(self.const, True if self.nargs == 0 else value, args.last_file))
 
 
 def add_options(command: ArgumentParser) -> None:
     """Add a flag for each option. The parsed arguments have them all in `options`."""
     for name, (flag, metavar, parse, help) in OPTIONS.items():
-        command.add_argument(
-            flag, action=_OptionFlag, dest="options", const=name, type=parse, metavar=metavar, help=help
-        )
+        value: dict[str, Any] = {"type": parse, "metavar": metavar} if metavar else {"nargs": 0}
+        command.add_argument(flag, action=_OptionFlag, dest="options", const=name, help=help, **value)
     command.set_defaults(options=(), last_file="topology")
 
 

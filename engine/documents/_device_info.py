@@ -1,31 +1,28 @@
-"""Keeps the secret keys in the output of `meshtastic --info` away from all readers.
+"""Keeps the secret keys in the output of `meshtastic --info`, and in an export of MeshCore's app, away from all readers.
 
 Errors, notes and previews quote their input, and the table readers can make nodes of any text. The output is therefore
-replaced by its node list, or refused without a quotation, before a format is chosen.
+replaced by an excerpt of its public fields, or refused without a quotation, before a format is chosen.
 """
 
 import json
 import re
 from contextlib import suppress
-from typing import Any
 
 from engine.core.errors import ScenarioError
+from engine.documents._public_fields import MY_INFO, NODES, PREFERENCES, of_meshcore, of_meshtastic
 from engine.documents.text import decoded
 
 _MARKS = (
     *("\nConnected to radio\n", "My info: {", "Nodes in mesh: {", "Preferences: {", "Module preferences: {"),
     *('"privateKey": "', '"wifiPsk": "', "PRIMARY psk=", "SECONDARY psk=", "Primary channel URL: "),
-    *("Complete URL (includes all channels)", "# start of Meshtastic configure yaml"),
+    *("Complete URL (includes all channels)", '"Nodes in mesh":', "# start of Meshtastic configure yaml"),
 )
 """Each section has a mark, so that a part of the output is recognised too. The last is that of `--export-config`."""
 _COLOUR = re.compile(r"\x1b\[[0-9;?]*+[A-Za-z]")
 _COMMENTS = re.compile(r"\A(?:\s*+(?://.*+|#.*+|/\*(?s:.*?)\*/))*+")
 _LIST = re.compile(r"Nodes in mesh:(?=\s*+\{)")
-_KEPT = {
-    *("num", "snr", "user", "longName", "role", "position"),
-    *("latitudeI", "longitudeI", "latitude", "longitude", "altitude", "precisionBits"),
-}
 _HIDDEN = "settings that may contain secret keys"
+_NO_LIST = "no complete list of Meshtastic nodes"
 _REMEDY = "the whole output of one call of a current meshtastic --info, opened as a network"
 _OTHER_OUTPUTS = (
     (
@@ -46,31 +43,32 @@ _OTHER_OUTPUTS = (
 
 def refuse_device_info(text: str, what: str) -> None:
     """Raise ScenarioError if a document that should not be a network is such output."""
-    if _has_mark(text) and not _is_json(text):
+    if _has_mark(text) and _parsed(text) is None:
         refuse_other_output(text, what)
         raise ScenarioError(what, _HIDDEN, _REMEDY, "this is the output of Meshtastic's command line")
 
 
 def node_list_in(data: bytes, what: str) -> bytes | None:
-    """Return the node list as JSON, or None if the data is no such output. Raises ScenarioError if it has no list."""
+    """Return the public part of such data as JSON, or None for other data. Raises ScenarioError if it has no list."""
     # The marks and the list are ASCII, so this finds them in any encoding, even if other bytes are damaged.
     text = data.translate(None, b"\0\r").decode("ascii", "ignore")
-    if not _has_mark(text):
+    is_marked = _has_mark(text)
+    if not is_marked and '"contacts"' not in text:
         return None
     with suppress(ScenarioError):
         text = decoded(data, what, len(data))[0]
-    if _is_json(text):
-        return None
-    rest = _LIST.split(_COLOUR.sub("", text), maxsplit=1)[-1].lstrip()
-    problem = "no complete list of Meshtastic nodes"
+    if (tree := _parsed(text)) is not None or not is_marked:
+        return _excerpt_of_json(tree, what)
+    *head, rest = _LIST.split(_COLOUR.sub("", text), maxsplit=1)
+    rest, problem = rest.lstrip(), _NO_LIST
     with suppress(ValueError, RecursionError):
         nodes, end = json.JSONDecoder().raw_decode(rest)
         # The search skips the list, because strangers choose the names in it.
         if _LIST.search(rest, end):
             problem = "several lists of Meshtastic nodes"
         elif is_node_list(nodes):
-            kept = {node: _needed(entry) for node, entry in nodes.items()}
-            return json.dumps(kept, indent=1).encode()
+            before, after = _section("".join(head), MY_INFO), _section(rest[end:], PREFERENCES)
+            return _encoded(of_meshtastic({MY_INFO: before, NODES: nodes, PREFERENCES: after}))
         elif nodes == {}:
             problem = "the list of Meshtastic nodes is empty"
     refuse_other_output(text, what)
@@ -95,9 +93,35 @@ def is_node_list(tree: object) -> bool:
     )
 
 
-def _needed(entry: dict[str, Any]) -> dict[str, Any]:
-    """Return only the known fields. If lines are missing, settings can appear to be part of a node."""
-    return {key: _needed(x) if isinstance(x, dict) else x for key, x in entry.items() if key in _KEPT}
+def _section(text: str, heading: str) -> object:
+    """Return the JSON after a heading, or None if it is missing or incomplete."""
+    with suppress(ValueError, RecursionError):
+        return json.JSONDecoder().raw_decode(text.partition(f"{heading}:")[2].lstrip())[0]
+    return None
+
+
+def _excerpt_of_json(tree: object, what: str) -> bytes | None:
+    """Return the public part of a device's export in JSON, or None for other JSON. Raises ScenarioError."""
+    if not isinstance(tree, dict) or tree.keys() & {"nodes", "links", "edges", "topology"}:
+        return None
+    if _is_meshcore_export(tree):
+        return _encoded(of_meshcore(tree))
+    if NODES in tree and not is_node_list(tree[NODES]):
+        raise ScenarioError(what, _HIDDEN, _REMEDY, _NO_LIST)
+    return _encoded(of_meshtastic(tree)) if NODES in tree else None
+
+
+def _is_meshcore_export(tree: dict[str, object]) -> bool:
+    """Return whether it has contacts, and a private key or channels. The user chooses the sections of an export."""
+    contacts = tree.get("contacts")
+    if not isinstance(contacts, list):
+        return False
+    has_contacts = any(isinstance(contact, dict) and "public_key" in contact for contact in contacts)
+    return isinstance(tree.get("private_key"), str) or (has_contacts and "channels" in tree)
+
+
+def _encoded(excerpt: object) -> bytes:
+    return json.dumps(excerpt, indent=1).encode()
 
 
 def _has_mark(text: str) -> bool:
@@ -105,10 +129,9 @@ def _has_mark(text: str) -> bool:
     return any(mark in text for mark in _MARKS)
 
 
-def _is_json(text: str) -> bool:
-    """Whether the text is a JSON document, perhaps below a comment. A name in it may contain any mark."""
+def _parsed(text: str) -> object:
+    """Return the data of a JSON document, perhaps below a comment, or None. A name in it may contain any mark."""
     try:
-        json.loads(_COMMENTS.sub("", text))
+        return json.loads(_COMMENTS.sub("", text))
     except (ValueError, RecursionError):
-        return False
-    return True
+        return None

@@ -78,10 +78,12 @@ def open_file(
     sheet: str = "",
     header: int | None = None,
     channel: int | None = None,
+    active_only: bool = False,
 ) -> OpenedFile:
     """Read the network, and any movements, from the content of a file.
 
     `format` is a name from `all_formats`; by default it is detected. `columns` gives the meaning of each column of a table.
+    `active_only` leaves out the nodes of a Meshtastic list that were last heard through MQTT, or long ago.
 
     Raises: ScenarioError naming the location, the value and the remedy, however hostile or broken the file is;
     UnclearFormat if no format fits, or several do.
@@ -96,6 +98,7 @@ def open_file(
         header=header,
         channel=channel,
         reads_k7=format.lower() in ("", K7.name) and not columns,
+        active_only=active_only,
     )
     chosen_format = _named(format) if format else None
     if (
@@ -117,6 +120,9 @@ def open_file(
     # `channel` selects a radio channel of measured links, which only some formats have.
     if channel is not None and opened.network.format not in _WITH_CHANNELS:
         raise no_channels(content.name, channel)
+    if active_only and opened.network.format != "meshtastic":
+        problem = f"{content.name} does not say how and when its nodes were heard"
+        raise ScenarioError("--active-only", True, "this option only with a Meshtastic node list", problem)
     return _with_notes(opened, [*notes, *content.notes])
 
 

@@ -3,13 +3,19 @@
 import base64
 import gzip
 import json
+from dataclasses import replace
 
 import pytest
 
 import ringcast
+from backend._catalogue import networks
+from backend._catalogue.file_formats import RefusedFile
 from backend.cli import main
 from engine.core.errors import ScenarioError
+from engine.networks._device import Device
+from engine.networks.formats.format import Content
 from engine.scenario.read_file import all_formats, open_file
+from tests.engine.networks.test_device_evidence import APP, MESHCORE_APP, SECTIONS, printed
 from tests.engine.networks.test_node_lists import MESHTASTIC
 
 SECRET = "Zq9Z"
@@ -18,6 +24,7 @@ HEAD = f'Owner: {SECRET} (é)\nMy info: {{ "deviceId": "{SECRET}" }}\n\nNodes in
 TAIL = f"""
 
 Preferences: {{
+  "lora": {{ "usePreset": true, "hopLimit": 5, "overrideFrequency": "{SECRET}" }},
   "security": {{
     "privateKey": "{SECRET}"
   }}
@@ -68,12 +75,49 @@ def outcome(function, *args, **options):
 
 def test_the_list_is_read_however_it_was_saved():
     expected = open_file(NODES.encode()).network
+    device = Device(radio={"preset": "long-fast"}, hop_limit=5)
+    expected = replace(expected, topology=expected.topology.model_copy(update={"device": device}))
     for name, data in READABLE.items():
         file = open_file(data, "info.txt").network
         assert (file.topology, file.notes[1:]) == (expected.topology, expected.notes), name
     for data in REFUSED.values():
         with pytest.raises(ScenarioError, match="of Meshtastic nodes"):
             open_file(data, "info.txt")
+
+
+def with_secrets(tree):
+    """Yield the tree with a secret in one place: in a further field of an object, or instead of a field's value."""
+    secrets = SECRET, [SECRET], {SECRET: SECRET}
+    yield from (tree | {"psk": secret, "name": tree.get("name", secret)} for secret in secrets)
+    for key, value in tree.items():
+        is_public = key in ("longName", "role", "name")
+        yield from (tree | {key: secret} for secret in secrets[is_public:] if key != "contacts")
+        if isinstance(value, dict):
+            yield from (tree | {key: changed} for changed in with_secrets(value))
+
+
+def uploaded(text, *choices):
+    """Return everything in the server's reply, which includes the first lines of the file."""
+    try:
+        return networks.read(text.encode(), "x", 100, 10**6, *choices).model_dump_json()
+    except RefusedFile as refusal:
+        return f"{refusal!r} {vars(refusal)}"
+
+
+@pytest.mark.slow
+def test_a_secret_in_any_other_field_stays_out_of_the_excerpt_and_the_reply():
+    own, *others = SECTIONS["Nodes in mesh"].items()
+    sections = SECTIONS | {"Nodes in mesh": dict([own, others[0]])}
+    texts = [write(tree) for tree in with_secrets(sections) for write in (printed, json.dumps)]
+    for section in ({"private_key": SECRET}, {"channels": [{"name": SECRET, "secret": SECRET}]}):
+        texts += [json.dumps(tree | section) for tree in with_secrets(MESHCORE_APP)]
+    assert len(texts) > 300
+    for text in texts:
+        assert SECRET not in outcome(lambda text=text: Content(text.encode(), "x").text) + uploaded(text), (
+            text
+        )
+    private = APP | {"nodes": [node | {"notes": SECRET} for node in APP["nodes"]]}
+    assert SECRET not in outcome(open_file, json.dumps(private).encode())
 
 
 def test_a_graph_may_mention_the_output():

@@ -10,6 +10,7 @@ from backend import demos, examples, originals
 from backend._catalogue import file_formats, networks
 from backend._catalogue.protocols import Protocol
 from backend._catalogue.run_problems import details
+from backend._common.input_options import OPTIONS
 from backend._export.static_page import docs
 from backend.choices.answers import Proposal, Unavailable
 from backend.choices.proposal import propose
@@ -125,6 +126,7 @@ async def read_network(
     header: Annotated[
         int | None, Query(ge=0, description="the line of a table's header; 0 if it has no header")
     ] = None,
+    active_only: Annotated[bool, Query(description=OPTIONS["active_only"].help)] = False,
 ) -> networks.UploadedNetwork:
     """Read a network file, in any format of GET /api/formats."""
     data = await request.body()
@@ -142,6 +144,7 @@ async def read_network(
         sheet=sheet,
         header=header,
         channel=channel,
+        active_only=active_only,
     )
 
 

@@ -1,16 +1,17 @@
 """Reads the node lists of Meshtastic and MeshCore, and the points of GeoJSON. They have positions, but no links."""
 
-from collections import Counter
-from typing import Any, NamedTuple
+from typing import Any
 
 from engine.core.errors import ScenarioError
-from engine.documents._device_info import is_node_list
-from engine.documents.field_types import as_printable, is_blank
-from engine.documents.wording import listed, plural
+from engine.documents.field_types import is_blank
+from engine.documents.wording import plural
 from engine.networks.explicit import OWN_KEYS
-from engine.networks.formats._mesh import ANY_FIRMWARE, MESHCORE, MESHTASTIC, Mesh
+from engine.networks.formats._device_settings import meshcore_settings
+from engine.networks.formats._mesh import ANY_FIRMWARE, MESHCORE
+from engine.networks.formats._meshtastic import is_meshtastic, read_meshtastic
+from engine.networks.formats._placed_nodes import ALTITUDES, Node, network_of, part_of
 from engine.networks.formats.attributes import Unused, number_in
-from engine.networks.formats.draft import Draft, NetworkFile
+from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.formats.json_nodes import _are_ids, plain_id
@@ -18,81 +19,6 @@ from engine.networks.formats.json_shapes import graph_in
 
 _MESHCORE_ROLES = {"1": "companion", "2": "repeater", "3": "room", "4": "sensor"}
 _APP_KEYS = {"name": "adv_name", "latitude": "adv_lat", "longitude": "adv_lon"}
-_ALTITUDES = "altitudes left out, because they are above sea level and not above the ground"
-_AXES = ("latitude", "longitude")
-_OVERRULED = "nodes whose latitude or longitude was ignored, because latitudeI or longitudeI differs"
-
-
-class _Node(NamedTuple):
-    """A node as the file gives it. `values` may have OWN_KEYS."""
-
-    id: object
-    name: object
-    latitude: object
-    longitude: object
-    values: dict[str, Any]
-
-
-def _network(
-    content: Content, kind: str, mesh: Mesh, nodes: list[_Node], counts: dict[str, int], notes: list[str]
-) -> NetworkFile:
-    """Return the network of the nodes that have a position. Each of the `counts` above 0 becomes a note."""
-    draft = Draft(mesh=mesh)
-    for k, node in enumerate(nodes, 1):
-        where, place = f"{content.name}, entry {k:,}", place_in(node._asdict())
-        draft.radio.node(draft.node(node.id, where, node.name, (), place), node.values, where)
-    if not draft.places:
-        allowed = "nodes with a latitude and a longitude; or a table of links with source, target and snr"
-        raise ScenarioError(content.name, plural(len(nodes), "node"), allowed, "no node has a position")
-    shared = sum(count for count in Counter(draft.places.values()).values() if count > 1)
-    counts = counts | {"nodes that share their position with another node": shared}
-    draft.notes += [*(f"{what}: {count:,}" for what, count in counts.items() if count), *notes]
-    return draft.finish(kind, content.name, positions_only=True)
-
-
-def _part(entry: object, key: str) -> dict[str, Any]:
-    """Return the object under this key, or an empty object."""
-    part = entry.get(key) if isinstance(entry, dict) else None
-    return part if isinstance(part, dict) else {}
-
-
-def _is_meshtastic(content: Content) -> bool:
-    return is_node_list(content.json)
-
-
-def _read_meshtastic(content: Content) -> NetworkFile:
-    if not _is_meshtastic(content):
-        allowed = "the output of meshtastic --info"
-        raise ScenarioError(content.name, "other content", allowed, "no list of Meshtastic nodes")
-    nodes, overruled, counts = [], [], Counter[str]()
-    for node, entry in content.json.items():
-        user, position = _part(entry, "user"), _part(entry, "position")
-        latitude, longitude = (_degrees(position, axis) for axis in _AXES)
-        if any(_is_overruled(position, axis) for axis in _AXES):
-            overruled.append(as_printable(node[:40]))
-        # Protocol buffers omit a field that has its default, and the default role is CLIENT.
-        role = {"role": user.get("role") or "client"}
-        nodes.append(_Node(node or entry["num"], user.get("longName"), latitude, longitude, role))
-        is_coarse = position.get("precisionBits") in range(1, 17)
-        counts["nodes with a coarse position, rounded to 700 m or more"] += is_coarse
-        counts[_ALTITUDES] += "altitude" in position
-        counts["values of snr left out, because they describe no link"] += "snr" in entry
-    notes = [f"{_OVERRULED}: {len(overruled):,} ({listed(overruled)})"] if overruled else []
-    return _network(content, "meshtastic", MESHTASTIC, nodes, dict(counts), notes)
-
-
-def _degrees(position: dict[str, Any], axis: str) -> Any:
-    """Return a latitude or longitude. The integer that the device sends, such as `latitudeI`, takes precedence."""
-    scaled = number_in(position.get(f"{axis}I"))
-    return position.get(axis) if scaled is None else scaled / 1e7
-
-
-def _is_overruled(position: dict[str, Any], axis: str) -> bool:
-    """Return whether the value in degrees differs from the integer by more than about a metre."""
-    given, used = number_in(position.get(axis)), number_in(_degrees(position, axis))
-    return (
-        given is not None and used is not None and given != used and not used - 1e-5 <= given <= used + 1e-5
-    )
 
 
 def _entries(content: Content) -> list[Any]:
@@ -120,13 +46,34 @@ def _read_meshcore(content: Content) -> NetworkFile:
     for entry in entries:
         node, role = str(entry["public_key"])[:12], _MESHCORE_ROLES.get(str(plain_id(entry.get("type"))))
         name, latitude, longitude = map(entry.get, ("adv_name", "adv_lat", "adv_lon"))
-        nodes[node] = _Node(node, name, latitude, longitude, {"role": role} | entry)
+        nodes[node] = Node(node, name, latitude, longitude, {"role": role} | entry)
         unused.node(entry, ("public_key", "adv_name", "adv_lat", "adv_lon", "type", *OWN_KEYS))
     counts = {
         "entries left out, because a later key has the same first 12 digits": len(entries) - len(nodes),
         "nodes of an unknown type, which have no role": sum(not x.values["role"] for x in nodes.values()),
     }
-    return _network(content, "meshcore", MESHCORE, list(nodes.values()), counts, unused.notes())
+    notes = unused.notes()
+    device = _exporting_node(content.json, nodes, notes)
+    device |= meshcore_settings(part_of(content.json, "radio_settings"), notes)
+    return network_of(content, "meshcore", MESHCORE, list(nodes.values()), counts, notes, device)
+
+
+def _exporting_node(export: Any, contacts: dict[str, Node], notes: list[str]) -> dict[str, Any]:
+    """Return the field `node` of a Device if the app's own device is a contact. Otherwise add a note on its position.
+
+    It is not added to the nodes, because the same file would then give other results than in earlier versions.
+    """
+    if not isinstance(export, dict):
+        return {}
+    own = contacts.get(str(export.get("public_key"))[:12])
+    if own and own.place:
+        return {"node": own.id}
+    if place := place_in(part_of(export, "position_settings")):
+        notes.append(
+            f"the exporting device at {place[0]:.5f}, {place[1]:.5f} was left out, because it is not among its contacts; "
+            "to simulate it, add a contact with its public_key, name, latitude and longitude, and the type 1"
+        )
+    return {}
 
 
 def _is_geojson(content: Content) -> bool:
@@ -138,24 +85,24 @@ def _is_geojson(content: Content) -> bool:
 def _read_geojson(content: Content) -> NetworkFile:
     features = content.json.get("features") if isinstance(content.json, dict) else None
     features = features if isinstance(features, list) else []
-    points = [feature for feature in features if _part(feature, "geometry").get("type") == "Point"]
+    points = [feature for feature in features if part_of(feature, "geometry").get("type") == "Point"]
     if not points:
         allowed = "a GeoJSON FeatureCollection with a Point for each node"
         raise ScenarioError(content.name, plural(len(features), "feature"), allowed, "no GeoJSON points")
-    properties = [{key.lower(): x for key, x in _part(point, "properties").items()} for point in points]
+    properties = [{key.lower(): x for key, x in part_of(point, "properties").items()} for point in points]
     # RFC 7946 puts the id beside the properties, but many programs write it among them.
     sources = ((points, "id"), (properties, "id"), (properties, "name"))
     choices = ([plain_id(entry.get(key)) for entry in entries] for entries, key in sources)
     ids = next((ids for ids in choices if _are_ids(ids) and not any(is_blank(str(x)) for x in ids)), None)
     nodes, unused = [], Unused()
-    counts = {"features that are not points left out": len(features) - len(points), _ALTITUDES: 0}
+    counts = {"features that are not points left out": len(features) - len(points), ALTITUDES: 0}
     for k, (point, fields) in enumerate(zip(points, properties, strict=True)):
         latitude, longitude, altitude = _coordinates(point, f"{content.name}, point {k + 1:,}")
-        counts[_ALTITUDES] += bool(altitude)
+        counts[ALTITUDES] += bool(altitude)
         unused.node(fields, ("id", "name", *OWN_KEYS), has_place=True)
-        nodes.append(_Node(ids[k] if ids else k, fields.get("name"), latitude, longitude, fields))
+        nodes.append(Node(ids[k] if ids else k, fields.get("name"), latitude, longitude, fields))
     notes = [] if ids else ["no id or name is unique for all points: the nodes count from 0"]
-    return _network(content, "geojson", ANY_FIRMWARE, nodes, counts, notes + unused.notes())
+    return network_of(content, "geojson", ANY_FIRMWARE, nodes, counts, notes + unused.notes())
 
 
 def _coordinates(point: dict[str, Any], where: str) -> tuple[float | None, float | None, float | None]:
@@ -170,7 +117,7 @@ def _coordinates(point: dict[str, Any], where: str) -> tuple[float | None, float
 
 
 NODE_LISTS = (
-    Format("meshtastic", "Meshtastic node list", _is_meshtastic, _read_meshtastic, extensions=(".json",)),
+    Format("meshtastic", "Meshtastic node list", is_meshtastic, read_meshtastic, extensions=(".json",)),
     Format("meshcore", "MeshCore contacts", _is_meshcore, _read_meshcore, extensions=(".json",)),
     Format("geojson", "GeoJSON points", _is_geojson, _read_geojson, extensions=(".geojson", ".json")),
 )

@@ -2,13 +2,16 @@
 
 from typing import Literal, Self, TypeAlias
 
-NoteKind: TypeAlias = Literal["remark", "other-reading", "other-channel", "offered-range", "needs-measured"]
+NoteKind: TypeAlias = Literal[
+    "remark", "other-reading", "other-channel", "inactive-nodes", "offered-range", "needs-measured"
+]
 NoteForm: TypeAlias = Literal["file", "network", "radio"]
 
 FORMS: dict[NoteKind, NoteForm | None] = {
     "remark": None,
     "other-reading": "file",
     "other-channel": "file",
+    "inactive-nodes": "file",
     "offered-range": "network",
     "needs-measured": "radio",
 }

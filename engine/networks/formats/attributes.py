@@ -1,6 +1,8 @@
 """Reads the attributes of nodes and links in graph files: finds positions, and notes the attributes that are not used."""
 
+import math
 import re
+import sys
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from typing import Any
@@ -12,6 +14,9 @@ from engine.networks.formats.titles import is_delivery_ratio, is_loss, may_be_ra
 
 POSITIONS = ("pos", "position", "coords", "coordinates", "xy")
 """Attributes that hold all coordinates of a node."""
+PLACES = ("location", "position", "geo")
+"""Attributes that hold a node's latitude and longitude."""
+_PLACING = frozenset(("x", "y", *POSITIONS, *PLACES, *LATITUDE, *LONGITUDE))
 
 _NUMBER = re.compile(r"[+-]?(?:\d++\.?\d*+|\.\d++)(?:[eE][+-]?\d{1,3})?", re.ASCII)
 _WRAPPING = re.compile(r"np\.(?:float|int)\d\d|array|[\[\](),;!]", re.IGNORECASE)
@@ -24,9 +29,11 @@ _COST = re.compile(
 
 
 def number_in(value: object) -> float | None:
-    """Return the number that a value is or spells, or None."""
+    """Return the number that a value is or spells, or None. A number that no float can hold is infinite."""
     if isinstance(value, str):
         return float(value) if _NUMBER.fullmatch(value.strip()) else None
+    if isinstance(value, int) and abs(value) > sys.float_info.max:
+        return math.inf if value > 0 else -math.inf
     return value if isinstance(value, int | float) and not isinstance(value, bool) else None
 
 
@@ -64,6 +71,9 @@ class Unused:
     parts: dict[str, None] = field(default_factory=dict)
     is_directed: bool = False
     has_signals: bool = False  # they keep their direction
+    _placing: set[str] = field(
+        default_factory=set, init=False
+    )  # the attributes that gave some node its position
 
     def node(self, fields: Mapping[str, Any], used: Collection[str], *, has_place: bool = False) -> None:
         """Record the names of a node's attributes that are not among `used`.
@@ -72,6 +82,7 @@ class Unused:
         """
         known = (*used, *LATITUDE, *LONGITUDE) if has_place else used
         self.of_nodes.update((key, None) for key in fields if key.lower() not in known)
+        self._placing.update(key for key in fields if key.lower() in known and key.lower() in _PLACING)
 
     def link(self, fields: Mapping[str, Any], used: Collection[str] = ()) -> None:
         """Record a link's unused attributes. A weight of 1 does not count, because programs write it by default."""
@@ -87,8 +98,8 @@ class Unused:
 
     def notes(self) -> list[str]:
         """Return one note each on directions, node attributes, link attributes and sections, if any were left out."""
-        kinds = {
-            "attributes of nodes": self.of_nodes,
+        kinds: dict[str, Collection[str]] = {
+            "attributes of nodes": [key for key in self.of_nodes if key not in self._placing],
             "attributes of links": self.of_links,
             "parts of the file": self.parts,
         }

@@ -29,6 +29,7 @@ def _read(content: Content) -> NetworkFile:
         content.name,
         content.max_size,
         content.columns,
+        active_only=content.active_only,
     )
     json_format = next(
         (

@@ -238,6 +238,8 @@ export interface FileChoice {
   sheet?: string
   /** The line of a table’s header; 0 if the table has none. */
   header?: number | null
+  /** Leaves out the nodes of a Meshtastic list that are probably not on the air. */
+  activeOnly?: boolean
 }
 
 /** Adds the edited protocol during an edited run. It replaces a protocol of the same name. */
@@ -330,12 +332,16 @@ export const api = {
   /** Reads a network file; its name helps to detect the format. */
   upload: (
     file: File,
-    { format, columns, channel, sheet = '', header = null }: FileChoice = { format: '', columns: [] },
+    { format, columns, channel, activeOnly, sheet = '', header = null }: FileChoice = {
+      format: '',
+      columns: [],
+    },
   ) =>
     json<UploadedNetwork>(
       `/api/networks?filename=${part(file.name)}&format=${part(format)}&columns=${part(columns.join(','))}` +
         `&sheet=${part(sheet)}${header === null ? '' : `&header=${header}`}` +
-        (channel === undefined ? '' : `&channel=${channel}`),
+        (channel === undefined ? '' : `&channel=${channel}`) +
+        (activeOnly ? '&active_only=true' : ''),
       {
         method: 'POST',
         headers: { 'Content-Type': 'application/octet-stream' },

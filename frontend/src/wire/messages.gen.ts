@@ -834,7 +834,7 @@ export interface FileNote {
   /** it names the choices of a form instead of command-line options */
   text: string;
   /** a `remark` advises no setting; later versions may add kinds */
-  kind: 'remark' | 'other-reading' | 'other-channel' | 'offered-range' | 'needs-measured';
+  kind: 'remark' | 'other-reading' | 'other-channel' | 'inactive-nodes' | 'offered-range' | 'needs-measured';
   /** the form with the setting that it advises; `file` has the choices of how to read the file */
   form: 'file' | 'network' | 'radio' | null;
 }

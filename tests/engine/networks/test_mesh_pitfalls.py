@@ -2,6 +2,7 @@
 
 import json
 import math
+from dataclasses import replace
 
 import pytest
 
@@ -84,7 +85,8 @@ def test_the_export_of_meshcores_app_gives_its_contacts_and_none_of_its_secrets(
         library.append(both | {"adv_name": name, "adv_lat": north, "adv_lon": east})
         app.append(both | {"name": name, "latitude": str(north), "longitude": str(east)})
     found = read(json.dumps({"private_key": "hush", "channels": [{"secret": "hush"}], "contacts": app}))
-    assert found == read(json.dumps(library))
+    expected = read(json.dumps(library))
+    assert found == replace(expected, notes=(found.notes[0], *expected.notes))
     assert [(x.id, x.role) for x in found.topology.nodes] == [(6 * "ab", "repeater"), (6 * "cd", "companion")]
     assert "hush" not in repr(found)
 

@@ -43,9 +43,9 @@ def test_meshtastic():
     file = read(MESHTASTIC)
     assert described(file) == [("!0a", "Mühle", "router"), ("!0b", "Mühle", "client")]
     assert file.notes[:3] == (
-        "nodes with a coarse position, rounded to 700 m or more: 1",
+        "nodes with a coarse position, rounded to cells of up to 5.8 km: 1",
         "altitudes left out, because they are above sea level and not above the ground: 1",
-        "values of snr left out, because they describe no link: 1",
+        "values of snr left out, because they describe no link of this network: 1",
     )
     assert file.notes[3].startswith("nodes without a position left out: 2")
 

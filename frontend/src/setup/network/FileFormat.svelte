@@ -46,6 +46,7 @@
   const lines = $derived(reading.preview?.first_lines ?? [])
   const rows = $derived(reading.preview?.first_rows ?? [])
   const channels = $derived(reading.preview?.channels ?? [])
+  const hasInactiveNodes = $derived(reading.network?.file_notes.some(({ kind }) => kind === 'inactive-nodes'))
   const candidates = $derived(formats.filter(({ name }) => reading.preview?.candidates.includes(name)))
   const recognised = $derived(reading.network && !reading.choice.format ? candidates[0] : undefined)
   const format = $derived(formats.find(({ name }) => name === reading.choice.format) ?? recognised)
@@ -121,6 +122,19 @@
           {#each channels as channel (channel)}<option value={channel}>{channel}</option>{/each}
         </select>
       </div>
+    {/if}
+    {#if hasInactiveNodes || reading.choice.activeOnly}
+      <label class="check">
+        <input
+          type="checkbox"
+          checked={reading.choice.activeOnly}
+          onchange={(e) => void reading.read({ ...reading.choice, activeOnly: e.currentTarget.checked })}
+        />
+        <span>
+          Only active nodes
+          <span class="help">Leaves out nodes that were heard through MQTT, or not for over a week.</span>
+        </span>
+      </label>
     {/if}
     {#if sheets.length > 1}
       <div class="field">
