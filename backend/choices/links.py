@@ -86,8 +86,10 @@ def _measurement_note(made: Setup) -> list[str]:
     if own is None or not own.is_measured:
         return []
     hertz = getattr(own.radio, "measured_bandwidth_hz", None)
-    power = f"{own.radio._measured_power_dbm():g} dBm".replace("-", "−")
-    power += " (or a node’s power in the file)" if own.has_unequal_powers else ""
+    power = "each node’s power in the file"
+    if (tx_dbm := own.measured_dbm) is not None:
+        power = f"{tx_dbm:g} dBm".replace("-", "−")
+        power += " (or a node’s power in the file)" if own.has_unequal_powers else ""
     band = f" in a band of {hertz / 1000:g} kHz" if hertz else ""
     return [f"The signals count as measured with {power}{band}. The radio’s settings can change that."]
 

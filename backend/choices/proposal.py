@@ -36,6 +36,7 @@ from engine.run._setup.setup import Setup
 from engine.run._warnings.direct_links import direct_links
 from engine.run._warnings.overload import expected_overload
 from engine.run._warnings.weak_links import accepting_s, traffic_start_s, weak_routes
+from engine.scenario._ignored import given_up_warnings
 from engine.scenario.proposal import START_S
 from engine.scenario.scenario import Scenario, load_scenario
 
@@ -117,6 +118,7 @@ def _proposal(
     # The preview of a file and the drawing editor show the partitions of an explicit network themselves.
     if chosen == "network" and not isinstance(scenario.topology, Explicit):
         warnings += links._of_range(network)
+    warnings = given_up_warnings(scenario) + warnings
     proposal.warnings, proposal.warning_details = texts(warnings), details(warnings, setup.protocol)
     return proposal
 

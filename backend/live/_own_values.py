@@ -3,7 +3,6 @@
 from math import log10
 
 from backend.live.messages import OwnValues
-from engine.radios._own_mesh import used_fields
 from engine.radios.propagation import Propagation
 from engine.run.run import Run
 
@@ -22,7 +21,7 @@ def own_values(run: Run) -> OwnValues | None:
     sites = own.sites if own else scenario._sites()
     nodes = list(map(sites.of, ids))
     values = OwnValues(roles=[node.role for node in nodes])
-    if used := used_fields(scenario.radio, scenario.topology):
+    if used := scenario._mesh_use().fields:
         values.tx_dbm = [node.tx_dbm for node in nodes]
         values.gain_dbi = [node.gain_dbi for node in nodes]
         values.uses_heights = "antenna_height_m" in used

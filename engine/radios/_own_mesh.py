@@ -10,6 +10,7 @@ from __future__ import annotations
 from abc import ABC, abstractmethod
 from collections.abc import Sequence
 from dataclasses import replace
+from functools import cached_property
 from itertools import zip_longest
 from types import ModuleType
 from typing import Any, ClassVar
@@ -24,6 +25,7 @@ from engine.radios._sites import Sites
 from engine.radios.propagation import FARTHEST_M, PAIR_BYTES, Propagation, _cell
 from engine.radios.radio import Radio
 
+CANNOT_GROW = "the links have measured signals, so a new node or link would have no signal"
 NEW_SITE = (
     "To try another site, give the network's file a row with the expected signal for each of its links. Or load only "
     "the nodes' positions, and set antenna_height_m in radio.nodes"
@@ -35,6 +37,8 @@ class OwnMesh(ABC):
 
     is_measured: ClassVar[bool] = False
     """Whether the powers follow from the signals of listed links, so that positions are only a drawing."""
+    measured_dbm: float | None = None
+    """The power at which the signals were measured, if the file leaves it open for any node."""
 
     def __init__(self, radio: Propagation, topology: Source, seed: int) -> None:
         self.radio, self.topology, self.seed = radio, topology, seed
@@ -67,15 +71,22 @@ class OwnMesh(ABC):
         mw = vectorised.milliwatts(dbm[is_audible])
         return vectorised._by_sender(len(ids), sender[is_audible], receiver[is_audible], mw)
 
+    def _working(self, ids: Sequence[str], positions: Sequence[Position]) -> dict[tuple[int, int], float]:
+        """Return the delivery ratio of each direction that works, by the indices of its sender and its receiver."""
+        heard = {(v, w): mw for v, row in enumerate(self.gain(ids, positions)) for w, mw in row}
+        ratios, least = self.radio.qualities(list(heard.values())), self.radio.least_quality
+        return {way: ratio for way, ratio in zip(heard, ratios, strict=True) if ratio >= least}
+
+    @cached_property
+    def too_weak(self) -> list[tuple[str, str]]:
+        """The listed links that have a signal, but work in neither direction."""
+        return []
+
     def linked(self, network: Network) -> Network:
         """Return the network with a link wherever at least one direction works. Raises ScenarioError."""
         if not self.is_measured:
             self.radio.check_network(network)
-        heard = {
-            (v, w): mw for v, row in enumerate(self.gain(network.ids, network.positions)) for w, mw in row
-        }
-        ratios, least = self.radio.qualities(list(heard.values())), self.radio.least_quality
-        working = {way: ratio for way, ratio in zip(heard, ratios, strict=True) if ratio >= least}
+        working = self._working(network.ids, network.positions)
         links = tuple(sorted({(v, w) if v < w else (w, v) for v, w in working}))
         quality = tuple((working.get((v, w), 0.0), working.get((w, v), 0.0)) for v, w in links)
         one_way = tuple(
@@ -93,8 +104,9 @@ class _Measured(OwnMesh):
 
     def __init__(self, radio: Propagation, topology: Explicit, seed: int) -> None:
         super().__init__(radio, topology, seed)
-        noise_dbm, tx_dbm = radio._measured_noise_dbm() if topology.snr else 0.0, radio._measured_power_dbm()
-        then = {node.id: self.sites.in_file(node.id, tx_dbm) for node in topology.nodes}
+        noise_dbm, self.measured_dbm = measurement(radio, topology)
+        self._ids, self._links = [node.id for node in topology.nodes], topology.links
+        then = {node: self.sites.in_file(node, self.measured_dbm or 0.0) for node in self._ids}
         now = {node: self.sites.of(node) for node in then}
         self._dbm: dict[tuple[str, str], float] = {}
         for (a, b), signal in topology.signals().items():
@@ -108,6 +120,11 @@ class _Measured(OwnMesh):
             self._dbm[a, b] = dbm + (now[a].tx_dbm - then[a].tx_dbm)
             # An unreported direction has the same path loss.
             self._dbm.setdefault((b, a), dbm + (now[b].tx_dbm - then[a].tx_dbm))
+
+    @cached_property
+    def too_weak(self) -> list[tuple[str, str]]:
+        working = {frozenset((self._ids[v], self._ids[w])) for v, w in self._working(self._ids, ())}
+        return [(a, b) for a, b in self._links if (a, b) in self._dbm and frozenset((a, b)) not in working]
 
     def dbm(self, a: str, b: str, p: Position, q: Position) -> tuple[float, float] | None:
         return (self._dbm[a, b], self._dbm[b, a]) if (a, b) in self._dbm else None
@@ -184,37 +201,59 @@ class _Modelled(OwnMesh):
         return sender, receiver, dbm
 
 
+def has_all_powers(topology: Explicit) -> bool:
+    """Return whether the network gives every node its own power."""
+    return all(node.tx_dbm is not None for node in topology.nodes)
+
+
+def measurement(radio: Propagation, topology: Explicit) -> tuple[float, float | None]:
+    """Return the dBm to which the signals refer, and the power of the nodes without their own, if there are any.
+
+    Raises ScenarioError if the radio's settings leave a value unclear.
+    """
+    noise_dbm = radio._measured_noise_dbm() if topology.snr else 0.0
+    return noise_dbm, None if has_all_powers(topology) else radio._measured_power_dbm()
+
+
+def unusable(topology: Source, key: str) -> str:
+    """Return where the network's file has its first unusable value of `key`, or ""."""
+    reasons: dict[str, str] = getattr(topology, "unusable", None) or {}
+    return reasons.get(key, "")
+
+
+def node_fields(radio: Propagation) -> list[str]:
+    """Return the values of nodes that this radio uses where the links follow from positions."""
+    return ["tx_dbm", "gain_dbi", *["antenna_height_m"] * radio._uses_heights]
+
+
 def used_fields(radio: Radio, topology: Source) -> list[str]:
-    """Return the signals and the values of nodes that this radio uses on this topology, where they are given."""
+    """Return the signals and the values of nodes that this radio prefers on this topology, where they are given."""
     if not isinstance(radio, Propagation):
         return []
     if isinstance(topology, Explicit):
         for key in SIGNALS:
-            if key in (topology.unusable or ()) or any(
-                x != (None, None) for x in getattr(topology, key) or ()
-            ):
+            if unusable(topology, key) or any(x != (None, None) for x in getattr(topology, key) or ()):
                 return [key, "tx_dbm", "gain_dbi"]
-    return ["tx_dbm", "gain_dbi", *["antenna_height_m"] * radio._uses_heights]
+    return node_fields(radio)
 
 
-def own_mesh(radio: Radio, topology: Source, seed: int) -> OwnMesh | None:
-    """Return the powers, or None if the radio uses no signal and no value of a single node. Raises ScenarioError."""
-    if not isinstance(radio, Propagation):
+def own_mesh(radio: Radio, topology: Source, seed: int, used: Sequence[str]) -> OwnMesh | None:
+    """Return the powers, or None if no link and no single node has any of the `used` fields. Raises ScenarioError."""
+    if not isinstance(radio, Propagation) or not used:
         return None
+    is_measured = used[0] in SIGNALS
     latest: list[OwnMesh] = radio._latest_mesh
     for mesh in latest:
-        if mesh.radio is radio and mesh.topology is topology and mesh.seed == seed:
+        is_same = mesh.radio is radio and mesh.topology is topology
+        if is_same and (mesh.seed, mesh.is_measured) == (seed, is_measured):
             return mesh
-    used = used_fields(radio, topology)
-    for key, value in (getattr(topology, "unusable", None) or {}).items():
-        if key in used:
+    if isinstance(topology, Explicit) and is_measured:
+        if reason := unusable(topology, key := used[0]):
             allowed = (
                 f"a file in which {key} is corrected or removed, or a radio without powers, such as ideal"
             )
-            raise ScenarioError(
-                "topology", "an unusable value", allowed, f"this radio needs {key}, but {value}"
-            )
-    if isinstance(topology, Explicit) and used[0] in SIGNALS:
+            problem = f"this radio needs {key}, but {reason}"
+            raise ScenarioError("topology", "an unusable value", allowed, problem)
         mesh = _Measured(radio, topology, seed)
     else:
         mesh = _Modelled(radio, topology, seed)

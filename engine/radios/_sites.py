@@ -88,6 +88,22 @@ class Sites:
             self._matched[node], self._sites[node] = matched, site
         return self._sites[node]
 
+    def has_own_power(self, node: str) -> bool:
+        """Return whether the file or the radio's settings replace the radio's power at this node."""
+        in_file = getattr(self._file.get(node), "tx_dbm", None)
+        return in_file is not None or bool(self._setting(node, "tx_dbm"))
+
+    def replaced(self, ids: Sequence[str], fields: Sequence[str]) -> list[tuple[int, str]]:
+        """Return the index and the field of each value in `radio.nodes` that later entries replace at all its nodes."""
+        entries = [(field, self._setting(node, field)) for node in ids for field in fields]
+        given = {(k, field) for field, indices in entries for k in indices}
+        return sorted(given - {(indices[-1], field) for field, indices in entries if indices})
+
+    def _setting(self, node: str, field: str) -> list[int]:
+        """Return the indices of the entries that set this field of the node, in their order."""
+        self.of(node)
+        return [k for k in self._matched[node] if getattr(self._settings[k], field) is not None]
+
     def role(self, node: str) -> str | None:
         """Return a node's role, if it has a role."""
         return self.of(node).role

@@ -1,63 +1,96 @@
-"""Warns about the links, signals and values of nodes that a scenario's radio does not use."""
+"""Warns about the links, signals, values of nodes and settings that a scenario's radio does not use."""
 
 from collections.abc import Iterator
 
-from engine.core._warning_kinds import NO_FORM, Advice, RunWarning, WarningKind
-from engine.networks.explicit import SIGNALS, Explicit
-from engine.radios._own_mesh import NEW_SITE, used_fields
-from engine.radios._sites import Sites
+from engine.core._warning_kinds import Advice, RunWarning, WarningKind
+from engine.networks.explicit import Explicit
+from engine.radios._own_mesh import NEW_SITE, unusable
+from engine.radios.propagation import Propagation
+from engine.scenario._mesh_use import Ignored, MeshUse
+from engine.scenario._overridden import overridden
 from engine.scenario.scenario import Scenario
 
 HEIGHT = "antenna_height_m"
 OTHER_RADIO = Advice("radio", "kind")
+MOST_NAMED = 3
 
 
 def ignored_warnings(scenario: Scenario) -> list[RunWarning]:
     """Return a warning for each kind of data that the radio leaves out."""
+    radio, use = scenario.radio, scenario._mesh_use()
+    found = [*use.given_up, *_heights(scenario, use)]
+    if isinstance(topology := scenario.topology, Explicit):
+        found += [*_of_links(scenario, topology, use), *_of_nodes(scenario, topology, use)]
+    if isinstance(radio, Propagation):
+        found += overridden(scenario, radio, use)
+    return _as_warnings(found)
+
+
+def given_up_warnings(scenario: Scenario) -> list[RunWarning]:
+    """Return only the warnings about data that the radio would use, were it not for the rest of the scenario."""
+    return _as_warnings(scenario._mesh_use().given_up)
+
+
+def _as_warnings(found: list[Ignored]) -> list[RunWarning]:
     return [
         warning
-        for subject, text, advice in _ignored(scenario)
+        for subject, text, advice in found
         for warning in WarningKind.IGNORED_DATA.of(text, subject=subject, advice=advice)
     ]
 
 
-def _ignored(scenario: Scenario) -> Iterator[tuple[str, str, Advice]]:
-    """Yield the subject, the text and the advice of each warning."""
-    radio, topology = scenario.radio, scenario.topology
-    used = used_fields(radio, topology)
-    has_signals = any(key in used for key in SIGNALS)
-    if HEIGHT not in used and Sites(radio, topology).has(HEIGHT):
-        beside_signals = f"{HEIGHT} is ignored, because the links' signals include the heights. {NEW_SITE}"
-        yield (
-            "heights",
-            beside_signals if has_signals else f"The radio {radio.kind} ignores {HEIGHT}. Only lora uses it",
-            NO_FORM if has_signals else OTHER_RADIO,
-        )
-    if not isinstance(topology, Explicit):
+def _heights(scenario: Scenario, use: MeshUse) -> Iterator[Ignored]:
+    radio = scenario.radio
+    if not scenario._sites().has(HEIGHT):
         return
-    if not used and (keys := [key for key in topology.radio_fields() if key not in (HEIGHT, "role")]):
-        yield (
-            "powers",
-            f"The radio {radio.kind} has no powers, so it ignores {', '.join(keys)}. Choose lora or log-distance",
-            OTHER_RADIO,
+    if use.has_signals:
+        yield Ignored(
+            "heights", f"{HEIGHT} is ignored, because the links' signals include the heights. {NEW_SITE}"
         )
-    if has_signals:
-        if count := (topology.snr or topology.rssi or ()).count((None, None)):
-            yield (
-                "links",
-                f"The radio leaves out the links without {used[0]}: {count:,} of {len(topology.links):,}",
-                NO_FORM,
-            )
-    elif radio.needs_metres and topology.links:
-        yield (
-            "links",
-            (
-                f"The radio {radio.kind} replaces the listed links ({len(topology.links):,}) with links that follow from "
-                "the positions. To keep the listed links, give them an snr or rssi"
-            ),
-            NO_FORM,
-        )
+    elif not getattr(radio, "_uses_heights", False):
+        yield Ignored("heights", f"The radio {radio.kind} ignores {HEIGHT}. Only lora uses it", OTHER_RADIO)
+
+
+def _of_nodes(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[Ignored]:
+    radio = scenario.radio
+    has_powers = isinstance(radio, Propagation)
+    if not has_powers and (keys := [key for key in topology.radio_fields() if key not in (HEIGHT, "role")]):
+        text = f"The radio {radio.kind} has no powers, so it ignores {', '.join(keys)}. Choose lora or log-distance"
+        yield Ignored("powers", text, OTHER_RADIO)
+    for key in use.fields[use.has_signals :]:
+        if reason := unusable(topology, key):
+            yield Ignored(f"unusable-{key}", f"Nodes with an unusable {key} get the default value: {reason}")
     is_projected = topology.origin is not None and topology.origin.globe  # z is then the earth's curvature
     if getattr(radio, "_uses_heights", False) and not is_projected and any(node.z for node in topology.nodes):
         as_distance = f"z only lengthens distances. For an antenna's height above the ground, use {HEIGHT}"
-        yield "z", "z is ignored, because the links have signals" if has_signals else as_distance, NO_FORM
+        yield Ignored("z", "z is ignored, because the links have signals" if use.has_signals else as_distance)
+
+
+def _of_links(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[Ignored]:
+    radio, total = scenario.radio, len(topology.links)
+    if not use.has_signals:
+        if radio.needs_metres and total and not any(x.subject == "signals" for x in use.given_up):
+            yield Ignored(
+                "links",
+                f"The radio {radio.kind} replaces the listed links ({total:,}) with links that follow from "
+                "the positions. To keep the listed links, give them an snr or rssi",
+            )
+        return
+    if count := (topology.snr or topology.rssi or ()).count((None, None)):
+        yield Ignored(
+            "links", f"The radio leaves out the links without {use.fields[0]}: {count:,} of {total:,}"
+        )
+    if (own := scenario._own_mesh()) and own.too_weak:
+        names = {node.id: node.name or node.id for node in topology.nodes}
+        named = ", ".join(f"{names[a]}–{names[b]}" for a, b in own.too_weak[:MOST_NAMED])
+        named += ", …" if own.too_weak[MOST_NAMED:] else ""
+        preset = getattr(radio, "preset", "")
+        setting = f"the preset {preset}" if preset else f"noise of {own.radio.noise_dbm:g} dBm"
+        field = "preset" if preset else "sensitivity_dbm"
+        yield Ignored(
+            "weak-links",
+            f"Measured links are left out, because they are too weak for {setting} and a sensitivity of "
+            f"{own.radio.sensitivity_dbm:.1f} dBm: {len(own.too_weak):,} of {total:,} ({named}). "
+            f"If they work in the real network, check radio.{field} and the nodes' powers",
+            Advice("radio", field),
+        )

@@ -4,9 +4,11 @@ import pytest
 
 from backend.choices.proposal import propose
 from backend.choices.unavailable import unavailable
+from backend.live.adapted_document import AdaptedDocument
 from backend.live.radio_meter import RadioMeter
 from backend.live.run_messages import world
 from backend.settings import Settings
+from engine.scenario.scenario import load_scenario, load_variants
 from tests.engine.support import document_of, play, publish
 
 LINKS = {
@@ -70,3 +72,33 @@ def test_a_list_of_equal_nodes_with_roles_has_signals_and_keeps_its_range():
     described = world(play(mesh(MASTS | {"nodes": nodes}, shadowing_db=0)), 1)
     assert described.own.snr_db == pytest.approx([22 - 13.15 - 3 * 44.9 + 114.02] * 2, abs=0.02)
     assert described.range_m == pytest.approx(1340, abs=10)
+
+
+PLACED = LINKS | {"unit": "m", "nodes": [x | {"x": 500 * v, "y": 0} for v, x in enumerate(LINKS["nodes"])]}
+JOIN = {"do": "add-node", "id": "new", "x": 0, "y": 100}
+
+
+def test_a_proposal_names_the_powers_of_a_file_that_has_them_all():
+    nodes = [node | {"tx_dbm": 20} for node in LINKS["nodes"]]
+    proposal = propose(mesh(LINKS | {"nodes": nodes}, tx_dbm=2), "radio", Settings())
+    assert "measured with each node’s power in the file." in proposal.notes[-1]
+
+
+def test_the_server_runs_clients_from_the_positions_and_refuses_a_live_node_beside_signals(server):
+    with_clients = mesh(PLACED) | {"clients": {"count": 1}}
+    proposal = propose(with_clients, "radio", Settings())
+    assert proposal.problem is None
+    assert any("ignores snr, because clients" in warning for warning in proposal.warnings)
+    assert not world(play(with_clients, 0), 1).own.has_signals
+    for document, answer in ((with_clients, "done"), (mesh(PLACED), "error")):
+        with server.viewer(server.create({"scenario": document, "play": False})) as viewer:
+            reply = viewer.command(1, **JOIN)
+        assert reply["type"] == answer
+    assert "new node or link would have no signal" in str(reply)
+
+
+@pytest.mark.parametrize(("main", "expected"), [("ideal", "note"), ("lora", "add-node")])
+def test_a_compared_run_gives_up_its_signals_only_together_with_the_main_run(main, expected):
+    scenario = load_scenario(mesh(PLACED, main, [JOIN | {"t": 1}]))
+    (variant,) = load_variants([{"radio": {"kind": "lora", "preset": "medium-fast"}}])
+    assert AdaptedDocument(scenario, variant).of(scenario).events[0].do == expected

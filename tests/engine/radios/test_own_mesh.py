@@ -41,7 +41,8 @@ ON_SUMMIT = [{"match": "summit", "tx_dbm": 30, "antenna_height_m": 20, "role": "
 
 
 def mesh(topology, events=(), params=None, **radio):
-    radio = {"kind": "lora", "shadowing_db": 0, **radio}
+    has_signals = "snr" in topology or "rssi" in topology
+    radio = {"kind": "lora", **({} if has_signals else {"shadowing_db": 0}), **radio}
     return document_of("managed-flooding", topology, list(events), 200, radio=radio, params=params or {})
 
 
@@ -90,7 +91,7 @@ def test_a_protocol_reads_the_snr_of_the_file(radio, more_db, monkeypatch):
     }
     assert read == pytest.approx({way: db + more_db for way, db in listed.items()}, abs=0.001)
     assert len(powers(run)) == 6
-    assert run.warnings() == []
+    assert [x.subject for x in run._warnings()] == ["path-loss"] * ("shadowing_db" in radio)
 
 
 @pytest.mark.parametrize(
@@ -103,7 +104,7 @@ def test_a_protocol_reads_the_snr_of_the_file(radio, more_db, monkeypatch):
             {"nodes": [{"match": "a", "gain_dbi": 5, "tx_dbm": 23}]},
             (-86, -87),
         ),
-        (pair(snr=[[20, 0]]), {"kind": "log-distance", "noise_dbm": -98}, (-78, -98)),
+        (pair(snr=[[20, 0]]), {"kind": "log-distance", "noise_dbm": -98}, (-80, -100)),
     ],
 )
 def test_a_signal_changes_with_the_powers_and_gains_since_its_measurement(topology, radio, expected):
@@ -238,13 +239,13 @@ def test_a_role_selects_nodes_wherever_a_pattern_does():
             "mobility.kind: the links have measured",
         ),
         (
-            mesh(MASTS) | MOBILE,
+            mesh(MASTS, nodes=[{"match": "hill", "gain_dbi": 1}]) | MOBILE,
             "mobility.kind: mobility needs equal",
         ),
         (mesh(MASTS, nodes=ON_SUMMIT), r"radio.nodes\[0\].match: no node matches"),
         (mesh(MASTS, nodes=[{"match": "*"}] * 51), "radio.nodes: 51 prefixes and roles"),
         (mesh(MASTS, params={"routers": "role:relay"}), "role:client, role:client_mute, role:router"),
-        (mesh(MASTS | {"unusable": {"tx_dbm": "high"}}), "needs tx_dbm"),
+        (mesh(LINKS | {"unusable": {"snr": "high"}}), "needs snr"),
     ],
 )
 def test_what_cannot_be_simulated_is_refused(document, words):

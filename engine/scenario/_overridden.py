@@ -1,0 +1,79 @@
+"""Warns about the radio's settings that signals or the values of nodes replace entirely, so that they have no effect.
+
+A share link leaves out a default that was written, so a setting counts as set only if it differs from its default.
+"""
+
+from collections.abc import Iterator
+
+from engine.documents.wording import enumerated
+from engine.networks.explicit import Explicit
+from engine.radios._own_mesh import has_all_powers
+from engine.radios.propagation import Propagation
+from engine.scenario._mesh_use import Ignored, MeshUse
+from engine.scenario.scenario import Scenario
+
+_OF_POSITIONS = ("path_loss_db", "exponent", "shadowing_db")
+"""The settings that turn positions into signals."""
+
+
+def overridden(scenario: Scenario, radio: Propagation, use: MeshUse) -> Iterator[Ignored]:
+    """Yield a warning for each kind of setting that the scenario sets in vain."""
+    if use.has_signals and isinstance(scenario.topology, Explicit):
+        yield from _by_signals(radio, scenario.topology)
+    sites, has_power = scenario._sites(), _is_set(radio, "tx_dbm") and "tx_dbm" in use.fields
+    if not (radio.nodes[1:] or (has_power and sites.has("tx_dbm"))):
+        return
+    ids = _ids(scenario)
+    if has_power and all(sites.has_own_power(node) for node in ids):
+        yield Ignored(
+            "radio-power",
+            "radio.tx_dbm has no effect, because every node has its own tx_dbm. To change the power of all nodes, "
+            f'end radio.nodes with {{"match": "*", "tx_dbm": {radio.tx_dbm:g}}}',
+        )
+    if replaced := sites.replaced(ids, use.fields):
+        (k, field), more = replaced[0], f" (and {len(replaced) - 1:,} more)" if replaced[1:] else ""
+        yield Ignored(
+            "node-settings",
+            f"radio.nodes[{k}].{field}{more} has no effect, because later entries replace it at all its nodes. "
+            "Move the entry behind these entries",
+        )
+
+
+def _by_signals(radio: Propagation, topology: Explicit) -> Iterator[Ignored]:
+    if paths := [f"radio.{name}" for name in _OF_POSITIONS if _is_set(radio, name)]:
+        yield Ignored(
+            "path-loss",
+            f"The links' signals replace the model of path loss, so the run ignores {enumerated(paths)}. "
+            "To strengthen or weaken the signals, set gain_dbi in radio.nodes",
+        )
+    # The web UI always spells out the measurement's power, even if it is the radio's default.
+    usual_dbm = type(radio).model_fields["tx_dbm"].default
+    if radio.measured_tx_dbm not in (None, usual_dbm) and has_all_powers(topology):
+        yield Ignored(
+            "measured-power",
+            "radio.measured_tx_dbm has no effect, because the network gives each node's power during the measurement",
+        )
+    if topology.rssi and _is_set(radio, "measured_bandwidth_hz"):
+        yield Ignored(
+            "measured-bandwidth",
+            "radio.measured_bandwidth_hz has no effect, because it converts only snr, and the links have rssi",
+        )
+
+
+def _is_set(radio: Propagation, name: str) -> bool:
+    field = type(radio).model_fields.get(name)
+    return field is not None and getattr(radio, name) != field.default
+
+
+def _ids(scenario: Scenario) -> list[str]:
+    """Return the ids of all nodes that the run may ever have. The empty id stands for the nodes of fault storms."""
+    topology, events = scenario.topology, scenario.events
+    if isinstance(topology, Explicit):
+        ids = [node.id for node in topology.nodes]
+    else:
+        source = topology.for_moving_nodes() if scenario.mobility.moves else topology
+        ids = list(source.build(scenario.seed, drawn=False).ids)
+    if scenario.clients is not None:
+        ids += [f"c{k}" for k in range(scenario.clients.count or len(ids))]
+    ids += [event.id for event in events if event.do == "add-node"]
+    return ids + ["" for event in events if event.do == "storm" and event.new_nodes]

@@ -1,0 +1,109 @@
+"""Tests that a run says which signals and settings it cannot use, and that noise does not change a measured power."""
+
+import json
+
+import pytest
+
+from engine.core.errors import ScenarioError
+from engine.scenario._ignored import ignored_warnings
+from engine.scenario.scenario import load_scenario
+from engine.sweeps.document import load_sweep
+from spark_batch.play import Player
+from tests.engine.radios.test_own_mesh import LINKS, MASTS, SUMMIT, mesh, pair
+from tests.engine.support import play
+
+POWERED = pair({"x": 0, "y": 0, "tx_dbm": 20}, {"x": 500, "y": 0, "tx_dbm": 20}, unit="m") | {"links": []}
+PLACED = pair({"x": 0, "y": 0}, {"x": 90_000, "y": 0}, unit="m", snr=[[5, 5]])
+"""The signals link the two nodes, and the positions do not."""
+LINE = {"kind": "line", "n": 2}
+STORM = {"t": 1, "do": "storm", "duration_s": 9, "joins_per_s": 1}
+ALL = {"match": "*", "tx_dbm": 20}
+
+
+def chain(*snr_db):
+    nodes = [{"id": str(v)} for v in range(len(snr_db) + 1)]
+    links = [[str(v), str(v + 1)] for v in range(len(snr_db))]
+    return {"kind": "explicit", "nodes": nodes, "links": links, "snr": [[db, db] for db in snr_db]}
+
+
+def warned(document):
+    return {x.subject: x.text for x in ignored_warnings(load_scenario(document))}
+
+
+@pytest.mark.parametrize(
+    ("mac", "links"), [({}, [3, 3, 3]), ({"mac": "ieee802.15.4"}, [3, 4, 4])], ids=["simple", "standard"]
+)
+def test_less_noise_removes_no_measured_link(mac, links):
+    """The powers are -80, -87, -93 and -104 dBm. The simple MAC has a sensitivity of -95 dBm."""
+    documents = (
+        mesh(chain(20, 13, 7, -4), kind="log-distance", noise_dbm=dbm, **mac) for dbm in (-100, -105, -110)
+    )
+    assert [len(load_scenario(x).network().links) for x in documents] == links
+
+
+def test_measured_links_below_the_sensitivity_are_counted_and_named():
+    """Long Fast receives down to -17.5 dB, and Medium Fast down to -12.5 dB."""
+    topology = chain(5, -18, -13, -19, -14, -17.5)
+    assert "preset long-fast" in (text := warned(mesh(topology))["weak-links"])
+    assert "2 of 6 (1–2, 3–4)" in text
+    assert "5 of 6 (1–2, 2–3, 3–4, …)" in warned(mesh(topology, preset="medium-fast"))["weak-links"]
+    assert "sensitivity of -95.0 dBm: 1 of 2" in warned(mesh(chain(20, 4), kind="log-distance"))["weak-links"]
+    assert not warned(mesh(pair(snr=[[0, -19]])))
+
+
+@pytest.mark.parametrize(
+    ("document", "subjects"),
+    [
+        (mesh(POWERED, tx_dbm=2), ["radio-power"]),
+        (mesh(POWERED), []),
+        (mesh(MASTS | {"nodes": [*MASTS["nodes"], {"id": "new", "x": 0, "y": 0}]}, tx_dbm=2), []),
+        (mesh(POWERED, [SUMMIT], tx_dbm=2), []),
+        (mesh(POWERED, [STORM], tx_dbm=2), []),
+        (mesh(POWERED, tx_dbm=2) | {"clients": {"count": 1}}, []),
+        (mesh(POWERED, tx_dbm=2, nodes=[ALL | {"match": "c0"}]) | {"clients": {"count": 1}}, ["radio-power"]),
+        (mesh(LINE, [STORM], tx_dbm=2, nodes=[ALL]), ["radio-power"]),
+        (mesh(LINE, tx_dbm=2, nodes=[ALL | {"match": "0"}]), []),
+        (mesh(LINE, tx_dbm=2, nodes=[ALL | {"match": v} for v in "01"]), ["radio-power"]),
+        (mesh(POWERED | {"links": [["a", "b"]], "snr": [[5, 5]]}, tx_dbm=2), ["radio-power"]),
+        (mesh(POWERED | {"links": [["a", "b"]], "snr": [[5, 5]]}, measured_tx_dbm=2), ["measured-power"]),
+        (mesh(POWERED | {"links": [["a", "b"]], "snr": [[5, 5]]}, measured_tx_dbm=22), []),
+        (mesh(pair(rssi=[[-90, -90]]), measured_bandwidth_hz=125e3), ["measured-bandwidth"]),
+        *((mesh(LINKS, **{name: 3}), ["path-loss"]) for name in ("path_loss_db", "exponent", "shadowing_db")),
+        (mesh(LINKS, fading_db=3), []),
+        (mesh(PLACED, [SUMMIT], exponent=3), ["signals"]),
+        *(
+            (mesh(LINE, nodes=[{"match": first, name: 5}, {"match": later, name: 6}]), subjects)
+            for name in ("tx_dbm", "gain_dbi", "antenna_height_m")
+            for first, later, subjects in (("0", "*", ["node-settings"]), ("*", "0", []))
+        ),
+    ],
+)
+def test_a_setting_that_no_node_uses_is_named(document, subjects):
+    assert [*warned(document)] == subjects
+
+
+@pytest.mark.parametrize(
+    ("topology", "subject", "words"),
+    [(POWERED, "radio-power", 'radio.nodes with {"match": "*"'), (PLACED, "signals", "do not compare")],
+)
+def test_a_sweep_over_the_power_runs_and_its_rows_warn(topology, subject, words):
+    axes = [{"path": "radio.tx_dbm", "values": [22, 2]}]
+    sweep = load_sweep({"version": 1, "base": mesh(topology), "axes": axes, "repetitions": 1})
+    usual, other = map(Player(sweep).row, range(2))
+    assert (usual["error"], other["error"]) == (None, None)
+    assert "ignored-data" not in (usual["warnings_by_kind"] or "")
+    assert words in json.loads(other["warnings_by_kind"])[f"ignored-data.{subject}"]
+
+
+def test_only_a_run_that_has_started_from_its_positions_takes_a_new_node():
+    late = {"do": "add-node", "id": "late", "x": 100, "y": 0}
+    measured, placed = play(mesh(PLACED), 2), play(mesh(PLACED, [SUMMIT]), 2)
+    with pytest.raises(ScenarioError, match="new node or link would have no signal"):
+        measured.command(late)
+    placed.command(late)
+    assert (list(measured.network.links), list(placed.network.links)) == ([(0, 1)], [(0, 3)])
+
+
+def test_a_run_without_its_signals_keeps_the_values_of_its_nodes():
+    nodes = [node | {"tx_dbm": 50, "gain_dbi": 40} for node in PLACED["nodes"]]
+    assert (0, 1) in load_scenario(mesh(PLACED | {"nodes": nodes}, [SUMMIT])).network().links
