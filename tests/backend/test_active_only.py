@@ -31,7 +31,7 @@ def test_python_names_and_takes_the_keyword(path):
 
     (whole, notes), (active, _) = run(active_only=False), run(active_only=True)
     assert "active_only=True leaves them out" in notes
-    assert [len(x.nodes) for x in (whole, active)] == [7, 5]
+    assert [len(x.graph()) for x in (whole, active)] == [7, 5]
     with pytest.raises(ScenarioError, match="True or False"):
         ringcast.run(topology=path, active_only="no")
 
