@@ -246,7 +246,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "The control overhead: the transmissions of all nodes that carry no publication.",
+    "help": "The control overhead: the transmissions of all nodes that carry no publication, without retries.",
     "family": "",
     "of_delivered": false,
     "is_offered": true,

@@ -69,6 +69,7 @@ CASES = [
     (AWAKE, PROTOCOLS, WHOLE),
     (AWAKE, axis("radio.acks", True, False), f"{TRANSMISSIONS} {WHOLE}"),
     (AWAKE, axis("radio.battery_mah", 100, 200), ""),
+    (ASLEEP, axis("radio.battery_mah", None, 200), "least_battery_days"),
     (AWAKE, axis("topology.n", 3, 4), ""),
     (AWAKE, axis("duration_s", 10, 20), ""),
     (LORA, PROTOCOLS, ""),
