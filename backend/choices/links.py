@@ -7,6 +7,7 @@ from engine.networks.network import Network
 from engine.run._setup.setup import Setup
 from engine.run._warnings import weak_links
 from engine.run._warnings.link_limit import likely_parts, must_cut
+from engine.run._warnings.radio_fit import radio_partitions
 from engine.run._warnings.weak_links import LUCK as LUCK
 from engine.run._warnings.weak_links import longer_wait, usable, waiting_s
 
@@ -77,7 +78,7 @@ def waiting_note(made: Setup) -> list[str]:
 def is_out_of_range(made: Setup) -> bool:
     """Return whether the range of a radio that keeps its realistic power is too short to connect the nodes."""
     has_range = made.scenario.radio.usual_range_m is not None and made.scenario._own_mesh() is None
-    return has_range and len(made.first_network.components()) > 1
+    return has_range and len(radio_partitions(made.first_network)) > 1
 
 
 def _measurement_note(made: Setup) -> list[str]:

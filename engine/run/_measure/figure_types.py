@@ -19,7 +19,7 @@ def _optional(description: str) -> Any:
 
 
 class TrafficGap(TypedDict):
-    """The late start or the early end of a workload."""
+    """The late start or the early end of the traffic."""
 
     edge: Literal["start", "end"]
     t: float
@@ -186,7 +186,7 @@ class Figures(TypedDict):
     traffic_gap: NotRequired[
         Annotated[
             TrafficGap | None,
-            _optional("only if time without the workload overstates the life of sleeping radios"),
+            _optional("only if time without traffic distorts a battery life or a duty cycle"),
         ]
     ]
     off_node: NotRequired[

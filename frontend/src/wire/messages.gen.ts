@@ -798,7 +798,7 @@ export interface Figures {
   energy_j: number;
   /** only if sleeping radios are overloaded, so that their times are not validated */
   is_overloaded?: boolean | null;
-  /** only if time without the workload overstates the life of sleeping radios */
+  /** only if time without traffic distorts a battery life or a duty cycle */
   traffic_gap?: TrafficGap | null;
   /** the name of the node that decides the life of sleeping radios, only if it is off */
   off_node?: string | null;
@@ -2966,7 +2966,7 @@ export interface Thumbnail {
   unit_m: number | null;
 }
 
-/** The late start or the early end of a workload. */
+/** The late start or the early end of the traffic. */
 export interface TrafficGap {
   edge: 'start' | 'end';
   t: number;
