@@ -6,7 +6,7 @@ A share link leaves out a default that was written, so a setting counts as set o
 from collections.abc import Iterator
 
 from engine.documents.wording import enumerated
-from engine.networks.explicit import Explicit
+from engine.networks.explicit import SIGNALS, Explicit
 from engine.radios._own_mesh import has_all_powers
 from engine.radios.propagation import Propagation
 from engine.scenario._mesh_use import Ignored, MeshUse
@@ -30,7 +30,7 @@ def overridden(scenario: Scenario, radio: Propagation, use: MeshUse) -> Iterator
             "radio.tx_dbm has no effect, because every node has its own tx_dbm. To change the power of all nodes, "
             f'end radio.nodes with {{"match": "*", "tx_dbm": {radio.tx_dbm:g}}}',
         )
-    if replaced := sites.replaced(ids, use.fields):
+    if replaced := sites.replaced(ids, [key for key in use.fields if key not in SIGNALS]):
         (k, field), more = replaced[0], f" (and {len(replaced) - 1:,} more)" if replaced[1:] else ""
         yield Ignored(
             "node-settings",
