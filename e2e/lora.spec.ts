@@ -29,6 +29,42 @@ Church,52.506,13.431
 Lake,52.496,13.433
 `
 
+/** Home has heard two nodes that are 6 and 10 km away. */
+const INFO = `Connected to radio
+
+Owner: Home (Home)
+My info: { "myNodeNum": 1 }
+
+Nodes in mesh: {
+  "!1": { "num": 1, "user": { "longName": "Home" }, "position": { "latitude": 47.1, "longitude": 9.3 } },
+  "!2": { "num": 2, "position": { "latitude": 47.19, "longitude": 9.3 }, "hopsAway": 0 },
+  "!3": { "num": 3, "position": { "latitude": 47.1, "longitude": 9.38 }, "hopsAway": 0 }
+}
+
+Preferences: { "lora": { "usePreset": true, "modemPreset": "MEDIUM_FAST", "hopLimit": 5, "txPower": 19 } }
+`
+
+test('the count of measured links follows the antenna height, and the run has the settings of the device @slow', async ({
+  page,
+}) => {
+  await openMesh(page)
+  await openCondition(page, 'Network')
+  await entry(page, 'Open a file').click()
+  await page
+    .getByTestId('file')
+    .setInputFiles({ name: 'info.txt', mimeType: 'text/plain', buffer: Buffer.from(INFO) })
+  const count = page.getByTestId('direct-links')
+  await expect(count.getByTestId('caution')).toContainText('0 of 2 measured direct links to Home')
+  await setupPanel(page).getByLabel('Antenna height').fill('100')
+  await expect(count).toContainText('2 of 2 measured direct links')
+  await expect(count.getByTestId('caution')).toHaveCount(0)
+  await startRun(page)
+  await expect(conditions(page)).toContainText('LoRa Medium Fast')
+  await expect(page.getByTestId('warning')).toHaveCount(0)
+  await openCondition(page, 'Radio')
+  await expect(count).toContainText('2 of 2 measured direct links')
+})
+
 test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is compared and shared @slow', async ({
   page,
 }) => {

@@ -147,7 +147,9 @@ class Run:
         return show(self._played.fragment(), wait)
 
     def __repr__(self) -> str:
-        return f"<Run {self.digest}: {self._played.title()}. {self._played.outcome()}>"
+        links = self._played.run._direct_links()
+        of_links = f" {links['note']}" if links else ""
+        return f"<Run {self.digest}: {self._played.title()}. {self._played.outcome()}{of_links}>"
 
     def _repr_svg_(self) -> str | None:
         return notebook_picture.svg(self._played)

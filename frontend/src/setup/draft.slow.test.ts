@@ -25,6 +25,18 @@ const uploads = printedBy('tests.backend.choices.uploads', [], {
   'nodes.csv': 'id,x,y,role\na,0,0,ROUTER\nb,9,0,CLIENT\nc,150000,0,CLIENT_MUTE\n',
   'masts.csv': 'id,x,y,antenna_height_m\na,0,0,4\nb,9,0,4\n',
   'contacts.json': JSON.stringify([1, 2, 3, 4].map((type) => contact(type, 50 + type / 1000))),
+  'info.txt': `Connected to radio
+
+Owner: Home (Home)
+My info: { "myNodeNum": 1 }
+
+Nodes in mesh: {
+  "!1": { "num": 1, "position": { "latitude": 50.001, "longitude": 8 } },
+  "!2": { "num": 2, "position": { "latitude": 50.002, "longitude": 8 } }
+}
+
+Preferences: { "lora": { "usePreset": true, "modemPreset": "MEDIUM_FAST", "hopLimit": 5, "txPower": 19 } }
+`,
   'info.json': JSON.stringify(
     Object.fromEntries(
       [1, 2].map((num) => [
@@ -241,6 +253,22 @@ describe('a list of the nodes of a mesh', () => {
       ]
     expect(radioAfter('meshcore')).toEqual({ kind: 'lora' })
     expect(radioAfter('short-fast')).toEqual({ kind: 'lora', preset: 'short-fast' })
+  })
+
+  it('starts with the settings of its device, whatever an earlier file had', () => {
+    const earlier = after(fileOf('contacts.json')).scenario()!
+    const radio = { kind: 'lora', preset: 'meshcore', spreading_factor: 11, tx_dbm: 27, capture_db: 3 }
+    const next = draftAfter(offers, { ...earlier, radio }, [fileOf('info.txt')]).scenario()!
+    expect(next['radio']).toEqual({ kind: 'lora', preset: 'medium-fast', tx_dbm: 19, capture_db: 3 })
+    expect(next.protocol.params).toMatchObject({ hop_limit: 5 })
+  })
+
+  it('keeps the power of its device under another preset', () => {
+    const faster = { kind: 'lora', preset: 'short-fast' }
+    expect(after(fileOf('info.txt'), ['radio', faster]).scenario()!['radio']).toEqual({
+      ...faster,
+      tx_dbm: 19,
+    })
   })
 
   it('follows any radio, protocol and roles that the server proposes', () => {

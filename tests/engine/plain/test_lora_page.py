@@ -1,8 +1,9 @@
-"""Tests that the command and the programs in docs/lora.md run as the page says."""
+"""Tests that the commands and the programs in docs/lora.md run as the page says."""
 
 import json
 import re
 import runpy
+import shlex
 import warnings
 from pathlib import Path
 
@@ -11,38 +12,66 @@ import pytest
 from backend.cli import main
 
 PAGE = (Path(__file__).parents[3] / "docs" / "lora.md").read_text("utf-8")
-NODES, LINKS, COMMAND, QUESTIONS, OUTPUT, DIRECT = re.findall(r"```\w+\n(.*?)```", PAGE, re.DOTALL)
+INFO, COMMAND, HILL, QUESTIONS, OUTPUT, NODES, LINKS, FULL_COMMAND, DIRECT = re.findall(
+    r"```\w+\n(.*?)```", PAGE, re.DOTALL
+)
 NEW_NODE, NEW_LINK = re.findall(r"`(hill,.*?)`", PAGE)
+WITH_HILL = INFO.replace("Nodes in mesh: {\n", "Nodes in mesh: {\n" + HILL)
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_registry")]
 
 
-def printed(mesh, new_row, program, capsys):
-    """Run the command and the programs on this mesh, and return what the programs print."""
-    Path("nodes.csv").write_text(mesh, "utf-8")
-    Path("hill.csv").write_text(mesh + new_row, "utf-8")
-    Path("compare.py").write_text(program + DIRECT, "utf-8")
-    assert main(COMMAND.split()[1:]) == 0
-    assert json.loads(Path("report.json").read_text("utf-8"))["delivery"]["delivered"] > 0
-    capsys.readouterr()
-    assert runpy.run_path("compare.py")["direct"].report["delivery"]["delivered"] == 1
-    return capsys.readouterr().out
+def ran(mesh, capsys, more="", **settings):
+    """Run the program with these settings, and return its variables, its output and its warnings."""
+    program = QUESTIONS.replace(
+        "\n\n\ndef simulate", "".join(f"\n{k} = {v!r}" for k, v in settings.items()) + "\n\n\ndef simulate"
+    )
+    Path(settings.get("MESH", "hill.txt")).write_text(mesh, "utf-8")
+    Path("compare.py").write_text(program + more, "utf-8")
+    with warnings.catch_warnings(record=True, action="always") as shown:
+        variables = runpy.run_path("compare.py")
+    return variables, capsys.readouterr().out, [str(warning.message) for warning in shown]
 
 
-@pytest.mark.filterwarnings("ignore:The network starts with 2 partitions")
 def test_the_command_and_the_program_of_the_lora_page_run_on_its_positions(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
-    with pytest.warns(UserWarning, match="partitions"):
-        assert printed(NODES, NEW_NODE, QUESTIONS, capsys) == OUTPUT
+    Path("info.txt").write_text(INFO, "utf-8")
+    for command, differences in ((COMMAND, 3), (FULL_COMMAND, 0)):
+        assert main(shlex.split(command.replace("\\\n", ""))[1:]) == 0
+        assert capsys.readouterr().err.count("To match the device") == differences
+        assert json.loads(Path("report.json").read_text("utf-8"))["direct_links"]["measured"] == 3
+
+    variables, output, shown = ran(WITH_HILL, capsys, DIRECT)
+    assert output == OUTPUT
+    assert all(text.startswith("hill.txt: ") for text in shown), "only the notes on the file"
+    assert variables["direct"].report["delivery"]["delivered"] == 1
+
+    # The router changes neither the publications nor their subscribers, whether it is on or off.
+    with warnings.catch_warnings(action="ignore"):
+        off, on = (
+            variables["simulate"](3, 1, variables["users"], hill=hill).report for hill in (False, True)
+        )
+    made = [
+        [(p["t"], p["node"], {*p["expected"], *p["out_of_reach"]}) for p in report["publications"]]
+        for report in (off, on)
+    ]
+    assert made[0] == made[1] != []
+    assert not any(variables["HILL"] in {node, *subscribers} for _, node, subscribers in made[0])
+
+    few = {"SEEDS": 2, "MESSAGES": 3, "RADIO": {"preset": "medium-fast", "tx_dbm": 0}, "HEIGHTS_M": [1]}
+    assert "hill: no answer, because 1 m is too low" in ran(WITH_HILL, capsys, **few)[1]
 
 
-@pytest.mark.filterwarnings("ignore:(nodes|hill).csv:UserWarning")  # the reader's notes on directions
 def test_they_run_on_its_links_of_which_the_faster_preset_loses_one(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
-    program = QUESTIONS.replace('["role:router"]', "[]").replace("range(20)", "range(2)")
-    with warnings.catch_warnings(record=True) as shown:
-        today, faster, _ = map(int, re.findall(r": (\d+)%", printed(LINKS, NEW_LINK, program, capsys)))
-    notes = [str(warning.message) for warning in shown if str(warning.message).startswith("hill.csv")]
-    assert len(notes) == len(set(notes)) > 0
+    table = {"MESH": "hill.csv", "HILL": "hill", "ACTIVE_ONLY": False, "SEEDS": 2, "RADIO": {}}
+    _, output, _ = ran(LINKS + NEW_LINK, capsys, **table, HEIGHTS_M=[1], RATE_PER_S=1 / 90)
+    today, _, faster = map(int, re.findall(r": (\d+)%", output))
     # Short Fast needs −7.5 dB, so only the two pairs of six without the farm remain.
     assert today > 90
     assert 20 < faster < 45
+
+    # Without shadowing, low antennas leave gaps that the router closes, and high antennas leave no gap.
+    table["RADIO"] = {"shadowing_db": 0}
+    _, output, _ = ran(NODES + NEW_NODE, capsys, **table, HEIGHTS_M=[1, 30], MESSAGES=8)
+    assert "the file has no direct links" in output
+    assert "hill: no answer, because the heights disagree" in output

@@ -63,7 +63,7 @@
     Its nodes move for {plural(Math.round(movesUntil(network)), 'second')}.
   {/if}
 </p>
-<HeightField radio={draft.radio} {preflight} />
+<HeightField {draft} {preflight} />
 <FileNotes {notes} />
 {#if topology.trace}
   <div class="fields">

@@ -3,19 +3,23 @@
   of the measured links shows whether the height is plausible.
 -->
 <script lang="ts">
+  import { run } from '../../run/run.svelte'
   import NumberField from '../../ui/NumberField.svelte'
   import Warning from '../../ui/Warning.svelte'
   import type { DirectLinks } from '../../wire/messages.gen'
+  import type { Draft } from '../draft.svelte'
   import type { Preflight } from '../preflight.svelte'
   import { HEIGHT } from './antennaHeight'
-  import type { RadioChoice } from './radioChoice.svelte'
 
-  let { radio, preflight }: { radio: RadioChoice; preflight: Preflight } = $props()
+  let { draft, preflight }: { draft: Draft; preflight: Preflight } = $props()
+  const { radio } = $derived(draft)
 
   /** The previous count stays until the next verdict arrives, so that the form does not jump with each digit. */
   let links = $state.raw<DirectLinks | null>(null)
   $effect(() => {
-    if (!preflight.pending) links = preflight.verdict?.direct_links ?? null
+    // The server is not asked about an unchanged draft, whose count is that of the present run.
+    if (!draft.changed.length) links = run.world.directLinks ?? null
+    else if (!preflight.pending) links = preflight.verdict?.direct_links ?? null
   })
 </script>
 

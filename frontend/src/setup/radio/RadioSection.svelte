@@ -102,7 +102,7 @@
     <h2 class="heading">{radio.preset?.title}</h2>
     <p class="about">{about}</p>
   </div>
-  <HeightField {radio} preflight={starter.preflight} />
+  <HeightField {draft} preflight={starter.preflight} />
   {#if radio.usesOwnPowers}
     <p class="help">
       {radio.usesSignals
