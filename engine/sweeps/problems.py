@@ -13,6 +13,7 @@ from engine.run._measure.metrics import METRICS
 from engine.sweeps._absent_nodes import affected_by_absent_nodes
 from engine.sweeps._incomparable import incomparable_warnings
 from engine.sweeps._late_subscriptions import may_subscribe_late
+from engine.sweeps._unused_links import affected_by_unused_links
 from engine.sweeps._warnings import Affected, in_rows, merged
 from engine.sweeps.grid import Sweep
 
@@ -56,6 +57,10 @@ _FREE_CLIENTS = (
     "On LoRa and sleeping radios, Ringcast 2.5.0 and earlier counted no time and no energy for the frames between a "
     "client and its router under Hash, SPINE and RB."
 )
+_WITHOUT_NEIGHBOURS = (
+    "On a shared medium or with a quality threshold, Ringcast 2.5.0 and earlier accepted nodes that did not use their "
+    "good links, or knew no neighbour at all, so the times to heal can be far too short."
+)
 _OF_UTILISATION = ("mean_channel_utilisation", "most_channel_utilisation")
 _OF_RADIO_TIME = (
     *("air_time_s", "most_air_time_s", "most_air_time_share", "mean_radio_on_share", "most_radio_on_share"),
@@ -87,6 +92,9 @@ def format_warning(folder_format: int, metrics: Iterable[str], sweep: Sweep | No
         flaws.append(("the metrics per node", _WITH_ABSENT_NODES, affected_by_absent_nodes(sweep, metrics)))
     if folder_format <= 6 and sweep is not None:
         flaws += _of_radio_time(sweep, metrics)
+        flaws.append(
+            ("a correct neighbourhood", _WITHOUT_NEIGHBOURS, affected_by_unused_links(sweep, metrics))
+        )
     messages = [
         f"This sweep uses an old definition of {subject}. {flaw} "
         f"Run the sweep again before you quote or compare these metrics: {', '.join(affected)}."

@@ -8,6 +8,7 @@ from engine.commands.publish import Publish
 from engine.core._warning_kinds import NO_FORM, PROTOCOL, Advice, RunWarning, WarningKind, texts
 from engine.core.declare import Role
 from engine.core.underlay import ROUTE_METRIC
+from engine.layers._good_links import USABLE as USABLE
 from engine.layers.neighbourhood import STEP
 from engine.networks.network import Network
 from engine.run._setup.link_selection import (
@@ -24,8 +25,6 @@ from engine.run._setup.setup import Setup
 from engine.run._warnings.radio_fit import radio_partitions
 from engine.scenario.scenario import Scenario
 
-USABLE = 0.5
-"""A link that a radio makes from positions counts if it delivers this share of frames."""
 ROUTES_FACTOR = 2.5
 """Imperfect links take longer to be accepted than perfect links, and then routes form and subscriptions spread."""
 

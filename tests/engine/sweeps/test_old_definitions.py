@@ -226,3 +226,21 @@ def test_a_folder_of_format_4_warns_everywhere_and_keeps_its_own_warnings_and_ax
             found = read_sweep(tmp_path / name)
         assert str(caught[0].message) == warning
         assert found.summary[found.axes].iloc[0].tolist() == [2, 3]
+
+
+@pytest.mark.parametrize(
+    ("base", "axes", "warns"),
+    [
+        ({}, [], False),
+        ({"radio": {"kind": "ideal", "loss": 0.1}}, [], False),
+        ({"radio": LORA}, [], True),
+        ({"radio": LORA, "protocol": {"name": "managed-flooding"}}, [], False),
+        ({}, [{"path": "radio.kind", "values": ["ideal", "unit-disk"]}], True),
+        ({}, [{"path": "protocol.params.quality_in", "values": [0.5]}], True),
+    ],
+)
+def test_an_old_sweep_warns_if_unused_good_links_counted_as_correct(base, axes, warns):
+    sweep, metrics = stored(base, *axes), ["healed_s", "stabilised_s.neighbourhood", "stabilised_s.tree"]
+    warning = format_warning(6, metrics, sweep) or ""
+    assert [name for name in metrics if name in warning] == (metrics[:2] if warns else [])
+    assert format_warning(7, metrics, sweep) is None
