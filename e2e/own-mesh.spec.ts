@@ -16,11 +16,25 @@ import { entry, startRun } from './setup.ts'
 
 const LINKS =
   'source,target,snr\nmast,mill,4.75\nmill,mast,1.5\nmill,farm,-12.5\nfarm,mill,-14\nfarm,shed,0\n'
+const NODES = Object.fromEntries(
+  [1, 2, 3].map((num) => [
+    `!${num}`,
+    { num, viaMqtt: num === 3, position: { latitude: 47 + num / 500, longitude: 9 } },
+  ]),
+)
 
 test('a dropped table of signals runs on LoRa, and its cards follow another preset and a link @slow', async ({
   page,
 }) => {
   await openMesh(page)
+  await test.step('a node list can lose its inactive nodes', async () => {
+    await dropFile(page, 'nodes.json', JSON.stringify(NODES))
+    await expect(setupPanel(page)).toContainText('may not be on the air: 1 (!3)')
+    await setupPanel(page).getByRole('checkbox', { name: 'Only active nodes' }).check()
+    await expect(setupPanel(page)).toContainText(
+      'left out, because they were last heard through MQTT: 1 (!3)',
+    )
+  })
   await dropFile(page, 'links.csv', LINKS)
   await expect(setupPanel(page)).toContainText('measured with 22 dBm in a band of 250 kHz')
   await startRun(page)

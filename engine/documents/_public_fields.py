@@ -41,7 +41,10 @@ _MESHCORE: _Allowed = {
     "name": _NAME,
     "public_key": _one_of(pattern="[0-9a-f]{64}"),
     "position_settings": dict.fromkeys(("latitude", "longitude"), _ANGLE),
-    "radio_settings": dict.fromkeys(("bandwidth", "spreading_factor", "coding_rate", "tx_power"), _NUMBER),
+    "radio_settings": dict.fromkeys(
+        ("bandwidth", "spreading_factor", "coding_rate", "tx_power"),
+        _one_of(int, float, pattern=r"-?[\d.]{1,8}"),
+    ),
 }
 
 

@@ -8,6 +8,7 @@ import ringcast
 from backend._catalogue import networks
 from backend.cli import main
 from engine.core.errors import ScenarioError
+from engine.scenario.share_link import decode
 from tests.engine.networks.test_device_evidence import SECTIONS, node, printed
 
 
@@ -32,6 +33,8 @@ def test_python_names_and_takes_the_keyword(path):
     (whole, notes), (active, _) = run(active_only=False), run(active_only=True)
     assert "active_only=True leaves them out" in notes
     assert [len(x.graph()) for x in (whole, active)] == [7, 5]
+    shared = decode(active.link.partition("#")[2])
+    assert shared.scenario.topology.device.heard == {"!02": 6.25, "!03": None}
     with pytest.raises(ScenarioError, match="True or False"):
         ringcast.run(topology=path, active_only="no")
 

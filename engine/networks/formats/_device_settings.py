@@ -9,6 +9,7 @@ from pydantic import ValidationError
 from engine.documents.field_types import Part
 from engine.networks._device import Device, DeviceRadio
 from engine.networks._lora_settings import PRESETS
+from engine.networks.formats.attributes import number_in
 
 _CHIP_DBM = 22
 """The firmware's `SX126X_MAX_POWER`. It raises its setting to the region's limit, which only an amplifier can reach."""
@@ -64,6 +65,7 @@ def _modulation(lora: Mapping[str, Any]) -> dict[str, Any]:
 
 def meshcore_settings(settings: Mapping[str, Any], notes: list[str]) -> dict[str, Any]:
     """Return the field `radio` of a Device from `radio_settings` in an export of MeshCore's app, and add notes."""
+    settings = {key: number_in(value) for key, value in settings.items()}
     radio = _custom(*map(settings.get, ("spreading_factor", "bandwidth", "coding_rate")))
     if radio:
         radio["preset"] = "meshcore"  # for its preamble

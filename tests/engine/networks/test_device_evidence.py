@@ -144,6 +144,8 @@ def test_meshcores_export_gives_its_radio_and_names_its_position():
     file = read(MESHCORE_APP)
     modulation = {"preset": "meshcore", "spreading_factor": 11, "bandwidth_hz": 250_000, "coding_rate": 5}
     assert (device(file), ids(file)) == ({"radio": modulation | {"tx_dbm": 20}}, ["b2" * 6])
+    texts = {key: str(value) for key, value in MESHCORE_APP["radio_settings"].items()}
+    assert device(read(MESHCORE_APP | {"radio_settings": texts, "private_key": "k"})) == device(file)
     assert notes(file, "47.10120, 9.31210 was left out")
     own = {"public_key": "a1" * 32, "name": "Home", "latitude": 47.1, "longitude": 9.3, "type": 1}
     file = read(MESHCORE_APP | {"contacts": [*MESHCORE_APP["contacts"], own]})
