@@ -469,8 +469,8 @@ class World(Outgoing):
         default=[], description="the indices of the mobile nodes, which `move-node` cannot move"
     )
     links: list[int] = Field(description="the node indices of the links, as a flat list: a0, b0, a1, b1 …")
-    direct_links: DirectLinks | None = Field(
-        default=None, description="how many measured links the run had at its start; null: none were measured"
+    direct_links: DirectLinks | None = _optional(
+        "how many measured links the run had at its start; only if the file has such links"
     )
     removed: list[int] = Field(
         description="the indices of removed nodes. These nodes keep their indices, but are not drawn"

@@ -3398,8 +3398,8 @@ export interface World {
   mobile: number[];
   /** the node indices of the links, as a flat list: a0, b0, a1, b1 … */
   links: number[];
-  /** how many measured links the run had at its start; null: none were measured */
-  direct_links: DirectLinks | null;
+  /** how many measured links the run had at its start; only if the file has such links */
+  direct_links?: DirectLinks | null;
   /** the indices of removed nodes. These nodes keep their indices, but are not drawn */
   removed: number[];
   /** index of the dedicated root, -1 for none */
