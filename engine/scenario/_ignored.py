@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from engine.core._warning_kinds import Advice, RunWarning, WarningKind
+from engine.core.errors import ScenarioError
 from engine.networks.explicit import Explicit
 from engine.radios._own_mesh import NEW_SITE, unusable
 from engine.radios.propagation import Propagation
@@ -80,7 +81,11 @@ def _of_links(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[
         yield Ignored(
             "links", f"The radio leaves out the links without {use.fields[0]}: {count:,} of {total:,}"
         )
-    if (own := scenario._own_mesh()) and own.too_weak:
+    try:
+        own = scenario._own_mesh()
+    except ScenarioError:  # the run reports this error, whereas `document_warnings` raises none
+        return
+    if own and own.too_weak:
         names = {node.id: node.name or node.id for node in topology.nodes}
         named = ", ".join(f"{names[a]}–{names[b]}" for a, b in own.too_weak[:MOST_NAMED])
         named += ", …" if own.too_weak[MOST_NAMED:] else ""

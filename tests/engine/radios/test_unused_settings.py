@@ -70,6 +70,7 @@ def test_measured_links_below_the_sensitivity_are_counted_and_named():
         (mesh(pair(rssi=[[-90, -90]]), measured_bandwidth_hz=125e3), ["measured-bandwidth"]),
         *((mesh(LINKS, **{name: 3}), ["path-loss"]) for name in ("path_loss_db", "exponent", "shadowing_db")),
         (mesh(LINKS, fading_db=3), []),
+        (mesh(LINKS, tx_dbm=2), []),  # only the run refuses this
         (mesh(PLACED, [SUMMIT], exponent=3), ["signals"]),
         *(
             (mesh(LINE, nodes=[{"match": first, name: 5}, {"match": later, name: 6}]), subjects)
