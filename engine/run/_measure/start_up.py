@@ -22,18 +22,22 @@ FEW_MISSED = 0.05
 """The start-up is harmless if it costs no more than this share of the deliveries."""
 CLASS_LAYERS = 3
 """A class declares no layers, so it is assumed to find neighbours, build a structure and spread subscriptions."""
+HANDSHAKE = 3
+"""The hello periods until a link is in use: each end must be heard, learn that it is heard, and ask for the link."""
 
 
 def start_up_s(run: RunState) -> float:
-    """Estimate how long the protocol's periodic messages need to build its routes, or return 0 if they build none."""
+    """Estimate how long the protocol's periodic messages need to find its neighbours and routes, or return 0."""
     layers = [layer for layer in run.protocol.layers if layer.every]
     periods = [float(run.params[name]) for layer in layers for name in layer.every.values()]
     steps, is_plugin = len(layers), bool(run.protocol.origin)
     if of_class := [period.seconds for period in set(_class_timers(run.simulation).values())]:
         periods, steps = periods + of_class, max(steps, CLASS_LAYERS)
-    # Neighbours are no routes. A layer with routes that must converge declares a judge, which a plug-in may still lack.
+    # A layer with routes that must converge declares a judge, which a plug-in may still lack.
     elif not any(x.state is not Hood and (x.judge or (is_plugin and x.needs_judge)) for x in layers):
-        return 0.0
+        # Without routes, only the neighbours must be found, which all nodes do at the same time.
+        hellos_s = [float(run.params[name]) for x in layers if x.state is Hood for name in x.every.values()]
+        return accepting_s(run._setup) + (1 + JITTER) * HANDSHAKE * max(hellos_s) if hellos_s else 0.0
     near = run._setup.first_network.adjacency
     works = [[True] * len(row) for row in near]
     depth = max(structure(near, works, [True] * len(near), root=run.root, most=len(near)).dist)

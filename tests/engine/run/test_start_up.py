@@ -28,11 +28,16 @@ def test_a_run_warns_if_it_misses_deliveries_during_its_start_up(first_s, warmup
 
 @pytest.mark.parametrize(
     ("name", "first_s", "warmup_s"),
-    [("flooding", 30, 0), ("single-tree", 400, 380), ("single-tree", 900, 900)],
+    [("managed-flooding", 30, 0), ("single-tree", 400, 380), ("single-tree", 900, 900)],
 )
 def test_other_losses_are_not_blamed_on_the_start_up(name, first_s, warmup_s):
     loss = {"t": first_s - 1 if warmup_s else 0, "do": "set-loss", "loss": 1}
     assert row_of(name, first_s, warmup_s, [loss]) == (1, False)
+
+
+@pytest.mark.parametrize(("first_s", "warns"), [(30, True), (170, False)])
+def test_flooding_warns_if_it_publishes_before_it_knows_its_neighbours(first_s, warns):
+    assert row_of("flooding", first_s) == (warns, warns)
 
 
 class Beacons(Protocol):
@@ -47,9 +52,9 @@ class Beacons(Protocol):
 
 
 @pytest.mark.slow
-def test_only_protocols_that_build_routes_periodically_have_a_start_up():
+def test_only_protocols_that_find_neighbours_or_routes_periodically_have_a_start_up():
     names = list(protocols())
     ringcast.register(Beacons)
     runs = {name: play(document_of(name, LINE, [], 1, radio=ASLEEP), 0) for name in [*names, "beacons"]}
     at_once = {name for name, run in runs.items() if not start_up_s(run)}
-    assert at_once == {"flooding", "managed-flooding", "mpl", "aodv"}
+    assert at_once == {"managed-flooding", "mpl", "aodv"}
