@@ -5,6 +5,7 @@ import pytest
 from engine.run._measure.metrics import METRICS
 from tests.engine.run.witness_runs import RADIOS, Runs
 from tests.engine.run.witnesses import WITNESSES
+from tests.engine.support import play
 
 OTHER_FAMILIES = {
     "deliveries": "delivery_ratio delivery_of_published delivery_of_routed publications unfinished kept missed "
@@ -71,3 +72,11 @@ def test_a_witness_objects_if_its_metric_looks_too_good(radio):
 
     unnoticed = [metric.name for metric in METRICS if metric.name in WITNESSED and not is_noticed(metric)]
     assert unnoticed == ([] if "battery_mah" in RADIOS[radio] else ["least_battery_days"])
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("radio", ["lora", "unit-disk low-power-listening"])
+def test_both_engines_charge_clients_the_same_time(radio):
+    document = Runs(radio).clients("rb").document
+    slow, fast = (play(document, engine=x).simulation.sim.meter() for x in ("interpreted", "compiled"))
+    assert slow == fast

@@ -5,11 +5,14 @@ is found in another way: other counters, the data sheet of the radio chip, the p
 """
 
 from itertools import permutations
-from math import fsum
+from math import fsum, inf
 from statistics import fmean
 
 import pytest
 
+from engine.run._measure.columns import incomparable
+from engine.run._measure.comparability import Rival
+from engine.run.batch import results
 from tests.engine.run.witness_runs import (
     BATTERY_MAH,
     FRAME_BYTES,
@@ -19,6 +22,7 @@ from tests.engine.run.witness_runs import (
     WITH_CLIENTS,
     Runs,
 )
+from tests.engine.support import play
 
 WITNESSES = {}
 """The names of the metrics that each witness covers."""
@@ -143,6 +147,30 @@ def less_energy_means_a_longer_battery_life_than_on_another_radio(runs):
                 assert not is_thrifty or a["least_battery_days"] > b["least_battery_days"]
 
 
+def are_ranked(metric, *runs):
+    """Return whether the rule for rankings compares the radios of these runs by the metric."""
+    return not incomparable([metric], [Rival(x.radio, "the same protocol") for x in runs])
+
+
+@witness("energy_j", "most_energy_j")
+def the_winner_by_a_part_of_the_energy_does_not_empty_its_battery_far_sooner(runs):
+    for other in map(Runs, RADIOS):
+        own, rival = runs.lone().row, other.lone().row
+        if 2 * (own["least_battery_days"] or inf) < (rival["least_battery_days"] or 0):
+            for metric in ("energy_j", "most_energy_j"):
+                assert own[metric] > rival[metric] or not are_ranked(metric, runs, other)
+
+
+@witness("least_battery_days", "most_air_time_share", "most_channel_utilisation")
+def idle_time_flatters_no_radio_with_a_battery_without_a_warning(runs):
+    """The same traffic begins at once, or after a silence of four times its duration."""
+    busy, idle = (runs.lone(frames=2 * FRAMES, idle_s=x).row for x in (0, 4 * LONE_S))
+    for name in ("most_air_time_share", "most_channel_utilisation"):
+        assert idle[name] == pytest.approx(busy[name] / 5, rel=0.05)
+    assert "traffic-gap" not in (busy["warnings_by_kind"] or "")
+    assert ("traffic-gap" in (idle["warnings_by_kind"] or "")) == (idle["least_battery_days"] is not None)
+
+
 # --- delay
 
 
@@ -165,6 +193,14 @@ def a_delivery_is_late_if_a_relay_holds_it_back(runs):
     """The publisher waits at most 7 slots, and the relay at least 16, so the limit of 10 slots lies between them."""
     assert runs.relayed().row["late_ratio"] == 0
     assert runs.relayed(slot_s=0.1 * runs.radio.time_scale).row["late_ratio"] == 0.5
+
+
+@witness("late_ratio")
+def the_slower_radio_does_not_win_by_fewer_late_deliveries(runs):
+    for other in map(Runs, RADIOS):
+        own, rival = runs.relayed(slot_s=0.1).row, other.relayed(slot_s=0.1).row
+        if own["late_ratio"] < rival["late_ratio"] and are_ranked("late_ratio", runs, other):
+            assert own["last_delivery_s"] < rival["last_delivery_s"]
 
 
 # --- recovery
@@ -200,3 +236,20 @@ def both_ends_of_a_cut_link_are_wrong_until_they_notice_it(runs):
     early, late = runs.cut(end_s=runs.fault_s + runs.period_s).row, runs.cut().row
     assert (early["wrong.neighbourhood"], early["healed_s"]) == (2, None)
     assert late["wrong.neighbourhood"] == 0
+
+
+@witness("healed_s", "stabilised_s", "legitimate_s")
+def a_network_that_has_started_up_delivers(runs):
+    row = runs.start_up().row
+    for seconds in (row["healed_s"], row["stabilised_s.neighbourhood"], row["legitimate_s.neighbourhood"]):
+        assert runs.start_up(publish_s=seconds).row["received"] == 1
+
+
+@witness("healed_s")
+def a_loss_during_a_long_start_up_is_noticed_without_a_judge(runs):
+    """A sweep has judges only if it measures a recovery, which must not decide about its warnings."""
+    document, row, _, _ = runs.start_up(publish_s=0.1 * runs.period_s)
+    assert row["missed"] == 1
+    assert row["healed_s"] > 0.1 * runs.period_s
+    assert results(play(document, judged=False))["warnings_by_kind"] == row["warnings_by_kind"]
+    assert (row["warnings"] is not None) == (runs.radio.protocol_hints.start_up_s > 0)
