@@ -11,6 +11,7 @@ from functools import partial
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
+from engine.documents._device_info import refuse_other_output
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
 from engine.mobility.formats import registry as movements
@@ -116,7 +117,11 @@ def open_file(
     if format in ("", "json") and not content.columns and (scenario := _scenario_in(content)):
         opened, notes = scenario, list[str]()
     else:
-        opened, notes = _settled(content, chosen_format)
+        try:
+            opened, notes = _settled(content, chosen_format)
+        except UnclearFormat:
+            refuse_other_output(content.text, content.name)
+            raise
     # `channel` selects a radio channel of measured links, which only some formats have.
     if channel is not None and opened.network.format not in _WITH_CHANNELS:
         raise no_channels(content.name, channel)
