@@ -6,7 +6,7 @@ from pydantic import BaseModel, Field
 
 from engine.networks._device import Device
 from engine.networks.explicit import OWN_KEYS
-from engine.networks.formats._mesh import ANY_FIRMWARE
+from engine.networks.formats._mesh import ANY_FIRMWARE, mesh_with
 from engine.networks.formats.draft import NetworkFile
 from engine.radios.lora import LoRa, Modulation
 from engine.scenario.proposal import RATE_PER_S, SLOW_PROTOCOL
@@ -40,6 +40,7 @@ def proposed_mesh(opened: OpenedFile) -> MeshProposal | None:
     mesh = file.mesh or (ANY_FIRMWARE if _has_radio_values(file) else None)
     if mesh is None or mobility is not None or file.topology.trace is not None:
         return None
+    of_roles = mesh_with(node.role for node in file.topology.nodes) if mesh is ANY_FIRMWARE else mesh
     device = file.topology.device or Device()
     settings = device.radio.model_dump() if device.radio else {}
     has_modulation = device.radio is not None and device.radio.has_modulation
@@ -49,7 +50,7 @@ def proposed_mesh(opened: OpenedFile) -> MeshProposal | None:
         params={} if device.hop_limit is None else {"hop_limit": device.hop_limit},
         unsuited=dict(mesh.unsuited),
         protocol=SLOW_PROTOCOL,
-        roles={"routers": list(mesh.routers), "mute": list(mesh.mute)},
+        roles={name: list(roles) for name, roles in of_roles.roles.items()},
         # All presets get the rate of the default preset, so that their runs can be compared.
         workload={"rate_per_s": RATE_PER_S / LoRa(kind="lora").time_scale},
     )

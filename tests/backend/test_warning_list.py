@@ -113,6 +113,9 @@ CASES = {
     Kind.IGNORED_DATA: line("silent", topology=explicit(300, unit="m"), radio=LORA),
     Kind.CODE: line("compares"),
     Kind.PROTOCOL_CHECK: line(params={"hello_s": 2}),
+    Kind.UNUSED_ROLE: line(
+        "managed-flooding", topology=ROUTERS | {"nodes": [x | {"role": "router"} for x in ROUTERS["nodes"]]}
+    ),
     Kind.REPLACED_PROTOCOL: line("mpl"),
     Kind.SMALL_TABLE: line(events=ONE_DELIVERY, duration_s=5, params={"remember_s": 0.5}),
     Kind.OVERFLOW: line(events=[publish("0", 4)] * 9, duration_s=4.1, params={"memory": 8}),

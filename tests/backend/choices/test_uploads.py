@@ -162,3 +162,8 @@ def test_a_refusal_has_a_remedy_for_the_command_line_and_for_a_form(text, words)
     body = refused.value.body
     assert "--format" in body.error.allowed
     assert words in body.preview.allowed
+
+
+def test_a_table_with_only_meshcores_roles_has_mute_sensors():
+    mesh = uploaded("id,x,y,role\na,0,0,companion\nb,5,0,sensor\n", "file")["mesh"]
+    assert "sensor" in mesh["roles"]["mute"]

@@ -1,0 +1,51 @@
+"""Warns if nodes have the role of a router or a mute node, but the protocol's parameters do not select them."""
+
+import json
+from collections import Counter
+from collections.abc import Container, Mapping, Sequence
+from typing import Any
+
+from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.documents.wording import enumerated, plural
+from engine.networks.formats._mesh import mesh_with
+from engine.networks.node_choice import ROLE
+
+_WITHOUT_IT = {"routers": "stay silent if another node repeats first", "mute": "repeat"}
+_MOST_LISTED = 8
+
+
+def role_warnings(
+    roles: Sequence[str | None], params: Mapping[str, Any], chosen: Mapping[str, Container[int]]
+) -> list[RunWarning]:
+    """Return a warning for each parameter that lacks a role. `chosen` has the nodes that each parameter selects.
+
+    If either parameter selects any node with a role, the user has decided about that role.
+    """
+    if not roles or not _WITHOUT_IT.keys() <= chosen.keys():
+        return []
+    counts, decided = Counter[str](), set[str]()
+    for v, role in enumerate(roles):
+        if role:
+            counts[role.lower()] += 1
+            if any(v in chosen[name] for name in _WITHOUT_IT):
+                decided.add(role.lower())
+    found = []
+    for name, meant in mesh_with(counts).roles.items():
+        if unused := [role for role in meant if counts[role] and role not in decided]:
+            which = enumerated(f"{role} ({plural(counts[role], 'node')})" for role in unused)
+            subject = f"The roles {which} have" if unused[1:] else f"The role {which} has"
+            found += WarningKind.UNUSED_ROLE.of(
+                f"{subject} no effect, so these nodes {_WITHOUT_IT[name]}. "
+                f"Set the protocol's parameter {name} = {_extended(params[name], unused)}",
+                subject=name,
+                params=[name],
+            )
+    return found
+
+
+def _extended(choice: Any, roles: Sequence[str]) -> str:
+    """Return a parameter's list with these roles added. A long list, a count or a share is abbreviated."""
+    choice = (choice,) if isinstance(choice, str) else choice
+    is_short = isinstance(choice, tuple) and len(choice) <= _MOST_LISTED
+    text = json.dumps([*(choice if is_short else ()), *(ROLE + role for role in roles)], ensure_ascii=False)
+    return text if is_short else f"[…, {text[1:]}"

@@ -1,0 +1,96 @@
+"""Tests the roles of meshes: their parameters, the roles that no node has, and the warning about an unused role."""
+
+import pytest
+
+import ringcast
+from engine.core.errors import ScenarioError
+from tests.engine.support import document_of, play
+
+
+def mesh(roles, protocol="managed-flooding", events=(), **more):
+    """Return a run on a line of nodes with these roles."""
+    nodes = [{"id": str(v), "x": v, "y": 0, "role": role} for v, role in enumerate(roles)]
+    topology = {"kind": "explicit", "nodes": nodes, "range_m": 1}
+    return play(document_of(protocol, topology, list(events), 1, **more), 0.2)
+
+
+def selected(run, name):
+    return [v for v in range(len(run.network.ids)) if v in run.network.chosen[name]]
+
+
+def unused(run):
+    return {x.subject: x.text for x in run._warnings() if x.kind == "unused-role"}
+
+
+@pytest.mark.parametrize(
+    ("firmware", "roles", "routers", "mute"),
+    [
+        ("meshtastic", ["CLIENT", "ROUTER_LATE", "CLIENT_MUTE", "SENSOR"], [1], [2]),
+        ("MeshCore", ["sensor", "repeater", "companion"], [1], [0, 2]),
+        (None, ["sensor", "router", "room"], [1], [2]),
+        (None, [None, None], [], []),
+    ],
+)
+def test_a_firmwares_parameters_suit_a_mesh_that_lacks_some_roles(firmware, roles, routers, mute):
+    run = mesh(roles, params=ringcast.mesh_roles(firmware))
+    assert (selected(run, "routers"), selected(run, "mute"), unused(run)) == (routers, mute, {})
+
+
+def test_an_unknown_firmware_is_refused():
+    with pytest.raises(ScenarioError, match="did you mean 'meshtastic'"):
+        ringcast.mesh_roles("meshtastik")
+
+
+def fail(nodes):
+    return {"events": [{"t": 0.1, "do": "fail-node", "nodes": nodes}]}
+
+
+PLACES = {
+    "class": lambda nodes: {"params": {"mute": nodes}},
+    "declared": lambda nodes: {"protocol": "mft", "params": {"brokers": nodes}},
+    "command": fail,
+    "workload": lambda nodes: {"workload": {"subscribers": nodes, "publishers": 1, "subscribe_s": 0}},
+    "clients": lambda nodes: {"clients": {"at": nodes}},
+    "radio": lambda nodes: {"radio": {"kind": "lora", "nodes": [{"match": x, "tx_dbm": 9} for x in nodes]}},
+}
+
+
+@pytest.mark.parametrize("place", PLACES)
+def test_an_absent_role_selects_nobody_unless_it_is_misspelt_or_the_choice_needs_a_node(place):
+    def digest(*nodes):
+        return mesh(["router", "client"], **PLACES[place](list(nodes))).digest
+
+    assert digest("role:Tracker", "role:client") == digest("role:client")
+    with pytest.raises(ScenarioError, match="no node has this role"):
+        digest("role:traker", "role:client")
+    if place in ("class", "radio"):
+        assert digest("role:tracker") == digest()
+    else:
+        with pytest.raises(ScenarioError, match="no node has this role"):
+            digest("role:tracker")
+
+
+def test_the_warning_gives_the_values_to_add():
+    run = mesh(["router", "ROUTER_LATE", "router_late", "client_mute"], params={"routers": "role:router"})
+    assert unused(run) == {
+        "routers": "The role router_late (2 nodes) has no effect, so these nodes stay silent if another node repeats "
+        'first. Set the protocol\'s parameter routers = ["role:router", "role:router_late"]',
+        "mute": "The role client_mute (1 node) has no effect, so these nodes repeat. "
+        'Set the protocol\'s parameter mute = ["role:client_mute"]',
+    }
+
+
+def test_the_warning_abbreviates_a_long_list():
+    run = mesh(["router", *[None] * 9], params={"routers": list("123456789")})
+    assert unused(run)["routers"].endswith('routers = […, "role:router"]')
+
+
+def test_sensors_are_mute_only_among_meshcores_roles():
+    assert '"role:companion", "role:sensor"' in unused(mesh(["companion", "sensor"]))["mute"]
+    assert "sensor" not in unused(mesh(["client_mute", "sensor"]))["mute"]
+    assert unused(mesh(["client", "sensor", "gateway"])) == {}
+
+
+def test_a_role_that_the_user_has_decided_about_or_cannot_pass_gives_no_warning():
+    assert unused(mesh(["router", "router", "repeater"], params={"routers": ["0"], "mute": ["2"]})) == {}
+    assert unused(mesh(["router", "client_mute"], "flooding")) == {}
