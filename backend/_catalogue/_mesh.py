@@ -5,8 +5,8 @@ from typing import Any
 from pydantic import BaseModel, Field
 
 from engine.networks._device import Device
+from engine.networks._mesh import ANY_FIRMWARE, mesh_with
 from engine.networks.explicit import OWN_KEYS
-from engine.networks.formats._mesh import ANY_FIRMWARE, mesh_with
 from engine.networks.formats.draft import NetworkFile
 from engine.radios.lora import LoRa, Modulation
 from engine.scenario.proposal import RATE_PER_S, SLOW_PROTOCOL

@@ -170,7 +170,7 @@ CASES = {
     Kind.SLEEP_OVERLOAD: line(
         "managed-flooding",
         radio={"kind": "unit-disk", "mac": "low-power-listening"},
-        events=[{"t": k // 2 / 4, "do": "publish", "node": "02"[k % 2], "channel": "c"} for k in range(60)],
+        events=[{"t": k // 2 / 4, "do": "publish", "node": "02"[k % 2], "channel": "c"} for k in range(80)],
         duration_s=10,
     ),
     Kind.LOAD_ENDED: line(radio=SLOW, workload=LOAD | {"rate_per_s": 40}, duration_s=4),

@@ -10,7 +10,6 @@ from backend import demos, examples, originals
 from backend._catalogue import file_formats, networks
 from backend._catalogue.protocols import Protocol
 from backend._catalogue.run_problems import details
-from backend._common.input_options import OPTIONS
 from backend._export.static_page import docs
 from backend.choices.answers import Proposal, Unavailable
 from backend.choices.proposal import propose
@@ -126,7 +125,9 @@ async def read_network(
     header: Annotated[
         int | None, Query(ge=0, description="the line of a table's header; 0 if it has no header")
     ] = None,
-    active_only: Annotated[bool, Query(description=OPTIONS["active_only"].help)] = False,
+    active_only: Annotated[
+        bool, Query(description="leave out a Meshtastic list's nodes that are only on MQTT or long silent")
+    ] = False,
 ) -> networks.UploadedNetwork:
     """Read a network file, in any format of GET /api/formats."""
     data = await request.body()

@@ -9,9 +9,9 @@ from engine.documents._public_fields import MY_INFO, NODES, PREFERENCES
 from engine.documents.field_types import as_printable
 from engine.documents.wording import listed, plural
 from engine.networks._device import SNR, Device
+from engine.networks._mesh import MESHTASTIC
 from engine.networks.formats._device_settings import is_valid, meshtastic_settings
 from engine.networks.formats._doubtful_nodes import SILENT_DAYS, cell_height_m, long_silent
-from engine.networks.formats._mesh import MESHTASTIC
 from engine.networks.formats._notes import Note
 from engine.networks.formats._placed_nodes import ALTITUDES, Node, network_of, part_of
 from engine.networks.formats.attributes import number_in

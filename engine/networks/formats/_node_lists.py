@@ -5,9 +5,9 @@ from typing import Any
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import is_blank
 from engine.documents.wording import plural
+from engine.networks._mesh import ANY_FIRMWARE, MESHCORE
 from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats._device_settings import meshcore_settings
-from engine.networks.formats._mesh import ANY_FIRMWARE, MESHCORE
 from engine.networks.formats._meshtastic import is_meshtastic, read_meshtastic
 from engine.networks.formats._placed_nodes import ALTITUDES, Node, network_of, part_of
 from engine.networks.formats.attributes import Unused, number_in

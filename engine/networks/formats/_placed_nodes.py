@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
 from engine.networks._device import Device
-from engine.networks.formats._mesh import Mesh
+from engine.networks._mesh import Mesh
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.geography import Place, place_in

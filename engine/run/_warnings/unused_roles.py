@@ -7,7 +7,7 @@ from typing import Any
 
 from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.documents.wording import enumerated, plural
-from engine.networks.formats._mesh import mesh_with
+from engine.networks._mesh import mesh_with
 from engine.networks.node_choice import ROLE
 
 _WITHOUT_IT = {"routers": "stay silent if another node repeats first", "mute": "repeat"}

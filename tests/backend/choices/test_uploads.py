@@ -104,7 +104,9 @@ POSITIONS = "id,x,y,colour\na,0,0,red\nb,5,0,blue\n"
 K7 = "datetime,src,dst,channel,mean_rssi,pdr,tx_count\n" + "".join(
     f"2020-01-01 00:00:00,1,2,{channel},-70,0.9,100\n" for channel in (11, 12)
 )
+FROM_MQTT = '{"!1": {"num": 1, "viaMqtt": true, "position": {"latitude": 47, "longitude": 9}}}'
 NOTES = [
+    (FROM_MQTT, "“Only active nodes” leaves them out", "inactive-nodes", "file"),
     (POSITIONS, "colour", "remark", None),
     (POSITIONS, "to begin with", "offered-range", "network"),
     ("source,target,pdr\na,b,0.5\nb,a,0.6\n", "measured", "needs-measured", "radio"),
