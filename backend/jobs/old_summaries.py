@@ -112,14 +112,11 @@ def _with_reach(folder: Folder, summary: dict[str, Any]) -> dict[str, Any]:
 def _with_total_energy(folder: Folder, summary: dict[str, Any]) -> dict[str, Any]:
     """Return a summary of the folder with the statistics of a total energy that only its rows can give."""
     points = summary["points"]
-    if (
-        not points
-        or TOTAL in points[0]["metrics"]
-        or TOTAL not in folder.sweep().metrics
-        or not _can_read_rows()
-    ):
+    if not points or TOTAL in points[0]["metrics"] or not _can_read_rows():
         return summary
-    with suppress(OSError, ScenarioError):  # an intact summary stays readable beside a damaged chunk
+    with suppress(OSError, ScenarioError):  # an intact summary stays readable beside a damaged file
+        if TOTAL not in folder.sweep().metrics:
+            return summary
         of_rows = json.loads(_summary_of_rows(folder.path))
         if of_rows["runs_done"] == summary.get("runs_done"):
             for point, found in zip(points, of_rows["points"], strict=True):
@@ -136,9 +133,10 @@ def all_points(folder: Folder) -> Iterator[dict[str, Any]]:
 def current_summary(folder: Folder) -> dict[str, Any] | None:
     """Return the latest summary of a sweep in the current format, or None if there is none yet. Raises DamagedFile."""
     summary = _with_statistics(folder)
-    if summary is None or "incomparable" in summary:
-        return summary
-    return summary | {"incomparable": incomparable_points(folder.sweep(), MAX_POINTS)}
+    if summary is not None and "incomparable" not in summary:
+        with suppress(ScenarioError):  # an intact summary stays readable beside a damaged document
+            return summary | {"incomparable": incomparable_points(folder.sweep(), MAX_POINTS)}
+    return summary
 
 
 def _with_statistics(folder: Folder) -> dict[str, Any] | None:

@@ -95,6 +95,5 @@ def test_subscriptions_that_wait_for_the_tree_do_not_wait_for_unused_good_links(
 @pytest.mark.slow
 def test_both_engines_find_the_same_unused_links():
     for document in (CROWDED, *(x for name, (x, _) in UNUSED.items() if name not in ("sleeping", "lora"))):
-        if document["radio"]["kind"] != "ideal":
-            document = document | {"protocol": document["protocol"] | {"name": "psvr"}}
-            assert play(document, engine="compiled").samples == play(document).samples, document
+        document = document | {"protocol": document["protocol"] | {"name": "psvr"}}
+        assert play(document, engine="compiled").samples == play(document).samples, document
