@@ -1,4 +1,4 @@
-"""Warns about the radio's settings that signals or the values of nodes replace entirely, so that they have no effect.
+"""Warns about the radio's settings that signals, nodes or other settings replace entirely, so that they have no effect.
 
 A share link leaves out a default that was written, so a setting counts as set only if it differs from its default.
 """
@@ -8,6 +8,7 @@ from collections.abc import Iterator
 from engine.documents.wording import enumerated
 from engine.networks.explicit import SIGNALS, Explicit
 from engine.radios._own_mesh import has_all_powers
+from engine.radios.lora import LoRa
 from engine.radios.propagation import Propagation
 from engine.scenario._mesh_use import Ignored, MeshUse
 from engine.scenario.scenario import Scenario
@@ -20,6 +21,12 @@ def overridden(scenario: Scenario, radio: Propagation, use: MeshUse) -> Iterator
     """Yield a warning for each kind of setting that the scenario sets in vain."""
     if use.has_signals and isinstance(scenario.topology, Explicit):
         yield from _by_signals(radio, scenario.topology)
+    if isinstance(radio, LoRa) and _is_preset_replaced(radio):
+        yield Ignored(
+            "preset",
+            "radio.preset has no effect, because spreading_factor, bandwidth_hz and coding_rate replace its values. "
+            "To use the preset, remove these settings",
+        )
     sites, has_power = scenario._sites(), _is_set(radio, "tx_dbm") and "tx_dbm" in use.fields
     if not (radio.nodes[1:] or (has_power and sites.has("tx_dbm"))):
         return
@@ -58,6 +65,18 @@ def _by_signals(radio: Propagation, topology: Explicit) -> Iterator[Ignored]:
             "measured-bandwidth",
             "radio.measured_bandwidth_hz has no effect, because it converts only snr, and the links have rssi",
         )
+
+
+def _is_preset_replaced(radio: LoRa) -> bool:
+    """Return whether the modulation is not the preset's, and owes nothing to it. MeshCore's preset adds its preamble."""
+    if not _is_set(radio, "preset") or None in (
+        radio.spreading_factor,
+        radio.bandwidth_hz,
+        radio.coding_rate,
+    ):
+        return False
+    without_preset = radio.model_copy(update={"preset": LoRa.model_fields["preset"].default})
+    return without_preset.modulation == radio.modulation != LoRa(kind="lora", preset=radio.preset).modulation
 
 
 def _is_set(radio: Propagation, name: str) -> bool:

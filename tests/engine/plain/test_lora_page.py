@@ -70,6 +70,10 @@ def test_they_run_on_its_links_of_which_the_faster_preset_loses_one(tmp_path, mo
     assert today > 90
     assert 20 < faster < 45
 
+    # The same modulation as single values must not override the faster preset.
+    table["RADIO"] = {"spreading_factor": 11, "bandwidth_hz": 250_000, "coding_rate": 5}
+    assert ran(LINKS + NEW_LINK, capsys, **table, HEIGHTS_M=[1], RATE_PER_S=1 / 90)[1] == output
+
     # Without shadowing, low antennas leave gaps that the router closes, and high antennas leave no gap.
     table["RADIO"] = {"shadowing_db": 0}
     _, output, _ = ran(NODES + NEW_NODE, capsys, **table, HEIGHTS_M=[1, 30], MESSAGES=8)

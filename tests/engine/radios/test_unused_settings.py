@@ -17,6 +17,7 @@ PLACED = pair({"x": 0, "y": 0}, {"x": 90_000, "y": 0}, unit="m", snr=[[5, 5]])
 """The signals link the two nodes, and the positions do not."""
 LINE = {"kind": "line", "n": 2}
 STORM = {"t": 1, "do": "storm", "duration_s": 9, "joins_per_s": 1}
+CUSTOM = {"spreading_factor": 10, "bandwidth_hz": 250e3, "coding_rate": 5}
 ALL = {"match": "*", "tx_dbm": 20}
 
 
@@ -56,6 +57,10 @@ def test_measured_links_below_the_sensitivity_are_counted_and_named():
     [
         (mesh(POWERED, tx_dbm=2), ["radio-power"]),
         (mesh(POWERED), []),
+        (mesh(LINE, preset="short-fast", **CUSTOM), ["preset"]),
+        (mesh(LINE, preset="meshcore", preamble_symbols=8, **CUSTOM), ["preset"]),
+        *((mesh(LINE, preset=name, **CUSTOM), []) for name in ("long-fast", "medium-slow", "meshcore")),
+        (mesh(LINE, preset="short-fast", coding_rate=8), []),
         (mesh(MASTS | {"nodes": [*MASTS["nodes"], {"id": "new", "x": 0, "y": 0}]}, tx_dbm=2), []),
         (mesh(POWERED, [SUMMIT], tx_dbm=2), []),
         (mesh(POWERED, [STORM], tx_dbm=2), []),
