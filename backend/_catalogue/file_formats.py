@@ -10,6 +10,7 @@ from pydantic import BaseModel, Field
 from backend._catalogue._form_words import in_form_words
 from backend.errors import ErrorBody, FileCandidate, FilePreview, Problem
 from engine.core.errors import ScenarioError
+from engine.documents._device_info import may_have_secrets
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.networks.explicit import OWN_KEYS, SIGNALS
 from engine.networks.formats.choice import Question
@@ -94,7 +95,7 @@ def preview(
 
     A role is a column's meaning, such as "source" or "x". `columns` are the roles that the user has chosen, `sheet` and
     `header` select the table in the file, and `candidates` are the names of the formats to offer. The preview also lists
-    the sheets of a workbook, and the radio channels of a K7 connectivity trace.
+    the sheets of a workbook, and the radio channels of a K7 connectivity trace. A file that may have secrets is not shown.
     """
     result = FilePreview(
         first_lines=[], first_rows=[], columns=[], candidates=candidates, readings=[], sheets=[]
@@ -102,6 +103,8 @@ def preview(
     with suppress(ScenarioError):
         content = Content(data, shown_name(filename), max_size, sheet=sheet, header=header, reads_k7=True)
         result.sheets = [title for title, text in content.sheets.items() if text]
+        if may_have_secrets(content.data):
+            return result
         lines = islice(io.StringIO(content.text, newline=None), LINES)
         result.first_lines = [_shortened(line.rstrip("\n"), LINE_LENGTH) for line in lines]
         if content.is_k7:

@@ -1,12 +1,14 @@
 """Keeps the secret keys in the output of `meshtastic --info`, and in an export of MeshCore's app, away from all readers.
 
 Errors, notes and previews quote their input, and the table readers can make nodes of any text. The output is therefore
-replaced by an excerpt of its public fields, or refused without a quotation, before a format is chosen.
+replaced by an excerpt of its public fields, or refused without a quotation, before a format is chosen. Other files with
+secrets may be valid networks, so they are read, but neither a preview nor an error quotes them.
 """
 
 import json
 import re
-from contextlib import suppress
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
 
 from engine.core.errors import ScenarioError
 from engine.documents._public_fields import MY_INFO, NODES, PREFERENCES, of_meshcore, of_meshtastic
@@ -15,13 +17,25 @@ from engine.documents.text import decoded
 _MARKS = (
     *("\nConnected to radio\n", "My info: {", "Nodes in mesh: {", "Preferences: {", "Module preferences: {"),
     *('"privateKey": "', '"wifiPsk": "', "PRIMARY psk=", "SECONDARY psk=", "Primary channel URL: "),
-    *("Complete URL (includes all channels)", '"Nodes in mesh":', "# start of Meshtastic configure yaml"),
+    *("Complete URL (includes all channels)", "# start of Meshtastic configure yaml"),
 )
 """Each section has a mark, so that a part of the output is recognised too. The last is that of `--export-config`."""
+_SECRET = re.compile(
+    r'"(?:private_?key|admin_?key|wifi_?psk|wifi_?ssid|psk|password|fixed_?pin|secret)"\s*+:'
+    r'|"channels"\s*+:\s*+\[\s*+\{| psk=|meshtastic\.org/e/',
+    re.IGNORECASE,
+)
+"""The marks of keys, passwords and channels in JSON from either firmware. An excerpt has none of these fields."""
+_OF_NETWORKS = frozenset((
+    "nodes", "links", "edges", "topology", "features", "adjacency", "children",
+    "batadv", "graph", "elements", "data", "network",
+))  # fmt: skip
+"""JSON with any of these keys may be a network in another format, whatever else it has."""
 _COLOUR = re.compile(r"\x1b\[[0-9;?]*+[A-Za-z]")
 _COMMENTS = re.compile(r"\A(?:\s*+(?://.*+|#.*+|/\*(?s:.*?)\*/))*+")
 _LIST = re.compile(r"Nodes in mesh:(?=\s*+\{)")
 _HIDDEN = "settings that may contain secret keys"
+SECRET_TEXT = "text that may contain secret keys"
 _NO_LIST = "no complete list of Meshtastic nodes"
 _REMEDY = "the whole output of one call of a current meshtastic --info, opened as a network"
 _OTHER_OUTPUTS = (
@@ -48,12 +62,33 @@ def refuse_device_info(text: str, what: str) -> None:
         raise ScenarioError(what, _HIDDEN, _REMEDY, "this is the output of Meshtastic's command line")
 
 
+def may_have_secrets(data: bytes | str) -> bool:
+    """Return whether the data has a mark of secrets, so that no part of it may be shown."""
+    return _SECRET.search(data if isinstance(data, str) else _as_ascii(data)) is not None
+
+
+@contextmanager
+def hiding_secrets(data: bytes | str) -> Iterator[None]:
+    """Remove the quotation from a ScenarioError of the `with` block, if the data that it reads may have secrets."""
+    try:
+        yield
+    except ScenarioError as error:
+        if may_have_secrets(data):
+            error.value, error.__context__ = SECRET_TEXT, None
+            error.args = (str(error),)
+        raise
+
+
+def _as_ascii(data: bytes) -> str:
+    """Return the ASCII characters, which include all marks, from any encoding, even if other bytes are damaged."""
+    return data.translate(None, b"\0\r").decode("ascii", "ignore")
+
+
 def node_list_in(data: bytes, what: str) -> bytes | None:
     """Return the public part of such data as JSON, or None for other data. Raises ScenarioError if it has no list."""
-    # The marks and the list are ASCII, so this finds them in any encoding, even if other bytes are damaged.
-    text = data.translate(None, b"\0\r").decode("ascii", "ignore")
+    text = _as_ascii(data)
     is_marked = _has_mark(text)
-    if not is_marked and '"contacts"' not in text:
+    if not is_marked and '"contacts"' not in text and f'"{NODES}"' not in text:
         return None
     with suppress(ScenarioError):
         text = decoded(data, what, len(data))[0]
@@ -102,13 +137,15 @@ def _section(text: str, heading: str) -> object:
 
 def _excerpt_of_json(tree: object, what: str) -> bytes | None:
     """Return the public part of a device's export in JSON, or None for other JSON. Raises ScenarioError."""
-    if not isinstance(tree, dict) or tree.keys() & {"nodes", "links", "edges", "topology"}:
+    if not isinstance(tree, dict) or tree.keys() & _OF_NETWORKS:
         return None
     if _is_meshcore_export(tree):
         return _encoded(of_meshcore(tree))
-    if NODES in tree and not is_node_list(tree[NODES]):
+    if is_node_list(tree.get(NODES)):
+        return _encoded(of_meshtastic(tree))
+    if NODES in tree and tree.keys() & {MY_INFO, PREFERENCES}:
         raise ScenarioError(what, _HIDDEN, _REMEDY, _NO_LIST)
-    return _encoded(of_meshtastic(tree)) if NODES in tree else None
+    return None
 
 
 def _is_meshcore_export(tree: dict[str, object]) -> bool:

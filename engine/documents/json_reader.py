@@ -11,7 +11,7 @@ import math
 from typing import Any
 
 from engine.core.errors import ScenarioError
-from engine.documents._device_info import refuse_device_info
+from engine.documents._device_info import SECRET_TEXT, may_have_secrets, refuse_device_info
 from engine.documents.code import refuse_python
 from engine.documents.limits import MAX_DEPTH, MAX_DOCUMENT
 from engine.documents.text import decoded
@@ -65,8 +65,8 @@ def parse_json(
         refuse_python(text, what)
         line = text.split("\n")[e.lineno - 1]
         excerpt = line[max(0, e.colno - 16) : e.colno + 15].strip()
-        if '"private_key"' in text or '"secret"' in text:  # as in an export of MeshCore's app
-            excerpt = "text that may contain secret keys"
+        if may_have_secrets(text):
+            excerpt = SECRET_TEXT
         raise ScenarioError(
             f"{what}, line {e.lineno}, column {e.colno}", excerpt, f"valid JSON ({e.msg})", "not JSON"
         ) from None

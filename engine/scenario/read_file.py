@@ -11,7 +11,7 @@ from functools import partial
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
-from engine.documents._device_info import refuse_other_output
+from engine.documents._device_info import hiding_secrets, refuse_other_output
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
 from engine.mobility.formats import registry as movements
@@ -114,14 +114,15 @@ def open_file(
         raise ScenarioError("columns", ",".join(content.columns), allowed, problem)
     # A scenario document yields its initial network. For any other file, `settled` chooses among the interpretations
     # that `_listed` finds, and reads the file with `_read`.
-    if format in ("", "json") and not content.columns and (scenario := _scenario_in(content)):
-        opened, notes = scenario, list[str]()
-    else:
-        try:
-            opened, notes = _settled(content, chosen_format)
-        except UnclearFormat:
-            refuse_other_output(content.text, content.name)
-            raise
+    with hiding_secrets(content.data):
+        if format in ("", "json") and not content.columns and (scenario := _scenario_in(content)):
+            opened, notes = scenario, list[str]()
+        else:
+            try:
+                opened, notes = _settled(content, chosen_format)
+            except UnclearFormat:
+                refuse_other_output(content.text, content.name)
+                raise
     # `channel` selects a radio channel of measured links, which only some formats have.
     if channel is not None and opened.network.format not in _WITH_CHANNELS:
         raise no_channels(content.name, channel)

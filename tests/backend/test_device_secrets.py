@@ -12,9 +12,11 @@ from backend._catalogue import networks
 from backend._catalogue.file_formats import RefusedFile
 from backend.cli import main
 from engine.core.errors import ScenarioError
+from engine.mobility.formats.registry import read_movements
 from engine.networks._device import Device
 from engine.networks.formats.format import Content
 from engine.scenario.read_file import all_formats, open_file
+from engine.scenario.scenario import load_scenario
 from tests.engine.networks.test_device_evidence import APP, MESHCORE_APP, SECTIONS, printed
 from tests.engine.networks.test_node_lists import MESHTASTIC
 
@@ -166,3 +168,36 @@ def test_no_command_function_or_route_reveals_a_secret(own_server, tmp_path, tmp
     stored = [file.read_bytes() for file in tmp_path.rglob("*") if file.is_file()]
     assert stored
     assert not any(SECRET.encode() in content for content in stored)
+
+
+CHANNELS = {"channels": [{"name": SECRET, "secret": SECRET}]}
+SETTINGS = {"Preferences": {"security": {"privateKey": SECRET}}}
+WITHOUT_EXCERPT = [
+    {"private_key": SECRET},
+    CHANNELS,
+    CHANNELS | {"contacts": []},
+    SETTINGS,
+    SETTINGS | {"Nodes in mesh:": MESHTASTIC},
+    SETTINGS | {"Nodes in mesh": MESHTASTIC, "nodes": 2},
+    [SETTINGS | {"Nodes in mesh": MESHTASTIC}],
+    [{"private_key": SECRET}],
+    {"Module preferences": {"mqtt": {"password": SECRET}}},
+    {"Primary channel URL": f"https://meshtastic.org/e/#{SECRET}"},
+]
+
+
+@pytest.mark.parametrize(
+    "tree", [*WITHOUT_EXCERPT, CHANNELS | MESHCORE_APP, {"private_key": SECRET} | MESHCORE_APP]
+)
+def test_a_file_with_secrets_and_without_an_excerpt_is_not_quoted(tree):
+    for whole in (json.dumps(tree, indent=1), json.dumps(tree, separators=(",", ":"))):
+        for text in (whole, whole[:-1], whole[: whole.index(SECRET) + len(SECRET)]):
+            assert SECRET not in uploaded(text), text
+            assert SECRET not in outcome(load_scenario, text), text
+            assert SECRET not in outcome(read_movements, text.encode(), "x", None), text
+
+
+def test_a_graph_with_a_secret_is_read_without_a_preview():
+    text = json.dumps({"password": SECRET, "nodes": ["a", "b"], "links": [{"source": "a", "target": "b"}]})
+    reply = networks.read(text.encode(), "x", 100, 10**6)
+    assert (reply.facts.nodes, reply.preview.first_lines) == (2, [])

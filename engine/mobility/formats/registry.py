@@ -5,6 +5,7 @@ from dataclasses import replace
 from functools import partial
 
 from engine.core.errors import ScenarioError
+from engine.documents._device_info import hiding_secrets
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
 from engine.mobility.formats.bonnmotion import BONNMOTION, BONNMOTION_3D
@@ -49,11 +50,12 @@ def read_movements(
             "columns", ",".join(columns), allowed, f"{chosen_format.title} has no columns to name"
         )
     # `settled` chooses among the interpretations that `_listed` finds, and reads the file with the last argument.
-    movements, notes = settled(
-        content,
-        partial(_listed, chosen_format),
-        lambda name, sheet: read_with(_named(name), sheet, Draft(nodes, origin)),
-    )
+    with hiding_secrets(content.data):
+        movements, notes = settled(
+            content,
+            partial(_listed, chosen_format),
+            lambda name, sheet: read_with(_named(name), sheet, Draft(nodes, origin)),
+        )
     # The notes for the user go to both the movements and the network that they imply.
     notes += content.notes
     network = replace(movements.network, notes=(*notes, *movements.network.notes))

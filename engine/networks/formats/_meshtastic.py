@@ -14,10 +14,10 @@ from engine.networks.formats._device_settings import is_valid, meshtastic_settin
 from engine.networks.formats._doubtful_nodes import SILENT_DAYS, cell_height_m, long_silent
 from engine.networks.formats._notes import Note
 from engine.networks.formats._placed_nodes import ALTITUDES, Node, network_of, part_of
-from engine.networks.formats.attributes import number_in
+from engine.networks.formats.attributes import _PLACING, number_in
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.json_shapes import _POSITION_KEYS, LINK_LISTS
+from engine.networks.formats.json_shapes import LINK_LISTS
 
 _AXES = ("latitude", "longitude")
 _OVERRULED = "nodes whose latitude or longitude was ignored, because latitudeI or longitudeI differs"
@@ -54,21 +54,26 @@ def is_meshtastic(content: Content) -> bool:
 
 def _listed(tree: Any) -> Any:
     """Return the node list of an excerpt of `meshtastic --info`. Any other JSON may itself be that list."""
-    return part_of(tree, NODES) or tree
+    is_excerpt = isinstance(tree, dict) and tree.keys() <= {MY_INFO, NODES, PREFERENCES}
+    return (is_excerpt and part_of(tree, NODES)) or tree
 
 
 def _is_of_app(tree: Any) -> bool:
     """Return whether it is the app's `NodeDatabaseExport`. With added links or positions, it is a graph instead."""
-    if not isinstance(tree, dict) or "schemaVersion" not in tree or tree.keys() & LINK_LISTS:
+    if not isinstance(tree, dict) or "schemaVersion" not in tree or tree.keys() & {*LINK_LISTS, "adjacency"}:
         return False
     nodes = tree.get("nodes")
     return (
         isinstance(nodes, list)
-        and all(
-            isinstance(x, dict) and "num" in x and x.keys() & _POSITION_KEYS <= {"position"} for x in nodes
-        )
+        and all(isinstance(x, dict) and "num" in x and _is_placed_as_in_app(x) for x in nodes)
         and any(str(x.get("id")).startswith("!") for x in nodes)
     )
+
+
+def _is_placed_as_in_app(node: dict[str, Any]) -> bool:
+    """Return whether the node has no coordinates other than `latitude` and `longitude` in its `position`."""
+    outer, inner = ({key for key in x if key.lower() in _PLACING} for x in (node, part_of(node, "position")))
+    return outer <= {"position"} and inner <= {*_AXES} and isinstance(node.get("position"), dict | None)
 
 
 def read_meshtastic(content: Content) -> NetworkFile:

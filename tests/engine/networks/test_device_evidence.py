@@ -7,6 +7,7 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.networks.explicit import to_explicit
+from engine.networks.formats.json_shapes import _WRAPPERS
 from engine.networks.topology import load_topology
 from engine.scenario.read_file import open_file
 
@@ -268,3 +269,40 @@ def test_attributes_that_place_other_nodes_are_not_called_left_out(write):
     places = (47.1, 9.31), (47.11, 9.32), (0, 0)
     file = read({"nodes": [{"id": k, "colour": 1} | write(*place) for k, place in enumerate(places)]})
     assert (ids(file), notes(file, "attributes")) == (["0", "1"], ["attributes of nodes left out: colour"])
+
+
+@pytest.mark.parametrize(
+    "placed",
+    [
+        lambda k: {"position": {"lat": 47 + k / 100, "lon": 9}},
+        lambda k: {"position": {"Latitude": 47 + k / 100, "Longitude": 9}},
+        lambda k: {"position": [100 * k, 0]},
+        lambda k: {"position": f"{100 * k},0"},
+        lambda k: {"coordinates": [100 * k, 0]},
+        lambda k: {"geo": {"lat": 47 + k / 100, "lon": 9}},
+    ],
+)
+def test_an_export_of_the_app_with_other_coordinates_is_a_graph(placed):
+    file = read({"schemaVersion": 1, "nodes": [{"num": k, "id": f"!{k}"} | placed(k) for k in (1, 2)]})
+    assert (file.format, len(file.topology.nodes)) == ("node-link", 2)
+
+
+@pytest.mark.parametrize(
+    "more",
+    [{"Nodes in mesh": 2}, SECTIONS, {"contacts": [], "private_key": "x"}],
+    ids=["count", "info", "key"],
+)
+def test_another_format_may_have_the_keys_of_a_devices_export(more):
+    graph = {"nodes": ["a", "b"], "links": [{"source": "a", "target": "b"}]}
+    points = [{"geometry": {"type": "Point", "coordinates": [9, 47 + k / 100]}} for k in (1, 2)]
+    trees = [graph, *({key: graph} for key in _WRAPPERS), {"type": "FeatureCollection", "features": points}]
+    for tree in trees:
+        assert read(more | tree).topology == read(tree).topology
+
+
+@pytest.mark.parametrize(
+    "comment",
+    ['{"Nodes in mesh": 3}', '"contacts"', "Route traced", "│ N │ User │", "Sending traceroute request to b"],
+)
+def test_a_comment_in_a_table_may_look_like_a_mark(comment):
+    assert len(read(f"# {comment}\nsource,target\na,b\nb,c\n", str).topology.links) == 2
