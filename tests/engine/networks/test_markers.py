@@ -60,9 +60,11 @@ def test_a_marker_is_not_averaged_and_an_rssi_of_the_same_value_stays():
     "hop", ["!ffffffff", "!FFFFFFFF", "4294967295", "ffffffff", "0xffffffff", "^all", "Unknown"]
 )
 @pytest.mark.parametrize("column", ["snr", "rssi", "colour"])
-def test_without_snr_only_meshtastics_own_spelling_is_an_unknown_hop(hop, column):
-    topology, _ = read(f"source,target,{column}\na,b,-5\nb,{hop},-5\n{hop},c,-5\n")
-    assert len(topology.links) == (1 if column == "snr" or hop.startswith("!") else 3)
+@pytest.mark.parametrize("first", ["a", "!1a2b3c4d"])
+def test_other_spellings_of_the_unknown_hop_need_snr_and_meshtastics_ids(hop, column, first):
+    topology, _ = read(f"source,target,{column}\n{first},b,-5\nb,{hop},-5\n{hop},c,-5\n")
+    is_marker = hop.startswith("!") or (column == "snr" and (hop == "4294967295" or first != "a"))
+    assert len(topology.links) == (1 if is_marker else 3)
 
 
 def test_a_trace_keeps_a_history_for_each_link():
@@ -72,7 +74,7 @@ def test_a_trace_keeps_a_history_for_each_link():
 
 @pytest.mark.filterwarnings("ignore::UserWarning")
 @pytest.mark.parametrize(
-    "rows", ["a,b,-32", "a,b,-128", "a,!ffffffff,5", "a,b,\nb,Unknown,5", "a,b,-32\nb,^all,5"]
+    "rows", ["a,b,-32", "a,b,-128", "a,!ffffffff,5", "!1a2b3c4d,b,\nb,Unknown,5", "!1a2b3c4d,b,-32\nb,^all,5"]
 )
 def test_a_file_with_nothing_but_markers_still_runs(tmp_path, rows):
     (file := tmp_path / "links.csv").write_text(f"source,target,snr\n{rows}\n", "utf-8")
@@ -88,8 +90,10 @@ def test_a_file_with_nothing_but_markers_still_runs(tmp_path, rows):
         ((-12, -60), True, True),
         ((-95, -70), False, True),
         ((12, -20, -32), False, False),
-        ((25.5, 42), False, False),
-        ((25, 90), False, False),
+        ((42.5, 22), True, False),
+        ((25, 90), True, False),
+        ((30, 22), False, False),
+        ((31.75, -31.75), False, False),
     ],
 )
 def test_another_unit_is_noted_and_not_converted(values, quarters, dbm):
