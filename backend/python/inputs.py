@@ -162,7 +162,7 @@ def _dump(part: Any) -> Any:
 def _options(values: Mapping[str, Any], given: Mapping[str, Any]) -> dict[str, dict[str, Any]]:
     """Return the reading options by field, from the keywords in `given` and from a dict around the field's value."""
     # First the top-level keywords, which `by_file` assigns to the topology or to the mobility.
-    keywords = [_parsed(name, given[name]) for name in OPTIONS if given.get(name) is not None]
+    keywords = [_parsed(name, given[name]) for name in OPTIONS if _is_given(name, given.get(name))]
     file_keywords = [option for option in keywords if option.name != "range_m"]
     options_by_field = by_file(file_keywords, [field for field, value in values.items() if is_file(value)])
     # `range_m` is assigned separately, because it also applies to a graph, which is not a file.
@@ -180,7 +180,7 @@ def _options(values: Mapping[str, Any], given: Mapping[str, Any]) -> dict[str, d
             allowed = "a file or a DataFrame; for the topology, also a graph"
             raise ScenarioError(f"{field}.{DATA}", type(value[DATA]).__name__, allowed)
         inline = [
-            _parsed(name, x, f"{field}.") for name, x in value.items() if name != DATA and x is not None
+            _parsed(name, x, f"{field}.") for name, x in value.items() if name != DATA and _is_given(name, x)
         ]
         # A graph takes only a range. Without files, `by_file` raises the error for any other option.
         if not is_file(value):
@@ -188,6 +188,12 @@ def _options(values: Mapping[str, Any], given: Mapping[str, Any]) -> dict[str, d
         earlier_options = [Given(*option) for option in options_by_field[field].items()]
         options_by_field |= by_file([*earlier_options, *inline], [field])
     return options_by_field
+
+
+def _is_given(name: str, value: Any) -> bool:
+    """Return whether an option has a value. A switch that is False is absent, as on the command line."""
+    is_switch = name in OPTIONS and not OPTIONS[name].metavar
+    return value is not None and not (is_switch and builtin(value) is False)
 
 
 def _parsed(name: str, value: Any, prefix: str = "") -> Given:

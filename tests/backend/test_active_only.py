@@ -2,6 +2,7 @@
 
 import json
 
+import networkx as nx
 import pytest
 
 import ringcast
@@ -46,3 +47,12 @@ def test_an_upload_names_the_choice_even_for_a_long_list():
     (note,) = (note for note in whole.file_notes if note.kind == "inactive-nodes")
     assert note.text.endswith("the choice “Only active nodes” leaves them out")
     assert (whole.facts.nodes, active.facts.nodes, active.topology["device"]["hop_limit"]) == (150, 140, 5)
+
+
+def test_false_is_absent_so_a_graph_takes_it():
+    graph, same = nx.path_graph(3), {"protocol": "flooding", "duration_s": 1}
+    digest = ringcast.run(topology=graph, **same).digest
+    assert ringcast.run(topology=graph, active_only=False, **same).digest == digest
+    assert ringcast.run(topology={"data": graph, "active_only": False}, **same).digest == digest
+    with pytest.raises(ScenarioError, match="no file"):
+        ringcast.run(topology=graph, active_only=True, **same)

@@ -10,13 +10,13 @@ from typing import Annotated
 from pydantic import Field, with_config
 from typing_extensions import TypedDict
 
-from engine.commands.fail_node import FailNode, RestoreNode
 from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.networks._device import Device
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network
 from engine.radios.lora import LoRa
 from engine.scenario.scenario import Scenario
+from engine.scenario.schedule import Schedule
 
 
 @with_config(extra="forbid")
@@ -48,7 +48,7 @@ def direct_links(scenario: Scenario, network: Network) -> DirectLinks | None:
         return None
     if (own := scenario._own_mesh()) is not None and own.is_measured:
         return None
-    working = set(network.ids) - _off_at_start(scenario)
+    working = set(network.ids) - _off_at_start(scenario, network)
     if not (heard := device.heard_among(working)):
         return None
     v = network.index_by_id[device.node]
@@ -91,11 +91,9 @@ def _reaches(network: Network, sender: int, receiver: int) -> bool:
     return network.quality is None or network.quality[k][sender > receiver] > 0
 
 
-def _off_at_start(scenario: Scenario) -> set[str]:
-    """Return the nodes that the events at 0 s switch off by their ids, such as a router that is only planned."""
-    off: set[str] = set()
-    for event in scenario.events:
-        if event.t == 0 and isinstance(event, FailNode | RestoreNode):
-            ids = event.nodes if isinstance(event.nodes, tuple) else [event.node] if event.node else []
-            off = off.union(ids) if isinstance(event, FailNode) else off.difference(ids)
-    return off
+def _off_at_start(scenario: Scenario, network: Network) -> set[str]:
+    """Return the nodes that the events at 0 s switch off, such as a router that is only planned."""
+    schedule = Schedule(scenario.model_copy(update={"workload": None}), network)
+    while schedule.due == 0:
+        schedule.pop()
+    return schedule.registry.failed

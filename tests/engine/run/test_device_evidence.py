@@ -73,13 +73,18 @@ def test_only_the_direction_towards_the_device_counts(values, expected):
     [
         ([off("unheard")], (2, 3, 0, ["far"])),
         ([{"t": 0, "do": "fail-node", "nodes": ["far", "near"]}], (1, 1, 1, [])),
+        ([{"t": 0, "do": "fail-node", "nodes": "un*"}], (2, 3, 0, ["far"])),
+        ([{"t": 0, "do": "fail-node", "nodes": ["role:router", "n*"]}], (1, 1, 1, [])),
+        ([{"t": 0, "do": "fail-node", "nodes": {"share": 1}}], None),
         ([off("home")], None),
         ([off("near", 0.5)], (2, 3, 1, ["far"])),
         ([off("near"), off("near") | {"do": "restore-node"}], (2, 3, 1, ["far"])),
     ],
 )
 def test_nodes_that_are_off_at_the_start_do_not_count(events, expected):
-    assert counted(scenario(HEARD, events=events)) == expected
+    assert (
+        counted(scenario(HEARD, {"nodes": [{"match": "far", "role": "router"}]}, events=events)) == expected
+    )
 
 
 def test_nodes_that_the_network_lacks_do_not_count():
