@@ -1,10 +1,15 @@
-"""Warns if nodes have the role of a router or a mute node, but the protocol's parameters do not select them."""
+"""Warns if nodes have the role of a router or a mute node, but the protocol's parameters do not select them.
+
+It also warns about a command whose roles no node has.
+"""
 
 import json
 from collections import Counter
 from collections.abc import Container, Mapping, Sequence
 from typing import Any
 
+from engine.commands.command import Command
+from engine.commands.node_command import NodeCommand
 from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.documents.wording import enumerated, plural
 from engine.networks._mesh import mesh_with
@@ -41,6 +46,26 @@ def role_warnings(
                 params=[name],
             )
     return found
+
+
+def vacant_role_warnings(events: Sequence[Command], played: Mapping[int, Command]) -> list[RunWarning]:
+    """Return a warning if commands named only roles that no node had. `played` has the executed events, with their ids."""
+    found = [
+        (k, event)
+        for k, command in played.items()
+        if isinstance(command, NodeCommand)
+        and not command.ids
+        and isinstance(event := events[k], NodeCommand)
+        and event.nodes
+        and isinstance(event.nodes, str | tuple)
+    ]
+    if not found:
+        return []
+    (k, event), more = found[0], f" (and {len(found) - 1:,} more)" if found[1:] else ""
+    return WarningKind.NO_EFFECT.of(
+        f"events[{k}]{more}: {event.do} selects nobody, because no node matches {json.dumps(event.nodes)}",
+        subject="role",
+    )
 
 
 def _extended(choice: Any, roles: Sequence[str]) -> str:

@@ -1,9 +1,13 @@
 """Tests the roles of meshes: their parameters, the roles that no node has, and the warning about an unused role."""
 
+import json
+
 import pytest
 
 import ringcast
 from engine.core.errors import ScenarioError
+from engine.scenario.scenario import as_document, canonical, load_scenario
+from tests.engine.radios.test_unused_settings import STORM
 from tests.engine.support import document_of, play
 
 
@@ -65,9 +69,30 @@ def test_an_absent_role_selects_nobody_unless_it_is_misspelt_or_the_choice_needs
         digest("role:traker", "role:client")
     if place in ("class", "radio"):
         assert digest("role:tracker") == digest()
-    else:
+    elif place != "command":
         with pytest.raises(ScenarioError, match="no node has this role"):
             digest("role:tracker")
+
+
+@pytest.mark.parametrize("nodes", ["role:tracker", ["role:Tracker", "role:room"]])
+@pytest.mark.parametrize("do", ["fail-node", "restore-node", "leave"])
+def test_a_command_whose_roles_no_node_has_selects_nobody_with_a_warning(do, nodes):
+    run = mesh(["client", "client"], events=[{"t": 0.1, "do": do, "nodes": nodes}])
+    assert not run.schedule.registry.failed
+    (warning,) = (x.text for x in run._warnings() if x.kind == "no-effect")
+    assert warning == f"events[0]: {do} selects nobody, because no node matches {json.dumps(nodes)}"
+
+
+@pytest.mark.parametrize("nodes", ["role:tracker", {"role": "failed"}])
+def test_a_live_command_that_selects_nobody_leaves_a_valid_scenario(nodes):
+    run = mesh(["client", "client"])
+    run.command({"do": "fail-node", "nodes": nodes})
+    assert as_document(load_scenario(canonical(run.scenario)))["events"][0]["nodes"] == nodes
+
+
+def test_a_command_for_which_no_nodes_would_mean_all_nodes_needs_a_node():
+    with pytest.raises(ScenarioError, match="no node has this role"):
+        mesh(["client", "client"], events=[STORM | {"nodes": "role:tracker"}])
 
 
 def test_the_warning_gives_the_values_to_add():
