@@ -61,6 +61,10 @@ _WITHOUT_NEIGHBOURS = (
     "On a shared medium or with a quality threshold, Ringcast 2.5.0 and earlier accepted nodes that did not use their "
     "good links, or knew no neighbour at all, so the times to heal can be far too short."
 )
+_SIMULATED_NOISE = (
+    "On log-distance, Ringcast 2.5.0 took radio.noise_dbm for the noise during the measurement of snr, "
+    "so less noise weakened the links."
+)
 _OF_UTILISATION = ("mean_channel_utilisation", "most_channel_utilisation")
 _OF_RADIO_TIME = (
     *("air_time_s", "most_air_time_s", "most_air_time_share", "mean_radio_on_share", "most_radio_on_share"),
@@ -92,6 +96,8 @@ def format_warning(folder_format: int, metrics: Iterable[str], sweep: Sweep | No
         flaws.append(("the metrics per node", _WITH_ABSENT_NODES, affected_by_absent_nodes(sweep, metrics)))
     if folder_format <= 6 and sweep is not None:
         flaws += _of_radio_time(sweep, metrics)
+        if folder_format == 6 and all(x in json.dumps(sweep.plain) for x in ('"snr"', 'noise_dbm"')):
+            flaws.append(("the links' SNR", _SIMULATED_NOISE, list(metrics)))
         flaws.append(
             ("a correct neighbourhood", _WITHOUT_NEIGHBOURS, affected_by_unused_links(sweep, metrics))
         )

@@ -244,3 +244,22 @@ def test_an_old_sweep_warns_if_unused_good_links_counted_as_correct(base, axes, 
     warning = format_warning(6, metrics, sweep) or ""
     assert [name for name in metrics if name in warning] == (metrics[:2] if warns else [])
     assert format_warning(7, metrics, sweep) is None
+
+
+@pytest.mark.parametrize(
+    ("folder_format", "column", "is_affected"), [(5, "snr", False), (6, "snr", True), (6, "rssi", False)]
+)
+def test_a_sweep_over_the_noise_warns_if_it_took_that_noise_for_the_noise_of_its_snr(
+    folder_format, column, is_affected
+):
+    nodes = [{"id": "a"}, {"id": "b"}]
+    signals = {"snr": {"snr": [[8, 8]]}, "rssi": {"rssi": [[-80, -80]]}}[column]
+    base = {
+        "version": 1,
+        "topology": {"kind": "explicit", "nodes": nodes, "links": [["a", "b"]], **signals},
+        "radio": {"kind": "log-distance"},
+        "protocol": {"name": "flooding"},
+        "duration_s": 10,
+    }
+    sweep = load_sweep({"version": 1, "base": base, "axes": [{"path": "radio.noise_dbm", "values": [-110]}]})
+    assert ("less noise" in (format_warning(folder_format, ["delay_s"], sweep) or "")) == is_affected
