@@ -151,6 +151,17 @@ describe('the comparison table', () => {
     expect(questionOf(runs, scenario, []).metrics).toEqual(Object.keys(METRICS).filter((x) => x !== 'bytes'))
   })
 
+  test('explains only in its row why the total energy of radios that never sleep is not ranked', () => {
+    const incomparable = { total_energy_j: { reason: 'sending is cheap', instead: 'energy_j' } }
+    const runs = [psvr, flooding].map((run, k) => ({
+      ...run,
+      figures: { ...run.figures, metrics: { total_energy_j: k + 1 }, incomparable },
+    }))
+    expect(notesOf(runs)).toEqual([])
+    expect(row(runs, 'total_energy_j').join()).not.toContain('best')
+    expect(rowsOf(runs)[0]?.help).toContain('not comparable, because sending is cheap')
+  })
+
   test('labels each metric as a sweep does', () => {
     const labels = rowsOf([psvr, flooding]).map(({ label }) => label.toLowerCase())
     expect(labels.slice(0, -3)).toEqual(Object.keys(METRICS).map((name) => measureOf(name).title))

@@ -3,6 +3,7 @@ import { minBy } from '../util/lists'
 import { capitalise, count, durationText, percentOf, plural } from '../util/format'
 import { titleWithNouns } from '../run/commands'
 import type { ScenarioEvent } from '../run/scenario'
+import { notComparable } from '../sweep/incomparable'
 import { DELIVERY_RATIO, REACH, formatMeasure, measureOf, type Measure } from '../sweep/measures'
 import { isStarred, shareText } from '../sweep/standing'
 import { quantityText } from '../util/units'
@@ -138,7 +139,8 @@ export const hasStopped = ({ t }: Figures, runs: readonly ComparedFigures[]): bo
 function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
   const { key, metric = key, label, help, better, ofReachable } = measured
   const isDiluted = NEED_TRAFFIC.includes(key) && runs.some(({ figures }) => figures.traffic_gap)
-  const isRanked = !isDiluted && !obstacleTo(metric, runs) && !(ofReachable && differInReachability(runs))
+  const why = obstacleTo(metric, runs)
+  const isRanked = !isDiluted && !why && !(ofReachable && differInReachability(runs))
   const cells = runs.map(({ figures }): Cell => {
     const value = measured.value(figures)
     const own = hasStopped(figures, runs) ? 'not comparable' : (measured.state?.(figures) ?? 'final')
@@ -157,7 +159,7 @@ function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
   const ties = ({ text, value }: Cell): boolean => text === top?.text || value === top?.value
   if (top && !isOpen && final.some((cell) => !ties(cell) && cost(cell) > cost(top)))
     for (const cell of eligible) cell.best = ties(cell)
-  return { key, label, help, cells }
+  return { key, label, help: why ? `${help} ${notComparable([measureOf(metric)], [why])}.` : help, cells }
 }
 
 export const metricRow = (key: string, runs: readonly ComparedFigures[]): Row => rowOf(measuredOf(key), runs)

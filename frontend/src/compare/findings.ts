@@ -216,10 +216,14 @@ export function marksOf(runs: readonly ComparedFigures[], rows: readonly Row[]):
   ]
 }
 
-/** Returns a note for each reason why metrics do not rank the runs. */
+/**
+ * Returns a note for each reason why metrics do not rank the runs. The total energy of radios that never sleep gets no
+ * note, because nearly every comparison would have it, and the next row ranks the energy. Its row's help has the reason.
+ */
 function obstacleNotes(runs: readonly ComparedFigures[]): string[] {
   const all = Object.entries(runs.find(({ figures }) => figures.incomparable)?.figures.incomparable ?? {})
-  return groupsOf(all, ([, { reason }]) => reason).map((group) => {
+  const noted = all.filter(([key, { instead }]) => key !== 'total_energy_j' || instead !== 'energy_j')
+  return groupsOf(noted, ([, { reason }]) => reason).map((group) => {
     const [measures, whys] = [group.map(([key]) => measureOf(key)), group.map(([, why]) => why)]
     return `${notComparable(measures, whys)}.`
   })
