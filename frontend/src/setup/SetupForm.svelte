@@ -24,6 +24,7 @@
   draft.network.watch()
   draft.protocol.watch()
   draft.mobility.watch()
+  $effect(() => draft.radio.follow(starter.preflight.verdict))
   const values = $derived(valuesOfSections(draft))
   let sections = $state.raw<HTMLElement>()
 
