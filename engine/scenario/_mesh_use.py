@@ -37,6 +37,11 @@ class MeshUse(NamedTuple):
         """Whether the links follow from their signals."""
         return any(key in self.fields for key in SIGNALS)
 
+    @property
+    def keeps_signals(self) -> bool | None:
+        """Whether the run uses the signals instead of giving them up; None: it has no signals that its radio would use."""
+        return False if any(x.subject == "signals" for x in self.given_up) else self.has_signals or None
+
 
 class Demands(NamedTuple):
     """The parts of a scenario that need links which no measurement has."""

@@ -56,7 +56,11 @@ def sweep_of(radio, *axes, metrics=NAMES):
 
 
 PROTOCOLS, MACS = axis("protocol.name", "flooding", "psvr"), axis("radio.mac", "simple", ASLEEP["mac"])
+DELAYS, CLIENTS = "delay_s last_delivery_s late_ratio", axis("clients", {"count": 2}, {"count": 2})
 CASES = [
+    (LORA, {"zip": [axis("protocol.name", "hash", "brokers"), CLIENTS]}, DELAYS),
+    (LORA, {"zip": [axis("protocol.name", "hash", "spine"), CLIENTS]}, ""),
+    (LORA, axis("protocol.name", "hash", "brokers"), ""),
     (AWAKE, MACS, f"late_ratio {PARTIAL} {BYTES} {TRANSMISSIONS} {HEALING}"),
     ({"kind": "log-distance"}, axis("radio.mac", "simple", "ieee802.15.4"), PARTIAL),
     ({}, axis("radio", {}, AWAKE), f"{PARTIAL} {TRANSMISSIONS} {UTILISATION} {HEALING}"),
@@ -117,6 +121,55 @@ def test_a_rival_beyond_the_listed_points_counts_but_a_rival_that_cannot_run_doe
     sweep = sweep_of(AWAKE, MACS, axis("topology.n", 3, 4, 5), metrics=["late_ratio"])
     assert [(x["points"], x["instead"]) for x in incomparable_points(sweep, 2)] == [([0, 1], "delay_s")]
     assert incomparable_points(sweep_of(AWAKE, axis("radio.mac", "simple", "none")), 2) == []
+
+
+ZONES = BASE | {"topology": {"kind": "zones", "Z": 2, "clients": 2}, "protocol": {"name": "hash"}}
+SITES = [{"id": name, "x": x, "y": 0} for name, x in (("a", 0), ("b", 500))]
+MESH = {"kind": "explicit", "nodes": SITES, "unit": "m", "links": [["a", "b"]], "snr": [[5, 5]]}
+
+
+def unranked(base, *axes, metrics):
+    sweep = load_sweep({"version": 1, "base": base, "axes": list(axes), "metrics": metrics}, checked=True)
+    return {(x["metric"], x["axis"], x["instead"]): x["points"] for x in incomparable_points(sweep, 99)}
+
+
+def test_delays_do_not_rank_radios_if_only_some_clients_are_reached_without_delay():
+    metrics = ["delay_s.p95", "late_ratio", "delivery_ratio"]
+    assert unranked(ZONES, axis("radio", {}, LORA), metrics=metrics) == {
+        (metric, "radio", None): [0, 1] for metric in metrics[:2]
+    }
+    assert unranked(ZONES | {"radio": LORA}, axis("topology.clients", 0, 2), metrics=metrics) == {}
+    assert unranked(ZONES, axis("protocol.name", "hash", "brokers"), metrics=metrics) == {}
+    runs = [Run(load_scenario(ZONES | {"radio": radio}), engine="interpreted") for radio in ({}, AWAKE)]
+    assert {"last_delivery_s", "delay_s.p95"} <= compared_figures(runs)[0]["incomparable"].keys()
+
+
+@pytest.mark.parametrize(
+    "varied",
+    [
+        axis("radio.tx_dbm", 22, 14),
+        axis("radio.preset", "long-fast", "long-slow"),
+        axis("clients", None, {"count": 1}),
+        axis(
+            "mobility",
+            {"kind": "static"},
+            {"kind": "waypoint", "speed_m_per_s": 1, "width_m": 900, "height_m": 9},
+        ),
+        axis("events", [], [{"t": 1, "do": "add-node", "id": "c", "x": 9, "y": 9}]),
+    ],
+)
+def test_no_metric_ranks_runs_from_signals_against_runs_from_positions(varied):
+    base = BASE | {"topology": MESH, "radio": LORA}
+    assert unranked(base, varied, axis("topology.nodes.1.x", 500, 600), metrics=NAMES) == {
+        (metric, varied["path"], None): [0, 1, 2, 3] for metric in NAMES
+    }
+
+
+def test_runs_are_ranked_if_all_use_the_signals_or_all_use_the_positions():
+    base, powers = BASE | {"topology": MESH}, axis("radio.tx_dbm", 14, 17)
+    for radio in (LORA, LORA | {"measured_tx_dbm": 14}):
+        assert unranked(base | {"radio": radio}, powers, metrics=["delivery_ratio"]) == {}
+    assert unranked(base, axis("radio", {}, LORA), metrics=["delivery_ratio"]) == {}
 
 
 def test_no_example_has_an_incomparable_metric():
