@@ -62,8 +62,8 @@ def of_start_up(run: RunState, books: Books) -> list[RunWarning]:
     if early["missed"] - usual_share * early["expected"] <= FEW_MISSED * total["expected"]:
         return []
     return WarningKind.WARMUP.of(
-        f"The metrics count publications from {books.measured[0].t:,.0f} s on, but with these periods the start-up can take "
-        f"about {float(f'{end_s:.2g}'):,.0f} s, and {early['missed']:,} of {early['expected']:,} deliveries in "
+        f"The metrics count publications from {books.measured[0].t:,.0f} s on, but with these periods the start-up can "
+        f"take about {float(f'{end_s:.2g}'):,.0f} s, and {early['missed']:,} of {early['expected']:,} deliveries in "
         "that time were missed. The metrics may describe the start-up. Raise warmup_s and publish after it, or let the "
         "protocol repeat its messages sooner.",
         subject="start-up",
