@@ -285,6 +285,18 @@ describe('a list of the nodes of a mesh', () => {
     expect(next.protocol.params).toMatchObject({ hop_limit: 5 })
   })
 
+  it('keeps what the user has set, but not the settings of an earlier device', () => {
+    const earlier = after(fileOf('info.txt')).scenario()!
+    const next = (base: typeof earlier) => draftAfter(offers, base, [fileOf('nodes.csv')]).scenario()!
+    expect(next(earlier)['radio']).toEqual({ kind: 'lora' })
+    expect(next(earlier).protocol.params).not.toMatchObject({ hop_limit: 5 })
+
+    const radio = { kind: 'lora', preset: 'medium-fast', tx_dbm: 14 }
+    const changed = next({ ...earlier, radio, protocol: { ...earlier.protocol, params: { hop_limit: 6 } } })
+    expect(changed['radio']).toEqual({ kind: 'lora', tx_dbm: 14 })
+    expect(changed.protocol.params).toMatchObject({ hop_limit: 6 })
+  })
+
   it('keeps the power of its device under another preset', () => {
     const faster = { kind: 'lora', preset: 'short-fast' }
     expect(after(fileOf('info.txt'), ['radio', faster]).scenario()!['radio']).toEqual({

@@ -7,7 +7,7 @@ import type { Catalogue } from '../../run/suited'
 import { withTopology } from '../../state/nextScenario'
 import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
 import type { UploadedNetwork } from '../../wire/messages.gen'
-import { onMeshOf, paramsForRoles, radioForFile } from '../radio/ownMesh'
+import { onMeshOf, paramsForNextFile, paramsForRoles, radioForFile } from '../radio/ownMesh'
 import { isLossy, TRACE_SPEED, TRACE_START } from './linkTrace'
 import { keepNodes, linksWithin, partsOf } from './reach'
 import type { Written } from './reach'
@@ -112,7 +112,7 @@ export class FileNetwork {
       const radio = onMeshOf({ ...made, radio: this.radio }, this.radio, this.catalogue.models)
       const { name } = this.protocol ?? made.protocol
       const params = {
-        ...(name === made.protocol.name && made.protocol.params),
+        ...(name === made.protocol.name && paramsForNextFile(made.protocol.params ?? {}, run.scenario)),
         ...(name === mesh.protocol &&
           !run.edited && { ...mesh.params, ...paramsForRoles(mesh, chosen.nodes) }),
       }

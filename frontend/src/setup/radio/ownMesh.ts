@@ -68,18 +68,32 @@ export function onMeshOf(base: Scenario | null, radio: Radio, models: readonly V
   return { ...Object.fromEntries(kept), ...radio }
 }
 
+type Values = Record<string, unknown>
+const deviceOf = (scenario: Scenario | null) =>
+  scenario?.topology['device'] as { radio?: Values; hop_limit?: number } | undefined
+
+/** Returns the values without those that the device of an earlier file has supplied. */
+const without = <T>(values: Record<string, T>, ofDevice: Values = {}): Record<string, T> =>
+  Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== ofDevice[name]))
+
+/** Returns the parameters that stay for another file, which the hop limit of the present file's device does not. */
+export const paramsForNextFile = <T>(
+  params: Record<string, T>,
+  present: Scenario | null,
+): Record<string, T> => without(params, { hop_limit: deviceOf(present)?.hop_limit })
+
 /** Returns the radio that the server proposes for the file of a mesh, or null for any other file. */
 export function radioForFile(file: UploadedNetwork, present: Scenario | null): Radio | null {
   if (!file.mesh) return null
   const [topology, proposed] = [file.topology as Topology, file.mesh.radio as Radio]
   const { unsuited, stated } = file.mesh
-  // The settings for an earlier file stay, whereas the power of a generated network may have been raised for it.
+  // The user's settings for an earlier file stay, whereas the power of a generated network may have been raised for it.
   const before = radioOf(present)
   const stays =
     before.kind === proposed.kind &&
     present?.topology.kind === 'explicit' &&
     hasSignals(present.topology) === hasSignals(topology)
-  const kept = Object.entries(stays ? before : {}).filter(
+  const kept = Object.entries(stays ? without(before, deviceOf(present)?.radio) : {}).filter(
     ([name, value]) =>
       name !== 'nodes' && !stated.includes(name) && value !== unsuited[name] && applies(name, topology),
   )
