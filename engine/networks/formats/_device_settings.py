@@ -49,7 +49,7 @@ def _modulation(lora: Mapping[str, Any]) -> dict[str, Any]:
 
     Older clients omit the defaults of protocol buffers, which are false for `usePreset`, and LONG_FAST.
     """
-    rate = lora.get("codingRate")
+    rate: Any = lora.get("codingRate")
     if lora.get("region") == "LORA_24":
         return {}
     if not lora.get("usePreset"):

@@ -28,7 +28,7 @@ class ChosenNodes:
         scenario: Scenario,
         network: Network,
         ids: Sequence[str],
-        may_be_empty: bool,
+        may_be_empty: bool = False,
     ) -> None:
         """Select among the initial nodes. `choice` is the value of parameter `name`: ids, a count, a share or a pattern.
 
