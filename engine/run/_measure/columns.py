@@ -32,9 +32,9 @@ def incomparable(names: Sequence[str], rivals: Sequence[Rival]) -> dict[str, Inc
         for obstacle, instead in ((MIXED_LINKS, None), *declaration(name).obstacles):
             if applies(obstacle):
                 # The alternative may meet an obstacle too, and then its own alternative is tried.
-                if instead in tried:
-                    instead = None
-                elif instead and (further := why_not(instead, (*tried, name))):
+                # Only the metrics of energy refer to each other, and the air time then remains as a measure of cost.
+                instead = "air_time_s" if instead in tried else instead
+                if instead and (further := why_not(instead, (*tried, name))):
                     instead = further["instead"]
                 return {"reason": obstacle.reason, "instead": instead}
         return None

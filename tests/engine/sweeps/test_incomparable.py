@@ -55,6 +55,10 @@ def sweep_of(radio, *axes, metrics=NAMES):
     return load_sweep(document, checked=True)
 
 
+def own_power(match):
+    return LORA | {"nodes": [{"match": match, "tx_dbm": 30}]}
+
+
 PROTOCOLS, MACS = axis("protocol.name", "flooding", "psvr"), axis("radio.mac", "simple", ASLEEP["mac"])
 DELAYS, CLIENTS = "delay_s last_delivery_s late_ratio", axis("clients", {"count": 2}, {"count": 2})
 CASES = [
@@ -74,7 +78,16 @@ CASES = [
     (ASLEEP, PROTOCOLS, BYTES),
     (AWAKE, PROTOCOLS, WHOLE),
     (AWAKE, axis("radio.acks", True, False), f"{TRANSMISSIONS} {WHOLE}"),
-    (AWAKE, axis("radio.battery_mah", 100, 200), ""),
+    (AWAKE, axis("radio.battery_mah", 100, 200), "total_energy_j"),
+    (AWAKE, axis("events", [], [{"t": 5, "do": "fail-link", "link": ["0", "1"]}]), WHOLE),
+    (AWAKE, axis("topology.kind", "line", "ring"), WHOLE),
+    ({"kind": "log-distance"}, axis("radio.tx_dbm", -5, 0), WHOLE),
+    (own_power("*"), axis("radio.nodes.0.tx_dbm", 22, 30), f"{PARTIAL} {WHOLE}"),
+    (own_power("1"), axis("radio.nodes.0.tx_dbm", 22, 30), f"{PARTIAL} {WHOLE}"),
+    (own_power("1"), axis("radio.nodes.0.tx_dbm", 14, 22), ""),
+    (own_power("1"), axis("radio.tx_dbm", 14, 22), ""),
+    (own_power("*"), axis("radio.tx_dbm", 22, 30), ""),
+    (own_power("*"), axis("topology.n", 3, 4), ""),
     (ASLEEP, axis("radio.battery_mah", None, 200), "least_battery_days"),
     (AWAKE, axis("topology.n", 3, 4), ""),
     (AWAKE, axis("duration_s", 10, 20), ""),
@@ -172,6 +185,29 @@ def test_runs_are_ranked_if_all_use_the_signals_or_all_use_the_positions():
     for radio in (LORA, LORA | {"measured_tx_dbm": 14}):
         assert unranked(base | {"radio": radio}, powers, metrics=["delivery_ratio"]) == {}
     assert unranked(base, axis("radio", {}, LORA), metrics=["delivery_ratio"]) == {}
+
+
+def test_a_power_from_the_file_counts_unless_the_radio_replaces_it():
+    nodes = [SITES[0] | {"tx_dbm": 22}, SITES[1]]
+    base = BASE | {"topology": {"kind": "explicit", "nodes": nodes, "unit": "m", "links": []}}
+    powers = axis("topology.nodes.0.tx_dbm", 22, 30)
+    assert unranked(base | {"radio": LORA}, powers, metrics=["total_energy_j"]) == {
+        ("total_energy_j", powers["path"], "air_time_s"): [0, 1]
+    }
+    assert unranked(base | {"radio": own_power("a")}, powers, metrics=["total_energy_j"]) == {}
+
+
+def test_compared_runs_see_the_powers_of_single_nodes():
+    runs = [Run(load_scenario(BASE | {"radio": x}), engine="interpreted") for x in (LORA, own_power("1"))]
+    assert compared_figures(runs)[0]["incomparable"]["total_energy_j"]["instead"] == "air_time_s"
+
+
+def test_the_air_time_compares_always_on_radios_that_no_energy_compares():
+    radios, metrics = [{}, AWAKE, AWAKE | {"bitrate_bps": 20_000}], ["total_energy_j", "energy_j"]
+    assert unranked(BASE, axis("radio", *radios), metrics=metrics) == {
+        (metric, "radio", "air_time_s"): [0, 1, 2] for metric in metrics
+    }
+    assert unranked(BASE, axis("radio", *radios, ASLEEP), metrics=metrics[:1]) == {}
 
 
 def test_no_example_has_an_incomparable_metric():
