@@ -19,9 +19,9 @@ def _optional(description: str) -> Any:
 
 
 class TrafficGap(TypedDict):
-    """The late start or the early end of the traffic."""
+    """The late start or the early end of the traffic, or the beginning of a long pause."""
 
-    edge: Literal["start", "end"]
+    edge: Literal["start", "end", "pause"]
     t: float
 
 

@@ -1,4 +1,4 @@
-"""Finds measured time before the first or after the last publication, which distorts battery lives and duty cycles.
+"""Finds measured time before, between or after the publications, which distorts battery lives and duty cycles.
 
 A pause that the traffic's own rhythm explains is no idle time. A workload therefore counts from its `start_s` to its
 `end_s` for as long as it publishes at all. Other publications count if they are more than a few.
@@ -7,7 +7,9 @@ A pause that the traffic's own rhythm explains is no idle time. A workload there
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence
 from itertools import pairwise
+from math import inf
 from operator import attrgetter
+from statistics import median
 from typing import NamedTuple
 
 from engine.core._warning_kinds import NO_FORM, Advice, RunWarning, WarningKind
@@ -25,6 +27,8 @@ CHANCE_PERIODS = 15
 """A Poisson publisher stays silent for this many mean periods in less than one of a million runs."""
 PAUSE_FACTOR, NEAREST = 3, 100
 """Listed publications may pause for three times the longest interval between the nearest 100 publications."""
+LONG_MEDIANS, RECURRING = 30, 3
+"""Between listed publications, a pause of 30 median intervals is idle, unless such pauses separate at least 3 bursts."""
 
 
 class _Edge(NamedTuple):
@@ -76,6 +80,35 @@ def _edges(run: RunState) -> tuple[_Edge, _Edge] | None:
     return None if begin is None or end is None else (begin, end)
 
 
+def _usual_s(intervals: Sequence[float]) -> float:
+    """Return the longest pause that fits these intervals between listed publications."""
+    if len(intervals) < FEW:
+        return inf
+    limit_s = LONG_MEDIANS * median(intervals)
+    long = [k for k, interval in enumerate(intervals) if interval > limit_s]
+    bursts = sum(b - a > 1 for a, b in pairwise([-1, *long, len(intervals)]))
+    is_rhythm = bursts >= RECURRING or len(long) >= FEW
+    return _usual_s([intervals[k] for k in long]) if is_rhythm else limit_s
+
+
+def _pauses(run: RunState, begin_s: float, end_s: float) -> list[tuple[float, float]]:
+    """Return the measured length and the start of each idle pause between the beginning and the end of the traffic."""
+    workload, warmup_s = run.scenario.workload, run.scenario.warmup_s
+    times = [publication.t for publication in run.publications]
+    start_s = stop_s = chance_s = inf
+    if workload is not None and workload.publishers:
+        start_s, chance_s = workload.start_s, CHANCE_PERIODS / workload.rate_per_s
+        stop_s = inf if workload.end_s is None else workload.end_s
+        times = sorted([*times, start_s, stop_s])
+    times = times[bisect_left(times, begin_s) : bisect_right(times, min(end_s, run.now))]
+    usual_s = _usual_s([b - a for a, b in pairwise(times) if a < b and not start_s <= a < stop_s])
+    return [
+        (b - max(a, warmup_s), a)
+        for a, b in pairwise(times)
+        if b - a > (chance_s if start_s <= a < stop_s else usual_s) and b > warmup_s
+    ]
+
+
 def _larger_gap(run: RunState) -> tuple[TrafficGap, bool] | None:
     """Return the result of `traffic_gap`, and whether a field of the workload sets its time."""
     scenario = run.scenario
@@ -84,17 +117,21 @@ def _larger_gap(run: RunState) -> tuple[TrafficGap, bool] | None:
     begin, end = edges
     before_s = begin.idle_s(min(begin.t, run.now) - scenario.warmup_s)
     after_s = end.idle_s(run.now - max(end.t, begin.t, scenario.warmup_s))
-    idle_s = before_s + after_s
+    pauses = _pauses(run, begin.t, end.t)
+    idle_s = before_s + after_s + sum(length_s for length_s, _ in pauses)
     until_s = run.now if idle_s > SHORT_GAP_S else max(run.now, scenario.duration_s)
     if not idle_s or idle_s <= MOST_IDLE_SHARE * (until_s - scenario.warmup_s):
         return None
+    pause_s, paused_at = max(pauses, default=(0.0, 0.0))
+    if pause_s > max(before_s, after_s):
+        return {"edge": "pause", "t": paused_at}, False
     if after_s > before_s:
         return {"edge": "end", "t": end.t}, end.is_planned
     return {"edge": "start", "t": begin.t}, begin.is_planned
 
 
 def traffic_gap(run: RunState) -> TrafficGap | None:
-    """Return the larger gap if the radio `has_budget`, and a notable part of the time measured so far has no traffic."""
+    """Return the largest gap if the radio `has_budget`, and a notable part of the time measured so far has no traffic."""
     found = _larger_gap(run)
     return found[0] if found else None
 
@@ -109,6 +146,7 @@ def of_traffic_gap(run: RunState) -> list[RunWarning]:
         ("end", True): ("workload ends", "Measure only until then, or raise workload.end_s"),
         ("start", False): ("traffic starts only", "Set warmup_s to that time, or publish earlier"),
         ("end", False): ("traffic ends", "Measure only until then, or keep publishing"),
+        ("pause", False): ("traffic pauses", "Measure only until then, or keep publishing"),
     }[gap["edge"], is_planned]
     effect = (
         "overstates battery lives"

@@ -548,6 +548,11 @@ describe('sleeping radios', () => {
     expect(lifeFigureOf(runs, 1)?.doubt).toContain('without traffic')
   })
 
+  test('nobody wins after a long pause', () => {
+    const runs = [tree, asleep('Flood', 557, 0.01, { traffic_gap: { edge: 'pause', t: 300 } })]
+    expect(lifeOf(runs)).toMatch(/^The traffic paused at 5:00, .* Go back to that moment/)
+  })
+
   test('bytes and energy do not pass for their load', () => {
     const runs = [tree, asleep('Flood', 116, 0.048, { metrics: { ...flood.figures.metrics, most_bytes: 9 } })]
     expect(totalsOf(runs)).toBe('')

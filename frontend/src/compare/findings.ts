@@ -108,7 +108,9 @@ export function lifeOf(runs: readonly ComparedFigures[]): string {
   const gap = runs.find(({ figures }) => figures.traffic_gap)?.figures.traffic_gap
   if (gap) {
     const [verb, remedy] =
-      gap.edge === 'end' ? ['ended', 'Go back to that moment'] : ['starts only', 'End the warm-up then']
+      gap.edge === 'start'
+        ? ['starts only', 'End the warm-up then']
+        : [gap.edge === 'end' ? 'ended' : 'paused', 'Go back to that moment']
     return `The traffic ${verb} at ${momentText(gap.t)}, so idle time distorts the ${isBattery ? 'battery lives' : 'radio times'}. ${remedy} to compare them.`
   }
   const ranked = finalRow(key, runs)?.toSorted((a, b) => (isBattery ? -1 : 1) * (a.value - b.value)) ?? []

@@ -2966,9 +2966,9 @@ export interface Thumbnail {
   unit_m: number | null;
 }
 
-/** The late start or the early end of the traffic. */
+/** The late start or the early end of the traffic, or the beginning of a long pause. */
 export interface TrafficGap {
-  edge: 'start' | 'end';
+  edge: 'start' | 'end' | 'pause';
   t: number;
 }
 

@@ -476,7 +476,7 @@ export const SHAPES = {
 
   Thumbnail: {"x": {"list": "number"}, "y": {"list": "number"}, "symbols": {"list": {"is": ["forwards", "subscriber", "broker", "special", "publisher", "delivered", "missed", "wrong", "failed"]}}, "links": {"list": "number"}, "structure": {"list": "number"}, "route": {"list": "number"}, "is_ring": "boolean", "unit_m": {"any": ["number", "null"]}},
 
-  TrafficGap: {"edge": {"is": ["start", "end"]}, "t": "number"},
+  TrafficGap: {"edge": {"is": ["start", "end", "pause"]}, "t": "number"},
 
   Travel: {"overlay": "number", "underlay": "number", "access": "number"},
 

@@ -79,3 +79,44 @@ def test_the_traffic_ends_when_the_only_publisher_fails():
     assert traffic_gap(run)["edge"] == "end"
     assert 175 <= traffic_gap(run)["t"] <= 200
     assert "workload.end_s" not in of_traffic_gap(run)[0].text
+
+
+def bursts(*starts):
+    return [start + k for start in starts for k in range(12)]
+
+
+@pytest.mark.parametrize(
+    ("times", "paused_at"),
+    [
+        ([*bursts(0), 990], 11),
+        ([*bursts(0), 300, 990], 300),
+        (bursts(0, 980), 11),
+        (bursts(0, 490, 980), None),
+        ([*bursts(0), *range(80, 1000, 80)], None),
+        ([t for t in (0, 980) for _ in range(12)], None),
+        ([*range(9), 990], None),
+    ],
+)
+def test_a_long_pause_between_listed_publications_is_idle_unless_it_recurs(times, paused_at):
+    assert traffic_gap(run_of(times=times)) == (paused_at and {"edge": "pause", "t": paused_at})
+
+
+def test_the_traffic_pauses_while_the_only_publisher_is_off_unless_the_warm_up_covers_that_time():
+    events = [{"t": 100, "do": "fail-node", "node": "0"}, {"t": 800, "do": "restore-node", "node": "0"}]
+    more = {"events": events, "workload": LOAD | {"start_s": 0}}
+    run = run_of(**more)
+    assert 75 <= traffic_gap(run)["t"] <= 100
+    assert of_traffic_gap(run)[0].text.startswith("The traffic pauses at ")
+    assert traffic_gap(run_of(**more, warmup_s=830)) is None
+
+
+def test_the_time_between_listed_traffic_and_a_late_workload_is_a_pause():
+    assert traffic_gap(run_of(times=bursts(0), workload=LOAD | {"start_s": 800})) == {
+        "edge": "pause",
+        "t": 11,
+    }
+
+
+def test_a_steady_poisson_workload_has_no_pause():
+    workload = LOAD | {"publications": "poisson", "start_s": 0}
+    assert not any(traffic_gap(run_of(workload=workload, seed=seed)) for seed in range(6))
