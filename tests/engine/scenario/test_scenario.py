@@ -316,6 +316,9 @@ def test_link_events_are_validated_against_the_links_that_earlier_node_moves_cre
     check_events(scenario, scenario.topology.build(1))
     joined = {"t": 1, "do": "add-node", "id": "n", "x": 50, "y": 1, "links": ["a"]}
     assert "follow from the range" in refusal({**base, "events": [joined]}).allowed
+    listed = {key: x for key, x in base["topology"].items() if key != "range_m"} | {"unit": "m"}
+    by_radio = refusal({**base, "topology": listed, "radio": {"kind": "log-distance"}, "events": [joined]})
+    assert by_radio.problem == "links on a network that derives them from positions"
 
 
 def test_the_error_for_a_display_name_used_as_a_node_id_suggests_the_id() -> None:
