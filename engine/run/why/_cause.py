@@ -186,11 +186,13 @@ class _Teller:
         """Return the words after "missed the publication": the event with its age, and its effect at the deciding node."""
         losses = [x for x in told if x is not first and x.loss in NEEDS_NO_EVENT]
         is_lossy_event = event is not None and any(c.changes_loss for c in event.commands)
-        copies, verb = (
-            ("another copy", "was") if len(losses) == 1 else (f"{len(losses)} other copies", "were")
+        copies, verb = ("copy", "was") if len(losses) == 1 else ("copies", "were")
+        other = "other " if isinstance(first.correction, Saved) else ""
+        copies = (
+            f"{len(losses)} {other}{copies}" if len(losses) > 1 else f"{'another' if other else 'a'} {copies}"
         )
-        more = f"{copies} {verb if all(x.is_real for x in losses) else 'would have been'}"
-        more = f". On the way, {more} lost too" if losses and not is_lossy_event else ""
+        more = f"{copies} of the publication {verb if all(x.is_real for x in losses) else 'would have been'}"
+        more = f". In addition, {more} lost" if losses and not is_lossy_event else ""
         if event is None:
             return f"because {first.clause}{more}"
         if first.loss in NEEDS_NO_EVENT:

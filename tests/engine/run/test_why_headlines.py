@@ -250,4 +250,6 @@ def test_a_loss_that_only_a_corrected_replay_has_is_not_told_as_a_fact():
     p = run.publications[1]
     assert p.messages == 1
     cause = why(again(run), p, run.now, subscriber=3).cause.plain
-    assert cause["sentence"].endswith("collided at F. On the way, another copy would have been lost too.")
+    assert cause["sentence"].endswith(
+        "collided at F. In addition, another copy of the publication would have been lost."
+    )
