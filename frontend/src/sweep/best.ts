@@ -192,7 +192,9 @@ export function whichIsBest(
 }
 
 /** Phrases the best value of a metric, as in "the fewest messages" or "the shortest delay". */
-function superlative({ better, counted, unit, title }: Measure): string {
+function superlative({ name, better, counted, unit, title }: Measure): string {
+  // This title is a superlative itself.
+  if (name === 'least_battery_days') return 'the longest time until the first battery is empty'
   const [least, most] = counted
     ? ['fewest', 'most']
     : unit === 's'

@@ -46,16 +46,27 @@ export const shareText = (share: number | null): string =>
 export const ofWhom = ({ reachability }: Standing): string =>
   reachability === 'unknown' ? 'of the subscribers' : 'of all subscribers'
 
+/** Formats a mean count and a higher count. If both round to the same number, they keep the decimals that differ. */
+function apart(own: number | null, most: number | null): [string, string] {
+  const texts = (decimals: number): [string, string] => {
+    const text = (x: number | null) => (x ?? 0).toLocaleString('en-GB', { maximumFractionDigits: decimals })
+    return [text(own), text(most)]
+  }
+  return [0, 1, 2, 3].map(texts).find(([a, b]) => a !== b) ?? texts(0)
+}
+
 /** Continues a sentence about the value, as in "reaches 93 % of all subscribers, against 100 %"; '' without a caveat. */
 export function caveatOf(standing: Standing | undefined): string {
   if (!standing) return ''
   const { reach, best_reach, deliveries, most_deliveries, in_time, most_in_time } = standing
   const share = `${shareText(reach)} ${ofWhom(standing)}`
+  const [due, mostDue] = apart(deliveries, most_deliveries)
+  const [made, mostMade] = apart(in_time, most_in_time)
   const texts: Record<Standing['caveats'][number], string> = {
     behind: `reaches ${share}, against ${shareText(best_reach)}`,
     low: `reaches only ${share}`,
-    'fewer-deliveries': `has ${count(deliveries ?? 0)} deliveries to make, against ${count(most_deliveries ?? 0)}`,
-    postponed: `makes ${count(in_time ?? 0)} deliveries in the measured time, against ${count(most_in_time ?? 0)}`,
+    'fewer-deliveries': `has ${due} deliveries to make, against ${mostDue}`,
+    postponed: `makes ${made} deliveries in the measured time, against ${mostMade}`,
     unknown: 'reaches an unknown share of the subscribers',
   }
   return standing.caveats.map((caveat) => texts[caveat]).join(', and ')
