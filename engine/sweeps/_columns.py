@@ -27,6 +27,7 @@ def result_columns(sweep: Sweep) -> dict[str, RowType]:
         **{name: "int64" for name in ("subscribed", "received") if name not in sweep.metrics},
         "received_in_time": "int64",
         "received_backlog": "int64",
+        "connected_share": "double",
         "warnings": "string",
         "warnings_by_kind": "string",
     }

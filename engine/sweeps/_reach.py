@@ -12,11 +12,11 @@ from typing import Any
 from engine.documents.wording import plural
 from engine.run._measure.reach import Reach, Standing, standings
 from engine.sweeps.grid import Sweep
-from engine.sweeps.metrics import declaration
+from engine.sweeps.metrics import declaration, need_judges
 
 REACH_COLUMNS = (
     "received", "subscribed", "expected", "delivered", "out_of_reach", "delivery_of_published", "delivery_ratio",
-    "received_in_time", "received_backlog",
+    "received_in_time", "received_backlog", "connected_share",
 )  # fmt: skip
 """The columns that can tell the reach."""
 _OF_EXPECTED = frozenset(("delivery_ratio", "expected", "delivered", "missed"))
@@ -30,7 +30,7 @@ class Reaches:
     def __init__(self, sweep: Sweep) -> None:
         self._sweep = sweep
         # For each point: the runs, and the sums of `_counts`. Arrays keep a sweep of millions of points small.
-        self._sums = [array("d") for _ in range(6)]
+        self._sums = [array("d") for _ in range(8)]
 
     def add(self, columns: Mapping[str, Sequence[Any]]) -> None:
         """Add rows that have not been added before, given as the column `point` and any of the REACH_COLUMNS."""
@@ -81,6 +81,8 @@ class Reaches:
                 misleads = has_costs or (
                     standing["reachability"] == "different" and not _OF_EXPECTED.isdisjoint(sweep.metrics)
                 )
+                if standing["reachability"] == "nodes":
+                    misleads = need_judges(sweep.metrics)
                 if standing["is_starred"] and misleads:
                     starred.setdefault(point, (axis, standing))
         if not starred:
@@ -91,6 +93,8 @@ class Reaches:
         more = f"; {plural(rest, 'further point')} also {'falls' if rest == 1 else 'fall'} short" * (rest > 0)
         whose = "its" if len(starred) == 1 else "their"
         what = "costs and times" if has_costs else "delivery results"
+        if all(standing["reachability"] == "nodes" for _, standing in starred.values()):
+            what = "results of recovery"
         return f"{named}{more}; {whose} {what} look better than they are."
 
     def _shortfall(self, point: int, axis: int, standing: Standing) -> str:
@@ -103,6 +107,8 @@ class Reaches:
             return f"{name} has no deliveries to make"
         whom = "the" if standing["reachability"] == "unknown" else "all"
         own, best = _percent(standing["reach"]), _percent(standing["best_reach"] or 0)
+        if standing["reachability"] == "nodes":
+            return f"{name} connects {own} of the pairs of nodes at the end, against {best}"
         return f"{name} reaches {own} of {whom} subscribers, against {best}"
 
 
@@ -116,12 +122,14 @@ def _reach(runs: float, *sums: float) -> Reach:
     """Return the reach for the sums of `_counts` over some runs."""
     if not runs:
         return Reach()
-    received, subscribed, expected, in_time, backlog = (x / runs for x in sums)
+    received, subscribed, expected, in_time, backlog, connected, with_connected = (x / runs for x in sums)
     if isnan(subscribed):
         return Reach(received)
     reach = Reach.of(
         received, subscribed, expected, *(() if isnan(in_time + backlog) else (in_time, backlog))
     )
+    if with_connected:
+        reach = reach._replace(connected=connected / with_connected)
     return reach._replace(reachable=None) if isnan(expected) else reach
 
 
@@ -141,16 +149,17 @@ def _ranked_axes(sweep: Sweep) -> list[int]:
 def _counts(*row: float | None) -> tuple[float, ...] | None:
     """Return the arguments of `Reach.of` from a run's REACH_COLUMNS, which may be null. NaN marks an unknown count.
 
+    They are followed by `connected_share` and 1, or by two zeros if the row lacks that share.
     If the row has only a ratio, it takes the place of `received`. The result is None if the row tells nothing.
     """
-    received, subscribed, expected, delivered, out_of_reach, of_all, of_reachable, *timing = (
+    received, subscribed, expected, delivered, out_of_reach, of_all, of_reachable, *timing, connected = (
         nan if x is None else x for x in row
     )
     subscribed = _first(subscribed, expected + out_of_reach)
     received = _first(received, of_all * subscribed, delivered)
     if not isnan(received + subscribed):
-        return received, subscribed, expected, *timing
-    return None if isnan(ratio := _first(of_all, of_reachable)) else (ratio, nan, nan, nan, nan)
+        return received, subscribed, expected, *timing, *((0, 0) if isnan(connected) else (connected, 1))
+    return None if isnan(ratio := _first(of_all, of_reachable)) else (ratio, nan, nan, nan, nan, 0, 0)
 
 
 def _first(*values: float) -> float:

@@ -20,7 +20,7 @@ Formats 1 to 4 have other definitions of the healing times and the control overh
 after its path. `engine.sweeps.problems` describes the old definitions.
 Formats 1 to 5 have no column `warnings_by_kind`, and their rows lack some kinds of warning.
 Formats 1 to 6 have other definitions of the channel utilisation of sleeping radios, and of the radio time of clients.
-They also count a neighbourhood as correct while good links are unused.
+They also count a neighbourhood as correct while good links are unused, and have no column `connected_share`.
 """
 
 import json

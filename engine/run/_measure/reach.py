@@ -6,9 +6,13 @@ so the rule covers every metric except the reach and its counts (`Metric.is_reac
 
 The thresholds are relative to the best rival. An absolute threshold would stop all ranking once a few subscribers have
 failed, although that affects all rivals alike.
+
+A network without links has nothing to heal. If no rival has deliveries to make, the share of connected pairs of nodes
+therefore takes the place of the reach, for the metrics of recovery.
 """
 
-from collections.abc import Sequence
+from collections import Counter
+from collections.abc import Iterable, Sequence
 from typing import Annotated, Literal, NamedTuple
 
 from pydantic import Field
@@ -20,7 +24,7 @@ NOTICED = 0.01
 """From this difference on, two shares of all subscribers count as different."""
 
 Caveat = Literal["behind", "low", "fewer-deliveries", "postponed", "unknown"]
-Reachability = Literal["complete", "equal", "different", "unknown"]
+Reachability = Literal["complete", "equal", "different", "unknown", "nodes"]
 
 
 class Reach(NamedTuple):
@@ -33,6 +37,8 @@ class Reach(NamedTuple):
     Totals such as bytes cover only the time between the warm-up and the end. `in_time` counts the pairs that were
     delivered in that time, and `postponed` is the share of the pairs that are delivered later. `backlog` counts the
     deliveries in that time of publications from the warm-up.
+
+    `connected` is the `connected_share` of runs that have no deliveries to make.
     """
 
     share: float | None = None
@@ -41,6 +47,7 @@ class Reach(NamedTuple):
     in_time: float | None = None
     backlog: float = 0.0
     postponed: float = 0.0
+    connected: float | None = None
 
     @staticmethod
     def of(
@@ -84,7 +91,9 @@ class Standing(TypedDict):
         Reachability,
         Field(
             description="whether all subscribers of all rivals were reachable, equally many, or different shares; "
-            "unknown: the results are old, and `reach` may be the delivery ratio"
+            "unknown: the results are old, and `reach` may be the delivery ratio; "
+            "nodes: no rival has deliveries to make, so `reach` is the share of the pairs of nodes that are connected, "
+            "and the standing concerns only the metrics of recovery"
         ),
     ]
 
@@ -95,6 +104,13 @@ class _Timing(NamedTuple):
     is_short: bool
 
 
+def connected_share(partitions: Iterable[int]) -> float | None:
+    """Return the share of the pairs of nodes that share a partition, given each node's partition; None without a pair."""
+    sizes = Counter(partitions).values()
+    n = sum(sizes)
+    return sum(size * (size - 1) for size in sizes) / (n * (n - 1)) if n > 1 else None
+
+
 def standings(rivals: Sequence[Reach]) -> list[Standing]:
     """Return the standing of each of the values that are ranked against each other."""
     best = max((rival.share for rival in rivals if rival.share is not None), default=None)
@@ -103,7 +119,7 @@ def standings(rivals: Sequence[Reach]) -> list[Standing]:
     # A value may deliver after the end of the run, or drop the warm-up's publications that a rival delivers later.
     both = zip(_timings(rivals, with_backlog=False), _timings(rivals, with_backlog=True), strict=True)
     timings = [own if own.is_short else with_backlog for own, with_backlog in both]
-    return [
+    found: list[Standing] = [
         {
             "reach": rival.share,
             "best_reach": best,
@@ -118,6 +134,16 @@ def standings(rivals: Sequence[Reach]) -> list[Standing]:
         }
         for rival, timing in zip(rivals, timings, strict=True)
     ]
+    if best is None:
+        best = max((rival.connected or 0 for rival in rivals), default=0)
+        for standing, rival in zip(found, rivals, strict=True):
+            if rival.connected is not None:
+                is_starred = _is_clearly_less(rival.connected, best)
+                standing["reach"], standing["best_reach"] = rival.connected, best
+                standing["is_starred"], standing["reachability"] = is_starred, "nodes"
+                # The share is a snapshot, and faults split networks on purpose, so lesser shortfalls get no caveat.
+                standing["caveats"] = ["behind"] if is_starred else [] if best else ["low"]
+    return found
 
 
 def _caveats(own: Reach, best: float | None, most: float | None) -> list[Caveat]:

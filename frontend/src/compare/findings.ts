@@ -4,7 +4,7 @@ import { groupsOf } from '../util/lists'
 import { OVERLOADED, offText } from '../radioUse/sleeping'
 import { notComparable } from '../sweep/incomparable'
 import { REACH, measureOf } from '../sweep/measures'
-import { STARRED, butOf, caveatOf, concerning, keeping, shareText } from '../sweep/standing'
+import { butOf, caveatOf, concerning, keeping, shareText, starNote } from '../sweep/standing'
 import type { Figures, Standing } from '../wire/messages.gen'
 import { BATTERY, differInReachability, hasStopped, lifeMetricOf, metricRow } from './figures'
 import type { Cell, ComparedFigures, Row } from './figures'
@@ -205,7 +205,7 @@ export function marksOf(runs: readonly ComparedFigures[], rows: readonly Row[]):
   return [
     ...starred.map(({ title, figures }) => {
       const caveat = caveatOf(concerning(figures.standing, []))
-      return `* ${title} ${STARRED}.${caveat && ` It ${caveat}.`}`
+      return `* ${title} ${starNote()}.${caveat && ` It ${caveat}.`}`
     }),
     ...(starred.length && bold.length ? ['A value in bold is the best of the values without a star.'] : []),
     ...bold.flatMap((run) => {

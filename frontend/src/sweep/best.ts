@@ -11,7 +11,7 @@ import { formatMeasure } from './measures'
 import type { Measure } from './measures'
 import { ifEased, standingOf, whyStarred, winnersOf } from './reach'
 import type { Cell } from './results'
-import { butOf, caveatOf } from './standing'
+import { butOf, caveatOf, reachWords, tooFewReached } from './standing'
 
 /** The ranking of the compared values at one value of the other axis. */
 interface Ranking {
@@ -75,10 +75,13 @@ export function ranked(cells: readonly Cell[], measure: Measure, relate: Relate)
 }
 
 /** Returns the words that restrict a statement about a winner to the values without a star, if that is necessary. */
-export const amongRanked = (rankings: readonly Ranking[], compared: Dimension): string =>
-  rankings.some(({ kind, unranked }) => kind !== 'alone' && kind !== 'none' && unranked.length)
-    ? `of the ${kinds(compared)} that reach enough subscribers`
-    : ''
+export function amongRanked(rankings: readonly Ranking[], compared: Dimension): string {
+  const starred = rankings.flatMap(({ kind, unranked }) =>
+    kind === 'alone' || kind === 'none' ? [] : unranked,
+  )
+  const { verb, whom } = reachWords(starred)
+  return starred.length ? `of the ${kinds(compared)} that ${verb} enough ${whom}` : ''
+}
 
 /** Returns the caveat of the values that a clause about these rankings names. Of several places, it names the worst. */
 function caveatIn(
@@ -134,7 +137,7 @@ export function whichIsBest(
         : but
       return `only ${who(leaders)} can be compared${topic}${there(group)}${why}`
     }
-    if (kind === 'none') return `too few subscribers are reached to tell${there(group)}`
+    if (kind === 'none') return `${tooFewReached(cells)}${there(group)}`
     if (kind === 'open' && ahead && measure.better && group.every((r) => r.ahead?.si === ahead.si)) {
       const and = caveatIn(group, (r) => [r.ahead!], compared, along, true, 'and it')
       if (!topic) return `${who([ahead])} leads${there(group)}, but not yet clearly${and}`

@@ -18,7 +18,7 @@ import { differInReachability, everybodyReached, sharesOfAll, withReach } from '
 import type { Relative } from './relative'
 import { relativeAnswer } from './relativeText'
 import { fixedAxes, obstacleOf, type Cell, type View } from './results'
-import { STARRED } from './standing'
+import { starNote, tooFewReached } from './standing'
 
 /** Which runs the cells are made of. */
 export interface Progress {
@@ -153,7 +153,7 @@ function answerAlong(
   })
   if (!asked) return stating(spreadOf(first, measure))
   if (ranks) {
-    if (cells.every(({ biased }) => biased)) return answer(`${name}: too few subscribers are reached to tell`)
+    if (cells.every(({ biased }) => biased)) return answer(`${name}: ${tooFewReached(cells)}`)
     const best = whichIsBest(cells, measure, asked, other, relating(differences, measure.name))
     if (!other) return best
     const why = obstacleOf(all, other)
@@ -197,7 +197,9 @@ export function biasNote(cells: readonly Cell[]): string {
   const reasons = cells
     .filter(({ biased, spread }) => biased && spread.mean !== null)
     .map(({ spread }) =>
-      spread.unhealed ? 'leaves out runs that did not heal, so the value looks better than it is' : STARRED,
+      spread.unhealed
+        ? 'leaves out runs that did not heal, so the value looks better than it is'
+        : starNote(cells),
     )
   return reasons.length ? `* or a hollow mark: ${[...new Set(reasons)].join('; or it ')}.` : ''
 }

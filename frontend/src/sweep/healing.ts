@@ -10,7 +10,7 @@ import type { Relate } from './intervals'
 import type { Measure } from './measures'
 import { whyStarred, winnersOf } from './reach'
 import type { Cell } from './results'
-import { butOf } from './standing'
+import { butOf, tooFewReached } from './standing'
 
 export const HEALING_TIME = 'healed_s'
 
@@ -61,7 +61,7 @@ export function whichHealsFastest(
         ? `${among}${who(leaders)} heal fastest, with no clear difference between them${but}`
         : `no clear difference in the time to heal between ${who(close)}`,
     alone: `${failing.length && !starred ? 'only ' : ''}${who(leaders)} healed in every run, in ${time}${but}${starred}`,
-    none: 'too few subscribers are reached to tell which heals fastest',
+    none: `${tooFewReached(cells)} which heals fastest`,
   }[kind]
   const times = healing.map((cell) => `${withInterval(cell, measure)} for ${who([cell])}`)
   const uncertainty = `Means with 95 % confidence intervals: ${times.join(', ')}.`

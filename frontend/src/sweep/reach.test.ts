@@ -138,3 +138,26 @@ describe('a trend', () => {
     expect(cells.some(({ biased }) => biased)).toBe(false)
   })
 })
+
+describe('a sweep without deliveries', () => {
+  const whole: Standing = { ...FULL, deliveries: 0, most_deliveries: 0, reachability: 'nodes' }
+  const apart: Standing = { ...whole, reach: 0, is_starred: true, caveats: ['behind'] }
+  const given: [number, Standing][] = [
+    [2, apart],
+    [5, whole],
+    [9, whole],
+  ]
+
+  it('lets no network without links win a metric of recovery', () => {
+    const { headline, cells } = page('healed_s', [PROTOCOLS], ...given)
+    expect(headline).toMatch(/that connect enough nodes, Q heals fastest/)
+    expect(biasNote(cells)).toContain('connects clearly fewer nodes')
+    expect(page('stabilised_s.tree', [SIZE], ...given).headline).toContain(
+      'from 0 % to 100 % of the pairs of nodes',
+    )
+  })
+
+  it('ranks the other metrics as usual', () => {
+    expect(best('messages', ...given)).toBe('P sends the fewest messages')
+  })
+})

@@ -10,7 +10,7 @@ import { linesOf } from './intervals'
 import { DELIVERY_RATIO } from './measures'
 import type { Measure } from './measures'
 import type { Cell } from './results'
-import { butOf, caveatOf, keeping, ofWhom, shareText } from './standing'
+import { butOf, caveatOf, keeping, ofWhom, reachWords, shareText } from './standing'
 
 /** A headline has room for the reach of so many values. */
 const MOST_VALUES = 4
@@ -37,7 +37,8 @@ export const ifEased = (cells: readonly Cell[], compared: Dimension): string =>
 export function whyStarred(cells: readonly Cell[], compared: Dimension): string {
   const names = [...new Set(cells.map(({ si }) => valueName(compared, si)))]
   if (cells.length === 1) return `${names[0]} ${caveatOf(standingOf(cells[0]!, compared))}`
-  return `${names.length === 1 ? `${names[0]} reaches` : `the other ${kinds(compared)} reach`} too few subscribers`
+  const { verb, does, whom } = reachWords(cells)
+  return `${names.length === 1 ? `${names[0]} ${does}` : `the other ${kinds(compared)} ${verb}`} too few ${whom}`
 }
 
 const reachesOf = (cells: readonly Cell[]): number[] =>

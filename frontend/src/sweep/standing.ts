@@ -6,16 +6,36 @@ import { DELIVERY_RATIO, type Measure } from './measures'
 /** A sentence has room for so many different caveats. */
 const MOST_CLAUSES = 2
 
-/** Explains the star. */
-export const STARRED = 'reaches clearly fewer subscribers than its best rival, so it can lose, but cannot win'
+const OF_SUBSCRIBERS = { verb: 'reach', does: 'reaches', done: 'reached', whom: 'subscribers' }
+const OF_NODES = { verb: 'connect', does: 'connects', done: 'connected', whom: 'nodes' }
+
+/** Returns whether the connected pairs of nodes take the place of the reach, because there are no deliveries to make. */
+const countsNodes = (standing: Standing | undefined): boolean => standing?.reachability === 'nodes'
+
+/** Returns the words for what the reach of these cells or points counts. */
+export const reachWords = (cells: readonly { standings?: Record<string, Standing> }[]) =>
+  cells.some(({ standings }) => Object.values(standings ?? {}).some(countsNodes)) ? OF_NODES : OF_SUBSCRIBERS
+
+/** Explains the star of these cells. */
+export function starNote(cells: Parameters<typeof reachWords>[0] = []): string {
+  const { does, whom } = reachWords(cells)
+  return `${does} clearly fewer ${whom} than its best rival, so it can lose, but cannot win`
+}
+
+/** Says that none of these cells can win. */
+export function tooFewReached(cells: Parameters<typeof reachWords>[0]): string {
+  const { done, whom } = reachWords(cells)
+  return `too few ${whom} are ${done} to tell`
+}
 
 /** Returns whether the value cannot win this metric. The delivery ratio is the reach if everybody was reachable. */
 export const isStarred = (
   standing: Standing | undefined,
-  { name, is_reach }: Pick<Measure, 'name' | 'is_reach'>,
+  { name, is_reach, group }: Pick<Measure, 'name' | 'is_reach'> & Partial<Pick<Measure, 'group'>>,
 ): boolean =>
   Boolean(standing?.is_starred) &&
   !is_reach &&
+  (group === 'Healing' || !countsNodes(standing)) &&
   !(name === DELIVERY_RATIO && standing?.reachability === 'complete')
 
 /** Returns the standing with only those caveats that pass the test. */
@@ -29,11 +49,11 @@ export const keeping = (
 
 /** Returns the standing with the caveats that concern one of these metrics. Postponing lowers only what ends with the run. */
 export const concerning = (standing: Standing, measures: readonly Measure[]): Standing =>
-  keeping(
-    standing,
-    (caveat) =>
-      caveat !== 'postponed' ||
-      measures.some(({ covers, group }) => covers !== 'publications' && group !== 'Healing'),
+  keeping(standing, (caveat) =>
+    countsNodes(standing)
+      ? measures.some(({ group }) => group === 'Healing')
+      : caveat !== 'postponed' ||
+        measures.some(({ covers, group }) => covers !== 'publications' && group !== 'Healing'),
   )
 
 /** Formats a reach. Just below 90 %, it keeps a decimal, because a rounded "90 %" would seem to be enough. */
@@ -43,8 +63,10 @@ export const shareText = (share: number | null): string =>
     : percentOf(share ?? 0, 1)
 
 /** Says whom the reach counts. Old results may count only the subscribers that were reachable. */
-export const ofWhom = ({ reachability }: Standing): string =>
-  reachability === 'unknown' ? 'of the subscribers' : 'of all subscribers'
+export const ofWhom = (standing: Standing): string =>
+  countsNodes(standing)
+    ? 'of the pairs of nodes'
+    : `of ${standing.reachability === 'unknown' ? 'the' : 'all'} subscribers`
 
 /** Formats a mean count and a higher count. If both round to the same number, they keep the decimals that differ. */
 function apart(own: number | null, most: number | null): [string, string] {
@@ -60,11 +82,12 @@ export function caveatOf(standing: Standing | undefined): string {
   if (!standing) return ''
   const { reach, best_reach, deliveries, most_deliveries, in_time, most_in_time } = standing
   const share = `${shareText(reach)} ${ofWhom(standing)}`
+  const { does } = countsNodes(standing) ? OF_NODES : OF_SUBSCRIBERS
   const [due, mostDue] = apart(deliveries, most_deliveries)
   const [made, mostMade] = apart(in_time, most_in_time)
   const texts: Record<Standing['caveats'][number], string> = {
-    behind: `reaches ${share}, against ${shareText(best_reach)}`,
-    low: `reaches only ${share}`,
+    behind: `${does} ${share}, against ${shareText(best_reach)}`,
+    low: `${does} only ${share}`,
     'fewer-deliveries': `has ${due} deliveries to make, against ${mostDue}`,
     postponed: `makes ${made} deliveries in the measured time, against ${mostMade}`,
     unknown: 'reaches an unknown share of the subscribers',

@@ -2632,8 +2632,8 @@ export interface Standing {
   is_starred: boolean;
   /** what must be said if the value wins: its reach is behind the best, is low or is unknown, it has fewer deliveries to make, or it makes fewer of them in the measured time */
   caveats: ('behind' | 'low' | 'fewer-deliveries' | 'postponed' | 'unknown')[];
-  /** whether all subscribers of all rivals were reachable, equally many, or different shares; unknown: the results are old, and `reach` may be the delivery ratio */
-  reachability: 'complete' | 'equal' | 'different' | 'unknown';
+  /** whether all subscribers of all rivals were reachable, equally many, or different shares; unknown: the results are old, and `reach` may be the delivery ratio; nodes: no rival has deliveries to make, so `reach` is the share of the pairs of nodes that are connected, and the standing concerns only the metrics of recovery */
+  reachability: 'complete' | 'equal' | 'different' | 'unknown' | 'nodes';
 }
 
 /** An entry of a variable. */

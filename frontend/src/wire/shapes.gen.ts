@@ -418,7 +418,7 @@ export const SHAPES = {
 
   Speed: {"type": {"is": ["speed"]}, "value": "number"},
 
-  Standing: {"reach": {"any": ["number", "null"]}, "best_reach": {"any": ["number", "null"]}, "deliveries": {"any": ["number", "null"]}, "most_deliveries": {"any": ["number", "null"]}, "in_time": {"any": ["number", "null"]}, "most_in_time": {"any": ["number", "null"]}, "is_starred": "boolean", "caveats": {"list": {"is": ["behind", "low", "fewer-deliveries", "postponed", "unknown"]}}, "reachability": {"is": ["complete", "equal", "different", "unknown"]}},
+  Standing: {"reach": {"any": ["number", "null"]}, "best_reach": {"any": ["number", "null"]}, "deliveries": {"any": ["number", "null"]}, "most_deliveries": {"any": ["number", "null"]}, "in_time": {"any": ["number", "null"]}, "most_in_time": {"any": ["number", "null"]}, "is_starred": "boolean", "caveats": {"list": {"is": ["behind", "low", "fewer-deliveries", "postponed", "unknown"]}}, "reachability": {"is": ["complete", "equal", "different", "unknown", "nodes"]}},
 
   StateCell: {"value": "string", "old": {"any": ["string", "null"]}},
 

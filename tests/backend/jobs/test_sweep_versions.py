@@ -152,6 +152,7 @@ def test_results_in_an_old_format_can_be_exported_but_not_resumed(
         "received",
         "received_in_time",
         "received_backlog",
+        "connected_share",
         "warnings",
         "warnings_by_kind",
     )

@@ -3,6 +3,7 @@
 import pytest
 
 from engine.run._measure.reach import Reach, standings
+from engine.run.batch import play_one, run_batch
 from engine.sweeps import load_sweep
 from engine.sweeps._reach import Reaches, reach_of_row
 
@@ -127,3 +128,46 @@ def test_trends_equal_rivals_and_plain_delivery_ratios_get_no_warning():
     assert swept([PROTOCOLS], [30, 30]).warning() is None
     assert swept([PROTOCOLS], [100, 50], ["delivery_ratio", "received"]).warning() is None
     assert "delivery results" in swept([PROTOCOLS], [100, 50], ["delivery_ratio"], [100, 50]).warning()
+
+
+@pytest.mark.parametrize(
+    ("own", "rival", "is_starred", "caveats"),
+    [
+        (1, 1, False, []),
+        (0.9, 1, False, []),
+        (0.89, 1, True, ["behind"]),
+        (0.4, 0.4, False, []),
+        (0, 0, False, ["low"]),
+    ],
+)
+def test_without_deliveries_the_connected_pairs_of_nodes_decide(own, rival, is_starred, caveats):
+    found, _ = standings([Reach.of(0, 0, 0)._replace(connected=share) for share in (own, rival)])
+    assert (found["reach"], found["is_starred"], found["caveats"]) == (own, is_starred, caveats)
+
+
+def test_a_failure_in_the_middle_of_five_nodes_leaves_two_of_six_pairs_connected():
+    base = {
+        **BASE,
+        "topology": {"kind": "line", "n": 5},
+        "events": [{"t": 0.5, "do": "fail-node", "node": "2"}],
+    }
+    assert play_one(base, {}, "interpreted")["connected_share"] == pytest.approx(2 / 6)
+
+
+def test_a_network_without_links_cannot_heal_fastest():
+    base = {**BASE, "protocol": {"name": "single-tree"}, "radio": {"kind": "unit-disk"}, "duration_s": 15}
+    axes = [{"path": "radio.loss", "values": [0, 1]}]
+    columns = run_batch(base, [{"radio.loss": 0}, {"radio.loss": 1}], engine="interpreted")
+
+    def warning(metric):
+        document = {"version": 1, "base": base, "axes": axes, "compare": "radio.loss", "metrics": [metric]}
+        reaches = Reaches(load_sweep(document))
+        reaches.add({"point": [0, 1], **columns})
+        assert reaches.of(1).share is None
+        return reaches.warning()
+
+    assert warning("healed_s") == (
+        "radio.loss = 1 connects 0 % of the pairs of nodes at the end, against 100 %; "
+        "its results of recovery look better than they are."
+    )
+    assert warning("messages") is None

@@ -9,7 +9,7 @@ import { dimensionsOf, withUnit } from '../dimensions'
 import type { SweepDocument } from '../document'
 import { titleOfPath } from '../fields'
 import { formatMeasure, measureOf } from '../measures'
-import { isStarred } from '../standing'
+import { isStarred, reachWords } from '../standing'
 
 const KEY = 'ringcast.questions'
 const MOST_REMEMBERED = 50
@@ -54,11 +54,12 @@ export function chartOf(
   const starred = summary.points.filter(
     ({ standings }) => !dim.numeric && isStarred(standings[dim.key], measure),
   )
+  const { does, whom } = reachWords(starred)
   return {
     measure:
       capitalise(measure.title) +
       (unhealed ? `, without ${plural(unhealed, 'run')} that did not heal` : '') +
-      (starred.length ? ' (* reaches fewer subscribers)' : ''),
+      (starred.length ? ` (* ${does} fewer ${whom})` : ''),
     most: measure.unit === '%' ? 1 : null,
     series: summary.points.map(({ point, metrics }) => {
       const mean = metrics[measure.name]?.mean
