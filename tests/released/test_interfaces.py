@@ -2,6 +2,7 @@
 
 import json
 import re
+from copy import deepcopy
 from typing import get_args
 
 import pytest
@@ -82,9 +83,20 @@ def test_the_run_report_keeps_its_released_keys(report_of, version):
     }
 
 
+START_UPS = {
+    "sessions/0cd170c3705eb897/comparison": ("0cd170c3705eb897.1", {"healed": False, "promised": True}),
+    "sessions/85ac3b30181bd836/comparison": ("85ac3b30181bd836", {"seconds": 100.0}),
+    "sessions/85ac3b30181bd836/figures": (None, {"seconds": 100.0}),
+}
+"""The runs whose start-up ended before the nodes knew their neighbours, with the right values. See corrected/README.md."""
+
+
 @each("answers.json", slow=f"{SLOW_SERVERS} */counterexample */verdict")
 def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
     now = get(server_of(version), name).json()
+    if name in START_UPS:
+        (run, right), then = START_UPS[name], deepcopy(then)
+        (then["values"]["runs"][run] if run else then["values"])["healings"][0] |= right
     if isinstance(then, dict):  # since 2.4.0, the values are recorded too, except for sentences
         assert_kept(version, now, then)
     else:
