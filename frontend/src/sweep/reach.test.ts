@@ -58,6 +58,13 @@ const best = (metric: string, ...given: [number, Standing][]): string =>
   page(metric, [PROTOCOLS], ...given).headline
 
 describe('a ranking', () => {
+  it('words the battery life without a double superlative, and keeps the decimals that set two counts apart', () => {
+    const late = { ...LATE, in_time: 59 / 3, most_in_time: 20 }
+    expect(best('least_battery_days', [9, late], [5, FULL])).toBe(
+      'P has the longest time until the first battery is empty, but makes 19.7 deliveries in the measured time, against 20',
+    )
+  })
+
   it('lets a starred value lose', () => {
     expect(best('bytes', [5, FULL], [9, HALF])).toBe('P sends the fewest bytes')
     expect(best('bytes', [5, FULL], [5.1, HALF])).toBe('P leads in bytes sent, but its lead is not yet clear')
