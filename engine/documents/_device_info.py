@@ -40,7 +40,9 @@ _NO_LIST = "no complete list of Meshtastic nodes"
 _REMEDY = "the whole output of one call of a current meshtastic --info, opened as a network"
 _OTHER_OUTPUTS = (
     (
-        re.compile(r"^(?:Sending traceroute request to |Route traced)", re.MULTILINE),
+        re.compile(
+            r"^(?:Sending traceroute request to |Route traced)| --> \S++ \([-\d.?]++dB\)", re.MULTILINE
+        ),
         "this is the output of meshtastic --traceroute",
         "a table with the header source,target,snr, and a row for each hop: A --> B (6.0dB) becomes A,B,6.0. "
         "docs/data.md has a program that makes this table",

@@ -28,6 +28,7 @@ NODES = """╒═════╤════════╤═══════
     ("output", "flag", "remedy"),
     [
         (TRACEROUTE, "--traceroute", "source,target,snr"),
+        ("".join(x for x in TRACEROUTE.splitlines(True) if "-->" in x), "--traceroute", "source,target,snr"),
         (NODES, "--nodes", "meshtastic --info"),
         (NODES.encode().decode("cp437"), "--nodes", "meshtastic --info"),
     ],
@@ -39,6 +40,10 @@ def test_an_output_without_a_node_list_is_named_and_not_quoted(start, output, fl
         assert refused.value.problem == f"this is the output of meshtastic {flag}"
         assert remedy in refused.value.allowed
         assert "1a2b" not in str(refused.value)
+
+
+def test_a_readable_file_that_quotes_a_hop_stays_readable():
+    assert len(open_file(b"# a --> b (6.0dB)\nsource,target\na,b\n", "mesh.csv").network.topology.links) == 1
 
 
 def test_a_traceroute_in_place_of_a_scenario_is_named():
