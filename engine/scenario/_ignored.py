@@ -67,6 +67,18 @@ def _of_nodes(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[
         yield Ignored("z", "z is ignored, because the links have signals" if use.has_signals else as_distance)
 
 
+def links_without_signal(topology: Explicit) -> list[tuple[str, str]]:
+    """Return the listed links that have a signal in neither direction."""
+    signals = topology.signals()
+    return [(a, b) for a, b in topology.links if (a, b) not in signals and (b, a) not in signals]
+
+
+def _named(topology: Explicit, links: list[tuple[str, str]]) -> str:
+    names = {node.id: node.name or node.id for node in topology.nodes}
+    named = ", ".join(f"{names[a]}–{names[b]}" for a, b in links[:MOST_NAMED])
+    return named + (", …" if links[MOST_NAMED:] else "")
+
+
 def _of_links(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[Ignored]:
     radio, total = scenario.radio, len(topology.links)
     if not use.has_signals:
@@ -77,18 +89,19 @@ def _of_links(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[
                 "the positions. To keep the listed links, give them an snr or rssi",
             )
         return
-    if count := (topology.snr or topology.rssi or ()).count((None, None)):
+    if unknown := links_without_signal(topology):
+        key = use.fields[0]
         yield Ignored(
-            "links", f"The radio leaves out the links without {use.fields[0]}: {count:,} of {total:,}"
+            "links",
+            f"The radio leaves out the links without {key}: {len(unknown):,} of {total:,} "
+            f"({_named(topology, unknown)}). To keep them, give them a measured or estimated {key} in the file",
         )
     try:
         own = scenario._own_mesh()
     except ScenarioError:  # the run reports this error, whereas `document_warnings` raises none
         return
     if own and own.too_weak:
-        names = {node.id: node.name or node.id for node in topology.nodes}
-        named = ", ".join(f"{names[a]}–{names[b]}" for a, b in own.too_weak[:MOST_NAMED])
-        named += ", …" if own.too_weak[MOST_NAMED:] else ""
+        named = _named(topology, own.too_weak)
         preset = getattr(radio, "preset", "")
         setting = f"the preset {preset}" if preset else f"noise of {own.radio.noise_dbm:g} dBm"
         field = "preset" if preset else "sensitivity_dbm"
