@@ -55,6 +55,8 @@ test('the count of measured links follows the antenna height, and the run has th
     .setInputFiles({ name: 'info.txt', mimeType: 'text/plain', buffer: Buffer.from(INFO) })
   const count = page.getByTestId('direct-links')
   await expect(count.getByTestId('caution')).toContainText('0 of 2 measured direct links to Home')
+  await expect(count).toBeInViewport({ ratio: 1 })
+  await expect(page.getByTestId('device-settings')).toContainText('medium-fast, at most 5 hops, 19 dBm')
   await setupPanel(page).getByLabel('Antenna height').fill('100')
   await expect(count).toContainText('2 of 2 measured direct links')
   await expect(count.getByTestId('caution')).toHaveCount(0)

@@ -9,14 +9,12 @@
   import { quantityText } from '../../util/units'
   import { api } from '../../wire/api'
   import type { Draft } from '../draft.svelte'
-  import type { Preflight } from '../preflight.svelte'
-  import HeightField from '../radio/HeightField.svelte'
   import type { FileNetwork } from './fileNetwork.svelte'
   import FileNotes from './FileNotes.svelte'
   import { changesText, TRACE_SPEED, TRACE_START } from './linkTrace'
   import NetworkThumbnail from './NetworkThumbnail.svelte'
 
-  let { draft, file: given, preflight }: { draft: Draft; file: FileNetwork; preflight: Preflight } = $props()
+  let { draft, file: given }: { draft: Draft; file: FileNetwork } = $props()
   const file = $derived(given)
   const { network, topology, links, parts } = $derived(file)
   const { nodes, diameter } = $derived(network.facts)
@@ -63,7 +61,6 @@
     Its nodes move for {plural(Math.round(movesUntil(network)), 'second')}.
   {/if}
 </p>
-<HeightField {draft} {preflight} />
 <FileNotes {notes} />
 {#if topology.trace}
   <div class="fields">

@@ -6,6 +6,8 @@
   import { api } from '../../wire/api'
   import type { Draft } from '../draft.svelte'
   import type { Preflight } from '../preflight.svelte'
+  import HeightField from '../radio/HeightField.svelte'
+  import DeviceSettings from './DeviceSettings.svelte'
   import FileFormat from './FileFormat.svelte'
   import NetworkPreview from './NetworkPreview.svelte'
 
@@ -24,10 +26,17 @@
   {#if upload.problem || upload.network}
     <h2 class="heading">{upload.file}{upload.problem ? outcome : ''}</h2>
     <ErrorMessage problem={upload.problem} />
+  {/if}
+  <!-- The height can decide the result, so it is in view without scrolling. -->
+  {#if draft.network.file}
+    <HeightField {draft} {preflight} />
+    <DeviceSettings network={draft.network.file.network} />
+  {/if}
+  {#if upload.problem || upload.network}
     {#if upload.reading}<FileFormat reading={upload.reading} {formats} />{/if}
     {#if upload.problem}<p class="mute">Your current run continues.</p>{/if}
   {/if}
-  {#if draft.network.file}<NetworkPreview {draft} {preflight} file={draft.network.file} />{/if}
+  {#if draft.network.file}<NetworkPreview {draft} file={draft.network.file} />{/if}
 {/await}
 
 <style>
