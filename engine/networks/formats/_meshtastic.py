@@ -192,12 +192,14 @@ def _evidence(placed: list[_Entry], own: _Entry | None, notes: list[str]) -> dic
         return fields | {"node": own.id, "heard": {x.id: _snr(x) for x in direct} or None}
     if direct:
         reason = (
-            "the device's own node has no position; add a position with latitude and longitude to its entry"
+            "the device's own node has no position; put latitude and longitude into the position of its entry, "
+            "and add a position only if the entry has none"
             if own
             else "the file does not say which node is the device, as the whole output of meshtastic --info does"
         )
         notes.append(
-            f"nodes that the device heard directly: {len(direct):,}; no run is compared with them, because {reason}"
+            f"nodes with a position that the device heard directly: {len(direct):,}; "
+            f"no run is compared with them, because {reason}"
         )
     return fields
 

@@ -4,7 +4,9 @@ The device received these nodes' frames, so only the direction towards its node 
 that are switched on at the start. It changes nothing in the run.
 """
 
+import math
 from bisect import bisect_left
+from collections.abc import Iterable
 from typing import Annotated
 
 from pydantic import Field, with_config
@@ -14,9 +16,12 @@ from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.networks._device import Device
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network
+from engine.radios._own_mesh import _Modelled
 from engine.radios.lora import LoRa
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule
+
+LOWEST_M = 1.0  # of an antenna
 
 
 @with_config(extra="forbid")
@@ -29,6 +34,10 @@ class DirectLinks(TypedDict):
     others: Annotated[int, Field(description="the further nodes that it hears in the simulation")]
     missing: Annotated[list[str], Field(description="the nodes that it hears only in the real mesh")]
     lacks_many: Annotated[bool, Field(description="whether so many links are missing that the run warns")]
+    longest_m: Annotated[int, Field(description="the length of the longest measured link")]
+    checks_height: Annotated[
+        bool, Field(description="whether many links would be missing if the common antenna height were 1 m")
+    ]
     note: Annotated[str, Field(description="the counts in words")]
 
 
@@ -55,16 +64,28 @@ def direct_links(scenario: Scenario, network: Network) -> DirectLinks | None:
     simulated = {network.ids[w] for w in network.adjacency[v] if _reaches(network, w, v)} & working
     missing = [node for node in heard if node not in simulated]
     found, others = len(heard) - len(missing), len(simulated - heard.keys())
+    longest_m = round(
+        max(math.dist(network.positions[v], network.positions[network.index_by_id[node]]) for node in heard)
+    )
+    at_lowest = _found_at_lowest(scenario, network, device.node, heard)
+    checks_height = _lacks_many(at_lowest, len(heard))
+    length = f"{longest_m:,} m" if longest_m < 1000 else f"{longest_m / 1000:,.1f} km"
+    unchecked = (
+        f" This count cannot check the height of all antennas, because {LOWEST_M:g} m is enough for {at_lowest:,} "
+        "of the links."
+    )
     return {
         "node": device.node,
         "measured": len(heard),
         "found": found,
         "others": others,
         "missing": missing,
-        # Shadowing and coarse positions explain why up to a third of the links is missing.
-        "lacks_many": 3 * len(missing) > len(heard),
+        "lacks_many": _lacks_many(found, len(heard)),
+        "longest_m": longest_m,
+        "checks_height": checks_height,
         "note": f"The simulation has {found:,} of {_described(len(heard), network, device.node)}, and adds "
-        f"{others:,} other neighbour{'s' * (others != 1)} there.",
+        f"{others:,} other neighbour{'s' * (others != 1)} there. The longest measured link is {length} long."
+        + ("" if checks_height else unchecked),
     }
 
 
@@ -78,6 +99,28 @@ def of_direct_links(scenario: Scenario, network: Network) -> list[RunWarning]:
         "so it may deliver far less than the real mesh. If the radio has the device's settings, try a greater "
         "antenna_height_m in radio.nodes"
     )
+
+
+def _lacks_many(found: int, measured: int) -> bool:
+    """Shadowing and coarse positions explain why up to a third of the links is missing."""
+    return 3 * (measured - found) > measured
+
+
+def _found_at_lowest(scenario: Scenario, network: Network, node: str, heard: Iterable[str]) -> int:
+    """Return how many of these nodes the node hears if the entries for all nodes have the lowest height.
+
+    Heights of single nodes are known, and stay. Shadowing is left out, so that the result is the same for each seed.
+    """
+    radio = scenario.radio
+    assert isinstance(radio, LoRa)
+    lowest = {"antenna_height_m": LOWEST_M}
+    entries = tuple(
+        x.model_copy(update=lowest) if x.match == "*" and x.antenna_height_m else x for x in radio.nodes
+    )
+    lowered = radio.model_copy(update={"nodes": entries, "shadowing_db": 0.0})
+    mesh = _Modelled(lowered, scenario.topology, scenario.seed)
+    at = dict(zip(network.ids, network.positions, strict=True))
+    return sum(mesh.qualities(sender, node, at[sender], at[node])[0] > 0 for sender in heard)
 
 
 def _described(measured: int, network: Network, node: str) -> str:

@@ -577,6 +577,10 @@ export interface DirectLinks {
   missing: string[];
   /** whether so many links are missing that the run warns */
   lacks_many: boolean;
+  /** the length of the longest measured link */
+  longest_m: number;
+  /** whether many links would be missing if the common antenna height were 1 m */
+  checks_height: boolean;
   /** the counts in words */
   note: string;
 }

@@ -106,7 +106,7 @@ export const SHAPES = {
 
   Difference: {"events": {"list": {"map": "unknown"}}, "more": "number"},
 
-  DirectLinks: {"node": "string", "measured": "number", "found": "number", "others": "number", "missing": {"list": "string"}, "lacks_many": "boolean", "note": "string"},
+  DirectLinks: {"node": "string", "measured": "number", "found": "number", "others": "number", "missing": {"list": "string"}, "lacks_many": "boolean", "longest_m": "number", "checks_height": "boolean", "note": "string"},
 
   Document: {"type": {"is": ["document"]}, "common": "number", "events": {"list": {"map": "unknown"}}},
 

@@ -27,9 +27,10 @@ def ran(mesh, capsys, more="", **settings):
     )
     Path(settings.get("MESH", "hill.txt")).write_text(mesh, "utf-8")
     Path("compare.py").write_text(program + more, "utf-8")
-    with warnings.catch_warnings(record=True, action="always") as shown:
+    with warnings.catch_warnings(action="always"):
         variables = runpy.run_path("compare.py")
-    return variables, capsys.readouterr().out, [str(warning.message) for warning in shown]
+    printed = capsys.readouterr()
+    return variables, printed.out, printed.err.splitlines()
 
 
 def test_the_command_and_the_program_of_the_lora_page_run_on_its_positions(tmp_path, monkeypatch, capsys):
@@ -42,7 +43,8 @@ def test_the_command_and_the_program_of_the_lora_page_run_on_its_positions(tmp_p
 
     variables, output, shown = ran(WITH_HILL, capsys, DIRECT)
     assert output == OUTPUT
-    assert all(text.startswith("hill.txt: ") for text in shown), "only the notes on the file"
+    assert shown
+    assert all(text.startswith("note: hill.txt: ") for text in shown), "only the notes on the file"
     assert variables["direct"].report["delivery"]["delivered"] == 1
 
     # The router changes neither the publications nor their subscribers, whether it is on or off.
@@ -60,6 +62,18 @@ def test_the_command_and_the_program_of_the_lora_page_run_on_its_positions(tmp_p
     few = {"SEEDS": 2, "MESSAGES": 3, "RADIO": {"preset": "medium-fast", "tx_dbm": 0}, "HEIGHTS_M": [1]}
     assert "hill: no answer, because 1 m is too low" in ran(WITH_HILL, capsys, **few)[1]
 
+    # The only direct neighbour is in the same house, and the real channel is far busier.
+    indoors = WITH_HILL.replace('"hopsAway": 0', '"hopsAway": 1').replace("2.5}", "90}")
+    indoors = indoors.replace(
+        '53.463, "longitude": 9.994}, "hopsAway": 1', '53.4663, "longitude": 9.972}, "hopsAway": 0'
+    )
+    output = ran(indoors, capsys, SEEDS=2, MESSAGES=3, HEIGHTS_M=[1, 2], WORTHWHILE=9)[1]
+    assert "longest measured link: 33 m" in output
+    assert output.endswith(
+        "faster: it does not help; this holds only between the unchecked heights of 1 and 2 m; "
+        "the simulated traffic is far from the measured traffic\n"
+    )
+
 
 def test_they_run_on_its_links_of_which_the_faster_preset_loses_one(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
@@ -69,6 +83,7 @@ def test_they_run_on_its_links_of_which_the_faster_preset_loses_one(tmp_path, mo
     # Short Fast needs −7.5 dB, so only the two pairs of six without the farm remain.
     assert today > 90
     assert 20 < faster < 45
+    assert "unchecked" not in output, "signals need no heights"
 
     # The same modulation as single values must not override the faster preset.
     table["RADIO"] = {"spreading_factor": 11, "bandwidth_hz": 250_000, "coding_rate": 5}
@@ -79,3 +94,5 @@ def test_they_run_on_its_links_of_which_the_faster_preset_loses_one(tmp_path, mo
     _, output, _ = ran(NODES + NEW_NODE, capsys, **table, HEIGHTS_M=[1, 30], MESSAGES=8)
     assert "the file has no direct links" in output
     assert "hill: no answer, because the heights disagree" in output
+    _, output, _ = ran(NODES + NEW_NODE, capsys, **table, HEIGHTS_M=[30], MESSAGES=3, WORTHWHILE=9)
+    assert "hill: it does not help; this holds only between the unchecked heights" in output

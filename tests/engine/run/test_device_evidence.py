@@ -45,8 +45,29 @@ def test_the_report_counts_the_measured_and_the_other_links():
         "others": 1,
         "missing": ["far"],
         "lacks_many": False,
-        "note": "The simulation has 2 of 3 measured direct links to home, and adds 1 other neighbour there.",
+        "longest_m": 2000,
+        "checks_height": False,
+        "note": "The simulation has 2 of 3 measured direct links to home, and adds 1 other neighbour there. "
+        "The longest measured link is 2.0 km long. "
+        "This count cannot check the height of all antennas, because 1 m is enough for 2 of the links.",
     }
+
+
+@pytest.mark.parametrize("height_m", [1, 10, 200])
+@pytest.mark.parametrize(
+    ("heard", "known", "checks"),
+    [
+        (["unheard"], [], False),
+        (["near", "far"], [], True),
+        (["near", "far"], [{"match": "home", "antenna_height_m": 30}], False),
+    ],
+)
+def test_links_that_exist_at_any_common_height_check_nothing(height_m, heard, known, checks):
+    radio = {"shadowing_db": 20, "nodes": [{"match": "*", "antenna_height_m": height_m}, *known]}
+    links = run_report(play(scenario({"node": "home", "heard": dict.fromkeys(heard)}, radio)))["direct_links"]
+    assert links["checks_height"] == checks
+    assert ("cannot check" in links["note"]) != checks
+    assert links["longest_m"] == 1000 * KILOMETRES[heard[-1]]
 
 
 @pytest.mark.parametrize(
