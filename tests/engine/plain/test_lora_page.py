@@ -61,6 +61,9 @@ def test_the_command_and_the_program_of_the_lora_page_run_on_its_positions(tmp_p
 
     few = {"SEEDS": 2, "MESSAGES": 3, "RADIO": {"preset": "medium-fast", "tx_dbm": 0}, "HEIGHTS_M": [1]}
     assert "hill: no answer, because 1 m is too low" in ran(WITH_HILL, capsys, **few)[1]
+    # From 15 m on, the node hears nearly all nodes that the file puts one to three hops away.
+    output = ran(WITH_HILL, capsys, SEEDS=2, MESSAGES=3, HEIGHTS_M=[15, 30])[1]
+    assert "hill: no answer, because 15 m is too great" in output
 
     # The only direct neighbour is in the same house, and the real channel is far busier.
     indoors = WITH_HILL.replace('"hopsAway": 0', '"hopsAway": 1').replace("2.5}", "90}")
@@ -70,7 +73,7 @@ def test_the_command_and_the_program_of_the_lora_page_run_on_its_positions(tmp_p
     output = ran(indoors, capsys, SEEDS=2, MESSAGES=3, HEIGHTS_M=[1, 2], WORTHWHILE=9)[1]
     assert "longest measured link: 33 m" in output
     assert output.endswith(
-        "faster: it does not help; this holds only between the unchecked heights of 1 and 2 m; "
+        "faster: it does not help with antennas of 1 to 2 m; the file does not rule out 3 m; "
         "the simulated traffic is far from the measured traffic\n"
     )
 
@@ -83,7 +86,7 @@ def test_they_run_on_its_links_of_which_the_faster_preset_loses_one(tmp_path, mo
     # Short Fast needs −7.5 dB, so only the two pairs of six without the farm remain.
     assert today > 90
     assert 20 < faster < 45
-    assert "unchecked" not in output, "signals need no heights"
+    assert "antennas of" not in output, "signals need no heights"
 
     # The same modulation as single values must not override the faster preset.
     table["RADIO"] = {"spreading_factor": 11, "bandwidth_hz": 250_000, "coding_rate": 5}
@@ -95,4 +98,7 @@ def test_they_run_on_its_links_of_which_the_faster_preset_loses_one(tmp_path, mo
     assert "the file has no direct links" in output
     assert "hill: no answer, because the heights disagree" in output
     _, output, _ = ran(NODES + NEW_NODE, capsys, **table, HEIGHTS_M=[30], MESSAGES=3, WORTHWHILE=9)
-    assert "hill: it does not help; this holds only between the unchecked heights" in output
+    assert (
+        "hill: it does not help with antennas of 30 to 30 m; the file does not rule out 20 m or 45 m"
+        in output
+    )
