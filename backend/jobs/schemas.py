@@ -117,6 +117,11 @@ class SweepPoint(BaseModel):
         description="by the first path of each axis: among the points that differ only on that axis; "
         'without axes, under the key ""',
     )
+    recovery_standings: dict[str, Standing] = Field(
+        default={},
+        description="they replace these `standings` for the metrics of recovery, if a rival connects too few nodes",
+        json_schema_extra={"x-optional": True},
+    )
 
 
 class SweepDifference(BaseModel):

@@ -4,13 +4,14 @@ Rows of format 6 have the counts `received` and `subscribed`. Older rows give th
 """
 
 from array import array
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import repeat
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import chain, repeat
 from math import isnan, nan, prod
 from typing import Any
 
 from engine.documents.wording import plural
-from engine.run._measure.reach import Reach, Standing, standings
+from engine.run._measure.reach import Reach, Standing, recovery_standings, standings
 from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import declaration, need_judges
 
@@ -53,31 +54,40 @@ class Reaches:
         end = max((point["point"] + 1 for point in points), default=0)
         by_axis = {axis.columns[0].path: dict(self._along(k, end)) for k, axis in enumerate(self._sweep.axes)}
         by_axis = by_axis or {"": {0: standings([self.of(0)])[0]}}
+        of_recovery = defaultdict[int, dict[str, Standing]](dict)
+        for k, axis in enumerate(self._sweep.axes):
+            for point, standing in self._along(k, end, recovery_standings):
+                of_recovery[point][axis.columns[0].path] = standing
         return [
             {
                 **point,
                 "reach": self.of(point["point"]).share,
                 "standings": {path: found[point["point"]] for path, found in by_axis.items()},
             }
+            | ({"recovery_standings": own} if (own := of_recovery.get(point["point"])) else {})
             for point in points
         ]
 
-    def _along(self, axis: int, end: int) -> Iterator[tuple[int, Standing]]:
-        """Yield each point before `end`, and its rivals, with their standings along the axis with this index."""
+    def _along(
+        self, axis: int, end: int, rule: Callable[[Sequence[Reach]], list[Standing] | None] = standings
+    ) -> Iterator[tuple[int, Standing]]:
+        """Yield each point before `end`, and its rivals, with their standings along the axis with this index, if any."""
         stride = prod(later.size for later in self._sweep.axes[axis + 1 :])
         span, known = stride * self._sweep.axes[axis].size, max(end, len(self._sums[0]))
         for first in range(end):
             if first % span < stride:
                 rivals = range(first, min(first + span, known), stride)
-                yield from zip(rivals, standings([self.of(point) for point in rivals]), strict=True)
+                if found := rule([self.of(point) for point in rivals]):
+                    yield from zip(rivals, found, strict=True)
 
     def warning(self) -> str | None:
         """Return a warning that names the values whose results look better than they are, or None if there are none."""
         sweep, starred = self._sweep, dict[int, tuple[int, Standing]]()
         # The delivery ratio shows a low reach by itself, unless the rivals differ in who is reachable.
         has_costs = any(not declaration(name).is_reach and name not in _OF_EXPECTED for name in sweep.metrics)
+        end = len(self._sums[0])
         for axis in _ranked_axes(sweep):
-            for point, standing in self._along(axis, len(self._sums[0])):
+            for point, standing in chain(self._along(axis, end), self._along(axis, end, recovery_standings)):
                 misleads = has_costs or (
                     standing["reachability"] == "different" and not _OF_EXPECTED.isdisjoint(sweep.metrics)
                 )

@@ -7,8 +7,8 @@ so the rule covers every metric except the reach and its counts (`Metric.is_reac
 The thresholds are relative to the best rival. An absolute threshold would stop all ranking once a few subscribers have
 failed, although that affects all rivals alike.
 
-A network without links has nothing to heal. If no rival has deliveries to make, the share of connected pairs of nodes
-therefore takes the place of the reach, for the metrics of recovery.
+A network without links has nothing to heal, and a few links may carry the whole workload. For the metrics of recovery,
+the rule therefore also applies to the share of connected pairs of nodes.
 """
 
 from collections import Counter
@@ -38,7 +38,7 @@ class Reach(NamedTuple):
     delivered in that time, and `postponed` is the share of the pairs that are delivered later. `backlog` counts the
     deliveries in that time of publications from the warm-up.
 
-    `connected` is the `connected_share` of runs that have no deliveries to make.
+    `connected` is the `connected_share` of judged runs.
     """
 
     share: float | None = None
@@ -92,7 +92,7 @@ class Standing(TypedDict):
         Field(
             description="whether all subscribers of all rivals were reachable, equally many, or different shares; "
             "unknown: the results are old, and `reach` may be the delivery ratio; "
-            "nodes: no rival has deliveries to make, so `reach` is the share of the pairs of nodes that are connected, "
+            "nodes: `reach` is the share of the pairs of nodes that are connected, "
             "and the standing concerns only the metrics of recovery"
         ),
     ]
@@ -134,15 +134,28 @@ def standings(rivals: Sequence[Reach]) -> list[Standing]:
         }
         for rival, timing in zip(rivals, timings, strict=True)
     ]
-    if best is None:
-        best = max((rival.connected or 0 for rival in rivals), default=0)
-        for standing, rival in zip(found, rivals, strict=True):
-            if rival.connected is not None:
-                is_starred = _is_clearly_less(rival.connected, best)
-                standing["reach"], standing["best_reach"] = rival.connected, best
-                standing["is_starred"], standing["reachability"] = is_starred, "nodes"
-                # The share is a snapshot, and faults split networks on purpose, so lesser shortfalls get no caveat.
-                standing["caveats"] = ["behind"] if is_starred else [] if best else ["low"]
+    return found if best is not None else _by_nodes(rivals, found)
+
+
+def recovery_standings(rivals: Sequence[Reach]) -> list[Standing] | None:
+    """Return the standings for the metrics of recovery, if a rival connects too few nodes although its reach suffices."""
+    usual = standings(rivals)
+    both = list(zip(usual, _by_nodes(rivals, usual), strict=True))
+    if not any(of_nodes["is_starred"] and not own["is_starred"] for own, of_nodes in both):
+        return None
+    return [own if own["is_starred"] else of_nodes for own, of_nodes in both]
+
+
+def _by_nodes(rivals: Sequence[Reach], usual: Sequence[Standing]) -> list[Standing]:
+    """Return the standings with the share of connected pairs of nodes in place of the reach, where that share is known."""
+    best, found = max((rival.connected or 0 for rival in rivals), default=0), [x.copy() for x in usual]
+    for standing, rival in zip(found, rivals, strict=True):
+        if rival.connected is not None:
+            is_starred = _is_clearly_less(rival.connected, best)
+            standing["reach"], standing["best_reach"] = rival.connected, best
+            standing["is_starred"], standing["reachability"] = is_starred, "nodes"
+            # The share is a snapshot, and faults split networks on purpose, so lesser shortfalls get no caveat.
+            standing["caveats"] = ["behind"] if is_starred else [] if best else ["low"]
     return found
 
 

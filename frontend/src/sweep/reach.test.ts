@@ -5,7 +5,9 @@ import { dimensionsOf } from './dimensions'
 import { asSweep } from './document'
 import type { Axis } from './document'
 import { biasNote } from './finding'
+import { measureOf } from './measures'
 import { pageOf } from './pageFixture'
+import { standingsFor } from './standing'
 
 const FULL: Standing = {
   reach: 1,
@@ -162,6 +164,12 @@ describe('a sweep without deliveries', () => {
     expect(page('stabilised_s.tree', [SIZE], ...given).headline).toContain(
       'from 0 % to 100 % of the pairs of nodes',
     )
+  })
+
+  it('also uses the connected nodes beside a full reach, for the metrics of recovery only', () => {
+    const point = { standings: { a: FULL, b: FULL }, recovery_standings: { a: apart } }
+    expect(standingsFor(point, measureOf('healed_s'))).toEqual({ a: apart, b: FULL })
+    expect(standingsFor(point, measureOf('messages'))).toEqual(point.standings)
   })
 
   it('ranks the other metrics as usual', () => {

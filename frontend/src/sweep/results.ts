@@ -12,7 +12,7 @@ import { valueKey } from './dimensions'
 import type { Dimension } from './dimensions'
 import { plainAxes } from './document'
 import { measureOf } from './measures'
-import { concerning, isStarred } from './standing'
+import { concerning, isStarred, standingsFor } from './standing'
 import { spreadOfRuns } from './statistics'
 import type { SweepDocument } from './document'
 
@@ -203,7 +203,10 @@ export function cellsOf(
       )
       if (Math.min(xi, si, fi) < 0) return []
       const standings = Object.fromEntries(
-        Object.entries(point.standings).map(([key, standing]) => [key, concerning(standing, [measure])]),
+        Object.entries(standingsFor(point, measure)).map(([key, standing]) => [
+          key,
+          concerning(standing, [measure]),
+        ]),
       )
       const biased = isStarred(ranked && standings[ranked.key], measure) || !!spread.unhealed
       const cell: Cell = { point: point.point, xi, si, fi, spread, biased }

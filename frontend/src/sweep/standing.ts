@@ -1,6 +1,6 @@
 /** Words a value's standing, which the engine derives from its reach, for the sweeps and the compared runs. */
 import { andList, count, percentOf } from '../util/format'
-import type { Standing } from '../wire/messages.gen'
+import type { Standing, SweepPoint } from '../wire/messages.gen'
 import { DELIVERY_RATIO, type Measure } from './measures'
 
 /** A sentence has room for so many different caveats. */
@@ -9,7 +9,7 @@ const MOST_CLAUSES = 2
 const OF_SUBSCRIBERS = { verb: 'reach', does: 'reaches', done: 'reached', whom: 'subscribers' }
 const OF_NODES = { verb: 'connect', does: 'connects', done: 'connected', whom: 'nodes' }
 
-/** Returns whether the connected pairs of nodes take the place of the reach, because there are no deliveries to make. */
+/** Returns whether the connected pairs of nodes take the place of the reach. */
 const countsNodes = (standing: Standing | undefined): boolean => standing?.reachability === 'nodes'
 
 /** Returns the words for what the reach of these cells or points counts. */
@@ -37,6 +37,12 @@ export const isStarred = (
   !is_reach &&
   (group === 'Healing' || !countsNodes(standing)) &&
   !(name === DELIVERY_RATIO && standing?.reachability === 'complete')
+
+/** Returns a point's standings by axis for this metric. */
+export const standingsFor = (
+  point: Pick<SweepPoint, 'standings' | 'recovery_standings'>,
+  { group }: Measure,
+): Record<string, Standing> => ({ ...point.standings, ...(group === 'Healing' && point.recovery_standings) })
 
 /** Returns the standing with only those caveats that pass the test. */
 export const keeping = (

@@ -2636,7 +2636,7 @@ export interface Standing {
   is_starred: boolean;
   /** what must be said if the value wins: its reach is behind the best, is low or is unknown, it has fewer deliveries to make, or it makes fewer of them in the measured time */
   caveats: ('behind' | 'low' | 'fewer-deliveries' | 'postponed' | 'unknown')[];
-  /** whether all subscribers of all rivals were reachable, equally many, or different shares; unknown: the results are old, and `reach` may be the delivery ratio; nodes: no rival has deliveries to make, so `reach` is the share of the pairs of nodes that are connected, and the standing concerns only the metrics of recovery */
+  /** whether all subscribers of all rivals were reachable, equally many, or different shares; unknown: the results are old, and `reach` may be the delivery ratio; nodes: `reach` is the share of the pairs of nodes that are connected, and the standing concerns only the metrics of recovery */
   reachability: 'complete' | 'equal' | 'different' | 'unknown' | 'nodes';
 }
 
@@ -2839,6 +2839,8 @@ export interface SweepPoint {
   reach: number | null;
   /** by the first path of each axis: among the points that differ only on that axis; without axes, under the key "" */
   standings: Record<string, Standing>;
+  /** they replace these `standings` for the metrics of recovery, if a rival connects too few nodes */
+  recovery_standings?: Record<string, Standing>;
 }
 
 /** One run, and the document that replays it. */

@@ -456,7 +456,7 @@ export const SHAPES = {
 
   SweepPicture: {"x": {"list": "number"}, "y": {"list": "number"}, "links": {"list": "number"}, "parent": {"any": [{"list": "number"}, "null"]}, "roots": {"list": "number"}, "ids": {"list": "string"}, "names": {"list": "string"}, "unit_m": {"any": ["number", "null"]}},
 
-  SweepPoint: {"point": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": "SweepSpread"}, "reach": {"any": ["number", "null"]}, "standings": {"map": "Standing"}},
+  SweepPoint: {"point": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": "SweepSpread"}, "reach": {"any": ["number", "null"]}, "standings": {"map": "Standing"}, "recovery_standings": {"any": ["undefined", {"map": "Standing"}]}},
 
   SweepRun: {"run": "number", "point": "number", "seed": "number", "values": {"map": {"any": ["string", "number", "number", "boolean", "null"]}}, "metrics": {"map": {"any": ["number", "null"]}}, "reach": {"any": ["number", "null"]}, "method": "string", "engine": "string", "digest": {"any": ["string", "null"]}, "error": {"any": ["string", "null"]}, "warnings": {"any": ["string", "null"]}, "worst_s": {"any": ["number", "null"]}, "worst_why": {"any": ["string", "null"]}, "document": {"map": "unknown"}},
 

@@ -59,7 +59,7 @@ def test_disabling_the_judges_changes_only_the_legitimacy_columns(engine: str) -
     left_out = {name.split(".")[0] for name in judged.keys() - unjudged.keys()}
     assert left_out == {"wrong", "legitimate_s", "stabilised_s", "stabilised_rounds"}
     differing = {name for name, value in unjudged.items() if value != judged[name]}
-    assert differing == {"healed_s", "worst_s", "worst_why"}
+    assert differing == {"healed_s", "connected_share", "worst_s", "worst_why"}
 
 
 @pytest.mark.slow

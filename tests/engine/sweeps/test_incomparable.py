@@ -263,3 +263,9 @@ def test_a_sweep_of_format_6_gets_the_rule_and_the_total_energy(tmp_path):
         UserWarning, match="cannot be compared by energy_j, because listening.* Use total_energy_j"
     ):
         assert read_rows(folder)[1]["total_energy_j"].to_pylist() == [101, 6]
+
+
+@pytest.mark.parametrize(("third", "is_ranked"), [(LORA, False), (ASLEEP, True)])
+def test_only_a_sleeping_third_rival_lets_two_always_on_radios_be_ranked_by_their_total(third, is_ranked):
+    radios = axis("radio", AWAKE, AWAKE | {"loss": 0.1}, third)
+    assert (incomparable_points(sweep_of({}, radios, metrics=["total_energy_j"]), 3) == []) == is_ranked

@@ -171,3 +171,14 @@ def test_a_network_without_links_cannot_heal_fastest():
         "its results of recovery look better than they are."
     )
     assert warning("messages") is None
+
+
+@pytest.mark.parametrize(("metric", "warns"), [("healed_s", True), ("bytes", False)])
+def test_one_link_that_carries_the_whole_workload_cannot_heal_fastest(metric, warns):
+    reaches = Reaches(load_sweep({"version": 1, "base": BASE, "axes": [PROTOCOLS], "metrics": [metric]}))
+    counts = dict.fromkeys(("received", "subscribed", "expected"), (100, 100))
+    reaches.add({"point": [0, 1], "connected_share": [1, 0.1], **counts})
+    points = reaches.added_to([{"point": 0}, {"point": 1}])
+    for key, stars in (("standings", [False, False]), ("recovery_standings", [False, True])):
+        assert [point[key]["protocol.name"]["is_starred"] for point in points] == stars
+    assert ("connects 10 % of the pairs of nodes" in (reaches.warning() or "")) == warns

@@ -9,7 +9,7 @@ import { dimensionsOf, withUnit } from '../dimensions'
 import type { SweepDocument } from '../document'
 import { titleOfPath } from '../fields'
 import { formatMeasure, measureOf } from '../measures'
-import { isStarred, reachWords } from '../standing'
+import { isStarred, reachWords, standingsFor } from '../standing'
 
 const KEY = 'ringcast.questions'
 const MOST_REMEMBERED = 50
@@ -51,9 +51,9 @@ export function chartOf(
   const dim = dimensionsOf(document.axes, (path) => titleOfPath(path, []))[0]!
   const measure = measureOf(document.metrics[0] ?? '', protocol)
   const unhealed = sumBy(summary.points, ({ metrics }) => metrics[measure.name]?.unhealed ?? 0)
-  const starred = summary.points.filter(
-    ({ standings }) => !dim.numeric && isStarred(standings[dim.key], measure),
-  )
+  const starred = summary.points
+    .map((point) => ({ ...point, standings: standingsFor(point, measure) }))
+    .filter(({ standings }) => !dim.numeric && isStarred(standings[dim.key], measure))
   const { does, whom } = reachWords(starred)
   return {
     measure:
