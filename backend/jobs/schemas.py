@@ -120,6 +120,7 @@ class SweepPoint(BaseModel):
     recovery_standings: dict[str, Standing] = Field(
         default={},
         description="they replace these `standings` for the metrics of recovery, if a rival connects too few nodes",
+        exclude_if=lambda standings: not standings,
         json_schema_extra={"x-optional": True},
     )
 
