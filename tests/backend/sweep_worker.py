@@ -27,6 +27,7 @@ from engine.run.batch import play_one
 from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps._incomparable import incomparable_points
 from engine.sweeps._reach import REACH_COLUMNS, Reaches
+from engine.sweeps.metrics import need_judges
 from engine.sweeps.problems import _COLUMNS, Problems
 from engine.sweeps.rows import Rows, row_columns
 
@@ -66,7 +67,7 @@ def write_chunk(folder: Folder, sweep: Sweep, runs: range) -> list[dict[str, Any
     plan = folder.plan()
     assert plan is not None
     of = Rows(sweep).of
-    rows = [of(run, play_one(sweep.base, sweep.run(run))) for run in runs]
+    rows = [of(run, play_one(sweep.base, sweep.run(run), judged=need_judges(sweep.metrics))) for run in runs]
     types = {"int64": pa.int64(), "double": pa.float64(), "bool": pa.bool_(), "string": pa.string()}
     schema = pa.schema([(name, types[kind]) for name, kind in row_columns(sweep).items()])
     path = folder.chunk(plan.chunk_of(runs[0]))
