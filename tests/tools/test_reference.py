@@ -170,6 +170,10 @@ def test_the_run_report_has_exactly_the_fields_that_the_reference_lists(own_regi
     found |= set(reported(play(one_percent(battery_mah=3000))))  # for `first_empty`
     brief = late | {"events": [{"t": 1, "do": "fail-node", "node": "1"}]}  # for `briefly_on`
     found |= set(reported(play({"version": 1, "duration_s": 50, **brief})))
+    nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 500, "y": 0}]  # for `direct_links`
+    mesh = {"kind": "explicit", "unit": "m", "nodes": nodes, "device": {"node": "a", "heard": {"b": 5}}}
+    lora = {"topology": mesh, "radio": {"kind": "lora"}, "protocol": {"name": "managed-flooding"}}
+    found |= set(reported(play({"version": 1, "duration_s": 5, **lora})))
     listed = {
         (heading, key): cells[-1]
         for heading, text in REPORT.items()
