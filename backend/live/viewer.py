@@ -127,6 +127,7 @@ class Viewer:
         if self._bye is None:
             self._bye = Bye(message=message, code=code)
             self._queue.clear()
+            self._latest.clear()
             self._filled.set()
 
     async def pump(self) -> None:

@@ -150,3 +150,14 @@ def test_a_token_bucket_allows_a_burst_and_then_its_refill_rate() -> None:
 def test_a_close_reason_is_shortened_to_fit_a_websocket_close_frame() -> None:
     assert len(close_reason("ö" * 200).encode()) <= 123
     assert close_reason("short") == "short"
+
+
+def test_a_dismissed_viewer_ignores_a_message_that_would_replace_a_discarded_message() -> None:
+    wire = Wire()
+    wire.open.set()
+    viewer = Viewer(wire, "owner", 10)
+    viewer.send("first", "run")
+    viewer.dismiss("the server stops", Close.TOO_SLOW)
+    viewer.send("second", "run")
+    asyncio.run(viewer.pump())
+    assert [json.loads(text)["type"] for text in wire.sent] == ["bye"]
