@@ -151,15 +151,14 @@ describe('the comparison table', () => {
     expect(questionOf(runs, scenario, []).metrics).toEqual(Object.keys(METRICS).filter((x) => x !== 'bytes'))
   })
 
-  test('explains only in its row why the total energy of radios that never sleep is not ranked', () => {
+  test('leaves out the total energy of radios that never sleep, without a note', () => {
     const incomparable = { total_energy_j: { reason: 'sending is cheap', instead: 'energy_j' } }
     const runs = [psvr, flooding].map((run, k) => ({
       ...run,
       figures: { ...run.figures, metrics: { total_energy_j: k + 1 }, incomparable },
     }))
     expect(notesOf(runs)).toEqual([])
-    expect(row(runs, 'total_energy_j').join()).not.toContain('best')
-    expect(rowsOf(runs)[0]?.help).toContain('not comparable, because sending is cheap')
+    expect(rowsOf(runs).map(({ key }) => key)).not.toContain('total_energy_j')
   })
 
   test('labels each metric as a sweep does', () => {

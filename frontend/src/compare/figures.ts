@@ -75,6 +75,10 @@ export const differInReachability = (runs: readonly ComparedFigures[]): boolean 
 export const obstacleTo = (metric: string, runs: readonly ComparedFigures[]): Incomparable | undefined =>
   runs.map(({ figures }) => figures.incomparable?.[metric]).find(Boolean)
 
+/** Returns whether the table leaves out a metric: the total energy of radios that never sleep is nearly all listening. */
+export const isLeftOut = (metric: string, why: Incomparable | undefined): boolean =>
+  metric === 'total_energy_j' && why?.instead === 'energy_j'
+
 /** Returns a value with its unit. Delays are shown in seconds, and totals with a prefix that suits their size. */
 function textOf(value: number, { unit, group }: Measure): string {
   if (!unit) return number(value)
@@ -256,7 +260,9 @@ function ownRows(runs: readonly ComparedFigures[]): Row[] {
 export function rowsOf(runs: readonly ComparedFigures[], name: (id: string) => string = (id) => id): Row[] {
   const times = new Set(runs.flatMap(({ figures }) => figures.healings.map(({ t }) => t)))
   return [
-    ...metricsOf(runs).map((key) => metricRow(key, runs)),
+    ...metricsOf(runs)
+      .filter((key) => !isLeftOut(key, obstacleTo(key, runs)))
+      .map((key) => metricRow(key, runs)),
     ...ownRows(runs),
     ...[...times].toSorted((a, b) => b - a).flatMap((t) => healingRows(t, runs, name)),
   ]

@@ -6,7 +6,7 @@ import { notComparable } from '../sweep/incomparable'
 import { REACH, measureOf } from '../sweep/measures'
 import { butOf, caveatOf, concerning, keeping, shareText, starNote } from '../sweep/standing'
 import type { Figures, Standing } from '../wire/messages.gen'
-import { BATTERY, differInReachability, hasStopped, lifeMetricOf, metricRow } from './figures'
+import { BATTERY, differInReachability, hasStopped, isLeftOut, lifeMetricOf, metricRow } from './figures'
 import type { Cell, ComparedFigures, Row } from './figures'
 
 const PARTS = [
@@ -218,13 +218,10 @@ export function marksOf(runs: readonly ComparedFigures[], rows: readonly Row[]):
   ]
 }
 
-/**
- * Returns a note for each reason why metrics do not rank the runs. The total energy of radios that never sleep gets no
- * note, because nearly every comparison would have it, and the next row ranks the energy. Its row's help has the reason.
- */
+/** Returns a note for each reason why the metrics in the table do not rank the runs. */
 function obstacleNotes(runs: readonly ComparedFigures[]): string[] {
   const all = Object.entries(runs.find(({ figures }) => figures.incomparable)?.figures.incomparable ?? {})
-  const noted = all.filter(([key, { instead }]) => key !== 'total_energy_j' || instead !== 'energy_j')
+  const noted = all.filter(([key, why]) => !isLeftOut(key, why))
   return groupsOf(noted, ([, { reason }]) => reason).map((group) => {
     const [measures, whys] = [group.map(([key]) => measureOf(key)), group.map(([, why]) => why)]
     return `${notComparable(measures, whys)}.`
