@@ -144,7 +144,9 @@ test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is
     await page.getByRole('button', { name: 'Share' }).click()
     const address = page.getByTestId('share-url')
     await expect(address).toHaveValue(/^http/)
-    await page.goto(await address.inputValue())
+    const link = await address.inputValue()
+    await page.goto('about:blank') // or the old run would pass for the link's run
+    await page.goto(link)
     await live(page)
     await expect(conditions(page)).toContainText('2 variants')
   })

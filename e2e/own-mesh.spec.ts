@@ -53,7 +53,9 @@ test('a dropped table of signals runs on LoRa, and its cards follow another pres
   await page.getByRole('button', { name: 'Share' }).click()
   const address = page.getByTestId('share-url')
   await expect(address).toHaveValue(/^http/)
-  await page.goto(await address.inputValue())
+  const link = await address.inputValue()
+  await page.goto('about:blank') // or the old run would pass for the link's run
+  await page.goto(link)
   await live(page)
   await clickBetween(page, ['mast', 'mill'])
   await expect(card(page)).toContainText(/At mill\s*SNR 7.76\sdB.*At mast\s*SNR 4.51\sdB/)
