@@ -280,11 +280,8 @@ export const ICON: Partial<Record<Glyph, number>> = {
 /** Triangles look centred a little below the middle of their box. */
 const SINK: Partial<Record<Glyph, number>> = { wrong: 0.8, 'wrong-subscriber': 0.8, bad: 0.4 }
 
-/**
- * Returns a symbol as an inline `<svg>` with a 16 × 16 view box (line samples: 20 × 16), coloured by CSS variables.
- * Screen readers ignore it, because the text beside it says what it is.
- */
-export function glyphSvg(symbol: Glyph | Part[], size = 16): string {
+/** Returns the strokes of a symbol in a box of 16 × 16 (line samples: 20 × 16), half the box's width, and its shift down. */
+export function iconOf(symbol: Glyph | Part[]): { parts: Part[]; half: number; sink: number } {
   // A symbol that is given by its strokes has the box of a line sample.
   const name = Array.isArray(symbol) ? 'tree' : symbol
   const wide = [
@@ -300,10 +297,17 @@ export function glyphSvg(symbol: Glyph | Part[], size = 16): string {
     'oneway',
     'quality',
   ].includes(name)
-  const half = wide ? 10 : 8
-  const id = `hatch-${++hatches}`
   const parts = Array.isArray(symbol) ? symbol : glyph(name, ICON[name] ?? (wide ? 9 : 7))
-  const sink = SINK[name] ?? 0
+  return { parts, half: wide ? 10 : 8, sink: SINK[name] ?? 0 }
+}
+
+/**
+ * Returns a symbol as an inline `<svg>`, coloured by CSS variables. Screen readers ignore it, because the text beside it
+ * says what it is.
+ */
+export function glyphSvg(symbol: Glyph | Part[], size = 16): string {
+  const { parts, half, sink } = iconOf(symbol)
+  const id = `hatch-${++hatches}`
   const body = parts.map((p) => partSvg(p, id)).join('')
   const defs = parts.some((p) => p.fill === 'hatch') ? hatchSvg(id) : ''
   return (

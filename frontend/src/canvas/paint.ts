@@ -1,5 +1,6 @@
 /** Paints symbols on a canvas. */
-import type { Part } from './glyphs'
+import type { Glyph } from '../run/symbols'
+import { iconOf, type Part } from './glyphs'
 import { hatch, type Canvas2D, type Theme } from './theme'
 
 const paths = new Map<string, Path2D>()
@@ -59,4 +60,19 @@ export function paint(
     }
   }
   ctx.restore()
+}
+
+/** Paints a symbol as the legend shows it, `size` px high, and returns its width. */
+export function paintIcon(
+  ctx: Canvas2D,
+  symbol: Glyph | Part[],
+  theme: Theme,
+  left: number,
+  middle: number,
+  size = 16,
+): number {
+  const { parts, half, sink } = iconOf(symbol)
+  const scale = size / 16
+  paint(ctx, parts, theme, left + half * scale, middle + sink * scale, 0, scale)
+  return 2 * half * scale
 }
