@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
   import PreviewSentence from '../cards/PreviewSentence.svelte'
+  import { offerCaption } from '../state/captions.svelte'
   import { previewing } from '../state/previewing.svelte'
   import { sketches } from '../state/sketches.svelte'
   import { media } from '../util/media.svelte'
@@ -71,6 +72,13 @@
   })
 
   onDestroy(() => (previewing.onCard = null))
+
+  offerCaption('preview', () => {
+    const outcome = answer?.outcomes[0]
+    if (!text || !outcome) return null
+    const receivers = { ...outcome, arrived: Object.keys(outcome.delivered) }
+    return { title: aloud({ ...text, note: '' }), text: text.note, receivers }
+  })
 
   /** A screen reader hears a sentence only if the subject or the gist has changed. */
   let heard = $state('')

@@ -57,7 +57,7 @@
   })
 </script>
 
-<div class="legend" role="group" aria-label="Tint">
+<div class="legend" role="group" aria-label="Tint" data-saved="tint">
   <span>{TINTS[tint].title}</span>
   <span class="scale">
     <i style:background="linear-gradient(to right, {tintColors(theme.name === 'dark').join()})"></i>

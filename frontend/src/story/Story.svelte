@@ -9,6 +9,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { bands } from '../state/bands.svelte'
+  import { offerCaption } from '../state/captions.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
@@ -31,6 +32,7 @@
   import SharedMoment from './SharedMoment.svelte'
   import { stopStory } from './stopStory'
   import { watchStory } from './watch.svelte'
+  import { plainText } from './words'
 
   /** How long the words stay as they are while the pointer rests on one of their buttons. */
   const AIM_MS = 2000
@@ -57,6 +59,13 @@
     (stop?.line !== undefined || said?.isAsked) && !notices.list.some(({ problem }) => problem),
   )
   const hasVerdict = $derived(run.welcomed && !run.real && isCounterexample(run.scenario))
+
+  offerCaption('story', () => {
+    if (!story) return null
+    const { main, status } = story.atMoment ?? story
+    const { lead, text } = said ?? status
+    return { title: plainText(main.words), text: `${lead} ${text}`.trim(), publication: main.about?.number }
+  })
 
   /** If there are other branches, the last step that can be undone may be the fork, which is no command. */
   const undone = $derived(

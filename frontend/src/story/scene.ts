@@ -83,4 +83,6 @@ export interface Status {
 export interface Story {
   main: Told
   status: Status
+  /** While a past moment is shown: the story as it was told at that moment. */
+  atMoment?: Story
 }

@@ -57,13 +57,17 @@ function mainOf(scene: Scene): Told {
   return plot ?? beginning(scene)
 }
 
+function ofMoment(scene: Scene): Story {
+  const main = mainOf(scene)
+  return { main, status: statusOf(scene, main) }
+}
+
 /** Returns the story while a past moment is shown. `present` is the latest simulated time. */
 function inThePast(scene: Scene, present: number): Story {
   const { owner, facts } = scene
   const ago = present - facts.summary.t
   const span = ago < INSTANT_S ? 'a moment' : seconds(ago).replace('.0 ', ' ')
-  const then = mainOf(scene)
-  const state = statusOf(scene, then)
+  const { main: then, status: state } = ofMoment(scene)
   const hint = owner ? ['An action here starts a new branch, and keeps the old one.'] : []
   const main: Told = {
     ...told('past', owner ? `you are ${span} in the past` : `this moment lies ${span} in the past`),
@@ -116,8 +120,9 @@ export function tell(scene: Scene): Story {
     }
   // Every seek replays a little, so the past comes first and stays while the user drags through it.
   if (playback.present !== null) {
-    const past = inThePast(scene, playback.present)
-    return comparing?.text ? { ...past, status: compared(scene, comparing).status } : past
+    const atMoment = comparing ? compared(scene, comparing) : ofMoment(scene)
+    const past = { ...inThePast(scene, playback.present), atMoment }
+    return comparing?.text ? { ...past, status: atMoment.status } : past
   }
   if (facts.replaying !== null)
     return {
@@ -136,8 +141,7 @@ export function tell(scene: Scene): Story {
     }
   }
   if (comparing) return compared(scene, comparing)
-  const main = mainOf(scene)
-  const status = statusOf(scene, main)
+  const { main, status } = ofMoment(scene)
   const { offer } = scene
   if (!offer) return { main, status }
   const link: Link = { label: `Publish from ${called(scene.name(offer.node))}`, run: offer.publish }

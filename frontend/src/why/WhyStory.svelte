@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte'
   import { session } from '../run/session.svelte'
+  import { offerCaption } from '../state/captions.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
@@ -10,6 +11,7 @@
   import Reconnecting from '../story/Reconnecting.svelte'
   import Sentence from '../story/Sentence.svelte'
   import { media } from '../util/media.svelte'
+  import { whyCaption } from './caption'
   import { explanation, wordsFor } from './explanation.svelte'
 
   /** Page Up and Page Down are the keys of a presenter's clicker. */
@@ -20,6 +22,7 @@
   if (media.phone) ui.closeDrawer('flight')
   explanation.follow()
   const { account, steps, index, row, problem } = $derived(explanation)
+  offerCaption('why', () => explanation.why && account && whyCaption(explanation.why, account, index))
 
   /** An earlier notice with a button stays until it is dismissed, and would hide the steps for that long. */
   const skips = notices.list.filter(({ action, problem: error }) => action && !error).map(({ id }) => id)

@@ -78,7 +78,8 @@
   .wait {
     opacity: var(--waiting, 1);
     z-index: 0;
-    background: linear-gradient(90deg, var(--ink-2) 50%, transparent 0) 0 50% / 4px 1.5px repeat-x;
+    background: repeating-linear-gradient(90deg, var(--ink-2) 0 2px, transparent 2px 4px) 0 50% / 100% 1.5px
+      no-repeat;
   }
   .busy {
     z-index: 2;
@@ -98,7 +99,7 @@
   }
   .wait.on {
     opacity: 1;
-    background-size: 4px 3px;
+    background-size: 100% 3px;
   }
   .loss.on {
     z-index: 2;

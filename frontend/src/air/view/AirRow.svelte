@@ -67,8 +67,9 @@
         {#each bar.busy as { t }, i (i)}<AirBar kind="busy" left={axis.x(t) - 3.5} width={7} />{/each}
       {:else if bar.kind === 'send' && rowsTo(bar.frame.to)}
         {const rows = $derived(rowsTo(bar.frame.to))}
-        <i class={{ up: rows < 0 }} style:left="{box.left + box.width / 2}px" style:--rows={Math.abs(rows)}
-        ></i>
+        <i class={{ up: rows < 0 }} style:left="{box.left + box.width / 2}px" style:--rows={Math.abs(rows)}>
+          <span class="tip"></span>
+        </i>
       {/if}
     {/each}
     {#if remark}<b style:left="{remark.x}px" style:translate={remark.isBefore ? '-100%' : null}>
@@ -136,17 +137,19 @@
     height: calc(var(--rows) * var(--row) - 7px);
     margin-left: -0.5px;
     background: var(--pub);
-    transform-origin: top;
   }
   .up {
-    scale: 1 -1;
+    translate: 0 -100%;
   }
-  i::after {
-    content: '';
+  .tip {
     position: absolute;
     inset: auto -3px -1px;
     height: 5px;
     background: inherit;
     clip-path: polygon(0 0, 100% 0, 50% 100%);
+  }
+  .up .tip {
+    inset-block: -1px auto;
+    clip-path: polygon(0 100%, 100% 100%, 50% 0);
   }
 </style>

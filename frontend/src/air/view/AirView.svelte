@@ -102,7 +102,7 @@
   )
 </script>
 
-<div class="rows scroll" bind:this={scroller}>
+<div class="rows scroll" data-saved="air" bind:this={scroller}>
   {#each charts as chart, k (chart.shown)}
     {const isOwn = $derived(chart.shown === shown)}
     <AirChart
@@ -138,9 +138,14 @@
       {shared && text && `${comparison.titleOf(chart.shown)}: `}{text}
     </p>
   {/each}
-  {#if footnote}<p class="help">{@render footnote()}</p>{/if}
+  {#if footnote}<p class="help" data-unsaved>{@render footnote()}</p>{/if}
 </div>
-<p class="said" aria-live={spot || !shown.state?.playing ? 'polite' : 'off'} data-testid="air-sentence">
+<p
+  class="said"
+  data-saved={said ? 'air' : null}
+  aria-live={spot || !shown.state?.playing ? 'polite' : 'off'}
+  data-testid="air-sentence"
+>
   {#if said}<b>{said.lead}</b> {said.text}
   {:else}Point at a bar, or tap it, to read what happened. The map shows the frames of that moment.{/if}
 </p>

@@ -75,15 +75,18 @@
   onpointerleave={() => (isHovered = false)}
 >
   {#if publication}
-    <h2>
+    <h2 data-saved="air">
       <span class="heading">The air after {called(shown.name(publication.node))} published</span>
       <span class="mute">at {secondsText(publication.t)}</span>
     </h2>
     {#if air}
-      {#if moved}<p><b>{moved}</b></p>{/if}
-      {#if !air.sleep}<p class="mute">{frameTimeText(air)}</p>{/if}
+      {#if moved}<p data-saved="air"><b>{moved}</b></p>{/if}
+      {#if !air.sleep}<p class="mute" data-saved="air">
+          {frameTimeText(air)}
+          {#if air.frames.length}<span data-unsaved>Point at a moment.</span>{/if}
+        </p>{/if}
       {#if shown.world.n > MOST_ROWS}
-        <label class="quiet">
+        <label class="quiet" data-saved="air">
           <span class="mute">Route and interferers of</span>
           <select
             value={target}

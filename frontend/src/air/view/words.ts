@@ -20,7 +20,7 @@ export function frameTimeText({ frames }: Air): string {
   const times = frames.filter(({ is_other }) => !is_other).map(({ start, end }) => end - start)
   if (!times.length) return 'No frame has been sent up to this moment.'
   const [least, most] = [spanText(Math.min(...times)), spanText(Math.max(...times))]
-  return `A frame takes ${least === most ? least : `${least} to ${most}`}. Point at a moment.`
+  return `A frame takes ${least === most ? least : `${least} to ${most}`}.`
 }
 
 /** Says what a chart with these `rows` leaves out, and what its last row sums up. */

@@ -1,0 +1,34 @@
+/** Holds the words that a saved picture takes from the story line, from *Why?* and from a preview. */
+import type { PreviewOutcome } from '../wire/messages.gen'
+
+/** A publisher and its subscribers, by id. */
+export interface Receivers extends Pick<
+  PreviewOutcome,
+  'node' | 'channel' | 'missed' | 'kept' | 'on_its_way' | 'out_of_reach'
+> {
+  arrived: string[]
+}
+
+export interface Caption {
+  title: string
+  /** The line below the title. */
+  text: string
+  /** The number of the publication that the title is about. */
+  publication?: number | undefined
+  /** The receivers of the publication that is drawn instead of the run's own publication. */
+  receivers?: Receivers | undefined
+}
+
+export type CaptionSource = 'story' | 'why' | 'preview'
+
+const sources = new Map<CaptionSource, () => Caption | null>()
+
+/** Offers a caption for as long as the calling component lives. Call it while the component is set up. */
+export function offerCaption(source: CaptionSource, caption: () => Caption | null): void {
+  $effect(() => {
+    sources.set(source, caption)
+    return () => sources.get(source) === caption && sources.delete(source)
+  })
+}
+
+export const captionFrom = (source: CaptionSource): Caption | null => sources.get(source)?.() ?? null
