@@ -216,6 +216,7 @@ def test_a_run_warns_if_most_subscribers_were_unreachable():
     with pytest.warns(UserWarning, match="covers only 1 of 3 pairs.* delivered 0 of their 2 pairs"):
         run = ringcast.run(document)
     assert run.report["delivery"]["out_of_reach"] == NO_PAIRS | {"pairs": 2, "missed": 2}
+    assert run.report["reach"] == 1 / 3
     assert "Deliveries: 1 of 1, and 0 of 2 to subscribers out of reach." in repr(run)
     assert "covers only 1 of 3 pairs" in play_one(document, {})["warnings"]
 
@@ -234,6 +235,7 @@ def test_publish_and_subscribe_requests_to_a_failed_node_are_counted_as_ignored(
     with pytest.warns(UserWarning, match="Failed nodes ignored all requests to publish"):
         report = ringcast.run(line("flooding", (0, 1), [failed, *publish(11, 12)], 13)).report
     assert (report["ignored_requests"], report["delivery"]["publications"]) == (3, 0)
+    assert "reach" not in report
 
 
 def test_a_run_warns_if_its_publisher_was_down_for_most_publications():

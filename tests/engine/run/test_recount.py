@@ -195,6 +195,7 @@ def compare(document, engine="interpreted"):
     counted.read(trace_until(run, end_s + wait_s))
     check_sums(report["delivery"], row, at_end, counted.publications, has_stored=has_stored)
     assert row["delivered"] > 0
+    assert report["reach"] == row["delivery_of_published"]
     return Counter(
         {name: row[name] for name in ("delivered", "missed", "kept", "duplicates", "out_of_reach")},
         after_end=report["delivery"]["after_end"],

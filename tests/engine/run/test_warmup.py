@@ -125,6 +125,7 @@ def test_the_report_accounts_for_everything_that_the_warmup_leaves_out():
         "radio_use",
         "radio_budget",
         "delivery",
+        "reach",
         "delay_s",
     }
     early = [p for p in plain["publications"] if p["t"] < WARMUP_S]
