@@ -13,7 +13,7 @@ export const outlineOf = (of: Path2D): string => outlines.get(of) ?? ''
 export const isVector = (ctx: Canvas2D): boolean => 'isVector' in ctx
 
 /** Returns the cached Path2D for SVG path data. */
-function path(d: string): Path2D {
+export function path(d: string): Path2D {
   let p = paths.get(d)
   if (!p) {
     // Zooming creates new shapes all the time.
