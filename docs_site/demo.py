@@ -18,6 +18,7 @@ LEGEND = {
     "publisher": "publisher",
     "delivered": "subscriber, reached",
     "subscriber": "subscriber, not reached",
+    "sender": "sent a broadcast",
     "root": "root",
 }
 

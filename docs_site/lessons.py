@@ -4,6 +4,7 @@ from itertools import takewhile
 from pathlib import Path
 
 from backend.lessons import FOLDER, exercise_titles
+from backend.lessons._subjects import SUBJECTS
 from backend.lessons.document import LessonFile
 from backend.lessons.play import Player
 from docs_site import picture
@@ -11,8 +12,11 @@ from docs_site.markup import PROGRAM, card, cards, plain, table
 
 
 def overview() -> str:
-    """All lessons in their order, each with a picture of its first run."""
-    return cards(_card(number, path) for number, path in enumerate(sorted(FOLDER.glob("*.md")), 1))
+    """All lessons by subject, each with a picture of its first run."""
+    found = dict(_card(number, path) for number, path in enumerate(sorted(FOLDER.glob("*.md")), 1))
+    return "\n\n".join(
+        f"### {subject}\n\n{cards(found[name] for name in names)}" for subject, names in SUBJECTS.items()
+    )
 
 
 def exercises() -> str:
@@ -24,13 +28,14 @@ def exercises() -> str:
     return table(("exercise", "task", "name for `--exercise`"), rows)
 
 
-def _card(number: int, path: Path) -> str:
+def _card(number: int, path: Path) -> tuple[str, str]:
+    """Return the name of a lesson, and its card."""
     file = LessonFile(path.name, path.read_text("utf-8"))
     challenge = file.steps.pop().title.text
     file.steps = list(takewhile(lambda step: step.scenario is None, file.steps))
     player = Player(file)
     lesson, run = player.lesson, player.runs[0]
     drawing = picture.draw(run, run.publications[-1] if run.publications else None)
-    return card(
+    return lesson.name, card(
         f"{PROGRAM}#lesson.{lesson.name}", drawing, f"{number}. {lesson.title}", lesson.summary, challenge
     )

@@ -3,6 +3,8 @@ import { test } from './fixtures.ts'
 import { conditions, drawer, expect, live, newRun, showView, until } from './page.ts'
 import { goTo, learnCard, openLearn, openLesson, viewLink } from './setup.ts'
 
+const SUBJECTS = ['The virtual ring', 'Self-stabilisation', 'The other papers', 'The radio']
+
 test.use({ expectedErrors: [/404.*\/api\/lessons\/nonsense/] })
 
 test.describe('a newcomer', () => {
@@ -17,6 +19,17 @@ test.describe('a newcomer', () => {
     await expect(viewLink(page, 'Learn')).toHaveAttribute('aria-current', 'page')
     await live(page)
     await until(page, () => !window.ringcast.playing)
+
+    await page.setViewportSize({ width: 1440, height: 900 })
+    await expect(
+      learn.getByRole('region', { name: 'Lessons' }).getByRole('heading', { level: 3 }),
+    ).toHaveText(SUBJECTS)
+    for (const name of SUBJECTS) await expect(learn.getByRole('list', { name })).toBeInViewport({ ratio: 1 })
+    await expect(learn.getByRole('list', { name: 'The radio' }).getByRole('button')).toHaveText([
+      /14\s+Staying silent/,
+      /15\s+Hidden terminals/,
+      /16\s+The first battery/,
+    ])
 
     const { length } = (await (await page.request.get('/api/protocols')).json()) as object[]
     await learn.getByRole('button', { name: `All ${length} protocols` }).press('Enter')

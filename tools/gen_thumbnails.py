@@ -17,9 +17,12 @@ from backend import examples, lessons
 from backend.demos.show import SHOW
 from backend.gallery import STORED
 from backend.gallery.thumbnail import Thumbnail, of_map, of_ring
+from backend.lessons._batteries import first_empty
+from backend.lessons.answers import Lesson, LessonStep
 from backend.lessons.exercise_file import ExerciseFile
 from backend.live.roles import special_nodes
 from engine.run import views
+from engine.run._air.recorder import Recorder
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -41,6 +44,15 @@ BEFORE_PUBLISHING = {"lessons/from-tree-to-ring", "lessons/subscribing"}
 """The lessons that are not about a publication."""
 AT_FAULT = {"lessons/healing"}
 """The lessons whose picture shows the first moment at which variables are wrong."""
+SHOWN_STEP = {
+    "lessons/side-by-side": 2,
+    "lessons/leases": 1,
+    "lessons/density": 4,
+    "lessons/staying-silent": 2,
+    "lessons/hidden-terminals": 2,
+    "lessons/the-first-battery": 4,
+}
+"""The lessons that make their point in a particular step, and the number of that step."""
 STEP_S = 0.5
 
 
@@ -74,6 +86,7 @@ def sources() -> dict[str, Source]:
 def fingerprint(key: str, source: Source) -> str:
     """A digest that changes with the scenario, and with the choices above."""
     inputs = [source.inputs, key in RINGS, key in BEFORE_PUBLISHING, key in AT_FAULT, LATER_S.get(key)]
+    inputs.append(SHOWN_STEP.get(key))
     return sha256(json.dumps(inputs, sort_keys=True).encode()).hexdigest()[:12]
 
 
@@ -85,42 +98,70 @@ def _draw_prepared(scenario: dict[str, Any], from_s: float, key: str) -> Thumbna
     """Draw the first publication after the run opens, once it has stopped moving."""
     run = Run(load_scenario(scenario))
     run.advance(LATER_S.get(key, from_s))
+    recorder = Recorder(run)
     k = len(run.publications)
     while len(run.publications) == k and run.now < run.scenario.duration_s:
         run.advance(run.now + STEP_S)
     if len(run.publications) == k:
-        return _draw(key, run, None)
+        return _draw(key, recorder, None)
     while run.now < max(run.publications[k].t, run.publications[k].last) + 2 * STEP_S:
         run.advance(run.now + STEP_S)
-    return _draw(key, run, k)
+    return _draw(key, recorder, k)
 
 
 def _draw_lesson(name: str, key: str) -> Thumbnail:
     """The end of the first step whose publication reaches a few subscribers, or else of the step that comes closest."""
-    lesson, runs = lessons.played(name).lesson, []
+    lesson, recorders = lessons.played(name).lesson, []
+    if key in SHOWN_STEP:
+        return _draw_step(key, lesson, lesson.steps[SHOWN_STEP[key] - 1])
     for step in lesson.steps:
-        run = Run(load_scenario(lesson.scenarios[step.run]))
-        run.advance(step.start + STEP_S if key in AT_FAULT else step.end)
-        if key in AT_FAULT and any(views.wrong_bits(run.simulation)):
-            return _draw(key, run, None)
-        has_ring = all(views.positions(run.simulation)) and not any(views.wrong_bits(run.simulation))
+        recorder = _recorded(lesson.scenarios[step.run], step.start + STEP_S if key in AT_FAULT else step.end)
+        simulation = recorder.run.simulation
+        if key in AT_FAULT and any(views.wrong_bits(simulation)):
+            return _draw(key, recorder, None)
+        has_ring = all(views.positions(simulation)) and not any(views.wrong_bits(simulation))
         if has_ring or key not in RINGS:
-            runs.append(run)
+            recorders.append(recorder)
     if key in BEFORE_PUBLISHING:
-        return _draw(key, max(runs, key=lambda run: min(2, _subscribers(run))), None)
-    best = max(runs, key=lambda run: min(2, len(run.publications[-1].delivered)) if run.publications else -1)
-    return _draw(key, best, -1 if best.publications else None)
+        return _draw(key, max(recorders, key=lambda recorder: min(2, _subscribers(recorder.run))), None)
+    best = max(recorders, key=lambda recorder: min(2, _reached(recorder.run)))
+    return _draw(key, best, -1 if best.run.publications else None)
+
+
+def _draw_step(key: str, lesson: Lesson, step: LessonStep) -> Thumbnail:
+    """Draw the end of a step with its first publication, and with the first empty battery if the step shows it."""
+    recorder = _recorded(lesson.scenarios[step.run], step.end)
+    made = (k for k, publication in enumerate(recorder.run.publications) if publication.t >= step.start)
+    picture = _draw(key, recorder, next(made, None))
+    if "battery" in step.show:
+        (picture.first_empty,) = first_empty(recorder.run)
+    return picture
+
+
+def _recorded(scenario: dict[str, Any], until: float) -> Recorder:
+    """Simulate a scenario, and return the recorder of its frames."""
+    recorder = Recorder(Run(load_scenario(scenario)))
+    recorder.run.advance(until)
+    return recorder
 
 
 def _subscribers(run: Run) -> int:
     return sum(bool(flags & views.SUBSCRIBER) for flags in views.node_columns(run.simulation)["flags"])
 
 
-def _draw(key: str, run: Run, k: int | None) -> Thumbnail:
+def _reached(run: Run) -> int:
+    return len(run.publications[-1].delivered) if run.publications else -1
+
+
+def _draw(key: str, recorder: Recorder, k: int | None) -> Thumbnail:
+    run, air = recorder.run, None
     publication = None if k is None else run.publications[k]
     if key in RINGS:
         return of_ring(run, publication)
-    return of_map(run, publication, [run.network.ids.index(found.node) for found in special_nodes(run)])
+    if publication:
+        air = recorder.follow(publication.number).air
+        recorder.read(run.drain())
+    return of_map(run, publication, [run.network.ids.index(found.node) for found in special_nodes(run)], air)
 
 
 def main() -> None:
@@ -131,7 +172,7 @@ def main() -> None:
         entry, wanted = stored.get(key, {}), fingerprint(key, source)
         if entry.get("fingerprint") != wanted:
             print(key)
-            entry = {"fingerprint": wanted, "picture": source.draw(key).model_dump()}
+            entry = {"fingerprint": wanted, "picture": source.draw(key).model_dump(exclude_defaults=True)}
         lines.append(f"{json.dumps(key)}: {json.dumps(entry, separators=(',', ':'))}")
     STORED.write_text("{\n" + ",\n".join(lines) + "\n}\n", "utf-8")
 

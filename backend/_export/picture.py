@@ -1,8 +1,8 @@
 """Draws a run as SVG with the web UI's symbols, for the documentation and notebooks. A style sheet adds the colours."""
 
 from collections.abc import Sequence
-from math import floor, log10, sqrt
-from typing import Literal
+from math import cos, floor, log10, sin, sqrt
+from typing import Literal, NamedTuple
 
 from engine.core.declare import NONE
 from engine.run import views
@@ -13,30 +13,50 @@ WIDTH, HEIGHT, MARGIN = 560, 400, 34
 
 Point = tuple[int, int]
 _Role = Literal["failed", "publisher", "delivered", "subscriber", "root", "forwards"]
+_REACH = {"publisher": 1.8, "delivered": 1.8, "root": 1.5}
+"""The radii of the symbols that are larger than a plain node, in radii of a plain node."""
+_ARC_ANGLE = 0.56
+"""The arcs of a sender span this angle above and below the horizontal."""
+
+
+class Marks(NamedTuple):
+    """What a picture draws besides the nodes. Each pair of nodes is in ascending order."""
+
+    links: set[tuple[int, int]]
+    tree: set[tuple[int, int]]
+    unicasts: set[tuple[int, int]]
+    """A mobile receiver may have left the range of its sender since, so these pairs need not be links."""
+    broadcasters: list[int]
+    """A broadcast does not travel along links, so only its sender is marked, as on the web UI's map."""
+
+
+def marks_of(run: Run, publication: Publication | None) -> Marks:
+    """Return the current links and spanning tree, and the publication's transmissions, for SVGs and thumbnails."""
+    columns = views.node_columns(run.simulation)
+    links = {_pair(v, w) for v in range(len(columns["flags"])) for w in run.simulation.receivers(v)}
+    tree = {_pair(v, parent) for v, parent in enumerate(columns.get("parent", []))} & links
+    # A client is also linked to its router. The `home` of any other node is the node itself.
+    links |= {_pair(v, router) for v, router in enumerate(run.network.home or ()) if v != router}
+    sends = publication.sends if publication else []
+    unicasts = {_pair(v, to) for _, v, to, _ in sends if to not in (NONE, v)}
+    return Marks(links, tree, unicasts, sorted({v for _, v, to, _ in sends if to == NONE}))
 
 
 def shapes(run: Run, publication: Publication | None, points: list[Point]) -> str:
-    """Return the SVG elements of the current network, with its nodes at `points`, and of the publication's route."""
-    columns = views.node_columns(run.simulation)
-    neighbours = [run.simulation.receivers(v) for v in range(len(points))]
-    links = {_pair(v, w) for v, row in enumerate(neighbours) for w in row}
-    # A client is also linked to its router. The `home` of any other node is the node itself.
-    links |= {_pair(v, router) for v, router in enumerate(run.network.home) if v != router}
-    tree = {_pair(v, parent) for v, parent in enumerate(columns.get("parent", []))} & links
-    sends = publication.sends if publication else []
-    # The route consists of the links on which the publication was sent. A broadcast (to NONE) uses all its sender's links.
-    route = {_pair(v, w) for _, v, to, _ in sends for w in (neighbours[v] if to == NONE else [to]) if v != w}
+    """Return the SVG elements of the current network, with its nodes at `points`, and of the publication's marks."""
+    links, tree, unicasts, broadcasters = marks_of(run, publication)
+    roles = [
+        role_of(v, flags, publication) for v, flags in enumerate(views.node_columns(run.simulation)["flags"])
+    ]
     # The symbols shrink as the network grows, from 10 down to 3 pixels.
     radius = round(max(3.0, min(10.0, 36 / sqrt(len(points)))), 1)
     elements = [
         _lines("link", links - tree, points),
         _lines("tree", tree, points),
-        _lines("way", route & links, points),
-        _lines("way gone", route - links, points),
-        *(
-            node(role_of(v, flags, publication), points[v], radius)
-            for v, flags in enumerate(columns["flags"])
-        ),
+        _lines("way", unicasts & links, points),
+        _lines("way gone", unicasts - links, points),
+        *(node(role, point, radius) for role, point in zip(roles, points, strict=True)),
+        _arcs([(points[v], _REACH.get(roles[v], 1) * radius) for v in broadcasters if roles[v] != "failed"]),
     ]
     return "".join(elements)
 
@@ -55,7 +75,12 @@ def role_of(v: int, flags: int, publication: Publication | None) -> _Role:
 
 
 def node(role: str, point: Point, radius: float) -> str:
-    """Return the SVG symbol for a node's role: failed, publisher, delivered, subscriber, root, or forwards."""
+    """Return the SVG symbol for a node's role: failed, publisher, delivered, subscriber, root, or forwards.
+
+    For a legend, the role `sender` gives a plain node with the arcs of a broadcast.
+    """
+    if role == "sender":
+        return node("forwards", point, radius) + _arcs([(point, radius)])
     large = '<circle r="1.8"/>'
     shape = {
         "failed": f'{large}<path d="M-.7-.7 .7.7M-.7.7 .7-.7"/>',
@@ -64,6 +89,18 @@ def node(role: str, point: Point, radius: float) -> str:
         "root": '<rect x="-1.2" y="-1.2" width="2.4" height="2.4"/>',
     }.get(role, '<circle r="1"/>')
     return f'<g class="{role}" transform="translate({point[0]} {point[1]}) scale({radius})">{shape}</g>'
+
+
+def _arcs(senders: list[tuple[Point, float]]) -> str:
+    """Return an SVG path with two arcs on each side of each sender, which is given by its centre and its radius."""
+    path = "".join(
+        f"M{x + side * r * cos(_ARC_ANGLE):.1f} {y - side * r * sin(_ARC_ANGLE):.1f}"
+        f"a{r:.1f} {r:.1f} 0 0 1 0 {2 * side * r * sin(_ARC_ANGLE):.1f}"
+        for (x, y), rim in senders
+        for r in (rim + min(3, rim / 2), rim + min(6, rim))
+        for side in (1, -1)
+    )
+    return path and f'<path class="sender" d="{path}"/>'
 
 
 def _pair(v: int, w: int) -> tuple[int, int]:

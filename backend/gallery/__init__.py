@@ -15,6 +15,7 @@ from backend import examples, lessons
 from backend.demos.show import SHOW
 from backend.errors import Refusal
 from backend.gallery.thumbnail import Thumbnail, of_scenario
+from backend.lessons._subjects import subject_of
 from backend.lessons.answers import LessonTitle
 from backend.lessons.exercise_task import Exercise, ExerciseTitle
 from backend.lessons.play import merged
@@ -45,6 +46,7 @@ class GalleryCard(BaseModel):
     description: str = Field(default="", description="what happens in the run of an example or a protocol")
     rules: str = Field(default="", description="as in the lists of lessons and exercises")
     code: str = Field(default="", description="a line of an exercise's starting code")
+    subject: str = Field(default="", description="the heading under which a lesson appears")
 
 
 class Gallery(BaseModel):
@@ -61,13 +63,13 @@ def cards(own: Path | None = None) -> Gallery:
     """All cards, with those of the lessons and exercises in the folder `own`. Raises ScenarioError."""
     stored = {key: entry["picture"] for key, entry in json.loads(STORED.read_text("utf-8")).items()}
 
-    def of_file(listed: LessonTitle | ExerciseTitle, code: str = "") -> GalleryCard:
+    def of_file(listed: LessonTitle | ExerciseTitle, code: str = "", subject: str = "") -> GalleryCard:
         """Return the card of a lesson or an exercise."""
         picture = stored.get(f"lessons/{listed.name}") or _first_network(listed.name, own)
-        return GalleryCard(**dict(listed), picture=picture, code=code)
+        return GalleryCard(**dict(listed), picture=picture, code=code, subject=subject)
 
     return Gallery(
-        lessons=[of_file(listed) for listed in lessons.titles(own)],
+        lessons=[of_file(listed, subject=subject_of(listed.name)) for listed in lessons.titles(own)],
         exercises=[
             of_file(listed, _code_line(lessons.exercise(listed.name, own).exercise))
             for listed in lessons.exercise_titles(own)

@@ -1,4 +1,4 @@
-"""Computes the small picture of a card: a network or its virtual ring, with the route of one publication."""
+"""Computes the small picture of a card: a network or its virtual ring, with the transmissions of one publication."""
 
 from collections.abc import Iterable, Mapping, Sequence
 from math import cos, sin, tau
@@ -6,9 +6,10 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from backend._export.picture import role_of
+from backend._export.picture import marks_of, role_of
 from engine.core.declare import NONE
 from engine.run import views
+from engine.run._air.types import Air
 from engine.run._records.deliveries import Publication
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario
@@ -24,6 +25,20 @@ Symbol = Literal[
 Pair = tuple[int, int]
 
 
+class ThumbnailFlood(BaseModel):
+    """The broadcasts of a publication. Each list of arrows holds the sender and the receiver of each arrow in turn."""
+
+    senders: list[int]
+    copies: list[int] = Field(default_factory=list, description="the arrows of the nodes' first copies")
+    collided: list[int] = Field(
+        default_factory=list, description="the arrows of the copies that collided at nodes without a copy"
+    )
+    silent: list[int] = Field(
+        default_factory=list,
+        description="the nodes that stayed silent although a neighbour missed the publication",
+    )
+
+
 class Thumbnail(BaseModel):
     """A still picture. Each list of lines holds both ends of each line in turn."""
 
@@ -32,11 +47,13 @@ class Thumbnail(BaseModel):
     symbols: list[Symbol]
     links: list[int]
     structure: list[int] = Field(description="the links of the tree, or the steps of the ring")
-    route: list[int] = Field(description="the links that a publication has crossed")
+    route: list[int] = Field(description="the links that a publication has crossed by unicast")
     is_ring: bool = Field(description="whether the points are the positions of a virtual ring")
     unit_m: float | None = Field(
         default=None, description="the metres in one unit of x and y; null: the positions are only a drawing"
     )
+    flood: ThumbnailFlood | None = Field(default=None, description="null: no node has broadcast")
+    first_empty: int | None = Field(default=None, description="the node whose battery is empty first")
 
 
 def of_scenario(scenario: Scenario) -> Thumbnail | None:
@@ -55,26 +72,46 @@ def of_scenario(scenario: Scenario) -> Thumbnail | None:
     )
 
 
-def of_map(run: Run, publication: Publication | None, special: Iterable[int] = ()) -> Thumbnail:
-    """Return a thumbnail of the current network with its spanning tree, and with the links that `publication` has crossed.
+def of_map(
+    run: Run, publication: Publication | None, special: Iterable[int] = (), air: Air | None = None
+) -> Thumbnail:
+    """Return a thumbnail of the current network with its spanning tree, and with the transmissions of `publication`.
 
-    `special` are the nodes where subscriptions and publications meet.
+    `special` are the nodes where subscriptions and publications meet. `air` describes the frames of the publication.
+    Without it, the thumbnail shows only who sent a broadcast, and not what became of it.
     """
-    network, columns = run.network, views.node_columns(run.simulation)
-    symbols = _symbols(columns, publication)
+    network = run.network
+    symbols = _symbols(views.node_columns(run.simulation), publication)
     for v in special:
         if symbols[v] == "forwards":
             symbols[v] = "special"
-    neighbours = [run.simulation.receivers(v) for v in range(len(symbols))]
-    links = {(v, w) for v, row in enumerate(neighbours) for w in row}
-    # Each client is also linked to its router, which `home` gives.
-    links |= {pair for v, home in enumerate(network.home or ()) for pair in ((v, home), (home, v))}
-    tree = [(v, parent) for v, parent in enumerate(columns.get("parent", [])) if parent in neighbours[v]]
-    sends = publication.sends if publication else []
-    # A transmission without a receiver (`NONE`) is a broadcast to all neighbours of the sender `v`.
-    route = {(v, w) for _, v, to, _ in sends for w in (neighbours[v] if to == NONE else [to])}
-    # A mobile node may have left the range of its sender since.
-    return _thumbnail(network.x, network.y, symbols, links, tree, route & links, unit_m=network.scale_m)
+    links, tree, unicasts, broadcasters = marks_of(run, publication)
+    picture = _thumbnail(network.x, network.y, symbols, links, tree, unicasts & links, unit_m=network.scale_m)
+    if broadcasters:
+        missed = {v for v, symbol in enumerate(symbols) if symbol == "missed"}
+        beside_missed = {v for link in links if missed.intersection(link) for v in link}
+        picture.flood = (
+            _flood(broadcasters, air, beside_missed) if air else ThumbnailFlood(senders=broadcasters)
+        )
+    return picture
+
+
+def _flood(broadcasters: list[int], air: Air, beside_missed: set[int]) -> ThumbnailFlood:
+    """Return the marks that the map shows after the broadcasts that `air` describes."""
+    frames = air["frames"]
+    first = {v: frames[reception["frame"]] for reception in air["receptions"] for v in reception["first"]}
+    # A lost copy matters only to a node that has no other copy.
+    collided = {
+        (loss["sender"], loss["node"])
+        for loss in air["losses"]
+        if loss["reason"] == "collision" and loss["node"] not in first and loss["node"] != air["node"]
+    }
+    return ThumbnailFlood(
+        senders=broadcasters,
+        copies=[end for v, frame in first.items() if frame["to"] == NONE for end in (frame["sender"], v)],
+        collided=[end for pair in sorted(collided) for end in pair],
+        silent=sorted(beside_missed & {silence["node"] for silence in air["silences"]} - set(broadcasters)),
+    )
 
 
 def of_ring(run: Run, publication: Publication | None) -> Thumbnail:
@@ -114,7 +151,7 @@ def _symbols(columns: Mapping[str, Sequence[int]], publication: Publication | No
         """Return the symbol of node `v`, given the bits of its status in `flags`."""
         role = role_of(v, flags, publication)
         # A subscriber that had received the publication would have the role "delivered".
-        if role == "subscriber" and publication:
+        if role == "subscriber" and publication and v in publication.expected | publication.out_of_reach:
             return "missed"
         if role != "root" and role != "forwards":
             return role

@@ -15,6 +15,7 @@ LEGEND = {
     "publisher": "publishes",
     "delivered": "got it",
     "subscriber": "subscribes",
+    "sender": "broadcast",
     "root": "root",
     "failed": "failed",
 }
@@ -28,6 +29,7 @@ fill:none;stroke-linecap:round;stroke-linejoin:round;font:12px system-ui,sans-se
 .ringcast .link{stroke:var(--line)}
 .ringcast .tree,.ringcast .scale{stroke:var(--tree);stroke-width:1.2}
 .ringcast .way{stroke:var(--pub);stroke-width:3}
+.ringcast .sender{stroke:var(--pub);stroke-width:1.3}
 .ringcast .gone{stroke-dasharray:0 9}
 .ringcast g[class]{fill:var(--panel);stroke:var(--ink);stroke-width:.28}
 .ringcast g.subscriber{fill:var(--ink)}
@@ -41,7 +43,7 @@ fill:none;stroke-linecap:round;stroke-linejoin:round;font:12px system-ui,sans-se
 
 
 def svg(played: Played) -> str | None:
-    """Draw the network at the end of the run, with the route of the last publication. Return None if it is too large."""
+    """Draw the network at the end of the run, with its last publication. Return None if it is too large."""
     run = played.run
     if len(run.network.ids) > MOST_NODES:
         return None
@@ -74,7 +76,7 @@ def _legend(shapes: str, y: int) -> str:
     """Return the SVG of a legend at height `y`, for the node symbols that occur in `shapes`."""
     roles = [role for role in LEGEND if f'class="{role}"' in shapes]
     return "".join(
-        picture.node(role, (26 + 104 * k, y), 5) + _text("", 42 + 104 * k, y + 4, LEGEND[role])
+        picture.node(role, (26 + 92 * k, y), 5) + _text("", 42 + 92 * k, y + 4, LEGEND[role])
         for k, role in enumerate(roles)
     )
 

@@ -11,6 +11,7 @@ from fastapi.testclient import TestClient
 
 from backend import cli, lessons
 from backend.http.app import create_app
+from backend.lessons._subjects import SUBJECTS, subject_of
 from backend.research.figures import FIGURES
 from backend.settings import PREFIX, Settings
 from docs_site import docstring, figures, links, promises, redirects
@@ -76,7 +77,8 @@ def test_the_deadline_table_in_the_manual_marks_protocols_that_assume_one_unsubs
 @pytest.mark.slow
 def test_every_lesson_and_figure_is_listed(site: Path) -> None:
     linked = re.findall(r'#lesson\.([\w-]+)"', (site / "lessons.html").read_text("utf-8"))
-    assert linked == [title.name for title in (*lessons.titles(), *lessons.exercise_titles())]
+    by_subject = sorted(lessons.titles(), key=lambda title: list(SUBJECTS).index(subject_of(title.name)))
+    assert linked == [title.name for title in (*by_subject, *lessons.exercise_titles())]
     assert set(re.findall(r"\n## (.+)", "".join(figures.pages().values()))) == set(FIGURES)
 
 

@@ -1,6 +1,6 @@
 <!-- Shows a card of the gallery. A click anywhere on the card opens it. -->
 <script lang="ts">
-  import { paintThumbnail } from '../canvas/thumbnail'
+  import { paintThumbnail } from '../air/map/thumbnail'
   import NetworkPicture from '../setup/network/NetworkPicture.svelte'
   import CardFrame from '../ui/CardFrame.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -18,7 +18,7 @@
   }
   let { card, number, best, continues, open, breakIt }: Props = $props()
 
-  const PADDING = { top: 13, right: 22, bottom: 13, left: 22 }
+  const PADDING = { top: 13, right: 16, bottom: 13, left: 16 }
 
   let isOpening = $state(false)
 
@@ -41,7 +41,7 @@
     </div>
     {#if card.code}<code class="mono ellipsis">{card.code}</code>{/if}
   {/snippet}
-  <h3>
+  <svelte:element this={card.subject ? 'h4' : 'h3'}>
     {#if breakIt}{card.title}
     {:else}
       <button class="opens" onclick={() => follow(open)}>
@@ -50,7 +50,7 @@
         {#if continues}<span class="badge">Continue</span>{/if}
       </button>
     {/if}
-  </h3>
+  </svelte:element>
   <p>{card.summary}</p>
   {#if best}<p class="best"><Icon name="tick" small />Solved: {best}</p>{/if}
   {#if breakIt}

@@ -8,17 +8,20 @@
   import { ui } from '../state/openPanels.svelte'
   import CardRow from '../ui/CardRow.svelte'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
+  import { groupsOf } from '../util/lists'
   import { api, asProblem } from '../wire/api'
   import type { GalleryCard } from '../wire/messages.gen'
   import Card from './Card.svelte'
 
   /** The least width of a card with its gap, px. */
-  const CARD = 216
+  const CARD = 155
+  /** With other numbers of columns, the subjects would leave rows nearly empty. */
+  const COLUMNS = [8, 5, 3]
   const INTRODUCTION = { title: 'Introduction', summary: 'Switch a node off, and watch the network heal.' }
 
   let loading = $state.raw(api.gallery())
   let width = $state(innerWidth)
-  const columns = $derived(Math.max(2, Math.min(6, Math.floor((width - 32) / CARD))))
+  const columns = $derived(COLUMNS.find((k) => k * CARD <= width - 32) ?? 2)
 
   const left = readLeftLesson()
   /** Returns whether this card is the unfinished lesson that the student left last. */
@@ -61,11 +64,19 @@
       <CardRow
         title="Lessons"
         about="Predict what the network will do, and then watch it."
-        cards={lessons}
+        cards={groupsOf(lessons, ({ subject }) => subject)}
         {columns}
-        needed={lessons.findIndex(continues)}
-        card={lesson}
-      />
+        most={Infinity}
+      >
+        {#snippet card(group)}
+          <li class="subject" style:--span={Math.min(columns, group.length)}>
+            <h3>{group[0].subject}</h3>
+            <ul aria-label={group[0].subject}>
+              {#each group as one (one.name)}{@render lesson(one, lessons.indexOf(one))}{/each}
+            </ul>
+          </li>
+        {/snippet}
+      </CardRow>
       <CardRow
         title="Exercises"
         about="Write or fix a protocol in Python, in your browser."
@@ -117,6 +128,26 @@
     display: grid;
     grid-template-columns: repeat(var(--columns), minmax(0, 1fr));
     gap: 20px clamp(10px, 1.1vw, 20px);
+  }
+  .subject,
+  ul {
+    display: grid;
+    column-gap: inherit;
+  }
+  .subject {
+    grid-column: span var(--span);
+    grid-template-rows: auto 1fr;
+    row-gap: 8px;
+  }
+  h3 {
+    padding-bottom: 3px;
+    border-bottom: 2px solid var(--line-2);
+    font-size: 1.16em;
+    font-weight: 650;
+  }
+  ul {
+    grid-template-columns: repeat(var(--span), minmax(0, 1fr));
+    row-gap: 14px;
   }
   /* It stays in sight, because the card that has failed may be far down. */
   .error {

@@ -48,11 +48,11 @@
     padding: 9px 12px;
     overflow-wrap: anywhere;
   }
-  .text :global(h3) {
+  .text :global(:is(h3, h4)) {
     font-size: 1.08em;
     font-weight: 600;
   }
-  .text :global(h3 button) {
+  .text :global(:is(h3, h4) button) {
     width: 100%;
     text-align: left;
     outline: none;
@@ -63,7 +63,7 @@
     inset: 0;
     border-radius: var(--r2);
   }
-  .text :global(h3 :focus-visible::after) {
+  .text :global(:is(h3, h4) :focus-visible::after) {
     outline: 2px solid var(--focus);
     outline-offset: 3px;
   }

@@ -12,14 +12,12 @@
     columns: number
     /** How many cards the collapsed section shows. By default, they fill one row, or two rows on a phone. */
     most?: number
-    /** The index of a card that is shown unless the user collapses the section. */
-    needed?: number
     card: Snippet<[Item, number]>
   }
-  let { title, about, cards, columns, most, needed = 0, card }: Props = $props()
+  let { title, about, cards, columns, most, card }: Props = $props()
 
   const few = $derived(most ?? (media.phone ? 2 * columns : columns))
-  const isExpanded = $derived(learn.expanded[title] ?? needed >= few)
+  const isExpanded = $derived(learn.expanded[title] ?? false)
 </script>
 
 <section aria-label={title} style:--span={columns}>

@@ -931,6 +931,8 @@ export interface GalleryCard {
   rules: string;
   /** a line of an exercise's starting code */
   code: string;
+  /** the heading under which a lesson appears */
+  subject: string;
 }
 
 /** An interval that `node` had to serve, and into which it has sent no copy, or which it floods after a loss. */
@@ -2964,12 +2966,27 @@ export interface Thumbnail {
   links: number[];
   /** the links of the tree, or the steps of the ring */
   structure: number[];
-  /** the links that a publication has crossed */
+  /** the links that a publication has crossed by unicast */
   route: number[];
   /** whether the points are the positions of a virtual ring */
   is_ring: boolean;
   /** the metres in one unit of x and y; null: the positions are only a drawing */
   unit_m: number | null;
+  /** null: no node has broadcast */
+  flood: ThumbnailFlood | null;
+  /** the node whose battery is empty first */
+  first_empty: number | null;
+}
+
+/** The broadcasts of a publication. Each list of arrows holds the sender and the receiver of each arrow in turn. */
+export interface ThumbnailFlood {
+  senders: number[];
+  /** the arrows of the nodes' first copies */
+  copies: number[];
+  /** the arrows of the copies that collided at nodes without a copy */
+  collided: number[];
+  /** the nodes that stayed silent although a neighbour missed the publication */
+  silent: number[];
 }
 
 /** The late start or the early end of the traffic, or the beginning of a long pause. */

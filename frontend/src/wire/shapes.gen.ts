@@ -156,7 +156,7 @@ export const SHAPES = {
 
   Gallery: {"lessons": {"list": "GalleryCard"}, "exercises": {"list": "GalleryCard"}, "protocols": {"list": "GalleryCard"}, "examples": {"list": "GalleryCard"}},
 
-  GalleryCard: {"name": "string", "title": "string", "summary": "string", "picture": {"any": ["Thumbnail", "null"]}, "description": "string", "rules": "string", "code": "string"},
+  GalleryCard: {"name": "string", "title": "string", "summary": "string", "picture": {"any": ["Thumbnail", "null"]}, "description": "string", "rules": "string", "code": "string", "subject": "string"},
 
   Gap: {"t": "number", "node": "number", "parent": "number", "start": "number", "end": "number", "replaces": "number", "missed": {"list": "number"}, "is_flooded": "boolean"},
 
@@ -474,7 +474,9 @@ export const SHAPES = {
 
   Tally: {"answer": {"list": "string"}, "votes": "number"},
 
-  Thumbnail: {"x": {"list": "number"}, "y": {"list": "number"}, "symbols": {"list": {"is": ["forwards", "subscriber", "broker", "special", "publisher", "delivered", "missed", "wrong", "failed"]}}, "links": {"list": "number"}, "structure": {"list": "number"}, "route": {"list": "number"}, "is_ring": "boolean", "unit_m": {"any": ["number", "null"]}},
+  Thumbnail: {"x": {"list": "number"}, "y": {"list": "number"}, "symbols": {"list": {"is": ["forwards", "subscriber", "broker", "special", "publisher", "delivered", "missed", "wrong", "failed"]}}, "links": {"list": "number"}, "structure": {"list": "number"}, "route": {"list": "number"}, "is_ring": "boolean", "unit_m": {"any": ["number", "null"]}, "flood": {"any": ["ThumbnailFlood", "null"]}, "first_empty": {"any": ["number", "null"]}},
+
+  ThumbnailFlood: {"senders": {"list": "number"}, "copies": {"list": "number"}, "collided": {"list": "number"}, "silent": {"list": "number"}},
 
   TrafficGap: {"edge": {"is": ["start", "end", "pause"]}, "t": "number"},
 

@@ -42,7 +42,13 @@ function place({ camera }: Scene, at: Point, reach: number, half: Point, taken: 
 }
 
 /** Paints a nearly empty battery, which is 17 units wide. */
-function paintBattery(ctx: CanvasRenderingContext2D, x: number, y: number, unit: number, ink: string): void {
+export function paintBattery(
+  ctx: CanvasRenderingContext2D,
+  x: number,
+  y: number,
+  unit: number,
+  ink: string,
+): void {
   ctx.beginPath()
   ctx.roundRect(x, y - 4.5 * unit, 15 * unit, 9 * unit, 2 * unit)
   stroke(ctx, ink, 1.3 * unit)

@@ -1,6 +1,6 @@
 <!-- Shows the picture of a network in the set-up panel. It keeps its size while the network is loading. -->
 <script lang="ts">
-  import { paintThumbnail } from '../../canvas/thumbnail'
+  import { paintThumbnail } from '../../air/map/thumbnail'
   import type { StaticNetwork } from '../../wire/api'
   import NetworkPicture from './NetworkPicture.svelte'
 

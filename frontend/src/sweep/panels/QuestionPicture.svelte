@@ -1,6 +1,6 @@
 <!-- Draws the illustration of a ready question that has no answer yet. -->
 <script lang="ts">
-  import { paintThumbnail } from '../../canvas/thumbnail'
+  import { paintThumbnail } from '../../air/map/thumbnail'
   import NetworkPicture from '../../setup/network/NetworkPicture.svelte'
   import type { Illustration } from '../questions/illustration'
 

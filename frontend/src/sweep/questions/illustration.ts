@@ -32,6 +32,8 @@ function plain(x: number[], y: number[], links: number[], unit_m: number | null 
     route: [],
     is_ring: false,
     unit_m,
+    flood: null,
+    first_empty: null,
   }
 }
 
