@@ -34,7 +34,8 @@
   <progress max={CLIP_S} value={CLIP_S - clip.left} aria-label="Recording"></progress>
 {/if}
 <p class="help">
-  The map as you see it now.
+  The map as you see it now, with its legend, and with the air view if that is open. Its title is your
+  question, or else the story line.
   {#if type === null}
     This browser cannot record a clip. Firefox, Chrome, Edge and Safari can, in a recent version.
   {:else if clip.left === null}

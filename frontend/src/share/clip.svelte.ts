@@ -1,15 +1,19 @@
-/** Records the map for some seconds, also while its panel is closed. */
+/** Records the saved picture for some seconds, also while its panel is closed. */
+import { readTheme } from '../canvas/theme'
 import { onTick } from '../state/animationLoop'
 import { notices } from '../state/notices.svelte'
 import { shownMaps } from '../state/picture.svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { save } from '../state/files'
-import { draw, size } from './picture'
+import { pictureOf } from './picture'
+import { fitted } from './blocks'
 
 export const CLIP_S = 8
 const FRAMES_PER_S = 30
 const BITS_PER_S = 6_000_000
+/** Room for the lines that the title and the legend may gain during a clip, px. */
+const SPARE = { head: 28, foot: 48 }
 /** Safari records no WebM. */
 const TYPES = ['video/webm;codecs=vp9', 'video/webm', 'video/mp4']
 
@@ -28,9 +32,12 @@ class Clip {
     const type = this.type()
     if (type === null || this.left !== null) return
     const canvas = document.createElement('canvas')
-    const { width, height } = size()
+    const first = pictureOf(question)
+    // The bands never shrink, so that the maps do not jump whenever the story line changes.
+    let picture = pictureOf(question, { head: first.head + SPARE.head, foot: first.foot + SPARE.foot })
+    const { width, height } = picture.size
     // Videos have an even number of pixels.
-    ;[canvas.width, canvas.height] = [width & ~1, height & ~1]
+    ;[canvas.width, canvas.height] = [width + (width % 2), height + (height % 2)]
     const ctx = canvas.getContext('2d')!
     const recorder = new MediaRecorder(canvas.captureStream(FRAMES_PER_S), {
       mimeType: type,
@@ -44,7 +51,10 @@ class Clip {
     this.left = CLIP_S
     const end = performance.now() + CLIP_S * 1000
     const stopDrawing = onTick(() => {
-      if (shownMaps.size) draw(ctx, question)
+      if (shownMaps.size) {
+        picture = pictureOf(question, picture)
+        fitted(picture, canvas, readTheme(document.body).color.paper).draw(ctx)
+      }
       this.left = Math.max(0, (end - performance.now()) / 1000)
     })
     recorder.start()

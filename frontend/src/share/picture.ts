@@ -1,85 +1,102 @@
-/** Renders the map as PNG or SVG, with a title line that says what it shows. */
+/** Collects what the stage shows and says, and renders it as PNG or SVG. */
+import { OVERLAYS } from '../canvas/overlay/overlays'
+import { protocolColors } from '../canvas/protocolColors'
 import { SvgContext } from '../canvas/svg'
 import { readTheme } from '../canvas/theme'
+import { sendsText } from '../run/measures/outcome'
+import { nodeCount } from '../run/model'
+import { run, type Run } from '../run/run.svelte'
+import { captionFrom, type Caption } from '../state/captions.svelte'
 import { comparison } from '../state/comparison.svelte'
-import { clock } from '../util/format'
-import { shownMaps, tinting } from '../state/picture.svelte'
-import { run } from '../run/run.svelte'
+import { legendOf } from '../state/legend'
+import { ui } from '../state/openPanels.svelte'
+import { shownMaps } from '../state/picture.svelte'
+import { sketches } from '../state/sketches.svelte'
+import { overlayOf } from '../structure/overlayOf'
+import { panes } from '../structure/panes.svelte'
+import { clock, plural } from '../util/format'
+import { sortBy } from '../util/lists'
+import { theme } from '../util/theme.svelte'
+import type { Block, Measure } from './blocks'
+import { savedElements } from './elements'
+import { listingsOf, receiversOf } from './receivers'
+import { sheetOf, type Bands, type Panel } from './sheet'
 
-const TITLE_PX = 44
 /** Sharp also in print. */
 const RATIO = 2
 
-/** Size of a picture, px. */
-export function size(): { width: number; height: number } {
-  const sizes = [...shownMaps.keys()].map((map) => map.size)
-  return {
-    width: sizes.reduce((sum, { width }) => sum + width, 0),
-    height: Math.max(0, ...sizes.map(({ height }) => height)) + TITLE_PX,
-  }
+let ruler: OffscreenCanvasRenderingContext2D | undefined
+const measure: Measure = (text, font) => {
+  ruler ??= new OffscreenCanvas(1, 1).getContext('2d')!
+  ruler.font = font
+  return ruler.measureText(text).width
 }
 
-/** Draws the maps, side by side, below a title line: the question, or the run's name; then the protocol and the moment. */
-export function draw(ctx: CanvasRenderingContext2D, question: string): void {
-  const { width } = size()
-  const { color, sans } = readTheme(document.body)
-  const compares = shownMaps.size > 1
-  let left = 0
-  for (const [map, shown] of shownMaps) {
-    ctx.save()
-    ctx.translate(left, TITLE_PX)
-    ctx.beginPath()
-    ctx.rect(0, 0, map.size.width, map.size.height)
-    ctx.clip()
-    map.draw(ctx)
-    if (compares) {
-      ctx.font = `650 15px ${sans}`
-      ctx.textAlign = 'left'
-      ctx.textBaseline = 'top'
-      ctx.fillStyle = color.ink
-      ctx.fillText(comparison.titleOf(shown), 16, 12)
-    }
-    ctx.restore()
-    left += map.size.width
+const isPreviewed = (): boolean => sketches.current !== null && sketches.current === sketches.preview
+
+/** Returns the words about what the maps draw. The introduction has no story line. */
+const captionOf = (): Caption =>
+  captionFrom(ui.why !== null ? 'why' : isPreviewed() ? 'preview' : 'story') ?? {
+    title: run.scenario?.name || run.protocol?.title || 'Ringcast',
+    text: '',
   }
-  ctx.fillStyle = color.panel
-  ctx.fillRect(0, 0, width, TITLE_PX)
-  ctx.textBaseline = 'middle'
-  ctx.font = `400 13px ${sans}`
-  ctx.fillStyle = color['ink-2']
-  ctx.textAlign = 'right'
-  const protocol = compares ? [] : [run.protocol?.title]
-  const facts = [tinting.now?.caption, ...protocol, clock(run.model.state.t, 1), 'Ringcast']
-    .filter(Boolean)
-    .join(' · ')
-  ctx.fillText(facts, width - 16, TITLE_PX / 2)
-  const room = width - 48 - ctx.measureText(facts).width
-  ctx.font = `650 15px ${sans}`
-  ctx.fillStyle = color.ink
-  ctx.textAlign = 'left'
-  ctx.fillText(shortened(ctx, question || run.scenario?.name || 'A run', room), 16, TITLE_PX / 2)
+
+function panelOf(map: Block, shown: Run, { publication, receivers }: Caption): Panel {
+  const name = (id: string): string => shown.name(id)
+  const drawn = run.shownPublication ?? sketches.floodOf(shown)?.charted ?? run.publications.at(-1)?.number
+  // The story line may tell an earlier miss, while the map draws a later publication.
+  const publications = shown.publications.filter(({ number }) => number === drawn || number === publication)
+  const sketched = sketches.of(shown) && receivers
+  const listings = sketched
+    ? [listingsOf(sketched, name, isPreviewed())]
+    : publications.map((p) => listingsOf(receiversOf(p), name))
+  if (shownMaps.size < 2) return { map, listings }
+  const { runs } = comparison
+  const protocols = runs.map(({ protocol }) => protocol?.name ?? '')
+  const color = protocolColors(protocols, theme.name)[runs.indexOf(shown)] ?? ''
+  const text = sketched || !publications[0] ? '' : sendsText(publications[0])
+  return { map, listings, heading: { title: comparison.titleOf(shown), color, text } }
 }
 
-/** Truncates a text with an ellipsis so that it is at most `room` pixels wide. */
-function shortened(ctx: CanvasRenderingContext2D, text: string, room: number): string {
-  if (ctx.measureText(text).width <= room) return text
-  let end = text.length
-  while (end > 0 && ctx.measureText(`${text.slice(0, end)}…`).width > room) end--
-  return `${text.slice(0, end)}…`
+/** Returns the picture of this moment. A `question` that the user has typed replaces the story line. */
+export function pictureOf(question: string, least?: Bands): Block & Bands & { title: string } {
+  const caption = captionOf()
+  const { title, text } = question.trim() ? { title: question, text: '' } : caption
+  const maps = sortBy([...shownMaps], ([, shown]) => comparison.runs.indexOf(shown))
+  const [, first = run] = maps[0] ?? []
+  const facts = [
+    run.scenario?.name,
+    maps.length === 1 && (comparison.compares ? comparison.titleOf(first) : first.protocol?.title),
+    plural(nodeCount(first.world), 'node'),
+    clock(run.model.state.t, 1),
+    'Ringcast',
+  ]
+  const overlays = new Set(panes.shown === 'network' ? [] : maps.map(([, shown]) => overlayOf(shown)))
+  const contents = {
+    title,
+    text,
+    facts: facts.filter(Boolean).join(' · '),
+    panels: maps.map(([map, shown]) => panelOf(map, shown, caption)),
+    legend: legendOf(shownMaps),
+    structures: [...overlays].flatMap((name) => OVERLAYS[name ?? ''] ?? []),
+    air: savedElements('air'),
+    tint: savedElements('tint'),
+  }
+  return { ...sheetOf(contents, readTheme(document.body), measure, least), title }
 }
 
 export function asPng(question: string): Promise<Blob> {
-  const { width, height } = size()
-  const canvas = new OffscreenCanvas(width * RATIO, height * RATIO)
+  const { size, draw } = pictureOf(question)
+  const canvas = new OffscreenCanvas(size.width * RATIO, size.height * RATIO)
   const ctx = canvas.getContext('2d')!
   ctx.scale(RATIO, RATIO)
-  draw(ctx as unknown as CanvasRenderingContext2D, question)
+  draw(ctx as unknown as CanvasRenderingContext2D)
   return canvas.convertToBlob({ type: 'image/png' })
 }
 
 export function asSvg(question: string): Blob {
-  const { width, height } = size()
-  const ctx = new SvgContext(width, height)
-  draw(ctx as unknown as CanvasRenderingContext2D, question)
-  return new Blob([ctx.finish(question || run.scenario?.name || 'Ringcast')], { type: 'image/svg+xml' })
+  const { size, draw, title } = pictureOf(question)
+  const ctx = new SvgContext(size.width, size.height)
+  draw(ctx as unknown as CanvasRenderingContext2D)
+  return new Blob([ctx.finish(title)], { type: 'image/svg+xml' })
 }

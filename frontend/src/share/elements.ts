@@ -1,0 +1,141 @@
+/**
+ * Copies elements of the page into a saved picture, so that the air view and the scale of a tint have only one drawing.
+ *
+ * The browser lays out a hidden clone at its full height, without controls and without the elements that have the
+ * attribute `data-unsaved`. Each box and each line of text then becomes a shape. An SVG's `foreignObject` would be less
+ * work, but programs for slides do not draw it. Only the styles that `boxes.ts` lists are copied.
+ */
+import { path } from '../canvas/paint'
+import { sortBy } from '../util/lists'
+import { theme } from '../util/theme.svelte'
+import { column, row, space, type Block } from './blocks'
+import { boxPainter, plainColor, type Painter, type Rect } from './boxes'
+
+/** Controls, icons, and what only screen readers get. */
+const LEFT_OUT = '[data-unsaved], button, svg[viewBox], .aloud'
+
+/** Returns the lines into which the browser has broken a text. */
+function linesOf(node: Text): { text: string; rect: DOMRect }[] {
+  const range = new Range()
+  const rectOf = (from: number, to: number): DOMRect => {
+    range.setStart(node, from)
+    range.setEnd(node, to)
+    return range.getBoundingClientRect()
+  }
+  const lines: { from: number; to: number; top: number }[] = []
+  for (const { 0: letter, index } of node.data.matchAll(/\S/gu)) {
+    const [last, to] = [lines.at(-1), index + letter.length]
+    const { top, height } = rectOf(index, to)
+    if (last && top < last.top + height / 2) last.to = to
+    else if (height) lines.push({ from: index, to, top })
+  }
+  return lines.map(({ from, to }) => ({
+    text: node.data.slice(from, to).replaceAll(/[ \t\n]+/g, ' '),
+    rect: rectOf(from, to),
+  }))
+}
+
+/** Truncates a text with an ellipsis so that it is at most `room` pixels wide. */
+function shortened(ctx: CanvasRenderingContext2D, text: string, room: number): string {
+  const letters = Array.from(text)
+  while (letters.length && ctx.measureText(`${letters.join('')}…`).width > room) letters.pop()
+  return `${letters.join('')}…`
+}
+
+function textPainter(text: string, at: Rect, element: Element, style: CSSStyleDeclaration): Painter {
+  const [font, color] = [`${style.fontWeight} ${style.fontSize} ${style.fontFamily}`, plainColor(style.color)]
+  const isCut = style.textOverflow === 'ellipsis' && element.scrollWidth > element.clientWidth
+  const room = element.clientWidth - parseFloat(style.paddingLeft) - parseFloat(style.paddingRight)
+  return (ctx) => {
+    ctx.font = font
+    ctx.fillStyle = color
+    ctx.textAlign = 'left'
+    ctx.textBaseline = 'middle'
+    ctx.fillText(isCut ? shortened(ctx, text, room) : text, at.x, at.y + at.height / 2)
+  }
+}
+
+function pathPainter(d: string, at: Rect, { stroke }: CSSStyleDeclaration): Painter {
+  return (ctx) => {
+    ctx.translate(at.x, at.y)
+    ctx.strokeStyle = plainColor(stroke)
+    ctx.lineWidth = 1
+    ctx.stroke(path(d))
+  }
+}
+
+/** Reads the boxes and texts of an element that is laid out. */
+function blockOf(root: HTMLElement): Block {
+  const { x, y, width, height } = root.getBoundingClientRect()
+  const within = (r: DOMRect): Rect => ({ x: r.x - x, y: r.y - y, width: r.width, height: r.height })
+  const shapes: { z: number; paint: Painter }[] = []
+  function read(element: Element, outerZ: number): void {
+    const style = getComputedStyle(element)
+    if (style.display === 'none') return
+    const z = style.zIndex === 'auto' ? outerZ : Number(style.zIndex)
+    const paint =
+      element instanceof SVGPathElement
+        ? pathPainter(
+            element.getAttribute('d') ?? '',
+            within(element.ownerSVGElement!.getBoundingClientRect()),
+            style,
+          )
+        : boxPainter(within(element.getBoundingClientRect()), style)
+    shapes.push({ z, paint })
+    for (const child of element.childNodes)
+      if (child instanceof Element) read(child, z)
+      else if (child instanceof Text)
+        for (const { text, rect } of linesOf(child))
+          shapes.push({ z, paint: textPainter(text, within(rect), element, style) })
+  }
+  read(root, 0)
+  const ordered = sortBy(shapes, ({ z }) => z)
+  return {
+    size: { width, height },
+    draw(ctx) {
+      for (const { paint } of ordered) {
+        ctx.save()
+        paint(ctx)
+        ctx.restore()
+      }
+    },
+  }
+}
+
+/** A clip asks for a copy in every frame, and most frames have the same elements. */
+const copies = new WeakMap<Element, { key: string; block: Block }>()
+
+function copyOf(element: HTMLElement): Block {
+  const key = [element.outerHTML, element.clientWidth, theme.name].join()
+  const known = copies.get(element)
+  if (known?.key === key) return known.block
+  const clone = element.cloneNode(true) as HTMLElement
+  const choices = element.querySelectorAll('select')
+  clone
+    .querySelectorAll('select')
+    .forEach((select, k) => select.replaceWith(`\u00a0${choices[k]?.selectedOptions[0]?.text ?? ''}`))
+  clone.querySelectorAll(LEFT_OUT).forEach((part) => part.remove())
+  // One more pixel makes up for the rounding of the width, which could break a line.
+  clone.style.cssText += `;position:fixed;top:0;left:0;box-sizing:border-box;width:${element.clientWidth + 1}px;
+    height:auto;min-height:0;margin:0;overflow:visible;visibility:hidden`
+  element.after(clone)
+  try {
+    const block = blockOf(clone)
+    copies.set(element, { key, block })
+    return block
+  } finally {
+    clone.remove()
+  }
+}
+
+/** Returns the displayed elements with this value of `data-saved` one below the other, indented as on the page. */
+export function savedElements(part: 'air' | 'tint'): Block {
+  const elements = [...document.querySelectorAll<HTMLElement>(`[data-saved=${part}]`)].filter(
+    ({ clientWidth }) => clientWidth,
+  )
+  const lefts = elements.map((element) => element.getBoundingClientRect().left)
+  return column(
+    elements.map((element, k) => row([space(lefts[k]! - Math.min(...lefts), 1), copyOf(element)])),
+    4,
+  )
+}
