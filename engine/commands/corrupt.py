@@ -36,6 +36,10 @@ class Corrupt(NodeCommand):
         "is corrupted[ in its {layer} layer][ (variable “{field}”)]",
         "was corrupted[ in its {layer} layer][ (variable “{field}”)]",
         "nodes are corrupted",
+        (
+            "are corrupted[ in their {layer} layer][ (variable “{field}”)]",
+            "were corrupted[ in their {layer} layer][ (variable “{field}”)]",
+        ),
     )
     symbol, effect = "corrupted", "fault"
     menu = Menu("node", "c", when="works", fields={"layer": ANY})

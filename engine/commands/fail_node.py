@@ -13,7 +13,7 @@ class FailNode(NodeCommand):
     """A node stops: it neither sends nor receives."""
 
     title = "Switch off"
-    wording = Wording("[{node}][{nodes}]", "fails", "failed", "nodes fail")
+    wording = Wording("[{node}][{nodes}]", "fails", "failed", "nodes fail", ("fail", "failed"))
     symbol, effect = "cross", "fault"
     covered_by = (Promise.NODE_FAILS,)
     menu = Menu("node", "f", when="works")
@@ -32,7 +32,9 @@ class RestoreNode(NodeCommand):
     """A failed node works again. It remembers nothing but what its application subscribes to."""
 
     title = "Switch on"
-    wording = Wording("[{node}][{nodes}]", "works again", "worked again", "nodes work again")
+    wording = Wording(
+        "[{node}][{nodes}]", "works again", "worked again", "nodes work again", ("work again", "worked again")
+    )
     symbol, effect = "restore", "repair"
     covered_by = (Promise.REBOOT,)
     menu = Menu("node", "f", when="failed")

@@ -23,7 +23,7 @@ class Leave(NodeCommand):
     """
 
     title = "Leave gracefully"
-    wording = Wording("[{node}][{nodes}]", "leaves", "left", "nodes leave")
+    wording = Wording("[{node}][{nodes}]", "leaves", "left", "nodes leave", ("leave", "left"))
     symbol, effect = "move", "change"
     covered_by = (Promise.NODE_FAILS,)
     menu = Menu("node", "g", when="works")

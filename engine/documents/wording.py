@@ -67,6 +67,12 @@ def called(name: str) -> str:
     return f"node {name}" if name.isdecimal() or name == "I" else name
 
 
+def all_called(names: Sequence[str]) -> str:
+    """Join the names of nodes as in "a and b", or "nodes 3 and 4" if a name needs a noun."""
+    needs_noun = any(called(name) != name for name in names)
+    return f"node{'s' * (len(names) > 1)} " * needs_noun + enumerated(names)
+
+
 def in_sentences(names: Sequence[str]) -> list[str]:
     """Return what the nodes with these names are `called`."""
     return list(map(called, names))

@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
 from engine.core.declare import NONE
-from engine.documents.wording import enumerated
+from engine.documents.wording import all_called, enumerated
 from engine.run.code.words import BRIEF_LETTERS
 from engine.run.run import Run
 from engine.run.why._beliefs import Belief
@@ -249,12 +249,14 @@ class _Teller:
     def _others(self, first: Told, told: list[Told]) -> str:
         """Return the sentences of the deciding step about other lost copies, and about other nodes with wrong values."""
         text = self._other_losses(first.correction) if isinstance(first.correction, Saved) else ""
-        stale = sorted(
-            x.correction.node for x in told if x is not first and isinstance(x.correction, Restored)
-        )
-        if stale:
-            names = enumerated([self.names[w] for w in stale])
-            text += f" To reach {self.names[self.v]}, the values of {names} must be corrected too."
+        stale = [x for x in told if x is not first and isinstance(x.correction, Restored)]
+        if stale[1:]:
+            names = all_called(
+                [self.run.network.names[w] for w in sorted({x.correction.node for x in stale})]
+            )
+            text += f" Wrong values at {names} also kept the publication from {self.names[self.v]}."
+        elif stale:
+            text += f" A second obstacle on the route to {self.names[self.v]} was that {stale[0].clause}."
         if isinstance(first.correction, Restored) and (lost := [hop for hop in self.hops if hop.lost]):
             copies = "A copy was" if len(lost) == 1 else f"{len(lost)} copies were"
             text += f" {copies} also lost: {how_lost(self.case, lost[0])}"

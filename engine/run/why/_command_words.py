@@ -8,11 +8,12 @@ from typing import Any
 
 from engine.commands.command import ANY, Command
 from engine.documents.content import in_words
-from engine.documents.wording import enumerated
+from engine.documents.wording import all_called, plural
 from engine.run.run import Run
 
 NAMED_NODES = 3
 """A larger group of nodes is only counted."""
+_EVERY_NODE = "every node"
 
 
 def moment(t: float) -> str:
@@ -40,8 +41,10 @@ class CommandWords:
 
     def clause(self, command: Command, *, past: bool = True) -> str:
         """Return a clause such as "the link e–c failed", from the wording that the command declares."""
-        wording = command.wording
-        return self._filled(command, f"{wording.subject} {wording.past if past else wording.present}")
+        wording, ids = command.wording, getattr(command, "nodes", None)
+        is_list = isinstance(ids, tuple) and len(ids) != 1 and self._who(ids) != _EVERY_NODE
+        verbs = wording.plural if wording.plural and is_list else (wording.present, wording.past)
+        return self._filled(command, f"{wording.subject} {verbs[past]}")
 
     def brief(self, command: Command) -> tuple[str, str]:
         """Return the subject and the predicate for a headline, which names no layer and no variable."""
@@ -67,10 +70,18 @@ class CommandWords:
         """Return the words for a command's link."""
         ends = self.nodes(command)[:2]
         if command.wording.past.startswith("were "):
-            return enumerated([self._names[w] for w in ends])
+            return all_called([self._network.names[w] for w in ends])
         if getattr(command, "oneway", False):
             return "the link from " + " to ".join(self._names[w] for w in ends)
         return "the link " + "–".join(self._network.names[w] for w in ends)
+
+    def _who(self, ids: Sequence[str]) -> str:
+        """Return the words for these nodes, such as "nodes 3 and 4", or "5 nodes"."""
+        if not set(ids) <= set(self._ids) or len(ids) == len(self._ids) > 1:
+            return _EVERY_NODE
+        if not 0 < len(ids) <= NAMED_NODES:
+            return plural(len(ids), "node")
+        return all_called([self._network.names[self._ids.index(w)] for w in ids])
 
     def _value(self, command: Command, key: str) -> str:
         """Return a field of the command in words, or "" if it has no value."""
@@ -82,17 +93,7 @@ class CommandWords:
         if key == "content":
             return in_words(x)
         if key in ("node", "nodes", "id", "from", "to"):
-            ids = x if isinstance(x, tuple) else (x,)
-            names = [self._names[self._ids.index(w)] if w in self._ids else "every node" for w in ids]
-            if len(names) == 1:
-                return names[0]
-            if len(names) == len(self._ids):
-                return "every node"
-            return (
-                f"the group of {enumerated(names)}"
-                if 0 < len(names) <= NAMED_NODES
-                else f"a group of {len(names)} nodes"
-            )
+            return self._who(x if isinstance(x, tuple) else (x,))
         if key in ("loss", "share"):
             return f"{100 * x:g} %"
         return f"{x:g} s" if key.endswith("_s") else str(x)

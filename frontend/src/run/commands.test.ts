@@ -8,8 +8,25 @@ import type { ScenarioEvent } from './scenario'
 const name = (id: string): string => id.toUpperCase()
 
 describe('a command', () => {
+  it('has plural verbs if its subject can be a list of nodes', () => {
+    for (const { subject, plural } of Object.values(COMMANDS))
+      expect(plural !== undefined).toBe(subject === '[{node}][{nodes}]')
+  })
+
   it.each<[ScenarioEvent, string]>([
     [{ do: 'fail-node', node: '2' }, 'node 2 fails'],
+    [{ do: 'fail-node', nodes: ['2'] }, 'node 2 fails'],
+    [{ do: 'fail-node', nodes: ['a', 'b'] }, 'A and B fail'],
+    [{ do: 'restore-node', nodes: ['1', '2', '3', '4'] }, 'nodes 1, 2 and 2 more work again'],
+    [{ do: 'leave', nodes: ['1', '2'] }, 'nodes 1 and 2 leave'],
+    [
+      { do: 'corrupt', nodes: ['1', '2', '3'], layer: 'tree' },
+      'nodes 1, 2 and 3 are corrupted in their tree layer',
+    ],
+    [
+      { do: 'loss-burst', nodes: ['3', '4'], loss: 1, duration_s: 2 },
+      'a burst of 100 % loss at nodes 3 and 4 begins, for 2 s',
+    ],
     [{ do: 'add-node', id: '7' }, 'node 7 joins'],
     [{ do: 'attach', node: 'a', to: '3' }, 'A moves to node 3'],
     [{ do: 'fail-link', link: ['2', '3'] }, 'link 2 – 3 fails'],
@@ -143,7 +160,7 @@ describe('timeline marks', () => {
     ]
     expect(marks(events, name, () => -1).map(({ symbol, label, end }) => [symbol, label, end])).toEqual([
       ['storm', 'a storm begins, for 20 s', 25],
-      ['loss', 'a burst of 50 % loss at A, B begins, for 4 s', 34],
+      ['loss', 'a burst of 50 % loss at A and B begins, for 4 s', 34],
       ['corrupted', 'a group of 20 % is corrupted', undefined],
       ['corrupted', 'the group s* is corrupted in its tree layer', undefined],
       ['corrupted', 'every node is corrupted', undefined],

@@ -15,6 +15,8 @@ export interface Declaration {
   present: string
   past: string
   many: string
+  /** `present` and `past` for a subject that is a list of nodes. */
+  plural?: readonly [string, string]
   symbol: Glyph
   effect: Effect
   /** Whether the protocol must have a service of this name. */
@@ -99,9 +101,12 @@ export interface Sentence {
   past: string
 }
 
+const listedNodes = ({ nodes }: ScenarioEvent): readonly string[] => (Array.isArray(nodes) ? nodes : [])
+
 /** Returns what an event does, as a subject and a predicate in two tenses. */
 export function sentenceOf(event: ScenarioEvent, name: Name): Sentence {
-  const { subject, present, past } = COMMANDS[event.do]
+  const { subject, plural, ...singular } = COMMANDS[event.do]
+  const [present, past] = (listedNodes(event).length > 1 && plural) || [singular.present, singular.past]
   return {
     subject: fill(subject, event, name),
     present: fill(present, event, name),
@@ -116,12 +121,17 @@ export function eventTitle(event: ScenarioEvent, name: Name, words = sentenceOf)
 }
 
 /**
- * Returns `sentenceOf` with a noun before each name that needs one: "node 3", or "link 2 – 3". By default, these are the
- * names that could be read as a number.
+ * Returns `sentenceOf` with a noun before each name that needs one: "node 3", "nodes 3 and 4", or "link 2 – 3". By
+ * default, these are the names that could be read as a number.
  */
 export function sentenceWithNouns(event: ScenarioEvent, name: Name, needsNoun = isAmbiguous): Sentence {
   const { id, link } = event
   const called = (text: string): string => (needsNoun(text) ? 'node ' : '') + text
+  const listed = listedNodes(event)
+  if (listed.length > 1) {
+    const lead = listed.map(name).some(needsNoun) ? 'nodes ' : ''
+    return sentenceOf(event, (node) => (node === listed[0] ? lead : '') + name(node))
+  }
   if (!link) return sentenceOf(id ? { ...event, id: called(id) } : event, (node) => called(name(node)))
   const noun = link.map(name).some(needsNoun) ? (event.do === 'add-link' ? 'nodes ' : 'link ') : ''
   return sentenceOf(event, (node) => (node === link[0] ? noun : '') + name(node))

@@ -15,7 +15,7 @@ it.each<[ScenarioEvent, string, string]>([
   [{ do: 'corrupt', layer: '*', node: '*' }, 'Memory is corrupted', 'every node'],
   [{ do: 'corrupt', layer: '*', nodes: '*' }, 'Memory is corrupted', 'every node'],
   [{ do: 'corrupt', layer: '*', nodes: ['7'] }, 'Memory is corrupted', 'node 7'],
-  [{ do: 'fail-node', nodes: ['7', '8'] }, '2 nodes fail', 'node 7, node gate'],
+  [{ do: 'fail-node', nodes: ['7', '8'] }, '2 nodes fail', 'node 7 and node gate'],
   [{ do: 'fail-link', link: ['7', '8'], oneway: true }, 'Link 7 → gate fails', 'link 7 → gate'],
 ])('shows the current fault %j as chosen', (fault, title, label) => {
   const { kinds, kind, target } = faultChoices(fault, NETWORK)

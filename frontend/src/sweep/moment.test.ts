@@ -9,7 +9,7 @@ const say = (metric: string, value: number | null, moment: Partial<MetricMoment>
 
 test.each([
   [{ do: 'fail-node', node: 'a' }, 'Node a failed.'],
-  [{ do: 'fail-node', nodes: ['a', 'b'] }, 'Nodes a, b failed.'],
+  [{ do: 'fail-node', nodes: ['a', 'b'] }, 'Nodes a and b failed.'],
   [{ do: 'fail-node', nodes: 20 }, 'A group of 20 failed.'],
   [{ do: 'fail-link', link: ['a', 'c'] }, 'Link a – c failed.'],
   [{ do: 'loss-burst', loss: 0.5, link: ['2', '3'] }, 'A burst of 50 % loss on link 2 – 3 began.'],

@@ -1,5 +1,5 @@
 /** Words one run of a sweep: the cause, from the replay, and the value, from the stored row. */
-import { COMMANDS, sentenceOf, sentenceWithNouns } from '../run/commands'
+import { sentenceWithNouns } from '../run/commands'
 import { asEvent } from '../run/scenario'
 import { capitalise, plural } from '../util/format'
 import type { MetricMoment } from '../wire/messages.gen'
@@ -8,12 +8,8 @@ import type { Measure } from './measures'
 
 function causeText({ fault, more, cause }: MetricMoment, name: (id: string) => string): string {
   if (!fault) return cause
-  const event = asEvent(fault)
-  const { subject, past } = sentenceWithNouns(event, name, () => true)
-  const template = COMMANDS[event.do].subject
-  const isList = Array.isArray(event.nodes) && event.nodes.length > 1 && template.startsWith('[{node}]')
-  const who = isList ? `Nodes ${sentenceOf(event, name).subject}` : capitalise(subject)
-  return `${who} ${past}${more ? `, with ${plural(more, 'other fault')}` : ''}.`
+  const { subject, past } = sentenceWithNouns(asEvent(fault), name, () => true)
+  return `${capitalise(subject)} ${past}${more ? `, with ${plural(more, 'other fault')}` : ''}.`
 }
 
 function valueText(measure: Measure, value: number | null, moment: MetricMoment | null): string {

@@ -33,7 +33,7 @@ it('formats plurals, speed factors and lists of names', () => {
   expect(plural(1, 'node')).toBe('1 node')
   expect(plural(12345, 'node')).toBe('12,345 nodes')
   expect([times(0.1), times(1), times(100)]).toEqual(['0.1×', '1×', '100×'])
-  expect(nameList(['a', 'b', 'c'])).toBe('a, b, c')
+  expect(nameList(['a', 'b', 'c'])).toBe('a, b and c')
   expect(nameList(['a', 'b', 'c', 'd', 'e'])).toBe('a, b and 3 more')
 })
 

@@ -76,7 +76,7 @@ export const placeCalled = (names: readonly string[], dash = '–'): string =>
 
 /** Joins names, and shortens a long list to "a, b and 3 more". */
 export function nameList(names: readonly string[], most = 2): string {
-  if (names.length <= most + 1) return names.join(', ')
+  if (names.length <= most + 1) return andList(names)
   return `${names.slice(0, most).join(', ')} and ${names.length - most} more`
 }
 

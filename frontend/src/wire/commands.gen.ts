@@ -8,6 +8,10 @@ export const COMMANDS = {
     "present": "fails",
     "past": "failed",
     "many": "nodes fail",
+    "plural": [
+      "fail",
+      "failed"
+    ],
     "symbol": "cross",
     "effect": "fault",
     "fields": [
@@ -27,6 +31,10 @@ export const COMMANDS = {
     "present": "works again",
     "past": "worked again",
     "many": "nodes work again",
+    "plural": [
+      "work again",
+      "worked again"
+    ],
     "symbol": "restore",
     "effect": "repair",
     "fields": [
@@ -46,6 +54,10 @@ export const COMMANDS = {
     "present": "is corrupted[ in its {layer} layer][ (variable “{field}”)]",
     "past": "was corrupted[ in its {layer} layer][ (variable “{field}”)]",
     "many": "nodes are corrupted",
+    "plural": [
+      "are corrupted[ in their {layer} layer][ (variable “{field}”)]",
+      "were corrupted[ in their {layer} layer][ (variable “{field}”)]"
+    ],
     "symbol": "corrupted",
     "effect": "fault",
     "fields": [
@@ -208,6 +220,10 @@ export const COMMANDS = {
     "present": "leaves",
     "past": "left",
     "many": "nodes leave",
+    "plural": [
+      "leave",
+      "left"
+    ],
     "symbol": "move",
     "effect": "change",
     "fields": [
