@@ -1,7 +1,7 @@
 <!-- Shows the names and current values of the lanes of the opened timeline. -->
 <script lang="ts">
   import type { Lane as Place, TimelineGeometry } from '../canvas/timeline/geometry'
-  import { WINDOW_S, lastMinutes, type DeliveryCounts } from '../run/measures/deliveryRatio'
+  import { WINDOW_S, windowText, type DeliveryCounts } from '../run/measures/deliveryRatio'
   import { countedFrom } from '../run/measures/stopwatch'
   import { run } from '../run/run.svelte'
   import { session, type Lane } from '../run/session.svelte'
@@ -81,7 +81,8 @@
   <div
     class="label"
     style={placed(geometry.delivery)}
-    title="The deliveries of {lastMinutes(
+    title="The deliveries of {windowText(
+      run.summary?.t ?? 0,
       run.timeScale,
     )} to subscribers in reach. Their share can still rise while deliveries are on the way or kept for later."
     data-testid="delivery"

@@ -10,7 +10,7 @@
  * A sentence that puts deeds beside a healing or a miss suggests a cause. It therefore names every deed since the state
  * was last correct, or none of them. Only the server's explanation can single one deed out.
  */
-import { WINDOW_S, lastMinutes } from '../run/measures/deliveryRatio'
+import { WINDOW_S, windowText } from '../run/measures/deliveryRatio'
 import { isWrong } from '../run/measures/headline'
 import { outcomeOf } from '../run/measures/outcome'
 import { countedFrom } from '../run/measures/stopwatch'
@@ -208,7 +208,7 @@ function missesSince(scene: Scene, since: number, deed: Deed | undefined): Told 
   if (facts.missed <= missedBy(last).length) return ofMiss(scene, last, deed)
   return {
     words: sentence(
-      `subscribers missed ${plural(facts.missed, 'delivery', 'deliveries')} in ${lastMinutes(facts.timeScale)}`,
+      `subscribers missed ${plural(facts.missed, 'delivery', 'deliveries')} in ${windowText(facts.summary.t, facts.timeScale)}`,
     ),
     link: ofPublication(scene, last).link,
     key: 'misses',

@@ -1,5 +1,5 @@
 /** Words the second line of the story: the state of the layers, and whether the protocol promises to correct them. */
-import { lastMinutes } from '../run/measures/deliveryRatio'
+import { windowText } from '../run/measures/deliveryRatio'
 import { isWrong, wordWhileWrong } from '../run/measures/headline'
 import type { Part, Summary } from '../run/measures/summary'
 import { andList, count, momentText, placeCalled, plural } from '../util/format'
@@ -89,9 +89,9 @@ function whileWrong(scene: Scene): State {
 }
 
 /** Says how many deliveries of the last minute have arrived, or returns '' if there were none to count. */
-function deliveryShare({ facts: { delivery, timeScale } }: Scene): string {
+function deliveryShare({ facts: { delivery, summary, timeScale } }: Scene): string {
   if (typeof delivery === 'string') return ''
-  const period = lastMinutes(timeScale)
+  const period = windowText(summary.t, timeScale)
   const { reached, expected } = delivery
   if (expected === 1) return `The only delivery of ${period} has ${reached ? '' : 'not '}arrived.`
   const share =
@@ -242,7 +242,7 @@ export function statusOf(scene: Scene, main: Told): Status {
   const when =
     lastMiss && lastMiss.t < startedAt(summary)
       ? 'during the start-up'
-      : `in ${lastMinutes(scene.facts.timeScale)}`
+      : `in ${windowText(summary.t, scene.facts.timeScale)}`
   return {
     glyph: tellsMisses && glyph === 'forwards' ? 'missed' : glyph,
     lead,

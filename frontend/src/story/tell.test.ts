@@ -204,7 +204,7 @@ describe('a missed publication', () => {
     expect(mainText(story)).toBe(
       'Your publication from node d reached both subscribers with 3 transmissions.',
     )
-    expect(story.status.text).toContain('1 delivery was missed in the last minute.')
+    expect(story.status.text).toContain('1 delivery was missed in this run.')
   })
 })
 

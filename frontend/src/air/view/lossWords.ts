@@ -119,7 +119,7 @@ function collision(loss: AirLoss, lost: AirFrame, what: string, telling: Telling
 }
 
 const CAUSES: Readonly<Record<string, string>> = {
-  loss: 'because the link loses some frames by chance.',
+  loss: 'because their link is lossy.',
   'dead-link': 'because their link is cut or out of range.',
   'dead-node': 'because a node was switched off.',
   command: 'because a command drops it.',

@@ -1,7 +1,7 @@
 /** Tests the delivery ratio of the last minute. */
 
 import { describe, expect, it } from 'vitest'
-import { DeliveryRatio, awaitedText, lastMinutes } from './deliveryRatio'
+import { DeliveryRatio, awaitedText, windowText } from './deliveryRatio'
 
 const publication = (
   number: number,
@@ -84,7 +84,13 @@ describe('the delivery ratio', () => {
     r.note(publication(1, 10, ['a', 'b'], ['a']))
     for (const ratio of [r, r.asOf(600, new DeliveryRatio())])
       expect([ratio.at(600)?.reached, ratio.missedAt(600), ratio.at(611)]).toEqual([1, 1, null])
-    expect([r.why(611), lastMinutes(10)]).toEqual(['none in 600 s', 'the last 10 minutes'])
+    expect([r.why(611), windowText(611, 10)]).toEqual(['none in 600 s', 'the last 10 minutes'])
+    expect([windowText(32, 10), windowText(599, 10), windowText(59), windowText(60)]).toEqual([
+      'this run',
+      'this run',
+      'this run',
+      'the last minute',
+    ])
   })
 
   it('continues from the server’s history, even if publication numbers are skipped', () => {

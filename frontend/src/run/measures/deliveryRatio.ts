@@ -10,9 +10,11 @@ import { outcomeOf, type Deliveries, type Outcome } from './outcome'
 
 /** Length of the window, virtual s. */
 export const WINDOW_S = 60
-/** Names the window on a radio with this time scale. */
-export const lastMinutes = (timeScale = 1): string =>
-  timeScale > 1 ? `the last ${timeScale} minutes` : 'the last minute'
+/** Names the window that ends at time `t` on a radio with this time scale. It cannot be longer than the run. */
+export function windowText(t: number, timeScale = 1): string {
+  if (t < WINDOW_S * timeScale) return 'this run'
+  return timeScale > 1 ? `the last ${timeScale} minutes` : 'the last minute'
+}
 const MAX_PUBLICATIONS = 4000
 const EMPTY: Outcome = { expected: 0, arrived: 0, onItsWay: 0, kept: 0, missed: 0 }
 

@@ -65,7 +65,7 @@ describe('a log line', () => {
     ['dead-link', [{ do: 'remove-node', node: 'a' }], 'sent over a removed link'],
     ['dead-link', [{ ...removal, link: ['a', 'c'] }], 'sent over a failed link'],
     ['dead-link', [{ ...removal, t: 0.7, do: 'add-link' }, removal], 'sent over a failed link'],
-    ['loss', [removal], 'lost by chance'],
+    ['loss', [removal], 'lost on a lossy link'],
   ])('distinguishes a removal from a failure: %s after %j', (reason, events, text) => {
     const line: LogLine = {
       ...at,

@@ -1,7 +1,7 @@
 /** Words the headline for compared runs. The story line has its own words for the same topic. */
 import { clock, count, durationText, plural } from '../../util/format'
 import type { Glyph } from '../symbols'
-import { awaitedText, deliveredShare, lastMinutes } from './deliveryRatio'
+import { awaitedText, deliveredShare, windowText } from './deliveryRatio'
 import { topicOf, wordWhileWrong, type Facts, type Topic } from './headline'
 import { countedFrom } from './stopwatch'
 import type { Summary } from './summary'
@@ -70,7 +70,7 @@ const STATEMENTS: Record<Topic, (facts: Facts) => Statement> = {
       Math.max(f.missed, f.missedLatest),
       'Delivery missed',
       'Deliveries missed',
-      `${f.missed ? `in ${lastMinutes(f.timeScale)}` : 'of the latest publication'}${split(f) || settled(f)}`,
+      `${f.missed ? `in ${windowText(f.summary.t, f.timeScale)}` : 'of the latest publication'}${split(f) || settled(f)}`,
       'missed',
     ),
   duplicates: (f) =>
@@ -124,15 +124,15 @@ const WITHOUT_RATIO: Record<string, string> = {
  * Explains why there is no delivery ratio. A student's code may keep a publication in its variables, so the engine waits
  * a while after the last message.
  */
-const whyNoRatio = (delivery: string, exercising: boolean, timeScale?: number): string =>
+const whyNoRatio = (delivery: string, exercising: boolean, period: string): string =>
   exercising && delivery === 'on its way'
     ? 'a publication has not reached every subscriber'
-    : (WITHOUT_RATIO[delivery] ?? `nothing was published in ${lastMinutes(timeScale)}`)
+    : (WITHOUT_RATIO[delivery] ?? `nothing was published in ${period}`)
 
 /** Returns a headline with the delivery ratio, or with the reason why there is none. */
-const shareOfDeliveries = (word: string, { delivery, exercising, timeScale }: Facts): Statement =>
+const shareOfDeliveries = (word: string, { delivery, exercising, summary, timeScale }: Facts): Statement =>
   typeof delivery === 'string'
-    ? plain(word, whyNoRatio(delivery, exercising, timeScale), 'unchecked')
+    ? plain(word, whyNoRatio(delivery, exercising, windowText(summary.t, timeScale)), 'unchecked')
     : {
         word,
         detail: `of recent deliveries to subscribers in reach arrived${awaitedText(delivery)}`,

@@ -6,7 +6,7 @@ import { DROP_REASONS } from '../../wire/messages.gen'
 type Reason = (typeof DROP_REASONS)[number]
 
 const TEXT: Record<Reason, string> = {
-  loss: 'lost by chance',
+  loss: 'lost on a lossy link',
   command: 'dropped by a command',
   'dead-link': 'sent over a failed link',
   'dead-node': 'sent to a failed node',
