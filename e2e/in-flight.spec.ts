@@ -93,10 +93,13 @@ test('the list of messages in flight is read-only for a viewer and for a compare
   await expect(rows(page).getByRole('button')).toHaveCount(0)
 })
 
-test('a radio with a shared medium explains why it lists no messages in flight @slow', async ({ page }) => {
+test('a radio with a shared medium shows the air view instead of the messages in flight @slow', async ({
+  page,
+}) => {
   await openSession(page, { ...LINE, radio: { kind: 'unit-disk' } })
   await page.keyboard.press('h')
-  await expect(list(page)).toContainText('the shared channel decides when a message arrives')
+  await expect(list(page)).toContainText('this view shows who sent when')
+  await expect(list(page)).not.toContainText('shared channel')
 })
 
 test('the list of messages in flight covers nothing, alone and beside the code @slow', async ({ page }) => {

@@ -135,6 +135,9 @@ export function networkCommands(): Command[] {
           label: 'Deliver, hold or drop a message',
           icon: 'traffic',
           words: 'act in flight delay reorder',
+          ...(run.hasAirTime && {
+            refusal: 'The shared channel decides when a message arrives. Choose the ideal radio.',
+          }),
           does: () => {
             session.pause()
             ui.openDrawer('flight')

@@ -14,6 +14,7 @@
   import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { ruleStop } from '../state/ruleStop.svelte'
+  import { sketches } from '../state/sketches.svelte'
   import { undo, undoes } from '../state/timeActions'
   import Lazy from '../ui/Lazy.svelte'
   import { embedding } from '../util/embedding'
@@ -65,6 +66,14 @@
     const { main, status } = story.atMoment ?? story
     const { lead, text } = said ?? status
     return { title: plainText(main.words), text: `${lead} ${text}`.trim(), publication: main.about?.number }
+  })
+
+  /** The air view explains how the flood of the sentence has spread, and why a publication was missed. */
+  const leadsToAir = $derived.by(() => {
+    if (!run.hasAirTime || ui.drawer === 'flight' || ui.parts) return false
+    const about = story?.main.about
+    const isFlood = about && sketches.floodOf(run)?.textOf(about)
+    return Boolean(isFlood) || run.publications.some((p) => missedBy(p).length)
   })
 
   /** If there are other branches, the last step that can be undone may be the fork, which is no command. */
@@ -151,7 +160,7 @@
         {/snippet}
       </Note>
     {/if}
-    {#if run.hasAirTime && ui.drawer !== 'flight' && !ui.parts && run.publications.some((p) => missedBy(p).length)}
+    {#if leadsToAir}
       <button class="link" onclick={() => ui.openDrawer('flight')}>Air view</button>
     {/if}
     {#if session.owner && run.live && !run.real && !run.looksBack && undoes() === 'command'}

@@ -1,6 +1,5 @@
 <!-- Shows the air view of one publication: the chart, what it leaves out, and a sentence about what is pointed at. -->
 <script lang="ts">
-  import type { Snippet } from 'svelte'
   import { protocolColors } from '../../canvas/protocolColors'
   import type { Run } from '../../run/run.svelte'
   import { comparison } from '../../state/comparison.svelte'
@@ -28,10 +27,9 @@
     end?: number | undefined
     /** It stands below the chart, where a change moves no bar. */
     remark?: string | null | undefined
-    footnote?: Snippet
     onpick?: (bar: Bar) => void
   }
-  let { shown, air, until, tracks = [], subscribers, target, end, remark, footnote, onpick }: Props = $props()
+  let { shown, air, until, tracks = [], subscribers, target, end, remark, onpick }: Props = $props()
 
   /** What is pointed at in each chart. */
   let spots = $state.raw<{ of: Run; spot: Spot }[]>([])
@@ -138,7 +136,6 @@
       {shared && text && `${comparison.titleOf(chart.shown)}: `}{text}
     </p>
   {/each}
-  {#if footnote}<p class="help" data-unsaved>{@render footnote()}</p>{/if}
 </div>
 <p
   class="said"

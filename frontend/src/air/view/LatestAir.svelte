@@ -1,6 +1,5 @@
 <!-- Shows the air view of the latest or the chosen publication in the drawer, up to the moment that the stage shows. -->
 <script lang="ts">
-  import type { Snippet } from 'svelte'
   import { run, type Run } from '../../run/run.svelte'
   import { comparison } from '../../state/comparison.svelte'
   import { ui } from '../../state/openPanels.svelte'
@@ -17,8 +16,7 @@
   import { endOf } from './rows'
   import { frameTimeText } from './words'
 
-  /** `children` is a footnote. */
-  let { shown, children }: { shown: Run; children: Snippet } = $props()
+  let { shown }: { shown: Run } = $props()
 
   let isHovered = $state(false)
   /** A new publication does not replace the publication that the user is reading. */
@@ -107,7 +105,6 @@
           {subscribers}
           {target}
           remark={counted}
-          footnote={children}
         />{/if}
     {:else if problem}<p role="alert">{problem}</p>
     {:else}<p class="mute">Replaying the publication …</p>{/if}
@@ -115,7 +112,6 @@
     <h2 class="heading">The air</h2>
     <p class="mute">After a node has published, this view shows who sent when, and which frames collided.</p>
   {/if}
-  {#if !air}<p class="help">{@render children()}</p>{/if}
 </section>
 
 <style>

@@ -79,13 +79,7 @@
 
 {#if shown.hasAirTime}
   <section class="flight" aria-label="Messages in flight">
-    {#key shown.session}
-      <LatestAir {shown}>
-        On this radio, the shared channel decides when a message arrives, so you cannot deliver, hold or drop
-        it. The ideal radio allows that.
-        {#if mayAct}<button class="link" onclick={() => (ui.setup = 'radio')}>Choose a radio</button>{/if}
-      </LatestAir>
-    {/key}
+    {#key shown.session}<LatestAir {shown} />{/key}
   </section>
 {:else}
   <section class="flight" aria-label="Messages in flight">
