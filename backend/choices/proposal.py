@@ -9,6 +9,7 @@ from dataclasses import replace
 from math import inf
 from typing import Any, NamedTuple
 
+from backend._catalogue._mesh import AT_ONCE
 from backend._catalogue.run_problems import details
 from backend.choices import _slow_radio, links
 from backend.choices.answers import Chosen, Proposal, WayOut
@@ -105,6 +106,7 @@ def _proposal(
         proposal.notes.append(
             f"Publications begin at {traffic_start_s(setup):g} s, when the links are in use."
         )
+    proposal.change |= _after_start_up(document, setup)
     if route_warnings := weak_routes(setup):
         warnings += route_warnings
         proposal.way_out = _way_out(document, _for_weak_links(scenario.radio), chosen, settings)
@@ -207,6 +209,18 @@ def _with_later_traffic(document: dict[str, Any], made: Setup) -> dict[str, Any]
     if start_s >= min(made.scenario.duration_s, workload.end_s or inf):
         return {}
     return {"workload": {**document["workload"], "start_s": start_s}}
+
+
+def _after_start_up(document: dict[str, Any], made: Setup) -> dict[str, Any]:
+    """Return the change that postpones the immediate traffic of a mesh for a protocol that needs hellos first, or {}."""
+    workload, start_s = made.scenario.workload, max(START_S, traffic_start_s(made))
+    if workload is None or any(getattr(workload, name) != value for name, value in AT_ONCE.items()):
+        return {}
+    if "neighbourhood" not in made.protocol.overlays or start_s >= (
+        workload.end_s or made.scenario.duration_s
+    ):
+        return {}
+    return {"workload": {**document["workload"], "publications": "periodic", "start_s": start_s}}
 
 
 def _power_note(scenario: Scenario, power: float) -> str:

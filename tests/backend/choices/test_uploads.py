@@ -74,7 +74,12 @@ def test_each_role_of_each_reader_acts_as_in_its_firmware(read, expected, radio)
     parameter_of = {role: name for name, roles in mesh["roles"].items() for role in roles}
     assert [parameter_of.get(node["role"]) for node in file["topology"]["nodes"]] == list(expected.values())
     assert (mesh["radio"], mesh["protocol"]) == (radio, "managed-flooding")
-    assert mesh["workload"] == {"rate_per_s": 0.01}
+    assert mesh["workload"] == {
+        "rate_per_s": 0.01,
+        "publications": "periodic-at-once",
+        "subscribe_s": 0,
+        "start_s": 1,
+    }
 
 
 def graph(node, **more):
@@ -169,3 +174,21 @@ def test_a_refusal_has_a_remedy_for_the_command_line_and_for_a_form(text, words)
 def test_a_table_with_only_meshcores_roles_has_mute_sensors():
     mesh = uploaded("id,x,y,role\na,0,0,companion\nb,5,0,sensor\n", "file")["mesh"]
     assert "sensor" in mesh["roles"]["mute"]
+
+
+@pytest.mark.parametrize(("protocol", "start_s"), [("managed-flooding", 1), ("flooding", 30)])
+def test_a_mesh_publishes_at_once_unless_its_protocol_needs_hellos(protocol, start_s, server):
+    file = uploaded("source,target,snr\nmast,mill,4\nmill,farm,-3\n", "links.csv")
+    scenario = {
+        "version": 1,
+        "topology": file["topology"],
+        "radio": file["mesh"]["radio"],
+        "protocol": {"name": protocol},
+        "workload": file["workload"] | file["mesh"]["workload"],
+        "duration_s": 200,
+    }
+    proposal = server.http.post(
+        "/api/scenarios/propose", json={"scenario": scenario, "chosen": "protocol"}
+    ).json()
+    assert proposal["problem"] is None
+    assert (scenario | proposal["change"])["workload"]["start_s"] == start_s

@@ -177,7 +177,7 @@ def test_the_canonical_json_of_a_scenario_keeps_its_workload_section() -> None:
         ({"content": {"a": []}}, "workload.content.a", "a range [lowest, highest]"),
         ({"content": {}}, "workload.content", "1"),
         ({"publication": "periodic"}, "workload.publication", "did you mean 'publications'"),
-        ({"publications": "often"}, "workload.publications", '"poisson" or "periodic"'),
+        ({"publications": "often"}, "workload.publications", '"poisson", "periodic" or "periodic-at-once"'),
     ],
 )
 def test_impossible_workloads_are_refused(asked: dict[str, Any], path: str, words: str) -> None:
@@ -205,3 +205,12 @@ def test_an_attribute_range_with_an_end_that_is_not_a_whole_number_is_rejected(e
 def test_the_error_for_invalid_attribute_values_shows_how_to_write_a_range(values: Any) -> None:
     with pytest.raises(ScenarioError, match=r"a range \[lowest, highest\]"):
         load_scenario(document({"content": {"temp": values}}))
+
+
+def test_only_the_first_publisher_publishes_at_once() -> None:
+    def times(kind: str, node: str) -> list[float]:
+        workload = {"publishers": ["3", "8"], "publications": kind, "rate_per_s": 0.025, "start_s": 1}
+        return [x.t for x in written(workload) if x.do == "publish" and x.node == node]
+
+    assert times("periodic-at-once", "3") == [1, 41, 81] != times("periodic", "3")
+    assert times("periodic-at-once", "8") == times("periodic", "8")
