@@ -11,11 +11,12 @@ import {
   openCondition,
   openMesh,
   setupPanel,
+  story,
 } from './page.ts'
 import { entry, startRun } from './setup.ts'
 
 const LINKS =
-  'source,target,snr\nmast,mill,4.75\nmill,mast,1.5\nmill,farm,-12.5\nfarm,mill,-14\nfarm,shed,0\n'
+  'source,target,snr\nmast,mill,4.75\nmill,mast,1.5\nmill,farm,-12.5\nfarm,mill,-14\nfarm,shed,0\nshed,wood,-19\n'
 const NODES = Object.fromEntries(
   [1, 2, 3].map((num) => [
     `!${num}`,
@@ -39,6 +40,14 @@ test('a dropped table of signals runs on LoRa, and its cards follow another pres
   await expect(setupPanel(page)).toContainText('measured with 22 dBm in a band of 250 kHz')
   await startRun(page)
   await expect(conditions(page)).toContainText(/Managed flooding.*LoRa Long Fast/)
+  await expect(story(page)).toContainText(
+    'shed–wood, measured at −19 dB, is too weak for the preset Long Fast',
+  )
+  await test.step('the story line leads from the first flood to the air view', async () => {
+    await story(page).getByRole('button', { name: 'Air view' }).click()
+    await expect(page.getByRole('region', { name: 'Air view' })).toContainText(/published\s*at 1(\.0+)?\ss/)
+    await page.getByRole('button', { name: 'Close the drawer' }).click()
+  })
 
   await clickNode(page, 'mill')
   await expect(card(page)).toContainText(/Transmit power\s*22\sdBm\s*Channel utilisation\s*[\d.]+\s%/)

@@ -1,8 +1,8 @@
 """Generates the TypeScript in frontend/src/wire from the Python declarations.
 
 messages.gen.ts has the messages, API bodies and frame constants. commands.gen.ts and metrics.gen.ts declare all commands
-and metrics, radios.gen.ts has the facts about each radio and MAC, and traffic.gen.ts has the sample traffic. The web UI
-uses shapes.gen.ts to check what comes out of the sandbox.
+and metrics, radios.gen.ts has the facts about each radio and MAC, traffic.gen.ts has the sample traffic, and
+titles.gen.ts has the titles of fields. The web UI uses shapes.gen.ts to check what comes out of the sandbox.
 
     python -m tools.gen_wire
 
@@ -17,7 +17,7 @@ from pydantic import BaseModel, TypeAdapter
 from typing_extensions import is_typeddict
 
 from backend import demos, errors, examples, gallery
-from backend._catalogue import file_formats, networks, protocols
+from backend._catalogue import _field_titles, file_formats, networks, protocols
 from backend.choices import answers as choices
 from backend.http import bodies, check_bodies
 from backend.jobs import schemas
@@ -222,6 +222,12 @@ def radio_facts() -> list[dict[str, Any]]:
     return [facts._asdict() for model in get_args(Models) for facts in model._facts()]
 
 
+def field_titles() -> dict[str, Any]:
+    """Return the tables from which the forms title their fields."""
+    words = _field_titles
+    return {"units": words.UNITS, "spelled": words.SPELLED, "named": words.NAMED, "labels": words.LABELS}
+
+
 def generate() -> dict[Path, str]:
     """The text of each file."""
     commands = {command.name(): command.describe() for command in COMMANDS}
@@ -232,6 +238,9 @@ def generate() -> dict[Path, str]:
         WIRE / "commands.gen.ts": declarations_ts("engine/commands", "COMMANDS", commands),
         WIRE / "metrics.gen.ts": declarations_ts("engine/run/_measure/metrics.py", "METRICS", metrics),
         WIRE / "radios.gen.ts": declarations_ts("engine/radios", "RADIOS", radio_facts()),
+        WIRE / "titles.gen.ts": declarations_ts(
+            "backend/_catalogue/_field_titles.py", "TITLES", field_titles()
+        ),
         WIRE / "traffic.gen.ts": declarations_ts("engine/scenario/proposal.py", "TRAFFIC", sample_traffic()),
     }
 

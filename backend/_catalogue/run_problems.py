@@ -1,11 +1,11 @@
 """Describes a run's warnings, and why it has stopped, with the facts that a client needs besides the text."""
 
-import re
 from collections.abc import Iterable
 from typing import Literal
 
 from pydantic import BaseModel, Field
 
+from backend._catalogue._field_titles import with_titles
 from engine.core._warning_kinds import Form, RunWarning, WarningKind
 from engine.core.checked_port import MessageStorm, _ManyInFlight
 from engine.core.declare import ProtocolSpec
@@ -26,7 +26,7 @@ class Fixable(BaseModel):
 
 
 class WarningDetail(Fixable):
-    """A warning about a run. Its text has the titles of the protocol's parameters instead of their names."""
+    """A warning about a run. Its text has the titles of the forms instead of the names of fields."""
 
     kind: str = Field(json_schema_extra={"enum": [kind.value for kind in WarningKind]})
     subject: str = Field(description="what it concerns, such as the table that has overflowed; may be empty")
@@ -49,7 +49,7 @@ def details(warnings: Iterable[RunWarning], spec: ProtocolSpec | None) -> list[W
             kind=warning.kind.value,
             subject=warning.subject,
             key=f"{warning.name}/{warning.case}",
-            text=_sentence(_with_titles(warning, spec) if spec and warning.params else warning.text),
+            text=_sentence(with_titles(warning, spec)),
             form=warning.advice.form,
             field=warning.advice.field or None,
         )
@@ -66,12 +66,6 @@ def stop_of(error: ScenarioError) -> Stop:
     form = _FORM_OF_PATH.get(part) if kind == "scenario-error" else None
     reason = error.problem or str(error)
     return Stop(kind=kind, reason=reason, text=_sentence(reason), form=form, field=field if form else None)
-
-
-def _with_titles(warning: RunWarning, spec: ProtocolSpec) -> str:
-    """Return the text with the titles that the form gives its parameters: "Hello timeout = 2.1 s leaves …"."""
-    titles = {p.name: p.title for p in spec.all_params() if p.name in warning.params}
-    return re.sub(r"(?:protocol\.params\.)?(\w+)", lambda word: titles.get(word[1], word[0]), warning.text)
 
 
 def _sentence(text: str) -> str:

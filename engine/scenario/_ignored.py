@@ -1,11 +1,12 @@
 """Warns about the links, signals, values of nodes and settings that a scenario's radio does not use."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 from engine.core._warning_kinds import Advice, RunWarning, WarningKind
 from engine.core.errors import ScenarioError
 from engine.networks.explicit import Explicit
-from engine.radios._own_mesh import NEW_SITE, unusable
+from engine.radios._own_mesh import NEW_SITE, OwnMesh, unusable
+from engine.radios.lora import LoRa, _described
 from engine.radios.propagation import Propagation
 from engine.scenario._mesh_use import Ignored, MeshUse
 from engine.scenario._overridden import overridden
@@ -73,10 +74,14 @@ def links_without_signal(topology: Explicit) -> list[tuple[str, str]]:
     return [(a, b) for a, b in topology.links if (a, b) not in signals and (b, a) not in signals]
 
 
-def _named(topology: Explicit, links: list[tuple[str, str]]) -> str:
+def _named(
+    topology: Explicit, links: list[tuple[str, str]], note: Callable[[str, str], str] | None = None
+) -> str:
     names = {node.id: node.name or node.id for node in topology.nodes}
-    named = ", ".join(f"{names[a]}–{names[b]}" for a, b in links[:MOST_NAMED])
-    return named + (", …" if links[MOST_NAMED:] else "")
+    named = ", ".join(
+        f"{names[a]}–{names[b]}" + (f" {note(a, b)}" if note else "") for a, b in links[:MOST_NAMED]
+    )
+    return named + (f" and {len(links) - MOST_NAMED:,} more" if links[MOST_NAMED:] else "")
 
 
 def _of_links(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[Ignored]:
@@ -101,14 +106,30 @@ def _of_links(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[
     except ScenarioError:  # the run reports this error, whereas `document_warnings` raises none
         return
     if own and own.too_weak:
-        named = _named(topology, own.too_weak)
-        preset = getattr(radio, "preset", "")
-        setting = f"the preset {preset}" if preset else f"noise of {own.radio.noise_dbm:g} dBm"
-        field = "preset" if preset else "sensitivity_dbm"
-        yield Ignored(
-            "weak-links",
-            f"Measured links are left out, because they are too weak for {setting} and a sensitivity of "
-            f"{own.radio.sensitivity_dbm:.1f} dBm: {len(own.too_weak):,} of {total:,} ({named}). "
-            f"If they work in the real network, check radio.{field} and the nodes' powers",
-            Advice("radio", field),
+        yield _of_weak_links(topology, own)
+
+
+def _of_weak_links(topology: Explicit, own: OwnMesh) -> Ignored:
+    """Name the measured links that the run lacks, each with the signal of its better direction."""
+    radio, weak, signals = own.radio, own.too_weak, topology.signals()
+    setting = f"noise of {radio.noise_dbm:g} dBm and a sensitivity of {radio.sensitivity_dbm:.1f} dBm"
+    setting, field = (
+        (_described(radio), "preset") if isinstance(radio, LoRa) else (setting, "sensitivity_dbm")
+    )
+
+    def at(a: str, b: str) -> str:
+        signal = max(signals[way] for way in ((a, b), (b, a)) if way in signals)
+        return f"at {signal:g} {'dB' if topology.snr else 'dBm'}".replace("-", "−")
+
+    if weak[1:]:
+        text = (
+            f"{len(weak):,} of {len(topology.links):,} measured links are too weak for {setting}, so the run leaves "
+            f"them out: {_named(topology, weak, at)}. If they work"
         )
+    else:
+        text = (
+            f"The link {_named(topology, weak)}, measured {at(*weak[0])}, is too weak for {setting}, so the run "
+            "leaves it out. If it works"
+        )
+    text += f" in the real network, check radio.{field} and the nodes' powers"
+    return Ignored("weak-links", text, Advice("radio", field))

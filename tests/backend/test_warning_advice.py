@@ -25,6 +25,15 @@ IN_WORDS = {
     'or set link_selection to "off"': ("protocol", "link_selection"),
 }
 """The advice that names no field of a schema, with the place where a user can follow it."""
+NAME = re.compile(r"\w+_\w+|\b[A-Za-z]+\.[a-z]+\b|\w+\[\d+\]")
+NAMES_IN_CODE = {
+    Kind.CODE: {"test_warning_list", "p.channel", "channel_name"},
+    Kind.REPLACED_PROTOCOL: {"test_warning_list"},
+    Kind.UNKNOWN_METRIC: {"mean.queue"},
+    Kind.NO_CARRIER_SENSE: {"channel_busy", "own_backoff"},
+    Kind.NO_ACKS: {"send_failed"},
+}
+"""The names that the web UI shows as they are, because they belong to the user's code."""
 
 
 def settings_in(text, run):
@@ -52,7 +61,38 @@ def test_a_warning_names_a_setting_that_its_text_advises_or_no_form(kind, case):
     assert (sent.form, sent.field) in (in_words or settings_in(warning.text, run) or {(None, None)})
     assert (sent.kind, sent.subject) == (kind, warning.subject)
     for p in run.protocol.all_params():
-        assert ("_" in p.name and p.name in sent.text) is False, "the web UI shows titles"
+        assert not (p.title and "_" in p.name and p.name in sent.text), "the web UI shows titles"
+    untitled = {p.name for p in run.protocol.all_params() if not p.title}  # the form shows their names too
+    assert set(NAME.findall(sent.text)) - untitled == NAMES_IN_CODE.get(kind, set())
+    assert not re.search(r"  | --", sent.text), "neither an empty title nor an option of the command line"
+
+
+@pytest.mark.parametrize(
+    ("kind", "case", "in_document", "in_form"),
+    [
+        (Kind.IGNORED_DATA, "weak link", "check radio.preset and",
+         "The link farm–forest, measured at −19 dB, is too weak for the preset Long Fast, so the run leaves it out. "
+         "If it works in the real network, check Preset and the nodes' powers."),
+        (Kind.RADIO_RANGE, "signals", "or raise tx_dbm or gain_dbi in radio.nodes",
+         "Try a slower Preset, or raise Transmit power."),
+        (Kind.RADIO_RANGE, "", "in radio.nodes, or raise radio.tx_dbm",
+         "Set Antenna height (1 m by default), or raise Transmit power."),
+        (Kind.DEVICE_SETTINGS, "", 'set radio.preset = "medium-fast"', "set Preset = Medium Fast."),
+        (Kind.DEVICE_SETTINGS, "hop limit", "set protocol.params.hop_limit = 5", "set hop_limit = 5."),
+    ],
+)  # fmt: skip
+def test_python_names_the_fields_and_the_web_ui_their_titles(kind, case, in_document, in_form):
+    _, warning, sent = warned(kind, case)
+    assert in_document in warning.text
+    assert sent.text.endswith(in_form)
+
+
+@pytest.mark.parametrize(
+    "text",
+    ['It publishes on "tx_dbm".', "To weaken the signals, set gain_dbi in radio.nodes.", "Node tx_1 is off."],
+)
+def test_values_and_settings_that_only_a_document_has_keep_their_names(text):
+    assert details(Kind.POSITIONS.of(text), None)[0].text == text
 
 
 def test_only_the_parameters_of_a_warning_get_their_titles():

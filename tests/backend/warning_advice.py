@@ -6,6 +6,7 @@ As a program, this module prints the warnings of these scenarios for the tests o
 import json
 import sys
 
+from backend._catalogue._field_titles import _words
 from backend._catalogue.run_problems import details
 from engine.core._warning_kinds import WarningKind as Kind
 from engine.run._measure.books import books_of
@@ -34,12 +35,20 @@ WEAK_LEAF = {
     "links": [[str(v), str(v + 1)] for v in range(9)],
     "quality": [[1, 1]] * 8 + [[0.3, 0.3]],
 }
+WEAK_SIGNAL = {
+    "kind": "explicit",
+    "nodes": [{"id": name} for name in ("mill", "farm", "forest")],
+    "links": [["mill", "farm"], ["farm", "forest"]],
+    "snr": [[-14, -12.5], [-19, None]],
+}
 SLEEPING = {"kind": "unit-disk", "mac": "low-power-listening"}
 OTHER_CASES = {
     (Kind.WILDCARDS, "published"): line(events=[publish("0", 0.5, "farm/#")]),
     (Kind.IGNORED_DATA, "heights"): line(
         "silent", topology=UNLINKED | {"nodes": HIGH}, radio={"kind": "log-distance"}
     ),
+    (Kind.IGNORED_DATA, "weak link"): line("silent", topology=WEAK_SIGNAL, radio=LORA),
+    (Kind.RADIO_RANGE, "signals"): line("silent", topology=WEAK_SIGNAL, radio=LORA),
     (Kind.UNREACHABLE_NODES, "threshold"): line("psvr", topology=WEAK_LEAF, radio={"kind": "measured"}),
     (Kind.EARLY_PUBLICATIONS, "workload"): measured(
         1, workload=LOAD | {"start_s": 0.5}, params={"quality_in": 0.9}
@@ -85,4 +94,4 @@ if __name__ == "__main__":
         {"case": case, "scenario": document, "warning": warned(kind, case)[2].model_dump()}
         for (kind, case), document in ALL_CASES.items()
     ]
-    json.dump({"cases": cases, "served": served()}, sys.stdout)
+    json.dump({"cases": cases, "served": served(), "words": _words()}, sys.stdout)

@@ -10,7 +10,7 @@ from typing import Any
 
 from engine.core._warning_kinds import PROTOCOL, Advice, RunWarning, WarningKind
 from engine.networks._device import Device, DeviceRadio
-from engine.radios.lora import LoRa, Modulation, _title_of
+from engine.radios.lora import LoRa, Modulation, _described, _title_of
 from engine.run._warnings.direct_links import lora_device
 from engine.scenario.scenario import Scenario
 
@@ -46,17 +46,7 @@ def _of_modulation(settings: DeviceRadio, radio: LoRa) -> list[RunWarning]:
         _differs(f"uses {_described(device)}", f"uses {_described(radio)}", values),
         subject="preset",
         advice=Advice("radio", next(iter(changes))),
-    )
-
-
-def _described(radio: LoRa) -> str:
-    """Return the name of the radio's preset, or its values if they are not those of the preset."""
-    used = radio.modulation
-    if used == LoRa(kind="lora", preset=radio.preset).modulation:
-        return f"the preset {_title_of(radio.preset)}"
-    return (
-        f"spreading factor {used.spreading_factor} at {used.bandwidth_hz / 1000:g} kHz (coding rate "
-        f"4/{used.coding_rate}, preamble of {used.preamble_symbols} symbols)"
+        in_form={json.dumps(device.preset): _title_of(device.preset)},
     )
 
 

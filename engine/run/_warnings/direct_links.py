@@ -97,7 +97,8 @@ def of_direct_links(scenario: Scenario, network: Network) -> list[RunWarning]:
     return WarningKind.MISSING_LINKS.of(
         f"The simulation lacks {len(links['missing']):,} of {_described(links['measured'], network, links['node'])}, "
         "so it may deliver far less than the real mesh. If the radio has the device's settings, try a greater "
-        "antenna_height_m in radio.nodes"
+        "antenna_height_m in radio.nodes",
+        in_form={" in radio.nodes": ""},
     )
 
 

@@ -4,6 +4,8 @@ from engine.core._warning_kinds import Advice, RunWarning, WarningKind
 from engine.core.declare import ProtocolSpec
 from engine.radios.radio import Radio
 
+_AS_SWITCH = {" is false": " is off", "Set it to true": "Turn it on", "set acks": "set radio.acks"}
+
 
 def feature_warnings(spec: ProtocolSpec, radio: Radio) -> list[RunWarning]:
     """Return warnings if `channel_busy` lacks carrier sense, or `send_failed` lacks acknowledgements."""
@@ -11,12 +13,14 @@ def feature_warnings(spec: ProtocolSpec, radio: Radio) -> list[RunWarning]:
     if spec.nodes.senses_carrier and radio.shares_medium and not getattr(radio, "carrier_sense", True):
         found += WarningKind.NO_CARRIER_SENSE.of(
             f"{spec.title} uses self.channel_busy(), which senses no other node because radio.carrier_sense is false. "
-            f"{_turning_on('carrier_sense', radio)}. A class that chooses its own waiting times can set own_backoff = True"
+            f"{_turning_on('carrier_sense', radio)}. A class that chooses its own waiting times can set own_backoff = True",
+            in_form=_AS_SWITCH,
         )
     if spec.nodes.handles_failures and radio.shares_medium and not getattr(radio, "acks", True):
         found += WarningKind.NO_ACKS.of(
             f"{spec.title} has send_failed, which is not called for lost frames because radio.acks is false. "
-            f"{_turning_on('acks', radio)}"
+            f"{_turning_on('acks', radio)}",
+            in_form=_AS_SWITCH,
         )
     return found
 

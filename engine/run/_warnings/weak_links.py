@@ -27,6 +27,7 @@ from engine.scenario.scenario import Scenario
 
 ROUTES_FACTOR = 2.5
 """Imperfect links take longer to be accepted than perfect links, and then routes form and subscriptions spread."""
+_AS_SWITCH = {'set link_selection to "off"': "turn off link_selection", " in the scenario": ""}
 
 
 def usable(made: Setup, quality_in: float | None = None) -> Network:
@@ -131,6 +132,7 @@ def early_warnings(made: Setup, scenario: Scenario) -> list[RunWarning]:
         f"leave the start out of the metrics with warmup_s, or {other_remedy}",
         params=[name],
         advice=advice,
+        in_form=_AS_SWITCH,
     )
 
 
@@ -170,7 +172,9 @@ def _of_links(made: Setup) -> list[RunWarning]:
     not_selected = "" if made.selected or not made.scenario.mobility.moves else selection_note(made)
     return [
         *_of_threshold(made),
-        *WarningKind.NO_LINK_SELECTION.of(not_selected, params=_selectable(made) if not_selected else ()),
+        *WarningKind.NO_LINK_SELECTION.of(
+            not_selected, params=_selectable(made) if not_selected else (), in_form=_AS_SWITCH
+        ),
         *weak_routes(made),
     ]
 

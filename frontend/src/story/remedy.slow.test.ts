@@ -21,9 +21,10 @@ vi.mock('../util/media.svelte', () => ({ media: {} }))
 vi.mock('../util/theme.svelte', () => ({ theme: {} }))
 vi.mock('../wire/api', () => ({ api: { demos: () => new Promise(() => {}) } }))
 
-const { cases, served } = printedBy('tests.backend.warning_advice') as {
+const { cases, served, words } = printedBy('tests.backend.warning_advice') as {
   cases: { case: string; scenario: Scenario; warning: WarningDetail }[]
   served: Parameters<typeof offersOf>
+  words: Record<string, string>
 }
 const offers = offersOf(...served)
 const SECTIONS = { network: 'Networks', protocol: 'Protocols', radio: 'Radios', traffic: 'Kinds of traffic' }
@@ -42,6 +43,12 @@ function panelOf(scenario: Scenario): string {
 
 it('has a case for every kind of warning', () => {
   expect(new Set(cases.map(({ warning }) => warning.kind))).toEqual(new Set(SHAPES.WarningDetail.kind.is))
+})
+
+it('has the same titles in the warnings and in the form of each radio', () => {
+  const fields = offers.models.flatMap((model) => model.fields)
+  expect(fields.length).toBeGreaterThan(20)
+  expect(fields.map(({ name }) => words[`radio.${name}`])).toEqual(fields.map(({ title }) => title))
 })
 
 describe.each(cases)('the warning $warning.kind $case', ({ scenario, warning }) => {

@@ -3151,7 +3151,7 @@ export interface Voted {
   answer: string[] | null;
 }
 
-/** A warning about a run. Its text has the titles of the protocol's parameters instead of their names. */
+/** A warning about a run. Its text has the titles of the forms instead of the names of fields. */
 export interface WarningDetail {
   /** complete sentences for a reader; the wording may change in any version */
   text: string;

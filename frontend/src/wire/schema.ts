@@ -5,6 +5,7 @@
 import { capitalise } from '../util/format'
 import { checkNumber } from '../util/numberRange'
 import type { NumberRange } from '../util/numberRange'
+import { TITLES } from './titles.gen'
 
 /** Where the constants of `if` hold, `then` changes the properties, and otherwise `else`. `false` removes a property. */
 interface Branch {
@@ -84,45 +85,14 @@ export interface SchemaField extends Required<NumberRange> {
 /** How many nodes, which share of all, those with these ids, or with ids that begin so: "b*". */
 export type Chosen = number | { share: number } | readonly string[] | string
 
-/** Units by the ending of a name, the longer endings first. */
-const UNITS: [string, string][] = [
-  ['_m_per_s', 'm/s'],
-  ['_per_s', '/s'],
-  ['_s', 's'],
-  ['_dbm', 'dBm'],
-  ['_db', 'dB'],
-  ['_bps', 'bit/s'],
-  ['_bytes', 'bytes'],
-  ['_hz', 'Hz'],
-  ['_mah', 'mAh'],
-  ['_ma', 'mA'],
-  ['_m', 'm'],
-]
-
-/** Abbreviations in documents. */
-const SPELLED: Record<string, string> = {
-  tx: 'transmit power',
-  acks: 'acknowledgements',
-  ack: 'acknowledgement',
-  cca: 'clear channel',
-}
-
-/** Titles of names that are not words. */
-const NAMED: Record<string, { title: string; unit: string }> = {
-  n: { title: 'Nodes', unit: '' },
-  Z: { title: 'Zones per side', unit: '' },
-  mac: { title: 'Medium access', unit: '' },
-  cols: { title: 'Columns', unit: '' },
-  t: { title: 'Time', unit: 's' },
-  warmup_s: { title: 'Warm-up', unit: 's' },
-  zipf: { title: 'Zipf exponent', unit: '' },
-}
+const SPELLED: Readonly<Record<string, string>> = TITLES.spelled
+const NAMED: Readonly<Record<string, readonly [string, string]>> = TITLES.named
 
 /** Splits a property name into a title and a unit: `carrier_sense_dbm` gives "Carrier sense" and "dBm". */
 export function titleOf(name: string): { title: string; unit: string } {
   const named = NAMED[name]
-  if (named) return named
-  const [ending, unit] = UNITS.find(([end]) => name.endsWith(end)) ?? ['', '']
+  if (named) return { title: named[0], unit: named[1] }
+  const [ending, unit] = Object.entries(TITLES.units).find(([end]) => name.endsWith(end)) ?? ['', '']
   const words = name.slice(0, name.length - ending.length).split('_')
   const title = words.map((word) => SPELLED[word] ?? word).join(' ')
   return { title: capitalise(title), unit }

@@ -45,10 +45,17 @@ def test_less_noise_removes_no_measured_link(mac, links):
 def test_measured_links_below_the_sensitivity_are_counted_and_named():
     """Long Fast receives down to -17.5 dB, and Medium Fast down to -12.5 dB."""
     topology = chain(5, -18, -13, -19, -14, -17.5)
-    assert "preset long-fast" in (text := warned(mesh(topology))["weak-links"])
-    assert "2 of 6 (1–2, 3–4)" in text
-    assert "5 of 6 (1–2, 2–3, 3–4, …)" in warned(mesh(topology, preset="medium-fast"))["weak-links"]
-    assert "sensitivity of -95.0 dBm: 1 of 2" in warned(mesh(chain(20, 4), kind="log-distance"))["weak-links"]
+    text = warned(mesh(topology))["weak-links"]
+    assert text.startswith("2 of 6 measured links are too weak for the preset Long Fast, so")
+    assert ": 1–2 at −18 dB, 3–4 at −19 dB. " in text
+    text = warned(mesh(topology, preset="medium-fast"))["weak-links"]
+    assert text.startswith("5 of 6 measured links are too weak for the preset Medium Fast, so")
+    assert ": 1–2 at −18 dB, 2–3 at −13 dB, 3–4 at −19 dB and 2 more. " in text
+    text = warned(mesh(chain(20, 4), kind="log-distance"))["weak-links"]
+    assert text.startswith("The link 1–2, measured at 4 dB, is too weak for noise of")
+    assert "sensitivity of -95.0 dBm" in text
+    assert "too weak for spreading factor 7 at" in warned(mesh(topology, spreading_factor=7))["weak-links"]
+    assert "measured at −140 dBm," in warned(mesh(pair(rssi=[[-145, -140]])))["weak-links"]
     assert not warned(mesh(pair(snr=[[0, -19]])))
 
 

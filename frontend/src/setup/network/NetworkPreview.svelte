@@ -8,6 +8,7 @@
   import { RADIO_RANGE } from '../../util/numberRange'
   import { quantityText } from '../../util/units'
   import { api } from '../../wire/api'
+  import { TITLES } from '../../wire/titles.gen'
   import type { Draft } from '../draft.svelte'
   import type { FileNetwork } from './fileNetwork.svelte'
   import FileNotes from './FileNotes.svelte'
@@ -64,8 +65,13 @@
 <FileNotes {notes} />
 {#if topology.trace}
   <div class="fields">
-    <NumberField label="Start in the trace" unit="s" {...TRACE_START} bind:value={file.start} />
-    <NumberField label="Speed of the trace" {...TRACE_SPEED} bind:value={file.speed} />
+    <NumberField
+      label={TITLES.labels['topology.trace.start_s']}
+      unit="s"
+      {...TRACE_START}
+      bind:value={file.start}
+    />
+    <NumberField label={TITLES.labels['topology.trace.speed']} {...TRACE_SPEED} bind:value={file.speed} />
   </div>
   <p class="help" data-testid="trace-changes">
     {changesText(topology.trace, file.start ?? 0, file.speed ?? 1, TRAFFIC_S)}

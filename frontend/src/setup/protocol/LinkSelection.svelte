@@ -1,6 +1,7 @@
 <!-- Shows the switch for automatic link selection, and the values that the engine chooses. -->
 <script lang="ts">
   import { andList } from '../../util/format'
+  import { TITLES } from '../../wire/titles.gen'
   import type { ProtocolChoice } from './protocolChoice.svelte'
 
   let { choice }: { choice: ProtocolChoice } = $props()
@@ -15,7 +16,7 @@
 <div data-testid="link-selection">
   <label class="check">
     <input id="param-link_selection" type="checkbox" bind:checked={choice.selectsLinks} />
-    Select links automatically
+    {TITLES.labels.link_selection}
   </label>
   <p class="help">
     {#if !choice.selectsLinks}

@@ -7,6 +7,7 @@
   import NumberField from '../../ui/NumberField.svelte'
   import Warning from '../../ui/Warning.svelte'
   import type { DirectLinks } from '../../wire/messages.gen'
+  import { titleOf } from '../../wire/schema'
   import type { Draft } from '../draft.svelte'
   import type { Preflight } from '../preflight.svelte'
   import { HEIGHT } from './antennaHeight'
@@ -26,7 +27,7 @@
 {#if radio.asksHeight}
   <NumberField
     id="radio-antenna_height_m"
-    label="Antenna height"
+    label={titleOf('antenna_height_m').title}
     unit="m"
     help="Of all nodes"
     {...HEIGHT}

@@ -65,7 +65,10 @@
     </div>
   {/if}
   {#if hasUnfitNetwork}<OtherNetworks {draft} />{/if}
-  {#each estimate?.warnings ?? [] as warning, k (k)}<p class="help warned">{warning}</p>{/each}
+  {#each estimate?.warnings ?? [] as warning, k (k)}
+    <!-- The warnings about the runs come first, and only they have details. -->
+    <p class="help warned">{estimate?.warning_details[k]?.text ?? warning}</p>
+  {/each}
   <ErrorMessage problem={draft.problem} />
 </div>
 

@@ -1,0 +1,60 @@
+// Written by tools/gen_wire.py from backend/_catalogue/_field_titles.py. Do not edit.
+/* eslint-disable */
+
+export const TITLES = {
+  "units": {
+    "_m_per_s": "m/s",
+    "_per_s": "/s",
+    "_s": "s",
+    "_dbm": "dBm",
+    "_dbi": "dBi",
+    "_db": "dB",
+    "_bps": "bit/s",
+    "_bytes": "bytes",
+    "_hz": "Hz",
+    "_mah": "mAh",
+    "_ma": "mA",
+    "_m": "m"
+  },
+  "spelled": {
+    "tx": "transmit power",
+    "acks": "acknowledgements",
+    "ack": "acknowledgement",
+    "cca": "clear channel"
+  },
+  "named": {
+    "n": [
+      "Nodes",
+      ""
+    ],
+    "Z": [
+      "Zones per side",
+      ""
+    ],
+    "mac": [
+      "Medium access",
+      ""
+    ],
+    "cols": [
+      "Columns",
+      ""
+    ],
+    "t": [
+      "Time",
+      "s"
+    ],
+    "warmup_s": [
+      "Warm-up",
+      "s"
+    ],
+    "zipf": [
+      "Zipf exponent",
+      ""
+    ]
+  },
+  "labels": {
+    "link_selection": "Select links automatically",
+    "topology.trace.start_s": "Start in the trace",
+    "topology.trace.speed": "Speed of the trace"
+  }
+} as const;
