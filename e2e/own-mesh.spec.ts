@@ -11,9 +11,9 @@ import {
   openCondition,
   openMesh,
   setupPanel,
-  story,
 } from './page.ts'
 import { entry, startRun } from './setup.ts'
+import { story } from './story.ts'
 
 const LINKS =
   'source,target,snr\nmast,mill,4.75\nmill,mast,1.5\nmill,farm,-12.5\nfarm,mill,-14\nfarm,shed,0\nshed,wood,-19\n'
