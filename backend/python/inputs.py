@@ -26,7 +26,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_whole
 from engine.documents.wording import one_of
 from engine.networks.explicit import Explicit
-from engine.networks.formats.ratios import _NEEDS_MEASURED
+from engine.networks.formats._notes import kind_of
 from engine.networks.topology import load_topology
 from engine.radios.registry import load_radio
 
@@ -142,7 +142,7 @@ class Inputs:
             log.info("%s: %s", file.name, loaded.read_as)
         for note in without_offer(loaded.notes) if self._makes_links else loaded.notes:
             # The advice to use the measured radio is unnecessary if the scenario uses it already.
-            if not (self._is_measured and note == _NEEDS_MEASURED):
+            if not (self._is_measured and kind_of(note) == "needs-measured"):
                 self._warn(f"{file.name}: {with_keywords(note)}")
         parts = {"topology": loaded.topology, "mobility": loaded.mobility}
         return {name: _dump(part) for name, part in parts.items() if part is not None}

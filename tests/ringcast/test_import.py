@@ -17,10 +17,10 @@ def python(code, folder):
 
 
 def loaded(code, folder):
-    """Return the top-level packages that a new process has loaded after importing ringcast and running `code`."""
+    """Return the modules that a new process has loaded after importing ringcast and running `code`."""
     done = python(f"import sys, ringcast; {code}; print(*sys.modules)", folder)
     assert done.returncode == 0, done.stderr
-    return {name.partition(".")[0] for name in done.stdout.split()}
+    return set(done.stdout.split())
 
 
 @pytest.mark.slow
@@ -34,7 +34,15 @@ def test_importing_ringcast_loads_no_large_library_and_no_server_code(tmp_path):
 
 @pytest.mark.slow
 def test_a_small_run_imports_neither_numba_nor_pandas(tmp_path):
-    assert loaded("ringcast.run('psvr-fig5').report", tmp_path) & HEAVY <= {"tqdm"}
+    code = "ringcast.run('psvr-fig5').report; ringcast.run(protocol='psvr', topology='mesh-17', duration_s=1)"
+    modules = loaded(code, tmp_path)
+    assert modules & HEAVY <= {"tqdm"}
+    readers = {
+        "engine.networks.formats.registry",
+        "engine.networks.formats.tables",
+        "engine.mobility.formats",
+    }
+    assert modules & {*readers, "engine.sweeps"} == set()
 
 
 def test_every_exported_name_resolves_and_an_unknown_name_does_not():
