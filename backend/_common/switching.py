@@ -12,8 +12,10 @@ import subprocess
 import sys
 import tempfile
 import time
+import timeit
 from collections.abc import Callable, Mapping
 from contextlib import suppress
+from functools import cache
 from pathlib import Path
 
 from backend._common.unwatched import needs_layout, start_run
@@ -28,7 +30,8 @@ from engine.scenario.scenario import Scenario, as_document
 EVENTS_PER_SLICE = {"interpreted": 50_000, "compiled": 2_000_000}
 """Events between two updates of the progress line."""
 READY_S: dict[Place, float] = {"loaded": 0.1, "cached": 0.5, "missing": 10.0}
-"""About how long the compiled engine needs to get ready."""
+"""About how long the compiled engine needs to get ready, on a machine that needs `_PROBE_S` for `_slowness`."""
+_PROBE_S = 0.0025
 BACKGROUND_S = 4.0
 """No protocol is compiled sooner, so a shorter run starts no second process."""
 REPLAY = 0.15
@@ -119,6 +122,7 @@ def _take_over(run: Run, code: Code, left_s: float, has_free_core: bool) -> Run 
     """
     if left_s <= READY_S["loaded"]:
         return None
+    left_s /= _slowness()
     if (availability := code.place()) != "missing":
         if left_s <= READY_S[availability]:
             return None
@@ -135,6 +139,13 @@ def _take_over(run: Run, code: Code, left_s: float, has_free_core: bool) -> Run 
         return None
     clear_progress()
     return start_run(run.scenario, "none", "compiled", "engine")
+
+
+@cache
+def _slowness() -> float:
+    """Return how many times longer than `READY_S` says this machine needs, by timing a fixed piece of Python code."""
+    probes_s = timeit.repeat("{k: str(k) for k in range(1000)}", timer=time.thread_time, repeat=3, number=20)
+    return max(1.0, min(probes_s) / _PROBE_S)  # the clock of Windows is too coarse to time the probe
 
 
 class _NotCompiled(Interruption):

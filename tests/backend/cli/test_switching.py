@@ -36,6 +36,7 @@ def new_process(monkeypatch):
     monkeypatch.setattr(engine_choice, "_loaded", set())
     monkeypatch.setattr(engine_choice, "_interpreted", Counter())
     monkeypatch.setattr(switching, "_compilers", {})
+    monkeypatch.setattr(switching, "_slowness", lambda: 1.0)
 
 
 @pytest.fixture
@@ -122,13 +123,17 @@ def test_a_run_that_turns_out_long_switches_to_cached_compiled_code(monkeypatch,
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("slice_s", "engine"), [(0.3, "interpreted"), (2.0, "compiled")])
+@pytest.mark.parametrize(
+    ("slice_s", "slowness", "engine"),
+    [(0.3, 1, "interpreted"), (2.0, 1, "compiled"), (2.0, 5, "interpreted")],
+)
 @pytest.mark.parametrize(("cores", "wall_s"), [(1, 0.0), (2, 60.0)])
 def test_without_a_free_core_a_protocol_is_compiled_only_if_that_shortens_the_run(
-    monkeypatch, cache, capsys, slice_s, engine, cores, wall_s
+    monkeypatch, cache, capsys, slice_s, slowness, engine, cores, wall_s
 ):
     cache.note.touch()
     monkeypatch.setattr(switching, "cores", lambda: cores)
+    monkeypatch.setattr(switching, "_slowness", lambda: slowness)
     assert played(monkeypatch, slice_s, wall_s) == engine
     assert ("Compiling PSVR" in capsys.readouterr().err) == (engine == "compiled")
     assert not switching._compilers
