@@ -143,16 +143,16 @@ def test_an_exception_in_a_run_is_recorded_in_its_row_instead_of_raised(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("watched", [True, False])
+@pytest.mark.parametrize(("watched", "is_long"), [(True, True), (True, False), (False, True)])
 def test_a_running_sweep_writes_early_statistics_only_if_it_has_a_summary_callback(
-    session, tmp_path, monkeypatch, watched
+    session, tmp_path, monkeypatch, watched, is_long
 ):
     partial = []
-    monkeypatch.setattr("spark_batch.job.SHORT_S", 0.0)
+    monkeypatch.setattr("spark_batch.job.SHORT_S", 0.0 if is_long else 1e6)
     monkeypatch.setattr("spark_batch.job._PartialSummaries.MIN_INTERVAL_S", 0.01)
     monkeypatch.setattr("spark_batch.job._PartialSummaries.UNWATCHED_S", 1e6)
     monkeypatch.setattr(Summaries, "write_partial", lambda _, done, *__, **___: partial.append(done))
     out = folder(tmp_path, sweep(axes=[], compare=None, repetitions=6))
     Job(session, out, "early", on_summary=(lambda: None) if watched else None).play()
-    assert bool(partial) == watched
+    assert bool(partial) == (watched and is_long)
     assert out.read_summary()["runs_done"] == 6

@@ -112,7 +112,7 @@ class Version:
         return self.command("sweep", "-", "--out", out, "--master", "local[2]", document=SWEEP)
 
     def first_dots(self) -> Took:
-        """Start a server, and measure the time from the click that starts a sweep to the sweep's first statistics."""
+        """Start a server, and measure the time from the click that starts a sweep to the sweep's first finished runs."""
         with self._start(("serve", "--port", "0"), False, stdout=subprocess.PIPE) as server:
             try:
                 assert server.stdout is not None
@@ -135,14 +135,13 @@ def _watch(pid: int, cpu_s: dict[int, float], ended: threading.Event) -> None:
 
 
 async def _click(browser: Browser) -> Took:
-    """Start a sweep as the web UI does, and return the time until its first statistics are available."""
+    """Start a sweep as the web UI does, and return the time until its first runs can be drawn."""
     # The form asks for an estimate, which lets the server start Spark while the user is still choosing.
     await browser.ask("api/sweeps/estimate", SWEEP)
     await asyncio.sleep(CHOOSING_S)
     begin = time.perf_counter()
     job = await browser.ask("api/sweeps", SWEEP)
-    # `summary_version` is 0 until the first statistics exist.
-    while not job["summary_version"] and job["state"] in ("queued", "running"):
+    while not job["done"] and job["state"] in ("queued", "running"):
         await asyncio.sleep(POLL_S)
         job = await browser.ask(f"api/sweeps/{job['id']}")
     if job["state"] == "failed":
