@@ -25,15 +25,16 @@ def subject(event: Event) -> Mapping[str, Any]:
 
 def matches(wanted: Mapping[str, Any], content: Mapping[str, Any]) -> bool:
     """Return whether the content satisfies each attribute of the filter: an exact value, a range or a topic prefix."""
+    return all(name in content and _fits(want, content[name]) for name, want in wanted.items())
 
-    def fits(want: Any, value: Any) -> bool:
-        if isinstance(want, list):
-            return bool(want[0] <= value <= want[1])
-        if isinstance(want, str) and want.endswith("/#"):
-            return f"{value}/".startswith(want[:-1])
-        return bool(want == value)
 
-    return all(name in content and fits(want, content[name]) for name, want in wanted.items())
+def _fits(want: Any, value: Any) -> bool:
+    """Return whether a value satisfies one attribute of a filter."""
+    if isinstance(want, list):
+        return bool(want[0] <= value <= want[1])
+    if isinstance(want, str) and want.endswith("/#"):
+        return f"{value}/".startswith(want[:-1])
+    return bool(want == value)
 
 
 def components(nodes: Iterable[str], links: Iterable[Link]) -> dict[str, str]:
@@ -186,18 +187,20 @@ class Model:
     def _request(self, event: Event) -> None:
         """Record a subscription, an unsubscription, or a publication with its expected receivers."""
         t, node, about = event["t"], event["node"], subject(event)
-        existing = [s for s in self.active() if (s.node, s.wanted) == (node, about)]
         if event["do"] == "publish":
             component = self.parts()
-            matching = [s for s in self.active() if s.node != node and matches(s.wanted, about)]
+            wanting = [s for s in self.active() if matches(s.wanted, about)]
+            matching = [s for s in wanting if s.node != node]
             # If the publisher is a client that is cut off from its router, no other node has to get the publication.
             if node in self.home and component.get(self.home[node]) != component[node]:
                 matching = []
             reachable = tuple(s for s in matching if component.get(s.node) == component[node])
             unreachable = tuple(s for s in matching if component.get(s.node) != component[node])
-            own = tuple(s for s in self.active() if s.node == node and matches(s.wanted, about))
+            own = tuple(s for s in wanting if s.node == node)
             self.publications.append(Expectation(t, node, about, reachable, self.needs(), unreachable, own))
-        elif event["do"] == "subscribe" and not existing:
+            return
+        existing = [s for s in self.active() if (s.node, s.wanted) == (node, about)]
+        if event["do"] == "subscribe" and not existing:
             self.subscriptions.append(Subscription(node, about, t))
         elif event["do"] == "unsubscribe" and existing:
             existing[0].end = t
