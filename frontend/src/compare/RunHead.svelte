@@ -1,5 +1,6 @@
 <!-- Shows the title of a compared run above its map, with its battery life or the transmissions that the publication took. -->
 <script lang="ts">
+  import { untrack } from 'svelte'
   import { protocolColors } from '../canvas/protocolColors'
   import { theme } from '../util/theme.svelte'
   import Icon from '../ui/Icon.svelte'
@@ -10,6 +11,7 @@
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import type { Run } from '../run/run.svelte'
+  import { offerCaption } from '../state/captions.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { comparable } from './known'
   import { headlineOf } from '../run/measures/headlineWords'
@@ -48,6 +50,18 @@
   const deliveries = $derived(publication && comparable(publication, comparison.runs.map(shownPublication)))
   const news = $derived(
     life?.doubt || newsOf(of.headline && headlineOf(of.headline.facts), deliveries, roomy, sameParts),
+  )
+
+  const value = $derived(life?.value ?? (figure === undefined ? '–' : count(figure)))
+  const label = $derived(
+    life?.label ?? soFar(figure === 1 ? 'transmission' : 'transmissions', publication?.final ?? false),
+  )
+  offerCaption(
+    untrack(() => of),
+    () => ({
+      title,
+      text: [behind ? 'catching up' : `${value} ${label}`, problem, news].filter(Boolean).join(' · '),
+    }),
   )
 
   function askWhy(): void {
@@ -90,10 +104,8 @@
       <b aria-hidden="true">…</b>
       <span>catching up</span>
     {:else}
-      <b>{life?.value ?? (figure === undefined ? '–' : count(figure))}</b>
-      <span>
-        {life?.label ?? soFar(figure === 1 ? 'transmission' : 'transmissions', publication?.final ?? false)}
-      </span>
+      <b>{value}</b>
+      <span>{label}</span>
       {#if publication && !life}<button class="link" onclick={askWhy}>Why?</button>{/if}
     {/if}
   </p>

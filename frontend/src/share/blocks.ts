@@ -16,7 +16,7 @@ export interface Span {
 
 export const space = (width: number, height: number): Block => ({ size: { width, height }, draw() {} })
 
-const most = (blocks: readonly Block[], side: 'width' | 'height'): number =>
+export const most = (blocks: readonly Block[], side: 'width' | 'height'): number =>
   Math.max(0, ...blocks.map(({ size }) => size[side]))
 
 /** Lines blocks up along one side, with a gap between them. Blocks without a height are left out. */

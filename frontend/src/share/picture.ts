@@ -3,10 +3,9 @@ import { OVERLAYS } from '../canvas/overlay/overlays'
 import { protocolColors } from '../canvas/protocolColors'
 import { SvgContext } from '../canvas/svg'
 import { readTheme } from '../canvas/theme'
-import { sendsText } from '../run/measures/outcome'
 import { nodeCount } from '../run/model'
 import { run, type Run } from '../run/run.svelte'
-import { captionFrom, type Caption } from '../state/captions.svelte'
+import { captionFrom, type Caption, type CaptionSource } from '../state/captions.svelte'
 import { comparison } from '../state/comparison.svelte'
 import { legendOf } from '../state/legend'
 import { ui } from '../state/openPanels.svelte'
@@ -32,11 +31,12 @@ const measure: Measure = (text, font) => {
   return ruler.measureText(text).width
 }
 
-const isPreviewed = (): boolean => sketches.current !== null && sketches.current === sketches.preview
+const sourceOf = (): CaptionSource =>
+  ui.why !== null ? 'why' : sketches.current && sketches.current === sketches.preview ? 'preview' : 'story'
 
 /** Returns the words about what the maps draw. The introduction has no story line. */
 const captionOf = (): Caption =>
-  captionFrom(ui.why !== null ? 'why' : isPreviewed() ? 'preview' : 'story') ?? {
+  captionFrom(sourceOf()) ?? {
     title: run.scenario?.name || run.protocol?.title || 'Ringcast',
     text: '',
   }
@@ -48,13 +48,13 @@ function panelOf(map: Block, shown: Run, { publication, receivers }: Caption): P
   const publications = shown.publications.filter(({ number }) => number === drawn || number === publication)
   const sketched = sketches.of(shown) && receivers
   const listings = sketched
-    ? [listingsOf(sketched, name, isPreviewed())]
+    ? [listingsOf(sketched, name, sourceOf())]
     : publications.map((p) => listingsOf(receiversOf(p), name))
   if (shownMaps.size < 2) return { map, listings }
   const { runs } = comparison
   const protocols = runs.map(({ protocol }) => protocol?.name ?? '')
   const color = protocolColors(protocols, theme.name)[runs.indexOf(shown)] ?? ''
-  const text = sketched || !publications[0] ? '' : sendsText(publications[0])
+  const text = captionFrom(shown)?.text ?? ''
   return { map, listings, heading: { title: comparison.titleOf(shown), color, text } }
 }
 

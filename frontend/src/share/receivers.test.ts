@@ -38,7 +38,7 @@ it('names each subscriber once, by what has become of the publication there', ()
 })
 
 it('words a preview as a possibility, with the names of the nodes', () => {
-  expect(said({ ...NOBODY, arrived: ['1'], missed: ['2'] }, (id) => `R${id}`, true)).toEqual([
+  expect(said({ ...NOBODY, arrived: ['1'], missed: ['2'] }, (id) => `R${id}`, 'preview')).toEqual([
     'Publisher: R0, on the channel “news”.',
     '1 subscriber would miss it: R2.',
     '1 subscriber would get it: R1.',

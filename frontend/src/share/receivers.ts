@@ -1,6 +1,6 @@
 /** Names the publisher and the subscribers below a saved picture, because a large map has no room for their names. */
 import { missedBy } from '../run/measures/misses'
-import type { Receivers } from '../state/captions.svelte'
+import type { CaptionSource, Receivers } from '../state/captions.svelte'
 import { andList, called, count, plural, secondsText } from '../util/format'
 import type { Publication } from '../wire/messages.gen'
 
@@ -26,7 +26,7 @@ const inOrder = new Intl.Collator('en', { numeric: true }).compare
 export function listingsOf(
   of: Receivers & Partial<Pick<Publication, 't' | 'is_by_subscriber'>>,
   name: (id: string) => string,
-  isPreview = false,
+  source: CaptionSource = 'story',
 ): Listing[] {
   const groups: [ids: string[], real: string, previewed: string][] = [
     [of.missed, 'missed it', 'would miss it'],
@@ -43,7 +43,10 @@ export function listingsOf(
     const names = ids.map(name).toSorted(inOrder)
     const more = names.length - MOST_NAMED
     const list = more > 1 ? andList([...names.slice(0, MOST_NAMED), `${count(more)} more`]) : called(...names)
-    const lead = `${plural(ids.length, 'subscriber')} ${isPreview ? previewed : real}:`
+    // The map of an explanation shows an earlier moment than its result.
+    const isLater = source === 'why' && (all === of.missed || all === of.arrived)
+    const result = source === 'preview' ? previewed : isLater ? `${real} in the end` : real
+    const lead = `${plural(ids.length, 'subscriber')} ${result}:`
     return ids.length ? [{ lead, text: `${list}.`, isMiss: all === of.missed }] : []
   })
   const publisher = [

@@ -4,7 +4,7 @@ import { paintIcon } from '../canvas/paint'
 import type { Theme } from '../canvas/theme'
 import type { LegendEntry } from '../state/sketches.svelte'
 import { sumBy } from '../util/lists'
-import { backed, column, padded, paragraph, row, space, wrapped } from './blocks'
+import { backed, column, most, padded, paragraph, row, space, wrapped } from './blocks'
 import type { Block, Measure, Span } from './blocks'
 import type { Listing } from './receivers'
 
@@ -75,7 +75,7 @@ export function sheetOf(
   const headings = panels.map((panel) => {
     const { heading: of } = panel
     const spans = of ? [span(of.title, 16, 650, of.color), span(of.text, 14)] : []
-    return padded(written(spans, roomOf(panel)), MARGIN, 8)
+    return padded(column(spans.map((one) => written([one], roomOf(panel)))), MARGIN, 8)
   })
   const headingPx = Math.max(0, ...headings.map(({ size }) => size.height))
   const runs = panels.map((panel, k) =>
@@ -86,7 +86,10 @@ export function sheetOf(
     ]),
   )
   const perRow = runs.length > 2 && sumBy(runs, ({ size }) => size.width) > WIDEST ? 2 : runs.length
-  const maps = column([row(runs.slice(0, perRow)), row(runs.slice(perRow))])
+  const tiled = runs.map((one) => backed(one, color.paper, { width: 0, height: most(runs, 'height') }))
+  // The gaps between the runs show the colour of a line.
+  const grid = column([row(tiled.slice(0, perRow), 1), row(tiled.slice(perRow), 1)], 1)
+  const maps = backed(grid, color.line)
   const body = row([
     maps,
     backed(padded(air, 0, 8), color.panel, { width: 0, height: air.size.height && maps.size.height }),

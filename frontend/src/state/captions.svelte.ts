@@ -1,4 +1,5 @@
-/** Holds the words that a saved picture takes from the story line, from *Why?* and from a preview. */
+/** Holds the words that a saved picture takes from the story line, *Why?*, a preview and the heads of compared runs. */
+import type { Run } from '../run/run.svelte'
 import type { PreviewOutcome } from '../wire/messages.gen'
 
 /** A publisher and its subscribers, by id. */
@@ -19,7 +20,8 @@ export interface Caption {
   receivers?: Receivers | undefined
 }
 
-export type CaptionSource = 'story' | 'why' | 'preview'
+/** A run stands for its head in a comparison. */
+export type CaptionSource = 'story' | 'why' | 'preview' | Run
 
 const sources = new Map<CaptionSource, () => Caption | null>()
 
