@@ -118,7 +118,7 @@ export function sheetOf(
     written([span(facts, 12, 400, color['ink-3'])], room, 16),
   ]
   const head = backed(padded(column(above, 4), MARGIN, 14), color.panel, { width, height: least.head })
-  const foot = backed(column([tint, padded(column(below, 8), MARGIN, 12)]), color.panel, {
+  const foot = backed(column([padded(tint, 0, 6), padded(column(below, 8), MARGIN, 12)]), color.panel, {
     width,
     height: least.foot,
   })

@@ -78,6 +78,9 @@
       <span class="mute">at {secondsText(publication.t)}</span>
     </h2>
     {#if air}
+      {#if comparison.compares && tracks().length < 2}
+        <p class="mute" data-saved="air">This is the run with {comparison.titleOf(shown)}.</p>
+      {/if}
       {#if moved}<p data-saved="air"><b>{moved}</b></p>{/if}
       {#if !air.sleep}<p class="mute" data-saved="air">
           {frameTimeText(air)}
