@@ -2,6 +2,7 @@
 import { checkInBothThemes, violations } from './axe.ts'
 import { test } from './fixtures.ts'
 import { closeDrawer, drawer, expect, openSession, speed, until } from './page.ts'
+import { lettersOf, savedSvg } from './saved.ts'
 import { stepCard, whyDetails, whyLink } from './story.ts'
 import { pause, stepTo, timeButton } from './time.ts'
 
@@ -48,12 +49,28 @@ test('the air view and the card of Why? explain a collision of hidden terminals 
     await checkInBothThemes(page, 'air view')
     await chart.press('Escape')
     await expect(said).toContainText(COLLISION)
+  })
+
+  await test.step('a saved picture has the story line, the legend, the names and the open air view', async () => {
+    await expect(page.getByTestId('sentence')).toContainText('missed')
+    await expect(page.getByTestId('symbols')).toContainText('sent')
+    const svg = await savedSvg(page)
+    expect(svg).toMatch(/<title>[^<]*B missed [^<]*<\/title>/)
+    const legend = await page.getByTestId('symbols').locator('> span').allTextContents()
+    const told = [legend.join(''), '1 subscriber missed it: B.', 'The air after C', await said.innerText()]
+    for (const words of told) expect(lettersOf(svg)).toContain(lettersOf(words))
+    expect(svg).not.toMatch(/NaN|undefined|color\(|Point at/)
+    // The bar of the lost frame is hatched, which is a rotated path in amber, in the chart and in its legend.
+    expect(svg.match(/fill="rgb\(239, 163, 0\)" transform="matrix\(0\.7/g)).toHaveLength(
+      await drawer(page).locator('[data-bar=loss]').count(),
+    )
     await closeDrawer(page)
   })
 
   await test.step('the card covers no node, and the details keep the diagram', async () => {
     await whyLink(page).click()
     await expect(stepCard(page).locator('.caption')).toContainText(COLLISION)
+    expect(lettersOf(await savedSvg(page))).toMatch(/Step\dof\d:.*1subscribermisseditintheend:B\./)
     await expect(stepCard(page).locator('.lane')).toHaveCount(3)
     await expect(stepCard(page)).toHaveCSS('opacity', '1')
     await until(page, () => {

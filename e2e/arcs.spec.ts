@@ -1,9 +1,9 @@
 /** Tests the arcs that show a publication's copies outside the ring. */
-import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
 import { clickNode, expect, openSession, speed, until, watcherOf } from './page.ts'
+import { lettersOf, savedSvg } from './saved.ts'
 import { caughtUp, drawn } from './pictures.ts'
 import { pause, play, stepTo } from './time.ts'
 
@@ -53,12 +53,9 @@ test('arcs explain the copies of a publication, and the cause of a duplicate @sl
   })
 
   await test.step('a saved picture has the arcs', async () => {
-    await page.getByRole('button', { name: 'Share' }).click()
-    await page.getByRole('button', { name: 'Picture' }).click()
-    const download = page.waitForEvent('download')
-    await page.getByRole('button', { name: 'SVG' }).click()
-    const svg = readFileSync(await (await download).path(), 'utf8')
-    expect(svg.replaceAll(/<[^>]*>|\s/g, '')).toContain('nosubscriber,sonodeasendsnocopy')
+    const svg = await savedSvg(page)
+    expect(lettersOf(svg)).toContain('nosubscriber,sonodeasendsnocopy')
+    expect(svg).toContain('>Virtual ring:</text>')
     expect(svg).not.toMatch(/NaN|undefined/)
   })
 

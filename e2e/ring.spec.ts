@@ -1,5 +1,4 @@
 /** Tests the picture of the virtual ring and of other structures. */
-import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import {
@@ -14,6 +13,7 @@ import {
   speed,
   until,
 } from './page.ts'
+import { savedSvg } from './saved.ts'
 import { findNode, runCommand } from './palette.ts'
 import { caughtUp, drawn, drawnHealed, openExampleFile as openExample } from './pictures.ts'
 import { expectPane, paneSwitch, showPane } from './stage.ts'
@@ -233,11 +233,7 @@ test('every structure can be shown alone and saved as SVG, and flooding keeps it
     await play(page)
     await showPane(page, 'overlay')
     await expect.poll(() => ids(page, 'overlay')).not.toEqual([])
-    await page.getByRole('button', { name: 'Share' }).click()
-    await page.getByRole('button', { name: 'Picture' }).click()
-    const download = page.waitForEvent('download')
-    await page.getByRole('button', { name: 'SVG' }).click()
-    const svg = readFileSync(await (await download).path(), 'utf8')
+    const svg = await savedSvg(page)
     expect(Number(/width="(\d+)"/.exec(svg)?.[1])).toBeGreaterThan(800)
     expect(svg.match(/<path /g)?.length).toBeGreaterThan(3)
     expect(svg).not.toMatch(/NaN|undefined/)

@@ -262,6 +262,7 @@ test('a run is exported as SVG, PNG, a video and a citation that reproduces its 
   }
   const svg = (await saved('SVG')).toString()
   expect(svg).toContain('<title>Where is the &lt;root&gt;?</title>')
+  expect(svg).toContain('>Where is the &lt;root&gt;?</text>')
   expect(svg.match(/<path /g)?.length).toBeGreaterThan(17)
   expect(svg).not.toMatch(/NaN|undefined/)
   expect((await saved('PNG')).subarray(1, 4).toString()).toBe('PNG')
