@@ -4,13 +4,13 @@
   import { paintBatteryMark } from '../canvas/map/batteryMark'
   import type { TintPainter } from '../canvas/map/scene'
   import { run, type Run } from '../run/run.svelte'
-  import { middleOf, paintTint, tintColors } from '../canvas/map/tint'
+  import { paintTint, tintColors } from '../canvas/map/tint'
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
   import { tinting } from '../state/picture.svelte'
   import { theme } from '../util/theme.svelte'
   import Icon from '../ui/Icon.svelte'
-  import { scaleText, TINTS, tintText, topOf, type Tint } from '../run/tints'
+  import { scaleOf, scaleText, TINTS, tintText, topText, type Scale, type Tint } from '../run/tints'
   import { anySleeps, markTexts, periodText } from './sleeping'
 
   let { tint: chosen }: { tint: Tint } = $props()
@@ -19,13 +19,14 @@
   const values = $derived(
     new Map(comparison.runs.map((one) => [one, one.radioUse?.tint === tint ? one.radioUse.values : []])),
   )
-  const top = $derived(topOf([...values.values()]))
+  const measured_s = $derived((run.radioUse?.t ?? 0) - (run.scenario?.warmup_s ?? 0))
+  const scale = $derived(scaleOf(tint, [...values.values()], measured_s))
   const counted = $derived([...values.values()].some(({ length }) => length))
   const period = $derived(comparison.runs.map((one) => periodText(one.radioUse?.sleep)).find(Boolean))
 
   /** Returns the painter of a track's tint, which on sleeping radios also marks the battery that empties first. */
-  function painterOf(shown: Run, own: readonly number[], end: number): TintPainter {
-    const paint: TintPainter = (ctx, scene) => paintTint(ctx, scene, own, end)
+  function painterOf(shown: Run, own: readonly number[], on: Scale): TintPainter {
+    const paint: TintPainter = (ctx, scene) => paintTint(ctx, scene, own, on)
     const use = shown.radioUse
     const marked = use?.first_empty ?? use?.sleep?.most_awake
     // While all radios have been on equally long, no node is the first.
@@ -48,10 +49,10 @@
     return () => runs.forEach((one) => one.want({ tint: null }))
   })
   $effect(() => {
-    const [byRun, end] = [values, top]
+    const [byRun, on] = [values, scale]
     tinting.now = {
-      caption: scaleText(tint, end),
-      of: (shown) => painterOf(shown, byRun.get(shown) ?? [], end),
+      caption: scaleText(tint, on),
+      of: (shown) => painterOf(shown, byRun.get(shown) ?? [], on),
     }
     return () => (tinting.now = null)
   })
@@ -62,8 +63,8 @@
   <span class="scale">
     <i style:background="linear-gradient(to right, {tintColors(theme.name === 'dark').join()})"></i>
     <span>0</span>
-    {#each [middleOf(top), top] as value, k (k)}
-      <span>{counted ? tintText(tint, value) : '…'}</span>
+    {#each [tintText(tint, scale.middle), topText(tint, scale)] as label, k (k)}
+      <span>{counted ? label : '…'}</span>
     {/each}
   </span>
   <button class="icon" aria-label="Remove the tint" title="Remove the tint" onclick={() => (ui.tint = null)}>

@@ -1,4 +1,5 @@
 /** Shows a value for each node as a coloured disc around it. The node keeps its symbol, on a plain background. */
+import type { Scale } from '../../run/tints'
 import { circle } from '../pen'
 import { mix } from '../theme'
 import { DOTS, LOOK, reachOf, type Scene } from './scene'
@@ -19,22 +20,16 @@ export function tintColors(dark: boolean): string[] {
   })
 }
 
-/**
- * Returns the index of the colour for a value from 0 to `top`. The scale uses the square root, because one busy hub would
- * otherwise make all other nodes look alike.
- */
-export const stepOf = (value: number, top: number): number =>
-  top > 0 ? Math.round(Math.sqrt(Math.min(1, value / top)) * (STEPS - 1)) : 0
-
-/** The value that has the middle colour. */
-export const middleOf = (top: number): number => top / 4
+/** Returns the index of the colour for a value. The scale is a power function, which gives `middle` the middle colour. */
+export const stepOf = (value: number, { middle, top }: Scale): number =>
+  top > 0 ? Math.round(Math.min(1, value / top) ** (1 / Math.log2(top / middle)) * (STEPS - 1)) : 0
 
 /** Paints `values`, by node. A higher value has a wider disc, which lies on top. */
 export function paintTint(
   ctx: CanvasRenderingContext2D,
   scene: Scene,
   values: readonly number[],
-  top: number,
+  scale: Scale,
 ): void {
   const { theme, world, look, sx, sy, r } = scene
   // A removed node has no position, and a node that has just joined has no value yet.
@@ -50,7 +45,7 @@ export function paintTint(
   }
   const colors = tintColors(theme.dark)
   const byStep = colors.map((): number[] => [])
-  for (const v of nodes) byStep[stepOf(values[v]!, top)]!.push(v)
+  for (const v of nodes) byStep[stepOf(values[v]!, scale)]!.push(v)
   byStep.forEach((list, step) => discs(list, colors[step]!, band * (1 + step / STEPS)))
   // Plain nodes have a filling of their own.
   discs(
