@@ -65,6 +65,12 @@ test('the count of measured links follows the antenna height, and the run has th
   await expect(page.getByTestId('warning')).toHaveCount(0)
   await openCondition(page, 'Radio')
   await expect(count).toContainText('2 of 2 measured direct links')
+
+  // On a phone, the list keeps the chosen radio in view, and leaves room for the whole warning.
+  await page.setViewportSize({ width: 390, height: 664 })
+  await expect(entry(page, 'LoRa Medium Fast')).toBeInViewport({ ratio: 0.9 })
+  await setupPanel(page).getByLabel('Antenna height').fill('1')
+  await expect(count.getByTestId('caution')).toBeInViewport({ ratio: 1 })
 })
 
 test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is compared and shared @slow', async ({

@@ -10,9 +10,10 @@ test('sleeping radios deliver after a hurried start-up, and a sweep gets their p
   await openMesh(page)
   const panel = await openCondition(page, 'Radio')
   await entry(page, 'Sleeping radios').click()
-  await panel.getByText('Settings', { exact: true }).click()
-  const first = panel.locator('input[id^=radio]').first()
-  await expect(first).toHaveAccessibleName(/^(Wake|Battery)/)
+  await expect(panel.getByRole('group', { name: 'Radios' }).getByRole('heading')).toHaveCount(4)
+  // The settings are folded, but the interval and the battery stand outside the fold.
+  await expect(panel.getByLabel('Kind')).toBeHidden()
+  await expect(panel.getByLabel(/^Wake interval/)).toBeVisible()
   await panel.getByLabel(/^Battery/).fill('3000')
   await expect(panel).toContainText('sleeps between short wake-ups')
   await expect(panel).toContainText('start-up of 2,000 s')

@@ -23,6 +23,8 @@ class RadioFacts(NamedTuple):
     kind: str
     label: str
     """Names the model in the title of a compared run."""
+    family: str
+    """The heading under which the set-up panel lists the presets."""
     phrase: str
     """Ends the sentence "PSVR on a grid with …", unless one of the `phrases` matches."""
     phrases: Sequence[Phrase]

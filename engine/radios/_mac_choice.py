@@ -37,6 +37,8 @@ class MacSettings(NamedTuple):
     """What the web UI offers, by the `kind` of each radio model that has this MAC. The setting `mac` is added."""
     label: str = ""
     """Names the MAC in the title of a compared run. The default is `title`."""
+    family: str = ""
+    """The heading of the presets in the set-up panel. The default is the radio's family."""
     phrase: str = ""
     """Ends the sentence "PSVR on a grid with …". The default is the label; the default MAC has the radio's phrase."""
     effect: str = ""
@@ -192,6 +194,7 @@ class MacChoice(SharedMedium):
             radio._replace(
                 mac=name,
                 is_default_mac=name == SIMPLE,
+                family=mac.family or radio.family,
                 mac_label=mac.label or mac.title,
                 phrase=radio.phrase if name == SIMPLE else mac.phrase or mac.label or mac.title,
                 has_weak_links=bool(mac.hints_on(cls.protocol_hints).values),

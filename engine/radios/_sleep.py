@@ -21,6 +21,7 @@ SETTINGS = MacSettings(
     name="low-power-listening",
     title="low-power listening",
     label="sleeping radios",
+    family="Saving energy",
     effect="with low-power listening, radios sleep between short wake-ups",
     presets={
         "unit-disk": [

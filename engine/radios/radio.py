@@ -48,6 +48,8 @@ class Radio(Variant):
 
     _label: ClassVar[str] = ""
     """Names the model in the title of a compared run. The default is its title, followed by "radio"."""
+    _family: ClassVar[str] = "Without collisions"
+    """The heading under which the set-up panel lists the presets. A MAC may have a family of its own."""
     _phrase: ClassVar[str] = ""
     """Ends the sentence "PSVR on a grid with …". The default names the `kind`."""
     _phrases: ClassVar[Sequence[Phrase]] = ()
@@ -189,6 +191,7 @@ class Radio(Variant):
         facts = RadioFacts(
             kind=kind,
             label=cls._label or f"{cls.title} radio",
+            family=cls._family,
             phrase=cls._phrase or f"the {kind} radio",
             phrases=cls._phrases,
             shares_medium=cls.shares_medium,

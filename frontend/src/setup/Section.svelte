@@ -1,6 +1,5 @@
 <!-- Lays out a set-up section in two columns: the list to choose from, and the details of the selected entry. -->
 <script lang="ts">
-  import { onMount } from 'svelte'
   import type { Snippet } from 'svelte'
   import Icon from '../ui/Icon.svelte'
   import type { Group } from './entry'
@@ -20,7 +19,16 @@
 
   let list = $state.raw<HTMLElement>()
   let details = $state.raw<HTMLElement>()
-  onMount(() => list?.querySelector('[aria-pressed=true]')?.scrollIntoView({ block: 'nearest' }))
+  const chosen = $derived(groups.flatMap(([, entries]) => entries).find(({ isChosen }) => isChosen)?.title)
+  // A file that is still being read can change the choice, and a warning or a turned phone can shorten the list.
+  $effect(() => {
+    if (!list || chosen === undefined) return
+    const observer = new ResizeObserver(() =>
+      list?.querySelector('[aria-pressed=true]')?.scrollIntoView({ block: 'nearest' }),
+    )
+    observer.observe(list)
+    return () => observer.disconnect()
+  })
 
   function moveFocus(e: KeyboardEvent): void {
     const step = { ArrowDown: 1, ArrowUp: -1 }[e.key]

@@ -123,6 +123,10 @@
         'details' minmax(0, 1fr)
         'footer' auto / minmax(0, 1fr);
     }
+    /* The list leaves room for a warning, and for the count of links, which turns into a warning during typing. */
+    form:has(:global(:is(.caution, .direct-links))) {
+      grid-template-rows: auto fit-content(96px) minmax(0, 1fr) auto;
+    }
     .sections {
       display: grid;
       grid-template-columns: repeat(3, minmax(0, 1fr));

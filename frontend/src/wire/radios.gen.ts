@@ -5,6 +5,7 @@ export const RADIOS = [
   {
     "kind": "ideal",
     "label": "Ideal radio",
+    "family": "Without collisions",
     "phrase": "an ideal radio",
     "phrases": [
       [
@@ -44,6 +45,7 @@ export const RADIOS = [
   {
     "kind": "measured",
     "label": "Measured radio",
+    "family": "Without collisions",
     "phrase": "measured link losses",
     "phrases": [],
     "shares_medium": false,
@@ -62,6 +64,7 @@ export const RADIOS = [
   {
     "kind": "unit-disk",
     "label": "Unit disk radio",
+    "family": "One shared channel",
     "phrase": "the unit-disk radio",
     "phrases": [],
     "shares_medium": true,
@@ -80,6 +83,7 @@ export const RADIOS = [
   {
     "kind": "unit-disk",
     "label": "Unit disk radio",
+    "family": "Saving energy",
     "phrase": "sleeping radios",
     "phrases": [],
     "shares_medium": true,
@@ -98,6 +102,7 @@ export const RADIOS = [
   {
     "kind": "log-distance",
     "label": "Log-distance radio",
+    "family": "One shared channel",
     "phrase": "a simple CSMA radio",
     "phrases": [],
     "shares_medium": true,
@@ -116,6 +121,7 @@ export const RADIOS = [
   {
     "kind": "log-distance",
     "label": "Log-distance radio",
+    "family": "One shared channel",
     "phrase": "an IEEE 802.15.4 radio",
     "phrases": [],
     "shares_medium": true,
@@ -134,6 +140,7 @@ export const RADIOS = [
   {
     "kind": "log-distance",
     "label": "Log-distance radio",
+    "family": "Saving energy",
     "phrase": "sleeping radios",
     "phrases": [],
     "shares_medium": true,
@@ -152,6 +159,7 @@ export const RADIOS = [
   {
     "kind": "lora",
     "label": "LoRa radio",
+    "family": "Long range",
     "phrase": "LoRa Long Fast",
     "phrases": [
       [

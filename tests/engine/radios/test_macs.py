@@ -65,6 +65,20 @@ def test_the_schema_gives_forms_the_title_of_each_mac():
     assert titles.items() <= field["choice_titles"].items()
 
 
+def test_the_family_of_a_radio_follows_from_its_model_and_its_mac():
+    families = {(x.kind, x.mac): x.family for model in MODELS.values() for x in model._facts()}
+    assert {
+        ("ideal", ""): "Without collisions",
+        ("measured", ""): "Without collisions",
+        ("unit-disk", "simple"): "One shared channel",
+        ("log-distance", "simple"): "One shared channel",
+        ("log-distance", "ieee802.15.4"): "One shared channel",
+        ("unit-disk", "low-power-listening"): "Saving energy",
+        ("log-distance", "low-power-listening"): "Saving energy",
+        ("lora", ""): "Long range",
+    }.items() <= families.items()
+
+
 def test_the_names_of_macs_and_the_titles_of_presets_are_distinct():
     titles = [preset.title for model in MODELS.values() for preset in model.presets]
     assert len(set(titles)) == len(titles)

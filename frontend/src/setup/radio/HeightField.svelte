@@ -35,7 +35,7 @@
   />
 {/if}
 {#if links}
-  <div role="status" aria-busy={preflight.pending} data-testid="direct-links">
+  <div class="direct-links" role="status" aria-busy={preflight.pending} data-testid="direct-links">
     {#if links.lacks_many}<Warning text={links.note} />{:else}<p class="help">{links.note}</p>{/if}
   </div>
 {/if}

@@ -1,15 +1,17 @@
 <!-- Lets the user choose the radio: its presets, all its settings, and the protocol parameters that change with it. -->
 <script lang="ts">
   import { edited, longestLink, powerFor, presetOf, presetsOf } from '../../run/radios'
-  import { sleeps, type Radio } from '../../run/scenario'
+  import { radioFacts, sleeps, type Radio } from '../../run/scenario'
   import { run } from '../../run/run.svelte'
   import SchemaForm from '../../ui/SchemaForm.svelte'
   import { debounce } from '../../util/debounce'
   import { plural } from '../../util/format'
-  import { sortBy } from '../../util/lists'
+  import { groupsOf, sortBy } from '../../util/lists'
   import { quantityText } from '../../util/units'
   import { api } from '../../wire/api'
+  import type { SchemaField } from '../../wire/schema'
   import type { Draft } from '../draft.svelte'
+  import type { Group } from '../entry'
   import Fold from '../Fold.svelte'
   import { marksOf } from '../marks.svelte'
   import Section from '../Section.svelte'
@@ -26,8 +28,18 @@
   /** The owner of a mesh looks for these settings, so the form begins with them. */
   const FIRST = /^(preset|measured_)/
 
-  const FIRST_ASLEEP = /^(wake_interval_s|battery_mah)$/
+  /** These settings decide how long a sleeping radio lasts, so they stand outside the fold. */
+  const MAIN_ASLEEP = ['wake_interval_s', 'battery_mah']
   const isAsleep = $derived(sleeps(radio.radio))
+  const main = $derived(
+    isAsleep ? MAIN_ASLEEP.flatMap((name) => radio.fields.filter((field) => field.name === name)) : [],
+  )
+  const folded = $derived(
+    sortBy(
+      radio.fields.filter((field) => !main.includes(field)),
+      ({ name }) => (FIRST.test(name) ? 0 : 1),
+    ),
+  )
 
   /** Choosing a preset folds the settings, which brings the changes of the protocol into view. */
   let showsSettings = $state(true)
@@ -45,6 +57,7 @@
       const compares = starter.canCompare && (!isChosen || radio.isChanged)
       return {
         title: preset.title,
+        family: radioFacts(preset.radio).family,
         isUnavailable: preset.radio.kind in marks.current.radios && !isPresent,
         isChosen,
         choose: () => {
@@ -55,6 +68,9 @@
         compare: compares ? () => void starter.compareRadio(preset) : undefined,
       }
     }),
+  )
+  const groups = $derived(
+    groupsOf(entries, ({ family }) => family).map((members): Group => [members[0].family, members]),
   )
 
   const verdict = $derived(starter.preflight.verdict)
@@ -97,11 +113,20 @@
   })
 </script>
 
-<Section label="Radios" groups={[['', entries]]} isIncomplete={!draft.choice}>
+{#snippet form(fields: readonly SchemaField[])}
+  <SchemaForm
+    {fields}
+    bind:values={() => values, (after) => radio.edit(edited(radio.model, values, after))}
+    id="radio"
+  />
+{/snippet}
+
+<Section label="Radios" {groups} isIncomplete={!draft.choice}>
   <div>
     <h2 class="heading">{radio.preset?.title}</h2>
     <p class="about">{about}</p>
   </div>
+  {#if main.length}{@render form(main)}{/if}
   <HeightField {draft} preflight={starter.preflight} />
   {#if radio.usesOwnPowers}
     <p class="help">
@@ -126,7 +151,7 @@
     </p>
   {/if}
   <div>
-    <Fold title="Settings" note={plural(radio.fields.length, 'value')} bind:open={showsSettings}>
+    <Fold title="Settings" note={plural(folded.length, 'value')} bind:open={showsSettings}>
       <div class="field">
         <label for="radio-kind">Kind</label>
         <select
@@ -138,11 +163,7 @@
           {#each models as { name, title } (name)}<option value={name}>{title}</option>{/each}
         </select>
       </div>
-      <SchemaForm
-        fields={sortBy(radio.fields, ({ name }) => ((isAsleep ? FIRST_ASLEEP : FIRST).test(name) ? 0 : 1))}
-        bind:values={() => values, (after) => radio.edit(edited(radio.model, values, after))}
-        id="radio"
-      />
+      {@render form(folded)}
     </Fold>
     {#if draft.protocol.companions.length && !marks.current.radios[radio.kind]}
       <Companions protocol={draft.protocol} />
