@@ -41,7 +41,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
   await pause(page)
   await speed(page, 10)
   await rested(page)
-  const digest = await page.evaluate(() => window.ringcast.digest)
+  let digest = await page.evaluate(() => window.ringcast.digest)
 
   await test.step('the finished route has faded', async () => {
     await expect.poll(() => routePixels(page)).toBe(0)
@@ -60,6 +60,32 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
     await page.mouse.move(5, 5)
     await expect(label).toHaveCount(0)
     await expect.poll(() => routePixels(page)).toBe(0)
+  })
+
+  await test.step('a slow preview says that it is on its way, and its first answer counts', async () => {
+    expect(await page.evaluate(() => window.ringcast.digest)).toBe(digest)
+    await play(page)
+    // The first request is kept back until the page asks again, which it does to hold the run.
+    const repeated = await page.evaluateHandle(() => {
+      const { send } = WebSocket.prototype
+      const kept: { holds: boolean; send: () => void }[] = []
+      WebSocket.prototype.send = function (data) {
+        const { type, node: from, holds } = JSON.parse(data as string) as Record<string, unknown>
+        if (type !== 'preview' || !from) return send.call(this, data)
+        kept.push({ holds: holds === true, send: () => send.call(this, data) })
+      }
+      return { kept, restore: () => void (WebSocket.prototype.send = send) }
+    })
+    await pointAt(page, 'r')
+    await expect(label).toHaveText('The preview is on its way…')
+    await expect.poll(() => repeated.evaluate(({ kept }) => kept.at(-1)?.holds)).toBe(true)
+    await repeated.evaluate(({ kept }) => kept[0]!.send())
+    await expect(label).toContainText('From r: reaches both subscribers')
+    await repeated.evaluate(({ restore }) => restore())
+    await page.mouse.move(5, 5)
+    await pause(page)
+    await rested(page)
+    digest = await page.evaluate(() => window.ringcast.digest)
   })
 
   await test.step('a card has the sentence, covers no neighbour, and previews Switch off', async () => {

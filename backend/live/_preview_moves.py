@@ -1,6 +1,6 @@
 """Answers the part of a `preview` request that asks for the links of a moved node."""
 
-from backend.live._preview_answers import Withheld
+from backend.live._preview_answers import Refused
 from backend.live.messages import PreviewedLink, PreviewedMove, PreviewMove
 from engine.core.errors import ScenarioError
 from engine.run._interactive.move_preview import effect_of_move
@@ -16,12 +16,15 @@ def move_commands(move: PreviewMove | None) -> list[Document]:
 
 def moved(run: Run, move: PreviewMove) -> PreviewedMove | None:
     """Return the links and partitions after the move, or None if they are unknown. Raises Withheld."""
+    (command,) = move_commands(move)
     try:
-        load_event({**move_commands(move)[0], "t": run.now}).check_network(run.schedule.registry, "move")
+        load_event({**command, "t": run.now}).check_network(run.schedule.registry, "event")
     except ScenarioError as error:
-        raise Withheld("refused", error.problem or str(error).removeprefix("event.")) from None
+        raise Refused.of(command, error) from None
     if move.node not in run.network:
-        raise Withheld("refused", "this node has not joined yet")
+        raise Refused(
+            ScenarioError("move.node", move.node, "a node that exists now", "this node has not joined yet")
+        )
     if (effect := effect_of_move(run, run.network.index(move.node), move.x, move.y)) is None:
         return None
     links = [

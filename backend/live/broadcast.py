@@ -260,6 +260,7 @@ class Broadcast:
             speed=playback.pace.speed,
             hurrying=playback.pace.hurrying if playback.playing else None,
             achieved=round(playback.pace.achieved(), 3) if playback.state is State.PLAYING else 0.0,
+            held=playback.is_held,
             digest=run.digest,
             events=run.events,
             viewers=playback.viewers,

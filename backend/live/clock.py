@@ -8,7 +8,8 @@ from typing import TypeVar
 
 MAX_LAG_S = 0.25
 """The wall time by which a run may fall behind. The run does not catch up on any longer delay."""
-
+BEHIND_SHARE = 0.8
+"""A run that achieves less than this share of its speed has fallen behind."""
 
 SHORTEST_SHARE = 0.2
 """The fraction of a full slice that a run always gets, however many other runs are busy."""
@@ -57,6 +58,11 @@ class Pace:
             return self.speed
         (first_wall, first_t), (last_wall, last_t) = self._marks[0], self._marks[-1]
         return (last_t - first_t) / (last_wall - first_wall) if last_wall - first_wall > 0.2 else self.speed
+
+    @property
+    def is_behind(self) -> bool:
+        """Whether the run has lately been clearly slower than requested."""
+        return self.achieved() < BEHIND_SHARE * self.speed
 
 
 T = TypeVar("T")

@@ -267,6 +267,11 @@ class Preview(Strict):
         default=None, description="a node that moves before anything else happens"
     )
     publishes: bool = Field(default=True, description="false: answer only with the links after `move`")
+    holds: bool = Field(
+        default=False,
+        description="if the run has fallen behind its speed, it waits until this connection's next `preview`; "
+        "only for the owner",
+    )
 
 
 class Point(Strict):
@@ -598,6 +603,7 @@ class RunState(Outgoing):
     achieved: float = Field(
         description="the measured speed, in virtual seconds per real second; 0 while paused"
     )
+    held: bool = Field(False, description="the run has fallen behind, and waits for a `preview` with `holds`")
     digest: str = Field(
         description="16 hexadecimal digits: a hash over every send, receipt, drop and delivery so far"
     )
@@ -1148,7 +1154,10 @@ class NoPreview(Outgoing):
         "question: a poll or prediction is open; unsaved: the nodes' state cannot be copied; error: a rule "
         "raises; refused: the command is impossible; busy: the watchers have used up their CPU time for now"
     )
-    message: str = Field(description="a complete sentence for the user")
+    message: str = Field(
+        description="a complete sentence; for `refused`, with the request's field, its value and what is allowed"
+    )
+    brief: str = Field("", description="the sentence without the field, for a user who has only pointed")
 
 
 class PreviewedLink(Outgoing):

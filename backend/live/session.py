@@ -435,6 +435,7 @@ class Session(Actor):
         """Remove a viewer who has disconnected. Call this in the session's task."""
         viewers_before = self.playback.viewers
         self.playback.leave(self.clock(), track.id)
+        self.playback.hold(viewer, False)
         track.broadcast.leave(viewer)
         if track is self.main:
             self.hall.recount()

@@ -153,6 +153,7 @@ class Playback:
         self.stop: Stop | None = None  # why the run is blocked; cleared by the next attempt to continue
         self.sockets: Counter[str] = Counter()  # by track
         self.left_at = wall  # when the last viewer went, or somebody asked for the run
+        self._holders: set[object] = set()
         self._rest(t, play)
         if goal is not None:
             self.state, self.goal = State.CATCHING_UP if play else State.REPLAYING, goal
@@ -175,6 +176,19 @@ class Playback:
     def playing(self) -> bool:
         """Whether virtual time passes, or will after the replay."""
         return self.state in (State.PLAYING, State.CATCHING_UP)
+
+    @property
+    def is_held(self) -> bool:
+        """Whether the run waits for a holder. A held run achieves no speed, so it stays behind until it is released."""
+        is_free = self.state is State.PLAYING and self.breakpoint is None
+        return bool(self._holders) and is_free and self.pace.is_behind
+
+    def hold(self, holder: object, holds: bool) -> None:
+        """Make the run wait for `holder` whenever it has fallen behind, or end that. A run towards a goal never waits."""
+        was_held = self.is_held
+        self._holders = self._holders | {holder} if holds else self._holders - {holder}
+        if was_held and not self.is_held:
+            self.pace.restart()
 
     # --- transitions
 
@@ -275,7 +289,7 @@ class Playback:
                 self.fire(Trigger.DESERT)
             return None
         if self.state is State.PLAYING:
-            return min(self.pace.target(wall, t), self.latest)
+            return None if self.is_held else min(self.pace.target(wall, t), self.latest)
         return self.goal
 
     def reached(self, t: float) -> None:

@@ -9,6 +9,7 @@
   import { boxAround } from '../canvas/room'
   import type { Point, Via } from '../canvas/types'
   import { drawingOf } from '../preview/drawing'
+  import { ON_ITS_WAY } from '../preview/words'
   import type { Run } from '../run/run.svelte'
   import { radioOf } from '../run/scenario'
   import { sketches } from '../state/sketches.svelte'
@@ -31,7 +32,7 @@
   }
   let { view, shown, node, prospect, hasMoved, via }: Props = $props()
 
-  const { found, answer, isResting } = $derived(prospect)
+  const { found, answer, isResting, isLate } = $derived(prospect)
   const { world } = $derived(shown)
   const nameOf = (v: number): string => world.names[v] ?? ''
   const route = $derived(answer?.outcomes[0] && drawingOf(shown, answer.outcomes[0], [], true))
@@ -117,7 +118,8 @@
 <MoveCard {view} {node} isHeld={via !== undefined} {isResting} {obstacles}>
   <p class="change">{@render say(headline)}</p>
   {#if outcome.length}<p>{@render say(outcome)}</p>{/if}
-  {#if note}<p class="note">{note}</p>
+  {#if isLate}<p class="note">{ON_ITS_WAY.note}</p>
+  {:else if note}<p class="note">{note}</p>
   {:else if hasMoved && !answer && world.z}<p class="note">Hold it still to see the exact links.</p>{/if}
   <p class="note">
     {#if via === 'touch'}Let go to leave it here. A second finger puts it back.

@@ -73,7 +73,7 @@ it.each([
 it('says what is estimated, refused or left out', () => {
   const found = { before: [], links: linksTo(5, 6) }
   expect(plain(headlineOf('hill', found))).toBe('Here, hill would link about 2 nodes')
-  const none = { reason: 'playing', message: 'Pause first.' } as const
+  const none = { reason: 'playing', message: '', brief: 'Pause first.' } as const
   const answer = {
     type: 'previewed' as const,
     ref: 1,

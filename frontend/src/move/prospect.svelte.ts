@@ -13,6 +13,8 @@ export interface Prospect {
   readonly isResting: boolean
   readonly found: Links
   readonly answer: Previewed | null
+  /** The exact links or the preview of the publication are still being computed. */
+  readonly isLate: boolean
 }
 
 /** `position` is null until the node has left its place. Call this while a component is set up. */
@@ -26,16 +28,14 @@ export function watchProspect(shown: Run, node: number, position: () => Point | 
   })
   const isResting = $derived(rested !== null && rested === position())
   const answer = $derived(latest?.at === position() ? latest.answer : null)
-  const reply = $derived.by(
-    ask(() => {
-      if (!isResting || !shown.world.z) return null
-      const move = { node: shown.world.ids[node]!, ...rested! }
-      const publishes = answer !== null && !isOff(false)
-      return { shown, request: { move, publishes, ...(run.channel !== null && run.topic()) } }
-    }),
-  )
+  const asked = ask(() => {
+    if (!isResting || !shown.world.z) return null
+    const move = { node: shown.world.ids[node]!, ...rested! }
+    const publishes = answer !== null && !isOff(false)
+    return { shown, request: { move, publishes, ...(run.channel !== null && run.topic()) }, isResting }
+  })
   $effect(() => {
-    if (reply) latest = { at: rested, answer: reply }
+    if (asked.answer) latest = { at: rested, answer: asked.answer }
   })
   const found = $derived.by((): Links => {
     if (answer?.moved) return answer.moved
@@ -52,6 +52,9 @@ export function watchProspect(shown: Run, node: number, position: () => Point | 
     },
     get answer() {
       return answer
+    },
+    get isLate() {
+      return asked.isLate
     },
   }
 }

@@ -61,7 +61,7 @@ export function noteOf(
 ): string {
   const worst = answer?.outcomes[0]
   return [
-    answer?.none?.message,
+    answer?.none?.brief,
     adapts && worst?.missed.length && 'The protocol may need time to adapt.',
     answer?.by_chance && 'One possible outcome.',
     answer && hasShadowing

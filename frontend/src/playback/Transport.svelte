@@ -85,7 +85,9 @@
       <Icon name="chevron" small />
     </label>
     <span class="note" role="status">{note}</span>
-    {#if !note && achieved > 0 && achieved < speed * 0.8}
+    {#if !note && run.state?.held}
+      <span class="note" title="The run waits until the pointer moves on">held for a preview</span>
+    {:else if !note && achieved > 0 && achieved < speed * 0.8}
       <span class="note" title="This network is too large for the chosen speed">
         reaches {times(achieved)}
       </span>

@@ -10,11 +10,13 @@
   import { drawingOf } from './drawing'
   import Label from './Label.svelte'
   import { isCharted, selected, watchSubject } from './subject.svelte'
-  import { aloud, gistOf, textOf } from './words'
+  import { aloud, gistOf, ON_ITS_WAY, textOf } from './words'
 
-  const watched = watchSubject()
+  const watched = watchSubject(() => isAwaited)
   const wanted = $derived.by(watched.wanted)
-  const answer = $derived.by(ask(() => wanted))
+  const asked = ask(() => wanted && { ...wanted, isResting: wanted.source === 'pointer' })
+  const { answer, isLate } = $derived(asked)
+  const isAwaited: boolean = $derived(wanted !== null && answer === null)
   const source = $derived(wanted?.source)
   /** After a fault, an open card also shows the sentence about the last publisher. On a phone, a label would hide nodes. */
   const isOnCard = $derived(
@@ -43,6 +45,7 @@
       return textOf(answer, request.fail ?? [], (id) => shown.name(id))
     })
   })
+  const said = $derived(text ?? (isLate && source !== 'fault' ? ON_ITS_WAY : null))
 
   $effect(() => {
     const outcome = answer?.outcomes[0]
@@ -68,7 +71,7 @@
   })
   $effect(() => {
     // An open card keeps its sentence, and so its size, while the pointer previews something else.
-    if (source !== 'pointer') previewing.onCard = isOnCard ? (answer ? text : 'awaited') : null
+    if (source !== 'pointer') previewing.onCard = isOnCard ? (said ?? (answer ? null : 'awaited')) : null
   })
 
   onDestroy(() => (previewing.onCard = null))
@@ -84,8 +87,8 @@
   let heard = $state('')
   let heardAbout = ''
   $effect(() => {
-    const about = text ? subject + gistOf(text, source === 'fault') : ''
-    if (about !== heardAbout) heard = text ? aloud(text) : ''
+    const about = said ? subject + gistOf(said, source === 'fault') : ''
+    if (about !== heardAbout) heard = said ? aloud(said) : ''
     heardAbout = about
   })
 </script>
@@ -94,8 +97,13 @@
   <div class="said" data-testid="preview" {@attach (said) => document.querySelector('.cards')?.prepend(said)}>
     <PreviewSentence {text} brief />
   </div>
-{:else if wanted && text && !isOnCard}
-  {#key subject}<Label {text} shown={wanted.shown} hit={wanted.hit} follows={source === 'pointer'} />{/key}
+{:else if wanted && said && !isOnCard}
+  {#key subject}<Label
+      text={said}
+      shown={wanted.shown}
+      hit={wanted.hit}
+      follows={source === 'pointer'}
+    />{/key}
 {/if}
 <p class="aloud" aria-live="polite" data-testid="preview-aloud">{heard}</p>
 

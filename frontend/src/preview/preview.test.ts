@@ -91,7 +91,7 @@ describe('the words of a preview', () => {
   })
 
   it('are announced when a preview replaces a refusal, and after a fault when the misses change', () => {
-    const refused = worded([], [], { none: { reason: 'playing', message: 'Pause first.' } })
+    const refused = worded([], [], { none: { reason: 'playing', message: '', brief: 'Pause first.' } })
     const [reaches, costsMore] = [3, 4].map((transmissions) =>
       worded([{ delivered: got('a'), transmissions }]),
     )
@@ -103,7 +103,9 @@ describe('the words of a preview', () => {
   })
 
   it('say why there is none', () => {
-    expect(said([], [], { none: { reason: 'playing', message: 'Pause first.' } })).toBe('Pause first.')
+    expect(said([], [], { none: { reason: 'playing', message: '', brief: 'Pause first.' } })).toBe(
+      'Pause first.',
+    )
   })
 })
 

@@ -93,8 +93,8 @@ interface Watched {
   promise: (wanted: Wanted, publication: Promised) => void
 }
 
-/** Follows what to preview. Call it while a component is set up. */
-export function watchSubject(): Watched {
+/** Follows what to preview. `isAwaited`: the preview has not arrived yet. Call it while a component is set up. */
+export function watchSubject(isAwaited: () => boolean): Watched {
   const off = $derived(isOff())
   const chosen = $derived(selected())
   let rested = $state.raw<Subject | null>(null)
@@ -159,6 +159,11 @@ export function watchSubject(): Watched {
     hasYielded = false
     begin()
   })
+  /** The time to read a slow preview begins when that preview arrives. */
+  let arrivedAt = 0
+  $effect(() => {
+    arrivedAt = isAwaited() ? Infinity : performance.now()
+  })
   const latest = $derived(run.publications.at(-1)?.number)
   let publishedAt = -Infinity
   let before = untrack(() => ({ given: session.commandsGiven, latest }))
@@ -168,11 +173,11 @@ export function watchSubject(): Watched {
     const isCommanded = now.given !== was.given
     const isPublished = now.latest !== was.latest
     if (isPublished) publishedAt = performance.now()
-    const isRead = performance.now() - since > READ_MS || session.commandSentAt > since
+    const isRead = performance.now() - Math.max(since, arrivedAt) > READ_MS || session.commandSentAt > since
     if (!isCommanded && !(isPublished && isRead)) return
     // The user's own publication may arrive before the confirmation of its command.
-    const isAwaited = (untrack(() => awaited)?.at ?? NaN) >= session.commandSentAt
-    if (publishedAt >= session.commandSentAt && !isAwaited) awaited = { number: now.latest, at: publishedAt }
+    const isFollowed = (untrack(() => awaited)?.at ?? NaN) >= session.commandSentAt
+    if (publishedAt >= session.commandSentAt && !isFollowed) awaited = { number: now.latest, at: publishedAt }
     if (!isCommanded || isCommandLater()) rested = null
     restsOnSwitch = false
     hasYielded = true

@@ -5,6 +5,9 @@ import type { Previewed, PreviewOutcome } from '../wire/messages.gen'
 
 type Name = (id: string) => string
 
+/** Stands in for the sentence of a slow preview. */
+export const ON_ITS_WAY: PreviewText = { parts: [], note: 'The preview is on its way…' }
+
 /** More subscribers are counted instead of named. */
 const MOST_NAMED = 2
 
@@ -57,7 +60,7 @@ export function textOf(
   name: Name,
 ): PreviewText {
   const [worst, ...others] = outcomes
-  if (!worst) return { parts: [], note: none?.message ?? '' }
+  if (!worst) return { parts: [], note: none?.brief ?? '' }
   const from = called(name(worst.node))
   const failing = placeCalled(fail.map(name))
   if (failing && !reached(worst) && !unreached(worst)) {

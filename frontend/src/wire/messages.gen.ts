@@ -1582,8 +1582,10 @@ export interface NextHops {
 export interface NoPreview {
   /** too-large: too many nodes or events; playing: a network of this size must be paused; question: a poll or prediction is open; unsaved: the nodes' state cannot be copied; error: a rule raises; refused: the command is impossible; busy: the watchers have used up their CPU time for now */
   reason: 'too-large' | 'playing' | 'testbed' | 'hidden-fault' | 'question' | 'unsaved' | 'error' | 'refused' | 'busy';
-  /** a complete sentence for the user */
+  /** a complete sentence; for `refused`, with the request's field, its value and what is allowed */
   message: string;
+  /** the sentence without the field, for a user who has only pointed */
+  brief: string;
 }
 
 /** A node's share of time spent sending, and its projected battery life, as in the run report. */
@@ -1805,6 +1807,8 @@ export interface Preview {
   move?: PreviewMove | null;
   /** false: answer only with the links after `move` */
   publishes?: boolean;
+  /** if the run has fallen behind its speed, it waits until this connection's next `preview`; only for the owner */
+  holds?: boolean;
 }
 
 /** A transmission to one receiver in a preview, with the same values as a send in a state frame. */
@@ -2368,6 +2372,8 @@ export interface RunState {
   hurrying: number | null;
   /** the measured speed, in virtual seconds per real second; 0 while paused */
   achieved: number;
+  /** the run has fallen behind, and waits for a `preview` with `holds` */
+  held: boolean;
   /** 16 hexadecimal digits: a hash over every send, receipt, drop and delivery so far */
   digest: string;
   /** engine events so far */

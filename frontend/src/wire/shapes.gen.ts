@@ -258,7 +258,7 @@ export const SHAPES = {
 
   NextHops: {"subscriber": "number", "brokers": {"list": "number"}, "hops": {"list": "number"}, "migration": {"any": ["Migration", "null"]}},
 
-  NoPreview: {"reason": {"is": ["too-large", "playing", "testbed", "hidden-fault", "question", "unsaved", "error", "refused", "busy"]}, "message": "string"},
+  NoPreview: {"reason": {"is": ["too-large", "playing", "testbed", "hidden-fault", "question", "unsaved", "error", "refused", "busy"]}, "message": "string", "brief": "string"},
 
   NodeBudget: {"node": "string", "air_time_share": "number", "battery_days": {"any": ["number", "null"]}, "channel_utilisation": {"any": ["undefined", {"any": ["number", "null"]}]}, "radio_on_share": {"any": ["undefined", {"any": ["number", "null"]}]}},
 
@@ -302,7 +302,7 @@ export const SHAPES = {
 
   Prediction: {"question": "string", "options": {"list": "string"}, "right": "number"},
 
-  Preview: {"type": {"is": ["preview"]}, "ref": "number", "node": {"any": ["string", "null"]}, "channel": {"any": ["string", "null"]}, "content": {"any": [{"map": "unknown"}, "null"]}, "fail": {"list": "string"}, "move": {"any": ["PreviewMove", "null"]}, "publishes": "boolean"},
+  Preview: {"type": {"is": ["preview"]}, "ref": "number", "node": {"any": ["string", "null"]}, "channel": {"any": ["string", "null"]}, "content": {"any": [{"map": "unknown"}, "null"]}, "fail": {"list": "string"}, "move": {"any": ["PreviewMove", "null"]}, "publishes": "boolean", "holds": "boolean"},
 
   PreviewHop: {"t": "number", "sender": "number", "receiver": "number", "from_pos": "number", "to_pos": "number", "kind": "number", "lost": "string", "on_route": "boolean"},
 
@@ -380,7 +380,7 @@ export const SHAPES = {
 
   RuleOutput: {"how": {"is": ["broadcast", "unicast", "send", "forward", "after", "timer", "deliver"]}, "to": {"any": ["string", "null"]}, "message": "MessageValue", "place": {"any": ["CodePlace", "null"]}},
 
-  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "hurrying": {"any": ["number", "null"]}, "achieved": "number", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "at_breakpoint": "boolean", "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "special": {"list": "SpecialNode"}, "waiting": {"list": "string"}, "previews_for": {"is": ["all", "owner", "nobody"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "stop": {"any": ["Stop", "null"]}, "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}},
+  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "hurrying": {"any": ["number", "null"]}, "achieved": "number", "held": "boolean", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "at_breakpoint": "boolean", "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "special": {"list": "SpecialNode"}, "waiting": {"list": "string"}, "previews_for": {"is": ["all", "owner", "nobody"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "stop": {"any": ["Stop", "null"]}, "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}},
 
   ScenarioAsked: {"scenario": {"map": "unknown"}},
 

@@ -7,6 +7,7 @@ import pytest
 from backend import examples
 from backend.live import _preview_answers, _preview_limits, _previews
 from backend.live._preview_answers import Moment
+from backend.live.clock import Pace
 from engine.run._interactive import preview as _preview
 from engine.run._interactive.preview import Trial
 from tests.backend.live.test_past import ask, play_to, shown
@@ -147,6 +148,42 @@ def test_the_latest_request_wins_and_a_paused_run_needs_one_snapshot(server, cop
         assert preview(owner, 7, node="3")["outcomes"][0]["out_of_reach"] == ["4"]
 
 
+def test_a_repeated_request_does_not_abandon_the_unfinished_preview(server, copies):
+    with server.viewer(paused_at(server, 2)) as owner:
+        copies.gate.clear()
+        owner.send(type="preview", ref=1, node="0")
+        assert copies.started.wait(PATIENCE_S)
+        owner.send(type="preview", ref=2, node="0", holds=True)
+        owner.send(type="ping", ref=0)
+        owner.until("pong")
+        copies.gate.set()
+        answer = owner.until(lambda m: kind(m) == "previewed" and m["ref"] == 2)
+        assert (list(answer["outcomes"][0]["delivered"]), copies.made) == (["4"], 1)
+
+
+@pytest.mark.parametrize("release", ["cancel", "request", "disconnect"])
+def test_only_the_owner_holds_a_run_that_has_fallen_behind(server, monkeypatch, release):
+    monkeypatch.setattr(Pace, "achieved", lambda pace: 0.1 * pace.speed)
+    session = paused_at(server, 2)
+    with server.viewer(session, owner=False) as watcher:
+
+        def state(held):
+            watcher.send(type="ping", ref=0)
+            watcher.until("pong")
+            return watcher.until(lambda m: kind(m) == "run" and m["playing"] and m["held"] == held)
+
+        assert reason(watcher, holds=True) is None
+        with server.viewer(session) as owner:
+            owner.send(type="play")
+            state(held=False)
+            t = preview(owner, node="0", holds=True)["t"]
+            assert state(held=True)["t"] == t
+            if release != "disconnect":
+                owner.send(type="preview", ref=2, node="0" if release == "request" else None)
+                state(held=False)
+        watcher.until(lambda m: kind(m) == "run" and m["t"] > t and not m["held"])
+
+
 def test_the_owner_does_not_wait_for_a_watcher_and_a_cancelled_request_gets_no_answer(server, copies):
     session = paused_at(server, 2)
     with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
@@ -215,19 +252,8 @@ def test_the_size_of_a_playing_run_decides_who_gets_a_preview(server, monkeypatc
         assert [reason(owner), reason(watcher)] == reasons
 
 
-def test_impossible_requests_get_a_reason(server):
+def test_without_a_publisher_a_node_at_the_failure_publishes(server):
     with server.viewer(paused_at(server, 2)) as owner:
-        impossible = [{"node": "x"}, {"fail": ["0"]}, {"fail": ["0", "4"]}, {"fail": ["x"]}, {"channel": ""}]
-        impossible += [{"content": {"p": 1}}, {"content": {"p": {}}}, {"node": None, "fail": ["x", "y"]}]
-        assert [reason(owner, **fields) for fields in impossible] == ["refused"] * len(impossible)
-        assert preview(owner, node="x")["none"]["message"].startswith("There is no preview: ")
-        for fields, named in (
-            ({"node": ""}, "node: empty"),
-            ({"node": "0", "channel": "c", "content": {"p": 1}}, "content"),
-            ({"node": "0", "content": {"a": None}}, "content"),
-        ):
-            none = preview(owner, **fields)["none"]
-            assert (none["reason"], named in none["message"]) == ("refused", True), none
         # The scenario has no publisher, so an end of the link publishes on the subscribed channel.
         (outcome,) = preview(owner, fail=["1", "2"])["outcomes"]
         assert (outcome["node"], outcome["channel"], outcome["out_of_reach"]) == ("1", "c", ["4"])

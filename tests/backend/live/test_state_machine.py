@@ -32,6 +32,26 @@ def sound(machine: Playback) -> bool:
     return (machine.goal is not None) == (machine.state in WITH_GOAL)
 
 
+@pytest.mark.parametrize(("reached_s", "is_held"), [(2.0, False), (1.7, False), (1.5, True), (0.2, True)])
+def test_a_holder_stops_only_a_run_that_has_fallen_behind(reached_s: float, is_held: bool) -> None:
+    machine = playback(play=True)
+    machine.enter()
+    machine.pace.mark(0.0, 0.0)
+    machine.pace.mark(1.0, reached_s)  # at speed 2
+    assert machine.target(1.0, reached_s) is not None
+    machine.hold("owner", True)
+    machine.pace.mark(1.05, reached_s if is_held else reached_s + 0.1)
+    assert (machine.target(1.05, reached_s) is None) == is_held
+    machine.hold("somebody else", False)
+    assert machine.is_held == is_held
+    machine.hold("owner", False)
+    if is_held:  # the run does not make up for the wait
+        assert [machine.target(wall, reached_s) for wall in (9.0, 9.1)] == [
+            reached_s,
+            round(reached_s + 0.2, 4),
+        ]
+
+
 def test_every_playback_state_can_be_reached_and_left() -> None:
     assert TRANSITIONS.keys() == set(State)
     for state in State:
