@@ -65,6 +65,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
   await test.step('a slow preview says that it is on its way, and its first answer counts', async () => {
     expect(await page.evaluate(() => window.ringcast.digest)).toBe(digest)
     await play(page)
+    await until(page, () => window.ringcast.playing)
     // The first request is kept back until the page asks again, which it does to hold the run.
     const repeated = await page.evaluateHandle(() => {
       const { send } = WebSocket.prototype
