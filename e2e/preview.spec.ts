@@ -46,7 +46,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
   await test.step('the finished route has faded', async () => {
     await expect.poll(() => routePixels(page)).toBe(0)
     await expect(legend).not.toContainText('got the publication')
-    await expect(legend).toContainText('subscription')
+    await expect(legend).toContainText('subscriber')
   })
 
   await test.step('a node shows the three transmissions of the paper', async () => {

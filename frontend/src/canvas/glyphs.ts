@@ -7,10 +7,13 @@ import type { Token } from './theme'
 export interface Part {
   d: string
   fill?: Token | 'dot' | 'sub-soft' | 'hatch'
-  stroke?: Token
+  stroke?: Token | 'path'
   width?: number
   dash?: readonly number[]
 }
+
+/** A symbol, and what it means. */
+export type LegendEntry = readonly [Glyph | Part[], string]
 
 /** Returns the outline of the symbol for a lost message, with radius `r`. The message came along +x. */
 export function lossShape(loss: Loss, r: number): string {
@@ -36,7 +39,8 @@ export function glyph(name: Glyph, r: number): Part[] {
     case 'forwards':
       return [{ d: shape.circle(r), fill: 'paper', stroke: 'ink', width: w }]
     case 'subscriber':
-      return [{ d: shape.circle(r * 1.35), fill: 'ink', stroke: 'paper', width: 1.5 }]
+      // On the largest maps, a smaller disc would vanish among the other nodes.
+      return [{ d: shape.circle(Math.max(3.2, r * 1.35)), fill: 'ink', stroke: 'paper', width: 1.5 }]
     case 'broker':
       return [{ d: shape.square(r), fill: 'paper', stroke: 'ink', width: w + 0.3 }]
     case 'broker-subscriber':
@@ -75,6 +79,14 @@ export function glyph(name: Glyph, r: number): Part[] {
         { d: shape.circle(r * 2.1), fill: 'paper', stroke: 'pub', width: Math.min(2, 0.8 + r * 0.3) },
         { d: shape.arrow(r * 1.35), fill: 'pub' },
       ]
+    case 'publisher-subscriber':
+    case 'root-publisher-subscriber': {
+      const [outline, arrow] = glyph(name === 'publisher-subscriber' ? 'publisher' : 'root-publisher', r)
+      return [
+        { ...outline!, fill: 'ink' },
+        { ...arrow!, fill: 'paper' },
+      ]
+    }
     case 'wrong':
       return [{ d: shape.triangle(r * 1.75), fill: 'wrong', stroke: 'tri', width: w + 0.05 }]
     case 'wrong-subscriber':
@@ -149,6 +161,10 @@ export function glyph(name: Glyph, r: number): Part[] {
       return [{ d: shape.arrow(r), fill: 'pub' }]
     case 'sub':
       return [{ d: shape.chevron(r), stroke: 'sub', width: Math.max(1.4, r * 0.5) }]
+    case 'sub-crowd':
+      return [{ d: shape.square(r / 2.5), stroke: 'sub', width: 1.4 }]
+    case 'ripple':
+      return [{ d: shape.circle(r), stroke: 'pub', width: 1 }, ...glyph('forwards', r / 2.5)]
     case 'structure':
       return [{ d: `M0 ${n(-r)}V${n(r)}`, stroke: 'ink-3', width: 1.4 }]
     case 'ok':
@@ -288,6 +304,7 @@ export function iconOf(symbol: Glyph | Part[]): { parts: Part[]; half: number; s
     'tree',
     'shortcut',
     'step',
+    'earlier',
     'route',
     'possible-route',
     'possible-link',
@@ -321,6 +338,7 @@ let hatches = 0
 /** The colours that have no CSS variable of their own. */
 const DERIVED: Partial<Record<string, string>> = {
   dot: 'var(--dot, var(--tri))',
+  path: 'color-mix(in srgb, var(--pub) 55%, var(--paper))',
   'sub-soft': 'color-mix(in srgb, var(--sub) 16%, var(--paper))',
 }
 /** Returns the CSS value of a named colour. */

@@ -4,6 +4,7 @@ import type { Box } from '../util/box'
 import { neighbourInDirection } from './direction'
 import { fingerprint } from './fingerprint'
 import type { GestureTarget } from './gestures'
+import type { LegendEntry } from './glyphs'
 import { Grid } from './grid'
 import type { MessageSprites } from './messageSprites'
 import type { Curve } from './overlay/curve'
@@ -12,6 +13,7 @@ import type { Sketch } from './sketch/types'
 import { readTheme } from './theme'
 import { nearestRouter, type Carried } from './map/clients'
 import { absorbLooks, absorbState, noChanges } from './map/changes'
+import { legendOfMap } from './map/legend'
 import { drawnLink } from './map/links'
 import { Painter, type Broadcasts, type Moment, type Shade } from './map/painter'
 import { nearestNode, pickAt } from './map/pick'
@@ -225,6 +227,10 @@ export class TopologyView extends Picture<TopologyOptions> {
   /** Paints what is shown on another context, for a picture or a clip. */
   draw(ctx: CanvasRenderingContext2D): void {
     if (this.moment) this.painter.draw(ctx, this.moment)
+  }
+
+  legend(): LegendEntry[] {
+    return this.moment ? [...legendOfMap(this.moment), ...this.sprites.legend()] : []
   }
 
   /** Updates the scene from the latest state, and tells the painter what has changed. */

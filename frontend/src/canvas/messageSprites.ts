@@ -4,9 +4,10 @@
  * Without a graphics card strokes cost much more than rectangles. So a subscription is a chevron, or two squares
  * when there are many.
  */
+import { lossReasons } from '../run/measures/losses'
 import type { MessageKind } from '../run/model'
 import type { Box } from '../util/box'
-import { lossShape } from './glyphs'
+import { lossShape, type LegendEntry } from './glyphs'
 import { type Loss } from '../run/symbols'
 import { paint } from './paint'
 import { fill, polyline, stroke, type Corners } from './pen'
@@ -147,6 +148,19 @@ export class MessageSprites {
     this.count++
   }
 
+  /** Lists the symbols that `paint` draws. */
+  legend(): LegendEntry[] {
+    const entries: Record<Shape, LegendEntry> = {
+      publication: ['pub', 'publication'],
+      subscription: [this.count <= FEW ? 'sub' : 'sub-crowd', 'subscription'],
+      structure: ['structure', 'control message'],
+    }
+    return [
+      ...(Object.keys(entries) as Shape[]).filter((of) => this.sprites[of].length).map((of) => entries[of]),
+      ...[...new Set(this.bursts.map(({ loss }) => loss))].map((loss): LegendEntry => [loss, lossText(loss)]),
+    ]
+  }
+
   /**
    * Paints all messages and losses. `arrow` is the half length of an arrowhead, `half` the half width of the others, px.
    */
@@ -173,6 +187,10 @@ export class MessageSprites {
     for (const b of this.bursts) paintBurst(ctx, theme, b, arrow)
   }
 }
+
+/** Several reasons share the symbols `loss` and `dead-end`. */
+const lossText = (loss: Loss): string =>
+  loss === 'loss' ? 'lost' : (lossReasons.find(({ reason }) => reason === loss)?.text ?? 'lost at a failure')
 
 /** Calls `visit` for each group of four numbers in a flat list. */
 function each(

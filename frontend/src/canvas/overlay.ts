@@ -8,12 +8,14 @@ import { zoomed, type Frame } from './camera'
 import { neighbourInDirection } from './direction'
 import { isAlive, type DrawnLink } from './failures'
 import { fingerprint } from './fingerprint'
+import type { LegendEntry } from './glyphs'
 import { Layer } from './layer'
 import { MessageSprites, pillsBeside } from './messageSprites'
 import type { BandLayer } from './overlay/bandLayer'
 import type { Curve } from './overlay/curve'
 import type { Drawing, Overlay, Seat } from './overlay/drawing'
 import { Figure } from './overlay/figure'
+import { legendOfFigure } from './overlay/legend'
 import { FEW_NODES } from './overlay/nodes'
 import { paintGround, paintLive } from './overlay/painter'
 import { paintParts, ROW, type OtherPart, type PlacedPiece } from './overlay/parts'
@@ -271,6 +273,11 @@ export class OverlayView extends Picture<OverlayOptions> {
     this.collect(figure)
     this.drawGround(ctx, figure)
     this.drawLive(ctx, figure)
+  }
+
+  legend(): LegendEntry[] {
+    const { figure, paths, moment, sprites } = this
+    return figure ? [...legendOfFigure(figure, paths, moment), ...sprites.legend()] : []
   }
 
   /** Returns the `most` largest components, always including the component of the selected node or link. */

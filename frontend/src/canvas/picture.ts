@@ -3,6 +3,7 @@ import { endsAt, type Flights, type MessageKind, type State, type World } from '
 import { ALL_DETAILS, reduced, type Details } from './details'
 import { linkBetween } from './failures'
 import { listen, type GestureTarget } from './gestures'
+import type { LegendEntry } from './glyphs'
 import type { Focus, Note } from './map/names'
 import type { Shade } from './map/painter'
 import type { DrawnMessage, MessageSprites } from './messageSprites'
@@ -116,6 +117,8 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
   abstract fit(): void
   /** Paints what is shown on another context, for a picture or a clip. */
   abstract draw(ctx: CanvasRenderingContext2D): void
+  /** Lists the symbols that `draw` paints. */
+  abstract legend(): LegendEntry[]
   /** Requests a repaint, because another node, link or message is selected or pointed at. */
   protected abstract refocus(): void
   /** Paints what is needed at virtual time `now`; `speed` is virtual seconds per second. */

@@ -18,7 +18,7 @@
   import { isExact, labelled, lostOf } from './links'
   import MoveCard from './MoveCard.svelte'
   import type { Prospect } from './prospect.svelte'
-  import { legendOf, sketchOfMove } from './sketch'
+  import { sketchOfMove } from './sketch'
   import { headlineOf, noteOf, outcomeOf, plain, powerText, type Sentence } from './words'
 
   interface Props {
@@ -53,7 +53,7 @@
       route: route?.sketch,
       onLabels: (boxes, left) => ([labels, unlabelled] = [boxes, left]),
     })
-    sketches.move = { shown, world, sketch, legend: [...legendOf(found), ...(route?.legend ?? [])] }
+    sketches.move = { shown, world, sketch }
     return () => (sketches.move = null)
   })
 

@@ -1,11 +1,11 @@
 /** Draws a move on the map: where the node was, the links that it would lose, and the links that it would have. */
+import type { LegendEntry } from '../canvas/glyphs'
 import { along, apart, straight, type Curve } from '../canvas/overlay/curve'
 import { circle, fill, line, setFont, stroke, strokeCurves } from '../canvas/pen'
 import { boxAround } from '../canvas/room'
 import { writeLabel, type Label } from '../canvas/sketch/labels'
 import type { Sheet, Sketch } from '../canvas/sketch/types'
 import type { Anchor, Point } from '../canvas/types'
-import type { ShownSketch } from '../state/sketches.svelte'
 import type { Box } from '../util/box'
 import { range } from '../util/lists'
 import { isExact, isWeak, labelled, lostOf, type Links } from './links'
@@ -63,6 +63,7 @@ export function sketchOfMove({ node, inscription, nodes, origin, found, route, o
     isHypothetical: true,
     marksHovered: true,
     marks: (v) => route?.marks(v) ?? false,
+    legend: (sheet) => (sheet.isMap ? [...legendOf(found), ...(route?.legend(sheet) ?? [])] : []),
     below(ctx, sheet) {
       const [hand] = sheet.anchorsOf(node)
       if (!sheet.isMap || !hand) return
@@ -102,7 +103,7 @@ export function sketchOfMove({ node, inscription, nodes, origin, found, route, o
       const boxes = [hand, ghost, ...crosses].map((at) => boxAround(at, at.r))
       const keep = (box: Box | undefined): unknown => box && boxes.push(box)
       const labelRoute = (): unknown => boxes.push(...(route?.above(ctx, sheet, [...taken, ...boxes]) ?? []))
-      // A flood paints dots on symbols, which must not lie above a label.
+      // A flood paints arcs around symbols, which must not lie above a label.
       if (!sheet.namedRadius) labelRoute()
       const ends = found.links.map((link) => link.node)
       const symbols = (nodes > FEW ? ends : range(nodes))
@@ -127,7 +128,10 @@ export function sketchOfMove({ node, inscription, nodes, origin, found, route, o
   }
 }
 
-export function legendOf({ links }: Links): ShownSketch['legend'] {
-  const weak = links.some(isWeak) ? [['weak-link', 'would be a weak link'] as const] : []
-  return [['possible-link', 'would be a link'], ...weak]
+function legendOf({ links }: Links): LegendEntry[] {
+  const entries: LegendEntry[] = [
+    ['possible-link', 'would be a link'],
+    ['weak-link', 'would be a weak link'],
+  ]
+  return entries.filter((_, k) => links.some((link) => +isWeak(link) === k))
 }

@@ -1,4 +1,4 @@
-/** Turns the outcome of a preview into a sketch and its legend. */
+/** Turns the outcome of a preview into a sketch. */
 import { floodOf, hasBroadcast } from '../air/map/flood'
 import { FloodSketch } from '../air/map/sketch'
 import { isAlive, linkBetween } from '../canvas/failures'
@@ -79,10 +79,5 @@ export function drawingOf(
     onMap,
     cut: b === undefined ? undefined : linkBetween(world, a, b),
   })
-  const legend: ShownSketch['legend'][number][] = [['possible-route', 'the route it would take']]
-  if (gets.length) legend.push(['would-get', 'would get it'])
-  if (misses.length) legend.push(['missed', 'would miss it'])
-  const loss = hops.find((hop) => hop.loss)?.loss
-  if (loss && !onMap) legend.push([loss, 'would be lost'])
-  return { shown, world, sketch: { ...sketch, marksHovered, intervals: outcome.intervals }, legend }
+  return { shown, world, sketch: { ...sketch, marksHovered, intervals: outcome.intervals } }
 }

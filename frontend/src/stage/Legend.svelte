@@ -1,110 +1,43 @@
 <!-- Shows the legend of the symbols that the pictures use at the moment. The palette opens the list of all symbols. -->
 <script lang="ts">
-  import { hasGreen } from '../canvas/map/wave'
-  import { Picture } from '../canvas/picture'
-  import { lossReasons } from '../run/measures/losses'
-  import { outcomeOf } from '../run/measures/outcome'
-  import { FLAG, nodeCount } from '../run/model'
-  import type { Run } from '../run/run.svelte'
-  import type { Glyph } from '../run/symbols'
-  import { bands } from '../state/bands.svelte'
-  import { comparison } from '../state/comparison.svelte'
-  import { pictures } from '../state/hook'
-  import { ui } from '../state/openPanels.svelte'
-  import { showsTree } from '../state/picture.svelte'
-  import { shownRoutes } from '../state/shownRoutes.svelte'
-  import { sketches } from '../state/sketches.svelte'
-  import { panes } from '../structure/panes.svelte'
+  import { onMount } from 'svelte'
+  import type { LegendEntry } from '../canvas/glyphs'
+  import { run } from '../run/run.svelte'
+  import { onTick } from '../state/animationLoop'
+  import { isFleeting, legendOf } from '../state/legend'
+  import { shownMaps } from '../state/picture.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
 
-  /** The pictures show the route of a real publication. */
-  const hasRoute = (shown: Run): boolean =>
-    Boolean(shown.summary) &&
-    !sketches.of(shown) &&
-    [...pictures].some(
-      ([picture, of]) => of === shown && picture instanceof Picture && picture.paths.strength > 0,
-    )
-  const hasDelivered = (shown: Run): boolean =>
-    hasRoute(shown) && shown.publications.slice(-1).some((latest) => outcomeOf(latest).arrived > 0)
-  /** The model is not reactive, but the summary changes with it. */
-  const hasCorrupted = ({ summary, model }: Run): boolean =>
-    Boolean(summary) && model.state.flags.some((flags) => flags & FLAG.alive && flags & FLAG.corrupted)
+  /** The pause between two readings of the pictures, ms. */
+  const READ_MS = 120
+  /** While the run plays, the symbol of a message stays so long after the message, so that the row does not flicker, ms. */
+  const STAYS_MS = 4000
 
-  const hasSubscriptions = ({ protocol, state }: Run): boolean =>
-    Boolean(protocol?.messages.some(({ name, shape }) => shape === 'subscription' && state?.counts[name]))
+  let used = $state.raw<LegendEntry[]>([])
+  const recent = new Map<string, { entry: LegendEntry; wall: number }>()
+  let read = -Infinity
 
-  const marksWrong = ({ hunting }: Run): boolean => !hunting && ui.shows('control')
-  const hasMap = $derived(panes.shown !== 'overlay')
-  const hasTree = (shown: Run): boolean => shown.builds('tree') && (panes.shown !== 'network' || showsTree())
-
-  const floods = $derived(
-    hasMap ? comparison.runs.flatMap((shown) => sketches.floodOf(shown)?.legend ?? []) : [],
-  )
-
-  /** In the order in which they stay when the row is too short. */
-  const SYMBOLS: [Glyph, string, isUsed: (shown: Run) => unknown][] = [
-    ['subscriber', 'subscriber', ({ summary }) => summary?.subscribers],
-    ['delivered', 'got the publication', hasDelivered],
-    ['corrupted', 'corrupted', hasCorrupted],
-    ['wrong', 'wrong state', (shown) => marksWrong(shown) && shown.summary?.lost],
-    [
-      'learning',
-      'wrong in an upper layer',
-      (shown) => marksWrong(shown) && shown.summary && shown.summary.wrong > shown.summary.lost,
-    ],
-    [
-      'learned',
-      'just updated',
-      (shown) =>
-        marksWrong(shown) &&
-        hasMap &&
-        shown.summary &&
-        !shown.world.corners?.length &&
-        hasGreen(shown.model.state),
-    ],
-    ['failed', 'switched off', ({ summary, world }) => summary && summary.alive < nodeCount(world)],
-    ['broker', 'broker', (shown) => shown.builds('brokers') && showsTree()],
-    ['root', 'root', hasTree],
-    [
-      'step',
-      'a step between two positions of one node',
-      (shown) =>
-        shown.builds('ring') &&
-        panes.shown !== 'network' &&
-        shown.publications.length &&
-        hasRoute(shown) &&
-        !bands.of(shown),
-    ],
-    ['tree', 'tree link', hasTree],
-    ['sub', 'subscription', hasSubscriptions],
-    ['quality', 'link quality', ({ world }) => hasMap && !floods.length && world.quality],
-  ]
-  /** The symbols of a sketch follow the first symbol, so that they stay when the row is too short. */
-  const used = $derived.by(() => {
-    const own = SYMBOLS.filter(([, , isUsed]) => comparison.runs.some(isUsed))
-    const routes = comparison.runs.flatMap((shown) => shownRoutes.of(shown)?.legend ?? [])
-    const arcs = comparison.runs.flatMap((shown) => bands.of(shown)?.legend ?? [])
-    const all = [
-      ...own.slice(0, 1),
-      ...arcs,
-      ...routes,
-      ...(sketches.current?.legend ?? []),
-      ...floods,
-      ...own.slice(1),
-    ]
-    return [...new Map(all.map(([glyph, label]) => [label, glyph]))]
-  })
-  /** What the radio has lost in this run. */
-  const lost = $derived(
-    lossReasons.filter(
-      ({ reason, glyph }) => reason === glyph && comparison.runs.some(({ state }) => state?.dropped[reason]),
-    ),
+  onMount(() =>
+    onTick(() => {
+      const wall = performance.now()
+      if (wall - read < READ_MS) return
+      read = wall
+      const entries = legendOf(shownMaps)
+      for (const entry of entries.filter(isFleeting)) recent.set(entry[1], { entry, wall })
+      for (const [text, seen] of recent)
+        if (wall - seen.wall > (run.state?.playing ? STAYS_MS : 0)) recent.delete(text)
+      const all = [
+        ...entries.filter((entry) => !isFleeting(entry)),
+        ...[...recent.values()].map(({ entry }) => entry),
+      ]
+      if (JSON.stringify(all) !== JSON.stringify(used)) used = all
+    }),
   )
 
   let width = $state(0)
   /** Hides the symbols that wrap to a second line, because the row keeps its height. */
   function hideWrapped(row: HTMLElement): void {
-    void [width, used, lost]
+    void [width, used]
     const entries = [...row.querySelectorAll<HTMLElement>(':scope > span')]
     for (const entry of entries)
       entry.style.visibility = entry.offsetTop > (entries[0]?.offsetTop ?? 0) ? 'hidden' : ''
@@ -112,16 +45,9 @@
 </script>
 
 <div class="key" data-testid="symbols" bind:clientWidth={width} {@attach hideWrapped}>
-  {#each used as [label, glyph] (label)}<span>
+  {#each used as [glyph, label] (label)}<span>
       <GlyphIcon name={glyph} size={16} />{label}
     </span>{/each}
-  {#if lost.length && !floods.length}
-    <span title="Messages {lost.map(({ text }) => text).join(', ')}" data-testid="lost">
-      {#each lost as { glyph, text } (glyph)}<span title={text}>
-          <GlyphIcon name={glyph} size={16} />
-        </span>{/each}lost
-    </span>
-  {/if}
 </div>
 
 <style>

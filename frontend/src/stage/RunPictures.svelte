@@ -10,7 +10,7 @@
   import { introduction } from '../state/introduction.svelte'
   import { describeNode } from '../state/node'
   import { ui, type Pane } from '../state/openPanels.svelte'
-  import { exposeMap, type ShownMap } from '../state/picture.svelte'
+  import { exposeMap, type StagePicture } from '../state/picture.svelte'
   import { zoomable } from '../state/zoom'
   import OverlayPane from '../structure/OverlayPane.svelte'
   import { overlayOf } from '../structure/overlayOf'
@@ -94,10 +94,14 @@
     [pane !== 'overlay' && map, pane !== 'network' && structure].flatMap((view) => view || [])
 
   /** What a saved picture or a clip shows. */
-  function painted(): ShownMap[] {
+  function painted(): StagePicture[] {
     if (!unfolding || !swap || !map || !structure) return visible()
     const { size } = map
-    const moving: ShownMap = { size, draw: (ctx) => swap?.draw(ctx) }
+    const moving: StagePicture = {
+      size,
+      draw: (ctx) => swap?.draw(ctx),
+      legend: () => structure?.legend() ?? [],
+    }
     return { whole: [moving], map: [moving, structure], structure: [map, moving] }[unfolding.place]
   }
 

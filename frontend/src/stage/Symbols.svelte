@@ -34,7 +34,7 @@
     [
       'Nodes',
       [
-        ['forwards', shown.offers('subscribe') ? 'forwards only' : 'works'],
+        ['forwards', shown.offers('subscribe') ? 'does not subscribe' : 'works'],
         ['subscriber', 'subscribes'],
         ['broker', 'broker: serves nearby clients'],
         [
@@ -43,7 +43,7 @@
             ? `${special.role}: subscriptions and publications meet here`
             : 'has a role that a parameter gives it',
         ],
-        ['delivered', 'got the publication'],
+        ['delivered', 'subscribes, and got the publication'],
         ['would-get', 'would get the previewed publication'],
         ['missed', 'missed a publication'],
         ['publisher', 'publishes'],
@@ -96,8 +96,6 @@
       [
         [FLOOD_SYMBOLS.rings, 'a frame on the air, up to its nominal range'],
         [FLOOD_SYMBOLS.arcs, 'has broadcast the publication'],
-        [FLOOD_SYMBOLS.sent, 'has broadcast it, on a large map'],
-        [FLOOD_SYMBOLS.silent, 'stayed silent, on a large map'],
         [FLOOD_SYMBOLS.copy, 'first copy; wider if the receiver passed it on'],
         [FLOOD_SYMBOLS.lost, 'lost copy of a node that has no other copy'],
       ],

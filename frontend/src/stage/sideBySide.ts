@@ -1,8 +1,8 @@
 /** Combines several pictures into one picture for saving. */
-import type { ShownMap } from '../state/picture.svelte'
+import type { StagePicture } from '../state/picture.svelte'
 
 /** The pictures that `parts` returns at any time, as one picture to be saved. */
-export const sideBySide = (parts: () => ShownMap[]): ShownMap => ({
+export const sideBySide = (parts: () => StagePicture[]): StagePicture => ({
   get size() {
     const sizes = parts().map(({ size }) => size)
     return {
@@ -10,6 +10,7 @@ export const sideBySide = (parts: () => ShownMap[]): ShownMap => ({
       height: Math.max(0, ...sizes.map(({ height }) => height)),
     }
   },
+  legend: () => parts().flatMap((part) => part.legend()),
   draw(ctx) {
     let left = 0
     for (const part of parts()) {

@@ -1,4 +1,5 @@
 /** Connects the pictures of the network and of its ring to the run, the user's input and the theme. */
+import type { LegendEntry } from '../canvas/glyphs'
 import type { TintPainter } from '../canvas/map/scene'
 import type { Picture } from '../canvas/picture'
 import type { PictureOptions } from '../canvas/types'
@@ -25,8 +26,13 @@ export interface ShownMap {
   draw(ctx: CanvasRenderingContext2D): void
 }
 
+/** A picture of the stage, which also lists the symbols that it draws. */
+export interface StagePicture extends ShownMap {
+  legend(): LegendEntry[]
+}
+
 /** The pictures on the main stage, each with its run, to be saved. */
-export const shownMaps = new Map<ShownMap, Run>()
+export const shownMaps = new Map<StagePicture, Run>()
 
 class Tinting {
   /** How the map of each track is tinted, and the scale in words; null: not at all. */
@@ -35,7 +41,7 @@ class Tinting {
 export const tinting = new Tinting()
 
 /** Registers a picture of the main stage for saving. Returns a function to unregister. */
-export function exposeMap(view: ShownMap, of: Run): () => void {
+export function exposeMap(view: StagePicture, of: Run): () => void {
   shownMaps.set(view, of)
   return () => shownMaps.delete(view)
 }
@@ -144,11 +150,13 @@ export function followPage(view: () => Picture | undefined, shown: () => Run, tr
   const waiting = $derived(shown().state?.waiting.join('\n'))
   $effect(() => {
     void shown().world
-    const waits = waiting ? waiting.split('\n').map((id) => ({ at: [id], text: 'waits' })) : []
+    const waits = waiting
+      ? waiting.split('\n').map((id) => ({ at: [id], text: 'waits', isActivity: true }))
+      : []
     const nodes = (ids: readonly string[]): number[] => ids.map((id) => shown().indexOf(id))
     view()?.name(
       nodes(ui.pointed),
-      [...waits, ...ui.labels].map(({ at, text }) => ({ at: nodes(at), text })),
+      [...waits, ...ui.labels].map((note) => ({ ...note, at: nodes(note.at) })),
     )
   })
   $effect(() => {

@@ -1,18 +1,15 @@
-/** Holds the sketches that the pictures of a run draw instead of its real route, and their entries in the legend. */
-import type { Part } from '../canvas/glyphs'
+/** Holds the sketches that the pictures of a run draw instead of its real route. */
 import type { Sketch } from '../canvas/sketch/types'
 import type { World } from '../run/model'
 import type { Run } from '../run/run.svelte'
-import type { Glyph } from '../run/symbols'
 import type { Box } from '../util/box'
 import type { Publication } from '../wire/messages.gen'
 
-export type LegendEntry = readonly [Glyph | Part[], string]
+export type { LegendEntry } from '../canvas/glyphs'
 
 /** What a map tells the rest of the web UI about the broadcasts that it draws. Empty texts mean that it has nothing to say. */
 export interface ShownFlood {
   readonly shown: Run
-  readonly legend: readonly LegendEntry[]
   readonly hint: string
   /** The map shows a moment of the air view, which replaces a preview. */
   readonly isPointed: boolean
@@ -31,7 +28,6 @@ export interface ShownSketch {
   /** The world whose nodes and links the sketch refers to. It is drawn on no other world. */
   world: World
   sketch: Sketch
-  legend: readonly LegendEntry[]
 }
 
 class Sketches {

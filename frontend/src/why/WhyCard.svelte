@@ -6,7 +6,6 @@
   import { Picture } from '../canvas/picture'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
-  import type { Glyph } from '../run/symbols'
   import { onTick } from '../state/animationLoop'
   import { comparison } from '../state/comparison.svelte'
   import { pictures } from '../state/hook'
@@ -15,9 +14,8 @@
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
   import { claimSwipes } from '../util/swipes'
-  import { beliefAt, isDecision } from './account'
   import { explanation } from './explanation.svelte'
-  import { marksActor, sketchOfStep, type Drawn } from './marks'
+  import { sketchOfStep, type Drawn } from './marks'
   import { coversNothing, placeCard, tailFor } from './placeCard'
   import StepText from './StepText.svelte'
   import { isRendered } from '../util/visible'
@@ -44,13 +42,8 @@
     const sketch = sketchOfStep({ shown, why, row, step, t, isThen, lit }, (isMap, what) =>
       drawn.set(isMap, what),
     )
-    const legend: [Glyph, string][] = sketch.onMap ? [] : [['route', 'the route so far']]
-    if (sketch.delivered?.size) legend.push(['delivered', 'got the publication'])
-    if (marksActor(step)) legend.push(['decides', isDecision(step.kind) ? 'decides' : 'this step'])
-    if (beliefAt(why, step)?.believed_positions.length) legend.push(['believed', 'what it believed'])
-    if (row?.state === 'missed') legend.push(['missed', 'misses it'])
     drawn.clear()
-    sketches.why = { shown, world: shown.world, sketch, legend }
+    sketches.why = { shown, world: shown.world, sketch }
     return () => (sketches.why = null)
   })
 

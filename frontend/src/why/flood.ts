@@ -28,6 +28,7 @@ function reachText(sender: string, silent: string, [first, ...others]: string[])
 export function floodOfStep(
   { shown, why, row, step, t }: { shown: Run; why: Why; row: WhyRow | undefined; step: Step; t: number },
   way: readonly WhyHop[],
+  mentions: ReadonlySet<number>,
 ): FloodSketch | undefined {
   const { air } = why
   if (!hasBroadcast(air)) return undefined
@@ -68,6 +69,7 @@ export function floodOfStep(
       delivered: new Set(served.map(({ node }) => shown.indexOf(node))),
       haloed: new Set([silence ? actor : -1, shown.indexOf(row?.node ?? '')]),
       decider: silence && actor,
+      mentions,
       repetition,
       hint,
     },

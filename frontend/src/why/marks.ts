@@ -1,10 +1,13 @@
 /** Draws a step of *Why?* on the map and the structures: the route so far, the deciding node, and the copy that is missing. */
+import { legendOfRings } from '../air/map/legend'
 import { paintRings } from '../air/map/rings'
 import { linkBetween } from '../canvas/failures'
+import type { LegendEntry, Part } from '../canvas/glyphs'
 import { showsAllNames } from '../canvas/map/scene'
 import { along, apart, straight, trace, type Curve } from '../canvas/overlay/curve'
 import { circle, fill, line, polyline, setFont, stroke, strokeCurves } from '../canvas/pen'
 import { boxAround } from '../canvas/room'
+import { shape } from '../canvas/shapes'
 import { writeLabel, type Label } from '../canvas/sketch/labels'
 import { bandWidth, pale } from '../canvas/sketch/route'
 import { sketchOf, type NodeMark } from '../canvas/sketch/sketch'
@@ -15,7 +18,7 @@ import { inSentence } from '../story/whyWords'
 import type { Box } from '../util/box'
 import { minBy } from '../util/lists'
 import type { Why, WhyBelief, WhyHop, WhyRow } from '../wire/messages.gen'
-import { beliefAt, type Step } from './account'
+import { beliefAt, isDecision, type Step } from './account'
 import { causes, isLost } from './diagram'
 import { floodOfStep, pointedFrames } from './flood'
 import { hopsTo } from './waterfall'
@@ -40,6 +43,24 @@ export interface Drawn {
 }
 
 const ON_CURVE = Array.from({ length: 21 }, (_, k) => k / 20)
+
+/** The marks of a step, as the legend shows them. */
+const THIN_ROUTE: Part[] = [{ d: shape.line(9), stroke: 'pub', width: 1.3 }]
+const OTHER_LOSS: Part[] = [{ d: shape.cross(4), stroke: 'wrong-ink', width: 2.4 }]
+const GAP_ICONS: Partial<Record<Step['kind'], Part[]>> = {
+  lost: [
+    { d: shape.circle(7), fill: 'wrong-soft', stroke: 'wrong-ink' },
+    { d: shape.cross(3), stroke: 'wrong-ink', width: 1.8 },
+  ],
+  omitted: [
+    { d: 'M-8 0H4', stroke: 'wrong', width: 2.5, dash: [2, 5] },
+    { d: 'M7 -6V6', stroke: 'wrong-ink', width: 2.5 },
+  ],
+  misdirected: [
+    { d: shape.line(8), stroke: 'wrong', width: 2.5 },
+    { d: shape.chevron(5), stroke: 'wrong-ink', width: 2.5 },
+  ],
+}
 
 /** Returns the label of a step's link, if a copy is missing there. */
 export function linkLabel(kind: Step['kind'], subscriber: string): string | undefined {
@@ -250,6 +271,12 @@ export function needsNames(sheet: Pick<Sheet, 'isMap' | 'namedRadius' | 'anchors
   return false
 }
 
+/** Returns the ids of the nodes that the explanation's sentence and steps are about. */
+function mentioned({ why: { node, cause }, row, step }: Scene): string[] {
+  const inSteps = [step, ...(cause?.steps ?? [])].flatMap(({ nodes, link }) => [...nodes, ...(link ?? [])])
+  return [node, ...(row ? [row.node] : []), ...(cause ? [cause.node, ...cause.also] : []), ...inSteps]
+}
+
 /** Returns the sketch of a step. `report` learns what each picture has drawn. */
 export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn) => void): Sketch {
   const { shown, why, row, step, t, isThen, lit } = scene
@@ -259,7 +286,8 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
   const [actor, ...others] = step.nodes.map((id) => shown.indexOf(id)).filter((v) => v >= 0)
   const nodes = subscriberMarks(scene)
   const publisher = t >= why.t ? shown.indexOf(why.node) : -1
-  const onMap = floodOfStep(scene, way)
+  const mentions = new Set(mentioned(scene).map((id) => shown.indexOf(id)))
+  const onMap = floodOfStep(scene, way, mentions)
   const onAir = pointedFrames(shown) ?? []
   const base = sketchOf({ publisher, isHypothetical: false, hops: until(way), nodes })
   /** A flood has its own arrows, so only the subscribers are marked beside it. */
@@ -274,6 +302,9 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
   const losses = otherLosses(why, step)
   const lost = until(losses, Infinity)
   const toLosses = losses.flatMap(({ parent }) => causes(why.hops, parent).map((k) => why.hops[k]!))
+  const otherRoutes = [...until(hopsTo(why, why.rows)), ...until(toLosses, Infinity)]
+  const isOnWay = ({ from, to }: SketchHop): boolean =>
+    base.hops.some((hop) => hop.from === from && hop.to === to)
   const gapAt = step.kind === 'lost' ? shareTo(why, step.link?.[1]) : 0.5
   /** A node that withholds a publication sends no copy to its other neighbours either. */
   const furtherGaps = (sheet: Sheet): Curve[] =>
@@ -291,9 +322,7 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
     if (sheet.scene) paintRings(ctx, sheet.scene, onAir)
     // The routes to the other subscribers and to the other losses are thin.
     ctx.beginPath()
-    for (const { curve, u } of sheet.linesOf([...until(hopsTo(why, why.rows)), ...until(toLosses, Infinity)])
-      .ways)
-      trace(ctx, curve, u)
+    for (const { curve, u } of sheet.linesOf(otherRoutes).ways) trace(ctx, curve, u)
     stroke(ctx, theme.color.pub, 1.3)
     for (const curve of curvesOf(sheet, lost)) {
       ctx.beginPath()
@@ -306,8 +335,39 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
   return {
     ...base,
     onMap,
-    senders: onMap?.senders,
+    mentions,
     delivered: onMap?.delivered,
+    legend(sheet) {
+      if (!sheet.isMap && !isThen) return []
+      const flood = floodIn(sheet)
+      const gap = lineOf(sheet, scene)
+      const hasGap = (gap && gapLabel && marksLink(sheet)) || furtherGaps(sheet).length > 0
+      const belief = beliefAt(why, step)
+      const entries: [...LegendEntry, isDrawn: unknown][] = [
+        [
+          'decides',
+          isDecision(step.kind) ? 'decides' : 'this step',
+          marksActor(step) && actorsIn(sheet, gap).length,
+        ],
+        [
+          'believed',
+          'what it believed',
+          belief?.believed_positions.length && sheet.positionAt?.(actor ?? -1, 0),
+        ],
+        [GAP_ICONS[step.kind] ?? [], gapLabel ?? '', hasGap],
+        [
+          THIN_ROUTE,
+          'other routes',
+          !flood && sheet.linesOf(otherRoutes.filter((hop) => !isOnWay(hop))).ways.length,
+        ],
+        [OTHER_LOSS, 'lost copy', !flood && curvesOf(sheet, lost).length],
+      ]
+      return [
+        ...(flood ? withoutRoute : base).legend(sheet),
+        ...entries.filter(([, , isDrawn]) => isDrawn).map(([symbol, text]): LegendEntry => [symbol, text]),
+        ...(flood?.legend(sheet) ?? (sheet.scene ? legendOfRings(onAir, Boolean(shown.world.range_m)) : [])),
+      ]
+    },
     below(ctx, sheet) {
       if (!sheet.isMap && !isThen) return
       const { theme } = sheet

@@ -1,10 +1,10 @@
-<!-- Draws a run's broadcasts on its map, and describes them for the legend and the story line. -->
+<!-- Draws a run's broadcasts on its map, and describes them for the story line. -->
 <script lang="ts">
   import { untrack } from 'svelte'
   import type { TopologyView } from '../../canvas/map'
   import type { Run } from '../../run/run.svelte'
   import { radioOf } from '../../run/scenario'
-  import { sketches, type LegendEntry, type ShownFlood } from '../../state/sketches.svelte'
+  import { sketches, type ShownFlood } from '../../state/sketches.svelte'
   import { plural } from '../../util/format'
   import { media } from '../../util/media.svelte'
   import type { Air } from '../../wire/messages.gen'
@@ -12,7 +12,7 @@
   import { pointed } from '../pointed.svelte'
   import { followAir } from '../source.svelte'
   import { hasBroadcast, reasonOf } from './flood'
-  import { FLOOD_SYMBOLS, legendOf, spreadText } from './legend'
+  import { spreadText } from './legend'
   import { LiveFlood } from './live'
   import { FloodSketch } from './sketch'
 
@@ -21,7 +21,6 @@
 
   /** The publication that the map shows, and what its latest painting has found. */
   let current = $state<number | null>(null)
-  let legend = $state.raw<LegendEntry[]>([])
   let omitted = $state(0)
   let remark = $state('')
   let hasRings = $state(false)
@@ -63,9 +62,6 @@
   function readMap(): void {
     const onMap = view.paths.sketch?.onMap
     const flood = onMap instanceof FloodSketch ? onMap : live.sketch
-    const entries = flood ? legendOf(flood, Boolean(shown.world.range_m)) : []
-    if (flood && live.hasDots) entries.push([FLOOD_SYMBOLS.flying, 'copy in flight'])
-    if (entries.join() !== legend.join()) legend = entries
     current = view.paths.current
     omitted = isPlaying ? 0 : (flood?.omitted ?? 0)
     hasRings = Boolean(flood?.style.onAir?.length)
@@ -91,9 +87,6 @@
   const told: ShownFlood = {
     get shown() {
       return shown
-    },
-    get legend() {
-      return legend
     },
     get hint() {
       return hint

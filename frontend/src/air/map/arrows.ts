@@ -15,7 +15,9 @@ export const pointOf = ({ sx, sy }: Scene, v: number): Point => ({ x: sx[v] ?? N
 
 /** The radii of the two arcs on each side of a sender, px. */
 export function arcRadii(scene: Scene, v: number): [number, number] {
-  const [rim, step] = [reachOf(scene, v), scene.font ? 1.5 + scene.r / 5 : 3]
+  const step = scene.font ? 1.5 + scene.r / 5 : Math.min(3, 0.8 + 0.5 * scene.r)
+  // Among small symbols, the arcs stay close to their node, so that they do not seem to belong to its neighbours.
+  const rim = reachOf(scene, v) - (scene.font ? 0 : 1.5 * (3 - step))
   return [rim + step, rim + 2 * step]
 }
 

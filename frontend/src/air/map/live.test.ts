@@ -5,7 +5,7 @@ import { range } from '../../util/lists'
 import { worldOf } from '../../run/worldFixture'
 import type { Air, AirFrame, Publication } from '../../wire/messages.gen'
 import { mapOf } from './drawnFixture'
-import { legendOf, spreadText } from './legend'
+import { spreadText } from './legend'
 
 /** Node b is exactly at the end of the range of node a. */
 const WORLD = worldOf(
@@ -134,14 +134,15 @@ it('shows only the senders if the frames are unknown', () => {
   expect(drawnAt(5)).toMatchObject({ arcs: new Set([0]), ranks: new Map(), arrows: [], routes: new Set() })
 })
 
-it('has no words and no rings on a large map', () => {
+it('has arcs, but no words and no rings on a large map', () => {
   const all = range(900)
   const [x, y] = [Float32Array.from(all, (v) => v % 30), Float32Array.from(all, (v) => Math.floor(v / 30))]
-  const { live, drawnAt } = mapOf(worldOf(all.map(String), [], { x, y, range_m: 2 }), [AIR])
-  expect(drawnAt(4)).toMatchObject({ arcs: new Set(), ranks: new Map(), silent: new Set(), rings: [] })
-  expect(legendOf(live.sketch!).map(([, text]) => text)).toEqual([
+  const { view, drawnAt } = mapOf(worldOf(all.map(String), [], { x, y, range_m: 2 }), [AIR])
+  expect(drawnAt(4)).toMatchObject({ arcs: new Set([0, 1]), ranks: new Map(), silent: new Set(), rings: [] })
+  expect(view.legend().map(([, text]) => text)).toEqual([
+    'publisher',
+    'does not subscribe',
     'sent',
-    'stayed silent',
     'first copy',
     'lost in a collision',
   ])

@@ -2,6 +2,7 @@
  * Draws the copies of a broadcast in flight as one ripple around their sender. In a paused run, each copy is also a small
  * dot on its link, so that it can be selected.
  */
+import type { LegendEntry } from '../../canvas/glyphs'
 import type { Moment } from '../../canvas/map/painter'
 import { haloOf } from '../../canvas/map/scene'
 import type { Copies } from '../../canvas/map/traffic'
@@ -11,6 +12,7 @@ import type { Flights, MessageKind } from '../../run/model'
 import type { Air } from '../../wire/messages.gen'
 import { pointOf } from './arrows'
 import { carries } from './flood'
+import { FLOOD_SYMBOLS } from './legend'
 import { rippleReach } from './rings'
 
 /** What is known about the messages of a run. A state frame does not say which of its messages are broadcasts. */
@@ -89,8 +91,12 @@ export class Ripples implements Copies {
     return true
   }
 
-  get hasDots(): boolean {
-    return this.dots.length > 0
+  legend(): LegendEntry[] {
+    const senders = this.isCovered ? [] : [...this.leaders.keys()].map((key) => key >> 8)
+    return [
+      ...(this.dots.length ? [[FLOOD_SYMBOLS.flying, 'copy in flight'] as const] : []),
+      ...(senders.some((v) => !this.ringed.has(v)) ? [['ripple', 'broadcasts now'] as const] : []),
+    ]
   }
 
   hidesLabel(slot: number): boolean {

@@ -1,6 +1,7 @@
 /** Paints a flood on the map. The live map, previews, *Why?* and exports all use this painter. */
 import { isAlive, isBlocked } from '../../canvas/failures'
-import { haloOf, reachOf, type Scene } from '../../canvas/map/scene'
+import type { LegendEntry } from '../../canvas/glyphs'
+import { haloOf, isInSight, reachOf, type Scene } from '../../canvas/map/scene'
 import { trailWidth } from '../../canvas/map/traffic'
 import { TRAIT } from '../../canvas/named'
 import { along, straight, trace, type Curve } from '../../canvas/overlay/curve'
@@ -15,7 +16,8 @@ import { range } from '../../util/lists'
 import type { AirFrame } from '../../wire/messages.gen'
 import { arrowOf, paintArrows, pointOf, stubOf } from './arrows'
 import { reasonOf, rivalsOf, type Copy, type Flood } from './flood'
-import { arcsBox, dimSilent, paintArcs, paintDots, paintLossSigns } from './nodes'
+import { legendOf } from './legend'
+import { arcsBox, paintArcs, paintLossSigns } from './nodes'
 import { paintRings } from './rings'
 import { pointsOn, writeWords, type Word } from './words'
 
@@ -31,6 +33,8 @@ export interface FloodStyle {
   /** The nodes around which the caller paints halos, and the silent node that the caller labels. */
   haloed?: ReadonlySet<number>
   decider?: number | undefined
+  /** The nodes that an explanation mentions. Only they get words, apart from the ordinals. */
+  mentions?: ReadonlySet<number>
   /** A later copy that matters, and its label. */
   repetition?: (Copy & { text: string }) | undefined
   delivered?: ReadonlySet<number> | undefined
@@ -39,9 +43,9 @@ export interface FloodStyle {
   hint?: string | undefined
 }
 
-/** With more nodes in sight, symbols get dots instead of arcs and words. */
+/** With more nodes in sight, a flood has no words. */
 const MOST_WORDED = 40
-/** Among more symbols, whose names need room too, only its hollow dot shows that a node is silent. */
+/** Among more symbols, whose names need room too, a silent node gets no word. */
 const FEW_SYMBOLS = 15
 /** The reasons of so many nodes, and the senders of so many lost copies, are written out. */
 const [FEW_LOSERS, FEW_LOSSES] = [3, 4]
@@ -52,15 +56,17 @@ export class FloodSketch implements Sketch {
   readonly publisher: number
   readonly hops: SketchHop[]
   readonly isHypothetical: boolean
-  readonly senders: ReadonlySet<number>
+  private readonly senders: ReadonlySet<number>
   readonly delivered: ReadonlySet<number> | undefined
   /** What the latest painting has found: whether words fit, how many had no room, and what must not be covered. */
   isWorded = true
-  saysSilent = true
   omitted = 0
   boxes: Box[] = []
   /** The nodes whose losses have a symbol instead of words. */
   signed: number[] = []
+  /** Which marks the latest painting has. */
+  has = { arcs: false, ranks: false, copies: false, unicasts: false, losses: false, rivals: false }
+  private saysSilent = true
   private visible: number[] = []
   private arrows: Curve[] = []
   private arrowWords: Word[] = []
@@ -79,14 +85,16 @@ export class FloodSketch implements Sketch {
 
   marks = (v: number): boolean => this.senders.has(v) || this.flood.silent.has(v)
 
+  legend = ({ scene }: Sheet): LegendEntry[] => (scene ? legendOf(this, Boolean(scene.world.range_m)) : [])
+
+  private hasWords = (v: number): boolean => this.style.mentions?.has(v) ?? true
+
   below(ctx: CanvasRenderingContext2D, sheet: Sheet): void {
     const { scene } = sheet
     if (!scene) return
-    const { sx, sy, camera, theme, state, world } = scene
+    const { camera, theme, state, world } = scene
     const { onAir = [], isLive } = this.style
-    const inSight = range(world.n).filter(
-      (v) => sx[v]! > 0 && sy[v]! > 0 && sx[v]! < camera.width && sy[v]! < camera.height,
-    )
+    const inSight = range(world.n).filter((v) => isInSight(scene, v))
     // Between symbols, the links of a lifted node need the room for their labels.
     this.isWorded = scene.font > 0 || (inSight.length <= MOST_WORDED && scene.lifted === undefined)
     this.saysSilent = scene.font > 0 || (this.isWorded && inSight.length <= FEW_SYMBOLS)
@@ -122,6 +130,7 @@ export class FloodSketch implements Sketch {
   /** Paints unicast hops as the map paints any other route. */
   private paintUnicasts(ctx: CanvasRenderingContext2D, sheet: Sheet, scene: Scene): void {
     const hops = this.drawable(scene, this.flood.unicasts)
+    this.has.unicasts = hops.length > 0
     if (!hops.length) return
     if (!this.style.isLive) return paintRoute(ctx, sheet, sheet.linesOf(hops.map(hopOf)), this.isHypothetical)
     ctx.lineCap = 'round'
@@ -140,7 +149,7 @@ export class FloodSketch implements Sketch {
         scene,
         copy,
         isWorded ? this.visible : [],
-        (v) => isWorded && this.senders.has(v),
+        (v) => this.senders.has(v),
         this.reachOf(scene, copy.to),
       )
     const copies = this.drawable(scene, flood.copies)
@@ -153,6 +162,7 @@ export class FloodSketch implements Sketch {
     paintArrows(ctx, thin, mix(pub, paper, 0.3), Math.max(1, width / 2), 0.75 * head, dash)
     paintArrows(ctx, strong, pub, isHypothetical ? 0.75 * width : width, head, dash)
     this.arrows = [...strong, ...thin]
+    this.has.copies = copies.length > 0
     for (const copy of this.drawable(scene, repetition ? [repetition] : [])) {
       const curve = curveOf(copy)
       paintArrows(ctx, [curve], pub, 1.5 * width, 1.3 * head)
@@ -172,17 +182,19 @@ export class FloodSketch implements Sketch {
     const isFew = lost.length <= FEW_LOSSES
     this.stubs = lost.map((copy) => stubOf(scene, copy))
     paintArrows(ctx, this.stubs, theme.color['wrong-ink'], isFew ? 1.3 + r / 16 : 1.3, 6 + 0.4 * r)
-    for (const [k, { from }] of isFew ? lost.entries() : []) {
+    for (const [k, { from, to }] of isFew ? lost.entries() : []) {
       const text = `from ${called(world.names[from] ?? '')}`
-      this.arrowWords.push({ at: { ...this.stubs[k]!.a, r: 2 }, text, look: 'loss' })
+      if (this.hasWords(to)) this.arrowWords.push({ at: { ...this.stubs[k]!.a, r: 2 }, text, look: 'loss' })
     }
     for (const rival of isFew ? this.drawable(scene, rivalsOf(this.flood, losses)) : []) {
       const stub = stubOf(scene, rival)
       paintArrows(ctx, [stub], theme.color['ink-2'], 1.3 + r / 16, 6 + 0.4 * r, [5, 4])
       this.stubs.push(stub)
       const text = `other traffic from ${called(world.names[rival.from] ?? '')}`
-      this.arrowWords.push({ at: { ...stub.a, r: 2 }, text, look: 'plain' })
+      if (this.hasWords(rival.to)) this.arrowWords.push({ at: { ...stub.a, r: 2 }, text, look: 'plain' })
     }
+    this.has.losses = lost.length > 0
+    this.has.rivals = this.stubs.length > lost.length
   }
 
   above(ctx: CanvasRenderingContext2D, { scene }: Sheet, taken: readonly Box[]): Box[] {
@@ -195,18 +207,18 @@ export class FloodSketch implements Sketch {
   private paintNodes(ctx: CanvasRenderingContext2D, scene: Scene, taken: readonly Box[]): Box[] {
     const { flood, visible, isWorded, stubs } = this
     const losers = visible.filter((v) => flood.losses.has(v))
-    const hasReasons = isWorded && losers.length <= FEW_LOSERS
-    if (scene.font) dimSilent(ctx, scene, flood, visible)
-    else paintDots(ctx, scene, flood, visible)
-    this.signed = hasReasons ? [] : losers
+    const worded = isWorded && losers.length <= FEW_LOSERS ? losers.filter(this.hasWords) : []
+    this.signed = losers.filter((v) => !worded.includes(v))
     paintLossSigns(ctx, scene, flood, this.signed)
-    this.omitted = 0
-    if (!isWorded) return (this.boxes = [])
     const senders = visible.filter((v) => this.senders.has(v))
     paintArcs(ctx, scene, senders)
+    this.has.arcs = senders.length > 0
+    this.has.ranks = isWorded && flood.ranks.size > 0
+    this.omitted = 0
+    if (!isWorded) return (this.boxes = [])
     const arcs = senders.map((v) => arcsBox(scene, v))
     const nodes = visible.map((v) => pointOf(scene, v))
-    const words = [...this.nodeWords(scene, hasReasons ? losers : []), ...this.arrowWords]
+    const words = [...this.nodeWords(scene, worded), ...this.arrowWords]
     const written = writeWords(ctx, scene, words, {
       taken: [...taken, ...arcs],
       arrows: [...this.arrows, ...stubs],
@@ -229,9 +241,11 @@ export class FloodSketch implements Sketch {
         .filter((v) => ranks.has(v))
         .toSorted((v, w) => ranks.get(v)! - ranks.get(w)!)
         .flatMap((v) => beside(v, ordinal(ranks.get(v)!), this.isHypothetical ? 'possibleRank' : 'rank')),
-      ...this.visible.flatMap((v) =>
-        beside(v, this.saysSilent && silent.has(v) && v !== this.style.decider ? 'silent' : '', 'plain'),
-      ),
+      ...this.visible
+        .filter(this.hasWords)
+        .flatMap((v) =>
+          beside(v, this.saysSilent && silent.has(v) && v !== this.style.decider ? 'silent' : '', 'plain'),
+        ),
       // The button beside a subscriber that has missed the publication gives the reason.
       ...losers
         .filter((v) => !this.style.isLive || !scene.marked.missed.has(v))

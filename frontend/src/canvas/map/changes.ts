@@ -54,7 +54,7 @@ export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void 
   const drawn = scene.walks ? ~FLAG.anyWrong : ~0
   const { publisher, delivered } = paths
   // A node that is wrong only in an upper layer gets no triangle, because the healing wave shows it.
-  const shown = (~FLAG.anyWrong | state.healing.place) & ~(scene.quiet ? FLAG.publisher : 0)
+  const shown = ~FLAG.anyWrong | state.healing.place
   const roots = drawnRoots(scene)
   for (let v = 0; v < world.n; v++) {
     serves[v] = hasClients && state.broker[v] === v ? 1 : 0
@@ -66,11 +66,11 @@ export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void 
       broker: serves[v] === 1,
     }
     const is = lookOf(state.flags[v]! & drawn & shown, standing)
-    // A named sender has the publisher's outline.
-    if (paths.drawn?.senders?.has(v)) standing.publisher = true
     const own = traitsOf(state.flags[v]! & (scene.walks ? ~0 : shown), v, standing, scene.marked)
     // The publisher's symbol replaces the triangle, so the publisher gets the small mark too.
-    const hidesWrong = is === LOOK.publisher && (state.flags[v]! & shown & FLAG.anyWrong) !== 0
+    const hidesWrong =
+      (is === LOOK.publisher || is === LOOK.publisherSubscriber) &&
+      (state.flags[v]! & shown & FLAG.anyWrong) !== 0
     const marks = scene.walks ? badgeOf(state, v) : hidesWrong ? WRONG_BADGE : 0
     const was = look[v]!
     if (is === was && marks === badge[v] && own === traits[v]) continue

@@ -21,6 +21,8 @@ export interface Name {
 export interface Note {
   at: readonly number[]
   text: string
+  /** The words say what the node does at the moment, such as "waits". An explanation shows them only for its own nodes. */
+  isActivity?: boolean
 }
 
 /** The size of a note, px. */
@@ -61,9 +63,12 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
   const roots: number[] = []
   for (let v = 0; v < world.n && roots.length <= MOST_ROOTS; v++) if (isRoot(look[v]!)) roots.push(v)
   const fewRoots = roots.length <= MOST_ROOTS
+  // The word tells subscribers from the other nodes, so it needs such nodes.
+  const saysSubscriber =
+    font > 0 && world.n <= FEW && scene.traits.some((own) => !(own & (TRAIT.subscriber | TRAIT.failed)))
   const add = (node: number, size = 12, weight = 600, optional = false): void => {
     if (node < 0 || node >= world.n || names.has(node)) return
-    const { caption, ink } = captionOf(scene, node, focus, fewRoots)
+    const { caption, ink } = captionOf(scene, node, focus, fewRoots, saysSubscriber)
     const name = namedInside(scene, node) ? '' : (world.names[node] ?? '')
     const px = (font ? captionSize(r) : size) * scene.theme.scale
     optional ||= !name && caption === SUBSCRIBER
@@ -72,8 +77,10 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
   for (const {
     at: [node = -1, other],
     text,
+    isActivity,
   } of focus.notes ?? []) {
-    if (node < 0 || other !== undefined) continue
+    if (node < 0 || other !== undefined || (isActivity && focus.sketch?.mentions?.has(node) === false))
+      continue
     const name = namedInside(scene, node) ? '' : world.names[node]!
     const ink = focus.pointed?.includes(node) ? 'sub' : 'ink-2'
     names.set(node, { node, name, caption: text, ink, size: noteSize(scene), weight: 700 })
@@ -91,7 +98,7 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
     add(focus.publisher, 13, 650, optional)
   }
   if (world.n <= FEW || showsAllNames(world.n, r))
-    for (let v = 0; v < world.n; v++) add(v, 12, 500, namedInside(scene, v))
+    for (let v = 0; v < world.n; v++) add(v, r > 8 ? 14 : 12, 500, namedInside(scene, v))
   return [...names.values()]
 }
 
@@ -100,10 +107,11 @@ export const captionSize = (r: number): number => (r > 20 ? 14 : r > 16 ? 13 : 1
 
 /** Returns the caption of a node, such as "root" or "switched off", and its colour. */
 function captionOf(
-  { traits, marked, world, font, lifted }: Scene,
+  { traits, marked, lifted }: Scene,
   v: number,
   focus: Focus,
   fewRoots: boolean,
+  saysSubscriber: boolean,
 ): Pick<Name, 'caption' | 'ink'> {
   const own = traits[v]!
   if (own & TRAIT.failed) return { caption: 'switched off', ink: 'ink-2' }
@@ -114,7 +122,7 @@ function captionOf(
   const publishes = v === focus.publisher && !focus.sketch?.isHypothetical
   const words = [role, fewRoots && own & TRAIT.root && 'root', publishes && 'publishes'].filter(Boolean)
   // The page writes below a subscriber that it missed a publication.
-  const subscribes = font && world.n <= FEW && own & TRAIT.subscriber && !(own & TRAIT.missed)
+  const subscribes = saysSubscriber && own & TRAIT.subscriber && !(own & TRAIT.missed)
   return {
     caption: words.join(', ') || (subscribes && !focus.sketch?.marks(v) ? SUBSCRIBER : ''),
     ink: role ? 'sub' : publishes ? 'pub' : 'ink-2',

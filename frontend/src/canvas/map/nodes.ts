@@ -3,10 +3,10 @@ import type { Box } from '../../util/box'
 import { isVector } from '../paint'
 import type { Grid } from '../grid'
 import { haloRadius, paintHalos, paintNamed, TRAIT } from '../named'
-import { brokerColor, type Ink, type Theme } from '../theme'
+import { brokerColor, type Theme } from '../theme'
 import { paintBadges, paintSymbol } from './badges'
 import { namedInside } from './names'
-import { DOTS, haloOf, LOOK, LOOKS, reach, widestReach, type Scene } from './scene'
+import { DOTS, haloOf, LOOKS, reach, widestReach, type Scene } from './scene'
 
 interface Sprite {
   /** A bitmap, since the browser would copy a canvas at every use. */
@@ -33,21 +33,6 @@ function sprite(look: number, r: number, theme: Theme, ratio: number, broker = -
     sprites.set(key, (s = { image: canvas.transferToImageBitmap(), half }))
   }
   return s
-}
-
-/** Dots for networks too large for glyphs. */
-const DOT_INK: Record<number, { ink: Ink; size: number }> = {
-  [LOOK.leaf]: { ink: 'ink-3', size: 1 },
-  [LOOK.inner]: { ink: 'ink-2', size: 1.1 },
-  [LOOK.subscriber]: { ink: 'ink', size: 1.7 },
-  [LOOK.broker]: { ink: 'ink-2', size: 1.3 },
-  [LOOK.brokerSubscriber]: { ink: 'ink', size: 1.7 },
-  [LOOK.wrong]: { ink: 'wrong', size: 1.6 },
-  [LOOK.wrongSubscriber]: { ink: 'wrong', size: 2 },
-  [LOOK.corrupted]: { ink: 'wrong-ink', size: 2 },
-  [LOOK.publishedBefore]: { ink: 'pub', size: 1.6 },
-  [LOOK.delivered]: { ink: 'pub', size: 2.2 },
-  [LOOK.wrongDelivered]: { ink: 'pub', size: 2.2 },
 }
 
 const order: number[][] = LOOKS.map(() => [])
@@ -77,20 +62,8 @@ export function paintNodes(
   order.forEach((list, l) => {
     if (!list.length) return
     if (scene.font) paintNamedNodes(ctx, scene, list)
-    else if (scene.r < DOTS && DOT_INK[l]) paintDots(ctx, scene, list, DOT_INK[l])
     else paintGlyphs(ctx, scene, list, l, snap)
   })
-}
-
-function paintDots(
-  ctx: CanvasRenderingContext2D,
-  { theme, sx, sy, r }: Scene,
-  list: number[],
-  dot: { ink: Ink; size: number },
-): void {
-  ctx.fillStyle = theme.color[dot.ink]
-  const side = Math.max(1.5, r * 2 * dot.size)
-  for (const v of list) ctx.fillRect(sx[v]! - side / 2, sy[v]! - side / 2, side, side)
 }
 
 function paintGlyphs(

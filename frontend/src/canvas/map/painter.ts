@@ -4,6 +4,7 @@
  */
 import type { Flights, MessageKind } from '../../run/model'
 import type { Box } from '../../util/box'
+import type { LegendEntry } from '../glyphs'
 import type { Grid } from '../grid'
 import { MessageSprites } from '../messageSprites'
 import { Layer } from '../layer'
@@ -34,6 +35,8 @@ export interface Broadcasts extends Copies {
   /** Chooses the flood for this virtual time and speed. */
   step(now: number, speed: number): void
   hidesLabel(slot: number): boolean
+  /** The symbols that `paint` draws. */
+  legend(): LegendEntry[]
   paint(ctx: CanvasRenderingContext2D, moment: Moment): void
 }
 

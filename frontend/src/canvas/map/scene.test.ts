@@ -27,7 +27,13 @@ describe('the symbol of a node is chosen correctly for', () => {
     ['a wrong subscriber', alive | FLAG.subscriber | FLAG.wrong(3), plain, LOOK.wrongSubscriber],
     ['a wrong node', alive | FLAG.wrong(22), plain, LOOK.wrong],
     ['a subscriber', alive | FLAG.subscriber, plain, LOOK.subscriber],
-    ['somebody who published before', alive | FLAG.publisher, plain, LOOK.publishedBefore],
+    ['somebody who published before', alive | FLAG.publisher, plain, LOOK.leaf],
+    [
+      'a publisher that subscribes',
+      alive | FLAG.subscriber,
+      { ...plain, publisher: true },
+      LOOK.publisherSubscriber,
+    ],
     ['the publisher, wrong or not', alive | FLAG.wrong(1), { ...plain, publisher: true }, LOOK.publisher],
     ['who got it', alive | FLAG.subscriber, { ...plain, delivered: true }, LOOK.delivered],
     ['who got it and is wrong', alive | FLAG.wrong(1), { ...plain, delivered: true }, LOOK.wrongDelivered],
@@ -192,8 +198,8 @@ describe('nodes with names', () => {
   it('show all their traits at once, and have their roles as captions', () => {
     const { scene, state } = line(4)
     Object.assign(scene, {
-      r: 24,
-      font: 10,
+      r: 28,
+      font: 12,
       marked: { missed: new Set([3]), roles: new Map([[1, 'broker for news']]) },
     })
     state.flags[0]! |= FLAG.root | FLAG.subscriber | FLAG.wrong(0)

@@ -141,8 +141,13 @@ export function nodeSize(
   return last < 0 || last + 1 < 0.8 * all.length ? symbols : { r, font: fontIn(r, all[last]!) }
 }
 
-/** Whether a name of this width, in em, can be read inside a node of radius `r`. */
-export const fitsInside = (em: number, r: number): boolean => em * SMALLEST_FONT <= 1.7 * r
+/** Whether a name of this width, in em, can be read inside a node of radius `r`. A large node needs large letters. */
+export const fitsInside = (em: number, r: number): boolean =>
+  em * Math.max(SMALLEST_FONT, Math.min(12, 0.6 * r)) <= 1.7 * r
+
+/** Whether the centre of a node lies within the picture. */
+export const isInSight = ({ sx, sy, camera }: Scene, v: number): boolean =>
+  sx[v]! > 0 && sy[v]! > 0 && sx[v]! < camera.width && sy[v]! < camera.height
 
 /** How far the mark of a node reaches from its centre, px, without its halos. */
 export const reachOf = ({ font, r, look }: Scene, v: number): number => (font ? r + 2 : reach(look[v]!, r))
@@ -161,7 +166,6 @@ const GLYPHS = {
   wrong: 'wrong',
   wrongSubscriber: 'wrong-subscriber',
   corrupted: 'corrupted',
-  publishedBefore: 'publisher',
   delivered: 'delivered',
   wrongDelivered: 'wrong-delivered',
   root: 'root',
@@ -169,7 +173,9 @@ const GLYPHS = {
   wrongRoot: 'wrong-root',
   rootDelivered: 'root-delivered',
   rootPublisher: 'root-publisher',
+  rootPublisherSubscriber: 'root-publisher-subscriber',
   publisher: 'publisher',
+  publisherSubscriber: 'publisher-subscriber',
   failed: 'failed',
 } as const satisfies Record<string, Glyph>
 
@@ -180,7 +186,7 @@ export const LOOK = Object.fromEntries(Object.keys(GLYPHS).map((name, i) => [nam
   number
 >
 
-export const isRoot = (look: number): boolean => look >= LOOK.root && look <= LOOK.rootPublisher
+export const isRoot = (look: number): boolean => look >= LOOK.root && look < LOOK.publisher
 
 /** Returns the symbol of a node as an index into LOOKS, by the node's most important property. */
 export function lookOf(flags: number, { root, publisher, delivered, inner, broker }: Standing): number {
@@ -188,14 +194,14 @@ export function lookOf(flags: number, { root, publisher, delivered, inner, broke
   if (flags & FLAG.corrupted) return LOOK.corrupted
   const wrong = (flags & FLAG.anyWrong) !== 0
   if (root && wrong) return LOOK.wrongRoot
-  if (root && publisher) return LOOK.rootPublisher
-  if (root) return delivered ? LOOK.rootDelivered : flags & FLAG.subscriber ? LOOK.rootSubscriber : LOOK.root
-  if (publisher) return LOOK.publisher
+  const subscribes = flags & FLAG.subscriber
+  if (root && publisher) return subscribes ? LOOK.rootPublisherSubscriber : LOOK.rootPublisher
+  if (root) return delivered ? LOOK.rootDelivered : subscribes ? LOOK.rootSubscriber : LOOK.root
+  if (publisher) return subscribes ? LOOK.publisherSubscriber : LOOK.publisher
   if (delivered) return wrong ? LOOK.wrongDelivered : LOOK.delivered
-  if (wrong) return flags & FLAG.subscriber ? LOOK.wrongSubscriber : LOOK.wrong
-  if (flags & FLAG.subscriber) return broker ? LOOK.brokerSubscriber : LOOK.subscriber
+  if (wrong) return subscribes ? LOOK.wrongSubscriber : LOOK.wrong
+  if (subscribes) return broker ? LOOK.brokerSubscriber : LOOK.subscriber
   if (broker) return LOOK.broker
-  if (flags & FLAG.publisher) return LOOK.publishedBefore
   return inner ? LOOK.inner : LOOK.leaf
 }
 
@@ -209,7 +215,7 @@ export function nodeRadius(spacing: number): number {
   return Math.max(raw, Math.min(2.3, spacing * 0.16), 1.1)
 }
 
-/** Below this radius nodes are dots of a few pixels. */
+/** The radius of the smallest symbols, px. Below it, the symbols keep their size and what surrounds them is simplified. */
 export const DOTS = 1.6
 
 /** How far the largest glyph reaches from its centre, px. */
@@ -227,7 +233,7 @@ export function reach(look: number, r: number): number {
 /** Returns the size of a symbol as a share of the plain radius. Large leaves need room for their names. */
 function sizeOf(look: number, r: number): number {
   if (look === LOOK.leaf) return Math.min(0.92, 0.72 + Math.max(0, r - 6) * 0.08)
-  return look === LOOK.inner ? 0.92 : look === LOOK.publishedBefore ? 0.74 : 1
+  return look === LOOK.inner ? 0.92 : 1
 }
 
 /** Returns the strokes of the node symbol with the index `look`. */

@@ -19,6 +19,10 @@ export interface Copies {
 export const trailWidth = ({ font, r }: Scene): number =>
   3.2 * (font ? 0.6 + r / 30 : Math.min(1.4, Math.max(0.55, r / 3.9)))
 
+/** Mobile nodes have long been elsewhere, and between named nodes a thin path would only stripe the links. */
+export const olderPaths = ({ walks, font }: Scene, paths: Paths): Paths['older'] =>
+  walks || font ? [] : paths.older
+
 /** Paints the path of the current publication thick, older ones thin. */
 export function paintTrails(
   ctx: CanvasRenderingContext2D,
@@ -34,8 +38,7 @@ export function paintTrails(
   const width = trailWidth(scene)
   ctx.lineCap = 'round'
   ctx.lineJoin = 'round'
-  // Mobile nodes have long been elsewhere, and between named nodes a thin path would only stripe the links.
-  for (const list of scene.walks || scene.font ? [] : paths.older) {
+  for (const list of olderPaths(scene, paths)) {
     traceHops(ctx, scene, list, now, reducedMotion)
     stroke(ctx, theme.color.path, width / 2.9)
   }

@@ -3,7 +3,8 @@ import { FLAG } from '../../run/model'
 import { drawnRoots } from '../../run/roots'
 import type { Box } from '../../util/box'
 import { isAlive } from '../failures'
-import { isRoot, LOOK, lookOf, partsOf, reach } from '../map/scene'
+import { addNode } from '../legend'
+import { LOOK, lookOf, partsOf, reach } from '../map/scene'
 import {
   emWidth,
   fontIn,
@@ -17,7 +18,7 @@ import {
   type MarkSize,
 } from '../named'
 import { paint } from '../paint'
-import { writeWithHalo } from '../pen'
+import { stroke, writeWithHalo } from '../pen'
 import { boxAround } from '../room'
 import type { Ink } from '../theme'
 import type { Point } from '../types'
@@ -33,20 +34,11 @@ const PROJECTED = 20
 export const HEIGHT = 2 * HALF + GAP
 /** Below this radius only special nodes are drawn. */
 const SMALL = 2
-/** More special nodes than this are drawn as dots. */
+/** More special nodes than this get small symbols. */
 const MOST_SYMBOLS = 80
 const SHORT_RING = 16
 /** A network with up to so many nodes is small: each of its nodes can be followed by eye. */
 export const FEW_NODES = 40
-const DOTS: Partial<Record<number, Ink>> = {
-  [LOOK.subscriber]: 'ink',
-  [LOOK.wrong]: 'wrong',
-  [LOOK.wrongSubscriber]: 'wrong',
-  [LOOK.corrupted]: 'wrong-ink',
-  [LOOK.delivered]: 'pub',
-  [LOOK.wrongDelivered]: 'pub',
-  [LOOK.publisher]: 'pub',
-}
 
 /** Up to so many failed nodes and nodes that stand aside are labelled. */
 export const MOST_LABELS = 12
@@ -120,7 +112,7 @@ export class Marks {
   /** The radius of a plain symbol, and of the symbols that stand out from a crowd, px. */
   private readonly r: number
   private readonly large: number
-  /** The nodes that stand aside are so few that they have labels, or so many that they are dots. */
+  /** The nodes that stand aside are so few that they have labels, or so many that they are a crowd. */
   readonly namesAside: boolean
   private readonly isCrowded: boolean
   private roots: Set<number> | undefined
@@ -158,6 +150,17 @@ export class Marks {
     return this.r < SMALL
   }
 
+  /** So many marks stand out from a cramped structure that large symbols would cover each other. */
+  private get hasMany(): boolean {
+    return this.isCramped && this.chosen.marks.length > MOST_SYMBOLS
+  }
+
+  /** Adds the symbols of the nodes that were last painted. */
+  addSymbols(drawn: Set<string>): void {
+    for (const { look, traits } of this.chosen.marks) addNode(drawn, look, traits, this.named)
+    if (this.isCrowded) drawn.add('forwards')
+  }
+
   private get half(): number {
     return this.size?.half ?? 0
   }
@@ -189,12 +192,16 @@ export class Marks {
     )
   }
 
-  /** Paints a crowd of nodes that stand aside as dots. They belong to the ground, which is painted less often. */
+  /** Paints a crowd of nodes that stand aside as small circles. They belong to the ground, which is painted less often. */
   paintCrowd(ctx: CanvasRenderingContext2D): void {
-    const side = Math.max(2, Math.min(5, 3 * this.drawing.room.width))
-    ctx.fillStyle = this.scene.theme.color['ink-3']
-    for (const seat of this.isCrowded ? this.seats.slice(this.drawing.seats.length) : [])
-      ctx.fillRect(seat!.x - side / 2, seat!.y - side / 2, side, side)
+    if (!this.isCrowded) return
+    const r = Math.max(1.2, Math.min(2.5, 1.5 * this.drawing.room.width))
+    ctx.beginPath()
+    for (const seat of this.seats.slice(this.drawing.seats.length)) {
+      ctx.moveTo(seat!.x + r, seat!.y)
+      ctx.arc(seat!.x, seat!.y, r, 0, 2 * Math.PI)
+    }
+    stroke(ctx, this.scene.theme.color['ink-3'], 0.8)
   }
 
   /** Whether a seat stands aside, or belongs to a short ring beside a crowded ring. */
@@ -214,7 +221,7 @@ export class Marks {
     const alive = isAlive(state, node)
     if (alive && !this.named && this.seatsOf(node)[0] !== at) return { at, seat, look: LOOK.inner, traits: 0 }
     const shown = this.drawing.showsWrong ? 0 : this.named ? state.healing.place : FLAG.anyWrong
-    const flags = state.flags[node]! & (~FLAG.anyWrong | shown) & ~FLAG.publisher
+    const flags = state.flags[node]! & (~FLAG.anyWrong | shown)
     const standing = {
       root: (this.roots ??= drawnRoots(this.scene)).has(node),
       publisher: node === publisher,
@@ -253,8 +260,7 @@ export class Marks {
   paint(ctx: CanvasRenderingContext2D, focus: Focus): Box[] {
     const { theme } = this.scene
     const marks = this.marksFor(focus)
-    const dots = !this.named && this.r < SMALL && marks.length > MOST_SYMBOLS
-    for (const mark of marks) this.paintMark(ctx, mark, dots)
+    for (const mark of marks) this.paintMark(ctx, mark)
     const taken = this.named ? marks.map(({ seat }) => boxAround(seat, this.half + 1, this.radius + 1)) : []
     if (!this.named && marks.length <= MOST_SYMBOLS)
       for (const { seat, look } of marks) if (look > LOOK.inner) taken.push(boxAround(seat, 1.5 * this.large))
@@ -300,23 +306,16 @@ export class Marks {
 
   /** Paints the mark of the seat `at` where `seat` is. */
   paintSeat(ctx: CanvasRenderingContext2D, at: number, seat: Seat, focus: Focus): void {
-    const dots = !this.named && this.r < SMALL && this.chosen.marks.length > MOST_SYMBOLS
-    this.paintMark(ctx, this.markOf(at, seat, focus), dots)
+    this.paintMark(ctx, this.markOf(at, seat, focus))
   }
 
-  private paintMark(ctx: CanvasRenderingContext2D, { at, seat, look, traits }: Mark, dots: boolean): void {
+  private paintMark(ctx: CanvasRenderingContext2D, { at, seat, look, traits }: Mark): void {
     const { theme, world } = this.scene
     if (this.size) return paintNamed(ctx, theme, seat, this.size, world.names[seat.node]!, traits)
     paintHalos(ctx, theme, seat, traits, this.halo)
-    const ink = DOTS[look]
-    if (dots && ink && look !== LOOK.publisher) {
-      ctx.fillStyle = theme.color[ink]
-      ctx.fillRect(seat.x - 2.5, seat.y - 2.5, 5, 5)
-      return
-    }
     const standsOut = look > LOOK.inner || traits & TRAIT.special || this.hasRoom(at)
-    // While a tree grows, every node is a root.
-    const r = standsOut && !(dots && isRoot(look)) ? this.large : this.r
+    const isSingle = look >= LOOK.publisher
+    const r = standsOut && (isSingle || !this.hasMany) ? this.large : this.r
     if (r >= SMALL || standsOut) paint(ctx, partsOf(look, Math.max(SMALL, r)), theme, seat.x, seat.y)
   }
 

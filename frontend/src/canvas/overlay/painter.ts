@@ -96,7 +96,7 @@ function positionAt(figure: Figure, node: number, position: number): RingPositio
 }
 
 /** Describes a structure to a sketch. Without names, a node is marked only at its first seat. */
-function sheetOf(figure: Figure, sketch: Sketch): Sheet {
+export function sheetOf(figure: Figure, sketch: Sketch): Sheet {
   const { scene, marks, seats } = figure
   return {
     theme: scene.theme,

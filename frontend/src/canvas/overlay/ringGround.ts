@@ -3,7 +3,7 @@ import { FLAG } from '../../run/model'
 import type { Box } from '../../util/box'
 import { emWidth, waits, type MarkSize } from '../named'
 import { stroke, strokeCurves } from '../pen'
-import { boxAround } from '../room'
+import { boxAround, overlap } from '../room'
 import { LinkKind, linkKind } from '../tree'
 import type { Band } from './band'
 import { FEW_POSITIONS, type Circle } from './circle'
@@ -120,25 +120,32 @@ export function textsOf(
   numbered: boolean,
 ): (Label & { box: Box })[] {
   if (!font) return []
-  const labels: Label[] = []
+  const boxOf = (label: Label, margin = 0): Box =>
+    boxAround(label, (font * emWidth(label.text)) / 2 + margin, font / 2)
+  const meet = (a: Label, b: Label): boolean => overlap(boxOf(a, 1), boxOf(b, 1))
   const outside = g.radius + rimOf(mark) + 2
   const inside = g.radius - rimOf(mark) - 1
   const pitch = band ? (g.pitch * (inside - font / 2)) / g.radius : g.pitch
-  const step = mark && pitch > (band ? 1.6 : 2) * font ? 1 : tickStep(g.length)
-  // On a small circle without names, the numbers would run into each other.
-  const every = step * pitch < 1.5 * font ? g.length : step
   const end = numbered && g.radius ? g.length : 0
-  for (let p = 0; p < end; p += every) {
-    // The last number must not run into the 0.
-    if (p > 0 && g.length - p < step * 0.4) continue
-    const flat = Math.abs(Math.cos(g.angle(p)))
-    const half = (font * (flat * emWidth(String(p)) + (1 - flat) * 0.8)) / 2
-    labels.push({ text: String(p), ...g.at(p, band ? inside - half : outside + half) })
+  function numbersAt(step: number): Label[] {
+    const numbers: Label[] = []
+    for (let p = 0; p < end; p += step) {
+      const flat = Math.abs(Math.cos(g.angle(p)))
+      const half = (font * (flat * emWidth(String(p)) + (1 - flat) * 0.8)) / 2
+      const label = { text: String(p), ...g.at(p, band ? inside - half : outside + half) }
+      // The last number must not run into the 0.
+      const isTooLate =
+        p > 0 && g.length - p < step && (g.length - p < step * 0.4 || meet(label, numbers[0]!))
+      if (!isTooLate) numbers.push(label)
+    }
+    return numbers
   }
+  // Every position has its number if there is room. On a small circle, only the 0 has room.
+  const steps = [...(mark && pitch > (band ? 1.6 : 2) * font ? [1] : []), tickStep(g.length)]
+  const areApart = (all: Label[]): boolean =>
+    all.every((one, k) => !all.slice(0, k).some((other) => meet(one, other)))
+  const labels = steps.map(numbersAt).find(areApart) ?? numbersAt(g.length)
   const below = band ? band.outer + font : outside + (g.radius ? 2 : 0.8) * font
   if (title) labels.push({ text: title, x: g.cx, y: g.cy + below })
-  return labels.map((label) => ({
-    ...label,
-    box: boxAround(label, (font * emWidth(label.text)) / 2, font / 2),
-  }))
+  return labels.map((label) => ({ ...label, box: boxOf(label) }))
 }

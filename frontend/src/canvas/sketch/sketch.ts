@@ -1,10 +1,13 @@
 /** Turns a route, marks on nodes and links, and their labels into a sketch that the map and every structure can draw. */
+import type { Loss } from '../../run/symbols'
 import type { Box } from '../../util/box'
-import { lossShape } from '../glyphs'
+import { lossShape, type LegendEntry, type Part } from '../glyphs'
+import { MEANINGS } from '../legend'
 import { along, trace, type Curve } from '../overlay/curve'
 import { paint } from '../paint'
 import { circle, fill, line, stroke } from '../pen'
 import { boxAround } from '../room'
+import { shape } from '../shapes'
 import type { Anchor } from '../types'
 import { writeLabel, type Label } from './labels'
 import { bandWidth, paintFaint, paintRoute, pale } from './route'
@@ -89,6 +92,33 @@ interface Look {
   above?: Painter
 }
 
+const FAILS: Part[] = [
+  { d: shape.circle(6.5), fill: 'panel', stroke: 'sub', dash: [2.5, 2] },
+  { d: shape.cross(2.6), stroke: 'ink-2', width: 1.5 },
+]
+const FAINT: Part[] = [{ d: shape.line(9), stroke: 'path', width: 1.6, dash: [3, 4] }]
+
+/** The entry of each look in the legend, for a real and for a possible publication. */
+const ENTRIES: Record<NodeMark['look'], [real: LegendEntry | null, possible: LegendEntry | null]> = {
+  // The halo only highlights the publisher's own symbol.
+  publishes: [null, null],
+  gets: [
+    ['would-get', 'the chosen subscriber'],
+    ['would-get', 'would get it'],
+  ],
+  misses: [
+    ['missed', 'misses it'],
+    ['missed', 'would miss it'],
+  ],
+  fails: [null, [FAILS, 'would fail']],
+}
+
+/** Returns the sign of a loss, as the legend shows it. */
+export const lossIcon = (loss: Loss): Part[] => [
+  { d: shape.circle(7.5), fill: 'wrong-soft' },
+  { d: lossShape(loss, 5), stroke: 'wrong-ink', width: 1.3 },
+]
+
 export function sketchOf({ publisher, isHypothetical, hops, nodes, cut, onMap }: Plan): Sketch {
   const [strong, faint] = [hops.filter((hop) => !hop.isFaint), hops.filter((hop) => hop.isFaint)]
   const marked = new Set(nodes.map(({ node }) => node))
@@ -102,9 +132,26 @@ export function sketchOf({ publisher, isHypothetical, hops, nodes, cut, onMap }:
     hops: strong,
     isHypothetical,
     onMap,
-    senders: onMap?.senders,
     delivered: onMap?.delivered,
     marks: (node) => marked.has(node),
+    legend(sheet) {
+      const isRouted = !onMap || !sheet.isMap
+      const { ways, steps } = sheet.linesOf(isRouted ? strong : [])
+      const isDrawn = (some: readonly SketchHop[]): boolean => isRouted && sheet.linesOf(some).ways.length > 0
+      const entries: (LegendEntry | null | false)[] = [
+        ways.length > 0 &&
+          (isHypothetical ? ['possible-route', 'the route it would take'] : ['route', 'the route so far']),
+        ...nodes.map(({ node, look }) => sheet.anchorsOf(node).length > 0 && ENTRIES[look][+isHypothetical]!),
+        cutCurves(sheet).length > 0 && [FAILS, 'would fail'],
+        ...(onMap?.legend(sheet) ?? []),
+        ...hops.map((hop): LegendEntry | null =>
+          hop.loss && isDrawn([hop]) ? [lossIcon(hop.loss), 'would be lost'] : null,
+        ),
+        isDrawn(faint) && [FAINT, 'other copies'],
+        steps.length > 0 && ['step', MEANINGS.step],
+      ]
+      return entries.flatMap((entry) => (entry ? [entry] : []))
+    },
     below(ctx, sheet) {
       onMap?.below(ctx, sheet)
       for (const curve of cutCurves(sheet)) {

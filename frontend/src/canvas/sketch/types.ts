@@ -5,6 +5,7 @@
 import type { Loss } from '../../run/symbols'
 import type { Box } from '../../util/box'
 import type { Intervals } from '../../wire/messages.gen'
+import type { LegendEntry } from '../glyphs'
 import type { Scene } from '../map/scene'
 import type { Curve } from '../overlay/curve'
 import type { Theme } from '../theme'
@@ -56,8 +57,9 @@ export interface Sketch {
   hops: readonly SketchHop[]
   /** The sketch shows what would happen, so the pictures do not write "publishes". */
   isHypothetical: boolean
-  /** The nodes that are drawn as senders, and as having got the publication. */
-  senders?: ReadonlySet<number> | undefined
+  /** The nodes that an explanation mentions. Other nodes get no words about what they do. */
+  mentions?: ReadonlySet<number> | undefined
+  /** The nodes that are drawn as having got the publication. */
   delivered?: ReadonlySet<number> | undefined
   /** The flood that the map draws instead of the hops. */
   onMap?: Sketch | undefined
@@ -69,6 +71,8 @@ export interface Sketch {
   below(ctx: CanvasRenderingContext2D, sheet: Sheet): void
   /** Paints above the nodes, away from the boxes that are `taken`. Returns the boxes of its own texts. */
   above(ctx: CanvasRenderingContext2D, sheet: Sheet, taken: readonly Box[]): Box[]
+  /** Lists the symbols that `below` and `above` paint on this sheet. */
+  legend(sheet: Sheet): LegendEntry[]
   /** Whether it marks a node, which then needs no caption "subscriber". */
   marks(node: number): boolean
 }

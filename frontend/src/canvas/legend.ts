@@ -1,0 +1,63 @@
+/** Words the symbols that the map and the structures share, and finds these symbols in what a picture has painted. */
+import type { Glyph } from '../run/symbols'
+import type { LegendEntry } from './glyphs'
+import { LOOKS } from './map/scene'
+import { TRAIT } from './named'
+import { LinkKind } from './tree'
+
+/** What each symbol means, in every picture and at every size. */
+export const MEANINGS = {
+  subscriber: 'subscriber',
+  delivered: 'subscriber, got the publication',
+  missed: 'missed a publication',
+  publisher: 'publisher',
+  corrupted: 'corrupted',
+  wrong: 'wrong state',
+  learning: 'wrong in an upper layer',
+  learned: 'just updated',
+  failed: 'switched off',
+  broker: 'broker',
+  special: 'has a role',
+  root: 'root',
+  forwards: 'does not subscribe',
+  route: 'route',
+  step: 'a step between two positions of one node',
+  earlier: 'earlier route',
+  region: 'area of wrong nodes',
+  dead: 'failed link',
+  oneway: 'works one way',
+  tree: 'tree link',
+  shortcut: 'link',
+  quality: 'link quality',
+  excluded: 'unused link',
+} satisfies Partial<Record<Glyph, string>>
+
+export type Meant = keyof typeof MEANINGS
+
+/** Returns the entries of these symbols, in the order of MEANINGS. */
+export const entriesOf = (drawn: ReadonlySet<string>): LegendEntry[] =>
+  (Object.keys(MEANINGS) as Meant[]).filter((name) => drawn.has(name)).map((name) => [name, MEANINGS[name]])
+
+/** The symbol of each LinkKind. */
+export const LINK_SYMBOLS: Partial<Record<number, Meant>> = {
+  [LinkKind.shortcut]: 'shortcut',
+  [LinkKind.tree]: 'tree',
+  [LinkKind.excluded]: 'excluded',
+  [LinkKind.oneway]: 'oneway',
+  [LinkKind.dead]: 'dead',
+}
+
+/** Adds the symbols of which a node is composed. A named node shows all its traits, and a small node only its look. */
+export function addNode(drawn: Set<string>, look: number, traits: number, isNamed: boolean): void {
+  const has = (trait: keyof typeof TRAIT): boolean => (traits & TRAIT[trait]) !== 0
+  for (const halo of ['missed', 'special'] as const) if (has(halo)) drawn.add(halo)
+  const parts = LOOKS[look]!.split('-')
+  if (!isNamed || has('failed')) return parts.forEach((part) => drawn.add(part))
+  const outlines = (['publisher', 'root'] as const).filter(has)
+  for (const outline of outlines) drawn.add(outline)
+  if (has('delivered') || has('subscriber')) drawn.add(has('delivered') ? 'delivered' : 'subscriber')
+  else if (!outlines.length && parts[0] !== 'broker') drawn.add('forwards')
+  if (parts[0] === 'broker') drawn.add('broker')
+  if (has('corrupted') || has('wrong')) drawn.add(has('corrupted') ? 'corrupted' : 'wrong')
+  if (has('waits') && !has('missed')) drawn.add('learning')
+}

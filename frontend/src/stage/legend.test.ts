@@ -1,0 +1,263 @@
+/** Compares the legend with the shapes that the map paints, for every kind of drawing and at every size. */
+import { afterEach, describe, expect, it, vi } from 'vitest'
+import { LiveFlood } from '../air/map/live'
+import { FakeBrowser } from '../canvas/browserFixture'
+import { TopologyView } from '../canvas/map'
+import { drawingOf } from '../preview/drawing'
+import { createFlights, createState, FLAG, LINK, pushFlight } from '../run/model'
+import type { Run } from '../run/run.svelte'
+import { worldOf } from '../run/worldFixture'
+import { legendOf } from '../state/legend'
+import { range } from '../util/lists'
+import { sketchOfStep } from '../why/marks'
+import type { Air, PreviewOutcome, Why, WhyStep } from '../wire/messages.gen'
+import { paintedOn } from './paintedFixture'
+
+afterEach(() => vi.unstubAllGlobals())
+
+/** The symbol that a person sees for each entry of the legend. */
+const SEEN: Record<string, string[]> = {
+  subscriber: ['black node'],
+  'subscriber, got the publication': ['pink node'],
+  'does not subscribe': ['hollow node'],
+  publisher: ['pink outline'],
+  'missed a publication': ['amber halo'],
+  'misses it': ['amber halo'],
+  'would miss it': ['amber halo'],
+  'would get it': ['pink halo'],
+  decides: ['amber ring'],
+  sent: ['arcs'],
+  'sent, in this order': ['arcs', 'ordinal'],
+  'would send': ['arcs'],
+  'would send, in this order': ['arcs', 'ordinal'],
+  'first copy': ['arrow'],
+  'lost copy': ['amber arrow'],
+  'would be lost': ['amber arrow'],
+  'lost in a collision': ['collision sign'],
+  'on the air, nominal range': ['rings'],
+  route: ['pink line'],
+  'the route so far': ['pink line'],
+  'the route it would take': ['dashed pink line'],
+  'no copy sent': ['amber gap'],
+  link: ['grey link'],
+}
+
+/**
+ * The nodes form a grid of five columns or more. The publication passes along 0, 1, 2 and 3 to node 4, which stays silent.
+ * Subscriber 2 sends it, subscriber 4 is silent, and subscriber 9 misses it. Node 6 is silent too, and node 7 loses a copy.
+ */
+const SUBSCRIBERS = [2, 4, 9]
+const SENDERS = [0, 1, 2, 3]
+const AIR: Air = {
+  number: 1,
+  t: 1,
+  node: 0,
+  has_air_time: true,
+  capture_db: 6,
+  frames: SENDERS.map((v) => ({
+    sender: v,
+    to: -1,
+    start: v + 1,
+    end: v + 2,
+    message: 'PUB',
+    is_other: false,
+    retry: 0,
+    fragment: 0,
+  })),
+  receptions: SENDERS.map((v) => ({ frame: v, t: v + 2, first: v === 1 ? [2, 6] : [v + 1], again: [] })),
+  losses: [
+    {
+      frame: 2,
+      sender: 2,
+      node: 7,
+      t: 4,
+      reason: 'collision',
+      is_final: true,
+      dbm: null,
+      locked_on: -1,
+      rivals: [],
+    },
+  ],
+  waits: [],
+  silences: [4, 6].map((node) => ({ node, t: 5, frame: 3, reason: '' })),
+  left_out: 0,
+}
+
+function stageOf(n: number, names = range(n).map(String), subscribers = SUBSCRIBERS) {
+  const browser = new FakeBrowser()
+  browser.resize(1200, 640)
+  const columns = n > 30 ? 20 : 5
+  // Two nodes of the middle size are close together, as in a random network, so that the nodes become small symbols.
+  const x = Float32Array.from(range(n), (v) => (n > 10 && v === n - 1 ? columns - 1.9 : v % columns))
+  const y = Float32Array.from(range(n), (v) => Math.floor(v / columns))
+  const links = [...range(n - 1).map((v) => [v, v + 1] as const), [4, 9] as const]
+  const world = worldOf(range(n).map(String), links, { names, x, y, range_m: 1.5 })
+  const [state, flights] = [createState(n, world.m), createFlights(64)]
+  state.link.fill(LINK.forth | LINK.back | LINK.acceptedForth | LINK.acceptedBack)
+  for (const v of subscribers) state.flags[v]! |= FLAG.subscriber
+  // An earlier publication leaves no mark.
+  state.flags[8]! |= FLAG.publisher
+  const view = new TopologyView(browser.element())
+  view.setWorld(world)
+  view.setState(state)
+  view.setFlights(flights, [{ name: 'PUB', shape: 'publication' }])
+  view.setPlaying(false)
+  view.paths.publish(0, 1, 1)
+  view.paths.choose(1)
+  for (const v of [2, 4]) view.paths.deliver(v, 1)
+  const shown = {
+    world,
+    model: { world, state },
+    indexOf: (id: string) => world.ids.indexOf(id),
+    name: String,
+  } as unknown as Run
+  function paint(): ReturnType<typeof paintedOn> {
+    for (browser.wall of [1000, 2000, 3000]) view.frame(9)
+    return paintedOn(view, n)
+  }
+  return { browser, view, flights, shown, paint }
+}
+type Stage = ReturnType<typeof stageOf>
+
+function preview({ view, shown }: Stage, air: Air | null): void {
+  const hops = SENDERS.map((v) => ({
+    t: v,
+    sender: v,
+    receiver: v + 1,
+    from_pos: -1,
+    to_pos: -1,
+    kind: 0,
+    lost: '',
+    on_route: true,
+  }))
+  const delivered = { 2: { hops: 2 }, 4: { hops: 4 } }
+  const outcome = {
+    node: '0',
+    delivered,
+    missed: ['9'],
+    kept: [],
+    on_its_way: [],
+    out_of_reach: [],
+    hops,
+    air,
+  }
+  view.setSketch(drawingOf(shown, outcome as unknown as PreviewOutcome, [], true).sketch)
+}
+
+function explain({ view, shown }: Stage, air: Air | null): void {
+  const step = { kind: 'omitted', t: 5, title: '', nodes: ['4', '3'], link: ['4', '9'] } as WhyStep
+  const why = {
+    node: '0',
+    t: 1,
+    air,
+    failed_nodes: [],
+    hops: SENDERS.map((v) => ({
+      sender: `${v}`,
+      receiver: `${v + 1}`,
+      start: v,
+      end: v + 1,
+      outcome: 'delivered',
+      parent: v ? v - 1 : null,
+    })),
+    rows: [
+      { node: '9', state: 'missed', kind: 'withheld', t: null, way: SENDERS },
+      { node: '2', state: 'arrived', t: 2, way: [0, 1] },
+    ],
+    cause: { node: '4', t: 5, also: [], steps: [step], belief: null },
+  } as unknown as Why
+  view.setSketch(
+    sketchOfStep({ shown, why, row: why.rows[0], step, t: 5, isThen: true, lit: undefined }, () => undefined),
+  )
+}
+
+const DRAWINGS: Record<string, (stage: Stage) => void> = {
+  'a flood'({ view }) {
+    view.broadcasts = new LiveFlood(view, {
+      airs: [AIR],
+      broadcast: new Set([1]),
+      controls: new Set(),
+      isPlaying: false,
+    })
+    view.setMissed([9])
+  },
+  'a route'({ view, flights }) {
+    for (const v of SENDERS) pushFlight(flights, v + 1, 1, v, v + 1, -1, -1, 1, 0)
+    view.setMissed([9])
+  },
+  'a previewed flood': (stage) => preview(stage, AIR),
+  'a previewed route': (stage) => preview(stage, null),
+  'Why? for a flood': (stage) => explain(stage, AIR),
+  'Why? for a route': (stage) => explain(stage, null),
+}
+
+describe.each([10, 30, 200])('on %i nodes', (n) => {
+  it.each(Object.keys(DRAWINGS))('%s has the same symbols, and the legend lists exactly these', (name) => {
+    const stage = stageOf(n)
+    DRAWINGS[name]!(stage)
+    const { symbols } = stage.paint()
+    const at = (...names: string[]): Set<number> =>
+      new Set(names.flatMap((one) => [...(symbols.get(one) ?? [])]))
+    expect(stage.view.scene!.font > 0, 'the names are inside the nodes').toBe(n === 10)
+    expect(at('black node', 'pink node')).toEqual(new Set(SUBSCRIBERS))
+    expect(at('pink outline')).toEqual(new Set([0]))
+    expect(at('hollow node').size).toBe(n - SUBSCRIBERS.length - 1)
+    expect(at('amber halo')).toEqual(new Set([9]))
+    expect(at('arcs')).toEqual(new Set(name.includes('flood') ? SENDERS : []))
+
+    const listed = legendOf([[stage.view, stage.shown]]).flatMap(([, text]) => SEEN[text] ?? text)
+    const expected =
+      name === 'a previewed flood' ? listed.map((one) => (one === 'arrow' ? 'dashed arrow' : one)) : listed
+    expect(expected.toSorted()).toEqual([...symbols.keys()].sort())
+  })
+
+  it('Why? writes "waits" and "silent" only beside the nodes that it mentions', () => {
+    const stage = stageOf(n)
+    const waits = (): number => stage.paint().texts.filter((text) => text === 'waits').length
+    stage.view.name(
+      [],
+      [3, 5, 8].map((v) => ({ at: [v], text: 'waits', isActivity: true })),
+    )
+    expect(waits()).toBe(3)
+    explain(stage, AIR)
+    expect(waits()).toBe(1)
+    expect(stage.paint().texts).not.toContain('silent')
+  })
+
+  it('a publisher that subscribes is filled', () => {
+    const { symbols } = stageOf(n, undefined, [0]).paint()
+    expect([symbols.get('black node'), symbols.get('pink outline')]).toEqual([new Set([0]), new Set([0])])
+  })
+})
+
+it('has hollow nodes and arcs where the nodes have their smallest size', () => {
+  const stage = stageOf(1200)
+  stage.browser.resize(600, 400)
+  DRAWINGS['a flood']!(stage)
+  const { symbols } = stage.paint()
+  expect(stage.view.scene!.r).toBeLessThan(1.6)
+  expect([symbols.get('hollow node')?.size, symbols.get('pink node')]).toEqual([1196, new Set([2, 4])])
+  expect(symbols.has('arcs')).toBe(true)
+})
+
+it('writes "subscriber" only if some node does not subscribe', () => {
+  expect(stageOf(10).paint().texts).toContain('subscriber')
+  expect(stageOf(10, undefined, range(10)).paint().texts).not.toContain('subscriber')
+})
+
+it('writes long names beside their nodes instead of shrinking them', () => {
+  const names = [
+    'tower',
+    'mill',
+    'farm',
+    'school',
+    'bakery',
+    'church',
+    'station',
+    'harbour',
+    'ferry',
+    'forest',
+  ]
+  const { view, paint } = stageOf(10, names)
+  expect(paint().texts).toEqual(expect.arrayContaining(names))
+  expect(view.scene!.font).toBe(0)
+})
