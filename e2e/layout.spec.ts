@@ -35,7 +35,7 @@ import {
 } from './setup.ts'
 import { expectPane, paneSwitch, showPane } from './stage.ts'
 import { sentence, story } from './story.ts'
-import { openTimeline, pause, slider, timeButton } from './time.ts'
+import { openTimeline, pause, play, slider, timeButton } from './time.ts'
 import {
   PROJECTORS,
   SIZES,
@@ -602,7 +602,11 @@ test('the picture switch, legend entries and Fit appear only where they apply @s
   const legend = page.getByTestId('symbols')
   await open('shen')
   await expect(paneSwitch(page).getByRole('button')).toHaveText(['Map', 'Both', 'Tree'])
+  await expect(legend).toContainText('does not subscribe')
+  await expect(legend, 'the nodes have no tree yet').not.toContainText('tree link')
+  await play(page)
   await expect(legend).toContainText('tree link')
+  await pause(page)
   await expect(legend).not.toContainText(/subscriber|switched off/)
 
   await expect(button(page, 'Fit')).toHaveCount(0)
