@@ -53,6 +53,8 @@ const FEW = 12
 
 /** More special nodes than this are marked, but their roles are written only when they are pointed at. */
 const MOST_ROLES = 6
+/** The names of further subscribers that missed a publication would hide the network. */
+const MOST_MISSED = 12
 /** Before the nodes have found each other, every node is a root, and captions would say nothing. */
 const MOST_ROOTS = 4
 
@@ -96,6 +98,7 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
     const optional = world.n > FEW
     if (fewRoots) for (const v of roots) add(v, 12, 600, optional)
     add(focus.publisher, 13, 650, optional)
+    for (const v of [...marked.missed].slice(0, MOST_MISSED)) add(v, 12, 700, optional)
   }
   if (world.n <= FEW || showsAllNames(world.n, r))
     for (let v = 0; v < world.n; v++) add(v, r > 8 ? 14 : 12, 500, namedInside(scene, v))

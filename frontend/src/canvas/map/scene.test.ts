@@ -160,6 +160,15 @@ describe('labels on the map', () => {
     ])
   })
 
+  it('include the first subscribers that missed a publication, however large the network is', () => {
+    const { scene, state } = line(200)
+    scene.marked = { ...scene.marked, missed: new Set([133, 7]) }
+    absorbState(scene, state, new Paths(), noChanges())
+    expect(namesToShow(scene, focus).map(({ node }) => node)).toEqual([133, 7])
+    scene.marked = { ...scene.marked, missed: new Set(scene.look.keys()) }
+    expect(namesToShow(scene, focus)).toHaveLength(12)
+  })
+
   it('are left out on a narrow map, except for nodes that a lesson points at', () => {
     const { scene, state } = line(50)
     state.flags[0]! |= FLAG.root
