@@ -10,7 +10,7 @@
   import { tinting } from '../state/picture.svelte'
   import { theme } from '../util/theme.svelte'
   import Icon from '../ui/Icon.svelte'
-  import { scaleOf, scaleText, TINTS, tintText, topText, type Scale, type Tint } from '../run/tints'
+  import { scaleOf, TINTS, tintText, topText, type Scale, type Tint } from '../run/tints'
   import { anySleeps, markTexts, periodText } from './sleeping'
 
   let { tint: chosen }: { tint: Tint } = $props()
@@ -50,10 +50,7 @@
   })
   $effect(() => {
     const [byRun, on] = [values, scale]
-    tinting.now = {
-      caption: scaleText(tint, on),
-      of: (shown) => painterOf(shown, byRun.get(shown) ?? [], on),
-    }
+    tinting.now = (shown) => painterOf(shown, byRun.get(shown) ?? [], on)
     return () => (tinting.now = null)
   })
 </script>

@@ -49,7 +49,3 @@ export function scaleOf(tint: Tint, tracks: readonly (readonly number[])[], meas
 /** Returns the label at the top of the scale. */
 export const topText = (tint: Tint, { top, isExceeded }: Scale): string =>
   (isExceeded ? '≥ ' : '') + tintText(tint, top)
-
-/** Returns the caption of the scale, such as "Bytes sent: 0 to 12.3 kB". */
-export const scaleText = (tint: Tint, scale: Scale): string =>
-  `${TINTS[tint].title}: 0 to ${topText(tint, scale)}`

@@ -158,7 +158,7 @@
   })
   $effect(() => view?.setPadding(padding()))
   $effect(() => view?.setQuiet(introduction.isQuiet))
-  $effect(() => view?.setTint(tinting.now?.of(shown) ?? shownRoutes.of(shown)?.onMap ?? null))
+  $effect(() => view?.setTint(tinting.now?.(shown) ?? shownRoutes.of(shown)?.onMap ?? null))
 
   const text = $derived.by(() => {
     const { summary } = shown

@@ -35,8 +35,8 @@ export interface StagePicture extends ShownMap {
 export const shownMaps = new Map<StagePicture, Run>()
 
 class Tinting {
-  /** How the map of each track is tinted, and the scale in words; null: not at all. */
-  now = $state.raw<{ of: (shown: Run) => TintPainter; caption: string } | null>(null)
+  /** How the map of each track is tinted; null: not at all. */
+  now = $state.raw<((shown: Run) => TintPainter) | null>(null)
 }
 export const tinting = new Tinting()
 

@@ -1,6 +1,6 @@
 /** Tests the colour scale with which the map shows a value for each node. */
 import { expect, test } from 'vitest'
-import { scaleOf, scaleText } from '../../run/tints'
+import { scaleOf, topText } from '../../run/tints'
 import { luminance } from '../theme'
 import { stepOf, tintColors } from './tint'
 
@@ -19,7 +19,7 @@ test('all tracks share one tint scale, from zero to the highest value of any nod
   const last = tintColors(false).length - 1
   expect([0, 300, 1200].map((value) => stepOf(value, scale))).toEqual([0, last / 2, last])
   expect(scale.middle).toBe(300)
-  expect(scaleText('bytes', scale)).toBe('Bytes sent: 0 to 1.2 kB')
+  expect(topText('bytes', scale)).toBe('1.2 kB')
 })
 
 test('before anything is sent, all nodes have the first colour', () => {
@@ -27,15 +27,15 @@ test('before anything is sent, all nodes have the first colour', () => {
 })
 
 test.each([
-  ['idle radios', 0.007, 0, '0 to 4 %'],
-  ['the first broadcast', 0.112, 1, '0 to ≥ 4 %'],
-  ['flooding', 0.033, 100, '0 to 4 %'],
-  ['rare floods', 0.011, 200, '0 to 4 %'],
-  ['a busy hub', 0.112, 100, '0 to 20 %'],
-  ['radios that never sleep', 1, 100, '0 to 100 %'],
-])('the time with the radio on has a round scale for %s', (_, most, measured_s, range) => {
+  ['idle radios', 0.007, 0, '4 %'],
+  ['the first broadcast', 0.112, 1, '≥ 4 %'],
+  ['flooding', 0.033, 100, '4 %'],
+  ['rare floods', 0.011, 200, '4 %'],
+  ['a busy hub', 0.112, 100, '20 %'],
+  ['radios that never sleep', 1, 100, '100 %'],
+])('the time with the radio on has a round scale for %s', (_, most, measured_s, top) => {
   const scale = scaleOf('radio_on_share', [[0.007, most]], measured_s)
-  expect(scaleText('radio_on_share', scale)).toBe(`Time with the radio on: ${range}`)
+  expect(topText('radio_on_share', scale)).toBe(top)
   expect(stepOf(scale.middle, scale)).toBe((tintColors(false).length - 1) / 2)
 })
 
