@@ -55,13 +55,18 @@ test('the air view and the card of Why? explain a collision of hidden terminals 
     await expect(page.getByTestId('sentence')).toContainText('missed')
     await expect(page.getByTestId('symbols')).toContainText('sent')
     const svg = await savedSvg(page)
-    expect(svg).toMatch(/<title>[^<]*B missed [^<]*<\/title>/)
-    const legend = await page.getByTestId('symbols').locator('> span').allTextContents()
-    const told = [legend.join(''), '1 subscriber missed it: B.', 'The air after C', await said.innerText()]
+    expect(svg).toContain(`<title>${await page.getByTestId('sentence').innerText()}</title>`)
+    const legend = page.getByTestId('symbols')
+    await expect
+      .poll(async () =>
+        lettersOf(svg).includes(`${lettersOf((await legend.textContent()) ?? '')}Publisher:C`),
+      )
+      .toBe(true)
+    const told = ['1 subscriber missed it: B.', 'The air after C', await said.innerText()]
     for (const words of told) expect(lettersOf(svg)).toContain(lettersOf(words))
     expect(svg).not.toMatch(/NaN|undefined|color\(|Point at/)
-    // The bar of the lost frame is hatched, which is a rotated path in amber, in the chart and in its legend.
-    expect(svg.match(/fill="rgb\(239, 163, 0\)" transform="matrix\(0\.7/g)).toHaveLength(
+    // The bar of the lost frame is hatched, which is a path that is turned by 45°, in the chart and in its legend.
+    expect(svg.match(/fill="rgb\([^"]*" transform="matrix\(0\.707 0\.707/g)).toHaveLength(
       await drawer(page).locator('[data-bar=loss]').count(),
     )
     await closeDrawer(page)

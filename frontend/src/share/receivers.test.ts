@@ -33,7 +33,7 @@ it('names each subscriber once, by what has become of the publication there', ()
     '3 subscribers got it: nodes 7, 9 and 10.',
     '1 subscriber still waiting: node 4.',
     '2 subscribers for which it is kept: nodes 5 and 6.',
-    '1 subscriber out of reach: node 8.',
+    '1 subscriber out of reach did not get it: node 8.',
   ])
 })
 

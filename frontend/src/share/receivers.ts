@@ -33,7 +33,7 @@ export function listingsOf(
     [of.arrived, 'got it', 'would get it'],
     [of.on_its_way, 'still waiting', 'would get it late'],
     [of.kept, 'for which it is kept', 'for which it would be kept'],
-    [of.out_of_reach, 'out of reach', 'out of reach'],
+    [of.out_of_reach, 'out of reach did not get it', 'out of reach would not get it'],
   ]
   // The publisher is named once, and so is a subscriber that was out of reach and has been served since.
   const named = new Set([of.node])
