@@ -157,11 +157,6 @@ export class TopologyView extends Picture<TopologyOptions> {
     })).filter(({ x }) => !Number.isNaN(x))
   }
 
-  /** Where the names beside the nodes are written. */
-  get nameBoxes(): readonly Box[] {
-    return this.painter.labels.boxes
-  }
-
   /** The world coordinates under a point of the host. */
   worldAt(x: number, y: number): Point {
     return this.view.camera.worldAt(x, y)

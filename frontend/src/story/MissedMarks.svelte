@@ -102,8 +102,6 @@
   function arrange(): void {
     const [before, taken, spots] = [sides, obstacles(), view.spots()]
     const cards = boxesOf(document.querySelectorAll('.card.floating'))
-    const words = sketches.floodOf(shown)?.boxes() ?? []
-    const names = view instanceof TopologyView ? view.nameBoxes : []
     const tried = inButtonOrder(missed, (id) => before.has(id))
     sides = new Map()
     for (const mark of tried.slice(0, MOST_TRIED).map(withReason)) {
@@ -111,8 +109,7 @@
       const node = view.anchorOf({ node: v })
       const rooms = spots.map((spot) => (spot.node === v ? boxAround(spot, spot.r) : roomOfOther(spot)))
       const side = [
-        [...taken, ...cards, ...rooms, ...words, ...names],
-        [...taken, ...cards, ...rooms, ...words],
+        [...taken, ...cards, ...rooms, ...(sketches.floodOf(shown)?.boxes() ?? [])],
         [...taken, ...cards, ...rooms],
         [...taken, ...rooms],
       ]

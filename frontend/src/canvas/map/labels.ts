@@ -33,8 +33,6 @@ interface Place {
 export class Labels {
   private places = new Map<number, Place & { width: number }>()
   private lastFailed: number | undefined
-  /** Where the labels were painted last. */
-  boxes: Box[] = []
 
   /** Forgets the positions of the labels, so that they are chosen again. */
   replace(): void {
@@ -52,7 +50,6 @@ export class Labels {
     notes: readonly Box[],
   ): Box[] {
     const taken = [...keptFree(scene), ...notes]
-    this.boxes = []
     // The sign of a failed node is larger than the node.
     choose ||= scene.failed[0] !== this.lastFailed
     this.lastFailed = scene.failed[0]
@@ -78,7 +75,6 @@ export class Labels {
       if (place.covers && label.optional) continue
       const box = inside(boxOf(x, y, place, width, label.size), scene.camera.width)
       taken.push(box)
-      this.boxes.push(box)
       if (place.far) paintLeader(ctx, scene, label.node, box)
       const base = y + place.dy
       if (name) write(ctx, scene, name, box.left, base, font, ink === 'ink-2' ? 'ink' : ink)

@@ -84,7 +84,7 @@ export class Painter {
   private readonly wave: Layer
   private readonly nodes: Layer
   private readonly top: Layer
-  readonly labels = new Labels()
+  private readonly labels = new Labels()
   private readonly walking = new Walking()
   readonly messageSprites = new MessageSprites()
   private stale = { ground: true, fade: false, nodes: true, trails: true, top: true, places: true }
