@@ -1,6 +1,8 @@
 """Tests that a sweep on Spark gives the same rows as a plain loop, also after interruptions and errors."""
 
+import threading
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -9,7 +11,7 @@ from engine.sweeps import load_sweep
 from engine.sweeps.rows import COUNTS, row_columns
 from spark_batch import summary, upload
 from spark_batch.chunks import failed_runs, to_table, write
-from spark_batch.job import Job, reason
+from spark_batch.job import Job, _PartialSummaries, reason
 from spark_batch.play import Player
 from spark_batch.progress import Progress
 from spark_batch.session import Session
@@ -156,3 +158,18 @@ def test_a_running_sweep_writes_early_statistics_only_if_it_has_a_summary_callba
     Job(session, out, "early", on_summary=(lambda: None) if watched else None).play()
     assert bool(partial) == (watched and is_long)
     assert out.read_summary()["runs_done"] == 6
+
+
+def test_a_long_sweep_gets_early_statistics_even_if_its_remaining_time_is_unknown(monkeypatch):
+    monkeypatch.setattr("spark_batch.job.SHORT_S", 0.02)
+    monkeypatch.setattr(_PartialSummaries, "MIN_INTERVAL_S", 0.01)
+    session = SimpleNamespace(thread=lambda work, name: threading.Thread(target=work))
+    job, written = SimpleNamespace(is_watched=True, session=session, tag=""), threading.Event()
+
+    def progress() -> Progress:
+        counter.done = 1
+        return Progress(1, 0, 2, left_s=None)
+
+    counter = SimpleNamespace(done=0, progress=progress)
+    with _PartialSummaries(job, written.set, counter):
+        assert written.wait(30)
