@@ -106,7 +106,7 @@ def _proposal(
         proposal.notes.append(
             f"Publications begin at {traffic_start_s(setup):g} s, when the links are in use."
         )
-    proposal.change |= _after_start_up(document, setup)
+    proposal.change |= _after_start_up(document, setup, chosen)
     if route_warnings := weak_routes(setup):
         warnings += route_warnings
         proposal.way_out = _way_out(document, _for_weak_links(scenario.radio), chosen, settings)
@@ -192,6 +192,7 @@ def _way_out(
                 remedy = _for_overload(scenario)
                 continue
             change |= _with_later_traffic(document | change, setup)
+            change |= _after_start_up(document | change, setup, chosen)
             return _offered(applied, change | _with_power(document | change, power))
     return None
 
@@ -211,14 +212,15 @@ def _with_later_traffic(document: dict[str, Any], made: Setup) -> dict[str, Any]
     return {"workload": {**document["workload"], "start_s": start_s}}
 
 
-def _after_start_up(document: dict[str, Any], made: Setup) -> dict[str, Any]:
+def _after_start_up(document: dict[str, Any], made: Setup, chosen: Chosen) -> dict[str, Any]:
     """Return the change that postpones the immediate traffic of a mesh for a protocol that needs hellos first, or {}."""
+    if chosen == "other":  # the user may just have entered these times
+        return {}
     workload, start_s = made.scenario.workload, max(START_S, traffic_start_s(made))
     if workload is None or any(getattr(workload, name) != value for name, value in AT_ONCE.items()):
         return {}
-    if "neighbourhood" not in made.protocol.overlays or start_s >= (
-        workload.end_s or made.scenario.duration_s
-    ):
+    end_s = min(made.scenario.duration_s, workload.end_s or inf)
+    if "neighbourhood" not in made.protocol.overlays or start_s >= end_s:
         return {}
     return {"workload": {**document["workload"], "publications": "periodic", "start_s": start_s}}
 

@@ -176,19 +176,30 @@ def test_a_table_with_only_meshcores_roles_has_mute_sensors():
     assert "sensor" in mesh["roles"]["mute"]
 
 
-@pytest.mark.parametrize(("protocol", "start_s"), [("managed-flooding", 1), ("flooding", 30)])
-def test_a_mesh_publishes_at_once_unless_its_protocol_needs_hellos(protocol, start_s, server):
+@pytest.mark.parametrize(
+    ("protocol", "chosen", "is_refused", "start_s"),
+    [
+        ("managed-flooding", "protocol", False, 1),
+        ("flooding", "protocol", False, 30),
+        ("flooding", "other", False, 1),
+        ("flooding", "network", True, 30),
+    ],
+)
+def test_a_mesh_publishes_at_once_unless_its_protocol_needs_hellos(
+    protocol, chosen, is_refused, start_s, server
+):
     file = uploaded("source,target,snr\nmast,mill,4\nmill,farm,-3\n", "links.csv")
     scenario = {
         "version": 1,
         "topology": file["topology"],
-        "radio": file["mesh"]["radio"],
+        "radio": {"kind": "measured"} if is_refused else file["mesh"]["radio"],
         "protocol": {"name": protocol},
         "workload": file["workload"] | file["mesh"]["workload"],
         "duration_s": 200,
     }
     proposal = server.http.post(
-        "/api/scenarios/propose", json={"scenario": scenario, "chosen": "protocol"}
+        "/api/scenarios/propose", json={"scenario": scenario, "chosen": chosen}
     ).json()
-    assert proposal["problem"] is None
-    assert (scenario | proposal["change"])["workload"]["start_s"] == start_s
+    assert (proposal["problem"] is not None) == is_refused
+    change = (proposal["way_out"] if is_refused else proposal)["change"]
+    assert (scenario | change)["workload"]["start_s"] == start_s
