@@ -1,6 +1,5 @@
 /** Defines the symbols of routing entries in the legend. */
-import type { Part } from '../canvas/glyphs'
-import type { LegendEntry } from '../state/sketches.svelte'
+import type { LegendEntry, Part } from '../canvas/glyphs'
 
 const POST = 'M-9 -4H4L9 0L4 4H-9z'
 const HEAD = 'M10 0L3 3.6V-3.6z'

@@ -1,8 +1,7 @@
 /** Arranges a saved picture: the title, the maps with the air view beside them, and the legend. It reads no state. */
-import { iconOf } from '../canvas/glyphs'
+import { iconOf, type LegendEntry } from '../canvas/glyphs'
 import { paintIcon } from '../canvas/paint'
 import type { Theme } from '../canvas/theme'
-import type { LegendEntry } from '../state/sketches.svelte'
 import { sumBy } from '../util/lists'
 import { backed, column, most, padded, paragraph, row, space, wrapped } from './blocks'
 import type { Block, Measure, Span } from './blocks'

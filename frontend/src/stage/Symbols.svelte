@@ -3,7 +3,7 @@
   import { FLOOD_SYMBOLS } from '../air/map/legend'
   import { ENTRY_SYMBOLS, HOP_SYMBOLS } from '../routes/symbols'
   import { ARC_SYMBOLS } from '../canvas/copies/legend'
-  import type { LegendEntry } from '../state/sketches.svelte'
+  import type { LegendEntry } from '../canvas/glyphs'
   import type { Glyph } from '../run/symbols'
   import { lossReasons } from '../run/measures/losses'
   import { comparison } from '../state/comparison.svelte'

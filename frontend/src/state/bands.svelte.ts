@@ -1,8 +1,8 @@
 /** Holds what the band of a ring tells the rest of the web UI: its legend, its hints, and the arc that it explains. */
 import type { Explanation } from '../canvas/copies/words'
+import type { LegendEntry } from '../canvas/glyphs'
 import type { Shade } from '../canvas/map/painter'
 import type { Run } from '../run/run.svelte'
-import type { LegendEntry } from './sketches.svelte'
 
 export interface ShownBand {
   readonly shown: Run

@@ -1,7 +1,7 @@
 /** Holds what the pictures show of routing entries, for the parts of the web UI that do not load their code. */
+import type { LegendEntry } from '../canvas/glyphs'
 import type { TintPainter } from '../canvas/map/scene'
 import type { Run } from '../run/run.svelte'
-import type { LegendEntry } from './sketches.svelte'
 
 /** What the pictures of a run show of its routing entries. An empty hint means that there is nothing to say. */
 export interface ShownRoutes {

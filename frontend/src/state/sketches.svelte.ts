@@ -5,8 +5,6 @@ import type { Run } from '../run/run.svelte'
 import type { Box } from '../util/box'
 import type { Publication } from '../wire/messages.gen'
 
-export type { LegendEntry } from '../canvas/glyphs'
-
 /** What a map tells the rest of the web UI about the broadcasts that it draws. Empty texts mean that it has nothing to say. */
 export interface ShownFlood {
   readonly shown: Run
