@@ -106,14 +106,13 @@ function blockOf(root: HTMLElement): Block {
 const copies = new WeakMap<Element, { key: string; block: Block }>()
 
 function copyOf(element: HTMLElement): Block {
-  const key = [element.outerHTML, element.clientWidth, theme.name].join()
+  // The markup does not say which option is selected.
+  const choices = Array.from(element.querySelectorAll('select'), (one) => one.selectedOptions[0]?.text ?? '')
+  const key = [element.outerHTML, choices, element.clientWidth, theme.name].join()
   const known = copies.get(element)
   if (known?.key === key) return known.block
   const clone = element.cloneNode(true) as HTMLElement
-  const choices = element.querySelectorAll('select')
-  clone
-    .querySelectorAll('select')
-    .forEach((select, k) => select.replaceWith(`\u00a0${choices[k]?.selectedOptions[0]?.text ?? ''}`))
+  clone.querySelectorAll('select').forEach((select, k) => select.replaceWith(`\u00a0${choices[k]}`))
   clone.querySelectorAll(LEFT_OUT).forEach((part) => part.remove())
   // One more pixel makes up for the rounding of the width, which could break a line.
   clone.style.cssText += `;position:fixed;top:0;left:0;box-sizing:border-box;width:${element.clientWidth + 1}px;
