@@ -79,6 +79,9 @@ export function glyph(name: Glyph, r: number): Part[] {
         { d: shape.circle(r * 2.1), fill: 'paper', stroke: 'pub', width: Math.min(2, 0.8 + r * 0.3) },
         { d: shape.arrow(r * 1.35), fill: 'pub' },
       ]
+    case 'named-publisher':
+      // The name takes the place of the arrowhead.
+      return [{ d: shape.circle(r * 2.1), fill: 'paper', stroke: 'pub', width: 1.7 }]
     case 'publisher-subscriber':
     case 'root-publisher-subscriber': {
       const [outline, arrow] = glyph(name === 'publisher-subscriber' ? 'publisher' : 'root-publisher', r)
@@ -200,11 +203,10 @@ export function glyph(name: Glyph, r: number): Part[] {
       return [{ d: shape.line(r), stroke: 'pub', width: 1.6, dash: [1, 3.5] }]
     case 'excluded':
       return [{ d: shape.line(r), stroke: 'excl', width: 1.4, dash: [1, 4] }]
+    case 'dangling':
+      return [{ d: shape.line(r), stroke: 'ghost', width: 1.2, dash: [3, 3] }]
     case 'dead':
-      return [
-        { d: shape.line(r), stroke: 'ghost', width: 1.2, dash: [3, 3] },
-        { d: shape.cross(r * 0.35), stroke: 'ink', width: 1.6 },
-      ]
+      return [...glyph('dangling', r), { d: shape.cross(r * 0.35), stroke: 'ink', width: 1.6 }]
     case 'oneway':
       return [
         { d: shape.line(r), stroke: 'ghost', width: 1.4, dash: [5, 4] },
@@ -262,6 +264,7 @@ export const ICON: Partial<Record<Glyph, number>> = {
   'root-subscriber': 3.2,
   'wrong-root': 3.2,
   publisher: 3,
+  'named-publisher': 3,
   wrong: 3.7,
   'wrong-subscriber': 3.6,
   'wrong-delivered': 2.6,
@@ -311,6 +314,7 @@ export function iconOf(symbol: Glyph | Part[]): { parts: Part[]; half: number; s
     'weak-link',
     'excluded',
     'dead',
+    'dangling',
     'oneway',
     'quality',
   ].includes(name)

@@ -1,5 +1,7 @@
 /** Words the symbols that the map and the structures share, and finds these symbols in what a picture has painted. */
+import type { State, World } from '../run/model'
 import type { Glyph } from '../run/symbols'
+import { isCut } from './failures'
 import type { LegendEntry } from './glyphs'
 import { LOOKS } from './map/scene'
 import { TRAIT } from './named'
@@ -11,6 +13,7 @@ export const MEANINGS = {
   delivered: 'subscriber, got the publication',
   missed: 'missed a publication',
   publisher: 'publisher',
+  'named-publisher': 'publisher',
   corrupted: 'corrupted',
   wrong: 'wrong state',
   learning: 'wrong in an upper layer',
@@ -25,6 +28,7 @@ export const MEANINGS = {
   earlier: 'earlier route',
   region: 'area of wrong nodes',
   dead: 'failed link',
+  dangling: 'link of a switched-off node',
   oneway: 'works one way',
   tree: 'tree link',
   shortcut: 'link',
@@ -32,14 +36,14 @@ export const MEANINGS = {
   excluded: 'unused link',
 } satisfies Partial<Record<Glyph, string>>
 
-export type Meant = keyof typeof MEANINGS
+type Meant = keyof typeof MEANINGS
 
 /** Returns the entries of these symbols, in the order of MEANINGS. */
 export const entriesOf = (drawn: ReadonlySet<string>): LegendEntry[] =>
   (Object.keys(MEANINGS) as Meant[]).filter((name) => drawn.has(name)).map((name) => [name, MEANINGS[name]])
 
 /** The symbol of each LinkKind. */
-export const LINK_SYMBOLS: Partial<Record<number, Meant>> = {
+const LINK_SYMBOLS: Partial<Record<number, Meant>> = {
   [LinkKind.shortcut]: 'shortcut',
   [LinkKind.tree]: 'tree',
   [LinkKind.excluded]: 'excluded',
@@ -47,16 +51,20 @@ export const LINK_SYMBOLS: Partial<Record<number, Meant>> = {
   [LinkKind.dead]: 'dead',
 }
 
+/** Returns the symbol of link `k`, which has this LinkKind. Only a link between two working nodes gets a cross. */
+export const linkSymbol = (network: { world: World; state: State }, k: number, kind: number): string =>
+  kind === LinkKind.dead && !isCut(network, k) ? 'dangling' : (LINK_SYMBOLS[kind] ?? '')
+
 /** Adds the symbols of which a node is composed. A named node shows all its traits, and a small node only its look. */
 export function addNode(drawn: Set<string>, look: number, traits: number, isNamed: boolean): void {
   const has = (trait: keyof typeof TRAIT): boolean => (traits & TRAIT[trait]) !== 0
   for (const halo of ['missed', 'special'] as const) if (has(halo)) drawn.add(halo)
   const parts = LOOKS[look]!.split('-')
   if (!isNamed || has('failed')) return parts.forEach((part) => drawn.add(part))
-  const outlines = (['publisher', 'root'] as const).filter(has)
-  for (const outline of outlines) drawn.add(outline)
+  if (has('publisher')) drawn.add('named-publisher')
+  if (has('root')) drawn.add('root')
   if (has('delivered') || has('subscriber')) drawn.add(has('delivered') ? 'delivered' : 'subscriber')
-  else if (!outlines.length && parts[0] !== 'broker') drawn.add('forwards')
+  else if (!has('publisher') && !has('root') && parts[0] !== 'broker') drawn.add('forwards')
   if (parts[0] === 'broker') drawn.add('broker')
   if (has('corrupted') || has('wrong')) drawn.add(has('corrupted') ? 'corrupted' : 'wrong')
   if (has('waits') && !has('missed')) drawn.add('learning')

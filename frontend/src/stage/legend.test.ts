@@ -2,6 +2,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { LiveFlood } from '../air/map/live'
 import { FakeBrowser } from '../canvas/browserFixture'
+import { iconOf } from '../canvas/glyphs'
 import { TopologyView } from '../canvas/map'
 import { drawingOf } from '../preview/drawing'
 import { createFlights, createState, FLAG, LINK, pushFlight } from '../run/model'
@@ -221,6 +222,28 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
     explain(stage, AIR)
     expect(waits()).toBe(1)
     expect(stage.paint().texts).not.toContain('silent')
+  })
+
+  it("the publisher's icon has an arrowhead only if the node has no name inside", () => {
+    const { view, paint } = stageOf(n)
+    paint()
+    const [icon] = view.legend().find(([, text]) => text === 'publisher')!
+    expect(iconOf(icon).parts.map(({ fill }) => fill)).toEqual(n === 10 ? ['paper'] : ['paper', 'pub'])
+  })
+
+  it.each([
+    ['a switched-off node', [1], [], ['dangling']],
+    ['a cut link', [], [5], ['dead']],
+    ['both failures', [1], [5], ['dead', 'dangling']],
+  ])('the legend has the dashed links of %s', (_, nodes, links, icons) => {
+    const { view, shown, paint } = stageOf(n)
+    const { state } = shown.model
+    for (const v of nodes) state.flags[v] = 0
+    for (const k of links) state.link[k] = 0
+    view.setState(state)
+    paint()
+    const dashed = view.legend().filter(([icon]) => iconOf(icon).parts[0]!.stroke === 'ghost')
+    expect(dashed.map(([icon]) => icon)).toEqual(icons)
   })
 
   it('a publisher that subscribes is filled', () => {

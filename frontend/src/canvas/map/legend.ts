@@ -2,7 +2,7 @@
 import { FLAG } from '../../run/model'
 import { intactHops } from '../failures'
 import type { LegendEntry } from '../glyphs'
-import { addNode, entriesOf, LINK_SYMBOLS } from '../legend'
+import { addNode, entriesOf, linkSymbol } from '../legend'
 import { waits } from '../named'
 import { WRONG_BADGE } from './badges'
 import type { Moment } from './painter'
@@ -31,7 +31,7 @@ export function legendOfMap({ scene, paths, broadcasts, now, speed }: Moment): L
   if (hasWave && hasGreen(state)) drawn.add('learned')
   for (let k = 0; k < world.m; k++)
     if (isInSight(scene, world.from[k]!) || isInSight(scene, world.to[k]!))
-      drawn.add(LINK_SYMBOLS[kind[k]!] ?? '')
+      drawn.add(linkSymbol(scene, k, kind[k]!))
   if (walks) drawn.delete('excluded')
   if (world.quality && (drawn.delete('shortcut') || drawn.has('tree'))) drawn.add('quality')
   if (!paths.drawn && !scene.quiet) {

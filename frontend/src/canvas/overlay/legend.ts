@@ -1,7 +1,7 @@
 /** Lists the symbols of a structure. */
 import { FLAG } from '../../run/model'
 import type { LegendEntry } from '../glyphs'
-import { entriesOf, LINK_SYMBOLS } from '../legend'
+import { entriesOf, linkSymbol } from '../legend'
 import { waits } from '../named'
 import type { Paths } from '../paths'
 import { linkKind } from '../tree'
@@ -21,7 +21,7 @@ export function legendOfFigure(figure: Figure, paths: Paths, moment: Moment): Le
   const drawn = new Set<string>()
   figure.marks.addSymbols(drawn)
   for (const { link } of [...links, ...loose, ...failed])
-    drawn.add(LINK_SYMBOLS[linkKind(world, state, link)] ?? '')
+    drawn.add(linkSymbol(scene, link, linkKind(world, state, link)))
   const { ways, steps } = routeOf(figure, paths, moment)
   if (ways.length) drawn.add('route')
   if (steps.length) drawn.add('step')
