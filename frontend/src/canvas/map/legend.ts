@@ -6,7 +6,7 @@ import { addNode, entriesOf, linkSymbol } from '../legend'
 import { waits } from '../named'
 import { WRONG_BADGE } from './badges'
 import type { Moment } from './painter'
-import { isInSight } from './scene'
+import { isInSight, LOOKS } from './scene'
 import { sheetOf } from './sheet'
 import { olderPaths } from './traffic'
 import { hasGreen, waveState } from './wave'
@@ -19,9 +19,13 @@ export function legendOfMap({ scene, paths, broadcasts, now, speed }: Moment): L
   const drawn = new Set<string>()
   const others = new Set<LegendEntry>()
   const hasWave = waveState(scene, now, speed).tint >= 0
+  // Thousands of nodes have only a few different symbols.
+  const known = new Set<number>()
   for (let v = 0; v < world.n; v++) {
     if (!isInSight(scene, v)) continue
-    addNode(drawn, look[v]!, traits[v]!, font > 0)
+    const key = traits[v]! * LOOKS.length + look[v]!
+    if (!known.has(key)) addNode(drawn, look[v]!, traits[v]!, font > 0)
+    known.add(key)
     if (badge[v]! & WRONG_BADGE) drawn.add('wrong')
     if (badge[v]! > WRONG_BADGE) others.add(STORED)
     if (scene.home[v] !== v) others.add(ACCESS)
