@@ -7,7 +7,7 @@ import { LOOKS } from './map/scene'
 import { TRAIT } from './named'
 import { LinkKind } from './tree'
 
-/** What each symbol means, in every picture and at every size. */
+/** What each symbol means, in every picture and at every size. The nodes come first, up to `forwards`. */
 export const MEANINGS = {
   subscriber: 'subscriber',
   delivered: 'subscriber, got the publication',

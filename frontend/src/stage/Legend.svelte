@@ -26,10 +26,10 @@
       for (const entry of entries.filter(isFleeting)) recent.set(entry[1], { entry, wall })
       for (const [text, seen] of recent)
         if (wall - seen.wall > (run.state?.playing ? STAYS_MS : 0)) recent.delete(text)
-      const all = [
-        ...entries.filter((entry) => !isFleeting(entry)),
-        ...[...recent.values()].map(({ entry }) => entry),
-      ]
+      const steady = entries.filter((entry) => !isFleeting(entry))
+      // The sign of a flood can have the same text as a message's loss, and the row needs distinct texts.
+      for (const [, text] of steady) recent.delete(text)
+      const all = [...steady, ...[...recent.values()].map(({ entry }) => entry)]
       if (JSON.stringify(all) !== JSON.stringify(used)) used = all
     }),
   )

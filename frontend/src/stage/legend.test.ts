@@ -205,7 +205,10 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
     expect(at('amber halo')).toEqual(new Set([9]))
     expect(at('arcs')).toEqual(new Set(name.includes('flood') ? SENDERS : []))
 
-    const listed = legendOf([[stage.view, stage.shown]]).flatMap(([, text]) => SEEN[text] ?? text)
+    const texts = legendOf([[stage.view, stage.shown]]).map(([, text]) => text)
+    const ofNodes = texts.filter((text) => /subscrib|publisher/.test(text))
+    expect(texts.filter((text) => !text.includes('miss')).slice(0, ofNodes.length)).toEqual(ofNodes)
+    const listed = texts.flatMap((text) => SEEN[text] ?? text)
     const expected =
       name === 'a previewed flood' ? listed.map((one) => (one === 'arrow' ? 'dashed arrow' : one)) : listed
     expect(expected.toSorted()).toEqual([...symbols.keys()].sort())

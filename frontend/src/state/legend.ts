@@ -12,10 +12,10 @@ export const isFleeting = ([symbol]: LegendEntry): boolean =>
 
 const ORDER: unknown[] = Object.keys(MEANINGS)
 
-/** A short row keeps the subscribers, then the marks of what is being explained, then the other nodes and the links. */
+/** A short row keeps the nodes, then the marks of what is being explained, then the routes and the links. */
 function rankOf(entry: LegendEntry): number {
   const rank = ORDER.indexOf(entry[0])
-  return isFleeting(entry) ? ORDER.length : rank < 0 ? ORDER.indexOf('missed') + 0.5 : rank
+  return isFleeting(entry) ? ORDER.length : rank < 0 ? ORDER.indexOf('forwards') + 0.5 : rank
 }
 
 /** Returns the legend of these pictures as they were last painted, the most important entry first. */
