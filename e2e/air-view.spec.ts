@@ -72,6 +72,19 @@ test('the air view and the card of Why? explain a collision of hidden terminals 
     await closeDrawer(page)
   })
 
+  await test.step('a short legend begins with the nodes, and counts the entries that it leaves out', async () => {
+    const [legend, size] = [page.getByTestId('symbols'), page.viewportSize()!]
+    await page.setViewportSize({ width: 390, height: 844 })
+    await expect(legend).toHaveAttribute('title', /lost copy/)
+    await expect(legend.locator('span').first()).toHaveText('subscriber')
+    await expect(legend.locator('span:visible').last()).toBeInViewport({ ratio: 1 })
+    const hidden = legend.locator('span:not(:visible)')
+    await expect
+      .poll(async () => Number(await legend.getAttribute('data-more')) - (await hidden.count()))
+      .toBe(0)
+    await page.setViewportSize(size)
+  })
+
   await test.step('the card covers no node, and the details keep the diagram', async () => {
     await whyLink(page).click()
     await expect(stepCard(page).locator('.caption')).toContainText(COLLISION)

@@ -34,24 +34,41 @@
     }),
   )
 
+  /** The room for the count of the entries that are left out, em. */
+  const COUNT_EM = 4.5
+
   let width = $state(0)
-  /** Hides the symbols that wrap to a second line, because the row keeps its height. */
-  function hideWrapped(row: HTMLElement): void {
-    void [width, used]
-    const entries = [...row.querySelectorAll<HTMLElement>(':scope > span')]
-    for (const entry of entries)
-      entry.style.visibility = entry.offsetTop > (entries[0]?.offsetTop ?? 0) ? 'hidden' : ''
+  let fitting = $state(Infinity)
+  const leftOut = $derived(used.slice(fitting).map(([, label]) => label))
+
+  /** Counts the entries that fit into one line, because the row keeps its height. */
+  function fit(row: HTMLElement): void {
+    void used
+    const { paddingLeft, columnGap, fontSize } = getComputedStyle(row)
+    const [room, gap] = [width - 2 * parseFloat(paddingLeft), parseFloat(columnGap)]
+    let end = -gap
+    const ends = Array.from(row.children, (entry) => (end += gap + entry.getBoundingClientRect().width))
+    const most = end <= room ? room : room - gap - COUNT_EM * parseFloat(fontSize)
+    fitting = ends.filter((one) => one <= most).length
   }
 </script>
 
-<div class="key" data-testid="symbols" bind:clientWidth={width} {@attach hideWrapped}>
-  {#each used as [glyph, label] (label)}<span>
+<div
+  class="key"
+  data-testid="symbols"
+  data-more={leftOut.length || null}
+  title={leftOut.length ? `Also drawn: ${leftOut.join('; ')}. A saved picture lists all symbols.` : null}
+  bind:clientWidth={width}
+  {@attach fit}
+>
+  {#each used as [glyph, label], k (label)}<span class={{ out: k >= fitting }}>
       <GlyphIcon name={glyph} size={16} />{label}
     </span>{/each}
 </div>
 
 <style>
   .key {
+    position: relative;
     display: flex;
     flex-wrap: wrap;
     justify-content: var(--justify, start);
@@ -62,12 +79,21 @@
     font-size: var(--t0);
     color: var(--ink-2);
   }
-  .key > span {
+  .key > span,
+  .key::after {
     display: inline-flex;
     align-items: center;
     gap: 6px;
     height: 32px;
     white-space: nowrap;
+  }
+  .key[data-more]::after {
+    content: '+' attr(data-more) ' more';
+  }
+  /* It keeps its width, so that it can be measured. */
+  .out {
+    position: absolute;
+    visibility: hidden;
   }
   @media (max-height: 499px) {
     .key {
