@@ -10,6 +10,7 @@ nav:
   - Start:
       - Overview: README.md
       - tour.md
+      - pictures.md
       - air-view.md
       - install.md
       - Without a server: no-server.md
