@@ -5,8 +5,6 @@ import { TopologyView } from '../src/canvas/map'
 import { OverlayView } from '../src/canvas/overlay'
 import { BROKERS } from '../src/canvas/overlay/brokers'
 import { RING } from '../src/canvas/overlay/ring'
-import { TimelineView } from '../src/canvas/timeline'
-import { createCurves } from '../src/run/model'
 import { FakeRun, geometric, KINDS } from './fake'
 import { letWalk } from './walk'
 
@@ -29,13 +27,10 @@ for (const view of [topology, overlay]) {
   view.setState(run.state)
   view.setFlights(run.flights, KINDS)
 }
-const timeline = new TimelineView(host('timeline'))
-timeline.setCurves(createCurves(['Neighbourhood', 'Tree', 'Ring', 'Pub/sub']))
-host('timeline').style.height = `${timeline.geometry().height}px`
 
 const began = performance.now()
 function tick(wall: number): void {
-  for (const view of [topology, overlay, timeline]) view.frame((wall - began) / 1000)
+  for (const view of [topology, overlay]) view.frame((wall - began) / 1000)
   requestAnimationFrame(tick)
 }
 requestAnimationFrame(tick)
