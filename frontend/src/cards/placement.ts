@@ -4,7 +4,7 @@
  * A card lies on one side of its subject, and its tail points at the subject. Each possible position has a cost for what
  * the card would cover, and the cheapest position wins.
  */
-import { overlap } from '../canvas/room'
+import { clamp, overlap } from '../canvas/room'
 import type { Anchor } from '../canvas/types'
 import type { Box } from '../util/box'
 
@@ -46,7 +46,6 @@ const CHOICES: readonly Choice[] = [true, false].flatMap((inPane) =>
   ),
 )
 
-export const clamp = (x: number, least: number, most: number): number => Math.max(least, Math.min(most, x))
 /** Whether a card on this side lies beside its subject, and not above or below it. */
 const isLevel = (side: Side): boolean => side === 'left' || side === 'right'
 

@@ -1,5 +1,7 @@
 /** Compares a publication after the first fault with one before it. */
+import { boundsOf, boxAround, direction, findRoom, isFree, middleOf } from '../canvas/room'
 import type { Point } from '../canvas/types'
+import type { Box } from '../util/box'
 import { plural } from '../util/format'
 import type { Routed } from '../state/introduction.svelte'
 import { linksOnlyIn } from '../state/route'
@@ -40,6 +42,9 @@ export function detourText(before: Routed | null, after: Routed | null): string 
 /** Half the width and half the height of a route's label, px. */
 export const LABEL = { x: 38, y: 11 }
 const NODE_RADIUS = 10
+const DIRECTIONS = Array.from({ length: 12 }, (_, k) =>
+  direction(Math.sin((k * Math.PI) / 6), -Math.cos((k * Math.PI) / 6), 0),
+)
 
 /**
  * Places a label near one of the `anchors`, inside a picture of this size, where it covers none of the `taken` points.
@@ -50,16 +55,14 @@ export function placeLabel(
   taken: readonly Point[],
   size: Point,
 ): { at: Point; anchor: Point } | null {
-  const isFree = ({ x, y }: Point): boolean =>
-    Math.min(x, size.x - x) >= LABEL.x &&
-    Math.min(y, size.y - y) >= LABEL.y &&
-    taken.every((p) => Math.abs(p.x - x) > LABEL.x + NODE_RADIUS || Math.abs(p.y - y) > LABEL.y + NODE_RADIUS)
-  for (let distance = 24; distance < size.y; distance += 12)
-    for (const anchor of anchors)
-      for (let k = 0; k < 12; k++) {
-        const angle = (k * Math.PI) / 6
-        const at = { x: anchor.x + distance * Math.sin(angle), y: anchor.y - distance * Math.cos(angle) }
-        if (isFree(at)) return { at, anchor }
-      }
+  const bounds = boundsOf({ width: size.x, height: size.y })
+  const nodes = taken.map((at) => boxAround(at, NODE_RADIUS))
+  const cost = (box: Box): number => (isFree(box, bounds, nodes) ? 0 : Infinity)
+  const label = { width: 2 * LABEL.x, height: 2 * LABEL.y }
+  for (let gap = 24; gap < size.y; gap += 12)
+    for (const anchor of anchors) {
+      const room = findRoom({ ...anchor, r: 0 }, label, { directions: DIRECTIONS, gaps: [gap], cost })
+      if (room) return { at: middleOf(room.box), anchor }
+    }
   return null
 }

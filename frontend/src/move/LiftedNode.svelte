@@ -15,7 +15,7 @@
   import { notices } from '../state/notices.svelte'
   import { ui } from '../state/openPanels.svelte'
   import Consequences from './Consequences.svelte'
-  import { clamp } from '../cards/placement'
+  import { clamp } from '../canvas/room'
   import { rounded } from './placement'
   import { watchProspect } from './prospect.svelte'
 

@@ -2,11 +2,12 @@
 <script lang="ts">
   import { onMount, type Snippet } from 'svelte'
   import type { TopologyView } from '../canvas/map'
-  import { clamp, covers } from '../cards/placement'
+  import { clamp, type Bearing } from '../canvas/room'
+  import { covers } from '../cards/placement'
   import { onTick } from '../state/animationLoop'
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
-  import { bestBearing, boxAt, type Bearing } from './placement'
+  import { bestBearing, cardAt } from './placement'
 
   interface Props {
     view: TopologyView
@@ -38,11 +39,11 @@
     if (media.phone)
       return put(8, clamp(isHeld ? pane.top - size.height : pane.bottom, 0, innerHeight - size.height))
     const isDue = performance.now() - checkedAt > (isResting ? RESTING_MS : MOVING_MS)
-    if (!bearing || isDue || covers(boxAt(bearing, at, size, pane), at)) {
+    if (!bearing || isDue || covers(cardAt(bearing, at, size, pane), at)) {
       bearing = bestBearing(at, size, pane, obstacles(), bearing)
       checkedAt = performance.now()
     }
-    const box = boxAt(bearing, at, size, pane)
+    const box = cardAt(bearing, at, size, pane)
     put(pane.left + box.left, pane.top + box.top)
     const dx = clamp(at.x, box.left + 12, box.right - 12) - at.x
     const dy = clamp(at.y, box.top + 12, box.bottom - 12) - at.y

@@ -7,7 +7,7 @@ import { createState, FLAG } from '../run/model'
 import { worldOf } from '../run/worldFixture'
 import { range } from '../util/lists'
 import { estimate, labelled } from './links'
-import { bestBearing, boxAt, rounded } from './placement'
+import { bestBearing, cardAt, rounded } from './placement'
 import { headlineOf, noteOf, plain, powerText } from './words'
 
 const linksTo = (...nodes: number[]) => nodes.map((node) => ({ node, dbm: -130 + node, margin_db: node }))
@@ -94,7 +94,7 @@ it('places the card clear of the node and of obstacles, also at the edge', () =>
     { width: 800, height: 600 },
   ]
   const obstacle = { left: 380, top: 0, right: 800, bottom: 600 }
-  const box = boxAt(bestBearing(node, card, picture, [[obstacle, 5]], undefined), node, card, picture)
+  const box = cardAt(bestBearing(node, card, picture, [[obstacle, 5]], undefined), node, card, picture)
   expect([covers(box, node), overlap(box, obstacle), box.top < 0]).toEqual([false, false, false])
 })
 

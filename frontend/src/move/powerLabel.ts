@@ -1,7 +1,7 @@
 /** Writes the power of a link into a pill with signal bars. */
 import { along, apart, straight } from '../canvas/overlay/curve'
 import { fill, setFont, stroke, strokeLine } from '../canvas/pen'
-import { boxAround, isFree, middleOf } from '../canvas/room'
+import { atAngle, boundsOf, boxAround, findRoom, isFree, middleOf } from '../canvas/room'
 import type { Sheet } from '../canvas/sketch/types'
 import { mix } from '../canvas/theme'
 import type { Anchor } from '../canvas/types'
@@ -29,19 +29,23 @@ export function writePower(
   const hidden = 2 * Math.min(half / Math.abs(Math.cos(angle)), high / Math.abs(Math.sin(angle)))
   const isLong = apart(hand, end) - hand.r - end.r > Math.max(hidden + 24, 80)
   const on = isLong ? ON_LINK.map((u) => along(straight(hand, end), u)) : []
-  const behind = [8, 28, 56].flatMap((gap) =>
-    [0, 0.7, -0.7, 1.4, -1.4].map((turn) => ({
-      x: end.x + Math.cos(angle + turn) * (end.r + gap + half),
-      y: end.y + Math.sin(angle + turn) * (end.r + gap + high),
-    })),
-  )
-  const bounds = { left: 2, top: 2, right: size.width - 2, bottom: size.height - 2 }
-  const boxes = [...on, ...behind].map((at) => boxAround(at, half, high))
-  const box = boxes.find((one) => isFree(one, bounds, taken))
+  const fits = (box: Box): boolean => isFree(box, boundsOf(size, 2), taken)
+  const onLink = on.map((at) => boxAround(at, half, high)).find(fits)
+  const box =
+    onLink ??
+    findRoom(
+      end,
+      { width: 2 * half, height: 2 * high },
+      {
+        directions: [0, 0.7, -0.7, 1.4, -1.4].map((turn) => atAngle(angle + turn)),
+        gaps: [8, 28, 56],
+        cost: (one) => (fits(one) ? 0 : Infinity),
+      },
+    )?.box
   if (!box) return undefined
   const middle = middleOf(box)
   const rim = mix(color.sub, color.panel, 0.5)
-  if (boxes.indexOf(box) >= on.length) {
+  if (!onLink) {
     const start = along(straight(end, middle), (namedRadius || 0.5 * end.r) / apart(end, middle))
     strokeLine(ctx, start.x, start.y, middle.x, middle.y, rim, 1)
   }

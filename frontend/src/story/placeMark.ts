@@ -1,38 +1,25 @@
 /** Finds room for a label beside a node. */
-import { boxAround, isFree } from '../canvas/room'
+import { boundsOf, boxAround, boxAt, findRoom, isFree, moveInside, sides } from '../canvas/room'
+import type { Direction, Size } from '../canvas/room'
 import type { Anchor } from '../canvas/types'
 import type { Box } from '../util/box'
 
-interface Size {
-  width: number
-  height: number
-}
-
 /** The map keeps the room below a missed subscriber free of captions, so that side comes first. */
-const SIDES = [
-  [0, 1],
-  [0, -1],
-  [1, 0],
-  [-1, 0],
-  [1, 1],
-  [-1, 1],
-  [1, -1],
-  [-1, -1],
-] as const
+const SIDES = sides(0.75)
 const GAP = 4
 const CLEARANCE = 14
 
 /** The room that a label leaves around another node, so that it is not read as that node's label. A dot needs little. */
 export const roomOfOther = (node: Anchor): Box => boxAround(node, node.r + Math.min(node.r, CLEARANCE))
 
-/** The box on one side of a node. At the edge of the picture, a box above or below the node moves sideways. */
-export function boxOnSide(node: Anchor, side: number, { width, height }: Size, picture: Size): Box {
-  const [dx, dy] = SIDES[side] ?? [0, 1]
-  const reach = (node.r + GAP) * (dx && dy ? 0.75 : 1)
-  const x = dx
-    ? node.x + dx * (reach + width / 2)
-    : Math.max(width / 2, Math.min(node.x, picture.width - width / 2))
-  return boxAround({ x, y: node.y + dy * (reach + height / 2) }, width / 2, height / 2)
+/** At the edge of the picture, a box above or below the node moves sideways. */
+const slide = (box: Box, towards: Direction, picture: Size): Box =>
+  towards.x ? box : moveInside(box, { ...boundsOf(picture), top: -Infinity, bottom: Infinity })
+
+/** The box on one side of a node. */
+export function boxOnSide(node: Anchor, side: number, size: Size, picture: Size): Box {
+  const towards = SIDES[side] ?? SIDES[0]!
+  return slide(boxAt({ towards, gap: GAP }, node, size), towards, picture)
 }
 
 /** Returns the first side on which a label covers nothing, beginning with its `present` side, or -1. */
@@ -43,8 +30,13 @@ export function freeSide(
   taken: readonly Box[],
   present = -1,
 ): number {
-  const bounds = { left: 0, top: 0, right: picture.width, bottom: picture.height }
-  const fits = (side: number): boolean => isFree(boxOnSide(node, side, size, picture), bounds, taken)
   if (node.x < 0 || node.x > picture.width) return -1
-  return present >= 0 && fits(present) ? present : SIDES.findIndex((_, side) => fits(side))
+  const room = findRoom(node, size, {
+    directions: SIDES,
+    gaps: [GAP],
+    move: (box, towards) => slide(box, towards, picture),
+    cost: (box, { towards }) =>
+      isFree(box, boundsOf(picture), taken) ? +(towards !== SIDES[present]) : Infinity,
+  })
+  return room ? SIDES.indexOf(room.towards) : -1
 }

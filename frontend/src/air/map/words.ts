@@ -3,11 +3,21 @@ import { captionSize } from '../../canvas/map/names'
 import type { Scene } from '../../canvas/map/scene'
 import { along, apart, type Curve } from '../../canvas/overlay/curve'
 import { fill, setFont, stroke, writeWithHalo } from '../../canvas/pen'
-import { boxAround, isFree, middleOf, overlap } from '../../canvas/room'
+import {
+  boundsOf,
+  boxAround,
+  direction,
+  distanceTo,
+  findRoom,
+  isFree,
+  isNearest,
+  middleOf,
+  overlap,
+} from '../../canvas/room'
 import type { Ink } from '../../canvas/theme'
 import type { Anchor, Point } from '../../canvas/types'
 import type { Box } from '../../util/box'
-import { minBy, range } from '../../util/lists'
+import { range } from '../../util/lists'
 
 /** A word with a `ground` stands in a pill. */
 const LOOKS = {
@@ -32,27 +42,18 @@ export interface Word {
 }
 
 /** The directions in which a word may lie, as hours of a clock, in the order of preference. */
-const HOURS = [12, 6, 1, 11, 5, 7, 3, 9, 2, 10, 4, 8]
+const HOURS = [12, 6, 1, 11, 5, 7, 3, 9, 2, 10, 4, 8].map((hour) => {
+  const { x, lean } = direction(Math.sin((hour * Math.PI) / 6), -Math.cos((hour * Math.PI) / 6), 1.4)
+  return { x, y: lean.y, lean }
+})
 const GAPS = [3, 13]
 
-const distanceTo = ({ left, top, right, bottom }: Box, { x, y }: Point): number =>
-  Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom))
+const centreOf = ({ x, y }: Point): Anchor => ({ x, y, r: 0 })
 
 /** Returns points along a curve, so close together that no word fits between them. */
 export function pointsOn(curve: Curve): Point[] {
   const steps = Math.min(100, Math.ceil(apart(curve.a, curve.b) / 10)) || 1
   return range(steps + 1).map((k) => along(curve, k / steps))
-}
-
-function boxesAround({ x, y, r }: Anchor, halfWidth: number, halfHeight: number): Box[] {
-  const side = (share: number): number => Math.max(-1, Math.min(1, 1.4 * share))
-  return GAPS.flatMap((gap) =>
-    HOURS.map((hour) => {
-      const [u, v] = [Math.sin((hour * Math.PI) / 6), -Math.cos((hour * Math.PI) / 6)]
-      const middle = { x: x + side(u) * halfWidth + u * (r + gap), y: y + side(v) * (halfHeight + r + gap) }
-      return boxAround(middle, halfWidth, halfHeight)
-    }),
-  )
 }
 
 /** Writes the words for which there is room, and returns their boxes. No word is nearer to another of the `nodes`. */
@@ -63,7 +64,7 @@ export function writeWords(
   room: { taken: readonly Box[]; arrows: readonly Curve[]; nodes: readonly Point[] },
 ): Box[] {
   const { color } = theme
-  const bounds = { left: 2, top: 2, right: camera.width - 2, bottom: camera.height - 2 }
+  const bounds = boundsOf(camera, 2)
   const size = (font && r > 12 ? captionSize(r) : 11) * theme.scale
   const points = room.arrows.flatMap(pointsOn)
   const boxes: Box[] = []
@@ -74,13 +75,21 @@ export function writeWords(
     const halfHeight = (ground ? 0.8 : 0.6) * size
     const reach = at.r + 2 * halfWidth + 30
     const isNear = ({ x, y }: Point): boolean => Math.abs(x - at.x) < reach && Math.abs(y - at.y) < reach
-    const [crossing, nodes, area] = [points.filter(isNear), room.nodes.filter(isNear), boxAround(at, reach)]
+    const [crossing, nodes, area] = [
+      points.filter(isNear),
+      room.nodes.filter(isNear).map(centreOf),
+      boxAround(at, reach),
+    ]
     const taken = [...room.taken, ...boxes].filter((box) => overlap(box, area))
-    const fits = (box: Box): boolean =>
-      isFree(box, bounds, taken) && nodes.every((node) => distanceTo(box, node) >= distanceTo(box, at))
-    const crossings = (box: Box): number => crossing.filter((point) => distanceTo(box, point) < 4).length
-    const all = boxesAround(at, halfWidth, halfHeight)
-    const box = all.find((one) => fits(one) && !crossings(one)) ?? minBy(all.filter(fits), crossings)
+    const cost = (box: Box): number =>
+      isFree(box, bounds, taken) && isNearest(box, centreOf(at), nodes, 0)
+        ? crossing.filter((point) => distanceTo(box, point) < 4).length
+        : Infinity
+    const box = findRoom(
+      at,
+      { width: 2 * halfWidth, height: 2 * halfHeight },
+      { directions: HOURS, gaps: GAPS, cost },
+    )?.box
     if (!box) continue
     boxes.push(box)
     const { x, y } = middleOf(box)
