@@ -3,11 +3,15 @@ import { haloOf, reachOf, type Scene } from '../../canvas/map/scene'
 import { along, apart, distanceToCurve, straight, type Curve } from '../../canvas/overlay/curve'
 import { fill, line, polyline, stroke } from '../../canvas/pen'
 import type { Point } from '../../canvas/types'
+import { maxBy } from '../../util/lists'
 import type { Copy } from './flood'
 
 const HEAD = [0, 0, -1, 0.45, -0.75, 0, -1, -0.45]
 /** How far an arrow's control point may move sideways, in node radii. */
-const BENDS = [0, 1.5, -1.5, 3, -3, 4.5, -4.5]
+const BENDS = [0, 1.5, -1.5, 3, -3, 4.5, -4.5, 7, -7, 10, -10]
+/** The control point moves by at most this share of the arrow's length, unless the bend is slight. */
+const MOST_BEND = 0.6
+const SLIGHT = 4.5
 /** The arcs of a sender span this angle above and below the horizontal. */
 export const ARC_ANGLE = 0.56
 
@@ -26,18 +30,26 @@ export function towards(from: Point, to: Point, px: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share }
 }
 
-/** Returns the least bent curve that passes no node of `others`. Otherwise the copy would seem to come from that node. */
+/**
+ * Returns the least bent curve that passes no node of `others`, because the copy would seem to come from that node. If
+ * every curve touches a node, it returns the curve that keeps the largest distance.
+ */
 function around(scene: Scene, { from, to }: Copy, others: readonly number[]): Curve {
   const direct = straight(pointOf(scene, from), pointOf(scene, to))
   const { a, b, c } = direct
   const length = apart(a, b)
   const near = others.filter((v) => v !== from && v !== to && apart(pointOf(scene, v), c) < length / 2)
-  for (const bend of near.length ? BENDS : []) {
+  if (!near.length) return direct
+  const curves = BENDS.flatMap((bend) => {
     const by = (bend * Math.max(8, scene.r)) / length
-    const curve = { a, b, c: { x: c.x - (b.y - a.y) * by, y: c.y + (b.x - a.x) * by } }
-    if (near.every((v) => distanceToCurve(curve, pointOf(scene, v)) > reachOf(scene, v) + 5)) return curve
-  }
-  return direct
+    const isAllowed = Math.abs(bend) <= SLIGHT || Math.abs(by) <= MOST_BEND
+    return isAllowed ? { a, b, c: { x: c.x - (b.y - a.y) * by, y: c.y + (b.x - a.x) * by } } : []
+  })
+  const clearance = (curve: Curve): number =>
+    Math.min(...near.map((v) => distanceToCurve(curve, pointOf(scene, v)) - reachOf(scene, v)))
+  // A bend that gains little is not worth its detour.
+  const worth = (curve: Curve): number => clearance(curve) - apart(curve.c, c) / 25
+  return curves.find((curve) => clearance(curve) > 5) ?? maxBy(curves, worth)!
 }
 
 /** Returns the arrow of a copy. It avoids the `others`, and ends outside the arcs of the nodes that have arcs. */
