@@ -48,8 +48,8 @@ const READINGS: [RegExp, string][] = [
   [/^stroke wrong round on a node/, 'amber ring'],
   [/^stroke translucent round on a node/, 'rings'],
   [/^(fill|stroke) pub round$/, 'ordinal'],
-  // The frame of a label.
-  [/^stroke wrong-ink round$/, ''],
+  // The frame of a label, and its leader line.
+  [/^stroke wrong-ink round$|^stroke ink (round|line)$/, ''],
   [/^stroke pub arc/, 'arcs'],
   [/^stroke pub line on a node/, 'pink line'],
   [/^dashed pub line on a node/, 'dashed pink line'],

@@ -151,7 +151,7 @@ export function followPage(view: () => Picture | undefined, shown: () => Run, tr
   $effect(() => {
     void shown().world
     const waits = waiting
-      ? waiting.split('\n').map((id) => ({ at: [id], text: 'waits', isActivity: true }))
+      ? waiting.split('\n').map((id) => ({ at: [id], text: 'waits to send', isActivity: true }))
       : []
     const nodes = (ids: readonly string[]): number[] => ids.map((id) => shown().indexOf(id))
     view()?.name(

@@ -42,6 +42,10 @@ export interface Drawn {
   boxes: Box[]
 }
 
+/** So many of the subscribers that have missed a publication get a label even in a crowd. */
+const FEW_MISSED = 4
+/** The labels of further subscribers, or the names of further nodes, would hide the network. */
+const MOST_LABELS = 12
 const ON_CURVE = Array.from({ length: 21 }, (_, k) => k / 20)
 
 /** The marks of a step, as the legend shows them. */
@@ -256,7 +260,11 @@ function subscriberMarks({ shown, why, row, t }: Scene): NodeMark[] {
   if (row.state === 'missed') {
     const text = t > (why.cause?.t ?? why.t) + 1e-3 ? 'missed it' : 'will miss it'
     const all = [node, ...(why.cause?.also ?? []).map((id) => shown.indexOf(id))].filter((v) => v >= 0)
-    return all.map((v) => ({ node: v, look: 'misses', label: { text, ink: 'wrong-ink' } }))
+    return all.map((v, k) => ({
+      node: v,
+      look: 'misses',
+      label: k < MOST_LABELS ? { text, ink: 'wrong-ink' } : undefined,
+    }))
   }
   const text = row.t === null ? 'waits for it' : t < why.t + row.t - 1e-5 ? 'will get it' : 'gets it'
   return [{ node, look: 'gets', label: { text, ink: 'pub' } }]
@@ -271,10 +279,16 @@ export function needsNames(sheet: Pick<Sheet, 'isMap' | 'namedRadius' | 'anchors
   return false
 }
 
-/** Returns the ids of the nodes that the explanation's sentence and steps are about. */
+/** Returns the ids of the nodes that the explanation's sentence and steps are about, the most important first. */
 function mentioned({ why: { node, cause }, row, step }: Scene): string[] {
   const inSteps = [step, ...(cause?.steps ?? [])].flatMap(({ nodes, link }) => [...nodes, ...(link ?? [])])
-  return [node, ...(row ? [row.node] : []), ...(cause ? [cause.node, ...cause.also] : []), ...inSteps]
+  return [
+    node,
+    ...(row ? [row.node] : []),
+    ...(cause ? [cause.node] : []),
+    ...inSteps,
+    ...(cause?.also ?? []),
+  ]
 }
 
 /** Returns the sketch of a step. `report` learns what each picture has drawn. */
@@ -283,7 +297,7 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
   const until = (hops: readonly WhyHop[], time = t): SketchHop[] =>
     hopsUntil(why, hops, time, (id) => shown.indexOf(id))
   const way = hopsShown(why, row)
-  const [actor, ...others] = step.nodes.map((id) => shown.indexOf(id)).filter((v) => v >= 0)
+  const [actor] = step.nodes.map((id) => shown.indexOf(id)).filter((v) => v >= 0)
   const nodes = subscriberMarks(scene)
   const publisher = t >= why.t ? shown.indexOf(why.node) : -1
   const mentions = new Set(mentioned(scene).map((id) => shown.indexOf(id)))
@@ -401,27 +415,44 @@ export function sketchOfStep(scene: Scene, report: (isMap: boolean, drawn: Drawn
       // The arrow of a lost copy names its sender already.
       const lostThere = marksLink(sheet) ? [] : onMap?.flood.losses.get(shown.indexOf(step.link?.[1] ?? ''))
       const hasArrow = (id: string): unknown => lostThere?.some(({ sender }) => sender === shown.indexOf(id))
+      // The map itself names the publisher and the failed nodes.
+      const named = new Set([publisher, ...why.failed_nodes.map((id) => shown.indexOf(id))])
+      const unnamed = new Set(
+        needsNames(sheet, shown.world.n) ? [...mentions].filter((v) => v >= 0 && !named.has(v)) : [],
+      )
+      /** The first words about a node without a name begin with that name. */
+      const about = (v: number, text: string): string =>
+        unnamed.delete(v) ? `${inSentence(shown.world.names[v] ?? '')} ${text}` : text
+      const ofSubscribers = (sheet.isMap ? nodes : []).flatMap(({ node, label }, k) =>
+        sheet
+          .anchorsOf(node)
+          .flatMap((at): [Anchor, Label][] =>
+            label ? [[at, { ...label, text: about(node, label.text), isRequired: k < FEW_MISSED }]] : [],
+          ),
+      )
       for (const [id, text] of sheet.isMap ? nodeLabels(step, row, onMap?.flood.silent.has(actor ?? -1)) : [])
         for (const at of anchorsOf(hasArrow(id) ? [] : [id]))
           labels.push([
             { ...at, r: Math.max(at.r + 4, 13) },
-            { text, ink: 'wrong-ink' },
+            { text: step.kind === 'fault' ? text : about(shown.indexOf(id), text), ink: 'wrong-ink' },
           ])
-      // The map itself names the publisher and the failed nodes.
-      const named = new Set([publisher, ...why.failed_nodes.map((id) => shown.indexOf(id))])
-      for (const v of needsNames(sheet, shown.world.n)
-        ? new Set([actor, ...others, ...nodes.map(({ node }) => node)])
-        : [])
-        for (const at of v === undefined || named.has(v) ? [] : sheet.anchorsOf(v))
+      for (const v of [...unnamed].slice(0, MOST_LABELS))
+        for (const at of sheet.anchorsOf(v))
           labels.push([
-            { ...at, r: Math.max(at.r, 13) },
-            { text: shown.world.names[v!] ?? '', ink: 'ink' },
+            v === actor && marksActor(step) ? { ...at, r: Math.max(at.r, 13) } : at,
+            { text: shown.world.names[v] ?? '', ink: 'ink' },
           ])
       const lines = [...curvesOf(sheet, until(way, Infinity)), ...(gap ? [gap] : []), ...furtherGaps(sheet)]
       const boxes = labels.map(([at]) => boxAround(at, 0.8 * at.r))
-      boxes.push(...base.above(ctx, sheet, [...taken, ...boxes]))
-      for (const [at, label] of labels) {
-        const box = writeLabel(ctx, sheet, at, label, [...taken, ...boxes], lines)
+      for (const [at, label] of [...ofSubscribers, ...labels]) {
+        const box = writeLabel(
+          ctx,
+          sheet,
+          at,
+          { isRequired: sheet.isMap, ...label },
+          [...taken, ...boxes],
+          lines,
+        )
         if (box) boxes.push(box)
       }
       boxes.push(...(floodIn(sheet)?.above(ctx, sheet, [...taken, ...boxes]) ?? []))

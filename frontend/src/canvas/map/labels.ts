@@ -5,7 +5,7 @@ import type { Hop } from '../paths'
 import { isVector } from '../paint'
 import { TRAIT } from '../named'
 import { circle, stroke, writeWithHalo } from '../pen'
-import { boxAround, overlap } from '../room'
+import { boxAround, distanceTo, overlap } from '../room'
 import type { Canvas2D, Ink, Theme } from '../theme'
 import { SUBSCRIBER, type Name } from './names'
 import { haloOf, reachOf, widestReach, type Scene } from './scene'
@@ -132,7 +132,10 @@ export class Labels {
         if (label.caption === SUBSCRIBER) {
           const middle = boxAround({ x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 }, 0)
           const isAstray = misleads || isNearerToAnother(scene, grid, label.node, middle)
-          if (isAstray || links.some((link) => crosses(scene, link, box))) covered++
+          // In a row with another label, the word would continue that label, as in "4th subscriber".
+          const row = { ...box, left: box.left - label.size, right: box.right + label.size }
+          const continues = taken.some((t) => overlap(row, t) && t.top < middle.top && middle.top < t.bottom)
+          if (isAstray || continues || links.some((link) => crosses(scene, link, box))) covered++
         }
       }
       if (place.far && covered) continue
@@ -155,10 +158,10 @@ export function isNearerToAnother(
   { sx, sy, camera }: Pick<Scene, 'sx' | 'sy'> & { camera: Pick<Scene['camera'], 'worldAt'> },
   grid: Pick<Grid, 'within'>,
   node: number,
-  { left, top, right, bottom }: Box,
+  box: Box,
 ): boolean {
-  const distance = (v: number): number =>
-    Math.hypot(Math.max(left - sx[v]!, 0, sx[v]! - right), Math.max(top - sy[v]!, 0, sy[v]! - bottom))
+  const { left, top, right, bottom } = box
+  const distance = (v: number): number => distanceTo(box, { x: sx[v]!, y: sy[v]! })
   const own = distance(node)
   const [a, b] = [camera.worldAt(left - own, top - own), camera.worldAt(right + own, bottom + own)]
   let found = false

@@ -21,7 +21,7 @@ export interface Name {
 export interface Note {
   at: readonly number[]
   text: string
-  /** The words say what the node does at the moment, such as "waits". An explanation shows them only for its own nodes. */
+  /** The words say what the node does at the moment, such as "waits to send". An explanation shows them only for its own nodes. */
   isActivity?: boolean
 }
 
@@ -81,8 +81,7 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
     text,
     isActivity,
   } of focus.notes ?? []) {
-    if (node < 0 || other !== undefined || (isActivity && focus.sketch?.mentions?.has(node) === false))
-      continue
+    if (node < 0 || other !== undefined || isActivity) continue
     const name = namedInside(scene, node) ? '' : world.names[node]!
     const ink = focus.pointed?.includes(node) ? 'sub' : 'ink-2'
     names.set(node, { node, name, caption: text, ink, size: noteSize(scene), weight: 700 })
@@ -94,6 +93,8 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
     if (link >= 0) for (const ends of [world.from, world.to]) add(ends[link]!)
   for (const v of failed.slice(0, 5)) add(v, 12, 700)
   if (marked.roles.size <= MOST_ROLES) for (const v of marked.roles.keys()) add(v, 13)
+  // An explanation always mentions the publisher.
+  if (focus.sketch?.mentions) add(focus.publisher, 13, 650)
   if (camera.width >= NARROW || font) {
     const optional = world.n > FEW
     if (fewRoots) for (const v of roots) add(v, 12, 600, optional)

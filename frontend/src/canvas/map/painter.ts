@@ -24,7 +24,7 @@ import { sheetOf } from './sheet'
 import { collectMessages, messageSizes, paintTrails, type Copies } from './traffic'
 import { Walking } from './walking'
 import { paintWave, waveState } from './wave'
-import { nodeBoxes, paintLinkNotes, paintWords, shortcutWord } from './words'
+import { nodeBoxes, paintActivities, paintLinkNotes, paintWords, shortcutWord } from './words'
 
 const OVERSCAN = 64
 /** Milliseconds that a link takes at least. Browsers paint later, so most of that cannot be measured. */
@@ -277,16 +277,10 @@ export class Painter {
         ...paths.drawn.above(ctx, sheetOf(scene), [...notes, ...keptFree(scene), ...nodeBoxes(scene)]),
       )
     notes.push(...(this.shade?.above(ctx, scene, [...notes, ...keptFree(scene), ...nodeBoxes(scene)]) ?? []))
-    const names = this.labels.paint(
-      ctx,
-      scene,
-      namesToShow(scene, focus),
-      m.grid,
-      paths.drawn?.hops ?? paths.path,
-      choosePlaces,
-      notes,
-    )
+    const hops = paths.drawn?.hops ?? paths.path
+    const names = this.labels.paint(ctx, scene, namesToShow(scene, focus), m.grid, hops, choosePlaces, notes)
     const taken = [...names, ...nodeBoxes(scene)]
+    taken.push(...paintActivities(ctx, scene, focus, hops, taken))
     if (changed) this.word = focus.notes?.length ? undefined : shortcutWord(scene, taken)
     paintWords(ctx, m, messageSprites, this.word, taken)
     messageSprites.highlight(ctx, scene.theme, focus.message ?? -1)

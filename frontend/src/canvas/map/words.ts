@@ -1,23 +1,20 @@
-/** Writes the map's texts that belong to no node: "shortcut", a lesson's notes on links, and the types of the messages. */
+/** Writes the map's texts other than names: "shortcut", a lesson's notes on links, activities, and the types of the messages. */
 import type { MessageKind } from '../../run/model'
 import type { Box } from '../../util/box'
 import { pillsBeside, type MessageSprites } from '../messageSprites'
+import { straight } from '../overlay/curve'
+import type { Hop } from '../paths'
 import { setFont } from '../pen'
-import { boxAround, paintShortcutWord, placeShortcutWord } from '../room'
+import { boundsOf, boxAround, distanceTo, paintShortcutWord, placeShortcutWord } from '../room'
+import { writeLabel } from '../sketch/labels'
 import { LinkKind } from '../tree'
 import { drawnLink } from './links'
-import { captionSize, noteSize, type Note } from './names'
+import { captionSize, noteSize, type Focus, type Note } from './names'
 import { LOOK, type Scene } from './scene'
+import { sheetOf } from './sheet'
 
 /** A network with more links is too crowded for the word "shortcut". */
 const MOST_LINKS = 40
-
-const boundsOf = ({ camera }: Scene): Box => ({
-  left: 2,
-  top: 2,
-  right: camera.width - 2,
-  bottom: camera.height - 2,
-})
 
 /** In a larger network, a pill cannot avoid the symbols of all special nodes. */
 const MOST_NODES = 2000
@@ -41,7 +38,13 @@ export function shortcutWord(scene: Scene, taken: readonly Box[]): Box | undefin
     return undefined
   const lines = Array.from(kind, (_, k) => drawnLink(scene, k).curve)
   const shortcuts = lines.filter((_, k) => kind[k] === LinkKind.shortcut)
-  return placeShortcutWord(shortcuts, lines, captionSize(scene.r) * theme.scale, boundsOf(scene), taken)
+  return placeShortcutWord(
+    shortcuts,
+    lines,
+    captionSize(scene.r) * theme.scale,
+    boundsOf(scene.camera, 2),
+    taken,
+  )
 }
 
 /** Writes each note on a link along the upper side of that link, and returns the room that the notes have taken. */
@@ -72,6 +75,42 @@ export function paintLinkNotes(
   })
 }
 
+/** The words of more nodes in sight would hide the network. */
+const MOST_ACTIVITIES = 20
+
+/** Writes what nodes do at the moment, apart from their names, which would read as counts. Returns the boxes. */
+export function paintActivities(
+  ctx: CanvasRenderingContext2D,
+  scene: Scene,
+  { notes = [], sketch }: Focus,
+  hops: readonly Pick<Hop, 'from' | 'to'>[],
+  taken: readonly Box[],
+): Box[] {
+  const sheet = sheetOf(scene)
+  const told = new Set(notes.flatMap(({ at, isActivity }) => (isActivity || at.length > 1 ? [] : at)))
+  const labels = notes
+    .filter(
+      ({ at: [v = -1], isActivity }) => isActivity && !told.has(v) && sketch?.mentions?.has(v) !== false,
+    )
+    .flatMap(({ at: [v = -1], text }) => sheet.anchorsOf(v).map((at) => ({ v, at, text })))
+    .filter(({ at }) => !distanceTo(boundsOf(scene.camera), at))
+  const boxes: Box[] = []
+  for (const { v, at, text } of labels.length > MOST_ACTIVITIES ? [] : labels) {
+    const others = hops.flatMap(({ from, to }) => (from === v ? to : to === v ? from : []))
+    const lines = others.flatMap((w) => sheet.anchorsOf(w).map((end) => straight(at, end)))
+    const box = writeLabel(
+      ctx,
+      sheet,
+      at,
+      { text, ink: 'ink-2', isRequired: true },
+      [...taken, ...boxes],
+      lines,
+    )
+    if (box) boxes.push(box)
+  }
+  return boxes
+}
+
 /** Writes the word "shortcut" into the box `word`, and the types of the messages beside them. */
 export function paintWords(
   ctx: CanvasRenderingContext2D,
@@ -83,7 +122,7 @@ export function paintWords(
   const { theme, font, r } = scene
   if (word) paintShortcutWord(ctx, theme, word)
   const room = {
-    bounds: boundsOf(scene),
+    bounds: boundsOf(scene.camera, 2),
     taken: word ? [...taken, word] : taken,
     ...pillsBeside(font && r, theme),
   }
