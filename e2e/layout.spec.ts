@@ -336,7 +336,7 @@ test('long names and a warning are not covered, and a lesson closes the code and
 
   await newRun(page, async () => void (await openLesson(page, 'From a tree to a ring')))
   await expect(page.getByTestId('editor')).toBeHidden()
-  expect(await page.getByText('This run has a warning').count()).toBe(0)
+  expect(await page.getByText(/This run has (a )?warning/).count()).toBe(0)
 })
 
 test('nothing is covered in a past moment, with the events or totals open, or with a hint @slow @covers:layout', async ({

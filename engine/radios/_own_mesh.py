@@ -79,7 +79,7 @@ class OwnMesh(ABC):
 
     @cached_property
     def too_weak(self) -> list[tuple[str, str]]:
-        """The listed links that have a signal, but work in neither direction."""
+        """The sender and the receiver of each direction of a listed link that has a signal, but does not work."""
         return []
 
     def linked(self, network: Network) -> Network:
@@ -123,8 +123,9 @@ class _Measured(OwnMesh):
 
     @cached_property
     def too_weak(self) -> list[tuple[str, str]]:
-        working = {frozenset((self._ids[v], self._ids[w])) for v, w in self._working(self._ids, ())}
-        return [(a, b) for a, b in self._links if (a, b) in self._dbm and frozenset((a, b)) not in working]
+        working = {(self._ids[v], self._ids[w]) for v, w in self._working(self._ids, ())}
+        ways = (way for a, b in self._links for way in ((a, b), (b, a)))
+        return [way for way in ways if way in self._dbm and way not in working]
 
     def dbm(self, a: str, b: str, p: Position, q: Position) -> tuple[float, float] | None:
         return (self._dbm[a, b], self._dbm[b, a]) if (a, b) in self._dbm else None

@@ -75,11 +75,14 @@ def links_without_signal(topology: Explicit) -> list[tuple[str, str]]:
 
 
 def _named(
-    topology: Explicit, links: list[tuple[str, str]], note: Callable[[str, str], str] | None = None
+    topology: Explicit,
+    links: list[tuple[str, str]],
+    note: Callable[[str, str], str] | None = None,
+    between: str = "–",
 ) -> str:
     names = {node.id: node.name or node.id for node in topology.nodes}
     named = ", ".join(
-        f"{names[a]}–{names[b]}" + (f" {note(a, b)}" if note else "") for a, b in links[:MOST_NAMED]
+        f"{names[a]}{between}{names[b]}" + (f" {note(a, b)}" if note else "") for a, b in links[:MOST_NAMED]
     )
     return named + (f" and {len(links) - MOST_NAMED:,} more" if links[MOST_NAMED:] else "")
 
@@ -110,26 +113,41 @@ def _of_links(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[
 
 
 def _of_weak_links(topology: Explicit, own: OwnMesh) -> Ignored:
-    """Name the measured links that the run lacks, each with the signal of its better direction."""
-    radio, weak, signals = own.radio, own.too_weak, topology.signals()
+    """Name the measured links that the run lacks, each with the signal of its better direction, and the weak directions."""
+    radio, ways, signals = own.radio, set(own.too_weak), topology.signals()
+    weak = [(a, b) for a, b in topology.links if (a, b) in ways and (b, a) in ways]
+    one_way = [(a, b) for a, b in own.too_weak if (b, a) not in ways]
     setting = f"noise of {radio.noise_dbm:g} dBm and a sensitivity of {radio.sensitivity_dbm:.1f} dBm"
     setting, field = (
         (_described(radio), "preset") if isinstance(radio, LoRa) else (setting, "sensitivity_dbm")
     )
 
     def at(a: str, b: str) -> str:
-        signal = max(signals[way] for way in ((a, b), (b, a)) if way in signals)
-        return f"at {signal:g} {'dB' if topology.snr else 'dBm'}".replace("-", "−")
+        measured = [signals[way] for way in ((a, b), (b, a)) if way in signals and way in ways]
+        unit = "dB" if topology.snr else "dBm"
+        return f"at {max(measured):g} {unit}".replace("-", "−") if measured else "(not measured)"
 
+    sentences = []
     if weak[1:]:
-        text = (
+        sentences.append(
             f"{len(weak):,} of {len(topology.links):,} measured links are too weak for {setting}, so the run leaves "
-            f"them out: {_named(topology, weak, at)}. If they work"
+            f"them out: {_named(topology, weak, at)}"
         )
-    else:
-        text = (
+    elif weak:
+        sentences.append(
             f"The link {_named(topology, weak)}, measured {at(*weak[0])}, is too weak for {setting}, so the run "
-            "leaves it out. If it works"
+            "leaves it out"
         )
-    text += f" in the real network, check radio.{field} and the nodes' powers"
-    return Ignored("weak-links", text, Advice("radio", field))
+    if one_way:
+        links = f"{len(one_way):,} links work" if one_way[1:] else "One link works"
+        sentences.append(
+            f"{links} in only one direction, because the other direction is too weak"
+            f"{'' if weak else f' for {setting}'}: {_named(topology, one_way, at, ' to ')}"
+        )
+    they_work = (
+        "they work" if len(weak) + len(one_way) > 1 else "it works" if weak else "that direction works"
+    )
+    sentences.append(f"If {they_work} in the real network, check radio.{field} and the nodes' powers")
+    if isinstance(radio, LoRa):
+        sentences.append("A slower preset receives weaker signals")
+    return Ignored("weak-links", ". ".join(sentences), Advice("radio", field))

@@ -47,7 +47,8 @@
     for (const { key } of fresh) said.add(key)
     untrack(() => {
       const remedy = session.owner ? fresh.map(remedyFor).find(Boolean) : null
-      const id = notices.warn('This run has a warning', fresh.map(({ text }) => text).join(' '), remedy)
+      const title = `This run has ${count > 1 ? 'warnings' : 'a warning'}`
+      const id = notices.warn(title, fresh.map(({ text }) => text).join(' '), remedy)
       shown = { id, warnings: fresh }
     })
   })

@@ -118,7 +118,8 @@ def test_a_deaf_direction_disturbs_but_takes_no_receiving_time():
     assert (working(run), len(powers(run))) == ({("a", "b")}, 2)
     assert [len(p.arrivals()) for p in run.publications] == [1, 0]
     assert radio_use(run.simulation).receiving_s[0] == 0
-    assert "2 partitions" in run.warnings()[0]
+    direction, partitions = run.warnings()[:2]
+    assert ("b to a at −19 dB" in direction, "2 partitions" in partitions) == (True, True)
     assert "exponent" not in run.warnings()[0]
 
 

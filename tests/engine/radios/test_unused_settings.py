@@ -56,7 +56,19 @@ def test_measured_links_below_the_sensitivity_are_counted_and_named():
     assert "sensitivity of -95.0 dBm" in text
     assert "too weak for spreading factor 7 at" in warned(mesh(topology, spreading_factor=7))["weak-links"]
     assert "measured at −140 dBm," in warned(mesh(pair(rssi=[[-145, -140]])))["weak-links"]
-    assert not warned(mesh(pair(snr=[[0, -19]])))
+    assert not warned(mesh(pair(snr=[[0, -17]])))
+
+
+def test_a_direction_below_the_sensitivity_is_named():
+    text = warned(mesh(pair(snr=[[0, -19]])))["weak-links"]
+    assert text.startswith("One link works in only one direction, because")
+    assert "too weak for the preset Long Fast: b to a at −19 dB. If that direction works in" in text
+    text = warned(mesh(chain(0, 0, 0) | {"snr": [[-19.5, -12], [-21, None], [3, -18]]}))["weak-links"]
+    assert text.startswith("The link 1–2, measured at −21 dB, is too weak")
+    assert ". 2 links work in only one direction, " in text
+    assert "too weak: 0 to 1 at −19.5 dB, 3 to 2 at −18 dB. If they work" in text
+    quiet = mesh(pair({"tx_dbm": 22}, {"tx_dbm": 2}, snr=[[-10, None]]))
+    assert ": b to a (not measured). " in warned(quiet)["weak-links"]
 
 
 @pytest.mark.parametrize(
