@@ -4,8 +4,9 @@
 """
 
 import re
+from collections.abc import Sequence
 from functools import cache
-from typing import get_args
+from typing import Protocol, get_args
 
 from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.core.declare import ProtocolSpec
@@ -62,6 +63,16 @@ _ONLY_IN_DOCUMENT = "radio.nodes"
 _QUOTE_OR_NAME = re.compile(r'"[^"]*"|events\[(\d+)\]|\w+(?:[.-]\w+)*')
 
 
+class NamedNodes(Protocol):
+    """A network, before or during a run. A warning calls a node by its name or its id."""
+
+    @property
+    def ids(self) -> Sequence[str]: ...
+
+    @property
+    def names(self) -> Sequence[str]: ...
+
+
 def title_of(name: str) -> str:
     """Return the title of a field, such as "Transmit power" for `tx_dbm`."""
     if name in NAMED:
@@ -70,8 +81,11 @@ def title_of(name: str) -> str:
     return " ".join(SPELLED.get(word, word) for word in stem.split("_")).capitalize()
 
 
-def with_titles(warning: RunWarning, spec: ProtocolSpec | None) -> str:
-    """Return a warning's text with titles instead of names. Without the run's protocol, parameters keep their names."""
+def with_titles(warning: RunWarning, spec: ProtocolSpec | None, network: NamedNodes | None = None) -> str:
+    """Return a warning's text with titles instead of names. Without the run's protocol, parameters keep their names.
+
+    A word that also occurs in the name of one of the network's nodes stays as it is, because it may mean that node.
+    """
     if warning.kind is WarningKind.CODE:
         return warning.text
     titles = {p.name: p.title for p in spec.all_params()} if spec else {}
@@ -80,7 +94,9 @@ def with_titles(warning: RunWarning, spec: ProtocolSpec | None) -> str:
         words[name] = words[f"protocol.params.{name}"] = titles.get(name) or name
 
     def worded(found: re.Match[str]) -> str:
-        return f"command {int(found[1]) + 1}" if found[1] else words.get(found[0], found[0])
+        if not (found[1] or found[0] in words) or (network and _names_a_node(found[0], network)):
+            return found[0]
+        return f"command {int(found[1]) + 1}" if found[1] else words[found[0]]
 
     text = warning.text
     for phrase, in_form in warning.in_form:
@@ -89,6 +105,11 @@ def with_titles(warning: RunWarning, spec: ProtocolSpec | None) -> str:
         sentence if _ONLY_IN_DOCUMENT in sentence else _QUOTE_OR_NAME.sub(worded, sentence)
         for sentence in text.split(". ")
     )
+
+
+def _names_a_node(word: str, network: NamedNodes) -> bool:
+    names = (name for name in (*network.names, *network.ids) if word in name)
+    return any(found[0] == word for name in names for found in _QUOTE_OR_NAME.finditer(name))
 
 
 @cache

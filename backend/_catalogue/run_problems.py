@@ -5,7 +5,7 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from backend._catalogue._field_titles import with_titles
+from backend._catalogue._field_titles import NamedNodes, with_titles
 from engine.core._warning_kinds import Form, RunWarning, WarningKind
 from engine.core.checked_port import MessageStorm, _ManyInFlight
 from engine.core.declare import ProtocolSpec
@@ -42,14 +42,16 @@ class Stop(Fixable):
     reason: str = Field(description="`text` as a clause that can follow a colon")
 
 
-def details(warnings: Iterable[RunWarning], spec: ProtocolSpec | None) -> list[WarningDetail]:
+def details(
+    warnings: Iterable[RunWarning], spec: ProtocolSpec | None, network: NamedNodes | None = None
+) -> list[WarningDetail]:
     """Return the warnings for a client. Without the run's protocol `spec`, parameters keep their names."""
     return [
         WarningDetail(
             kind=warning.kind.value,
             subject=warning.subject,
             key=f"{warning.name}/{warning.case}",
-            text=_sentence(with_titles(warning, spec)),
+            text=_sentence(with_titles(warning, spec, network)),
             form=warning.advice.form,
             field=warning.advice.field or None,
         )

@@ -121,7 +121,10 @@ def _proposal(
     if chosen == "network" and not isinstance(scenario.topology, Explicit):
         warnings += links._of_range(network)
     warnings = given_up_warnings(scenario) + warnings
-    proposal.warnings, proposal.warning_details = texts(warnings), details(warnings, setup.protocol)
+    proposal.warnings, proposal.warning_details = (
+        texts(warnings),
+        details(warnings, setup.protocol, setup.first_network),
+    )
     return proposal
 
 

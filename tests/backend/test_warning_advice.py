@@ -72,9 +72,9 @@ def test_a_warning_names_a_setting_that_its_text_advises_or_no_form(kind, case):
     [
         (Kind.IGNORED_DATA, "weak link", "check radio.preset and",
          "The link farm–forest, measured at −19 dB, is too weak for the preset Long Fast, so the run leaves it out. "
-         "If it works in the real network, check Preset and the nodes' powers."),
-        (Kind.RADIO_RANGE, "signals", "or raise tx_dbm or gain_dbi in radio.nodes",
-         "Try a slower Preset, or raise Transmit power."),
+         "If it works in the real network, check Preset and the nodes' powers. A slower preset receives weaker signals."),
+        (Kind.RADIO_RANGE, "powers", "or raise antenna_height_m, tx_dbm or gain_dbi in radio.nodes",
+         "Try a slower Preset, or raise Transmit power or Antenna height."),
         (Kind.RADIO_RANGE, "", "in radio.nodes, or raise radio.tx_dbm",
          "Set Antenna height (1 m by default), or raise Transmit power."),
         (Kind.DEVICE_SETTINGS, "", 'set radio.preset = "medium-fast"', "set Preset = Medium Fast."),
@@ -93,6 +93,15 @@ def test_python_names_the_fields_and_the_web_ui_their_titles(kind, case, in_docu
 )
 def test_values_and_settings_that_only_a_document_has_keep_their_names(text):
     assert details(Kind.POSITIONS.of(text), None)[0].text == text
+
+
+def test_a_node_keeps_a_name_that_is_also_the_name_of_a_radio_or_a_field():
+    nodes = [{"id": "a", "name": "lora"}, {"id": "b", "name": "my tx_dbm"}]
+    topology = {"kind": "explicit", "nodes": nodes, "links": [["a", "b"]], "snr": [[-19, -19]]}
+    run = play(line("flooding", topology=topology, radio={"kind": "lora"}))
+    text = " ".join(x.text for x in details(run._warnings(), run.protocol, run.network))
+    assert "The link lora–my tx_dbm, measured" in text
+    assert "check Preset and" in text
 
 
 def test_only_the_parameters_of_a_warning_get_their_titles():

@@ -41,6 +41,12 @@ WEAK_SIGNAL = {
     "links": [["mill", "farm"], ["farm", "forest"]],
     "snr": [[-14, -12.5], [-19, None]],
 }
+FAR_APART = {
+    "kind": "explicit",
+    "unit": "m",
+    "nodes": [{"id": "mill", "x": 0, "y": 0, "gain_dbi": 3}, {"id": "farm", "x": 90_000, "y": 0}],
+    "links": [],
+}
 SLEEPING = {"kind": "unit-disk", "mac": "low-power-listening"}
 OTHER_CASES = {
     (Kind.WILDCARDS, "published"): line(events=[publish("0", 0.5, "farm/#")]),
@@ -49,6 +55,7 @@ OTHER_CASES = {
     ),
     (Kind.IGNORED_DATA, "weak link"): line("silent", topology=WEAK_SIGNAL, radio=LORA),
     (Kind.RADIO_RANGE, "signals"): line("silent", topology=WEAK_SIGNAL, radio=LORA),
+    (Kind.RADIO_RANGE, "powers"): line("silent", topology=FAR_APART, radio=LORA),
     (Kind.UNREACHABLE_NODES, "threshold"): line("psvr", topology=WEAK_LEAF, radio={"kind": "measured"}),
     (Kind.EARLY_PUBLICATIONS, "workload"): measured(
         1, workload=LOAD | {"start_s": 0.5}, params={"quality_in": 0.9}
