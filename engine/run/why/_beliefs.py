@@ -11,6 +11,7 @@ from engine.core.contents import Given, given_as
 from engine.core.declare import NONE, Field, fields
 from engine.core.value_text import text_of
 from engine.documents.wording import enumerated
+from engine.layers import neighbourhood
 from engine.run import views
 from engine.run._simulation.simulation import Simulation
 from engine.run.why._replays import Restored
@@ -41,6 +42,7 @@ class Belief:
     tiles: Sequence[
         str
     ] = ()  # the variable and its two values, if `believed` and `truth` repeat the variable
+    lacks_neighbour: bool = False  # whether the node does not use its link to `about`
 
 
 def beliefs(real: Simulation, correction: Restored, names: Sequence[str], subscriber: int) -> list[Belief]:
@@ -171,8 +173,12 @@ class _Words:
             )
         whose = f" for {self.names[about]}" if about != NONE and not count else ""
         clause = f"{self.name}'s value of “{subject}”{whose} was {believed} instead of {true}"
+        is_neighbour = (place.layer, place.name) == (neighbourhood.NEIGHBOURHOOD.key, "up")
         if self._is_record(place):
             clause = f"{self.name} had no record of {true} as “{label}”"
+        elif is_neighbour:
+            counted = "wrongly counted" if values[0] else "did not count"
+            clause = f"{self.name} {counted} {self.names[about]} as a neighbour"
         elif kind.name == "flag":
             whom = "itself" if about == NONE else self.names[about]
             clause = f"{self.name} had {'wrongly' if values[0] else 'not'} marked {whom} as “{label}”"
@@ -190,7 +196,8 @@ class _Words:
         belief = Belief(
             place, label, about, shown[0], shown[1], clause, holds, _LEARNS, positions[0], positions[1]
         )
-        return replace(belief, tiles=(f"{subject}{whose}", believed, true))
+        tiles = (f"{subject}{whose}", believed, true)
+        return replace(belief, tiles=tiles, lacks_neighbour=is_neighbour and not values[0])
 
     def _of(self, w: int) -> Any:
         """Return the replacement for the words by which a label refers to node w."""

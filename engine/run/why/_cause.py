@@ -146,7 +146,9 @@ class _Teller:
         steps = self.describe.belief_steps(first, period, event) if belief else [*first.before, first.step]
         first.step["text"] += self._others(first, told)
         also = self._also(first, event)
-        who = enumerated([self.names[w] for w in sorted([self.v, *also])])
+        names = [self.run.network.names[w] for w in sorted([self.v, *also])]
+        who = all_called(names)
+        who = who if who == enumerated(names) else who[0].upper() + who[1:]  # a name keeps its case
         sentence = f"{who} missed the publication {self._headline(first, told, event)}."
         sentence += self._add_ending(told, steps)
         earlier = [step for step in self._event_steps(event) if step not in steps]
@@ -255,12 +257,25 @@ class _Teller:
                 [self.run.network.names[w] for w in sorted({x.correction.node for x in stale})]
             )
             text += f" Wrong values at {names} also kept the publication from {self.names[self.v]}."
+        elif stale and self._is_same_link(first, stale[0]):
+            text += f" For the same reason, {stale[0].clause}."
         elif stale:
             text += f" A second obstacle on the route to {self.names[self.v]} was that {stale[0].clause}."
         if isinstance(first.correction, Restored) and (lost := [hop for hop in self.hops if hop.lost]):
             copies = "A copy was" if len(lost) == 1 else f"{len(lost)} copies were"
             text += f" {copies} also lost: {how_lost(self.case, lost[0])}"
         return text
+
+    def _is_same_link(self, lost: Told, stale: Told) -> bool:
+        """Whether the only fault has lost a copy, and has also made one end of that link give up the other end."""
+        faults = [c for c in self.search.commands.values() if c.effect == "fault" and c.t <= lost.step["t"]]
+        if not (isinstance(lost.correction, Saved) and stale.beliefs and faults and faults == lost.suspects):
+            return False
+        belief = stale.beliefs[0]
+        return belief.lacks_neighbour and {stale.correction.node, belief.about} == {
+            lost.correction.node,
+            lost.to,
+        }
 
     def _add_ending(self, told: list[Told], steps: list[WhyStep]) -> str:
         """If a lost copy's receiver got another copy, append the step at which the publication ended; return a sentence."""

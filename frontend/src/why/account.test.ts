@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { boxAround, overlap } from '../canvas/room'
 import { secondsText } from '../util/format'
-import { plainText } from '../story/words'
+import { nodeList, plainText, say, sentence } from '../story/words'
 import type { Why, WhyHop, WhyRow } from '../wire/messages.gen'
 import { accountOf, decimalsFor, entryAt, withNodes, type Step } from './account'
 import { hopsShown, hopsUntil, linkLabel, nodeLabels, otherLosses } from './marks'
@@ -24,10 +24,21 @@ const why = {
 } as Why
 
 test.each([
+  [['Alte Mühle', 'Kirche'], 'Alte Mühle and Kirche missed it.'],
+  [['mill'], 'mill missed it.'],
+  [['a'], 'Node a missed it.'],
+  [['2', '14', '26'], 'Nodes 2, 14 and 26 missed it.'],
+])('the names %j get a noun at the start of a sentence only if they need it anywhere', (ids, expected) => {
+  expect(plainText(sentence(say`${nodeList(ids, String)} missed it`))).toBe(expected)
+})
+
+test.each([
   '<b> missed it because <a> believed <b> to be at 3.',
   '<Node b> missed it because a copy was lost.',
   '<a> missed it 3 s after the link a–b failed, and a fault had hit <a>.',
   '<X> and <Y> missed it because <b> heard <node 3> repeat it, and stayed silent.',
+  '<Nodes I>, 7 and <3> missed it, 3 hops from <b>.',
+  '<Nodes 3> and <I> missed it because a fault hit 2 nodes 3 s earlier.',
   '<Node 3> missed it because the hop limit of 3 was used up at <node I>.',
   "<s> missed it 0.3 s after <b>'s restart, because it had moved.",
   '<it> missed it because it had moved.',

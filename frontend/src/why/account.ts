@@ -16,7 +16,8 @@ export interface Account {
 }
 
 /** A quotation, or a word with the noun before it. Links such as e–c, decimal numbers and units are not words. */
-const TOKENS = /“.*”|\d[\d.]* s\b|(\b[Nn]ode )?([\p{L}\p{N}_]+(?:[–.-][\p{L}\p{N}_]+)*)(?:['’]s\b)?/gsu
+const TOKENS =
+  /“.*”|\d[\d.]* s\b|(\b[Nn]ode |\b[Nn]odes (?=\S+(?:,| and) ))?([\p{L}\p{N}_]+(?:[–.-][\p{L}\p{N}_]+)*)(?:['’]s\b)?/gsu
 /** These names could be a number or an ordinary word. */
 const AMBIGUOUS = /^(\d+|[aAI]|[A-Za-z][a-z])$/
 /** After the article "a", a sentence cannot go on like this. */
@@ -30,9 +31,14 @@ export function withNodes(text: string, ids: readonly string[], name: Name): Wor
   const byName = new Map(ids.map((id) => [name(id), id]))
   const words: Words[number][] = []
   let done = 0
+  /** Where the next name begins in a list such as "nodes 2, 14 and 26", whose names share the noun. */
+  let nextInList = -1
   for (const { 1: noun = '', 2: word = '', index } of text.matchAll(TOKENS)) {
     const [id, end] = [byName.get(word), index + noun.length + word.length]
-    const isClear = noun || !AMBIGUOUS.test(word)
+    const isListed = index === nextInList
+    if (noun.endsWith('s ') || (isListed && !text.endsWith(' and ', index)))
+      nextInList = end + (/^(, | and )/.exec(text.slice(end))?.[0].length ?? -1)
+    const isClear = noun || isListed || !AMBIGUOUS.test(word)
     const isNode =
       isClear || (/^a$/i.test(word) ? AFTER_NAME.test(text.slice(end)) : !index && /\D/.test(word))
     if (id === undefined || !isNode) continue

@@ -37,5 +37,5 @@ def test_a_wrong_value_behind_a_lost_copy_is_named():
     events = [subscribe("4"), {"t": 10, "do": "set-loss", "loss": 1, "link": ["2", "3"]}, publish("0", 20)]
     cause = cause_of(play(document_of("flooding", LINE, events, 22)), 4)
     assert cause["steps"][-1]["text"].endswith(
-        "A second obstacle on the route to node 4 was that node 3 had not marked node 2 as “in use”."
+        "on the radio. For the same reason, node 3 did not count node 2 as a neighbour."
     )

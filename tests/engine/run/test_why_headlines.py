@@ -141,6 +141,14 @@ def test_movement_is_named_with_after():
 
 
 @pytest.mark.slow
+def test_numbered_subscribers_share_their_noun():
+    events = [*map(subscribe, "234"), publish("0", 1)]
+    run = play(document_of("managed-flooding", {"kind": "line", "n": 5}, events, 30, params={"mute": ["1"]}))
+    assert cause_of(run, 3)["sentence"].startswith(
+        "Nodes 2, 3 and 4 missed the publication because node 1 is"
+    )
+
+
 @pytest.mark.parametrize(
     ("links", "params", "cure", "words"),
     [
