@@ -1127,6 +1127,16 @@ class PreviewOutcome(Outgoing):
         description="the subscribers for which it still travels when the preview ends"
     )
     out_of_reach: list[str] = Field(description="the other subscribers, which have failed or are cut off")
+    switched_off: list[str] = Field(
+        default_factory=list,
+        description="the subscribers in `out_of_reach` that have failed",
+        json_schema_extra={"x-optional": True},
+    )
+    is_by_subscriber: bool = Field(
+        default=False,
+        description="whether the publisher itself subscribes to it",
+        json_schema_extra={"x-optional": True},
+    )
     transmissions: int | None = Field(description="null: the route of a delivery is unknown")
     finished: bool = Field(description="false: copies still travel, so `transmissions` is a lower bound")
     hops: list[PreviewHop] = Field(description="in the order of sending; only the first outcome has them")

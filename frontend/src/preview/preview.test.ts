@@ -49,6 +49,14 @@ describe('the words of a preview', () => {
     [{ transmissions: 1 }, 'no other node subscribes, 1 transmission'],
     [{ delivered: got('x'), missed: ['a', 'b', 'c'] }, '3 of 4 subscribers miss it, 3 transmissions'],
     [{ missed: ['a'], out_of_reach: ['b'] }, 'a misses it, and b is out of reach, 3 transmissions'],
+    [
+      { out_of_reach: ['a', 'b'], switched_off: ['b'] },
+      'a is out of reach, and b is switched off, 3 transmissions',
+    ],
+    [
+      { delivered: got('a', 'b', 'c'), is_by_subscriber: true },
+      'reaches all 3 other subscribers, 3 transmissions',
+    ],
     [{ kept: ['a'], on_its_way: ['b'] }, 'it is kept for a, and it is delayed for b, 3 transmissions'],
   ])('account for every subscriber of %j', (outcome, words) => {
     expect(said([outcome])).toBe(`Preview. From d: ${words}.`)

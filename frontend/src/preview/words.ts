@@ -15,6 +15,9 @@ const unreached = (o: PreviewOutcome): number =>
   o.missed.length + o.out_of_reach.length + o.kept.length + o.on_its_way.length
 const reached = (o: PreviewOutcome): number => Object.keys(o.delivered).length
 
+/** No count includes the publisher, so the noun says "other" if the publisher subscribes too. */
+const nounOf = (o: PreviewOutcome): string => (o.is_by_subscriber ? 'other subscriber' : 'subscriber')
+
 /** Words the subscribers of an outcome that reaches all of them. */
 function everybody(outcome: PreviewOutcome, name: Name, noun: string): string {
   const k = reached(outcome)
@@ -24,15 +27,17 @@ function everybody(outcome: PreviewOutcome, name: Name, noun: string): string {
 
 /** Says who does not get the publication, and why not. */
 function troubles(outcome: PreviewOutcome, name: Name): string {
-  const { missed, out_of_reach: cutOff, kept, on_its_way: awaited } = outcome
+  const { missed, switched_off: off = [], kept, on_its_way: awaited } = outcome
+  const cutOff = outcome.out_of_reach.filter((id) => !off.includes(id))
   const all = reached(outcome) + unreached(outcome)
   const who = (ids: string[]): string =>
     ids.length > MOST_NAMED
-      ? `${count(ids.length)} of ${plural(all, 'subscriber')}`
+      ? `${count(ids.length)} of ${plural(all, nounOf(outcome))}`
       : called(...ids.map(name))
   return [
     missed.length && `${who(missed)} ${missed.length > 1 ? 'miss' : 'misses'} it`,
     cutOff.length && `${who(cutOff)} ${cutOff.length > 1 ? 'are' : 'is'} out of reach`,
+    off.length && `${who(off)} ${off.length > 1 ? 'are' : 'is'} switched off`,
     kept.length && `it is kept for ${who(kept)}`,
     awaited.length && `it is delayed for ${who(awaited)}`,
   ]
@@ -43,8 +48,8 @@ function troubles(outcome: PreviewOutcome, name: Name): string {
 /** Says in a clause whom the publication reaches, or else who does not get it. */
 export function reachOf(outcome: PreviewOutcome, name: Name): PreviewText['parts'] {
   if (unreached(outcome)) return [{ text: troubles(outcome, name), tone: 'miss' }]
-  if (!reached(outcome)) return [{ text: 'it has no subscriber to reach' }]
-  const noun = reached(outcome) > 1 ? ' subscribers' : ''
+  if (!reached(outcome)) return [{ text: `it has no ${nounOf(outcome)} to reach` }]
+  const noun = reached(outcome) > 1 ? ` ${nounOf(outcome)}s` : ''
   return [{ text: 'it reaches ' }, { text: everybody(outcome, name, ''), tone: 'pub' }, { text: noun }]
 }
 
@@ -64,7 +69,7 @@ export function textOf(
   const from = called(name(worst.node))
   const failing = placeCalled(fail.map(name))
   if (failing && !reached(worst) && !unreached(worst)) {
-    const nobody = fail.length > 1 ? 'no subscriber' : 'no other subscriber'
+    const nobody = fail.length > 1 ? `no ${nounOf(worst)}` : 'no other subscriber'
     return {
       parts: [{ text: `No delivery depends on ${failing}, because ${from} has ${nobody} to reach` }],
       note: '',
@@ -79,7 +84,7 @@ export function textOf(
     : reached(worst)
       ? [
           {
-            text: `${fail.length ? 'it ' : ''}reaches ${everybody(worst, name, ' subscribers')}${cost(worst)}`,
+            text: `${fail.length ? 'it ' : ''}reaches ${everybody(worst, name, ` ${nounOf(worst)}s`)}${cost(worst)}`,
           },
         ]
       : [{ text: `no other node subscribes${cost(worst)}` }]

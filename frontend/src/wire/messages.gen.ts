@@ -1854,6 +1854,10 @@ export interface PreviewOutcome {
   on_its_way: string[];
   /** the other subscribers, which have failed or are cut off */
   out_of_reach: string[];
+  /** the subscribers in `out_of_reach` that have failed */
+  switched_off?: string[];
+  /** whether the publisher itself subscribes to it */
+  is_by_subscriber?: boolean;
   /** null: the route of a delivery is unknown */
   transmissions: number | null;
   /** false: copies still travel, so `transmissions` is a lower bound */

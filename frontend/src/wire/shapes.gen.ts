@@ -308,7 +308,7 @@ export const SHAPES = {
 
   PreviewMove: {"node": "string", "x": "number", "y": "number"},
 
-  PreviewOutcome: {"node": "string", "channel": "string", "delivered": {"map": "Delivered"}, "missed": {"list": "string"}, "kept": {"list": "string"}, "on_its_way": {"list": "string"}, "out_of_reach": {"list": "string"}, "transmissions": {"any": ["number", "null"]}, "finished": "boolean", "hops": {"list": "PreviewHop"}, "left_out": "number", "air": {"any": ["Air", "null"]}, "intervals": {"any": ["undefined", {"any": ["Intervals", "null"]}]}},
+  PreviewOutcome: {"node": "string", "channel": "string", "delivered": {"map": "Delivered"}, "missed": {"list": "string"}, "kept": {"list": "string"}, "on_its_way": {"list": "string"}, "out_of_reach": {"list": "string"}, "switched_off": {"any": ["undefined", {"list": "string"}]}, "is_by_subscriber": {"any": ["undefined", "boolean"]}, "transmissions": {"any": ["number", "null"]}, "finished": "boolean", "hops": {"list": "PreviewHop"}, "left_out": "number", "air": {"any": ["Air", "null"]}, "intervals": {"any": ["undefined", {"any": ["Intervals", "null"]}]}},
 
   Previewed: {"type": {"is": ["previewed"]}, "ref": "number", "t": "number", "outcomes": {"list": "PreviewOutcome"}, "by_chance": "boolean", "none": {"any": ["NoPreview", "null"]}, "moved": {"any": ["PreviewedMove", "null"]}},
 

@@ -87,6 +87,9 @@ def test_a_link_is_tried_with_the_publishers_of_the_scenario_and_the_run_stays_u
         ] == [("r", {"b": 3}, ["a"], 4), ("d", {"a": 2, "b": 1}, [], 3)]
         (outcome,) = preview(owner, fail=["d"])["outcomes"]
         assert (outcome["node"], list(outcome["delivered"]), outcome["out_of_reach"]) == ("r", ["a"], ["b"])
+        assert (outcome["switched_off"], outcome["is_by_subscriber"]) == ([], False)
+        (outcome,) = preview(owner, node="a", fail=["b"])["outcomes"]
+        assert (outcome["switched_off"], outcome["is_by_subscriber"]) == (["b"], True)
         assert server.http.get(f"/api/sessions/{session['id']}/report").json() == report
 
 
