@@ -16,6 +16,7 @@ TRAVEL_S = 7.0
 """From the start of a demo to its picture: time for a publication to arrive."""
 LEGEND = {
     "publisher": "publisher",
+    "publisher-subscriber": "publisher, also subscribes",
     "delivered": "subscriber, reached",
     "subscriber": "subscriber, not reached",
     "sender": "sent a broadcast",

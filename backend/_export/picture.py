@@ -12,8 +12,8 @@ from engine.run.run import Run
 WIDTH, HEIGHT, MARGIN = 560, 400, 34
 
 Point = tuple[int, int]
-_Role = Literal["failed", "publisher", "delivered", "subscriber", "root", "forwards"]
-_REACH = {"publisher": 1.8, "delivered": 1.8, "root": 1.5}
+_Role = Literal["failed", "publisher", "publisher-subscriber", "delivered", "subscriber", "root", "forwards"]
+_REACH = {"publisher": 1.8, "publisher-subscriber": 1.8, "delivered": 1.8, "root": 1.5}
 """The radii of the symbols that are larger than a plain node, in radii of a plain node."""
 _ARC_ANGLE = 0.56
 """The arcs of a sender span this angle above and below the horizontal."""
@@ -66,7 +66,7 @@ def role_of(v: int, flags: int, publication: Publication | None) -> _Role:
     if not flags & views.ALIVE:
         return "failed"
     if publication and v == publication.node:
-        return "publisher"
+        return "publisher-subscriber" if flags & views.SUBSCRIBER else "publisher"
     if publication and v in publication.delivered:
         return "delivered"
     if flags & views.SUBSCRIBER:
@@ -75,16 +75,18 @@ def role_of(v: int, flags: int, publication: Publication | None) -> _Role:
 
 
 def node(role: str, point: Point, radius: float) -> str:
-    """Return the SVG symbol for a node's role: failed, publisher, delivered, subscriber, root, or forwards.
+    """Return the SVG symbol for a node's role, which `role_of` gives.
 
     For a legend, the role `sender` gives a plain node with the arcs of a broadcast.
     """
     if role == "sender":
         return node("forwards", point, radius) + _arcs([(point, radius)])
     large = '<circle r="1.8"/>'
+    publisher = f'{large}<path d="M1.2 0-.8-.9-.3 0-.8.9Z"/>'
     shape = {
         "failed": f'{large}<path d="M-.7-.7 .7.7M-.7.7 .7-.7"/>',
-        "publisher": f'{large}<path d="M1.2 0-.8-.9-.3 0-.8.9Z"/>',
+        "publisher": publisher,
+        "publisher-subscriber": publisher,
         "delivered": f'{large}<circle r="1"/>',
         "root": '<rect x="-1.2" y="-1.2" width="2.4" height="2.4"/>',
     }.get(role, '<circle r="1"/>')

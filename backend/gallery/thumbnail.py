@@ -20,7 +20,16 @@ MOST_NODES = 300
 """A larger network takes too long to lay out, and its nodes could not be told apart on a card."""
 
 Symbol = Literal[
-    "forwards", "subscriber", "broker", "special", "publisher", "delivered", "missed", "wrong", "failed"
+    "forwards",
+    "subscriber",
+    "broker",
+    "special",
+    "publisher",
+    "publisher-subscriber",
+    "delivered",
+    "missed",
+    "wrong",
+    "failed",
 ]
 Pair = tuple[int, int]
 
@@ -126,7 +135,7 @@ def of_ring(run: Run, publication: Publication | None) -> Thumbnail:
     symbols: list[Symbol] = ["forwards"] * ring_length
     for node_positions, symbol in zip(positions, _symbols(columns, publication), strict=True):
         # Prefer a position at which the route leaves the publisher, or reaches another node.
-        on_route = [p for p in (starts if symbol == "publisher" else goals) if p in node_positions]
+        on_route = [p for p in (starts if symbol.startswith("publisher") else goals) if p in node_positions]
         symbols[(on_route or node_positions)[0]] = symbol
     parent = columns["parent"]
     # Each link outside the spanning tree is a shortcut, drawn between the first positions of its two nodes.

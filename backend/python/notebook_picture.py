@@ -1,6 +1,7 @@
 """Draws a run for a notebook, as an SVG picture with its own colours, a caption and a legend."""
 
 from html import escape
+from itertools import accumulate
 
 from backend._export import picture
 from backend.python.played import Played
@@ -13,6 +14,7 @@ MOST_CHARACTERS = 72
 HEAD, FOOT = 44, 40
 LEGEND = {
     "publisher": "publishes",
+    "publisher-subscriber": "publishes, subscribes",
     "delivered": "got it",
     "subscriber": "subscribes",
     "sender": "broadcast",
@@ -35,6 +37,8 @@ fill:none;stroke-linecap:round;stroke-linejoin:round;font:12px system-ui,sans-se
 .ringcast g.subscriber{fill:var(--ink)}
 .ringcast g.publisher,.ringcast g.delivered{stroke:var(--pub)}
 .ringcast .publisher :last-child,.ringcast .delivered :last-child{fill:var(--pub);stroke:none}
+.ringcast g.publisher-subscriber{fill:var(--ink);stroke:var(--pub)}
+.ringcast .publisher-subscriber :last-child{fill:var(--panel);stroke:none}
 .ringcast .failed circle{stroke-dasharray:.6}
 .ringcast text{fill:var(--soft)}
 .ringcast .title{fill:var(--ink);font-size:14px;font-weight:600}
@@ -75,9 +79,11 @@ def svg(played: Played) -> str | None:
 def _legend(shapes: str, y: int) -> str:
     """Return the SVG of a legend at height `y`, for the node symbols that occur in `shapes`."""
     roles = [role for role in LEGEND if f'class="{role}"' in shapes]
+    # A letter is about 6 pixels wide.
+    lefts = accumulate((36 + 6 * len(LEGEND[role]) for role in roles), initial=22)
     return "".join(
-        picture.node(role, (26 + 92 * k, y), 5) + _text("", 42 + 92 * k, y + 4, LEGEND[role])
-        for k, role in enumerate(roles)
+        picture.node(role, (x, y), 5) + _text("", x + 14, y + 4, LEGEND[role])
+        for role, x in zip(roles, lefts, strict=False)
     )
 
 

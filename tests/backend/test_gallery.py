@@ -147,6 +147,26 @@ def test_svgs_and_thumbnails_mark_broadcasts_with_arcs_and_unicasts_with_lines(
     assert [node.get("class") for node in svg.findall("g")] == ["publisher", middle, "delivered"]
 
 
+def test_svgs_and_thumbnails_have_a_symbol_for_a_publisher_that_subscribes() -> None:
+    events = [
+        {"t": t, "do": do, "node": "0", "channel": "news"} for t, do in ((0, "subscribe"), (20, "publish"))
+    ]
+    line = {"kind": "line", "n": 2}
+    document = {
+        "version": 1,
+        "topology": line,
+        "protocol": {"name": "flooding"},
+        "events": events,
+        "duration_s": 21,
+    }
+    run = Run(load_scenario(document))
+    run.advance(21)
+    svg = ET.fromstring(f"<svg>{shapes(run, run.publications[0], [(0, 0), (99, 0)])}</svg>")  # noqa: S314
+    expected = ["publisher-subscriber", "forwards"]
+    assert [node.get("class") for node in svg.findall("g")] == expected
+    assert of_map(run, run.publications[0]).symbols == expected
+
+
 def own_picture(folder: Path, scenario: dict[str, object]) -> Thumbnail | None:
     """Write a lesson with this scenario into the folder, and return the thumbnail on its card."""
     text = f"# Mine\n\nMy lesson.\n\n```json\n{json.dumps(scenario)}\n```\n\n## Look\n\nThere it is.\n"

@@ -2972,7 +2972,7 @@ export interface Tally {
 export interface Thumbnail {
   x: number[];
   y: number[];
-  symbols: ('forwards' | 'subscriber' | 'broker' | 'special' | 'publisher' | 'delivered' | 'missed' | 'wrong' | 'failed')[];
+  symbols: ('forwards' | 'subscriber' | 'broker' | 'special' | 'publisher' | 'publisher-subscriber' | 'delivered' | 'missed' | 'wrong' | 'failed')[];
   links: number[];
   /** the links of the tree, or the steps of the ring */
   structure: number[];

@@ -474,7 +474,7 @@ export const SHAPES = {
 
   Tally: {"answer": {"list": "string"}, "votes": "number"},
 
-  Thumbnail: {"x": {"list": "number"}, "y": {"list": "number"}, "symbols": {"list": {"is": ["forwards", "subscriber", "broker", "special", "publisher", "delivered", "missed", "wrong", "failed"]}}, "links": {"list": "number"}, "structure": {"list": "number"}, "route": {"list": "number"}, "is_ring": "boolean", "unit_m": {"any": ["number", "null"]}, "flood": {"any": ["ThumbnailFlood", "null"]}, "first_empty": {"any": ["number", "null"]}},
+  Thumbnail: {"x": {"list": "number"}, "y": {"list": "number"}, "symbols": {"list": {"is": ["forwards", "subscriber", "broker", "special", "publisher", "publisher-subscriber", "delivered", "missed", "wrong", "failed"]}}, "links": {"list": "number"}, "structure": {"list": "number"}, "route": {"list": "number"}, "is_ring": "boolean", "unit_m": {"any": ["number", "null"]}, "flood": {"any": ["ThumbnailFlood", "null"]}, "first_empty": {"any": ["number", "null"]}},
 
   ThumbnailFlood: {"senders": {"list": "number"}, "copies": {"list": "number"}, "collided": {"list": "number"}, "silent": {"list": "number"}},
 
