@@ -13,7 +13,7 @@
   import { axisOf, boxOf, spanText, unionOf } from './axis'
   import type { Telling } from './telling'
   import { barAfterKey, spotAt, spotOn, type Spot } from './pointing'
-  import { partnersOf, type Bar, type Row } from './rows'
+  import { partnersOf, sendsOf, type Bar, type Row } from './rows'
   import { rowText } from './words'
 
   interface Props {
@@ -58,15 +58,13 @@
   const letters = $derived(
     Math.max(rest.length || shared?.hasRest ? 4 : 1, ...rows.map(({ node }) => names[node]?.length ?? 0)),
   )
-  const bars = $derived(shared?.bars ?? rows.flatMap((row) => row.bars))
+  const bars = $derived(shared?.bars ?? [...rows.flatMap((row) => row.bars), ...sendsOf(rest)])
   const first = $derived(air.frames.find(({ is_other }) => !is_other))
   const { sleep } = $derived(shared?.air ?? air)
   const frame_s = $derived(sleep?.interval_s ?? (first ? first.end - first.start : 0.001))
   const axis = $derived({ ...axisOf(bars, air.t, frame_s, Math.max(100, width)), isAsleep: !!sleep })
   const places = $derived(new Map(rows.map(({ node }, k) => [node, k])))
-  const restSends = $derived(
-    unionOf(rest.flatMap((row) => row.bars.filter(({ kind, start }) => kind === 'send' && start < axis.end))),
-  )
+  const restSends = $derived(unionOf(sendsOf(rest)))
 
   // A spot refers to a bar, so other rows forget it.
   let hovered = $derived<Spot | null>((void rows, null))

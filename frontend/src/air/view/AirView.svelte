@@ -10,7 +10,7 @@
   import { MOST_ROWS, routeRows, rowsAt, withoutUnrelated } from './choice'
   import type { Track } from './compared.svelte'
   import type { Spot } from './pointing'
-  import { rowsOf, type Bar } from './rows'
+  import { rowsOf, sendsOf, type Bar } from './rows'
   import { trainsOf } from './sleep'
   import { tellingOf } from './telling'
   import { explain, explainSpot, omittedText } from './words'
@@ -86,7 +86,10 @@
   const shared = $derived(
     charts.length > 1
       ? {
-          bars: charts.flatMap((chart) => chart.rows.flatMap(({ bars }) => bars)),
+          bars: charts.flatMap((chart) => [
+            ...chart.rows.flatMap(({ bars }) => bars),
+            ...sendsOf(chart.rest),
+          ]),
           air: telling.air,
           hasRest: charts.some(({ rest }) => rest.length),
         }

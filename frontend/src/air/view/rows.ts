@@ -35,6 +35,10 @@ export const overlaps = (a: Pick<Bar, 'start' | 'end'>, b: Pick<Bar, 'start' | '
 const isDecision = (bar: Bar): boolean =>
   bar.kind === 'send' || bar.kind === 'silent' || (bar.kind === 'loss' && bar.losses[0].frame < 0)
 
+/** Returns the frames of the publication that these rows have sent. */
+export const sendsOf = (rows: readonly Row[]): Bar[] =>
+  rows.flatMap(({ bars }) => bars.filter(({ kind }) => kind === 'send'))
+
 /** Returns the time of the last event. */
 export const endOf = ({ t, frames, receptions, losses, silences }: Air): number =>
   [...receptions, ...losses, ...silences].reduce(
