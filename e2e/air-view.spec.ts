@@ -76,7 +76,7 @@ test('the air view and the card of Why? explain a collision of hidden terminals 
     const [legend, size] = [page.getByTestId('symbols'), page.viewportSize()!]
     await page.setViewportSize({ width: 390, height: 844 })
     await expect(legend).toHaveAttribute('title', /lost copy/)
-    await expect(legend.locator('span').first()).toHaveText('subscriber')
+    await expect(legend.locator('span').first()).toHaveText(/^\s*subscriber/)
     await expect(legend.locator('span:visible').last()).toBeInViewport({ ratio: 1 })
     const hidden = legend.locator('span:not(:visible)')
     await expect

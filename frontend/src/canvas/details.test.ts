@@ -23,5 +23,5 @@ it('without the control detail, no node is marked as wrong or healed, and subscr
   state.healing.learnedAt[0] = 0
   const calm = reduced(state, { ...ALL_DETAILS, control: false })
   expect([...calm.flags]).toEqual([FLAG.alive | FLAG.root, FLAG.alive | FLAG.subscriber])
-  expect([calm, state].map(hasGreen)).toEqual([false, true])
+  expect([calm, state].map((one) => hasGreen(one, 0, 1, true))).toEqual([false, true])
 })

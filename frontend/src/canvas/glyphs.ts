@@ -82,6 +82,8 @@ export function glyph(name: Glyph, r: number): Part[] {
     case 'named-publisher':
       // The name takes the place of the arrowhead.
       return [{ d: shape.circle(r * 2.1), fill: 'paper', stroke: 'pub', width: 1.7 }]
+    case 'named-publisher-subscriber':
+      return [{ ...glyph('named-publisher', r)[0]!, fill: 'ink' }]
     case 'publisher-subscriber':
     case 'root-publisher-subscriber': {
       const [outline, arrow] = glyph(name === 'publisher-subscriber' ? 'publisher' : 'root-publisher', r)
@@ -165,7 +167,7 @@ export function glyph(name: Glyph, r: number): Part[] {
     case 'sub':
       return [{ d: shape.chevron(r), stroke: 'sub', width: Math.max(1.4, r * 0.5) }]
     case 'sub-crowd':
-      return [{ d: shape.square(r / 2.5), stroke: 'sub', width: 1.4 }]
+      return [{ d: shape.square(r / 4), fill: 'sub' }]
     case 'ripple':
       return [{ d: shape.circle(r), stroke: 'pub', width: 1 }, ...glyph('forwards', r / 2.5)]
     case 'structure':
@@ -265,6 +267,8 @@ export const ICON: Partial<Record<Glyph, number>> = {
   'wrong-root': 3.2,
   publisher: 3,
   'named-publisher': 3,
+  'publisher-subscriber': 3,
+  'named-publisher-subscriber': 3,
   wrong: 3.7,
   'wrong-subscriber': 3.6,
   'wrong-delivered': 2.6,

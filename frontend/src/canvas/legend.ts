@@ -11,9 +11,12 @@ import { LinkKind } from './tree'
 export const MEANINGS = {
   subscriber: 'subscriber',
   delivered: 'subscriber, got the publication',
-  missed: 'missed a publication',
+  'would-get': 'subscriber, would get it',
+  missed: 'subscriber, missed a publication',
   publisher: 'publisher',
   'named-publisher': 'publisher',
+  'publisher-subscriber': 'publisher, also subscribes',
+  'named-publisher-subscriber': 'publisher, also subscribes',
   corrupted: 'corrupted',
   wrong: 'wrong state',
   learning: 'wrong in an upper layer',
@@ -39,8 +42,12 @@ export const MEANINGS = {
 type Meant = keyof typeof MEANINGS
 
 /** Returns the entries of these symbols, in the order of MEANINGS. */
-export const entriesOf = (drawn: ReadonlySet<string>): LegendEntry[] =>
-  (Object.keys(MEANINGS) as Meant[]).filter((name) => drawn.has(name)).map((name) => [name, MEANINGS[name]])
+export const entriesOf = (drawn: ReadonlySet<string>): LegendEntry[] => [
+  ...(Object.keys(MEANINGS) as Meant[])
+    .filter((name) => drawn.has(name))
+    .map((name): LegendEntry => [name, MEANINGS[name]]),
+  ...(drawn.has('out-of-reach') ? [['missed', 'subscriber, was out of reach'] as const] : []),
+]
 
 /** The symbol of each LinkKind. */
 const LINK_SYMBOLS: Partial<Record<number, Meant>> = {
@@ -55,16 +62,32 @@ const LINK_SYMBOLS: Partial<Record<number, Meant>> = {
 export const linkSymbol = (network: { world: World; state: State }, k: number, kind: number): string =>
   kind === LinkKind.dead && !isCut(network, k) ? 'dangling' : (LINK_SYMBOLS[kind] ?? '')
 
-/** Adds the symbols of which a node is composed. A named node shows all its traits, and a small node only its look. */
-export function addNode(drawn: Set<string>, look: number, traits: number, isNamed: boolean): void {
+/**
+ * Adds the symbols of which a node is composed. A named node shows all its traits, and a small node only its look.
+ * `isHaloed`: a sketch has drawn a halo around the node, and lists that halo as a state of a subscriber.
+ */
+export function addNode(
+  drawn: Set<string>,
+  look: number,
+  traits: number,
+  isNamed: boolean,
+  isHaloed = false,
+): void {
   const has = (trait: keyof typeof TRAIT): boolean => (traits & TRAIT[trait]) !== 0
-  for (const halo of ['missed', 'special'] as const) if (has(halo)) drawn.add(halo)
-  const parts = LOOKS[look]!.split('-')
-  if (!isNamed || has('failed')) return parts.forEach((part) => drawn.add(part))
-  if (has('publisher')) drawn.add('named-publisher')
+  if (has('special')) drawn.add('special')
+  if (has('missed')) drawn.add(has('outOfReach') ? 'out-of-reach' : 'missed')
+  const isPlain = !has('missed') && !isHaloed
+  const parts = LOOKS[look]!.split(/(?<!publisher)-/)
+  if (!isNamed || has('failed')) {
+    for (const part of parts) if (part !== 'subscriber' || isPlain) drawn.add(part)
+    return
+  }
+  const isBlack = has('subscriber') && !has('delivered')
+  if (has('publisher')) drawn.add(isBlack ? 'named-publisher-subscriber' : 'named-publisher')
+  else if (isBlack && isPlain) drawn.add('subscriber')
   if (has('root')) drawn.add('root')
-  if (has('delivered') || has('subscriber')) drawn.add(has('delivered') ? 'delivered' : 'subscriber')
-  else if (!has('publisher') && !has('root') && parts[0] !== 'broker') drawn.add('forwards')
+  if (has('delivered')) drawn.add('delivered')
+  else if (!isBlack && !has('publisher') && !has('root') && parts[0] !== 'broker') drawn.add('forwards')
   if (parts[0] === 'broker') drawn.add('broker')
   if (has('corrupted') || has('wrong')) drawn.add(has('corrupted') ? 'corrupted' : 'wrong')
   if (has('waits') && !has('missed')) drawn.add('learning')

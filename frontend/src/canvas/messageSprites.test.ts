@@ -38,7 +38,8 @@ describe('message sprites', () => {
     messageSprites.paint(ctx, theme, 8, 3)
     expect(calls.filter((c) => c.startsWith('arc('))).toHaveLength(0)
     expect(calls.filter((c) => c === 'fill()')).toHaveLength(1)
-    expect(calls.filter((c) => c.startsWith('fillRect('))).toHaveLength(500)
+    expect(calls.filter((c) => c.startsWith('stroke('))).toHaveLength(1)
+    expect(calls.filter((c) => c.startsWith('fillRect('))).toHaveLength(0)
   })
 
   it('use one square for each subscription when there are very many', () => {

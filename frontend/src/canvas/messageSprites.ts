@@ -1,8 +1,8 @@
 /**
  * Collects the messages in flight and paints them together: ticks, subscriptions, then arrowheads.
  *
- * Without a graphics card strokes cost much more than rectangles. So a subscription is a chevron, or two squares
- * when there are many.
+ * Without a graphics card strokes cost much more than rectangles. So a subscription is a chevron, or a speck
+ * when there are very many. A larger or hollow square would look like a node.
  */
 import { lossReasons } from '../run/measures/losses'
 import type { MessageKind } from '../run/model'
@@ -73,8 +73,12 @@ export class MessageSprites {
   private readonly pills = new Pills()
   count = 0
 
-  /** @param crowd above this number, squares are filled */
+  /** @param crowd above this number, subscriptions are specks */
   constructor(private readonly crowd = 1500) {}
+
+  private get isCrowded(): boolean {
+    return this.sprites.subscription.length / 4 > this.crowd
+  }
 
   clear(): void {
     for (const list of Object.values(this.sprites)) list.length = 0
@@ -152,7 +156,7 @@ export class MessageSprites {
   legend(): LegendEntry[] {
     const entries: Record<Shape, LegendEntry> = {
       publication: ['pub', 'publication'],
-      subscription: [this.count <= FEW ? 'sub' : 'sub-crowd', 'subscription'],
+      subscription: [this.isCrowded ? 'sub-crowd' : 'sub', 'subscription'],
       structure: ['structure', 'control message'],
     }
     return [
@@ -180,7 +184,11 @@ export class MessageSprites {
       const pub = [{ d: shape.arrow(arrow), fill: 'pub', stroke: 'paper', width: 1.6 }] as const
       each(this.sprites.publication, (x, y, angle, size) => paint(ctx, pub, theme, x, y, angle, size))
     } else {
-      squares(ctx, theme, subscriptions, half, subscriptions.length / 4 <= this.crowd)
+      if (this.isCrowded) specks(ctx, theme, subscriptions)
+      else {
+        trace(ctx, CHEVRON, subscriptions, half)
+        stroke(ctx, theme.color.sub, 1.3)
+      }
       trace(ctx, ARROW, this.sprites.publication, arrow * 0.8)
       fill(ctx, theme.color.pub)
     }
@@ -206,26 +214,12 @@ function trace(ctx: CanvasRenderingContext2D, corners: Corners, list: readonly n
   each(list, (x, y, angle, size) => polyline(ctx, corners, x, y, angle, half * size))
 }
 
-/** Paints a square for each message of the list, on whole device pixels, hollow or filled. */
-function squares(
-  ctx: CanvasRenderingContext2D,
-  theme: Theme,
-  list: readonly number[],
-  half: number,
-  hollow: boolean,
-): void {
+/** Paints a speck for each message of the list, on whole device pixels. */
+function specks(ctx: CanvasRenderingContext2D, theme: Theme, list: readonly number[]): void {
   const ratio = ctx.getTransform().a || 1
-  const border = Math.max(1, Math.round(1.2 * ratio))
-  const reach = Math.max(border, Math.round(half * ratio))
-  const fillAll = (r: number, color: string): void => {
-    ctx.fillStyle = color
-    const side = (2 * r + 1) / ratio
-    each(list, (x, y) =>
-      ctx.fillRect((Math.round(x * ratio) - r) / ratio, (Math.round(y * ratio) - r) / ratio, side, side),
-    )
-  }
-  fillAll(hollow ? reach : reach - 1, theme.color.sub)
-  if (hollow) fillAll(reach - border, theme.color.paper)
+  const snap = (px: number): number => Math.round(px * ratio) / ratio
+  ctx.fillStyle = theme.color.sub
+  each(list, (x, y) => ctx.fillRect(snap(x - 1), snap(y - 1), snap(2), snap(2)))
 }
 
 /** Paints a lost message as a burst that grows and fades. Its shape shows the reason, its colour the kind of message. */

@@ -11,6 +11,8 @@ import type { Point } from './types'
 export interface Marked {
   /** The subscribers that missed a publication. */
   missed: ReadonlySet<number>
+  /** The subscribers that were out of reach of the latest publication. They have the halo of a miss. */
+  outOfReach?: ReadonlySet<number>
   /** The special nodes of the protocol, each with its role in words. */
   roles: ReadonlyMap<number, string>
 }
@@ -28,6 +30,7 @@ export const TRAIT = {
   missed: 128,
   special: 256,
   waits: 512,
+  outOfReach: 1024,
 } as const
 
 /** The role of a node, besides its flags. */
@@ -43,11 +46,18 @@ export interface Standing {
 }
 
 /** The traits of a node, except `waits`: the map paints that trait on another canvas, as part of the healing wave. */
-export function traitsOf(flags: number, v: number, standing: Standing, { missed, roles }: Marked): number {
+export function traitsOf(
+  flags: number,
+  v: number,
+  standing: Standing,
+  { missed, outOfReach, roles }: Marked,
+): number {
   const marks = (missed.has(v) ? TRAIT.missed : 0) | (roles.has(v) ? TRAIT.special : 0)
   if (!(flags & FLAG.alive)) return TRAIT.failed | marks
+  const isAway = flags & FLAG.subscriber && outOfReach?.has(v) && !missed.has(v)
   return (
     marks |
+    (isAway ? TRAIT.missed | TRAIT.outOfReach : 0) |
     (flags & FLAG.subscriber ? TRAIT.subscriber : 0) |
     (flags & FLAG.anyWrong ? TRAIT.wrong : 0) |
     (flags & FLAG.corrupted ? TRAIT.corrupted : 0) |

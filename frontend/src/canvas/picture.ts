@@ -201,9 +201,9 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
       : undefined
   }
 
-  /** Marks the subscribers that missed a publication. */
-  setMissed(nodes: Iterable<number>): void {
-    this.mark({ ...this.marked, missed: new Set(nodes) })
+  /** Marks the subscribers that missed a publication, or were out of its reach. */
+  setMissed(nodes: Iterable<number>, outOfReach: Iterable<number> = []): void {
+    this.mark({ ...this.marked, missed: new Set(nodes), outOfReach: new Set(outOfReach) })
   }
 
   /** Marks the special nodes of the protocol, and writes their roles beside them. */
@@ -213,7 +213,8 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
 
   /** Replaces the marked nodes, and requests a repaint if they have changed. */
   private mark(marked: Marked): void {
-    const keyOf = ({ missed, roles }: Marked): string => JSON.stringify([[...missed], [...roles]])
+    const keyOf = ({ missed, outOfReach = new Set(), roles }: Marked): string =>
+      JSON.stringify([[...missed], [...outOfReach], [...roles]])
     if (keyOf(marked) === keyOf(this.marked)) return
     this.marked = marked
     this.seen.paths = -1

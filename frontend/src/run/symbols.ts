@@ -13,6 +13,7 @@ export type Glyph =
   | 'root'
   | 'publisher'
   | 'named-publisher'
+  | 'named-publisher-subscriber'
   | 'publisher-subscriber'
   | 'wrong'
   | 'wrong-subscriber'

@@ -11,7 +11,7 @@
   /** The pause between two readings of the pictures, ms. */
   const READ_MS = 120
   /** While the run plays, the symbol of a message stays so long after the message, so that the row does not flicker, ms. */
-  const STAYS_MS = 4000
+  const STAYS_MS = 1200
 
   let used = $state.raw<LegendEntry[]>([])
   const recent = new Map<string, { entry: LegendEntry; wall: number }>()

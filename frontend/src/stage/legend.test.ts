@@ -4,6 +4,7 @@ import { LiveFlood } from '../air/map/live'
 import { FakeBrowser } from '../canvas/browserFixture'
 import { iconOf } from '../canvas/glyphs'
 import { TopologyView } from '../canvas/map'
+import { apart } from '../canvas/overlay/curve'
 import { drawingOf } from '../preview/drawing'
 import { createFlights, createState, FLAG, LINK, pushFlight } from '../run/model'
 import type { Run } from '../run/run.svelte'
@@ -22,10 +23,10 @@ const SEEN: Record<string, string[]> = {
   'subscriber, got the publication': ['pink node'],
   'does not subscribe': ['hollow node'],
   publisher: ['pink outline'],
-  'missed a publication': ['amber halo'],
-  'misses it': ['amber halo'],
-  'would miss it': ['amber halo'],
-  'would get it': ['pink halo'],
+  'subscriber, missed a publication': ['amber halo'],
+  'subscriber, misses it': ['amber halo'],
+  'subscriber, would miss it': ['amber halo'],
+  'subscriber, would get it': ['pink halo'],
   decides: ['amber ring'],
   sent: ['arcs'],
   'sent, in this order': ['arcs', 'ordinal'],
@@ -207,10 +208,13 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
 
     const texts = legendOf([[stage.view, stage.shown]]).map(([, text]) => text)
     const ofNodes = texts.filter((text) => /subscrib|publisher/.test(text))
-    expect(texts.filter((text) => !text.includes('miss')).slice(0, ofNodes.length)).toEqual(ofNodes)
+    expect(texts.slice(0, ofNodes.length)).toEqual(ofNodes)
     const listed = texts.flatMap((text) => SEEN[text] ?? text)
     const expected =
       name === 'a previewed flood' ? listed.map((one) => (one === 'arrow' ? 'dashed arrow' : one)) : listed
+    // A black node inside a halo belongs to the entry of that halo.
+    for (const v of at('amber halo', 'pink halo')) symbols.get('black node')?.delete(v)
+    if (!symbols.get('black node')?.size) symbols.delete('black node')
     expect(expected.toSorted()).toEqual([...symbols.keys()].sort())
   })
 
@@ -249,9 +253,46 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
     expect(dashed.map(([icon]) => icon)).toEqual(icons)
   })
 
-  it('a publisher that subscribes is filled', () => {
-    const { symbols } = stageOf(n, undefined, [0]).paint()
+  it('a publisher that subscribes is filled, in the legend too', () => {
+    const { view, paint } = stageOf(n, undefined, [0])
+    const { symbols } = paint()
     expect([symbols.get('black node'), symbols.get('pink outline')]).toEqual([new Set([0]), new Set([0])])
+    const entries = view.legend().filter(([, text]) => /^publisher|^subscriber$/.test(text))
+    expect(entries.map(([icon, text]) => [text, iconOf(icon).parts.map(({ fill }) => fill)])).toEqual([
+      ['publisher, also subscribes', n === 10 ? ['ink'] : ['ink', 'paper']],
+    ])
+  })
+
+  it('a subscriber that was out of reach differs from a subscriber that waits', () => {
+    const { view, shown, paint } = stageOf(n, undefined, [5, 7, 9])
+    view.setMissed([9], [7])
+    expect(paint().symbols.get('amber halo')).toEqual(new Set([7, 9]))
+    expect(legendOf([[view, shown]]).map(([, text]) => text)).toEqual(
+      expect.arrayContaining(['subscriber', 'subscriber, missed a publication or was out of reach']),
+    )
+  })
+
+  it('messages stay outside the nodes that they leave and reach', () => {
+    const { view, flights, paint } = stageOf(n)
+    view.setFlights(flights, [{ name: 'SUB', shape: 'subscription' }])
+    for (const start of [8.001, 8.999]) pushFlight(flights, start, 1, 5, 6, -1, -1, -1, 0)
+    paint()
+    const gaps = view.messages().flatMap((at) => [5, 6].map((v) => apart(at, view.screenOf(v))))
+    expect(gaps).toHaveLength(4)
+    expect(Math.min(...gaps)).toBeGreaterThan(view.scene!.r + 2)
+  })
+
+  it.each([
+    [1, false],
+    [100, true],
+  ])('the legend has the green flash for as long as it lasts at speed %i', (speed, isListed) => {
+    const { view, shown, paint } = stageOf(n)
+    paint()
+    shown.model.state.healing.learnedAt[5] = 1
+    shown.model.state.t = 50
+    view.setPlaying(true)
+    view.frame(50, speed)
+    expect(view.legend().some(([icon]) => icon === 'learned')).toBe(isListed)
   })
 })
 

@@ -28,8 +28,8 @@ export function legendOf(drawn: Iterable<readonly [{ legend(): LegendEntry[] }, 
   const texts = new Map<LegendEntry[0], string[]>()
   for (const [symbol, text] of all.filter(([, own], k) => all.findIndex(([, other]) => other === own) === k))
     texts.set(symbol, [...(texts.get(symbol) ?? []), text])
-  // A real miss and a previewed miss have the same symbol.
+  // Several states of a subscriber have the same symbol, such as a real miss and a previewed miss.
   return [...texts]
-    .map(([symbol, own]): LegendEntry => [symbol, own.join(' or ')])
+    .map(([symbol, own]): LegendEntry => [symbol, own.join(' or ').replaceAll(' or subscriber, ', ' or ')])
     .toSorted((a, b) => rankOf(a) - rankOf(b))
 }

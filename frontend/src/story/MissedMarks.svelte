@@ -39,15 +39,22 @@
   })
   /** A previewed flood marks its own misses. The preview after a fault comes unasked, so it removes no button. */
   const isPreviewed = $derived(sketches.of(shown)?.onMap?.isHypothetical && !previewing.isLive)
+  const publications = $derived(
+    run.hurrying || introduction.chapter || ui.why !== null || isPreviewed ? [] : shown.publications,
+  )
   const missed = $derived(
-    missedSubscribers(
-      run.hurrying || introduction.chapter || ui.why !== null || isPreviewed ? [] : shown.publications,
-      second,
-      startedAt,
-      shown.timeScale,
-    ).filter(({ id }) => !shown.world.removed?.has(shown.indexOf(id))),
+    missedSubscribers(publications, second, startedAt, shown.timeScale).filter(
+      ({ id }) => !shown.world.removed?.has(shown.indexOf(id)),
+    ),
   )
   const nodes = $derived(missed.map(({ id }) => shown.indexOf(id)).join())
+  /** Every preview marks the subscribers that are out of its own reach. */
+  const outOfReach = $derived(
+    (sketches.of(shown)?.isHypothetical ? [] : (publications.at(-1)?.out_of_reach ?? []))
+      .map((id) => shown.indexOf(id))
+      .join(),
+  )
+  const listOf = (joined: string): number[] => (joined ? joined.split(',').map(Number) : [])
   // While a click on the map means something else, nothing may be in its way.
   const hasButtons = $derived(
     view instanceof TopologyView && nodes !== '' && !shown.real && !ui.placing && !session.asksForPlace,
@@ -55,7 +62,7 @@
 
   $effect(() => {
     const picture = view
-    picture.setMissed(nodes ? nodes.split(',').map(Number) : [])
+    picture.setMissed(listOf(nodes), listOf(outOfReach))
     return () => picture.setMissed([])
   })
 

@@ -6,7 +6,7 @@ import { addNode, entriesOf, linkSymbol } from '../legend'
 import { waits } from '../named'
 import { WRONG_BADGE } from './badges'
 import type { Moment } from './painter'
-import { isInSight, LOOKS } from './scene'
+import { DOTS, isInSight, LOOKS } from './scene'
 import { sheetOf } from './sheet'
 import { olderPaths } from './traffic'
 import { hasGreen, waveState } from './wave'
@@ -18,13 +18,15 @@ export function legendOfMap({ scene, paths, broadcasts, now, speed }: Moment): L
   const { world, state, look, traits, badge, kind, font, walks } = scene
   const drawn = new Set<string>()
   const others = new Set<LegendEntry>()
-  const hasWave = waveState(scene, now, speed).tint >= 0
+  const { tint } = waveState(scene, now, speed)
+  const hasWave = tint >= 0
   // Thousands of nodes have only a few different symbols.
   const known = new Set<number>()
   for (let v = 0; v < world.n; v++) {
     if (!isInSight(scene, v)) continue
-    const key = traits[v]! * LOOKS.length + look[v]!
-    if (!known.has(key)) addNode(drawn, look[v]!, traits[v]!, font > 0)
+    const isHaloed = paths.drawn?.haloed?.has(v) ?? false
+    const key = 2 * (traits[v]! * LOOKS.length + look[v]!) + Number(isHaloed)
+    if (!known.has(key)) addNode(drawn, look[v]!, traits[v]!, font > 0, isHaloed)
     known.add(key)
     if (badge[v]! & WRONG_BADGE) drawn.add('wrong')
     if (badge[v]! > WRONG_BADGE) others.add(STORED)
@@ -32,7 +34,7 @@ export function legendOfMap({ scene, paths, broadcasts, now, speed }: Moment): L
     if (hasWave && state.flags[v]! & FLAG.alive && waits(state, v)) drawn.add('learning')
     if (scene.region[v] && !font && !walks) drawn.add('region')
   }
-  if (hasWave && hasGreen(state)) drawn.add('learned')
+  if (hasWave && hasGreen(state, now, speed, tint > 0 && scene.r >= DOTS)) drawn.add('learned')
   for (let k = 0; k < world.m; k++)
     if (isInSight(scene, world.from[k]!) || isInSight(scene, world.to[k]!))
       drawn.add(linkSymbol(scene, k, kind[k]!))

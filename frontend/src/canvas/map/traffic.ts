@@ -5,7 +5,7 @@ import { betweenRims, sizesBeside, type MessageSprites } from '../messageSprites
 import { LOSSES } from '../../run/symbols'
 import { drawnAt, shareOf, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
 import { stroke } from '../pen'
-import { DOTS, type Scene } from './scene'
+import { DOTS, reachOf, type Scene } from './scene'
 import { sheetOf } from './sheet'
 
 /** Takes over the copies of broadcasts, which get no symbol for each receiver. */
@@ -100,7 +100,7 @@ export function collectMessages(
   const { sx, sy, world, r, font } = scene
   // Small messages keep to the right, so that opposite ones do not overlap.
   const lane = font ? 0 : Math.max(1.5, Math.min(4, r * 0.75))
-  const [arrow] = messageSizes(scene)
+  const [arrow, half] = messageSizes(scene)
   messageSprites.clear()
   copies?.clear()
   visitFlights(flights, now, speed, longest, kinds, (k, u, strength) => {
@@ -111,7 +111,11 @@ export function collectMessages(
     const angle = Math.atan2(dy, dx)
     const of = kinds[flights.kind[k]!]?.shape ?? 'structure'
     const aside = of === 'publication' ? 0 : lane
-    const along = betweenRims(drawnAt(u, reducedMotion), Math.hypot(dx, dy), font && r)
+    const length = Math.hypot(dx, dy)
+    // A message on top of a small node would change that node's symbol, so it stays outside the rim.
+    const rim = (v: number): number => (font ? 0 : Math.min(0.5, (reachOf(scene, v) + half) / length))
+    const share = betweenRims(drawnAt(u, reducedMotion), length, font && r)
+    const along = Math.max(rim(a), Math.min(1 - rim(b), share))
     const x = sx[a]! + dx * along - Math.sin(angle) * aside
     const y = sy[a]! + dy * along + Math.cos(angle) * aside
     messageSprites.add(copies?.take(flights, k, x, y) ? null : of, x, y, angle, strength, k)

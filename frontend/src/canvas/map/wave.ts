@@ -13,9 +13,17 @@ const FLASH_S = 0.9
 /** The tint stays this long after all nodes have become correct, virtual s. The start-up leaves no tint. */
 const TINT_S = 12
 
-/** Whether some node has its green flash or tint at the moment of this state. */
-export const hasGreen = ({ t, healing: { learnedAt, since } }: State): boolean =>
-  learnedAt.some((at) => at >= 0 && at <= t && t - at < FLASH_S + (since > 0 ? TINT_S : 0))
+/** The duration of the green flash at this speed, virtual s. */
+const flashLength = (speed: number): number => FLASH_S * Math.max(1, speed)
+
+/** Whether some node has its green flash, or its tint if tints are painted. */
+export const hasGreen = (
+  { healing: { learnedAt, since } }: State,
+  now: number,
+  speed: number,
+  hasTints: boolean,
+): boolean =>
+  learnedAt.some((at) => at >= 0 && at <= now && (now - at < flashLength(speed) || (hasTints && since > 0)))
 
 export interface WaveState {
   /** Opacity of the tints, 0 … 1; below 0: there is nothing to paint. */
@@ -31,7 +39,7 @@ export function waveState({ state, walks, quiet, r }: Scene, now: number, speed:
   let latest = -1
   for (const at of state.healing.learnedAt) latest = Math.max(latest, at)
   if (latest === Infinity) return { tint: 1, moving: r >= DOTS }
-  const left = latest < 0 ? -1 : latest + FLASH_S * Math.max(1, speed) + TINT_S - now
+  const left = latest < 0 ? -1 : latest + flashLength(speed) + TINT_S - now
   // A node that is wrong only above the ring keeps its amber mark after the wave has faded.
   const faded = state.flags.some((f) => f & FLAG.anyWrong && !(f & state.healing.place)) ? 0 : -1
   if (r < DOTS) return { tint: left > TINT_S ? 1 : faded, moving: false }
@@ -49,7 +57,7 @@ export function paintWave(
   const { state, sx, sy, theme, r, font } = scene
   const { healing, flags } = state
   const around = (v: number): number => (font ? waitRadius(r) : Math.max(r * 2, reachOf(scene, v) + 0.5))
-  const lasts = FLASH_S * Math.max(1, speed)
+  const lasts = flashLength(speed)
   paintNews(ctx, scene)
   const nodes = visibleNodes(scene)
   // A node that is wrong in a lower layer has a mark of its own.

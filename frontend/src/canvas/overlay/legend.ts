@@ -19,7 +19,9 @@ export function legendOfFigure(figure: Figure, paths: Paths, moment: Moment): Le
   const { scene, drawing, links, loose, failed } = figure
   const { world, state } = scene
   const drawn = new Set<string>()
-  figure.marks.addSymbols(drawn)
+  const sketched = paths.sketch?.legend(sheetOf(figure, paths.sketch)) ?? []
+  // A sketch of another moment draws nothing on a structure.
+  figure.marks.addSymbols(drawn, sketched.length ? paths.sketch?.haloed : undefined)
   for (const { link } of [...links, ...loose, ...failed])
     drawn.add(linkSymbol(scene, link, linkKind(world, state, link)))
   const { ways, steps } = routeOf(figure, paths, moment)
@@ -30,6 +32,6 @@ export function legendOfFigure(figure: Figure, paths: Paths, moment: Moment): Le
   return [
     ...entriesOf(drawn),
     ...BANDS.filter((_, k) => wrong.some((v) => +waits(state, v) === k)),
-    ...(paths.sketch?.legend(sheetOf(figure, paths.sketch)) ?? []),
+    ...sketched,
   ]
 }

@@ -156,8 +156,9 @@ export class Marks {
   }
 
   /** Adds the symbols of the nodes that were last painted. */
-  addSymbols(drawn: Set<string>): void {
-    for (const { look, traits } of this.chosen.marks) addNode(drawn, look, traits, this.named)
+  addSymbols(drawn: Set<string>, haloed?: ReadonlySet<number>): void {
+    for (const { look, traits, seat } of this.chosen.marks)
+      addNode(drawn, look, traits, this.named, haloed?.has(seat.node))
     if (this.isCrowded) drawn.add('forwards')
   }
 

@@ -104,11 +104,11 @@ const ENTRIES: Record<NodeMark['look'], [real: LegendEntry | null, possible: Leg
   publishes: [null, null],
   gets: [
     ['would-get', 'the chosen subscriber'],
-    ['would-get', 'would get it'],
+    ['would-get', MEANINGS['would-get']],
   ],
   misses: [
-    ['missed', 'misses it'],
-    ['missed', 'would miss it'],
+    ['missed', 'subscriber, misses it'],
+    ['missed', 'subscriber, would miss it'],
   ],
   fails: [null, [FAILS, 'would fail']],
 }
@@ -133,6 +133,7 @@ export function sketchOf({ publisher, isHypothetical, hops, nodes, cut, onMap }:
     isHypothetical,
     onMap,
     delivered: onMap?.delivered,
+    haloed: new Set(nodes.filter(({ look }) => look === 'gets' || look === 'misses').map(({ node }) => node)),
     marks: (node) => marked.has(node),
     legend(sheet) {
       const isRouted = !onMap || !sheet.isMap

@@ -61,6 +61,8 @@ export interface Sketch {
   mentions?: ReadonlySet<number> | undefined
   /** The nodes that are drawn as having got the publication. */
   delivered?: ReadonlySet<number> | undefined
+  /** The subscribers that have a halo with its own entry in the legend. */
+  haloed?: ReadonlySet<number>
   /** The flood that the map draws instead of the hops. */
   onMap?: Sketch | undefined
   /** The copies that a ring draws as arcs. */
