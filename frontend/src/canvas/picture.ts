@@ -180,9 +180,12 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     this.playing = playing
   }
 
-  /** Returns the speed that decides how long messages and flashes linger. While the run is paused, it is at most 1. */
+  /**
+   * Returns the speed that decides how long messages and flashes linger.
+   * It is at most 1 while the run is paused or the pointer asks for a preview.
+   */
   protected paceOf(speed: number): number {
-    return this.playing ? speed : Math.min(1, speed)
+    return this.playing && !this.paths.sketch?.marksHovered ? speed : Math.min(1, speed)
   }
 
   /**

@@ -272,6 +272,19 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
     )
   })
 
+  it('messages that have arrived do not linger over a preview at a high speed', () => {
+    const stage = stageOf(n)
+    const { view } = stage
+    DRAWINGS['a route']!(stage)
+    stage.paint()
+    view.setPlaying(true)
+    view.frame(6, 100)
+    expect(view.messages()).toHaveLength(SENDERS.length)
+    preview(stage, null)
+    view.frame(6, 100)
+    expect(view.messages()).toEqual([])
+  })
+
   it('messages stay outside the nodes that they leave and reach', () => {
     const { view, flights, paint } = stageOf(n)
     view.setFlights(flights, [{ name: 'SUB', shape: 'subscription' }])

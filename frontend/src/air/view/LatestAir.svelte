@@ -59,6 +59,12 @@
       (id) => shown.indexOf(id),
     ),
   )
+  /** As on the map, the rows also mark the subscribers that are out of reach, and a publisher that subscribes. */
+  const allSubscribers = $derived([
+    ...subscribers,
+    ...(publication?.out_of_reach ?? []).map((id) => shown.indexOf(id)),
+    ...(air && publication?.is_by_subscriber ? [air.node] : []),
+  ])
   const target = $derived(
     shown.node >= 0 && shown.node !== air?.node
       ? shown.node
@@ -105,7 +111,7 @@
           {air}
           {until}
           tracks={tracks()}
-          {subscribers}
+          subscribers={allSubscribers}
           {target}
           remark={counted}
         />{/if}
