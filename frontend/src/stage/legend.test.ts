@@ -231,6 +231,14 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
     expect(stage.paint().texts).not.toContain('silent')
   })
 
+  it.each([1200, 390])('Why? names the nodes that it mentions on a map of %i px', (width) => {
+    const stage = stageOf(n)
+    stage.browser.resize(width, 400)
+    explain(stage, AIR)
+    const words = stage.paint().texts.flatMap((text) => text.split(' '))
+    expect(words).toEqual(expect.arrayContaining(['0', '3', '4', '9']))
+  })
+
   it("the publisher's icon has an arrowhead only if the node has no name inside", () => {
     const { view, paint } = stageOf(n)
     paint()

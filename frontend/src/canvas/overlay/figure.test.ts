@@ -1,6 +1,7 @@
 /** Tests the layout and the hit testing of the ring and the tree, also with failures and partitions. */
 import { describe, expect, it, vi } from 'vitest'
 import { FLAG, LINK } from '../../run/model'
+import { minBy } from '../../util/lists'
 import { UNMARKED } from '../named'
 import { SvgContext } from '../svg'
 import type { Point } from '../types'
@@ -102,7 +103,7 @@ it.each([6, 17, 40])('a link of a ring of %i nodes keeps its end positions when 
 })
 
 it.each(SIZES.slice(0, 2))(
-  'the label of a failed node covers no name on a ring of %i × %i px',
+  'the label of a failed node covers no name, and is nearest to that node or has a line, on a ring of %i × %i px',
   (width, height) => {
     vi.stubGlobal('Path2D', Object)
     for (const n of [6, 12, 17])
@@ -113,6 +114,8 @@ it.each(SIZES.slice(0, 2))(
         if (!marks.named) continue
         const ctx = new SvgContext(width, height)
         const labels: Point[] = []
+        const lineEnds: Point[] = []
+        ctx.lineTo = (x, y) => void lineEnds.push({ x, y })
         ctx.measureText = () => ({ width: 48 }) as TextMetrics
         ctx.fillText = (text, x, y) => void (text.endsWith('switched off') && labels.push({ x, y }))
         marks.paint(ctx as unknown as CanvasRenderingContext2D, {
@@ -125,6 +128,12 @@ it.each(SIZES.slice(0, 2))(
         const { x, y } = labels[0]!
         const covered = seats.filter((seat) => seat && Math.abs(seat.x - x) < 28 && Math.abs(seat.y - y) < 11)
         expect(covered, `node ${v} of ${n}`).toEqual([])
+        const nearest = minBy(
+          seats.flatMap((seat) => seat ?? []),
+          (seat) => Math.hypot(Math.max(0, Math.abs(seat.x - x) - 24), Math.max(0, Math.abs(seat.y - y) - 6)),
+        )
+        const hasLeader = lineEnds.some((end) => Math.abs(end.x - x) < 24 && Math.abs(end.y - y) < 1)
+        if (!hasLeader) expect(nearest?.node, `node ${v} of ${n}`).toBe(v)
       }
   },
 )

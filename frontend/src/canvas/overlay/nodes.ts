@@ -19,9 +19,9 @@ import {
 } from '../named'
 import { paint } from '../paint'
 import { stroke, writeWithHalo } from '../pen'
-import { boxAround } from '../room'
+import { boxAround, isNearest, paintLeader } from '../room'
 import type { Ink } from '../theme'
-import type { Point } from '../types'
+import type { Anchor, Point } from '../types'
 import { apart } from './apart'
 import { lapOf, type Drawing, type Focus, type Label, type Scene, type Seat } from './drawing'
 
@@ -276,9 +276,15 @@ export class Marks {
       const { width } = ctx.measureText(text)
       const usual = this.beside(seat, text)
       const label = this.clearOfNames(seat, usual, width)
-      return { ...label, ink, otherY: label.y === seat.y ? usual.y : 2 * seat.y - label.y, width }
+      return { ...label, seat, ink, otherY: label.y === seat.y ? usual.y : 2 * seat.y - label.y, width }
     })
     for (const label of apart(wanted, 13 * theme.scale)) {
+      if (this.named && !this.isBeside(label.seat, label, label.width)) {
+        const box = boxAround(label, label.width / 2, 6 * theme.scale)
+        paintLeader(ctx, theme, { ...label.seat, r: this.radius }, box, theme.color.ink)
+        ctx.fillStyle = theme.color.paper
+        ctx.fillRect(box.left, box.top, label.width, box.bottom - box.top)
+      }
       writeLabel(ctx, this.scene, label, label.ink)
       taken.push(boxAround(label, label.width / 2, 8 * theme.scale))
     }
@@ -327,7 +333,14 @@ export class Marks {
     return { text, x, y: y + (2 * y < box.top + box.bottom ? away : -away) }
   }
 
-  /** Moves a label that would cover the name in another mark sideways, towards the picture's middle. */
+  /** Whether no mark of another node is as near to a label as the mark at its own seat. */
+  private isBeside(seat: Seat, label: Point, width: number): boolean {
+    const markAt = ({ x, y }: Point): Anchor => ({ x, y, r: this.radius })
+    const others = this.seats.flatMap((other) => (other && other.node !== seat.node ? markAt(other) : []))
+    return isNearest(boxAround(label, width / 2, 6 * this.scene.theme.scale), markAt(seat), others)
+  }
+
+  /** Moves a label that would cover another mark, or seem to belong to it, sideways towards the picture's middle. */
   private clearOfNames(seat: Seat, label: Label, width: number): Label {
     const { box, theme } = this.scene
     const away = this.halo + 2 + width / 2
@@ -340,8 +353,9 @@ export class Marks {
           Math.abs(other.x - at.x) >= this.half + width / 2 ||
           Math.abs(other.y - at.y) >= this.radius + 6 * theme.scale,
       )
+    const clear = this.named ? [label, { ...label, x, y: seat.y }, { ...label, x }].filter(isClear) : []
     return this.named
-      ? ([label, { ...label, x, y: seat.y }, { ...label, x }].find(isClear) ?? label)
+      ? (clear.find((at) => this.isBeside(seat, at, width)) ?? clear[0] ?? label)
       : this.drawing.laps && Math.abs(2 * seat.x - box.left - box.right) > 0.6 * (box.right - box.left)
         ? { ...label, x, y: seat.y }
         : label
