@@ -44,7 +44,10 @@ test('a killed server sets the run back by a second, and says so @slow', async (
   const t = await page.evaluate(() => window.ringcast.t)
   await ownServer.kill()
   await ownServer.up()
-  await expect(page.getByTestId('notice')).toContainText('The run was set back to 0:0')
+  const setBack = /The run was set back to (\d+):(\d\d)/
+  await expect(page.getByTestId('notice')).toContainText(setBack)
+  const [, minutes, seconds] = setBack.exec(await page.getByTestId('notice').innerText())!
+  expect(60 * Number(minutes) + Number(seconds)).toBeGreaterThanOrEqual(Math.floor(t - 2))
   await live(page)
   await until(page, () => window.ringcast.t > 3)
   expect(await page.evaluate(() => window.ringcast.t)).toBeGreaterThan(t - 2)
