@@ -140,7 +140,6 @@ def test_movement_is_named_with_after():
     assert cause["steps"][0]["title"] == "The nodes start to move"
 
 
-@pytest.mark.slow
 def test_numbered_subscribers_share_their_noun():
     events = [*map(subscribe, "234"), publish("0", 1)]
     run = play(document_of("managed-flooding", {"kind": "line", "n": 5}, events, 30, params={"mute": ["1"]}))
@@ -149,6 +148,7 @@ def test_numbered_subscribers_share_their_noun():
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("links", "params", "cure", "words"),
     [
