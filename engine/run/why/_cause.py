@@ -267,7 +267,7 @@ class _Teller:
         return text
 
     def _is_same_link(self, lost: Told, stale: Told) -> bool:
-        """Whether the only fault has lost a copy, and has also made one end of that link give up the other end."""
+        """Whether all faults are suspects of a lost copy, and one end of that link has also given up the other end."""
         faults = [c for c in self.search.commands.values() if c.effect == "fault" and c.t <= lost.step["t"]]
         if not (isinstance(lost.correction, Saved) and stale.beliefs and faults and faults == lost.suspects):
             return False

@@ -42,7 +42,7 @@ describe('message sprites', () => {
     expect(calls.filter((c) => c.startsWith('fillRect('))).toHaveLength(0)
   })
 
-  it('use one square for each subscription when there are very many', () => {
+  it('use one speck for each subscription when there are very many', () => {
     const { ctx, calls } = recorder()
     const messageSprites = new MessageSprites(200)
     for (let i = 0; i < 300; i++) messageSprites.add('subscription', i, i, 0, 1)

@@ -14,7 +14,7 @@
   import { sketches } from '../state/sketches.svelte'
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
-  import { inButtonOrder, missedSubscribers, type Missed } from '../run/measures/misses'
+  import { inButtonOrder, missedSubscribers, withoutCopy, type Missed } from '../run/measures/misses'
   import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
   let { view }: { view: Picture } = $props()
@@ -50,7 +50,8 @@
   const nodes = $derived(missed.map(({ id }) => shown.indexOf(id)).join())
   /** Every preview marks the subscribers that are out of its own reach. */
   const outOfReach = $derived(
-    (sketches.of(shown)?.isHypothetical ? [] : (publications.at(-1)?.out_of_reach ?? []))
+    (sketches.of(shown)?.isHypothetical ? [] : publications.slice(-1))
+      .flatMap((p) => withoutCopy(p, p.out_of_reach))
       .map((id) => shown.indexOf(id))
       .join(),
   )

@@ -3,7 +3,7 @@
 import { expect, it } from 'vitest'
 import { boxAround } from '../canvas/room'
 import type { Publication } from '../wire/messages.gen'
-import { hasSubscriptions, inButtonOrder, missedSubscribers } from '../run/measures/misses'
+import { hasSubscriptions, inButtonOrder, missedSubscribers, withoutCopy } from '../run/measures/misses'
 import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
 const published = (number: number, t: number, got: string[], on_its_way: string[] = []): Publication =>
@@ -15,6 +15,11 @@ const published = (number: number, t: number, got: string[], on_its_way: string[
     on_its_way,
     kept: [] as string[],
   }) as Publication
+
+it('does not mark a subscriber out of reach that has got the publication, or still will', () => {
+  const p = { ...published(1, 10, ['served'], ['awaiting']), kept: ['roaming'] }
+  expect(withoutCopy(p, ['served', 'awaiting', 'roaming', 'isolated'])).toEqual(['isolated'])
+})
 
 it('marks each subscriber with its count of misses and its latest miss', () => {
   const publications = [published(1, 10, []), published(2, 20, ['a']), published(3, 30, [], ['a', 'b'])]

@@ -10,7 +10,7 @@ import { boxAround } from '../canvas/room'
 import { shape } from '../canvas/shapes'
 import { writeLabel, type Label } from '../canvas/sketch/labels'
 import { bandWidth, pale } from '../canvas/sketch/route'
-import { sketchOf, type NodeMark } from '../canvas/sketch/sketch'
+import { MOST_LABELS, sketchOf, type NodeMark } from '../canvas/sketch/sketch'
 import type { RingPosition, Sheet, Sketch, SketchHop } from '../canvas/sketch/types'
 import type { Anchor, Point } from '../canvas/types'
 import type { Run } from '../run/run.svelte'
@@ -44,8 +44,6 @@ export interface Drawn {
 
 /** So many of the subscribers that have missed a publication get a label even in a crowd. */
 const FEW_MISSED = 4
-/** The labels of further subscribers, or the names of further nodes, would hide the network. */
-const MOST_LABELS = 12
 const ON_CURVE = Array.from({ length: 21 }, (_, k) => k / 20)
 
 /** The marks of a step, as the legend shows them. */

@@ -15,8 +15,13 @@ import {
   isNearest,
   leaderOf,
   middleOf,
+  moveInside,
+  overlap,
+  paintLeader,
+  sides,
+  type Room,
+  type Size,
 } from '../room'
-import { moveInside, overlap, paintLeader, sides, type Room, type Size } from '../room'
 import type { Ink } from '../theme'
 import type { Anchor } from '../types'
 import type { Sheet } from './types'

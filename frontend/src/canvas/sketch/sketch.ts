@@ -35,7 +35,7 @@ export interface Plan {
 }
 
 /** More labels would hide the network. */
-const MOST_LABELS = 12
+export const MOST_LABELS = 12
 
 function halo(ctx: CanvasRenderingContext2D, { x, y, r }: Anchor, inside: string, rim?: string): void {
   const width = Math.min(1.8, 1 + r / 40)

@@ -5,14 +5,16 @@ import type { Publication } from '../../wire/messages.gen'
 
 const known = new WeakMap<Publication, string[]>()
 
+/** Returns the subscribers among `ids` that have not received this publication, and never will. */
+export function withoutCopy(p: Publication, ids: readonly string[]): string[] {
+  const waiting = new Set([...p.on_its_way, ...p.kept])
+  return ids.filter((id) => !Object.hasOwn(p.delivered, id) && !waiting.has(id))
+}
+
 /** Returns the expected subscribers that will never receive this publication. */
 export function missedBy(p: Publication): string[] {
   let missed = known.get(p)
-  if (!missed) {
-    const waiting = new Set([...p.on_its_way, ...p.kept])
-    missed = p.expected.filter((id) => !Object.hasOwn(p.delivered, id) && !waiting.has(id))
-    known.set(p, missed)
-  }
+  if (!missed) known.set(p, (missed = withoutCopy(p, p.expected)))
   return missed
 }
 
