@@ -141,11 +141,11 @@ def _of_weak_links(topology: Explicit, own: OwnMesh) -> Ignored:
     if one_way:
         links = f"{len(one_way):,} links work" if one_way[1:] else "One link works"
         sentences.append(
-            f"{links} in only one direction, because the other direction is too weak"
-            f"{'' if weak else f' for {setting}'}: {_named(topology, one_way, at, ' to ')}"
+            f"{links} in only one direction. Frames are too weak{'' if weak else f' for {setting}'} "
+            f"from {_named(topology, one_way, at, ' to ')}"
         )
     they_work = (
-        "they work" if len(weak) + len(one_way) > 1 else "it works" if weak else "that direction works"
+        "these links work" if len(weak) + len(one_way) > 1 else "it works" if weak else "that direction works"
     )
     sentences.append(f"If {they_work} in the real network, check radio.{field} and the nodes' powers")
     if isinstance(radio, LoRa):

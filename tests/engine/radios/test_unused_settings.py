@@ -61,14 +61,14 @@ def test_measured_links_below_the_sensitivity_are_counted_and_named():
 
 def test_a_direction_below_the_sensitivity_is_named():
     text = warned(mesh(pair(snr=[[0, -19]])))["weak-links"]
-    assert text.startswith("One link works in only one direction, because")
-    assert "too weak for the preset Long Fast: b to a at −19 dB. If that direction works in" in text
+    assert text.startswith("One link works in only one direction. Frames are")
+    assert "too weak for the preset Long Fast from b to a at −19 dB. If that direction works in" in text
     text = warned(mesh(chain(0, 0, 0) | {"snr": [[-19.5, -12], [-21, None], [3, -18]]}))["weak-links"]
     assert text.startswith("The link 1–2, measured at −21 dB, is too weak")
-    assert ". 2 links work in only one direction, " in text
-    assert "too weak: 0 to 1 at −19.5 dB, 3 to 2 at −18 dB. If they work" in text
+    assert ". 2 links work in only one direction. " in text
+    assert "too weak from 0 to 1 at −19.5 dB, 3 to 2 at −18 dB. If these links work" in text
     quiet = mesh(pair({"tx_dbm": 22}, {"tx_dbm": 2}, snr=[[-10, None]]))
-    assert ": b to a (not measured). " in warned(quiet)["weak-links"]
+    assert " from b to a (not measured). " in warned(quiet)["weak-links"]
 
 
 @pytest.mark.parametrize(
