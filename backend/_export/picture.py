@@ -1,6 +1,6 @@
 """Draws a run as SVG with the web UI's symbols, for the documentation and notebooks. A style sheet adds the colours."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from math import cos, floor, log10, sin, sqrt
 from typing import Literal, NamedTuple
 
@@ -12,8 +12,10 @@ from engine.run.run import Run
 WIDTH, HEIGHT, MARGIN = 560, 400, 34
 
 Point = tuple[int, int]
-_Role = Literal["failed", "publisher", "publisher-subscriber", "delivered", "subscriber", "root", "forwards"]
-_REACH = {"publisher": 1.8, "publisher-subscriber": 1.8, "delivered": 1.8, "root": 1.5}
+_Role = Literal[
+    "failed", "publisher", "publisher-subscriber", "delivered", "missed", "subscriber", "root", "forwards"
+]
+_REACH = {"publisher": 1.8, "publisher-subscriber": 1.8, "delivered": 1.8, "missed": 1.8, "root": 1.5}
 """The radii of the symbols that are larger than a plain node, in radii of a plain node."""
 _ARC_ANGLE = 0.56
 """The arcs of a sender span this angle above and below the horizontal."""
@@ -42,11 +44,17 @@ def marks_of(run: Run, publication: Publication | None) -> Marks:
     return Marks(links, tree, unicasts, sorted({v for _, v, to, _ in sends if to == NONE}))
 
 
-def shapes(run: Run, publication: Publication | None, points: list[Point]) -> str:
-    """Return the SVG elements of the current network, with its nodes at `points`, and of the publication's marks."""
+def shapes(
+    run: Run, publication: Publication | None, points: list[Point], missed: Collection[int] = ()
+) -> str:
+    """Return the SVG elements of the current network, with its nodes at `points`, and of the publication's marks.
+
+    missed: the subscribers that get the halo of a miss.
+    """
     links, tree, unicasts, broadcasters = marks_of(run, publication)
     roles = [
-        role_of(v, flags, publication) for v, flags in enumerate(views.node_columns(run.simulation)["flags"])
+        role_of(v, flags, publication, missed)
+        for v, flags in enumerate(views.node_columns(run.simulation)["flags"])
     ]
     # The symbols shrink as the network grows, from 10 down to 3 pixels.
     radius = round(max(3.0, min(10.0, 36 / sqrt(len(points)))), 1)
@@ -61,7 +69,7 @@ def shapes(run: Run, publication: Publication | None, points: list[Point]) -> st
     return "".join(elements)
 
 
-def role_of(v: int, flags: int, publication: Publication | None) -> _Role:
+def role_of(v: int, flags: int, publication: Publication | None, missed: Collection[int]) -> _Role:
     """Return the most important role of node v, which decides its symbol."""
     if not flags & views.ALIVE:
         return "failed"
@@ -70,7 +78,7 @@ def role_of(v: int, flags: int, publication: Publication | None) -> _Role:
     if publication and v in publication.delivered:
         return "delivered"
     if flags & views.SUBSCRIBER:
-        return "subscriber"
+        return "missed" if v in missed else "subscriber"
     return "root" if flags & views.ROOT else "forwards"
 
 
@@ -88,6 +96,7 @@ def node(role: str, point: Point, radius: float) -> str:
         "publisher": publisher,
         "publisher-subscriber": publisher,
         "delivered": f'{large}<circle r="1"/>',
+        "missed": f'{large}<circle r="1"/>',
         "root": '<rect x="-1.2" y="-1.2" width="2.4" height="2.4"/>',
     }.get(role, '<circle r="1"/>')
     return f'<g class="{role}" transform="translate({point[0]} {point[1]}) scale({radius})">{shape}</g>'

@@ -155,13 +155,12 @@ def of_ring(run: Run, publication: Publication | None) -> Thumbnail:
 
 def _symbols(columns: Mapping[str, Sequence[int]], publication: Publication | None) -> list[Symbol]:
     """Return the symbol of each node, according to its state and its role in the publication."""
+    subscribers = publication.expected | publication.out_of_reach if publication else ()
 
     def symbol(v: int, flags: int) -> Symbol:
         """Return the symbol of node `v`, given the bits of its status in `flags`."""
-        role = role_of(v, flags, publication)
-        # A subscriber that had received the publication would have the role "delivered".
-        if role == "subscriber" and publication and v in publication.expected | publication.out_of_reach:
-            return "missed"
+        # A subscriber that has received the publication gets the role "delivered" instead of "missed".
+        role = role_of(v, flags, publication, subscribers)
         if role != "root" and role != "forwards":
             return role
         # Beside a route, the marks of wrong variables would only distract.

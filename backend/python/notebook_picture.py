@@ -1,32 +1,36 @@
 """Draws a run for a notebook, as an SVG picture with its own colours, a caption and a legend."""
 
 from html import escape
-from itertools import accumulate
+from textwrap import wrap
 
 from backend._export import picture
 from backend.python.played import Played
 from engine.documents.field_types import is_printable
+from engine.run._measure.delivery_states import DeliveryState, states
 
 MOST_NODES = 3_000
 MOST_LABELS = 60
 MOST_CHARACTERS = 72
 """The maximum length of a line of the caption."""
 HEAD, FOOT = 44, 40
+_LINE = 18
+"""The height of a further line of the caption or the legend."""
 LEGEND = {
     "publisher": "publishes",
     "publisher-subscriber": "publishes, subscribes",
     "delivered": "got it",
+    "missed": "missed it",
     "subscriber": "subscribes",
     "sender": "broadcast",
     "root": "root",
-    "failed": "failed",
+    "failed": "switched off",
 }
 # The colours of the web UI. The picture has its own background, since a notebook's theme need not be the system's.
 STYLE = """
-.ringcast{--panel:#fff;--line:#c9c3b5;--ink:#15171c;--soft:#474b54;--pub:#ce0f57;--tree:#2a2d34;
+.ringcast{--panel:#fff;--line:#c9c3b5;--ink:#15171c;--soft:#474b54;--pub:#ce0f57;--tree:#2a2d34;--miss:#8a5200;--halo:#fdf0cf;
 fill:none;stroke-linecap:round;stroke-linejoin:round;font:12px system-ui,sans-serif;max-width:100%;height:auto}
 @media(prefers-color-scheme:dark){
-.ringcast{--panel:#161a21;--line:#3d4552;--ink:#f0f2f5;--soft:#bac0cb;--pub:#ff6a9f;--tree:#c3c9d3}}
+.ringcast{--panel:#161a21;--line:#3d4552;--ink:#f0f2f5;--soft:#bac0cb;--pub:#ff6a9f;--tree:#c3c9d3;--miss:#ffcb63;--halo:#3a2c0c}}
 .ringcast .panel{fill:var(--panel);stroke:var(--line)}
 .ringcast .link{stroke:var(--line)}
 .ringcast .tree,.ringcast .scale{stroke:var(--tree);stroke-width:1.2}
@@ -39,6 +43,8 @@ fill:none;stroke-linecap:round;stroke-linejoin:round;font:12px system-ui,sans-se
 .ringcast .publisher :last-child,.ringcast .delivered :last-child{fill:var(--pub);stroke:none}
 .ringcast g.publisher-subscriber{fill:var(--ink);stroke:var(--pub)}
 .ringcast .publisher-subscriber :last-child{fill:var(--panel);stroke:none}
+.ringcast g.missed{fill:var(--halo);stroke:var(--miss);stroke-dasharray:.6}
+.ringcast .missed :last-child{fill:var(--ink);stroke:none}
 .ringcast .failed circle{stroke-dasharray:.6}
 .ringcast text{fill:var(--soft)}
 .ringcast .title{fill:var(--ink);font-size:14px;font-weight:600}
@@ -54,7 +60,9 @@ def svg(played: Played) -> str | None:
     publication = run.publications[-1] if run.publications else None
     run.simulation.list_sends(run.publications[-1:])
     points = picture.fitted(*played.coordinates)
-    shapes = picture.shapes(run, publication, points) + picture.scale_bar(
+    outcomes = states(run, publication) if publication else {}
+    missed = {v for v, state in outcomes.items() if state is DeliveryState.MISSED}
+    shapes = picture.shapes(run, publication, points, missed) + picture.scale_bar(
         *played.coordinates, run.network.scale_m
     )
     labels = "".join(
@@ -66,25 +74,30 @@ def svg(played: Played) -> str | None:
     route_caption = (
         f" Coloured: {publication.id} on {run.channels[publication.channel]}." if publication else ""
     )
-    width, height = picture.WIDTH, HEAD + picture.HEIGHT + FOOT
+    lines = wrap(played.outcome() + route_caption, MOST_CHARACTERS)
+    caption = "".join(_text("", 16, HEAD + k * _LINE, line) for k, line in enumerate(lines))
+    top = HEAD + (len(lines) - 1) * _LINE
+    legend, last_y = _legend(shapes, top + picture.HEIGHT + FOOT - 22)
+    width, height = picture.WIDTH, last_y + 22
     return (
         f'<svg xmlns="http://www.w3.org/2000/svg" class="ringcast" role="img" width="{width}" height="{height}" '
         f'viewBox="0 0 {width} {height}"><title>{_safe(title)}</title><style>{STYLE}</style>'
         f'<rect class="panel" x=".5" y=".5" width="{width - 1}" height="{height - 1}" rx="8"/>'
-        f"{_text('title', 16, 26, title, MOST_CHARACTERS - 8)}{_text('', 16, 44, played.outcome() + route_caption)}"
-        f'<g transform="translate(0 {HEAD})">{shapes}{labels}</g>{_legend(shapes, height - 22)}</svg>'
+        f"{_text('title', 16, 26, title, MOST_CHARACTERS - 8)}{caption}"
+        f'<g transform="translate(0 {top})">{shapes}{labels}</g>{legend}</svg>'
     )
 
 
-def _legend(shapes: str, y: int) -> str:
-    """Return the SVG of a legend at height `y`, for the node symbols that occur in `shapes`."""
-    roles = [role for role in LEGEND if f'class="{role}"' in shapes]
-    # A letter is about 6 pixels wide.
-    lefts = accumulate((36 + 6 * len(LEGEND[role]) for role in roles), initial=22)
-    return "".join(
-        picture.node(role, (x, y), 5) + _text("", x + 14, y + 4, LEGEND[role])
-        for role, x in zip(roles, lefts, strict=False)
-    )
+def _legend(shapes: str, y: int) -> tuple[str, int]:
+    """Return the SVG of a legend for the node symbols in `shapes`, from height `y` on, and the height of its last row."""
+    entries, x = [], 22
+    for role in (role for role in LEGEND if f'class="{role}"' in shapes):
+        entry_width = 36 + 6 * len(LEGEND[role])  # a letter is about 6 pixels wide
+        if x + entry_width > picture.WIDTH:
+            x, y = 22, y + _LINE + 4
+        entries.append(picture.node(role, (x, y), 5) + _text("", x + 14, y + 4, LEGEND[role]))
+        x += entry_width
+    return "".join(entries), y
 
 
 def _text(kind: str, x: int, y: int, text: str, most: int = MOST_CHARACTERS) -> str:
