@@ -25,6 +25,8 @@
     subscribers?: readonly number[]
     /** The bar that stands out while nothing is pointed at. */
     marked?: Bar | undefined
+    /** The row that stands out instead, if no bar is marked. */
+    markedNode?: number | undefined
     /** In a card, the chart has lower rows and no legend. */
     isCompact?: boolean
     /** The charts of a comparison have one axis, which fits all their bars and the wake-ups of `air`, and one legend. */
@@ -41,6 +43,7 @@
     rest = [],
     subscribers = [],
     marked,
+    markedNode,
     isCompact,
     shared,
     children,
@@ -71,7 +74,9 @@
   let chosen = $derived<Spot | null>((void rows, null))
   const spot = $derived(hovered ?? chosen)
   const on = $derived(spot ? spot.bar : marked)
-  const lit = $derived(isCompact && !spot ? [] : on ? [on.node, ...partnersOf(on, air)] : [spot?.node])
+  const lit = $derived(
+    isCompact && !spot ? [] : on ? [on.node, ...partnersOf(on, air)] : [spot?.node ?? markedNode],
+  )
 
   /** Another chart may be open, so this chart withdraws only its own moment. */
   let own: PointedMoment | null = null

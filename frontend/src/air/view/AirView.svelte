@@ -7,13 +7,13 @@
   import { theme } from '../../util/theme.svelte'
   import type { Air } from '../../wire/messages.gen'
   import AirChart from './AirChart.svelte'
-  import { MOST_ROWS, routeRows, rowsAt, withoutUnrelated } from './choice'
+  import { MOST_ROWS, preselected, routeRows, rowsAt, withoutUnrelated } from './choice'
   import type { Track } from './compared.svelte'
   import type { Spot } from './pointing'
   import { rowsOf, sendsOf, type Bar } from './rows'
   import { trainsOf } from './sleep'
   import { tellingOf } from './telling'
-  import { explain, explainSpot, omittedText } from './words'
+  import { explain, explainSpot, explainUnreached, omittedText } from './words'
 
   interface Props {
     shown: Run
@@ -65,23 +65,24 @@
     return (held = held && spot && isSame && shown.state?.playing ? held : latest)
   })
 
-  /** Until the user points, the view explains how a node lost a copy that it needed. */
-  const marked = $derived.by(() => {
-    const lacking = rows.filter(({ node, source }) => source === null && node !== air.node)
-    const losses = lacking.flatMap(({ bars }) => bars.filter(({ kind }) => kind === 'loss'))
-    return losses.find(({ node }) => node === target) ?? losses[0]
-  })
-  const markedNode = $derived(marked?.node)
+  const first = $derived(preselected(rows, air, target))
+  const marked = $derived(first?.bar)
+  const markedNode = $derived(first?.node)
+  const isOnBar = $derived(marked !== undefined)
   let scroller: HTMLElement
   $effect(() => {
-    const lane = markedNode !== undefined && scroller.querySelector<HTMLElement>('.lane.explained')
+    const lane =
+      markedNode !== undefined &&
+      scroller.querySelector<HTMLElement>(isOnBar ? '.lane.explained' : '.lane.lit')
     if (lane && !scroller.matches(':hover, :focus-within'))
       scroller.scrollTop = lane.offsetTop + 2.5 * lane.offsetHeight - scroller.clientHeight
   })
   const said = $derived(
     spot
       ? explainSpot(spot, charts.find((chart) => chart.shown === pointedRun)?.telling ?? telling)
-      : marked && explain(marked, telling),
+      : marked
+        ? explain(marked, telling)
+        : first && explainUnreached(first.node, telling),
   )
   const shared = $derived(
     charts.length > 1
@@ -114,6 +115,7 @@
       {subscribers}
       {onpick}
       marked={isOwn ? marked : undefined}
+      markedNode={isOwn ? markedNode : undefined}
       shared={shared && { ...shared, isFirst: !k }}
       onpoint={(at) => point(chart.shown, at)}
     >

@@ -1,7 +1,8 @@
 /** Chooses the rows of a large network: the route to one node, and the nodes that interfered with that route. */
 import type { World } from '../../run/model'
 import type { Air } from '../../wire/messages.gen'
-import { partnersOf, type Row } from './rows'
+import { isReceiverOff } from './lossWords'
+import { partnersOf, type Bar, type BarOf, type Row } from './rows'
 
 /** Up to this many nodes, every node has a row. */
 export const MOST_ROWS = 25
@@ -37,6 +38,25 @@ export function withoutUnrelated(rows: readonly Row[], { frames }: Air): Row[] {
     ...row,
     bars: row.bars.filter((bar) => bar.kind !== 'other' || causes.has(bar.frame)),
   }))
+}
+
+/**
+ * Returns what the view explains until the user points: how a node lost a copy that it needed. A broadcast that passes
+ * a switched-off node matters least, so a target that no frame has reached comes first, although it has no bar.
+ */
+export function preselected(
+  rows: readonly Row[],
+  air: Air,
+  target: number,
+): { node: number; bar?: Bar } | undefined {
+  const lacking = rows.filter(({ node, source }) => source === null && node !== air.node)
+  const losses = lacking.flatMap(({ bars }) => bars.filter((bar) => bar.kind === 'loss'))
+  const matters = ({ losses: [loss] }: BarOf<'loss'>): boolean =>
+    air.frames[loss.frame]?.to !== -1 || !isReceiverOff(loss, air)
+  const first = losses.find(({ node }) => node === target) ?? losses.find(matters)
+  const isUnreached = !air.left_out && lacking.some(({ node }) => node === target)
+  const bar = first ?? losses[0]
+  return bar && (!first && isUnreached ? { node: target } : { node: bar.node, bar })
 }
 
 /** Returns the wanted node that is the fewest hops from `start`, or `start` if there is none. */

@@ -69,3 +69,13 @@ test.each<[string, Rivals, Case]>([
 ])('says “%s”', (words, rivals, more) => {
   expect(said(rivals, more)).toContain(words)
 })
+
+test('says that the receiver was switched off only if the message was dropped there', () => {
+  const [attempt, drop] = [false, true].map((is_final) => loss({ reason: 'dead-node', is_final }))
+  const reason = (...losses: AirLoss[]): string =>
+    explainLoss(losses[0]!, { air: airWith({ frames: [frame(0, 0)], losses }), names: [], listens: true })
+      .text
+  expect(reason(drop!)).toBe('because it was switched off.')
+  expect(reason(attempt!, drop!)).toBe('because it was switched off.')
+  expect(reason(attempt!)).toBe('because a node was switched off.')
+})

@@ -3,7 +3,7 @@
  * pick the frame out. The rules are those of `engine/core/_medium`, and a sentence claims only what the record shows.
  */
 import { sumBy } from '../../util/lists'
-import type { AirFrame, AirLoss, AirRival } from '../../wire/messages.gen'
+import type { Air, AirFrame, AirLoss, AirRival } from '../../wire/messages.gen'
 import { spanText } from './axis'
 import { isAck } from './rows'
 import { begin, who, type Said, type Telling } from './telling'
@@ -127,6 +127,14 @@ const CAUSES: Readonly<Record<string, string>> = {
   'too-long': 'because it is too long for this radio.',
 }
 
+/**
+ * Whether the node that lost a frame was itself switched off. A frame that breaks off because its sender fails has the
+ * same reason, and so has a missing ACK, but neither leads to the drop of a message.
+ */
+export const isReceiverOff = ({ node, sender, reason }: AirLoss, { losses }: Air): boolean =>
+  reason === 'dead-node' &&
+  losses.some((one) => one.is_final && one.reason === reason && one.node === node && one.sender === sender)
+
 export function explainLoss(loss: AirLoss, telling: Telling): Said {
   const [lost, sender] = [telling.air.frames[loss.frame], who(telling, loss.sender)]
   const text =
@@ -136,5 +144,6 @@ export function explainLoss(loss: AirLoss, telling: Telling): Said {
   if (!lost) return { lead: `${sender} drops its frame,`, text }
   const what = `the ${isAck(lost) ? 'ACK' : 'frame'} from ${sender}`
   if (loss.reason === 'collision') return collision(loss, lost, what, telling)
-  return { lead: `${who(telling, loss.node)} misses ${what},`, text }
+  const lead = `${who(telling, loss.node)} misses ${what},`
+  return { lead, text: isReceiverOff(loss, telling.air) ? 'because it was switched off.' : text }
 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { airWith, FLOOD, frame, loss } from './airFixture'
 import { axisOf, boxOf } from './axis'
-import { routeRows, withoutUnrelated } from './choice'
+import { preselected, routeRows, withEmpty, withoutUnrelated } from './choice'
 import { barAfterKey, spotAt, spotOn } from './pointing'
 import { rowsOf, type Row } from './rows'
 import { rowText } from './words'
@@ -81,4 +81,20 @@ test('the pointer and the keys find a collision, and the keys reach every bar', 
   const starts = [null, ...bars.slice(0, -1).map((bar) => spotOn(bar, FLOOD.frames))]
   expect(starts.map((from) => barAfterKey(rows, from, 'ArrowRight'))).toEqual(bars)
   expect(barAfterKey(rows, null, 'Tab')).toBeUndefined()
+})
+
+test('a real miss is preselected before a broadcast that passes a switched-off node', () => {
+  const off = loss({ node: 6, reason: 'dead-node' })
+  function chosen(losses: typeof FLOOD.losses, target: number, frames = FLOOD.frames): unknown[] {
+    const air = { ...FLOOD, frames, losses }
+    const found = preselected(withEmpty(rowsOf(air), [8]), air, target)
+    return [found?.node, found?.bar?.kind]
+  }
+  expect(chosen([off, ...FLOOD.losses], 8)).toEqual([3, 'loss'])
+  expect(chosen([off], 8)).toEqual([8, undefined])
+  // The user has selected the switched-off node, or the target has its copy.
+  expect(chosen([off, ...FLOOD.losses], 6)).toEqual([6, 'loss'])
+  expect(chosen([off], 1)).toEqual([6, 'loss'])
+  // A unicast to a switched-off node ends a route.
+  expect(chosen([off], 8, FLOOD.frames.with(0, frame(0, 0, { to: 6 })))).toEqual([6, 'loss'])
 })

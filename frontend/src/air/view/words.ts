@@ -135,6 +135,11 @@ export function explain(bar: Bar, telling: Telling, t?: number): Said {
   return { lead: begin(lead), text }
 }
 
+export const explainUnreached = (node: number, telling: Telling): Said => ({
+  lead: begin(`${who(telling, node)} has no copy,`),
+  text: 'because no frame of this publication has reached it.',
+})
+
 export function explainSpot({ bar, t }: Spot, telling: Telling): Said {
   if (bar) return explain(bar, telling, t)
   const senders = telling.air.frames
