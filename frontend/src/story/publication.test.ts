@@ -48,6 +48,30 @@ describe('the text about a publication', () => {
     [published(0, 0, { out_of_reach: ['a'] }), 'it had no subscriber in reach'],
   ])('states its outcome (%#)', (p, text) => expect(told(p)).toBe(text))
 
+  it.each([
+    [5, 4, 6, 'it reached all 4 subscribers in reach with 38 transmissions, and also n4, but not n5'],
+    [4, 2, 4, 'it reached both subscribers in reach with 38 transmissions, and also n2 and n3'],
+    [
+      7,
+      4,
+      11,
+      'it reached all 4 subscribers in reach with 38 transmissions, and also 3 more, but not 4 others',
+    ],
+    [1, 0, 1, 'it had no subscriber in reach, yet it reached n0'],
+  ])('adds the deliveries out of reach (%i got it, %i of %i in reach)', (got, of, all, text) => {
+    const out_of_reach = Array.from({ length: all - of }, (_, v) => `n${of + v}`)
+    expect(told(published(got, of, { out_of_reach }))).toBe(text)
+  })
+
+  it('does not count a subscriber that got it among those that did not', () => {
+    const p = published(0, 3, { out_of_reach: ['a', 'b'], delivered: { a: { t: 61, hops: 1 } } })
+    expect([told(p), ...details(p)]).toEqual([
+      'all 3 subscribers in reach missed it',
+      '1 subscriber was out of reach of the publication.',
+      'The publication also reached 1 other node.',
+    ])
+  })
+
   it('counts the subscribers that failed while it was in transit', () => {
     const p = published(1, 3, { on_its_way: ['n1', 'n2', 'x'], final: false })
     expect(details(p, 'n0', 'x')).toEqual([])
@@ -60,7 +84,7 @@ describe('the text about a publication', () => {
   })
 
   it('counts the subscribers that were out of reach separately', () => {
-    const p = published(2, 1, { out_of_reach: ['n1'] })
+    const p = published(2, 1, { out_of_reach: ['a'] })
     expect([told(p), ...details(p)]).toEqual([
       'it reached its only subscriber in reach with 38 transmissions',
       '1 subscriber was out of reach of the publication.',

@@ -1,8 +1,8 @@
 /** Words the outcome of a publication. A count that may still grow is in the present perfect, or says "so far". */
-import { isTraced, outcomeOf, soFar } from '../run/measures/outcome'
+import { isTraced, outcomeOf, reachedAnyway, soFar } from '../run/measures/outcome'
 import { count, plural, secondsText } from '../util/format'
 import type { Publication } from '../wire/messages.gen'
-import { missedBy } from '../run/measures/misses'
+import { missedBy, withoutCopy } from '../run/measures/misses'
 import { nodeList, nodeWords, say, type Name, type Words } from './words'
 
 const MOST_NAMED = 2
@@ -12,6 +12,14 @@ const transmissions = (p: Publication): string => plural(p.messages, 'transmissi
 
 const everySubscriber = (k: number, noun: string): string =>
   k === 1 ? `its only ${noun}` : k === 2 ? `both ${noun}s` : `all ${plural(k, noun)}`
+
+/** Words the subscribers out of reach that got the publication, and then those that did not. */
+function beyondReach(p: Publication, name: Name): Words {
+  const who = (ids: readonly string[], more: string): string | Words =>
+    ids.length > MOST_NAMED ? `${count(ids.length)} ${more}` : nodeList(ids, name)
+  const left = withoutCopy(p, p.out_of_reach)
+  return say`${who(reachedAnyway(p), 'more')}${left.length ? say`, but not ${who(left, 'others')}` : ''}`
+}
 
 interface Circumstances {
   /** The viewer has published it. */
@@ -28,22 +36,25 @@ export function publicationClause(p: Publication, name: Name, { own, earlier }: 
   const { expected, arrived, onItsWay, kept } = outcomeOf(p)
   const missed = missedBy(p)
   const inReach = p.out_of_reach.length ? ' in reach' : ''
+  const hasMore = reachedAnyway(p).length > 0
+  const also = hasMore ? say`, and also ${beyondReach(p, name)}` : ''
   if (missed.length > MOST_NAMED) {
     const who =
       missed.length < expected ? `${count(missed.length)} of ${count(expected)}` : `all ${count(expected)}`
-    return say`${who} ${noun}s ${onItsWay + kept ? 'have ' : ''}missed ${it}`
+    return say`${who} ${noun}s${hasMore ? inReach : ''} ${onItsWay + kept ? 'have ' : ''}missed ${it}`
   }
   if (missed.length) return say`${nodeList(missed, name)} missed ${it}`
   if (p.duplicates) {
     const duplicates = plural(p.duplicates, 'duplicate delivery', 'duplicate deliveries')
     return say`${it} ${p.final ? 'caused' : 'has caused'} ${soFar(duplicates, p.final)}`
   }
-  if (!expected) return say`${it} had no ${noun}${inReach}`
+  if (!expected)
+    return say`${it} had no ${noun}${inReach}${hasMore ? say`, yet it reached ${beyondReach(p, name)}` : ''}`
   if (arrived === expected)
     return p.final && isTraced(p)
-      ? say`${it} reached ${everySubscriber(expected, noun)}${inReach} with ${transmissions(p)}`
-      : say`${it} has reached ${everySubscriber(expected, noun)}${inReach}`
-  if (arrived) return say`${it} has reached ${count(arrived)} of ${plural(expected, noun)}${inReach}`
+      ? say`${it} reached ${everySubscriber(expected, noun)}${inReach} with ${transmissions(p)}${also}`
+      : say`${it} has reached ${everySubscriber(expected, noun)}${inReach}${also}`
+  if (arrived) return say`${it} has reached ${count(arrived)} of ${plural(expected, noun)}${inReach}${also}`
   return onItsWay ? say`${it} is on its way` : say`${it} is kept for ${subscribers(kept)}`
 }
 
@@ -52,7 +63,7 @@ export function publicationDetails(p: Publication, hasFailed: (id: string) => bo
   const { arrived, kept } = outcomeOf(p)
   const failed = outcomeOf({ ...p, on_its_way: p.on_its_way.filter(hasFailed) }).onItsWay
   const [others, waiting] = [Object.keys(p.delivered).length - arrived, p.kept.length - kept]
-  const away = p.out_of_reach.length
+  const away = p.out_of_reach.length - reachedAnyway(p).length
   const duplicates = plural(p.duplicates, 'duplicate delivery', 'duplicate deliveries')
   return [
     failed && `${subscribers(failed)} failed before the publication arrived.`,

@@ -38,7 +38,8 @@ const NAMES = { name: (id: string) => id, world: { ids: [], names: [] }, events:
 function factsOf(end: Reported, t: number) {
   const times = end.expected.flatMap((id) => end.delivered[id]?.t ?? [])
   const [due, got, all] = [end.expected.length, times.length, Object.keys(end.delivered).length]
-  return { ...end, due, got, all, lost: due - got, had: times.filter((at) => at <= t + 1e-9).length }
+  const away = end.out_of_reach.filter((id) => (end.delivered[id]?.t ?? Infinity) > t + 1e-9).length
+  return { ...end, away, due, got, all, lost: due - got, had: times.filter((at) => at <= t + 1e-9).length }
 }
 type Facts = ReturnType<typeof factsOf>
 
@@ -75,7 +76,9 @@ const CLAIMS: [RegExp, (f: Facts, a: number, b: number) => boolean][] = [
   [/Why did the only subscriber miss it/, (f) => f.lost === 1 && f.due === 1],
   [/(?:on its way to|kept for) all (\d+)/, (f, a) => a === f.due && f.had === 0],
   [/(\d+) subscribers? missed it/, (f, a) => a <= f.lost],
-  [/(\d+) subscribers? (?:was|were) out of reach/, (f, a) => a === f.out_of_reach.length],
+  [/(\d+) subscribers? (?:was|were) out of reach/, (f, a) => a === f.away],
+  [/(?:and also|yet it reached) (\d+) more/, (f, a) => a === f.out_of_reach.length - f.away],
+  [/but not (\d+) others/, (f, a) => a <= f.away],
   [/kept for (\d+) subscribers? out of reach/, (f, a) => a <= f.out_of_reach.length],
   [/(?:on its way to|kept for) (\d+) of (\d+)/, (f, a, b) => a <= f.due - f.had && b === f.due],
   [/(?:on its way to|kept for) (\d+)/, (f, a) => a <= f.due - f.had],
@@ -90,6 +93,7 @@ const CLAIMS: [RegExp, (f: Facts, a: number, b: number) => boolean][] = [
 function isTrue(text: string, facts: Facts): boolean {
   // No count includes the publisher, so "other subscribers" makes the same claim as "subscribers".
   let rest = text.replaceAll(/\bp\d+|(?<=\d),(?=\d)|(?<!also reached \d+) other(?= subscriber)/g, '')
+  rest = rest.replace(/ in reach(?= (?:have )?missed)/, '')
   for (const [wording, holds] of CLAIMS) {
     const found = wording.exec(rest)
     if (found && !holds(facts, Number(found[1]), Number(found[2]))) return false

@@ -2,7 +2,7 @@
 import type { LegendEntry, Part } from '../../canvas/glyphs'
 import { shape } from '../../canvas/shapes'
 import { lossIcon } from '../../canvas/sketch/sketch'
-import { outcomeOf } from '../../run/measures/outcome'
+import { outcomeOf, reachedAnyway } from '../../run/measures/outcome'
 import { count, plural } from '../../util/format'
 import type { Air, AirFrame, Publication } from '../../wire/messages.gen'
 import { spreadOf } from '../spread'
@@ -80,11 +80,13 @@ export function spreadText(air: Air, p: Publication, t: number): string {
   if (air.left_out) return `At least ${sent}.`
   const { arrived, expected, missed } = outcomeOf(p)
   const inReach = p.out_of_reach.length ? ' in reach' : ''
+  const more = reachedAnyway(p).length
+  const also = more ? `, and also ${count(more)} more` : ''
   return (
     (silent.size ? `${sent}, and ${count(silent.size)} ${have(silent.size)}stayed silent.` : `${sent}.`) +
     // Without a miss, the sentence above has this count.
     (missed && arrived
-      ? ` It ${have(1)}reached ${count(arrived)} of ${plural(expected, 'subscriber')}${inReach}.`
+      ? ` It ${have(1)}reached ${count(arrived)} of ${plural(expected, 'subscriber')}${inReach}${also}.`
       : '')
   )
 }

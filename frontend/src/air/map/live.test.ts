@@ -160,5 +160,7 @@ it('words who has sent a publication', () => {
   expect(spreadText(AIR, p, 9)).toBe('2 nodes sent it, and 1 stayed silent. It reached 1 of 2 subscribers.')
   expect(spreadText(AIR, { ...p, final: false, on_its_way: ['d'] }, 2)).toBe('1 node has sent it.')
   expect(spreadText(AIR, { ...p, out_of_reach: ['c'] }, 9)).toContain('1 of 2 subscribers in reach.')
+  const beyond = { ...p, out_of_reach: ['c'], delivered: { ...p.delivered, c: { t: 3, hops: 1 } } }
+  expect(spreadText(AIR, beyond, 9)).toContain('1 of 2 subscribers in reach, and also 1 more.')
   expect(spreadText({ ...AIR, left_out: 3 }, p, 9)).toBe('At least 2 nodes sent it.')
 })
