@@ -1,7 +1,7 @@
 <!-- Shows the marks of a presenter, a lesson or a poll above the main picture. -->
 <script lang="ts">
   import type { Picture } from '../canvas/picture'
-  import { outcomeOf } from '../run/measures/outcome'
+  import { leavesOut } from '../run/measures/misses'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
@@ -11,10 +11,10 @@
 
   let { view }: { view: Picture } = $props()
 
-  /** The marks are mounted at the first miss, and then stay, because they remember when the start-up ended. */
+  /** The marks are mounted for the first halo, and then stay, because they remember when the start-up ended. */
   let hasMissed = false
   const hasMisses = $derived(
-    (hasMissed ||= comparison.runs.some(({ publications }) => publications.some((p) => outcomeOf(p).missed))),
+    (hasMissed ||= comparison.runs.some(({ publications }) => publications.some(leavesOut))),
   )
 </script>
 

@@ -3,7 +3,13 @@
 import { expect, it } from 'vitest'
 import { boxAround } from '../canvas/room'
 import type { Publication } from '../wire/messages.gen'
-import { hasSubscriptions, inButtonOrder, missedSubscribers, withoutCopy } from '../run/measures/misses'
+import {
+  hasSubscriptions,
+  inButtonOrder,
+  leavesOut,
+  missedSubscribers,
+  withoutCopy,
+} from '../run/measures/misses'
 import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
 const published = (number: number, t: number, got: string[], on_its_way: string[] = []): Publication =>
@@ -19,6 +25,15 @@ const published = (number: number, t: number, got: string[], on_its_way: string[
 it('does not mark a subscriber out of reach that has got the publication, or still will', () => {
   const p = { ...published(1, 10, ['served'], ['awaiting']), kept: ['roaming'] }
   expect(withoutCopy(p, ['served', 'awaiting', 'roaming', 'isolated'])).toEqual(['isolated'])
+})
+
+it.each([
+  [['a', 'b'], [], false],
+  [['a'], [], true],
+  [['a', 'b'], ['isolated'], true],
+  [['a', 'b', 'served'], ['served'], false],
+])('with deliveries to %j and %j out of reach, the need for a halo is %s', (got, out_of_reach, isNeeded) => {
+  expect(leavesOut({ ...published(1, 10, got), out_of_reach })).toBe(isNeeded)
 })
 
 it('marks each subscriber with its count of misses and its latest miss', () => {

@@ -18,6 +18,10 @@ export function missedBy(p: Publication): string[] {
   return missed
 }
 
+/** Whether a subscriber will never receive this publication, in reach or not. Such a subscriber gets a halo. */
+export const leavesOut = (p: Publication): boolean =>
+  missedBy(p).length + withoutCopy(p, p.out_of_reach).length > 0
+
 /** Whether a subscriber has received a publication that is later than `p`. */
 const isServedAfter = (p: Publication, id: string, publications: readonly Publication[]): boolean =>
   publications.some(({ number, delivered }) => number > p.number && Object.hasOwn(delivered, id))
