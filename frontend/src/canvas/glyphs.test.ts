@@ -1,6 +1,8 @@
 /** Tests the symbols of nodes, links and messages. */
 import { describe, expect, it } from 'vitest'
-import { glyph, glyphSvg } from './glyphs'
+import { glyph, glyphSvg, iconOf } from './glyphs'
+import { MEANINGS } from './legend'
+import { moved } from './shapes'
 import { type Glyph } from '../run/symbols'
 
 const NODES: Glyph[] = [
@@ -56,6 +58,18 @@ describe('symbols', () => {
     expect(svg).toContain('var(--')
     expect(svg).not.toMatch(/NaN|undefined/)
     expect(svg.match(/<path/g)?.length).toBe(glyph(name, 4).length)
+  })
+
+  it.each(Object.keys(MEANINGS) as Glyph[])('%s has no circle that leaves its icon', (name) => {
+    const reaches = iconOf(name).parts.flatMap(({ d, width = 0 }) => {
+      const [left, y, r] = /^M(\S+) (\S+)a(\S+)/.exec(d)?.slice(1).map(Number) ?? []
+      return r ? [Math.max(Math.abs(left! + r), Math.abs(y!)) + r + width / 2] : []
+    })
+    expect(Math.max(...reaches)).toBeLessThanOrEqual(8)
+  })
+
+  it('can be moved to a corner', () => {
+    expect(moved('M0 -2L2 1.5H-2zM-1 0a1 1 0 1 0 2 0', 3, -4)).toBe('M3 -6L5 -2.5H1zM2 -4a1 1 0 1 0 2 0')
   })
 
   it('with hatching do not share pattern ids on one page', () => {

@@ -1,6 +1,6 @@
 /** Defines the symbols of the pictures and the web UI as SVG path data. Each symbol is readable without colour. */
 import type { Glyph, Loss } from '../run/symbols'
-import { n, shape } from './shapes'
+import { moved, n, shape } from './shapes'
 import type { Token } from './theme'
 
 /** One stroke of a symbol. Hatched fills are amber on soft amber. */
@@ -30,6 +30,19 @@ export function lossShape(loss: Loss, r: number): string {
       return shape.wall(r)
   }
 }
+
+/** Returns the small mark of a state, which a node with its name inside has at its upper right. */
+export function cornerMark(state: 'failed' | 'corrupted' | 'wrong', size: number): Part[] {
+  if (state === 'failed')
+    return [{ d: shape.circle(1.9 * size), fill: 'paper' }, ...glyph('cross', 1.05 * size)]
+  return glyph(state, state === 'corrupted' ? 1.1 * size : size)
+}
+
+/** Returns the icon of a named node with the outline `node` and a corner mark. */
+const withMark = (node: Omit<Part, 'd'>, mark: Part[]): Part[] => [
+  { ...node, d: shape.circle(5.8, -1, 1), fill: 'paper', width: 1.1 },
+  ...mark.map((part) => ({ ...part, d: moved(part.d, 3.8, -3.8) })),
+]
 
 /** Returns the strokes of a symbol around (0, 0); `r` is the radius of a plain node in the same picture. */
 export function glyph(name: Glyph, r: number): Part[] {
@@ -84,6 +97,12 @@ export function glyph(name: Glyph, r: number): Part[] {
       return [{ d: shape.circle(r * 2.1), fill: 'paper', stroke: 'pub', width: 1.7 }]
     case 'named-publisher-subscriber':
       return [{ ...glyph('named-publisher', r)[0]!, fill: 'ink' }]
+    case 'named-wrong':
+      return withMark({ stroke: 'ink' }, cornerMark('wrong', 2.1))
+    case 'named-corrupted':
+      return withMark({ stroke: 'ink' }, cornerMark('corrupted', 1.55))
+    case 'named-failed':
+      return withMark({ stroke: 'ink-3', dash: [1.6, 2.4] }, cornerMark('failed', 2.2))
     case 'publisher-subscriber':
     case 'root-publisher-subscriber': {
       const [outline, arrow] = glyph(name === 'publisher-subscriber' ? 'publisher' : 'root-publisher', r)
@@ -280,7 +299,7 @@ export const ICON: Partial<Record<Glyph, number>> = {
   believed: 3,
   special: 3.1,
   duplicates: 2.9,
-  failed: 2.6,
+  failed: 1.9,
   corrupted: 3.1,
   pub: 6.6,
   sub: 4.3,

@@ -4,7 +4,7 @@ import type { Glyph } from '../run/symbols'
 import { isCut } from './failures'
 import type { LegendEntry } from './glyphs'
 import { LOOKS } from './map/scene'
-import { TRAIT } from './named'
+import { CORNER_STATES, TRAIT } from './named'
 import { LinkKind } from './tree'
 
 /** What each symbol means, in every picture and at every size. The nodes come first, up to `forwards`. */
@@ -18,10 +18,13 @@ export const MEANINGS = {
   'publisher-subscriber': 'publisher, also subscribes',
   'named-publisher-subscriber': 'publisher, also subscribes',
   corrupted: 'corrupted',
+  'named-corrupted': 'corrupted',
   wrong: 'wrong state',
+  'named-wrong': 'wrong state',
   learning: 'wrong in an upper layer',
   learned: 'just updated',
   failed: 'switched off',
+  'named-failed': 'switched off',
   broker: 'broker',
   special: 'has a role',
   root: 'root',
@@ -78,10 +81,13 @@ export function addNode(
   if (has('missed')) drawn.add(has('outOfReach') ? 'out-of-reach' : 'missed')
   const isPlain = !has('missed') && !isHaloed
   const parts = LOOKS[look]!.split(/(?<!publisher)-/)
-  if (!isNamed || has('failed')) {
+  if (!isNamed) {
     for (const part of parts) if (part !== 'subscriber' || isPlain) drawn.add(part)
     return
   }
+  const state = CORNER_STATES.find(has)
+  if (state) drawn.add(`named-${state}`)
+  if (state === 'failed') return
   const isBlack = has('subscriber') && !has('delivered')
   if (has('publisher')) drawn.add(isBlack ? 'named-publisher-subscriber' : 'named-publisher')
   else if (isBlack && isPlain) drawn.add('subscriber')
@@ -89,6 +95,5 @@ export function addNode(
   if (has('delivered')) drawn.add('delivered')
   else if (!isBlack && !has('publisher') && !has('root') && parts[0] !== 'broker') drawn.add('forwards')
   if (parts[0] === 'broker') drawn.add('broker')
-  if (has('corrupted') || has('wrong')) drawn.add(has('corrupted') ? 'corrupted' : 'wrong')
   if (has('waits') && !has('missed')) drawn.add('learning')
 }

@@ -1,6 +1,6 @@
 /** Paints nodes that are large enough for their names, and the halos around nodes, on the map and in the structures. */
 import { FLAG, type State } from '../run/model'
-import { glyph } from './glyphs'
+import { cornerMark } from './glyphs'
 import { paint } from './paint'
 import { setFont, stroke } from './pen'
 import { shape } from './shapes'
@@ -32,6 +32,9 @@ export const TRAIT = {
   waits: 512,
   outOfReach: 1024,
 } as const
+
+/** The states that a named node shows as a mark at its corner. Only the first state that applies is shown. */
+export const CORNER_STATES = ['failed', 'corrupted', 'wrong'] as const
 
 /** The role of a node, besides its flags. */
 export interface Standing {
@@ -178,12 +181,7 @@ export function paintNamed(
   setFont(ctx, theme, 650, Math.round(2 * font) / 2)
   ctx.fillStyle = filled ? color.paper : ink
   if (name) ctx.fillText(name, x, y + font * 0.02)
-  const size = 2.2 + r / 9
-  const badge = is('failed')
-    ? [{ d: shape.circle(1.9 * size), fill: 'paper' } as const, ...glyph('cross', 1.05 * size)]
-    : is('corrupted')
-      ? glyph('corrupted', size * 1.1)
-      : is('wrong') && glyph('wrong', size)
+  const state = CORNER_STATES.find(is)
   const corner = square ? 0.92 * r : 0.74 * r + 1
-  if (badge) paint(ctx, badge, theme, x + half - r + corner, y - corner)
+  if (state) paint(ctx, cornerMark(state, 2.2 + r / 9), theme, x + half - r + corner, y - corner)
 }

@@ -2,6 +2,13 @@
 /** Rounds a number for path data. */
 export const n = (x: number): string => String(Math.round(x * 1000) / 1000)
 
+/** Moves an outline whose only absolute commands are M, L and H. */
+export const moved = (d: string, dx: number, dy: number): string =>
+  d.replaceAll(
+    /([MLH])([-\d.]+)(?: ([-\d.]+))?/g,
+    (_, command: string, x: string, y?: string) => `${command}${n(+x + dx)}${y ? ` ${n(+y + dy)}` : ''}`,
+  )
+
 export const shape = {
   circle: (r: number, x = 0, y = 0): string =>
     `M${n(x - r)} ${n(y)}a${n(r)} ${n(r)} 0 1 0 ${n(2 * r)} 0a${n(r)} ${n(r)} 0 1 0 ${n(-2 * r)} 0z`,

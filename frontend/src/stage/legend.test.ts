@@ -261,6 +261,22 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
     expect(dashed.map(([icon]) => icon)).toEqual(icons)
   })
 
+  it.each([
+    ['switched off', 0, 'failed'],
+    ['corrupted', FLAG.alive | FLAG.corrupted, 'corrupted'],
+    ['wrong state', FLAG.alive | FLAG.anyWrong, 'wrong'],
+  ])('the icon of "%s" has a corner mark only if the node has its name inside', (text, flags, symbol) => {
+    const { view, shown, paint } = stageOf(n)
+    const { state } = shown.model
+    state.flags[6] = flags
+    state.healing.place = FLAG.anyWrong
+    view.setState(state)
+    paint()
+    expect(view.legend().filter(([, own]) => own === text)).toEqual([
+      [n === 10 ? `named-${symbol}` : symbol, text],
+    ])
+  })
+
   it('a publisher that subscribes is filled, in the legend too', () => {
     const { view, paint } = stageOf(n, undefined, [0])
     const { symbols } = paint()

@@ -28,7 +28,7 @@ export function legendOfMap({ scene, paths, broadcasts, now, speed }: Moment): L
     const key = 2 * (traits[v]! * LOOKS.length + look[v]!) + Number(isHaloed)
     if (!known.has(key)) addNode(drawn, look[v]!, traits[v]!, font > 0, isHaloed)
     known.add(key)
-    if (badge[v]! & WRONG_BADGE) drawn.add('wrong')
+    if (badge[v]! & WRONG_BADGE && !font) drawn.add('wrong')
     if (badge[v]! > WRONG_BADGE) others.add(STORED)
     if (scene.home[v] !== v) others.add(ACCESS)
     if (hasWave && state.flags[v]! & FLAG.alive && waits(state, v)) drawn.add('learning')
