@@ -59,7 +59,9 @@ test('the air view and the card of Why? explain a collision of hidden terminals 
     const legend = page.getByTestId('symbols')
     await expect
       .poll(async () =>
-        lettersOf(svg).includes(`${lettersOf((await legend.textContent()) ?? '')}Publisher:C`),
+        lettersOf(svg).includes(
+          `${lettersOf((await legend.locator('span').allTextContents()).join(''))}Publisher:C`,
+        ),
       )
       .toBe(true)
     const told = ['1 subscriber missed it: B.', 'The air after C', await said.innerText()]
@@ -72,16 +74,22 @@ test('the air view and the card of Why? explain a collision of hidden terminals 
     await closeDrawer(page)
   })
 
-  await test.step('a short legend begins with the nodes, and counts the entries that it leaves out', async () => {
+  await test.step('a short legend begins with the nodes, and its count opens all entries', async () => {
     const [legend, size] = [page.getByTestId('symbols'), page.viewportSize()!]
     await page.setViewportSize({ width: 390, height: 844 })
-    await expect(legend).toHaveAttribute('title', /lost copy/)
+    const count = legend.getByRole('button', { name: /^\+\d+ more$/ })
+    await expect(count).toBeInViewport({ ratio: 1 })
     await expect(legend.locator('span').first()).toHaveText(/^\s*subscriber/)
     await expect(legend.locator('span:visible').last()).toBeInViewport({ ratio: 1 })
     const hidden = legend.locator('span:not(:visible)')
-    await expect
-      .poll(async () => Number(await legend.getAttribute('data-more')) - (await hidden.count()))
-      .toBe(0)
+    await expect.poll(async () => parseInt(await count.innerText()) - (await hidden.count())).toBe(0)
+    await count.click()
+    const all = page.getByRole('dialog', { name: 'Legend' })
+    await expect(all.getByRole('listitem')).toHaveText(await legend.locator('span').allTextContents())
+    await expect(all.getByText('lost copy')).toBeInViewport({ ratio: 1 })
+    expect(await violations(page)).toEqual([])
+    await page.keyboard.press('Escape')
+    await expect(count).toBeFocused()
     await page.setViewportSize(size)
   })
 

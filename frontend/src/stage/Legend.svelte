@@ -7,6 +7,8 @@
   import { isFleeting, legendOf } from '../state/legend'
   import { shownMaps } from '../state/picture.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
+  import Popover from '../ui/Popover.svelte'
+  import { media } from '../util/media.svelte'
 
   /** The pause between two readings of the pictures, ms. */
   const READ_MS = 120
@@ -35,11 +37,13 @@
   )
 
   /** The room for the count of the entries that are left out, em. */
-  const COUNT_EM = 4.5
+  const COUNT_EM = 5.25
 
   let width = $state(0)
   let fitting = $state(Infinity)
   const leftOut = $derived(used.slice(fitting).map(([, label]) => label))
+  /** A touch screen has no tooltips, so its count is a button. A wide window has too many controls for a further button. */
+  const opens = $derived(media.touch || media.compact)
 
   /** Counts the entries that fit into one line, because the row keeps its height. */
   function fit(row: HTMLElement): void {
@@ -47,7 +51,10 @@
     const { paddingLeft, columnGap, fontSize } = getComputedStyle(row)
     const [room, gap] = [width - 2 * parseFloat(paddingLeft), parseFloat(columnGap)]
     let end = -gap
-    const ends = Array.from(row.children, (entry) => (end += gap + entry.getBoundingClientRect().width))
+    const ends = Array.from(
+      row.querySelectorAll(':scope > span'),
+      (entry) => (end += gap + entry.getBoundingClientRect().width),
+    )
     const most = end <= room ? room : room - gap - COUNT_EM * parseFloat(fontSize)
     fitting = ends.filter((one) => one <= most).length
   }
@@ -56,7 +63,7 @@
 <div
   class="key"
   data-testid="symbols"
-  data-more={leftOut.length || null}
+  data-more={(!opens && leftOut.length) || null}
   title={leftOut.length ? `Also drawn: ${leftOut.join('; ')}. A saved picture lists all symbols.` : null}
   bind:clientWidth={width}
   {@attach fit}
@@ -64,6 +71,16 @@
   {#each used as [glyph, label], k (label)}<span class={{ out: k >= fitting }}>
       <GlyphIcon name={glyph} size={16} />{label}
     </span>{/each}
+  {#if opens && leftOut.length}
+    <Popover label="Legend" floats buttonClass="link">
+      {#snippet button()}+{leftOut.length} more{/snippet}
+      <ul>
+        {#each used as [glyph, label] (label)}<li class="flex-row">
+            <GlyphIcon name={glyph} size={16} />{label}
+          </li>{/each}
+      </ul>
+    </Popover>
+  {/if}
 </div>
 
 <style>
@@ -80,7 +97,8 @@
     color: var(--ink-2);
   }
   .key > span,
-  .key::after {
+  .key::after,
+  .key :global(button) {
     display: inline-flex;
     align-items: center;
     gap: 6px;
@@ -89,6 +107,9 @@
   }
   .key[data-more]::after {
     content: '+' attr(data-more) ' more';
+  }
+  li + li {
+    margin-top: 6px;
   }
   /* It keeps its width, so that it can be measured. */
   .out {

@@ -10,6 +10,7 @@ class Media {
   low = $state(false)
   /** The code, the stage and the drawer fit side by side. */
   wide = $state(false)
+  touch = $state(false)
 
   constructor() {
     this.follow('(max-width: 640px)', (is) => (this.phone = is))
@@ -17,6 +18,7 @@ class Media {
     this.follow('(max-height: 499px)', (is) => (this.flat = is && !embedding))
     this.follow('(max-height: 760px)', (is) => (this.low = is))
     this.follow('(min-width: 1280px)', (is) => (this.wide = is))
+    this.follow('(any-pointer: coarse)', (is) => (this.touch = is))
   }
 
   private follow(query: string, set: (matches: boolean) => void): void {
