@@ -55,10 +55,9 @@ export function drawingOf(
     ...marksOf(outcome.kept, 'kept for later'),
     ...marksOf(outcome.on_its_way, 'delayed'),
   ]
-  const route = new Set(outcome.hops.filter((hop) => hop.on_route).map((hop) => hop.receiver))
   const haloed = new Set(Object.keys(outcome.delivered).map((id) => shown.indexOf(id)))
   const onMap = hasBroadcast(outcome.air)
-    ? new FloodSketch(floodOf(outcome.air), { isHypothetical: true, route, haloed })
+    ? new FloodSketch(floodOf(outcome.air), { isHypothetical: true, haloed })
     : undefined
   const gets = Object.entries(outcome.delivered).map(([id, { hops }], _, all): NodeMark => {
     const text = onMap || hops === null || all.length > FEW_SUBSCRIBERS ? '' : `after ${plural(hops, 'hop')}`

@@ -5,6 +5,8 @@ import { FakeBrowser } from '../canvas/browserFixture'
 import { iconOf } from '../canvas/glyphs'
 import { TopologyView } from '../canvas/map'
 import { apart } from '../canvas/overlay/curve'
+import { SvgContext } from '../canvas/svg'
+import { readTheme } from '../canvas/theme'
 import { drawingOf } from '../preview/drawing'
 import { createFlights, createState, FLAG, LINK, pushFlight } from '../run/model'
 import type { Run } from '../run/run.svelte'
@@ -33,6 +35,8 @@ const SEEN: Record<string, string[]> = {
   'would send': ['arcs'],
   'would send, in this order': ['arcs', 'ordinal'],
   'first copy': ['arrow'],
+  // These arrows differ only in their width, which has its own test.
+  'on the route': [],
   'lost copy': ['amber arrow'],
   'would be lost': ['amber arrow'],
   'lost in a collision': ['collision sign'],
@@ -216,6 +220,24 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
     for (const v of at('amber halo', 'pink halo')) symbols.get('black node')?.delete(v)
     if (!symbols.get('black node')?.size) symbols.delete('black node')
     expect(expected.toSorted()).toEqual([...symbols.keys()].sort())
+  })
+
+  // Nodes 1, 2 and 3 pass the publication on. The route of Why? goes on to the silent node 4.
+  it.each([
+    ['a flood', 3, false],
+    ['a previewed flood', 3, false],
+    ['Why? for a flood', 4, true],
+  ])('%s has %i wide arrows, and the legend says if they mark a route', (name, wide, isRoute) => {
+    const stage = stageOf(n)
+    DRAWINGS[name]!(stage)
+    stage.paint()
+    const ctx = new SvgContext(1200, 640)
+    stage.view.draw(ctx as unknown as CanvasRenderingContext2D)
+    const strong = new RegExp(
+      `d="((?:M[^A-Z"]*Q[^A-Z"]*)+)" fill="none" stroke="${readTheme(null).color.pub}"`,
+    )
+    expect(strong.exec(ctx.finish(''))?.[1]!.match(/Q/g)).toHaveLength(wide)
+    expect(legendOf([[stage.view, stage.shown]]).some(([, text]) => text === 'on the route')).toBe(isRoute)
   })
 
   it('Why? writes "waits" and "silent" only beside the nodes that it mentions', () => {

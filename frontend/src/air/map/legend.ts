@@ -9,8 +9,13 @@ import { spreadOf } from '../spread'
 import { INSTANT_S, reasonOf, type Flood } from './flood'
 
 const ARCS = 'M5.4 -3.4q1.8 3.4 0 6.8M8 -5q2.6 5 0 10M-5.4 -3.4q-1.8 3.4 0 6.8M-8 -5q-2.6 5 0 10'
-const arrow = (ink: 'pub' | 'wrong-ink' | 'ink-2', tail: number, dash: number[] = []): Part[] => [
-  { d: `M${tail} 0H4`, stroke: ink, width: 1.6, dash },
+const arrow = (
+  ink: 'pub' | 'wrong-ink' | 'ink-2',
+  tail: number,
+  dash: number[] = [],
+  width = 1.6,
+): Part[] => [
+  { d: `M${tail} 0H4`, stroke: ink, width, dash },
   { d: 'M10 0L2 3.8L4 0L2 -3.8z', fill: ink },
 ]
 const RINGS = [2.4, 5, 7.5].map((r) => shape.circle(r)).join('')
@@ -25,6 +30,7 @@ export const FLOOD_SYMBOLS = {
     { d: shape.circle(2.4), fill: 'pub' },
   ],
   copy: arrow('pub', -9),
+  routeCopy: arrow('pub', -9, [], 3),
   possibleCopy: arrow('pub', -9, [3, 4]),
   lost: arrow('wrong-ink', -3),
   rival: arrow('ink-2', -7, [2, 3.5]),
@@ -46,7 +52,7 @@ interface PaintedFlood {
   flood: Flood
   style: { onAir?: readonly AirFrame[] }
   isHypothetical: boolean
-  has: Record<'arcs' | 'ranks' | 'copies' | 'unicasts' | 'losses' | 'rivals', boolean>
+  has: Record<'arcs' | 'ranks' | 'copies' | 'route' | 'unicasts' | 'losses' | 'rivals', boolean>
   signed: readonly number[]
 }
 
@@ -59,6 +65,7 @@ export function legendOf(
   const entries: [...LegendEntry, isDrawn: boolean][] = [
     [FLOOD_SYMBOLS.arcs, has.ranks ? `${sent}, in this order` : sent, has.arcs],
     [FLOOD_SYMBOLS[isHypothetical ? 'possibleCopy' : 'copy'], 'first copy', has.copies],
+    [FLOOD_SYMBOLS.routeCopy, 'on the route', has.route],
     [isHypothetical ? 'possible-route' : 'route', 'unicast hop', has.unicasts],
     [FLOOD_SYMBOLS.lost, isHypothetical ? 'would be lost' : 'lost copy', has.losses],
     [FLOOD_SYMBOLS.rival, 'other traffic', has.rivals],

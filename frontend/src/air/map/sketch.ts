@@ -5,9 +5,9 @@ import { haloOf, isInSight, reachOf, type Scene } from '../../canvas/map/scene'
 import { trailWidth } from '../../canvas/map/traffic'
 import { TRAIT } from '../../canvas/named'
 import { along, straight, trace, type Curve } from '../../canvas/overlay/curve'
-import { stroke, strokeCurves } from '../../canvas/pen'
+import { stroke } from '../../canvas/pen'
 import { boxAround } from '../../canvas/room'
-import { bandWidth, paintRoute, pale } from '../../canvas/sketch/route'
+import { paintRoute } from '../../canvas/sketch/route'
 import type { Sheet, Sketch, SketchHop } from '../../canvas/sketch/types'
 import { fade, mix } from '../../canvas/theme'
 import type { Box } from '../../util/box'
@@ -28,7 +28,7 @@ export interface FloodStyle {
   isHypothetical?: boolean
   /** The map shows the network after the flood, so nothing is drawn on what has failed since. */
   isLive?: boolean
-  /** The nodes whose first copies get strong arrows. By default, these are the senders. */
+  /** The nodes on the route that is explained. Their first copies get the wide arrows instead of the senders' copies. */
   route?: ReadonlySet<number>
   /** The nodes around which the caller paints halos, and the silent node that the caller labels. */
   haloed?: ReadonlySet<number>
@@ -65,7 +65,15 @@ export class FloodSketch implements Sketch {
   /** The nodes whose losses have a symbol instead of words. */
   signed: number[] = []
   /** Which marks the latest painting has. */
-  has = { arcs: false, ranks: false, copies: false, unicasts: false, losses: false, rivals: false }
+  has = {
+    arcs: false,
+    ranks: false,
+    copies: false,
+    route: false,
+    unicasts: false,
+    losses: false,
+    rivals: false,
+  }
   private saysSilent = true
   private visible: number[] = []
   private arrows: Curve[] = []
@@ -108,7 +116,7 @@ export class FloodSketch implements Sketch {
     }
     paintRings(ctx, scene, onAir)
     this.paintUnicasts(ctx, sheet, scene)
-    this.paintCopies(ctx, sheet, scene)
+    this.paintCopies(ctx, scene)
     this.paintStubs(ctx, scene)
     ctx.globalAlpha = 1
   }
@@ -139,7 +147,7 @@ export class FloodSketch implements Sketch {
     stroke(ctx, scene.theme.color.pub, trailWidth(scene))
   }
 
-  private paintCopies(ctx: CanvasRenderingContext2D, sheet: Sheet, scene: Scene): void {
+  private paintCopies(ctx: CanvasRenderingContext2D, scene: Scene): void {
     const { flood, isWorded, isHypothetical } = this
     const { route = flood.ranks, repetition } = this.style
     const { theme, r } = scene
@@ -158,11 +166,11 @@ export class FloodSketch implements Sketch {
     const width = isWorded ? 1.4 + r / 11 : this.style.route ? 2 : r < 3 ? 1 : 1.4
     const head = isWorded ? 7 + 0.45 * r : r < 2 ? 0 : 3 + r
     const dash = isHypothetical ? [6, 4] : undefined
-    if (isHypothetical) strokeCurves(ctx, strong, pale(theme, 'pub'), bandWidth(sheet))
     paintArrows(ctx, thin, mix(pub, paper, 0.3), Math.max(1, width / 2), 0.75 * head, dash)
-    paintArrows(ctx, strong, pub, isHypothetical ? 0.75 * width : width, head, dash)
+    paintArrows(ctx, strong, pub, width, head, dash)
     this.arrows = [...strong, ...thin]
     this.has.copies = copies.length > 0
+    this.has.route = this.style.route !== undefined && strong.length > 0
     for (const copy of this.drawable(scene, repetition ? [repetition] : [])) {
       const curve = curveOf(copy)
       paintArrows(ctx, [curve], pub, 1.5 * width, 1.3 * head)
