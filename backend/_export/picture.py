@@ -69,7 +69,7 @@ def shapes(
     return "".join(elements)
 
 
-def role_of(v: int, flags: int, publication: Publication | None, missed: Collection[int]) -> _Role:
+def role_of(v: int, flags: int, publication: Publication | None, missed: Collection[int] = ()) -> _Role:
     """Return the most important role of node v, which decides its symbol."""
     if not flags & views.ALIVE:
         return "failed"
