@@ -8,6 +8,8 @@ export interface NamedNode {
   name: string
   /** The noun that is said before the name, such as "Node "; empty: the name is clear without it. */
   noun: string
+  /** It is the first of several nodes, which share its noun. */
+  leads?: boolean
 }
 export type Words = readonly (string | NamedNode)[]
 
@@ -24,10 +26,11 @@ export const nodeWords = (id: string, name: Name): Words => nodeList([id], name)
 
 /** Words a list of nodes: "node a", "nodes a and b", or "R6 and R9". */
 export function nodeList(ids: readonly string[], name: Name): Words {
-  const noun = ids.map(name).some(needsNoun) ? (ids.length > 1 ? 'nodes ' : 'node ') : ''
+  const leads = ids.length > 1
+  const noun = ids.map(name).some(needsNoun) ? (leads ? 'nodes ' : 'node ') : ''
   return ids.flatMap((id, k): Words => {
     const node = { id, name: name(id) }
-    return k ? [k < ids.length - 1 ? ', ' : ' and ', { ...node, noun: '' }] : [{ ...node, noun }]
+    return k ? [k < ids.length - 1 ? ', ' : ' and ', { ...node, noun: '' }] : [{ ...node, noun, leads }]
   })
 }
 
@@ -35,11 +38,14 @@ export function nodeList(ids: readonly string[], name: Name): Words {
 export const say = (texts: TemplateStringsArray, ...values: (string | Words)[]): Words =>
   texts.flatMap((text, k) => [text, values[k] ?? ''].flat()).filter((part) => part !== '')
 
-/** Capitalises a clause and adds a full stop. A name keeps its case, as in the sentences of the server. */
+const nounAtStart = ({ name, noun, leads }: NamedNode): string =>
+  !noun && /^\p{Lu}/u.test(name) ? '' : leads ? 'Nodes ' : 'Node '
+
+/** Capitalises a clause and adds a full stop. A name keeps its case, so it gets a noun unless it is capitalised. */
 export function sentence(clause: string | Words): Words {
   const [first = '', ...rest] = say`${clause}`
   return [
-    typeof first === 'string' ? capitalise(first) : { ...first, noun: capitalise(first.noun) },
+    typeof first === 'string' ? capitalise(first) : { ...first, noun: nounAtStart(first) },
     ...rest,
     '.',
   ]

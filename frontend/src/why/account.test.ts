@@ -25,10 +25,10 @@ const why = {
 
 test.each([
   [['Alte Mühle', 'Kirche'], 'Alte Mühle and Kirche missed it.'],
-  [['mill'], 'mill missed it.'],
+  [['mill'], 'Node mill missed it.'],
   [['a'], 'Node a missed it.'],
   [['2', '14', '26'], 'Nodes 2, 14 and 26 missed it.'],
-])('the names %j get a noun at the start of a sentence only if they need it anywhere', (ids, expected) => {
+])('the names %j get a noun at the start of a sentence only if they need it anywhere or begin in lower case', (ids, expected) => {
   expect(plainText(sentence(say`${nodeList(ids, String)} missed it`))).toBe(expected)
 })
 
