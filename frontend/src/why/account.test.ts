@@ -28,9 +28,12 @@ test.each([
   [['mill'], 'Node mill missed it.'],
   [['a'], 'Node a missed it.'],
   [['2', '14', '26'], 'Nodes 2, 14 and 26 missed it.'],
-])('the names %j get a noun at the start of a sentence only if they need it anywhere or begin in lower case', (ids, expected) => {
-  expect(plainText(sentence(say`${nodeList(ids, String)} missed it`))).toBe(expected)
-})
+])(
+  'the names %j get a noun at the start of a sentence only if they need it anywhere or begin in lower case',
+  (ids, expected) => {
+    expect(plainText(sentence(say`${nodeList(ids, String)} missed it`))).toBe(expected)
+  },
+)
 
 test.each([
   '<b> missed it because <a> believed <b> to be at 3.',
