@@ -5,7 +5,7 @@ import re
 import pytest
 
 from backend.research.bench import main
-from backend.research.bench.ns3 import traffic
+from backend.research.bench.ns3 import REPETITIONS, TURNS, speed, traffic
 from backend.research.bench.ns3.agreement import Comparison
 from backend.research.bench.ns3.cases import CASES, Case, Outcome
 from engine.radios.registry import load_radio
@@ -86,3 +86,30 @@ def test_without_ns3_the_benchmark_says_what_to_install(monkeypatch, tmp_path, c
     assert main(["ns3"]) == 2
     assert error in (said := capsys.readouterr().err)
     assert "apt-get install g++ libns3-dev" in said
+
+
+def test_the_simulators_take_turns_and_each_pair_of_turns_gives_a_ratio(monkeypatch):
+    order, ns3_seconds, own_seconds = [], [10, 60, 40, 15, 30], [1, 2, 2, 1, 3]
+
+    class Peer:
+        def play(self, case, seed):
+            order.append("ns-3")
+            return Outcome(20, 974, 0.0, 0.0, ns3_seconds[order.count("ns-3") - 1])
+
+    def play(*arguments):
+        order.append("Ringcast")
+        seconds = own_seconds[order.count("ns-3") - 1]
+        return Outcome(20, 975, 0.0, seconds, seconds)
+
+    monkeypatch.setattr(traffic, "play", play)
+    row = speed(Peer(), (50,)).splitlines()[-1]
+    assert order == ["ns-3", *["Ringcast"] * REPETITIONS] * TURNS
+    assert [cell.strip() for cell in row.split("|")[1:-1]] == [
+        "50",
+        "974",
+        "975",
+        "30",
+        "2",
+        "10 to 30",
+        "5 to 15",
+    ]

@@ -5,6 +5,7 @@ It also measures the cost of a frame as the network grows, which needs no ns-3.
 
 import argparse
 import sys
+from collections.abc import Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -22,6 +23,7 @@ PARTS = ("agreement", "speed", "growth")
 FLOODED_NODES, FLOODS = (50, 200, 1000), 20
 GROWING_NODES = (250, 1000, 4000, 8000)
 REPETITIONS = 3
+TURNS = 5
 
 
 def agreement(ns3: Ns3, cases: tuple[Case, ...]) -> tuple[str, bool]:
@@ -55,34 +57,44 @@ def agreement(ns3: Ns3, cases: tuple[Case, ...]) -> tuple[str, bool]:
     return text, agreeing == len(comparisons)
 
 
+def _median(runs: Sequence[Outcome]) -> Outcome:
+    """Return the run of median CPU time."""
+    return sorted(runs, key=lambda run: run.play_cpu_s)[len(runs) // 2]
+
+
 def typical(case: Case, radio: Radio | None = None) -> Outcome:
     """Run a case several times on the compiled engine, since runs are short, and return the run of median CPU time."""
-    runs = [traffic.play(case, SEEDS[0], "compiled", radio) for _ in range(REPETITIONS)]
-    return sorted(runs, key=lambda run: run.play_cpu_s)[REPETITIONS // 2]
+    return _median([traffic.play(case, SEEDS[0], "compiled", radio) for _ in range(REPETITIONS)])
+
+
+def _span(values: Sequence[float]) -> str:
+    """Format the smallest and the largest value."""
+    return f"{three_digits(min(values))} to {three_digits(max(values))}"
 
 
 def speed(ns3: Ns3, sizes: tuple[int, ...]) -> str:
-    """Time floods on networks of these sizes in both simulators, and return a Markdown table."""
+    """Time floods on networks of these sizes in both simulators, and return a Markdown table.
+
+    The simulators take turns, because the machine's speed varies. Each pair of turns gives one ratio.
+    """
     rows = []
     for nodes in sizes:
         show_progress(f"{FLOODS} floods on {nodes:,} nodes")
         case = floods(nodes, FLOODS)
-        ns3_run, ringcast_run = ns3.play(case, SEEDS[0]), typical(case)
-        ratio_with_setup = (ns3_run.setup_cpu_s + ns3_run.play_cpu_s) / (
-            ringcast_run.setup_cpu_s + ringcast_run.play_cpu_s
-        )
-        numbers = (
-            ns3_run.play_cpu_s,
-            ringcast_run.play_cpu_s,
-            ns3_run.play_cpu_s / ringcast_run.play_cpu_s,
-            ratio_with_setup,
-        )
+        pairs = [(ns3.play(case, SEEDS[0]), typical(case)) for _ in range(TURNS)]
+        medians = [_median(runs) for runs in zip(*pairs, strict=True)]
         rows.append(
             (
                 f"{nodes:,}",
-                f"{ns3_run.delivered:,}",
-                f"{ringcast_run.delivered:,}",
-                *map(three_digits, numbers),
+                *(f"{run.delivered:,}" for run in medians),
+                *(three_digits(run.play_cpu_s) for run in medians),
+                _span([peer.play_cpu_s / own.play_cpu_s for peer, own in pairs]),
+                _span(
+                    [
+                        (peer.setup_cpu_s + peer.play_cpu_s) / (own.setup_cpu_s + own.play_cpu_s)
+                        for peer, own in pairs
+                    ]
+                ),
             )
         )
     head = ("nodes", "ns-3 delivers", "Ringcast delivers", "ns-3 s", "Ringcast s", "ratio", "with set-up")
