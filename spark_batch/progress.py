@@ -80,8 +80,10 @@ class ChunkCounter:
         now = self._clock()
         # `_history` holds pairs (time, finished runs). Its measurement starts only when the first runs have finished.
         if self._history and self._history[-1][1] == self._done_before:
-            self._history.clear()  # the first chunks also wait for the workers to start
-        self._history.append((now, self.done))
+            # The first chunks also wait for the workers to start. Another thread may read, so never empty the history.
+            self._history[-1] = (now, self.done)
+        else:
+            self._history.append((now, self.done))
         while len(self._history) > 2 and now - self._history[0][0] > RATE_WINDOW_S:
             self._history.popleft()
 

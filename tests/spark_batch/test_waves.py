@@ -93,3 +93,24 @@ def test_the_estimated_remaining_time_ignores_the_start_up_of_the_workers(tmp_pa
     assert counter.update().left_s is None
     counter.store(1, b"")
     assert counter.update().left_s == 5 * 2
+
+
+def test_another_thread_can_read_the_progress_at_every_moment_of_an_update(tmp_path, monkeypatch):
+    monkeypatch.setattr("spark_batch.progress.count_failed", lambda data: 0)
+    counter = ChunkCounter(folder(tmp_path, SWEEP), Plan(7, 1, 1, 1), iter(range(0, 900, 100)).__next__, {})
+    seen = set()
+
+    def read_progress(frame, event, argument):
+        seen.add(counter.progress().done)
+        return read_progress
+
+    earlier = sys.gettrace()
+    sys.settrace(read_progress)  # is called before each line, where another thread could run
+    try:
+        counter.update()
+        for number in range(3):
+            counter.store(number, b"")
+            counter.update()
+    finally:
+        sys.settrace(earlier)
+    assert seen == {0, 1, 2, 3}
