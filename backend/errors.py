@@ -5,6 +5,7 @@ from typing import Any, Literal, TypeAlias
 from pydantic import BaseModel, Field
 
 from engine.core.errors import ScenarioError, shown
+from engine.documents._response_fields import if_set
 
 _Kind: TypeAlias = Literal["plug-in", "no-such-publication"]
 
@@ -17,16 +18,6 @@ class Searched(BaseModel):
     cut_short: bool = Field(description="the search ended at its time limit")
 
 
-def _optional(description: str) -> Any:
-    """Declare a field that an error leaves out unless it has a value."""
-    return Field(
-        default=None,
-        exclude_if=lambda value: value is None,
-        json_schema_extra={"x-optional": True},
-        description=description,
-    )
-
-
 class Problem(BaseModel):
     """What is wrong with a request, and what is allowed instead."""
 
@@ -34,8 +25,8 @@ class Problem(BaseModel):
     value: str = Field(description="what was found there, shortened, as JSON")
     allowed: str = Field(description="what is allowed instead")
     message: str = Field(description="what is wrong, in a sentence")
-    kind: _Kind | None = _optional("only for errors on which clients act")
-    searched: Searched | None = _optional("only if `find` has found nothing")
+    kind: _Kind | None = if_set("only for errors on which clients act")
+    searched: Searched | None = if_set("only if `find` has found nothing")
 
 
 class _DetailedError(ScenarioError):

@@ -4,6 +4,8 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
+from engine.documents._response_fields import if_set
+
 
 class Declared(BaseModel):
     """The base of all models here. It rejects unknown fields, so a field that the engine adds must be added here too."""
@@ -16,16 +18,6 @@ class Choice(Declared):
 
     value: str
     title: str
-
-
-def _if_set(description: str) -> Any:
-    """Declare a field that a response leaves out unless it has a value."""
-    return Field(
-        default=None,
-        exclude_if=lambda value: value is None,
-        json_schema_extra={"x-optional": True},
-        description=description,
-    )
 
 
 class Param(Declared):
@@ -46,9 +38,9 @@ class Param(Declared):
         description="a parameter with a shorter time, which must pass several times meanwhile; empty: none"
     )
     choices: list[Choice]
-    optional: bool | None = _if_set("true if the value may be null")
-    is_set: bool | None = _if_set("true if the value is a list of nodes, which may be empty, or a selection")
-    infinities: list[str] | None = _if_set('the values "inf" and "-inf", as far as they are allowed')
+    optional: bool | None = if_set("true if the value may be null")
+    is_set: bool | None = if_set("true if the value is a list of nodes, which may be empty, or a selection")
+    infinities: list[str] | None = if_set('the values "inf" and "-inf", as far as they are allowed')
 
 
 class DeclaredField(Declared):
@@ -138,7 +130,7 @@ class Protocol(Declared):
     replaceable: bool = Field(
         default=False, description="whether a plug-in may take this name from a built-in protocol"
     )
-    metrics: dict[str, OwnMetric] | None = _if_set(
+    metrics: dict[str, OwnMetric] | None = if_set(
         "the protocol's own metrics, if it has any, by column name, such as count.retries or mean.queue"
     )
     layers: list[DeclaredLayer] = Field(description="bottom up")

@@ -10,7 +10,8 @@ from pydantic import BaseModel, ConfigDict, Field, TypeAdapter
 
 from backend._catalogue.protocols import Protocol
 from backend._catalogue.run_problems import Stop, WarningDetail
-from backend.errors import Searched, _Kind, _optional
+from backend.errors import Searched, _Kind
+from engine.documents._response_fields import if_set
 from engine.run._air.types import Air
 from engine.run._intervals.types import Intervals
 from engine.run._measure import outlook as outlooks
@@ -474,7 +475,7 @@ class World(Outgoing):
         default=[], description="the indices of the mobile nodes, which `move-node` cannot move"
     )
     links: list[int] = Field(description="the node indices of the links, as a flat list: a0, b0, a1, b1 …")
-    direct_links: DirectLinks | None = _optional(
+    direct_links: DirectLinks | None = if_set(
         "how many measured links the run had at its start; only if the file has such links"
     )
     removed: list[int] = Field(
@@ -1231,8 +1232,8 @@ class ErrorMessage(Outgoing):
     value: str
     allowed: str
     message: str
-    kind: _Kind | None = _optional("only for errors on which clients act")
-    searched: Searched | None = _optional("only if `find` has found nothing")
+    kind: _Kind | None = if_set("only for errors on which clients act")
+    searched: Searched | None = if_set("only if `find` has found nothing")
 
 
 class Bye(Outgoing):

@@ -5,17 +5,9 @@ from typing import Annotated, Any, Literal, NotRequired
 from pydantic import Field
 from typing_extensions import TypedDict
 
+from engine.documents._response_fields import if_set
 from engine.run._measure.comparability import Incomparable
 from engine.run._measure.reach import Standing
-
-
-def _optional(description: str) -> Any:
-    return Field(
-        default=None,
-        exclude_if=lambda value: value is None,
-        json_schema_extra={"x-optional": True},
-        description=description,
-    )
 
 
 class TrafficGap(TypedDict):
@@ -127,7 +119,7 @@ class Figures(TypedDict):
     incomparable: NotRequired[
         Annotated[
             dict[str, Incomparable] | None,
-            _optional("the metrics that must not rank the runs at the same simulated time, if there are any"),
+            if_set("the metrics that must not rank the runs at the same simulated time, if there are any"),
         ]
     ]
     preliminary: NotRequired[
@@ -180,19 +172,19 @@ class Figures(TypedDict):
     is_overloaded: NotRequired[
         Annotated[
             bool | None,
-            _optional("only if sleeping radios are overloaded, so that their times are not validated"),
+            if_set("only if sleeping radios are overloaded, so that their times are not validated"),
         ]
     ]
     traffic_gap: NotRequired[
         Annotated[
             TrafficGap | None,
-            _optional("only if time without traffic distorts a battery life or a duty cycle"),
+            if_set("only if time without traffic distorts a battery life or a duty cycle"),
         ]
     ]
     off_node: NotRequired[
         Annotated[
             str | None,
-            _optional("the name of the node that decides the life of sleeping radios, only if it is off"),
+            if_set("the name of the node that decides the life of sleeping radios, only if it is off"),
         ]
     ]
     own_metrics: NotRequired[
