@@ -113,3 +113,14 @@ export function strokeCurves(
   for (const curve of curves) trace(ctx, curve)
   stroke(ctx, color, width, dash)
 }
+
+/** Breaks a sentence into lines of at most `width` px in the current font. */
+export function wrap(ctx: CanvasRenderingContext2D, sentence: string, width: number): string[] {
+  const lines: string[] = []
+  for (const word of sentence.split(' ')) {
+    const longer = `${lines.at(-1)} ${word}`
+    if (lines.length && ctx.measureText(longer).width <= width) lines[lines.length - 1] = longer
+    else lines.push(word)
+  }
+  return lines
+}

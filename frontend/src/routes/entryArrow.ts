@@ -1,7 +1,7 @@
 /** Paints one entry of a routing table inside the ring: an arrow from its position to the position that it stores. */
 import type { Circle } from '../canvas/overlay/circle'
 import { along, apart } from '../canvas/overlay/curve'
-import { circle, fill, line, polyline, setFont, stroke, writeWithHalo } from '../canvas/pen'
+import { circle, fill, line, polyline, setFont, stroke, wrap, writeWithHalo } from '../canvas/pen'
 import { boxAround } from '../canvas/room'
 import type { Theme } from '../canvas/theme'
 import type { Point } from '../canvas/types'
@@ -56,18 +56,6 @@ export function paintArrow(
   return middle
 }
 
-/** Breaks sentences into lines of at most `width` px in the current font. Each sentence begins a line. */
-function linesOf(ctx: CanvasRenderingContext2D, sentences: readonly string[], width: number): string[] {
-  return sentences.flatMap((text) => {
-    const lines: string[] = []
-    for (const word of text.split(' '))
-      if (lines.length && ctx.measureText(`${lines.at(-1)} ${word}`).width <= width)
-        lines.push(`${lines.pop()} ${word}`)
-      else lines.push(word)
-    return lines
-  })
-}
-
 /**
  * Writes sentences near the middle of the ring, as far as possible from the points to `avoid`. Returns their box.
  * A small ring gets no text that would cover these points, or come within `clear` px of the ring.
@@ -83,7 +71,8 @@ export function writeInside(
   const isSmall = g.radius <= SMALL_RING
   const font = (isSmall ? 11 : 14) * theme.scale
   setFont(ctx, theme, 500, font)
-  const lines = linesOf(ctx, sentences, Math.max(110, Math.min(15 * font, 1.15 * g.radius)))
+  const widest = Math.max(110, Math.min(15 * font, 1.15 * g.radius))
+  const lines = sentences.flatMap((sentence) => wrap(ctx, sentence, widest))
   const halfWidth = Math.max(...lines.map((text) => ctx.measureText(text).width)) / 2
   const halfHeight = 0.66 * font * lines.length
   const covered = ({ x, y }: Point): number =>

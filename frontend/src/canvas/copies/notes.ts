@@ -4,7 +4,7 @@ import { minBy } from '../../util/lists'
 import { distanceToSegment } from '../grid'
 import type { Circle } from '../overlay/circle'
 import { along, apart, type Curve } from '../overlay/curve'
-import { fill, setFont, stroke, writeWithHalo } from '../pen'
+import { fill, setFont, stroke, wrap, writeWithHalo } from '../pen'
 import { boxAround, middleOf, overlap } from '../room'
 import type { Theme } from '../theme'
 
@@ -52,16 +52,6 @@ export function placePill(
       apart(middleOf(one), at) + distanceToSegment(middleOf(one).x, middleOf(one).y, at.x, at.y, g.cx, g.cy),
   )
   return box && { box, lines: [text], look }
-}
-
-function wrap(ctx: CanvasRenderingContext2D, sentence: string, width: number): string[] {
-  const lines: string[] = []
-  for (const word of sentence.split(' ')) {
-    const longer = `${lines.at(-1)} ${word}`
-    if (lines.length && ctx.measureText(longer).width <= width) lines[lines.length - 1] = longer
-    else lines.push(word)
-  }
-  return lines
 }
 
 /** Places as many of the sentences as fit, where they cover nothing that is `taken` and cross the fewest `curves`. */
