@@ -27,7 +27,7 @@ class Marks(NamedTuple):
     links: set[tuple[int, int]]
     tree: set[tuple[int, int]]
     unicasts: set[tuple[int, int]]
-    """A mobile receiver may have left the range of its sender since, so these pairs need not be links."""
+    """The unicasts to nodes that got the publication. A mobile node may have left since, so these need not be links."""
     broadcasters: list[int]
     """A broadcast does not travel along links, so only its sender is marked, as on the web UI's map."""
 
@@ -40,7 +40,8 @@ def marks_of(run: Run, publication: Publication | None) -> Marks:
     # A client is also linked to its router. The `home` of any other node is the node itself.
     links |= {_pair(v, router) for v, router in enumerate(run.network.home or ()) if v != router}
     sends = publication.sends if publication else []
-    unicasts = {_pair(v, to) for _, v, to, _ in sends if to not in (NONE, v)}
+    reached = run.simulation.receivers_of(publication) if publication else set()
+    unicasts = {_pair(v, to) for _, v, to, _ in sends if to in reached and to != v}
     return Marks(links, tree, unicasts, sorted({v for _, v, to, _ in sends if to == NONE}))
 
 

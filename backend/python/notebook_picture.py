@@ -19,7 +19,7 @@ LEGEND = {
     "publisher": "publishes",
     "publisher-subscriber": "publishes, subscribes",
     "delivered": "got it",
-    "missed": "missed it",
+    "missed": "did not get it",
     "subscriber": "subscribes",
     "sender": "broadcast",
     "root": "root",

@@ -174,6 +174,21 @@ def test_the_svg_picture_marks_a_miss_only_once_it_is_certain(duration_s, missed
     assert "…" not in "".join(root.itertext())
 
 
+@pytest.mark.filterwarnings("ignore:The delivery ratio covers only")
+@pytest.mark.parametrize("engine", ["interpreted", "compiled"])
+@pytest.mark.parametrize(("cut", "coloured"), [(None, 3), (["2", "3"], 2), (["1", "2"], 1)])
+def test_the_route_in_the_svg_picture_ends_before_a_lost_unicast(engine, cut, coloured):
+    events = [
+        {"t": 0, "do": "subscribe", "node": "3", "channel": "news"},
+        *([{"t": 29.999, "do": "fail-link", "link": cut}] if cut else []),
+        {"t": 30, "do": "publish", "node": "0", "channel": "news"},
+    ]
+    line = {"kind": "line", "n": 4}
+    run = ringcast.run(protocol="psvr", topology=line, events=events, duration_s=31, engine=engine)
+    paths = ET.fromstring(run._repr_svg_()).find("{*}g").findall("{*}path")
+    assert sum(path.get("d").count("M") for path in paths if "way" in path.get("class")) == coloured
+
+
 def test_the_svg_picture_escapes_markup_in_user_text():
     nasty = '<b a="&'
     events = [{"t": 0, "do": do, "node": nasty, "channel": "<i>&"} for do in ("subscribe", "publish")]
