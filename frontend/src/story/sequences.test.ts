@@ -210,3 +210,10 @@ it('the story says "other subscriber" if the publisher subscribed when it publis
     'its only other subscriber',
   )
 })
+
+it('gives no duration for errors that have returned after a correct period', () => {
+  const scene = sceneAfter(ACTIONS.slice(0, 1), { apart: 0, heals: Infinity, shown: 40 })
+  expect(tell(scene).status.lead).toMatch(/ 40\.0 s\.$/)
+  scene.facts.summary.stopwatch.hasRelapsed = true
+  expect(tell(scene).status.lead).toMatch(/^\w+ again\.$/)
+})

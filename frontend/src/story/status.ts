@@ -65,24 +65,26 @@ function whoIsWrong(scene: Scene): string {
   return `${nodesHave(s.wrong)} wrong values${where}${andList(wrong.map(({ title }) => title))}.`
 }
 
+/** Says for how long variables have been wrong, unless they have been correct in between. */
+function leadWhileWrong(scene: Scene): string {
+  const { t, stopwatch } = scene.facts.summary
+  const word = wordWhileWrong(scene.facts, scene.topic)
+  if (stopwatch.hasRelapsed) return `${word === 'Still wrong' ? 'Wrong' : word} again.`
+  // Below a later deed, a duration would be read as the time since that deed.
+  if (stopwatch.start > 0 && (latestDeed(scene)?.from ?? 0) - stopwatch.start >= INSTANT_S)
+    return `${word} since ${momentText(stopwatch.start)}.`
+  const age = t - stopwatch.start
+  return age < INSTANT_S ? `${word}.` : `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${seconds(age)}.`
+}
+
 /** Returns the second line while variables are wrong: for how long, at which nodes, and whether healing is in doubt. */
 function whileWrong(scene: Scene): State {
   const { summary: s, outlook } = scene.facts
-  const word = wordWhileWrong(scene.facts, scene.topic)
-  const age = s.t - s.stopwatch.start
-  // Below a later deed, a duration would be read as the time since that deed.
-  const predatesDeed =
-    s.stopwatch.start > 0 && (latestDeed(scene)?.from ?? 0) - s.stopwatch.start >= INSTANT_S
-  const lead = predatesDeed
-    ? `${word} since ${momentText(s.stopwatch.start)}.`
-    : age < INSTANT_S
-      ? `${word}.`
-      : `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${seconds(age)}.`
   const isBuilding = s.stopwatch.phase === 'growing' && s.lost > 0 && outlook?.state !== 'overdue'
   const doubt = outlook && outlook.state !== 'promised' && !isBuilding && s.wrong > 0 && DOUBTS[outlook.state]
   return {
     glyph: 'wrong',
-    lead,
+    lead: leadWhileWrong(scene),
     text: joined(whoIsWrong(scene), doubt ?? false),
     details: doubt && outlook.reason ? [outlook.reason] : [],
   }

@@ -43,6 +43,11 @@ describe('the stopwatch', () => {
     expect(read({ relapsed_s: 70 })).toMatchObject({ phase: 'healing', cause: null, start: 70 })
   })
 
+  it('notes a relapse after a fault, but keeps the fault as the start', () => {
+    expect(read({ ...FAULT, relapsed_s: 70 })).toMatchObject({ start: 21, hasRelapsed: true })
+    for (const episode of [FAULT, { relapsed_s: 70 }]) expect(read(episode).hasRelapsed).toBeUndefined()
+  })
+
   it.each([
     [{ do: 'delay-message', by_s: 1 }, 26.4],
     [{ do: 'delay-message', by_s: 60 }, 85.4],
