@@ -9,7 +9,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { LAN_HOST } from './browser.ts'
 
 const ROOT = resolve(import.meta.dirname, '..')
-const PYTHON = join(ROOT, '.venv/bin/python')
+const PYTHON = '.venv/bin/python'
 const START_MS = 30_000
 const STOP_MS = 10_000
 
@@ -26,6 +26,8 @@ export class Server {
   flags: string[] = []
   /** Further environment variables, from its next start on. */
   moreSettings: Record<string, string> = {}
+  /** The checkout whose server runs, from its next start on. */
+  root = ROOT
   private child: ChildProcess | undefined
 
   readonly port: number
@@ -67,10 +69,10 @@ export class Server {
   /** Starts the server, and waits until it answers. */
   async up(): Promise<void> {
     const child = spawn(
-      PYTHON,
+      join(this.root, PYTHON),
       ['-m', 'backend.cli', 'serve', '--host', '127.0.0.1', '--port', `${this.port}`, ...this.flags],
       {
-        cwd: ROOT,
+        cwd: this.root,
         env: {
           ...process.env,
           PYTHONUNBUFFERED: '1',
@@ -130,7 +132,7 @@ export class Server {
     const program = `import psutil; print([p.pid for p in psutil.Process(${pid}).children(recursive=True)])`
     const pids = [
       pid,
-      ...(JSON.parse(execFileSync(PYTHON, ['-c', program], { encoding: 'utf8' })) as number[]),
+      ...(JSON.parse(execFileSync(join(ROOT, PYTHON), ['-c', program], { encoding: 'utf8' })) as number[]),
     ]
     try {
       for (const each of pids) process.kill(each, 'SIGSTOP')

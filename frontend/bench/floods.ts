@@ -1,8 +1,6 @@
 /** Measures the browser's CPU time for each frame while floods cross a network, with the real server of a checkout. */
-import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import type { Browser } from '@playwright/test'
-import type { Server } from '../../e2e/server.ts'
+import { Server } from '../../e2e/server.ts'
 import { watchCpu } from './cpu.ts'
 
 const NETWORKS = {
@@ -50,8 +48,10 @@ export async function* timeFloods(browser: Browser, checkouts: string[]): AsyncG
   const servers: Server[] = []
   try {
     for (const root of checkouts) {
-      const own = (await import(pathToFileURL(join(root, 'e2e/server.ts')).href)) as { Server: typeof Server }
-      servers.push(await own.Server.start({ PYTHONPATH: root }))
+      const server = await Server.create({ PYTHONPATH: root })
+      servers.push(server)
+      server.root = root
+      await server.up()
     }
     for (const [name, topology] of Object.entries(NETWORKS)) {
       const means = servers.map(() => 0)
