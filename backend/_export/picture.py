@@ -27,7 +27,7 @@ class Marks(NamedTuple):
     links: set[tuple[int, int]]
     tree: set[tuple[int, int]]
     unicasts: set[tuple[int, int]]
-    """The unicasts to nodes that got the publication. A mobile node may have left since, so these need not be links."""
+    """The unicasts to nodes that got the publication. Mobile nodes move on, so these pairs need not be links."""
     broadcasters: list[int]
     """A broadcast does not travel along links, so only its sender is marked, as on the web UI's map."""
 
