@@ -419,6 +419,8 @@ class Broadcast:
             return
         # While the past is shown, commands and log lines are not sent, because they are already in the history.
         if self.looks_back:
+            if self.replaying:
+                self.send(self.run_state())  # first, or viewers would take this frame for the present
             self._frames(batch)
             self._publications(batch, now, at_once)
         elif self.replaying:

@@ -295,6 +295,35 @@ def test_a_seek_to_the_latest_time_gets_a_reply_even_if_the_viewer_is_already_th
             assert moment(viewer.until("run")) == moment(now)
 
 
+@pytest.mark.hosts("local")  # it slows down the session
+@pytest.mark.parametrize("track", ["", ".1"])
+def test_viewers_learn_that_the_past_is_shown_before_the_frames_of_a_slow_seek(server, monkeypatch, track):
+    """The web UI would take such a frame for the present, and cut its timeline there."""
+    advance = Track.advance
+    monkeypatch.setattr(time_controls, "SEEK_S", 0.0)
+    monkeypatch.setattr("backend.live.session.REPLAY_FRAME_S", 0.0)
+    monkeypatch.setattr(
+        Track, "advance", lambda self, goal, stop=inf: advance(self, goal, self.run.now + 0.05)
+    )
+    session = server.create({"scenario": scenario(compare=[{"protocol": {"name": "shen"}}])})
+    with (
+        server.viewer(session) as owner,
+        server.viewer({"ws": session["ws"] + track}, owner=False) as watcher,
+    ):
+        now = play_to(owner, 10.0)["t"]
+        watcher.until(lambda m: isinstance(m, Frame) and m.t == now)
+        first = watcher.seen
+        owner.send(type="seek", t=9.0)
+        shown(watcher, 9.0)
+    present, early = None, []
+    for message in watcher.messages[first:]:
+        if kind(message) == "run":
+            present = message["present"]
+        elif isinstance(message, Frame) and message.t < 9.0:
+            early.append(present)
+    assert set(early) == {now}
+
+
 @pytest.mark.hosts("local")  # it looks into the session
 def test_a_newer_seek_replaces_the_seeks_that_are_still_queued(
     server: Serving, monkeypatch: pytest.MonkeyPatch
