@@ -78,8 +78,10 @@ def role_of(v: int, flags: int, publication: Publication | None, missed: Collect
         return "publisher-subscriber" if flags & views.SUBSCRIBER else "publisher"
     if publication and v in publication.delivered:
         return "delivered"
+    if v in missed:
+        return "missed"
     if flags & views.SUBSCRIBER:
-        return "missed" if v in missed else "subscriber"
+        return "subscriber"
     return "root" if flags & views.ROOT else "forwards"
 
 

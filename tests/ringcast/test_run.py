@@ -158,12 +158,13 @@ def test_runs_with_mobile_nodes_or_clients_give_a_graph_and_an_svg_picture(name)
     assert len(network.findall("{*}g")) == len(graph)
 
 
-@pytest.mark.parametrize(("duration_s", "missed"), [(5.001, 0), (9, 1)])
+@pytest.mark.parametrize(("duration_s", "missed"), [(5.001, 0), (9, 1), (11, 1)])
 def test_the_svg_picture_marks_a_miss_only_once_it_is_certain(duration_s, missed):
     events = [
         {"t": 0, "do": "subscribe", "node": "2", "channel": "news"},
         {"t": 5, "do": "publish", "node": "0", "channel": "news"},
         {"t": 5.002, "do": "fail-node", "node": "1"},
+        {"t": 10, "do": "unsubscribe", "node": "2", "channel": "news"},
     ]
     line = {"kind": "line", "n": 3}
     events = [event for event in events if event["t"] <= duration_s]
