@@ -211,9 +211,9 @@ it('the story says "other subscriber" if the publisher subscribed when it publis
   )
 })
 
-it('gives no duration for errors that have returned after a correct period', () => {
+it('dates errors that follow a correct period from their appearance', () => {
   const scene = sceneAfter(ACTIONS.slice(0, 1), { apart: 0, heals: Infinity, shown: 40 })
   expect(tell(scene).status.lead).toMatch(/ 40\.0 s\.$/)
-  scene.facts.summary.stopwatch.hasRelapsed = true
-  expect(tell(scene).status.lead).toMatch(/^\w+ again\.$/)
+  scene.facts.summary.stopwatch.relapse = 35
+  expect(tell(scene).status.lead).toMatch(/^\w+ since 0:35\.$/)
 })

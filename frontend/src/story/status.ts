@@ -65,14 +65,14 @@ function whoIsWrong(scene: Scene): string {
   return `${nodesHave(s.wrong)} wrong values${where}${andList(wrong.map(({ title }) => title))}.`
 }
 
-/** Says for how long variables have been wrong, unless they have been correct in between. */
+/** Says for how long, or since when, variables have been wrong. */
 function leadWhileWrong(scene: Scene): string {
   const { t, stopwatch } = scene.facts.summary
   const word = wordWhileWrong(scene.facts, scene.topic)
-  if (stopwatch.hasRelapsed) return `${word === 'Still wrong' ? 'Wrong' : word} again.`
-  // Below a later deed, a duration would be read as the time since that deed.
-  if (stopwatch.start > 0 && (latestDeed(scene)?.from ?? 0) - stopwatch.start >= INSTANT_S)
-    return `${word} since ${momentText(stopwatch.start)}.`
+  // A duration would be read as the time since the deed in the line above.
+  const predatesDeed = stopwatch.start > 0 && (latestDeed(scene)?.from ?? 0) - stopwatch.start >= INSTANT_S
+  if (stopwatch.relapse || predatesDeed)
+    return `${word} since ${momentText(stopwatch.relapse ?? stopwatch.start)}.`
   const age = t - stopwatch.start
   return age < INSTANT_S ? `${word}.` : `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${seconds(age)}.`
 }

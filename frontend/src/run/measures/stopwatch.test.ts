@@ -44,8 +44,8 @@ describe('the stopwatch', () => {
   })
 
   it('notes a relapse after a fault, but keeps the fault as the start', () => {
-    expect(read({ ...FAULT, relapsed_s: 70 })).toMatchObject({ start: 21, hasRelapsed: true })
-    for (const episode of [FAULT, { relapsed_s: 70 }]) expect(read(episode).hasRelapsed).toBeUndefined()
+    expect(read({ ...FAULT, relapsed_s: 70 })).toMatchObject({ start: 21, relapse: 70 })
+    for (const episode of [FAULT, { relapsed_s: 70 }]) expect(read(episode).relapse).toBeUndefined()
   })
 
   it.each([

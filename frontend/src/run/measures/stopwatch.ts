@@ -19,8 +19,8 @@ export interface Reading {
   restart?: number
   /** When a change of subscriptions began that was still spreading at `start`. */
   spreadingSince?: number
-  /** All layers have been correct for a while since `start`, and errors have returned. */
-  hasRelapsed?: true
+  /** When errors last appeared after `start`, although all layers had been correct for a while. */
+  relapse?: number
   /** When nothing was wrong any more; null: not yet. */
   stop: number | null
 }
@@ -56,7 +56,7 @@ export function readingOf(recovery: Recovery | undefined, run: Circumstances): R
     more,
     start,
     ...(start > 0 && t > start && { restart: t }),
-    ...(relapsed && start > 0 && relapsed > start && { hasRelapsed: true }),
+    ...(relapsed && start > 0 && relapsed > start && { relapse: relapsed }),
     stop: stop === null ? null : Math.max(start, stop),
   })
   const { measuredAt = 0 } = run
