@@ -302,8 +302,10 @@ def test_viewers_learn_that_the_past_is_shown_before_the_frames_of_a_slow_seek(s
     advance = Track.advance
     monkeypatch.setattr(time_controls, "SEEK_S", 0.0)
     monkeypatch.setattr("backend.live.session.REPLAY_FRAME_S", 0.0)
+    monkeypatch.setattr("backend.live.session.FRAME_SHARE", 0.0)
+    monkeypatch.setattr(snapshots, "REPLAY_S", inf)
     monkeypatch.setattr(
-        Track, "advance", lambda self, goal, stop=inf: advance(self, goal, self.run.now + 0.05)
+        Track, "advance", lambda self, goal, stop=inf: advance(self, goal, self.run.now + 1.0)
     )
     session = server.create({"scenario": scenario(compare=[{"protocol": {"name": "shen"}}])})
     with (
@@ -314,7 +316,8 @@ def test_viewers_learn_that_the_past_is_shown_before_the_frames_of_a_slow_seek(s
         watcher.until(lambda m: isinstance(m, Frame) and m.t == now)
         first = watcher.seen
         owner.send(type="seek", t=9.0)
-        shown(watcher, 9.0)
+        for viewer in (owner, watcher):
+            shown(viewer, 9.0)
     present, early = None, []
     for message in watcher.messages[first:]:
         if kind(message) == "run":
