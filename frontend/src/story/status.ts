@@ -69,10 +69,11 @@ function whoIsWrong(scene: Scene): string {
 function leadWhileWrong(scene: Scene): string {
   const { t, stopwatch } = scene.facts.summary
   const word = wordWhileWrong(scene.facts, scene.topic)
-  // A duration would be read as the time since the deed in the line above.
-  const predatesDeed = stopwatch.start > 0 && (latestDeed(scene)?.from ?? 0) - stopwatch.start >= INSTANT_S
-  if (stopwatch.relapse || predatesDeed)
-    return `${word} since ${momentText(stopwatch.relapse ?? stopwatch.start)}.`
+  if (stopwatch.relapse)
+    return `${word === 'Still wrong' ? 'Wrong' : word} since ${momentText(stopwatch.relapse)}.`
+  // Below a later deed, a duration would be read as the time since that deed.
+  if (stopwatch.start > 0 && (latestDeed(scene)?.from ?? 0) - stopwatch.start >= INSTANT_S)
+    return `${word} since ${momentText(stopwatch.start)}.`
   const age = t - stopwatch.start
   return age < INSTANT_S ? `${word}.` : `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${seconds(age)}.`
 }
