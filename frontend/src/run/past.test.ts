@@ -45,6 +45,8 @@ it('says since when a layer had been right at a moment of the past', () => {
   ] as const)
     addSample(curves, t, [wrong])
   expect([1.5, 3.5, 4.5, 9].map((t) => rightSince(curves, 0, t))).toEqual([null, 2, null, 5])
+  curves.since[0] = 4.7
+  expect([3.5, 4.5, 4.8, 9].map((t) => rightSince(curves, 0, t))).toEqual([2, null, 4.7, 4.7])
 })
 
 describe('Seeking', () => {

@@ -24,6 +24,9 @@ export function timesOf(
 
 /** Returns since when a layer had been correct at time `t`, as far as the samples tell, or null if it was wrong. */
 export function rightSince(curves: Curves, layer: number, t: number): number | null {
+  // The history of a long run has few samples, but the latest time is known exactly.
+  const latest = curves.since[layer] ?? Infinity
+  if (latest <= t) return latest
   let since: number | null = null
   for (let i = 0; i < curves.size && (curves.t[i] ?? 0) <= t; i++)
     since = curves.wrong[layer]?.[i] ? null : (since ?? curves.t[i] ?? null)
