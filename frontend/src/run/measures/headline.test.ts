@@ -158,6 +158,13 @@ it('says when errors appeared without a command, and blames only a radio that lo
   expect(said('promised')).toBe('All correct: after errors appeared at 00:50')
 })
 
+it('the headline does not date errors that follow a correct period from the fault', () => {
+  const detail = (stopwatch: Reading): string =>
+    headlineOf(quietFacts(summaryOf(stopwatch, [6]), promised)).detail
+  expect(detail(reading('healing', fault))).toBe('since a failed')
+  expect(detail({ ...reading('healing', fault), relapse: 66 })).toBe('since errors appeared at 01:06')
+})
+
 it('the headline of a start-up counts the nodes in the tree', () => {
   const layers = [{ name: 'tree', title: 'Tree', sign: 'bad' as const, wrong: 6, since: null }]
   const summary = summaryOf(reading('growing'), [6], { joined: 0, layers })

@@ -155,7 +155,11 @@ function causeOf(f: Facts): string {
   return `${firstCause(f)}${more ? `, followed by ${plural(more, 'more change')}` : ''}`
 }
 
-const since = (f: Facts): string => `since ${causeOf(f)}`
+/** Says since when variables have been wrong. */
+function since(f: Facts): string {
+  const { relapse } = f.summary.stopwatch
+  return `since ${relapse ? `errors appeared at ${clock(relapse, 0)}` : causeOf(f)}`
+}
 
 /**
  * Returns a clause about the partitions for a headline of missed deliveries; '' if they would give a hidden fault away.
