@@ -35,7 +35,7 @@ import {
 } from './setup.ts'
 import { expectPane, paneSwitch, showPane } from './stage.ts'
 import { sentence, story } from './story.ts'
-import { openTimeline, pause, play, slider, timeButton } from './time.ts'
+import { openTimeline, pause, play, slider, stepTo, timeButton } from './time.ts'
 import {
   PROJECTORS,
   SIZES,
@@ -65,6 +65,9 @@ async function openFigure(page: Page): Promise<void> {
   await speed(page, 10)
   await until(page, () => window.ringcast.t > 32)
   await pause(page)
+  // A busy machine pauses later. The demo publishes every 8 s from 27 s on, and a publication in flight adds text.
+  const t = await page.evaluate(() => window.ringcast.t)
+  if ((t - 27) % 8 < 3) await stepTo(page, t + 3)
 }
 
 /** Adds a compared run for each protocol, and waits until all runs have caught up. */
