@@ -69,8 +69,7 @@ function whoIsWrong(scene: Scene): string {
 function leadWhileWrong(scene: Scene): string {
   const { t, stopwatch } = scene.facts.summary
   const word = wordWhileWrong(scene.facts, scene.topic)
-  if (stopwatch.relapse)
-    return `${word === 'Still wrong' ? 'Wrong' : word} since ${momentText(stopwatch.relapse)}.`
+  if (stopwatch.relapse) return `${word} since ${momentText(stopwatch.relapse)}.`
   // Below a later deed, a duration would be read as the time since that deed.
   if (stopwatch.start > 0 && (latestDeed(scene)?.from ?? 0) - stopwatch.start >= INSTANT_S)
     return `${word} since ${momentText(stopwatch.start)}.`

@@ -165,6 +165,14 @@ it('the headline does not date errors that follow a correct period from the faul
   expect(detail({ ...reading('healing', fault), relapse: 66 })).toBe('since errors appeared at 01:06')
 })
 
+it.each([
+  ['overdue', 'Wrong: since errors appeared at 01:06'],
+  ['lossy', 'Disturbed: since a lost message or a change of links at 01:06'],
+] as const)('the headline words errors that follow a correct period (%s)', (state, text) => {
+  const summary = summaryOf({ ...reading('healing', fault), relapse: 66 }, [6])
+  expect(headlineText(headlineOf(quietFacts(summary, { ...promised, state })))).toBe(text)
+})
+
 it('the headline of a start-up counts the nodes in the tree', () => {
   const layers = [{ name: 'tree', title: 'Tree', sign: 'bad' as const, wrong: 6, since: null }]
   const summary = summaryOf(reading('growing'), [6], { joined: 0, layers })

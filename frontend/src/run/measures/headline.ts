@@ -98,13 +98,14 @@ export function wordWhileWrong(f: Facts, topic?: Topic): string {
   if (topic === 'spreading') return 'Updating'
   const { stopwatch, lost, checked } = f.summary
   const [state, fault] = [f.outlook?.state, stopwatch.cause?.effect === 'fault']
-  if (state === 'overdue') return 'Still wrong'
+  const wrong = stopwatch.relapse ? 'Wrong' : 'Still wrong'
+  if (state === 'overdue') return wrong
   if (startsWithLoss(f) && f.startingFor > LONGEST_LOSSY_START_S) return 'Disturbed'
   if (stopwatch.phase === 'growing')
     return state === 'unpromised' && checked && !lost ? 'Still wrong' : 'Starting'
   if (state === 'promised') return fault ? 'Healing' : 'Updating'
   if (state === 'lossy') return 'Disturbed'
-  return fault ? 'Damaged' : 'Still wrong'
+  return fault ? 'Damaged' : wrong
 }
 
 /** Flooding sends a publication at most twice over each link. A storm has sent it many times as often, and goes on. */

@@ -140,13 +140,17 @@ const shareOfDeliveries = (word: string, { delivery, exercising, summary, timeSc
         figure: deliveredShare(delivery),
       }
 
-/** Words what started the stopwatch, such as "a failed" or "the start". */
-function firstCause({ summary, outlook, hunting }: Facts): string {
-  const { cause, start } = summary.stopwatch
-  if (cause) return `${cause.subject} ${cause.past}`
-  if (!start) return 'the start'
+/** Words the appearance, at the time `t`, of errors that no command caused. */
+function errorsAt({ outlook, hunting }: Facts, t: number): string {
   const isRadio = outlook?.state === 'lossy' && !hunting
-  return `${isRadio ? 'a lost message or a change of links' : 'errors appeared'} at ${clock(start, 0)}`
+  return `${isRadio ? 'a lost message or a change of links' : 'errors appeared'} at ${clock(t, 0)}`
+}
+
+/** Words what started the stopwatch, such as "a failed" or "the start". */
+function firstCause(f: Facts): string {
+  const { cause, start } = f.summary.stopwatch
+  if (cause) return `${cause.subject} ${cause.past}`
+  return start ? errorsAt(f, start) : 'the start'
 }
 
 /** Words what started the stopwatch, and counts the changes that followed. */
@@ -158,7 +162,7 @@ function causeOf(f: Facts): string {
 /** Says since when variables have been wrong. */
 function since(f: Facts): string {
   const { relapse } = f.summary.stopwatch
-  return `since ${relapse ? `errors appeared at ${clock(relapse, 0)}` : causeOf(f)}`
+  return `since ${relapse ? errorsAt(f, relapse) : causeOf(f)}`
 }
 
 /**
