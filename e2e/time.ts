@@ -43,6 +43,6 @@ export async function clickMark(page: Page, t: number): Promise<void> {
 export async function stepTo(page: Page, end: number): Promise<void> {
   for (let t = Math.round(await page.evaluate(() => window.ringcast.t)); t < end; t++) {
     await page.keyboard.press('Shift+L')
-    await page.waitForFunction((before) => window.ringcast.t > before + 0.5, t)
+    await page.waitForFunction((before) => window.ringcast.t >= before + 0.5, t)
   }
 }
