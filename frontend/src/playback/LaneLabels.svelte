@@ -28,13 +28,16 @@
   /** Returns the words that follow the delivery ratio, such as " so far". */
   const qualifier = ({ onItsWay, kept }: DeliveryCounts): string =>
     kept ? `, ${count(kept)} kept` : someOutOfReach ? ' in reach' : onItsWay ? ' so far' : ' arrived'
-  // While a network starts, commands are no faults to recover from.
-  const recovery = $derived(run.summary?.stopwatch.start && !session.lanes ? run.state?.recovery : null)
+  const stopwatch = $derived(run.summary?.stopwatch)
+  // While a network starts, commands are no faults to recover from. After a relapse, the times include a correct period.
+  const recovery = $derived(
+    stopwatch?.start && !stopwatch.relapse && !session.lanes ? run.state?.recovery : null,
+  )
 
   /** How long a layer took to recover, if that counts from the stopwatch's start; otherwise since when it is correct. */
   function took(layer: number, since: number): string {
     const [seconds, rounds] = [recovery?.seconds[layer], recovery?.rounds[layer]]
-    const from = run.summary && countedFrom(run.summary.stopwatch)
+    const from = stopwatch && countedFrom(stopwatch)
     if (!seconds || typeof rounds !== 'number' || from !== recovery?.t) return `since ${secondsText(since)}`
     return `${durationText(seconds)}, ${plural(rounds, 'round')}`
   }

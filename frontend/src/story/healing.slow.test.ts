@@ -56,7 +56,7 @@ describe('after each kind of fault', () => {
       ({ title, protocol }) => protocol.stabilises && title === protocol.name,
     )
     const titles = new Set(stabilising.map(({ title }) => title))
-    expect(seen.filter(({ of, word }) => titles.has(of) && /Damaged|Still wrong/.test(word))).toEqual([])
+    expect(seen.filter(({ of, word }) => titles.has(of) && /Damaged|[Ww]rong/.test(word))).toEqual([])
   })
 
   it.each(['simple-routing', 'phoenix', 'sf', 'sb renewal=never'])(

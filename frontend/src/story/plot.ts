@@ -161,7 +161,7 @@ function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
  */
 function healing(scene: Scene, latest: Deed | undefined): { at: number; told: Told } | null {
   const { summary, outlook, hunting, measuring } = scene.facts
-  const { cause, stop, spreadingSince } = summary.stopwatch
+  const { cause, stop, relapse, spreadingSince } = summary.stopwatch
   if (!cause || stop === null || stop < (latest?.t ?? 0) || isWrong(scene.facts)) return null
   if (hunting || measuring || lastingDeed(scene)) return null
   if (outlook?.state === 'lossy' && summary.t - stop < scaled(scene, CALM_S)) return null
@@ -178,6 +178,13 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
       : summary.parts.length > 1
         ? `${nodes} were correct again`
         : 'the network healed'
+  // The report's time would include the correct period between the deeds and these errors.
+  if (relapse && !deedsBetween(scene, relapse, relapse).length) {
+    const words = sentence(
+      `errors appeared at ${momentText(relapse)}, and ${outcome} ${seconds(stop - relapse)} later`,
+    )
+    return { at: stop, told: { words, key: `relapsed ${relapse}` } }
+  }
   const [all, took] = [clausesOf(deeds, scene.name), seconds(stop - from)]
   const you = deeds.every(({ own }) => own) ? 'you made ' : ''
   // The time is that of the report. It need not count from the last deed, which may be a subscription or a long storm.

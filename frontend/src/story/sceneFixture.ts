@@ -98,7 +98,7 @@ export const statusText = ({ status }: Story): string =>
 const VERB =
   /\b(is|are|was|were|has|have|had|do|does|cut|set|let|hid|held|made|left|came|began|lies|lasts|loses|takes|uses|show|starts|differ|agree|fails|will|Switch|\w{2,}ed)\b/
 const LEAD =
-  /^((Starting|Healing|Updating|Damaged|Disturbed)( for (?!0\.0)[\d.]+ (s|min|h))?|Still wrong( after (?!0\.0)[\d.]+ (s|min|h))?|(Healing|Updating|Damaged|Disturbed|Still wrong) since \d+(:\d\d)+)\.$/
+  /^((Starting|Healing|Updating|Damaged|Disturbed|Wrong)( for (?!0\.0)[\d.]+ (s|min|h))?|Still wrong( after (?!0\.0)[\d.]+ (s|min|h))?|(Healing|Updating|Damaged|Disturbed|Wrong|Still wrong) since \d+(:\d\d)+)\.$/
 const FAULTS: Record<string, RegExp> = {
   'has a gap or a placeholder': /undefined|null|NaN|Infinity|false|\[|\]|[{}]|“”| {2}|\s[.,]|\.\.|some nodes/,
   'has a duration of zero': /\b0\.0 s/,

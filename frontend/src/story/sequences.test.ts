@@ -214,6 +214,16 @@ it('the story says "other subscriber" if the publisher subscribed when it publis
 it('dates errors that follow a correct period from their appearance', () => {
   const scene = sceneAfter(ACTIONS.slice(0, 1), { apart: 0, heals: Infinity, shown: 40 })
   expect(tell(scene).status.lead).toMatch(/ 40\.0 s\.$/)
-  scene.facts.summary.stopwatch.relapse = 35
-  expect(tell(scene).status.lead).toMatch(/^\w+ since 0:35\.$/)
+  scene.facts.summary.stopwatch.relapse = 65
+  expect(tell(scene).status.lead).toMatch(/^\w+ since 1:05\.$/)
+  scene.facts.outlook = { state: 'overdue', reason: '', damage: [] }
+  expect(tell(scene).status.lead).toBe('Wrong since 1:05.')
+  scene.facts.summary.stopwatch = { phase: 'healing', cause: null, more: 0, start: 65, stop: null }
+  expect(tell(scene).status.lead).toBe('Wrong for 25.0 s.')
+})
+
+it('does not count a correct period as time to heal', () => {
+  const scene = sceneAfter(ACTIONS.slice(0, 1), { apart: 0, heals: 603, shown: 604 })
+  scene.facts.summary.stopwatch.relapse = FIRST_S + 600
+  expect(mainText(tell(scene))).toBe('Errors appeared at 10:50, and the network healed 3.0 s later.')
 })

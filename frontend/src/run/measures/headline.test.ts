@@ -162,12 +162,12 @@ it('the headline does not date errors that follow a correct period from the faul
   const detail = (stopwatch: Reading): string =>
     headlineOf(quietFacts(summaryOf(stopwatch, [6]), promised)).detail
   expect(detail(reading('healing', fault))).toBe('since a failed')
-  expect(detail({ ...reading('healing', fault), relapse: 66 })).toBe('since errors appeared at 01:06')
+  expect(detail({ ...reading('healing', fault), relapse: 66 })).toBe('since 1:06')
 })
 
 it.each([
-  ['overdue', 'Wrong: since errors appeared at 01:06'],
-  ['lossy', 'Disturbed: since a lost message or a change of links at 01:06'],
+  ['overdue', 'Wrong: since 1:06'],
+  ['lossy', 'Disturbed: since 1:06'],
 ] as const)('the headline words errors that follow a correct period (%s)', (state, text) => {
   const summary = summaryOf({ ...reading('healing', fault), relapse: 66 }, [6])
   expect(headlineText(headlineOf(quietFacts(summary, { ...promised, state })))).toBe(text)

@@ -98,7 +98,9 @@ export function wordWhileWrong(f: Facts, topic?: Topic): string {
   if (topic === 'spreading') return 'Updating'
   const { stopwatch, lost, checked } = f.summary
   const [state, fault] = [f.outlook?.state, stopwatch.cause?.effect === 'fault']
-  const wrong = stopwatch.relapse ? 'Wrong' : 'Still wrong'
+  // In a run without faults, the stopwatch starts when errors return.
+  const haveErrorsReturned = stopwatch.relapse || (!stopwatch.cause && stopwatch.start > 0)
+  const wrong = haveErrorsReturned ? 'Wrong' : 'Still wrong'
   if (state === 'overdue') return wrong
   if (startsWithLoss(f) && f.startingFor > LONGEST_LOSSY_START_S) return 'Disturbed'
   if (stopwatch.phase === 'growing')

@@ -1,5 +1,5 @@
 /** Words the headline for compared runs. The story line has its own words for the same topic. */
-import { clock, count, durationText, plural } from '../../util/format'
+import { clock, count, durationText, momentText, plural } from '../../util/format'
 import type { Glyph } from '../symbols'
 import { awaitedText, deliveredShare, windowText } from './deliveryRatio'
 import { topicOf, wordWhileWrong, type Facts, type Topic } from './headline'
@@ -140,17 +140,13 @@ const shareOfDeliveries = (word: string, { delivery, exercising, summary, timeSc
         figure: deliveredShare(delivery),
       }
 
-/** Words the appearance, at the time `t`, of errors that no command caused. */
-function errorsAt({ outlook, hunting }: Facts, t: number): string {
-  const isRadio = outlook?.state === 'lossy' && !hunting
-  return `${isRadio ? 'a lost message or a change of links' : 'errors appeared'} at ${clock(t, 0)}`
-}
-
 /** Words what started the stopwatch, such as "a failed" or "the start". */
-function firstCause(f: Facts): string {
-  const { cause, start } = f.summary.stopwatch
+function firstCause({ summary, outlook, hunting }: Facts): string {
+  const { cause, start } = summary.stopwatch
   if (cause) return `${cause.subject} ${cause.past}`
-  return start ? errorsAt(f, start) : 'the start'
+  if (!start) return 'the start'
+  const isRadio = outlook?.state === 'lossy' && !hunting
+  return `${isRadio ? 'a lost message or a change of links' : 'errors appeared'} at ${clock(start, 0)}`
 }
 
 /** Words what started the stopwatch, and counts the changes that followed. */
@@ -162,7 +158,7 @@ function causeOf(f: Facts): string {
 /** Says since when variables have been wrong. */
 function since(f: Facts): string {
   const { relapse } = f.summary.stopwatch
-  return `since ${relapse ? errorsAt(f, relapse) : causeOf(f)}`
+  return `since ${relapse ? momentText(relapse) : causeOf(f)}`
 }
 
 /**
@@ -174,9 +170,9 @@ const split = ({ summary: { parts }, hunting }: Facts): string =>
 /** Returns a clause with the time to heal, for a headline whose main number is something else; '' if there is none. */
 function settled(f: Facts): string {
   const { stopwatch, judgedUpTo } = f.summary
-  const { cause, restart, stop } = stopwatch
+  const { cause, restart, relapse, stop } = stopwatch
   const took = (stop ?? 0) - countedFrom(stopwatch)
-  if (!cause || took <= 0 || judgedUpTo) return ''
+  if (!cause || relapse || took <= 0 || judgedUpTo) return ''
   const after = restart === undefined ? causeOf(f) : `the change at ${clock(restart, 0)}`
   return `; nodes correct ${durationText(took)} after ${after}`
 }
