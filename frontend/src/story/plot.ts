@@ -183,7 +183,7 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
     const words = sentence(
       `errors appeared at ${momentText(relapse)}, and ${outcome} ${seconds(stop - relapse)} later`,
     )
-    return { at: stop, told: { words, key: `relapsed ${relapse}` } }
+    return { at: stop, told: { words, key: `healed ${relapse}`, helped: last !== first } }
   }
   const [all, took] = [clausesOf(deeds, scene.name), seconds(stop - from)]
   const you = deeds.every(({ own }) => own) ? 'you made ' : ''

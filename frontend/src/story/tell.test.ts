@@ -288,6 +288,14 @@ describe('the sentence about a healing', () => {
       'The network healed 22.4 s after the link e–c failed and node a failed.',
     ))
 
+  it('keeps the caveat after a relapse, and blames a burst for a relapse during the burst', () => {
+    const relapsed = (event: ScenarioEvent) =>
+      tell(sceneWith(factsAt(55, { ...HEALED, relapse: 50 }, { outlook }), { deeds: deedsOf([event], 0) }))
+    expect(mainText(relapsed(CUT))).toBe('Errors appeared at 0:50, and the network healed 3.9 s later.')
+    expect(relapsed(CUT).status.text).toContain('It has healed, although')
+    expect(mainText(relapsed({ do: 'loss-burst', t: 31.5, loss: 0.3, duration_s: 20 }))).toContain('a burst')
+  })
+
   it('counts a burst as one fault, and the time to heal from its end', () => {
     const deeds = deedsOf([{ do: 'loss-burst', t: 31.5, loss: 1, duration_s: 10 }], 0)
     expect(mainText(tell(sceneWith(factsAt(55, { ...HEALED, restart: 41.5 }), { deeds })))).toBe(
