@@ -13,7 +13,7 @@ from backend.python.messages import warn
 from backend.python.played import DELIVERY_COLUMNS, Played
 from engine.run._measure.warning_list import all_warnings
 from engine.run._measure.window import after_warmup
-from engine.run._records.deliveries import _delays_s
+from engine.run._records.deliveries import delays_s
 
 if TYPE_CHECKING:
     import networkx as nx
@@ -88,7 +88,7 @@ class Run:
         """The delays that the metrics cover: of the publications after the warm-up, to their subscribers at that time."""
         import pandas as pd
 
-        return pd.Series(_delays_s(self._played.books.measured), dtype="float64", name="delay_s")
+        return pd.Series(delays_s(self._played.books.measured), dtype="float64", name="delay_s")
 
     @cached_property
     def radio_use(self) -> pd.DataFrame:

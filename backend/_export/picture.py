@@ -130,7 +130,7 @@ def _lines(name: str, pairs: set[tuple[int, int]], points: list[Point]) -> str:
 
 def fitted(xs: Sequence[float], ys: Sequence[float]) -> list[Point]:
     """Return the nodes' coordinates in the SVG picture, in whole pixels."""
-    return [(round(x), round(y)) for x, y in _fit(xs, ys, WIDTH, HEIGHT, MARGIN)]
+    return [(round(x), round(y)) for x, y in fit(xs, ys, WIDTH, HEIGHT, MARGIN)]
 
 
 def scale_bar(xs: Sequence[float], ys: Sequence[float], unit_m: float | None) -> str:
@@ -155,7 +155,7 @@ def _scale(span_x: float, span_y: float, width: int, height: int, margin: int) -
     return min((width - 2 * margin) / (span_x or 1), (height - 2 * margin) / (span_y or 1))
 
 
-def _fit(
+def fit(
     xs: Sequence[float], ys: Sequence[float], width: int, height: int, margin: int
 ) -> list[tuple[float, float]]:
     """Return the coordinates, scaled and centred to fit a picture of this size. Link previews use this too."""

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from html import escape
 from typing import Any, NamedTuple, TypeVar
 
-from backend._export.picture import _fit
+from backend._export.picture import fit
 from backend.jobs.networks import network_of
 from backend.jobs.schemas import SweepPicture
 from engine.core.errors import ScenarioError
@@ -110,7 +110,7 @@ def _draw(network: SweepPicture, colours: dict[int, str]) -> bytes:
 
     image = Image.new("RGB", (SHARPER * WIDTH, SHARPER * HEIGHT), PAPER)
     canvas = ImageDraw.Draw(image)
-    positions = _fit(network.x, network.y, SHARPER * WIDTH, SHARPER * HEIGHT, SHARPER * MARGIN)
+    positions = fit(network.x, network.y, SHARPER * WIDTH, SHARPER * HEIGHT, SHARPER * MARGIN)
     # `links` is a flat list, with two node indices for each link.
     for a, b in zip(network.links[::2], network.links[1::2], strict=True):
         canvas.line([positions[a], positions[b]], LINK, 2 * SHARPER)

@@ -22,7 +22,7 @@ from engine.run._measure.columns import alternatives, declaration, measure, part
 from engine.run._measure.metrics import Results
 from engine.run._measure.percentiles import check_percentile
 from engine.run._measure.window import Window, counters, just_before
-from engine.run._records.deliveries import _made_between
+from engine.run._records.deliveries import made_between
 from engine.run.run import Run
 from engine.sweeps.metrics import metrics_of
 
@@ -44,7 +44,7 @@ def over_time(run: Run, books: Books, interval_s: float, names: Sequence[str] | 
     intervals = ((run, None) for _ in starts) if is_recorded else _replayed(run, starts, ends, names)
     rows = []
     for start_s, end_s, (source, window) in zip(starts, ends, intervals, strict=True):
-        published = _made_between(books.publications, start_s, end_s)
+        published = made_between(books.publications, start_s, end_s)
         results = Results(source, published=published, window=window, books=books)
         rows.append(measure(results, measured) | _wrong_before(run, end_s))
     columns = {name: [row.get(name) for row in rows] for name in names}

@@ -38,7 +38,7 @@ from engine.core.declare import (
 )
 from engine.core.errors import ProtocolBug
 from engine.core.simulator import JITTER
-from engine.run._environment.inputs import _is_input
+from engine.run._environment.inputs import is_input
 
 IDS = 1 << 31
 LARGEST = (1 << 63) - 1
@@ -134,7 +134,7 @@ class Host:
             rows[f"{key}.{variable.name}"] = {v: inputs.get(f"{key}.{variable.name}", initial)}
         self.st = storage.create(spec, env, par, self._network, content=_channels_as_content(env), given=rows)
         self._inputs = [
-            (variable, rows[f"{key}.{variable.name}"]) for key, variable in declared if _is_input(variable)
+            (variable, rows[f"{key}.{variable.name}"]) for key, variable in declared if is_input(variable)
         ]
         self._fill_neighbours()
         # Look-up tables for decoding each type of message, and for finding its rule.

@@ -14,7 +14,7 @@ from engine.core.declare import ALL_NODES, NONE, Env, Param, ProtocolSpec, Role
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.networks.node_choice import is_role
-from engine.run._environment.inputs import ALL_WANTS, VALUES, _is_input
+from engine.run._environment.inputs import ALL_WANTS, VALUES, is_input
 from engine.scenario._parameters import names_in
 
 MOST_NODES = 256
@@ -27,7 +27,7 @@ _UNKNOWN_NODES = "a real node cannot choose among nodes that it does not know"
 def obstacle(spec: ProtocolSpec) -> str | None:
     """Return the reason why a protocol runs only in the simulator, or None if it can run on a real network."""
     # Input fields are filled from outside the protocol. A real node knows its neighbours, but nothing else of the network.
-    input_fields = {(field.name, field.axes) for _, field in storage.columns(spec) if _is_input(field)}
+    input_fields = {(field.name, field.axes) for _, field in storage.columns(spec) if is_input(field)}
     from_scenario = {name for name, _ in input_fields & VALUES.keys()} - {"degree", "peer"}
     obstacles = {
         "it relies on the simulator for routes to distant nodes": spec.has_far_messages,

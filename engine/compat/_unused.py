@@ -11,7 +11,7 @@ from engine.core.declare import Input, Int, ProtocolSpec, Role
 from engine.plugins.class_hash import _Description
 from engine.radios.radio import ProtocolHints
 from engine.run._measure.books import books_of
-from engine.run._measure.outlook import _since_correct
+from engine.run._measure.outlook import since_correct
 from engine.run._records.deliveries import Publication
 from engine.run._simulation.copies import idle_advice
 from engine.run.state import RunState
@@ -47,7 +47,7 @@ def commands_since_correct(run: RunState, until: float) -> list[Command]:
 
     A shorter time does not count, because a fault may take a moment to show. The latest fault is always among them.
     """
-    begin, end = _since_correct(run, until)
+    begin, end = since_correct(run, until)
     return run.disturbances()[begin:end]
 
 

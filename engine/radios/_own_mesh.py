@@ -138,7 +138,7 @@ class _Measured(OwnMesh):
         return sender, receiver, np.array(list(self._dbm.values()))
 
 
-class _Modelled(OwnMesh):
+class Modelled(OwnMesh):
     """The radio's path loss and shadowing, with each node's power, gain and height."""
 
     _latest: tuple[list[tuple[str, Position]], tuple[Any, ...]] = ([], ())
@@ -257,7 +257,7 @@ def own_mesh(radio: Radio, topology: Source, seed: int, used: Sequence[str]) -> 
             raise ScenarioError("topology", "an unusable value", allowed, problem)
         mesh = _Measured(radio, topology, seed)
     else:
-        mesh = _Modelled(radio, topology, seed)
+        mesh = Modelled(radio, topology, seed)
         if not any(map(mesh.sites.has, used)):
             return None
     latest[:] = [mesh]

@@ -21,7 +21,7 @@ _MOST_NETWORKS = 9
 _MOST_NODES = 2_000
 
 
-class _Networks:
+class Networks:
     """The networks of a sweep. They are built only if a parameter names a node, and if they are few and small."""
 
     def __init__(self, sweep: Sweep) -> None:

@@ -12,12 +12,12 @@ from engine.networks._node_count import node_count
 from engine.registry import parameters, protocol
 from engine.run._setup.checks import checked
 from engine.run._setup.setup import Setup
-from engine.run._warnings.weak_links import _of_links, early_warnings, selection_note, threshold_warnings
+from engine.run._warnings.weak_links import early_warnings, of_links, selection_note, threshold_warnings
 from engine.run.batch import varied
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import _of_document
-from engine.sweeps._node_names import _Networks
+from engine.sweeps._node_names import Networks
 from engine.sweeps.axes import Axis, Column
 from engine.sweeps.grid import Sweep
 from engine.sweeps.static_runs import check_routes
@@ -77,7 +77,7 @@ def check(sweep: Sweep) -> None:
 
     A value passes if it is valid together with either the first or the last values of the other axes.
     """
-    networks = _Networks(sweep)
+    networks = Networks(sweep)
     if not sweep.axes:
         _try(sweep, {}, networks)
         return
@@ -113,7 +113,7 @@ def _check_distinct(axis: Axis, at: str) -> None:
             raise ScenarioError(at, f"{c.size:,} values", allowed, "too many values in a range")
 
 
-def _try(sweep: Sweep, values: Mapping[str, Any], networks: _Networks) -> None:
+def _try(sweep: Sweep, values: Mapping[str, Any], networks: Networks) -> None:
     """Raise ScenarioError unless the base scenario with these field values is valid for the sweep's method."""
     try:
         scenario = load_checked(varied(sweep.base, {**values, "seed": sweep.first_seed}))
@@ -208,7 +208,7 @@ def _at_start(sweep: Sweep, *, dry_run: bool) -> tuple[list[str], list[RunWarnin
             if scenario.may_have_weak_links:
                 setup = Setup(scenario, None, drawn=False, judged=False)
                 notes += [selection_note(setup)] if setup.selected else []
-                found += _of_links(setup) + early_warnings(setup, scenario)
+                found += of_links(setup) + early_warnings(setup, scenario)
     notes = list(dict.fromkeys(notes))[:MAX_WARNINGS]
     if dry_run and unchecked:
         notes.append(

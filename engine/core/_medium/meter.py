@@ -112,7 +112,7 @@ def frame_sizes(
     return sizes
 
 
-def _carries_publication(m: Any) -> bool:
+def carries_publication(m: Any) -> bool:
     """Return whether a message of the shape `publication` has a publication in it. Otherwise it is control overhead.
 
     Publications are numbered from 1.

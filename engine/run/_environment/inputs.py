@@ -30,7 +30,7 @@ ALL_WANTS = ("all_wants", ("node",))
 """The channels that each node subscribes to, as bits. For protocols whose publishers know all subscribers."""
 
 
-def _is_input(field: Field) -> bool:
+def is_input(field: Field) -> bool:
     """Return whether the engine may fill this field. A protocol's own metric may have any name, such as `degree`."""
     return isinstance(field.kind, Input) and not isinstance(field.kind, Count | Mean)
 
@@ -42,7 +42,7 @@ def _chosen(field: Field) -> Value:
 
 def knows_places(spec: ProtocolSpec) -> bool:
     """Return whether the protocol reads node positions, so that the results of a run depend on them."""
-    known = (f for layer in spec.layers for f in fields(layer.state) if _is_input(f))
+    known = (f for layer in spec.layers for f in fields(layer.state) if is_input(f))
     return spec.nodes.reads_positions or any(f.name in PLACES for f in known)
 
 
@@ -55,7 +55,7 @@ class Inputs:
         self._filled = [
             (key, f, VALUES[f.name, f.axes])
             for key, f in declared
-            if _is_input(f) and (f.name, f.axes) in VALUES
+            if is_input(f) and (f.name, f.axes) in VALUES
         ]
         # A field that is named after a node-selecting parameter, such as `brokers`, gets a flag for the selected nodes.
         choices = {p.name for p in spec.all_params() if p.fills_input}

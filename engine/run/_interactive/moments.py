@@ -17,7 +17,7 @@ from engine.run._measure.columns import declaration
 from engine.run._measure.delivery_states import DeliveryState
 from engine.run._measure.figure_types import MetricMoment
 from engine.run._measure.metrics import Results
-from engine.run._records.deliveries import Publication, _made_between
+from engine.run._records.deliveries import Publication, made_between
 from engine.run.why._command_words import moment as _moment
 
 Pair: TypeAlias = tuple[Publication, int]
@@ -216,7 +216,7 @@ def _healing(results: Results, layer: str) -> MetricMoment | None:
         moment |= {"fault": run._named(recovery.command), "more": recovery.faults - 1}
     else:
         moment["cause"] = "No fault occurred, so the start-up is measured."
-    meanwhile = _made_between(results._books.publications, recovery.t, to_s)
+    meanwhile = made_between(results._books.publications, recovery.t, to_s)
     if missed := _first_undelivered(results, _pairs(meanwhile, Publication.missing)):
         detail = f"Meanwhile, node{missed['detail'].removeprefix('Node')}"
         moment |= {"detail": detail, "publication": missed["publication"], "node": missed["node"]}

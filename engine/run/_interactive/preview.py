@@ -19,7 +19,7 @@ from engine.run._air.recorder import Recorder
 from engine.run._air.types import Air
 from engine.run._intervals.types import Intervals
 from engine.run._intervals.watch import IntervalWatch
-from engine.run._measure.books import _may_change
+from engine.run._measure.books import may_change
 from engine.run._measure.delivery_states import DeliveryState, awaited, is_travelling, states
 from engine.run._measure.held import HeldPublications
 from engine.run.run import Run
@@ -114,7 +114,7 @@ class Trial:
             if run.now >= until:
                 # Only a missing delivery is worth the long wait for copies that Ringcast cannot see.
                 may_arrive = p.missing() and (
-                    _may_change(run, p.number, p.number - 1) or held.waiting(run, [p])
+                    may_change(run, p.number, p.number - 1) or held.waiting(run, [p])
                 )
                 if not (may_arrive or is_travelling(run, p)) or run.now >= p.t + run._scaled(MOST_S):
                     return

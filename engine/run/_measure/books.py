@@ -27,7 +27,7 @@ from engine.run._measure.delivery_states import DeliveryState, is_travelling, pe
 from engine.run._measure.held import HeldPublications
 from engine.run._measure.report_types import ReportedCounts, ReportedStates
 from engine.run._measure.window import after_warmup
-from engine.run._records.deliveries import Publication, _made_between, tally
+from engine.run._records.deliveries import Publication, made_between, tally
 from engine.run._records.untraced import why_untraced
 from engine.run._simulation.copies import idle_advice
 from engine.run.state import RunState
@@ -85,7 +85,7 @@ class Books:
         self._ignored = run.simulation.interventions.ignored_requests - ignored_earlier
         # Publications that were first made during the continuation are left out.
         self.publications = continued.publications[: len(run.publications)]
-        self.measured = _made_between(self.publications, self._warmup_s)
+        self.measured = made_between(self.publications, self._warmup_s)
         # If requests to publish have led to no publication, failed nodes have ignored them all.
         commands = (run.event(index)[1] for index in run.applied if self._ignored and not self.measured)
         self._ignored_all = any(isinstance(c, Publish) and c.t >= self._warmup_s for c in commands)
@@ -227,7 +227,7 @@ def _any_travels(run: RunState, count: int, skip: int = 0) -> bool:
     return any(is_travelling(run, p) for p in reversed(run.publications[skip:count]))
 
 
-def _may_change(run: RunState, count: int, skip: int = 0) -> bool:
+def may_change(run: RunState, count: int, skip: int = 0) -> bool:
     """Return whether any of the first `count` publications, without the first `skip`, may be sent or delivered soon.
 
     That is so if a copy is in transit, if a plug-in may hold a copy unseen, or if nodes are delivering stored copies.
@@ -262,7 +262,7 @@ def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str, s
     reason = "a run of real processes cannot be continued"
     try:
         while not run.simulation.is_real and (
-            _may_change(continued, count) or held.waiting(continued, continued.publications[:count])
+            may_change(continued, count) or held.waiting(continued, continued.publications[:count])
         ):
             if continued.now >= time_limit_s or continued.events >= event_limit:
                 reason = f"its continuation reached the limit after {continued.now - run.now:g} s"

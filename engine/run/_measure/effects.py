@@ -30,7 +30,7 @@ from engine.commands.request import Request
 from engine.commands.reschedule import Reschedule
 from engine.commands.set_timer import SetTimer
 from engine.commands.world import Pair, directions
-from engine.run._records.recoveries import _RELAPSE_S
+from engine.run._records.recoveries import RELAPSE_S
 from engine.run._simulation.simulation import Simulation
 
 
@@ -129,4 +129,4 @@ def pending_until(simulation: Simulation) -> float:
     """
     lost_s = simulation.interventions.lost_s
     # A lost message may show only when the state that it should have renewed expires.
-    return max(postponed_until(simulation), 0.0 if lost_s is None else lost_s + _RELAPSE_S)
+    return max(postponed_until(simulation), 0.0 if lost_s is None else lost_s + RELAPSE_S)

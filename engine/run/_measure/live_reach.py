@@ -15,7 +15,7 @@ from engine.run._measure.delivery_states import pending
 from engine.run._measure.figure_types import SettledDeliveries
 from engine.run._measure.metrics import LATE_S
 from engine.run._measure.reach import Reach, Standing, standings
-from engine.run._records.deliveries import _made_between, received_since, tally
+from engine.run._records.deliveries import made_between, received_since, tally
 from engine.run.state import RunState
 
 PATIENCE_S = 30.0
@@ -31,14 +31,14 @@ def live_standings(runs: Sequence[RunState]) -> list[tuple[Standing, SettledDeli
 
 def _unsettled_from_s(run: RunState) -> float:
     """Return the time of the first recent publication that is on its way or kept for a subscriber, or infinity."""
-    recent = _made_between(run.publications, max(run.scenario.warmup_s, run.now - run._scaled(PATIENCE_S)))
+    recent = made_between(run.publications, max(run.scenario.warmup_s, run.now - run._scaled(PATIENCE_S)))
     return next((p.t for p in recent if pending(run, p)), inf)
 
 
 def _reach(run: RunState, until_s: float) -> tuple[Reach, SettledDeliveries]:
     """Return the reach and the deliveries of the publications between the warm-up and `until_s`."""
-    published = _made_between(run.publications, run.scenario.warmup_s)
-    total, settled = tally(published), tally(_made_between(published, run.scenario.warmup_s, until_s))
+    published = made_between(run.publications, run.scenario.warmup_s)
+    total, settled = tally(published), tally(made_between(published, run.scenario.warmup_s, until_s))
     share = Reach.of(settled["received"], settled["subscribed"], settled["expected"]).share
     waiting = [p.t for p in published for _ in pending(run, p)]
     # A rival that holds publications back delays the cut. That must not hide this run's later missed deliveries.

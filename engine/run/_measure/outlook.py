@@ -60,7 +60,7 @@ def outlook(run: RunState, at: float | None = None) -> Outlook:
         if (broken := next((promise for promise in needed if promise in missing_promises), None)) is not None:
             return Outlook("unpromised", missing_promises[broken])
     # A protocol that cannot recover from corrupted state is not expected to recover from lost messages either.
-    if Promise.CORRUPTION in missing_promises and _has_lost(run, commands):
+    if Promise.CORRUPTION in missing_promises and has_lost(run, commands):
         return Outlook("unpromised", LOST)
     if _is_lossy(run):
         return Outlook("lossy", LOSSY)
@@ -118,7 +118,7 @@ def _decisive_commands(run: RunState, until: float) -> list[Command]:
         groups.setdefault(commands[k].promises if isinstance(commands[k], ChangeLinks) else None, []).append(
             k
         )
-    begin, end = _since_correct(run, until)
+    begin, end = since_correct(run, until)
     chosen: set[int] = set()
     for promises, indices in groups.items():
         first, after = bisect_left(indices, begin), bisect_left(indices, end)
@@ -127,7 +127,7 @@ def _decisive_commands(run: RunState, until: float) -> list[Command]:
     return [commands[k] for k in sorted(chosen)]
 
 
-def _since_correct(run: RunState, until: float) -> tuple[int, int]:
+def since_correct(run: RunState, until: float) -> tuple[int, int]:
     """Return the index range in `run.disturbances()` of the commands since all layers were last correct for a round.
 
     The range ends with the last command at or before the time `until`.
@@ -150,7 +150,7 @@ def damage(run: RunState) -> list[Damage]:
     found: dict[Damage, bool] = {
         "links": any(map(_changes_links, commands)),
         "memory": any(Promise.CORRUPTION in command.promises for command in commands),
-        "messages": _has_lost(run, commands),
+        "messages": has_lost(run, commands),
     }
     return [kind for kind, is_hit in found.items() if is_hit]
 
@@ -187,7 +187,7 @@ def _is_client(run: RunState, node: str) -> bool:
     return run.network.home[v] != v or (is_broker is not None and not is_broker[v])
 
 
-def _has_lost(run: RunState, commands: list[Command]) -> bool:
+def has_lost(run: RunState, commands: list[Command]) -> bool:
     """Return whether messages may have been lost since the first of these commands, whether or not any was lost.
 
     That is so if the links are lossy, a loss burst is active, or one of the commands affects message loss.

@@ -13,8 +13,8 @@ from engine.core.simulator import JITTER
 from engine.layers.neighbourhood import Hood
 from engine.layers.truth import structure
 from engine.run._measure.books import Books
-from engine.run._records.deliveries import _made_between
-from engine.run._warnings.periodic_sends import _class_timers
+from engine.run._records.deliveries import made_between
+from engine.run._warnings.periodic_sends import class_timers
 from engine.run._warnings.weak_links import accepting_s
 from engine.run.state import RunState
 
@@ -31,7 +31,7 @@ def start_up_s(run: RunState) -> float:
     layers = [layer for layer in run.protocol.layers if layer.every]
     periods = [float(run.params[name]) for layer in layers for name in layer.every.values()]
     steps, is_plugin = len(layers), bool(run.protocol.origin)
-    if of_class := [period.seconds for period in set(_class_timers(run.simulation).values())]:
+    if of_class := [period.seconds for period in set(class_timers(run.simulation).values())]:
         periods, steps = periods + of_class, max(steps, CLASS_LAYERS)
     # A layer with routes that must converge declares a judge, which a plug-in may still lack.
     elif not any(x.state is not Hood and (x.judge or (is_plugin and x.needs_judge)) for x in layers):
@@ -56,8 +56,8 @@ def of_start_up(run: RunState, books: Books) -> list[RunWarning]:
     # A fault in the measured time explains the losses after it.
     faults = (x.t for x in run.disturbances() if x.t > warmup_s and not isinstance(x, Request | ChangeLinks))
     fault_s = next(faults, float("inf"))
-    early = books.counts(_made_between(books.measured, 0.0, min(end_s, fault_s)))
-    later = books.counts(_made_between(books.measured, end_s, fault_s))
+    early = books.counts(made_between(books.measured, 0.0, min(end_s, fault_s)))
+    later = books.counts(made_between(books.measured, end_s, fault_s))
     usual_share = later["missed"] / max(1, later["expected"])
     if early["missed"] - usual_share * early["expected"] <= FEW_MISSED * total["expected"]:
         return []

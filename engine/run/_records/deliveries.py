@@ -59,12 +59,12 @@ class Publication:
         return replace(self, **{name: getattr(self, name).copy() for name in growing})
 
 
-def _delays_s(publications: Iterable[Publication]) -> list[float]:
+def delays_s(publications: Iterable[Publication]) -> list[float]:
     """Return the seconds from publication to delivery, for each first delivery of these publications to a subscriber."""
     return [t - p.t for p in publications for t, _ in p.arrivals()]
 
 
-def _made_between(
+def made_between(
     publications: Sequence[Publication], begin_s: float, end_s: float = inf
 ) -> list[Publication]:
     """Return the publications that were made from `begin_s` on and before `end_s`. They must be in order of time."""
@@ -74,7 +74,7 @@ def _made_between(
 
 def received_since(publications: Sequence[Publication], begin_s: float) -> tuple[int, int]:
     """Count the deliveries to subscribers since `begin_s`: of the publications since then, and of earlier publications."""
-    later = _made_between(publications, begin_s)
+    later = made_between(publications, begin_s)
     earlier = publications[: len(publications) - len(later)]
     of_later = sum(
         len(p.delivered.keys() & p.expected) + len(p.delivered.keys() & p.out_of_reach) for p in later

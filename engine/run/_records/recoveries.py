@@ -22,12 +22,12 @@ from math import ceil, inf
 from typing import Any, Literal
 
 from engine.core.declare import ProtocolSpec
-from engine.run._records.deliveries import Publication, _made_between
+from engine.run._records.deliveries import Publication, made_between
 
 KEPT = 1_000
 """How many episodes are remembered: the latest episodes, and always the episode of the last fault."""
 _SUBSCRIPTIONS = frozenset(("subscribe", "unsubscribe"))
-_RELAPSE_S = 10.0
+RELAPSE_S = 10.0
 """Errors count as a relapse if all layers were legitimate for this long. One fault can cause errors with shorter gaps."""
 
 
@@ -85,7 +85,7 @@ class Recovery:
     ) -> list[Publication]:
         """Return the publications that were made until the run recovered, or else until the next fault."""
         until_s = self.end if self.end is not None and self.is_judged(spec) else following_s
-        return _made_between(published, self.t, until_s)
+        return made_between(published, self.t, until_s)
 
     def seconds(self) -> list[float | None]:
         """Return for each layer the seconds from the fault until it was legitimate, or None if it is not."""
@@ -152,7 +152,7 @@ class Recoveries:
         if any(wrong):
             if recovery.kind == "subscription" and not self._explains(recovery, t, wrong):
                 recovery = self._reopen()
-            if recovery.after is not None and t - (recovery.end or 0.0) >= _RELAPSE_S:
+            if recovery.after is not None and t - (recovery.end or 0.0) >= RELAPSE_S:
                 recovery.relapsed_s = t
         # The extra sample after a subscription must not find a layer correct earlier than the regular samples would.
         is_extra = recovery.t < t == recovery.joined_s

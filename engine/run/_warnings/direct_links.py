@@ -16,7 +16,7 @@ from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.networks._device import Device
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network
-from engine.radios._own_mesh import _Modelled
+from engine.radios._own_mesh import Modelled
 from engine.radios.lora import LoRa
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule
@@ -119,7 +119,7 @@ def _found_at_lowest(scenario: Scenario, network: Network, node: str, heard: Ite
         x.model_copy(update=lowest) if x.match == "*" and x.antenna_height_m else x for x in radio.nodes
     )
     lowered = radio.model_copy(update={"nodes": entries, "shadowing_db": 0.0})
-    mesh = _Modelled(lowered, scenario.topology, scenario.seed)
+    mesh = Modelled(lowered, scenario.topology, scenario.seed)
     at = dict(zip(network.ids, network.positions, strict=True))
     return sum(mesh.qualities(sender, node, at[sender], at[node])[0] > 0 for sender in heard)
 

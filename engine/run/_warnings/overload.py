@@ -20,7 +20,7 @@ from engine.radios.radio import Radio
 from engine.radios.shared_medium import SharedMedium
 from engine.run._setup.setup import Setup
 from engine.run._setup.suited_timers import longer_timers
-from engine.run._simulation.energy import RadioUse, _read_meter, radio_use
+from engine.run._simulation.energy import RadioUse, radio_use, read_meter
 from engine.run._simulation.simulation import Simulation
 from engine.run._warnings.periodic_sends import Period, Periods
 
@@ -56,7 +56,7 @@ def overload_warnings(
         return []
     use = radio_use(simulation)
     # A radio that sleeps receives only a small part of the trains around it.
-    occupied_s = _read_meter(simulation).get("trains_s") or map(add, use.receiving_s, use.air_time_s)
+    occupied_s = read_meter(simulation).get("trains_s") or map(add, use.receiving_s, use.air_time_s)
     busy = [v for v, seconds in enumerate(occupied_s) if seconds > NOTICEABLE * now]
     if not busy:
         return []

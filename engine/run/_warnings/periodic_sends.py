@@ -40,7 +40,7 @@ def periodic_sends(simulation: Simulation, copy: Callable[[], Simulation]) -> Pe
     The result is empty if the nodes cannot be copied.
     """
     spec = simulation.spec
-    if simulation.is_real or not (spec.timer_rules or _class_timers(simulation)):
+    if simulation.is_real or not (spec.timer_rules or class_timers(simulation)):
         return {}
     sent: dict[Period, set[int]] = {}
     parameters: dict[Period, str] = {}
@@ -48,7 +48,7 @@ def periodic_sends(simulation: Simulation, copy: Callable[[], Simulation]) -> Pe
     with _shielded() if spec.origin else nullcontext():
         copied = copy().interpreted()
         if copied.spec.origin == spec.origin:  # another plug-in may have been registered under the same name
-            nodes = {period: v for (v, _), period in _class_timers(copied).items()}
+            nodes = {period: v for (v, _), period in class_timers(copied).items()}
             if copied.radio.sleeps:
                 _watch_broadcasts(copied, broadcasts)
             _observe(copied, sent)
@@ -75,7 +75,7 @@ def _shielded() -> Iterator[None]:
         yield
 
 
-def _class_timers(simulation: Simulation) -> dict[tuple[int, Any], Period]:
+def class_timers(simulation: Simulation) -> dict[tuple[int, Any], Period]:
     """Return the period of each timer that a class has started with `self.every`, by its node and its message."""
     return {
         (v, m): Period(f"the period of {call.name}", call.period_s)
@@ -100,7 +100,7 @@ def _watch_broadcasts(simulation: InterpretedSimulation, broadcasts: dict[int, l
 
 def _observe(simulation: InterpretedSimulation, sent: dict[Period, set[int]]) -> None:
     """Advance the simulation, and add to `sent` the kinds of message that each timer and a new publication send."""
-    sim, spec, timers = simulation.sim, simulation.spec, _class_timers(simulation)
+    sim, spec, timers = simulation.sim, simulation.spec, class_timers(simulation)
     declared = [Period(name, getattr(simulation.par, name)) for x in spec.layers for name in x.every.values()]
     sent.update((period, set()) for period in (*declared, *timers.values()))
     expiries = (event for event in sim.event_queue if type(event[-1]) is spec.nodes.timer_type)
@@ -140,6 +140,6 @@ def _parameter_of(simulation: InterpretedSimulation, v: int, period: Period) -> 
         sim.inject(v, spec.nodes.at_start)
         sim.run(sim.now, MOST_EVENTS)
         simulation.set_parameter(name, value)
-        if period._replace(seconds=2 * value) in _class_timers(simulation).values():
+        if period._replace(seconds=2 * value) in class_timers(simulation).values():
             return name
     return period.name

@@ -167,7 +167,7 @@ def weak_routes(made: Setup) -> list[RunWarning]:
     )
 
 
-def _of_links(made: Setup) -> list[RunWarning]:
+def of_links(made: Setup) -> list[RunWarning]:
     """Return the warnings about nodes that weak links make unreachable, and about weak links that stay in use."""
     not_selected = "" if made.selected or not made.scenario.mobility.moves else selection_note(made)
     return [
