@@ -6,4 +6,4 @@ reads networks, plug-ins and the source of protocols, and it writes compiled cod
 
 from engine import compat as compat  # installs the forwards
 
-ENGINE_VERSION = "2.6.0"
+ENGINE_VERSION = "2.7.0"
