@@ -322,6 +322,7 @@ class Broadcast:
             simulation.changes,
             len(scenario.events),
             scheduling_count,
+            len(self.run.schedule._notes),
             events_reached,
             self.run.overflows(),
             len(self.run._code_warnings),
@@ -481,10 +482,11 @@ class Broadcast:
             # A negative index marks a generated command. Its `event_index` is that of the scenario's event that
             # generated it, or None for a command of the workload.
             event_index, command = self.run.event(index)
-            event = command.model_dump(mode="json", by_alias=True, exclude_none=True)
             source: By = "workload" if event_index is None else "event"
             if index >= 0:
+                command = self.run.scenario.events[index]  # as written, even if it has become a note
                 source = "owner" if index >= self.first_command else "scenario"
+            event = command.model_dump(mode="json", by_alias=True, exclude_none=True)
             named = self.run._named(index)
             self.send(
                 EventMessage(

@@ -38,6 +38,10 @@ class Inject(Command):
     def corrupts(self) -> bool:
         return True
 
+    @property
+    def _target_link(self) -> tuple[str, str]:
+        return self.from_, self.to
+
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
         """Raise ScenarioError if the protocol has no such message, or if the message carries arbitrary Python values."""
         check_message(spec, self.message, f"{path}.message")
@@ -51,7 +55,8 @@ class Inject(Command):
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         registry.check_node(self.to, f"{path}.to")
         registry.check_node(self.from_, f"{path}.from")
-        if self.to == self.from_ or not registry.linked(self.to, self.from_):
+        link = self._target_link
+        if self.to == self.from_ or not (registry.linked(*link) or registry._is_left_out(*link)):
             allowed, problem = registry.neighbours_of(self.to), f"not a neighbour of {self.to!r}"
             raise ScenarioError(f"{path}.from", self.from_, allowed, problem)
 

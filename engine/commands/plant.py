@@ -49,6 +49,10 @@ class Plant(Command):
     def corrupts(self) -> bool:
         return self.fault == "wrong-table"
 
+    @property
+    def _target_link(self) -> tuple[str, str] | None:
+        return self._command()._target_link
+
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
         if self.fault == "wrong-table" and not _table_layer(spec):
             problem = f"{spec.title} has no routing table"
