@@ -1,0 +1,24 @@
+"""A resumed run takes the root of its spanning tree from the snapshot."""
+
+from engine.run._environment import chosen_nodes
+from engine.run.run import Run
+from tests.engine.support import play, scenario
+
+LINE = scenario({"kind": "line", "n": 7}, [], 10)
+
+
+def test_a_resumed_run_does_not_search_for_the_centre_again(monkeypatch):
+    saved = play(LINE, 3).snapshot()
+    with monkeypatch.context() as patch:
+        patch.delattr(chosen_nodes, "central_node")
+        resumed = Run.resume(saved)
+    resumed.advance(10)
+    assert (resumed.root, resumed.digest) == (3, play(LINE).digest)
+
+
+def test_a_snapshot_without_the_root_still_resumes():
+    saved = play(LINE, 3).snapshot()
+    del saved["root"]
+    resumed = Run.resume(saved)
+    resumed.advance(10)
+    assert (resumed.root, resumed.digest) == (3, play(LINE).digest)
