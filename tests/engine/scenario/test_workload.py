@@ -2,6 +2,7 @@
 
 import itertools
 from collections import Counter
+from dataclasses import replace
 from typing import Any
 
 import pytest
@@ -214,3 +215,28 @@ def test_only_the_first_publisher_publishes_at_once() -> None:
 
     assert times("periodic-at-once", "3") == [1, 41, 81] != times("periodic", "3")
     assert times("periodic-at-once", "8") == times("periodic", "8")
+
+
+def test_only_the_commands_of_the_latest_workload_are_kept() -> None:
+    first = written({})
+    first.clear()  # each caller has a list of its own
+    second, third = written({}), written({})
+    assert second
+    assert all(a is b for a, b in zip(second, third, strict=True))
+    written({}, seed=8)
+    assert written({})[0] is not second[0]
+
+
+@pytest.mark.parametrize("changed", ["workload", "ids", "home", "seed", "duration_s"])
+def test_a_workload_never_gets_the_commands_of_another(changed: str) -> None:
+    scenario = load_scenario(document({"publishers": ["1"], "subscribers": ["2"], "churn_per_s": 0.1}))
+    grid = network(scenario)
+    usual = {"workload": scenario.workload, "network": grid, "seed": 7, "duration_s": 100}
+    changes = {
+        "workload": {"workload": scenario.workload.model_copy(update={"rate_per_s": 0.5})},
+        "ids": {"network": replace(grid, ids=(*grid.ids[:3], *(f"x{k}" for k in range(47))))},
+        "home": {"network": replace(grid, home=(0, 0, 0, 0, *range(4, 50)))},
+        "seed": {"seed": 8},
+        "duration_s": {"duration_s": 60},
+    }
+    assert expand(**usual) != expand(**usual | changes[changed])
