@@ -16,6 +16,7 @@ from backend.live import control, messages
 from backend.live.limits import build
 from backend.live.session import Session
 from backend.live.start import Start
+from backend.live.state_machine import Trigger
 from backend.live.viewer import Viewer
 from backend.live.why import Answers, Question, who_set
 from backend.research.bench._harness import add_write_option, machine_and_table
@@ -27,6 +28,7 @@ from engine.scenario.scenario import Scenario, load_scenario
 
 MARK = "ringcast bench live --write docs"
 WATCH_S = 5.0
+_SNAPSHOT_S, _REPLAY_S = 23.0, 3.0
 
 
 def add_options(parser: argparse.ArgumentParser) -> None:
@@ -83,6 +85,7 @@ class Visit:
         session.playback.enter()
         await self._time("first picture", session.call(lambda: session.join(self.viewer, session.main)))
         await self._watch("at 1×, from power-on", 1.0)
+        await self._time_replays({"do": "fail-node", "node": ids[1]})
         await self._watch("at full speed", 100.0, 4 * WATCH_S)
         await self._time("select a node", self._ask(messages.Select(type="select", node=node, channel=None)))
         await self._watch("at 1×, with the inspector", 1.0)
@@ -91,8 +94,6 @@ class Visit:
                 f"`{event['do']}`", self._ask(messages.Command(type="command", ref=0, event=event))
             )
         await self._watch("at 1×, healing", 1.0)
-        await self._time("seek back", self._ask(messages.Seek(type="seek", t=0.7 * session.run.now)))
-        await self._time("undo", self._ask(messages.Undo(type="undo", ref=0)))
         self.rows.append(("peak memory so far", f"{peak_mb():,.0f} MB"))
         answers, run = Answers(session.load), session.main.present
         # Time two queries of the web UI: about the latest publication, and about what last set the node's tree parent.
@@ -108,6 +109,31 @@ class Visit:
         if plain_run.digest != run.digest:
             raise RuntimeError(f"the session's digest is {run.digest}, not {plain_run.digest}")
         return self.rows
+
+    async def _time_replays(self, event: dict[str, Any]) -> None:
+        """Time a short seek and the undoing of `event`. Both replay from a snapshot at a fixed virtual time.
+
+        A session places its snapshots by CPU time, so the length of a replay would otherwise depend on the machine.
+        """
+        snapshots = self.session.snapshots
+        await self._simulate_until(_SNAPSHOT_S)
+        snapshots.add(self.session.run)
+        most_bytes, snapshots.most_bytes = snapshots.most_bytes, 0  # no further snapshots
+        await self._simulate_until(_SNAPSHOT_S + _REPLAY_S)
+        await self._ask(messages.Command(type="command", ref=0, event=event))
+        await self._time(
+            "seek back, replaying 0.1 s", self._ask(messages.Seek(type="seek", t=_SNAPSHOT_S + 0.1))
+        )
+        await self._ask(messages.Seek(type="seek", t=None))
+        await self._time(f"undo, replaying {_REPLAY_S:g} s", self._ask(messages.Undo(type="undo", ref=0)))
+        snapshots.most_bytes = most_bytes
+
+    async def _simulate_until(self, t: float) -> None:
+        """Advance the paused session to the later virtual time t."""
+        playback = self.session.playback
+        await self.session.call(lambda: playback.fire(Trigger.STEP, goal=t))
+        while playback.goal is not None:
+            await asyncio.sleep(0.01)
 
     async def _ask(self, message: Any) -> None:
         """Send a viewer's message to the session, and wait until it has been handled, including any replay."""
