@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from subprocess import DEVNULL
 
 from backend._server.address import add_address
+from backend._system.lifeline import end_with_stdin
 from tools import docs, install, locks, runner, static_page, suites, wheel
 from tools.console import ROOT, Stop, say, show
 from tools.steps import PYTHON, environment
@@ -67,6 +68,7 @@ def main(argv: Sequence[str]) -> int:  # noqa: C901
                 wheel.make()
                 return 0
             case ["background"]:
+                end_with_stdin()
                 return _background()
             case ["lock", *rest]:
                 parser = argparse.ArgumentParser(prog="tools/lock", description=LOCK)
@@ -102,11 +104,14 @@ def _run(rest: Sequence[str]) -> int:
     install.build()
     if args.host != parser.get_default("host"):
         _build_for_class()
-    # The rest is built while the web UI is in use. Ctrl-C ends this, too.
+    # The rest is built while the web UI is in use. The build ends when its standard input closes. The server
+    # inherits the other end of that pipe, and does not pass it on to its own child processes.
+    lifeline, server_end = os.pipe()
+    os.set_inheritable(server_end, True)
     subprocess.Popen(
         [sys.executable, "-E", "-m", "tools.boot", "background"],
         cwd=ROOT,
-        stdin=DEVNULL,
+        stdin=lifeline,
         stdout=DEVNULL,
     )
     serve = [str(PYTHON), "-m", "backend.cli", "serve", *rest]

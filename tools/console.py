@@ -18,6 +18,18 @@ BACKGROUND_NICE = 10
 PROGRESS_S = 45.0
 """The longest time without a line of output while a command runs."""
 
+_GUARDED = (
+    "/bin/sh",
+    "-c",
+    """exec 3<&0 </dev/null; ( (trap '' TERM; read _ <&3; kill -9 0) & ); exec "$@" 3<&-""",
+    "sh",
+)
+"""Runs the command that follows, beside a guard that kills the whole process group when standard input closes.
+
+Standard input is a pipe from this process, so the group ends even if this process is killed. The command replaces the
+shell and keeps its process id. The guard is not its child, and outlasts the SIGTERM of `end_group`.
+"""
+
 _STARTED = _last_line = time.monotonic()
 _LIVE = sys.stdout.isatty()
 _running: dict[str, tuple[float, Path | None]] = {}  # the start and the log of each command
@@ -67,16 +79,17 @@ def run_logged(
     """Run a command and return its exit code, or, as `timeout` does, 124 past the limit.
 
     Its output goes to `log`, or to the terminal if there is none. The command gets a process group of its
-    own, which ends with it: nothing that it started is left behind. `background`: at a low priority.
+    own, which ends with the command or with this process: nothing that the command started is left behind.
+    `background`: at a low priority.
     """
     if log:
         log.parent.mkdir(parents=True, exist_ok=True)
     with log.open("wb") if log else nullcontext() as out:
         child = subprocess.Popen(
-            [str(part) for part in command],
+            [*_GUARDED, *map(str, command)],
             cwd=ROOT,
             env=dict(env),
-            stdin=subprocess.DEVNULL,
+            stdin=subprocess.PIPE,
             stdout=out,
             stderr=subprocess.STDOUT if out else None,
             start_new_session=True,
@@ -100,7 +113,8 @@ def run_logged(
             return 130
         finally:
             del _running[name]
-            end_group(child)
+            with child.stdin or nullcontext():  # closing it lets the guard kill what has ignored SIGTERM
+                end_group(child)
 
 
 def _lower_priority(leader: int) -> None:

@@ -11,6 +11,9 @@ import threading
 from contextlib import suppress
 from typing import Any
 
+STDIN_IS_LIFELINE = "_RINGCAST_STDIN_IS_LIFELINE"
+"""The environment variable that tells a command, which users can also run themselves, to call `end_with_stdin`."""
+
 _watched: list[Any] = []
 """Keeps the connections alive, because garbage collection would close their pipes."""
 
@@ -37,3 +40,11 @@ def end_with_parent(lifeline: Any) -> None:
             wait()
     else:
         threading.Thread(target=wait, daemon=True).start()
+
+
+def end_with_stdin() -> None:
+    """End this process when its standard input closes, which must be a pipe from the parent. Not on Windows."""
+    if sys.platform != "win32":
+        from multiprocessing.connection import Connection
+
+        end_with_parent(Connection(0, writable=False))

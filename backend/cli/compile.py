@@ -1,9 +1,11 @@
 """Implements `ringcast compile`, which compiles protocols in advance so that no run has to wait."""
 
 import argparse
+import os
 import time
 from typing import Any
 
+from backend._system.lifeline import STDIN_IS_LIFELINE, end_with_stdin
 from backend._system.priority import LOWEST_PRIORITY as LOWEST_PRIORITY  # a released name
 from backend._system.priority import lower_priority
 from backend.cli.commands import add_command
@@ -24,6 +26,8 @@ def add_to(commands: Any) -> None:
 
 def _compile(args: argparse.Namespace) -> int:
     """Compile each protocol by setting up a two-node run, and print how long that took."""
+    if os.environ.pop(STDIN_IS_LIFELINE, None):
+        end_with_stdin()
     if args.idle:
         lower_priority()
     specs = [protocol(name) for name in args.protocol or protocols()]

@@ -1,15 +1,18 @@
 """Compiles the protocols in the background, so that the first sweep need not wait for it.
 
-The compiler runs in a process of its own with low priority, which ends with the server. docs/performance.md gives the
-time that it takes for a protocol.
+The compiler runs in a process of its own with low priority, which ends with the server, even if the server is killed.
+docs/performance.md gives the time that it takes for a protocol.
 """
 
 import asyncio
 import logging
+import os
 import sys
-from asyncio.subprocess import DEVNULL
+from asyncio.subprocess import DEVNULL, PIPE
 from collections.abc import Sequence
 from contextlib import suppress
+
+from backend._system.lifeline import STDIN_IS_LIFELINE
 
 log = logging.getLogger("ringcast")
 
@@ -34,7 +37,12 @@ class Precompiler:
         await asyncio.sleep(self._wait_s)
         try:
             process = await asyncio.create_subprocess_exec(
-                *self._command, stdin=DEVNULL, stdout=DEVNULL, stderr=DEVNULL, start_new_session=True
+                *self._command,
+                stdin=PIPE,
+                stdout=DEVNULL,
+                stderr=DEVNULL,
+                env=os.environ | {STDIN_IS_LIFELINE: "1"},
+                start_new_session=True,
             )
         except OSError as error:
             log.warning("the protocols cannot be compiled in the background: %s", error)
