@@ -8,7 +8,7 @@ from tools import selection
 from tools.console import ROOT
 from tools.steps import MODULES, environment
 
-BUDGET_S = 4600
+BUDGET_S = 5000
 RESERVED_S = 1000
 """The share of the installation, the builds, `./test`, and the checks of formatting and types."""
 MOST_UNMEASURED = 20

@@ -59,7 +59,7 @@ def test_an_expensive_new_test_must_displace_another_test():
     tests, fits = {DEAR, new}, BUDGET_S - RESERVED_S - 53.0
     assert not list(problems(tests, set(), TIMES | {"server": {new: fits}}))
     (problem,) = problems(tests, set(), TIMES | {"server": {new: fits + 1}})
-    assert problem.startswith("CI needs 4,601 s of CPU time, and its budget is 4,600 s.")
+    assert problem.startswith("CI needs 5,001 s of CPU time, and its budget is 5,000 s.")
     assert not list(problems(tests, {DEAR}, TIMES | {"server": {new: fits + 1}}))
 
 
