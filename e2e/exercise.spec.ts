@@ -109,7 +109,11 @@ test('the exercise on the forwarding rule shows the ring, and the tables of a no
   await withoutPython(context)
   await page.goto('/')
   await live(page)
-  await openLesson(page, 'Fix the printed rule')
+  await page.evaluate(() =>
+    localStorage.setItem('ringcast.challenge.mend-the-rule.0123abcd', '{"value":9,"text":"9 messages"}'),
+  )
+  const panel = await openLesson(page, 'Fix the printed rule')
+  await expect(panel).toContainText('You solved an earlier version with 9 messages.')
   await expect(fileButton(page)).toContainText('mend-the-rule.py')
   await expect(page.locator('.cm-line', { hasText: 'def forward(' })).toBeInViewport()
   const stage = page.getByRole('region', { name: 'Run', exact: true })

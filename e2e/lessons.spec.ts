@@ -6,7 +6,7 @@ import { test } from './fixtures.ts'
 import { LONG } from './long.ts'
 import type { Lesson } from '../frontend/src/wire/messages.gen.ts'
 import { clickNode, expect, live, menuItem, node, rested, speed } from './page.ts'
-import { goToStep, openLesson } from './setup.ts'
+import { goToStep, openLearn, openLesson } from './setup.ts'
 import { story } from './story.ts'
 import { visibleControls } from './uncovered.ts'
 
@@ -74,6 +74,17 @@ test.describe('lessons', () => {
   test('a student solves a challenge, and shares the result', async ({ page, context }) => {
     await page.goto('/')
     await live(page)
+    const card = page.getByRole('listitem').getByRole('listitem').filter({ hasText: 'Publish and subscribe' })
+    const earlier = [
+      'ringcast.challenge.publish-subscribe.0123abcd',
+      '{"value":2,"text":"2 faults"}',
+    ] as const
+    await test.step('the card says that an earlier version was solved', async () => {
+      await page.evaluate(([key, result]) => localStorage.setItem(key, result), earlier)
+      await openLearn(page)
+      await expect(card).toContainText('Earlier version solved')
+      await expect(page.getByText('Earlier version solved')).toHaveCount(1)
+    })
     const panel = await openLesson(page, 'Publish and subscribe')
     await expect(panel.getByRole('button', { name: 'Run it' })).toBeEnabled()
     const controls = await visibleControls(page)
@@ -84,6 +95,7 @@ test.describe('lessons', () => {
     await goToStep(panel, 4)
     const challenge = panel.getByTestId('challenge')
     await expect(challenge).toContainText('To match or beat: 7 transmissions')
+    await expect(challenge).toContainText('You solved an earlier version with 2 faults.')
     await expect(page.getByText('8 transmissions', { exact: true }), 'the count of step 3').toHaveCount(0)
     await challenge.getByRole('button', { name: 'Run it' }).click()
     await speed(page, 1)
@@ -101,6 +113,22 @@ test.describe('lessons', () => {
         timeout: 30_000,
       },
     )
+
+    await test.step('the earlier result is kept, and its lower value does not beat the new result', async () => {
+      await expect(challenge).toContainText('Your best: 7 transmissions.')
+      await openLearn(page)
+      await expect(card).toContainText('Solved: 7 transmissions')
+      expect(await page.evaluate(([key]) => localStorage.getItem(key), earlier)).toBe(earlier[1])
+    })
+
+    await test.step('a shared run with another scenario, as after an edit of the lesson, is reported', async () => {
+      await expect(other.getByTestId('challenge')).not.toContainText('does not count')
+      await other.goto(url.replace('publish-subscribe', 'shortcuts'))
+      await expect(other.getByTestId('challenge')).toContainText(
+        /To match or beat: .*The shared result does not count/s,
+        { timeout: 30_000 },
+      )
+    })
   })
 
   test('moving a hidden terminal solves its challenge, by mouse and by keyboard @slow', async ({ page }) => {

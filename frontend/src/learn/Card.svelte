@@ -11,12 +11,14 @@
     number?: number
     /** The best result in words; empty: it is not solved. */
     best?: string
+    /** Whether an earlier version of the lesson or exercise is solved. */
+    earlier?: boolean
     continues?: boolean
     open: () => unknown
     /** Only the card of a protocol has this second action. */
     breakIt?: () => unknown
   }
-  let { card, number, best, continues, open, breakIt }: Props = $props()
+  let { card, number, best, earlier, continues, open, breakIt }: Props = $props()
 
   const PADDING = { top: 13, right: 16, bottom: 13, left: 16 }
 
@@ -52,7 +54,8 @@
     {/if}
   </svelte:element>
   <p>{card.summary}</p>
-  {#if best}<p class="best"><Icon name="tick" small />Solved: {best}</p>{/if}
+  {#if best}<p class="best"><Icon name="tick" small />Solved: {best}</p>
+  {:else if earlier}<p class="best earlier"><Icon name="tick" small />Earlier version solved</p>{/if}
   {#if breakIt}
     <div class="buttons">
       <button class="outline opens" aria-label="Show me: {card.title}" onclick={() => follow(open)}>
@@ -83,6 +86,9 @@
     align-items: center;
     color: var(--legit);
     font-weight: 550;
+  }
+  p.earlier {
+    color: var(--ink-2);
   }
   .opening {
     position: absolute;

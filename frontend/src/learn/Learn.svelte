@@ -1,7 +1,7 @@
 <!-- Shows the Learn view, a gallery of lessons, exercises, protocols and examples. The run is paused behind it. -->
 <script lang="ts">
   import { onDestroy } from 'svelte'
-  import { solved } from '../state/challenge'
+  import { solved, solvedEarlier } from '../state/challenge'
   import { playDemoOf, playExample, showIntroduction } from '../state/demos'
   import { pauseHiddenRun } from '../state/hiddenRun.svelte'
   import { learn, readLeftLesson } from '../state/learn.svelte'
@@ -48,7 +48,14 @@
 </script>
 
 {#snippet lesson(card: GalleryCard, i: number)}
-  <Card {card} number={i + 1} best={solved(card)} continues={continues(card)} open={() => openLesson(card)} />
+  <Card
+    {card}
+    number={i + 1}
+    best={solved(card)}
+    earlier={solvedEarlier(card) !== ''}
+    continues={continues(card)}
+    open={() => openLesson(card)}
+  />
 {/snippet}
 
 <main class="learn scroll" aria-label="Learn" bind:offsetWidth={width}>

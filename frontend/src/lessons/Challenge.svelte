@@ -11,7 +11,7 @@
   import { api, asProblem, publicOrigin } from '../wire/api'
   import { inPage, pageAddress } from '../wire/connection'
   import type { Challenge, Result } from '../wire/messages.gen'
-  import { isBetter, keep, ownBest } from '../state/challenge'
+  import { isBetter, keep, ownBest, solvedEarlier } from '../state/challenge'
   import { ui } from '../state/openPanels.svelte'
   import { media } from '../util/media.svelte'
   import CheckerSearch from './CheckerSearch.svelte'
@@ -111,7 +111,9 @@
   <p>
     {#if lesson.toBeat}To beat: <b>{toBeat.text}</b>, as shared with you.
     {:else}To match or beat: <b>{toBeat.text}</b>.{/if}
-    {#if own}Your best: <b>{own.text}</b>.{/if}
+    {#if own}Your best: <b>{own.text}</b>.{:else}{solvedEarlier(lesson.lesson)}{/if}
+    {#if lesson.ignoresSharedRun}The shared result does not count, because its run does not solve the present
+      version of this challenge.{/if}
   </p>
   <div role="status">
     {#if result && isSolved}

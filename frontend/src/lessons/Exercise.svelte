@@ -7,6 +7,7 @@
   import { DRAFT, openFile } from '../code/openFile.svelte'
   import { rulesOf } from '../code/rules'
   import { session } from '../run/session.svelte'
+  import { solvedEarlier } from '../state/challenge'
   import { ui } from '../state/openPanels.svelte'
   import type { Exercise } from '../wire/messages.gen'
   import { EXERCISE, solvedExercises } from '../state/exercises.svelte'
@@ -18,6 +19,7 @@
 
   let hints = $state(0)
   const best = $derived(solvedExercises.best(exercise))
+  const earlier = $derived(solvedEarlier(exercise))
   const origin = $derived(EXERCISE + exercise.name)
 
   /** Opens the exercise's draft in the editor. */
@@ -65,8 +67,8 @@
   </div>
   <div class="result stack scroll">
     <Check>
-      {#if best}
-        <p>Your best answer so far needed {best}.</p>
+      {#if best || earlier}
+        <p>{best ? `Your best answer so far needed ${best}.` : earlier}</p>
         {#if next}<button class="solid" title={next} onclick={onnext}>Next exercise</button>{/if}
       {/if}
     </Check>

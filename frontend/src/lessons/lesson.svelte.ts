@@ -45,6 +45,8 @@ export class OpenLesson {
   choices = $state<Record<number, number>>({})
   /** The result of whoever shared the challenge. */
   toBeat = $state.raw<Result | null>(null)
+  /** A shared run has not solved the challenge, as happens if the lesson was edited after the run was shared. */
+  ignoresSharedRun = $state(false)
   /** How often Back has begun the challenge again. */
   attempts = $state(0)
   /** The session that runs the lesson, and the index of its scenario. */
@@ -202,10 +204,11 @@ export class OpenLesson {
     if (opening.turn === turn && this.hasFailed && current.lesson === this) await this.restart(solution)
   }
 
-  /** Makes a shared run the result to beat in the challenge. Raises ApiError. */
+  /** Makes a shared run the result to beat, if it solves the challenge. Raises ApiError. */
   async challengeWith(fragment: string): Promise<void> {
     const found = await api.judgeLink(this.lesson.name, fragment)
-    if (found.state === 'solved') this.toBeat = found
+    this.toBeat = found.state === 'solved' ? found : null
+    this.ignoresSharedRun = !this.toBeat
   }
 
   /** Returns what `arrive` has recorded about the run of the history entry, if that run belongs to this lesson. */

@@ -19,6 +19,18 @@ export function readText(store: Store, key: string): string | null {
   }
 }
 
+/** Returns the stored keys that end with the root path, without that path. Filter them by a pattern without slashes. */
+export function storedKeys(store: Store): string[] {
+  try {
+    const storage = store()
+    return Array.from({ length: storage?.length ?? 0 }, (_, i) => storage?.key(i) ?? '')
+      .filter((key) => key.endsWith(rootPath))
+      .map((key) => key.slice(0, key.length - rootPath.length))
+  } catch {
+    return []
+  }
+}
+
 /** Returns the parsed value, or null if there is none or it is not JSON. */
 export function readJson(store: Store, key: string): unknown {
   try {
