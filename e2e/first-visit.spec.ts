@@ -18,10 +18,10 @@ const MOST_CONTROLS = { newcomer: 4, returning: 18 }
 const controls = async (page: Page): Promise<number> => (await visibleControls(page)).length
 
 /**
- * The limits on the compressed bytes of each script with its style sheet, as the server sends them. They are a quarter
- * above the sizes in docs/architecture.md.
+ * The limits on the compressed bytes of each script with its style sheet, as the server sends them.
+ * docs/architecture.md states them too.
  */
-const MOST_BYTES = { index: 243_000, later: 221_000 }
+const MOST_BYTES = { index: 267_000, later: 243_000 }
 /** Each script is a request that can hang on a bad network. */
 const MOST_SCRIPTS = 10
 

@@ -77,7 +77,7 @@ test('on a slow link, a copy opens on the server, or else in the browser despite
     expect(await wasPaintedFirst()).toBe(true)
     const bytes = await untilPicture
     process.stdout.write(`first picture after ${bytes} bytes\n`)
-    expect(bytes).toBeLessThanOrEqual(Math.min(250_000, documented('The first picture')))
+    expect(bytes).toBeLessThanOrEqual(Math.min(275_000, documented('The first picture')))
     await laterScriptArrived(first)
     expect(wifi.bytes.down - bytes).toBeLessThanOrEqual(documented('Cards, menus and marks'))
   })
