@@ -31,7 +31,7 @@ SELECTS_LINKS = {"ieee-fragments": "2.1.0", "ieee-psvr": "2.1.0", "trace": "2.2.
 """The scenarios, with their versions, whose files keep their digests only with `link_selection` off."""
 RESEARCH_MODULES = "*backend.bench* *backend.figures* *backend.research*"
 """Patterns for the modules that take seconds to import."""
-SLOW_SERVERS = "2.1.0* 2.3.0* 2.4.0* 2.5.0*"
+SLOW_SERVERS = "2.1.0* 2.3.0* 2.4.0* 2.5.0* 2.6.0*"
 """Patterns for the cases whose server no fast test starts."""
 WRONG_RATIOS = dict.fromkeys(("1.0.0", "2.0.0", "2.0.1", "2.1.0"), "too low") | {"2.2.0": "too high"}
 """The versions whose sweeps define the delivery ratio differently, with the effect."""
@@ -137,6 +137,25 @@ def assert_kept(version: str, now: Any, then: dict[str, Any]) -> None:
     """Assert that a JSON value still has the `keys` and the `values` that this version recorded."""
     assert set(then["keys"]) <= paths(now)
     assert within(as_recorded(version, now), then["values"]) == then["values"]
+
+
+def without(tree: Any, *keys: str) -> Any:
+    """Return a JSON value without these keys, at any depth."""
+    if isinstance(tree, dict):
+        return {key: without(value, *keys) for key, value in tree.items() if key not in keys}
+    return [without(value, *keys) for value in tree] if isinstance(tree, list) else tree
+
+
+def by_kind(warnings: list[dict[str, Any]]) -> dict[str, Any]:
+    """Return warnings as the files record them: by kind and subject, because later versions may add warnings."""
+    return {
+        f"{x['kind']}/{x['subject']}": {
+            "form": x["form"],
+            "field": x["field"],
+            "has": bool(x["key"] and x["text"]),
+        }
+        for x in warnings
+    }
 
 
 def table(text: str) -> list[dict[str, str]]:

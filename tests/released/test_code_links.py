@@ -33,7 +33,7 @@ def test_released_protocol_code_runs_on_the_current_layers(sandbox, version, nam
     # A version's folder has only its new scenarios, so a protocol's latest run may be in an earlier folder.
     run = {"managed-flooding": "long-fast"}.get(name, name)
     with_run = [x for x in versions("runs.json") if x <= version and run in frozen(x, "runs.json")]
-    version, run = (with_run[-1], run) if with_run else (version, "my-flood")
+    version, run = (with_run[-1], run) if with_run else (min(version, "2.3.0"), "my-flood")
     scenario = frozen(version, f"scenarios/{run}.json")
     scenario["protocol"]["name"] = loaded["protocol"]["name"]
     if name.startswith("exercise:"):  # its code is incomplete, so there is no released result

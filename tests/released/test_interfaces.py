@@ -15,6 +15,7 @@ from tests.released.support import (
     HERE,
     SLOW_SERVERS,
     assert_kept,
+    by_kind,
     each,
     each_version,
     frozen,
@@ -94,6 +95,8 @@ START_UPS = {
 @each("answers.json", slow=f"{SLOW_SERVERS} */counterexample */verdict")
 def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
     now = get(server_of(version), name).json()
+    if name.endswith("/warnings"):
+        now = by_kind(now)
     if name in START_UPS:
         (run, right), then = START_UPS[name], deepcopy(then)
         (then["values"]["runs"][run] if run else then["values"])["healings"][0] |= right
@@ -101,6 +104,19 @@ def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
         assert_kept(version, now, then)
     else:
         assert set(then) <= paths(now)
+
+
+@each("errors.json", slow=SLOW_SERVERS)
+def test_an_error_keeps_its_released_kind(server_of, version, name, then):
+    server = server_of(version)
+    get(server, f"sessions/{name.split('/')[1]}/report")  # waits for the replay
+    assert server.http.get(f"/api/{name}").json()["error"]["kind"] == then
+
+
+@each_version("gallery.json", slow=SLOW_SERVERS)
+def test_the_cards_of_the_gallery_keep_their_released_keys(answer_of, version):
+    groups = [group for group in answer_of(version, "gallery").values() if isinstance(group, list)]
+    assert set(frozen(version, "gallery.json")["keys"]) <= paths(groups)
 
 
 @each("sessions.json", having="previews", slow=SLOW_SERVERS)

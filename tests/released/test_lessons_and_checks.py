@@ -7,7 +7,7 @@ import pytest
 
 from backend.lessons.exercise_file import ExerciseFile
 from engine.registry import BUILT_IN, PROTOCOLS
-from tests.released.support import HERE, each, frozen, get, paths, within
+from tests.released.support import HERE, each, each_version, frozen, get, paths, within
 
 
 @pytest.mark.slow
@@ -41,6 +41,8 @@ def test_a_server_simulates_a_lesson_of_an_earlier_release(server_of, version, n
         pytest.param("2.3.0/lessons/02-my-class.md", marks=pytest.mark.slow),
         pytest.param("2.4.0/lessons/01-my-mesh.md", marks=pytest.mark.slow),
         pytest.param("2.5.0/lessons/01-sleep.md", marks=pytest.mark.slow),
+        pytest.param("2.6.0/lessons/01-unused-links.md", marks=pytest.mark.slow),
+        pytest.param("2.6.0/lessons/02-earlier-rule.md", marks=pytest.mark.slow),
     ],
 )
 def test_the_lesson_command_accepts_lesson_and_exercise_files_of_earlier_releases(ringcast, file):
@@ -60,6 +62,13 @@ def test_the_lesson_command_accepts_lesson_and_exercise_files_of_earlier_release
 def test_a_released_exercise_keeps_the_hash_under_which_students_results_are_stored(file, rules):
     """The browser stores a result under `rules`. These are the values that the release computes for the name x."""
     assert ExerciseFile("x.md", (HERE / file).read_bytes()).exercise.rules == rules
+
+
+@each_version("browser.json", having="best")
+def test_a_built_in_challenge_keeps_the_hash_under_which_students_results_are_stored(answer_of, version):
+    """A result under another hash no longer counts. If a challenge must change, the changelog must name it."""
+    keys = {f"ringcast.challenge.{x['name']}.{x['rules']}" for x in answer_of("2.0.1", "lessons")}
+    assert set(frozen(version, "browser.json")["storage"]) <= keys
 
 
 @pytest.mark.slow

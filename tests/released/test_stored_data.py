@@ -52,7 +52,7 @@ pytestmark = pytest.mark.filterwarnings(f"ignore:.*{OF_REACH}:UserWarning")
 @each(
     "runs.json",
     fast="*.?-psvr 2.0.0-aodv 2.2.0-my-flood *-degrees *-reordered *-schedule *-trace 2.2.0-weak-links "
-    "2.3.0-everything 2.4.0-long-fast 2.5.0-sleep 2.5.0-snr",
+    "2.3.0-everything 2.4.0-long-fast 2.5.0-sleep 2.5.0-snr 2.6.0-device",
 )
 def test_a_released_scenario_keeps_its_run_digest_unless_a_documented_fix_changed_it(
     report_of, version, name, then
@@ -167,7 +167,11 @@ def test_a_stored_sweep_keeps_its_results(server_of, version):
     server, results = server_of(version), frozen(version, "sweep-results.json")
     sweep = f"sweeps/{results['id']}"
     assert get(server, sweep).json()["state"] == "done"
-    assert set(results.get("summary keys", ())) <= paths(get(server, f"{sweep}/summary").json())
+    summary = get(server, f"{sweep}/summary").json()
+    assert set(results.get("summary keys", ())) <= paths(summary)
+    if "network" in results:  # since 2.6.0
+        assert within(summary["incomparable"], results["incomparable"]) == results["incomparable"]
+        assert within(get(server, f"{sweep}/runs/0/network").json(), results["network"]) == results["network"]
     for name in ("rows.csv", "summary.csv"):
         served = table(get(server, f"{sweep}/{name}").text)
         for now, then in zip(served, exported_table(version, name), strict=True):
@@ -233,7 +237,11 @@ def test_rerunning_a_released_unfinished_sweep_gives_the_digests_of_its_finished
 @each_version("exported.parquet")
 def test_an_exported_sweep_opens(version):
     rows = exported_table(version, "rows.csv")
-    of_rows = {"2.4.0": "old definition|2 of 8 runs come", "2.5.0": "old definition|of 8 runs"}
+    of_rows = {
+        "2.4.0": "old definition|2 of 8 runs come",
+        "2.5.0": "old definition|of 8 runs",
+        "2.6.0": "of 12 runs|cannot be compared by total_energy_j",
+    }
     warning = of_rows.get(version, "old definition" if version in OLD_DEFINITIONS else None)
     with pytest.warns(UserWarning, match=warning) if warning else nullcontext():
         exported = read_sweep(HERE / version / "exported.parquet")
@@ -254,7 +262,7 @@ def test_a_network_file_is_read_as_the_same_network_as_in_earlier_releases(ringc
     assert {key: topology.get(key) for key in then} | {"nodes": nodes} == then
 
 
-@each("networks.json", fast="*-meshtastic.txt *-snr.csv")
+@each("networks.json", fast="2.5.0-meshtastic.txt *-snr.csv")
 def test_a_network_file_with_signals_or_node_values_keeps_its_topology_and_its_digest(
     ringcast, version, name, then
 ):
@@ -264,4 +272,9 @@ def test_a_network_file_with_signals_or_node_values_keeps_its_topology_and_its_d
     assert within(topology, then["topology"]) == then["topology"]
     radio = "log-distance" if file == "rssi.csv" else "lora"
     flags = ["--radio", radio, "--engine", "interpreted", "--until", 120, "--report", "-"]
-    assert json.loads(ringcast("run", "--topology", *source, *flags))["digest"] == then["digest"]
+    if "run" in then:  # since 2.6.0, with a protocol and further parts of the report
+        flags += ["--protocol", json.dumps({"name": "managed-flooding", "params": {"hop_limit": 2}})]
+    report = json.loads(ringcast("run", "--topology", *source, *flags))
+    now = {"direct_links": None} | report | {"protocol": report["scenario"]["protocol"]}
+    run = then.get("run") or {"digest": then["digest"]}
+    assert within(as_recorded(version, now), run) == run

@@ -1,4 +1,4 @@
-"""Sweep folders of formats 4 to 6 keep their rows, and reproduce them with the plug-ins that they store."""
+"""Sweep folders of formats 4 to 7 keep their rows, and reproduce them with the plug-ins that they store."""
 
 import json
 import shutil
@@ -42,12 +42,18 @@ def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_re
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "name", ["2.5.0/data/sweeps/d97e5430dfc931b2", pytest.param("2.5.0/script-sweep", marks=NEEDS_3_11)]
+    "name",
+    [
+        "2.5.0/data/sweeps/d97e5430dfc931b2",
+        pytest.param("2.5.0/script-sweep", marks=NEEDS_3_11),
+        "2.6.0/data/sweeps/641673700df7d57a",
+    ],
 )
 def test_the_stored_kinds_of_warning_keep_their_names_and_their_meaning(name):
     """Each run is simulated again, and must give the kinds that its row has stored. The sentences may change."""
     folder = Folder(HERE / name)
-    unpack(*frozen(name, "plugins.json"))
+    if (HERE / name / "plugins.json").exists():
+        unpack(*frozen(name, "plugins.json"))
     rows, player = pq.read_table(folder.rows).to_pylist(), Player(folder.sweep())
 
     def kinds(row):

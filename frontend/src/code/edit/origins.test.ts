@@ -40,9 +40,11 @@ interface Original {
 }
 const ORIGINALS = [
   ...released<Original>(['2.1.0', '2.2.0', '2.3.0', '2.4.0'], 'originals.json'),
-  // This file is a list, because it has two originals of one protocol.
-  ...(json('2.5.0', 'originals.json') as (Original & { name: string })[]).map(
-    (then): [string, string, Original] => [then.name, '2.5.0', then],
+  // These files are lists, because they have two originals of one protocol.
+  ...['2.5.0', '2.6.0'].flatMap((version) =>
+    (json(version, 'originals.json') as (Original & { name: string })[]).map(
+      (then): [string, string, Original] => [then.name, version, then],
+    ),
   ),
 ]
 const PSVR = file('tests/released/2.1.0/plugins/my-psvr.py.txt').toString()
