@@ -70,5 +70,10 @@ def stop_of(error: ScenarioError) -> Stop:
     return Stop(kind=kind, reason=reason, text=_sentence(reason), form=form, field=field if form else None)
 
 
+def stop_for(reason: str) -> Stop:
+    """Return the stop of a run for which only a reason is known."""
+    return Stop(kind="scenario-error", reason=reason, text=_sentence(reason), form=None, field=None)
+
+
 def _sentence(text: str) -> str:
     return text[:1].upper() + text[1:] + "." * (not text.endswith((".", "!", "?", "…")))

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from itertools import zip_longest
 from typing import NamedTuple
 
-from backend._catalogue.run_problems import Stop, stop_of
+from backend._catalogue.run_problems import Stop, stop_for, stop_of
 from backend.live import limits, messages
 from backend.live.adapted_document import AdaptedDocument
 from backend.live.branches import common_events
@@ -40,6 +40,10 @@ class Follower:
     def problem(self) -> str:
         """Why the compared run cannot continue, or "" if it can."""
         return self.stop.reason if self.stop else ""
+
+    @problem.setter
+    def problem(self, reason: str) -> None:
+        self.stop = stop_for(reason) if reason else None
 
     def is_behind(self) -> bool:
         """Whether this compared run must catch up before the main run may continue.

@@ -19,7 +19,7 @@ from collections import Counter
 from enum import Enum
 from typing import NamedTuple
 
-from backend._catalogue.run_problems import Stop
+from backend._catalogue.run_problems import Stop, stop_for
 from backend.live.breakpoint import Breakpoint
 from backend.live.clock import Pace
 from engine.core.errors import ScenarioError
@@ -162,6 +162,10 @@ class Playback:
     def problem(self) -> str:
         """Why the run is blocked, or "" if it is not."""
         return self.stop.reason if self.stop else ""
+
+    @problem.setter
+    def problem(self, reason: str) -> None:
+        self.stop = stop_for(reason) if reason else None
 
     @property
     def replaying(self) -> bool:

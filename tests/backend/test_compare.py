@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from itertools import pairwise
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
@@ -202,6 +203,14 @@ def test_a_side_by_side_run_that_is_far_behind_catches_up_on_the_compiled_engine
         with runs.owner, runs.other:
             runs.check()
     assert "compiled" in engines
+
+
+def test_a_program_can_assign_and_clear_the_problem_of_a_compared_run() -> None:
+    follower = Follower(Mock(), Mock(), Mock())
+    follower.problem = "the disk is full"
+    assert (follower.problem, follower.stop.text) == ("the disk is full", "The disk is full.")
+    follower.problem = ""
+    assert (follower.problem, follower.stop) == ("", None)
 
 
 @pytest.mark.hosts("local")  # it looks into the session

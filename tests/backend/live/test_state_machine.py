@@ -32,6 +32,14 @@ def sound(machine: Playback) -> bool:
     return (machine.goal is not None) == (machine.state in WITH_GOAL)
 
 
+def test_a_program_can_assign_and_clear_the_problem() -> None:
+    machine = playback()
+    machine.problem = "the disk is full"
+    assert (machine.problem, machine.stop.text) == ("the disk is full", "The disk is full.")
+    machine.problem = ""
+    assert (machine.problem, machine.stop) == ("", None)
+
+
 @pytest.mark.parametrize(("reached_s", "is_held"), [(2.0, False), (1.7, False), (1.5, True), (0.2, True)])
 def test_a_holder_stops_only_a_run_that_has_fallen_behind(reached_s: float, is_held: bool) -> None:
     machine = playback(play=True)

@@ -86,12 +86,12 @@ class Ends:
         """
         return self.is_dense or len(self.nodes) <= len(set(self.pairs)) + 1
 
-    @property
+    @cached_property
     def are_ids(self) -> bool:
         """Whether the cells may be ids: they are not measurements, and they differ within each row."""
         return not (self.has_loops or self.are_values)
 
-    @property
+    @cached_property
     def is_graph(self) -> bool:
         """Whether the cells may be ids, and the same ids occur in both columns."""
         return self.overlap and self.are_ids
