@@ -7,9 +7,11 @@ A listing leaves out the lines that another listing has. Each module's name is f
      LIMIT
      Run(scenario, *, engine=)
      Run.advance(self, until)
+     Run.scenario =
 
 A name is public if neither it nor its module's path has a part that begins with an underscore. A module offers the names
-that it defines or explicitly exports. A class offers its methods, properties, fields and constants.
+that it defines or explicitly exports. A class offers its methods, properties, fields and constants, and the attributes that
+its methods assign to `self`. An entry ends in ` =` if a program can assign to that attribute of an instance.
 This module imports no code of Ringcast at its top, so that the command can import the code of another checkout.
 """
 
@@ -17,11 +19,12 @@ import ast
 import inspect
 import sys
 from enum import Enum
+from functools import cache
 from importlib import import_module
 from inspect import Parameter
 from pathlib import Path
-from textwrap import dedent
 
+from msgspec import Struct
 from pydantic import BaseModel
 from typing_extensions import is_protocol, is_typeddict
 
@@ -29,6 +32,7 @@ HERE = Path(__file__).parent
 PACKAGES = ("ringcast", "engine", "backend", "spark_batch")
 _DERIVE_CONSTRUCTORS = ("pydantic", "pydantic_settings", "msgspec")
 _STARS = {Parameter.VAR_POSITIONAL: "*", Parameter.VAR_KEYWORD: "**"}
+_ASSIGNABLE = " ="
 _POSITIONAL = (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD)
 
 
@@ -78,12 +82,14 @@ def _package_of(thing):
     return (getattr(thing, "__module__", None) or "").partition(".")[0]
 
 
-def _declared(statements):
+def declared(statements):
     """Yield the names that these statements of a module define or explicitly export."""
     for node in statements:
         match node:
             case ast.FunctionDef() | ast.AsyncFunctionDef() | ast.ClassDef():
                 yield node.name
+            case ast.Assign([ast.Name("__all__")]) | ast.AugAssign(ast.Name("__all__")):
+                yield from (x.value for x in ast.walk(node.value) if isinstance(x, ast.Constant))
             case ast.Assign() | ast.AnnAssign():
                 names = (
                     x for target in getattr(node, "targets", None) or [node.target] for x in ast.walk(target)
@@ -92,7 +98,7 @@ def _declared(statements):
             case ast.ImportFrom():
                 yield from (x.name for x in node.names if x.asname == x.name)
             case ast.If() | ast.Try():
-                yield from _declared([*node.body, *node.orelse])
+                yield from declared([*node.body, *node.orelse])
 
 
 def _members(cls, packages):
@@ -100,6 +106,57 @@ def _members(cls, packages):
     bases = [base for base in cls.__mro__ if _package_of(base) in packages]
     names = {name for base in bases for name in (*vars(base), *inspect.get_annotations(base))}
     return names | set(getattr(cls, "__members__", ()))
+
+
+@cache
+def _assignments(source):
+    """Return the class, the method and the attribute of each assignment to an attribute of `self` in a module."""
+    return [
+        (cls.name, method.name, x.attr)
+        for cls in ast.walk(ast.parse(source))
+        if isinstance(cls, ast.ClassDef)
+        for method in cls.body
+        if isinstance(method, ast.FunctionDef | ast.AsyncFunctionDef)
+        for x in ast.walk(method)
+        if isinstance(x, ast.Attribute) and isinstance(x.ctx, ast.Store) and ast.unparse(x.value) == "self"
+    ]
+
+
+def _attributes(cls, packages, method=None):
+    """Return the attributes that a class or its base classes in these packages assign in any method, or in this method."""
+    return {
+        name
+        for base in cls.__mro__
+        if _package_of(base) in packages
+        for owner, where, name in _assignments(Path(inspect.getfile(base)).read_text("utf-8"))
+        if owner == base.__name__ and method in (None, where)
+    }
+
+
+def _can_assign(cls, name):
+    """Return whether the instances of a class accept an assignment to this attribute."""
+    found = next((vars(base)[name] for base in cls.__mro__ if name in vars(base)), None)
+    if (
+        issubclass(cls, Enum)
+        or is_typeddict(cls)
+        or (inspect.isroutine(found) and callable(getattr(cls, name, None)))
+    ):
+        return False
+    # A frozen dataclass has its own `__setattr__`. Any other `__setattr__` may refuse the name too.
+    if inspect.isfunction(cls.__setattr__) and cls.__setattr__ is not BaseModel.__setattr__:
+        return False
+    if (issubclass(cls, Struct) and cls.__struct_config__.frozen) or (
+        issubclass(cls, tuple) and name in getattr(cls, "_fields", ())
+    ):
+        return False
+    if isinstance(found, property):
+        return found.fset is not None
+    if issubclass(cls, BaseModel):
+        field = cls.model_fields.get(name)
+        return field is not None and not (field.frozen or cls.model_config.get("frozen"))
+    return (
+        hasattr(found, "__set__") or cls.__dictoffset__ != 0
+    )  # with `__slots__`, an instance has no dictionary
 
 
 def _has_own_signature(thing, packages):
@@ -124,25 +181,28 @@ def entries_of(module, packages=PACKAGES):
         return name + (written(parameters_of(thing)) if _has_own_signature(thing, packages) else "")
 
     tree = ast.parse(Path(module.__file__).read_text("utf-8"))
-    names = set(_declared(tree.body)) & vars(module).keys()
+    names = set(declared(tree.body)) & vars(module).keys()
     entries = []
     for name in sorted(x for x in names.union(getattr(module, "__all__", ())) if not x.startswith("_")):
         entries.append(entry(name, thing := getattr(module, name)))
         if inspect.isclass(thing):
-            members = sorted(
-                x for x in _members(thing, packages) if not x.startswith("_") and x != "model_config"
-            )
-            entries += [entry(f"{name}.{x}", getattr(thing, x, None)) for x in members]
+            members = _members(thing, packages) | _attributes(thing, packages)
+            for x in sorted(x for x in members if not x.startswith("_") and x != "model_config"):
+                line = entry(f"{name}.{x}", getattr(thing, x, None))
+                entries.append(line + _ASSIGNABLE * ("(" not in line and _can_assign(thing, x)))
     return entries
+
+
+def module_name(path):
+    """Return the name of the module in a file, whose path is relative to the checkout."""
+    return ".".join(path.with_suffix("").parts).removesuffix(".__init__")
 
 
 def public_modules(checkout):
     """Yield the names of the modules in this folder whose paths have no part that begins with an underscore."""
     for file in sorted(file for package in PACKAGES for file in (checkout / package).rglob("*.py")):
-        parts = file.relative_to(checkout).with_suffix("").parts
-        parts = parts[:-1] if parts[-1] == "__init__" else parts
-        if not any(part.startswith("_") for part in parts):
-            yield ".".join(parts)
+        if "._" not in (name := module_name(file.relative_to(checkout))):
+            yield name
 
 
 def read(file):
@@ -205,34 +265,33 @@ def _argument_problems(then, thing):
     yield from (f"{name} is now required" for name, _, needs in now if needs and name not in required)
 
 
-def _is_attribute(cls, name, packages):
-    """Return whether the instances of a class have this attribute, because it is annotated or `__init__` assigns it."""
-    if name in _members(cls, packages):
-        return True
-    try:
-        nodes = ast.walk(ast.parse(dedent(inspect.getsource(cls.__init__))))
-    except (OSError, TypeError):  # a generated or built-in constructor has no source
-        return False
-    stored = (x for x in nodes if isinstance(x, ast.Attribute) and isinstance(x.ctx, ast.Store))
-    return f"self.{name}" in map(ast.unparse, stored)
+def _is_attribute(cls, name, packages, method):
+    """Return whether the instances of a class have this attribute, because it is annotated or assigned to `self`."""
+    return name in _members(cls, packages) or name in _attributes(cls, packages, method)
 
 
 def _problems(module, entry):
     """Yield the reasons why a module no longer offers this entry."""
-    path, is_called, parameters = entry.removesuffix(")").partition("(")
+    is_assigned = entry.endswith(_ASSIGNABLE)
+    path, is_called, parameters = entry.removesuffix(_ASSIGNABLE).removesuffix(")").partition("(")
     thing, packages = module, {module.__name__.partition(".")[0], *PACKAGES}
     for name in path.split("."):
         owner, thing = thing, getattr(thing, name, Parameter.empty)
         if thing is Parameter.empty:
-            if is_called or not inspect.isclass(owner) or not _is_attribute(owner, name, packages):
+            # A property could be read at any time, so only the constructor can assign its replacement.
+            method = None if is_assigned else "__init__"
+            if is_called or not inspect.isclass(owner) or not _is_attribute(owner, name, packages, method):
                 yield f"{name} is gone"
-            return
+                return
+            break
     if is_called and callable(thing):
         yield from _argument_problems(_parsed(parameters), thing)
     elif is_called:
         yield "it can no longer be called"
     elif inspect.isclass(owner) and inspect.isfunction(thing) and _package_of(thing) in packages:
         yield "it has become a method"
+    elif is_assigned and not _can_assign(owner, name):
+        yield "it can no longer be assigned"
 
 
 def breaks(listing):

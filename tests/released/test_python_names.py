@@ -1,4 +1,7 @@
-"""Every public Python name of a release still exists, and accepts its released arguments. Additions are no break."""
+"""Every public Python name of a release still exists, and accepts its released arguments and assignments.
+
+Additions are no break.
+"""
 
 import re
 import sys
@@ -23,9 +26,16 @@ GONE = {
         "engine.compiled.cache.Locator",
         "engine.core.transmissions.NEXT_ENTRY",
         "engine.core.transmissions.PLACE_BITS",
-    ]
+    ],
+    "2.2.0": [
+        "backend.real.link.Link.application_is_behind",
+        "engine.core.frames_in_flight.FramesInFlight.carries",
+        "engine.core.frames_in_flight.FramesInFlight.fields",
+    ],
 }
 """The names that have no successor. docs/compatibility.md names them too."""
+READ_ONLY = {"2.2.0": ["backend.real.streams.Streams.kept"]}
+"""The attributes that a later release computes from other state. docs/compatibility.md names them too."""
 CHANGED_ARGUMENTS = {
     "2.1.0": """
         backend.demos.Demos backend.demos.PromiseCase backend.errors.FilePreview backend.http.code_answer.ProtocolSource
@@ -61,6 +71,7 @@ A line that two releases share is in only one listing, so the exceptions for 2.2
 def test_all_public_names_of_a_release_exist_and_accept_their_released_arguments(version):
     found = interface.breaks(interface.read(HERE / version / "interface.txt"))
     exceptions = [rf"{re.escape(x)}\b.*: {x.rpartition('.')[2]} is gone" for x in GONE.get(version, ())]
+    exceptions += [rf"{re.escape(x)} =: it can no longer be assigned" for x in READ_ONLY.get(version, ())]
     # A name with other arguments must still exist.
     exceptions += [
         rf"{re.escape(x)}\(.*: (?!{x.rpartition('.')[2]} is gone).*"
@@ -72,9 +83,11 @@ def test_all_public_names_of_a_release_exist_and_accept_their_released_arguments
     assert not obsolete, "Remove these exceptions."
 
 
-def test_the_compatibility_page_names_what_is_gone():
+def test_the_compatibility_page_names_what_is_gone_or_read_only():
     page = (ROOT / "docs" / "compatibility.md").read_text("utf-8")
-    assert [name for names in GONE.values() for name in names if f"`{name}`" not in page] == []
+    assert [
+        name for names in (*GONE.values(), *READ_ONLY.values()) for name in names if f"`{name}`" not in page
+    ] == []
 
 
 @each_version("python.json")
@@ -93,10 +106,10 @@ def test_released_python_functions_and_classes_accept_their_released_arguments(v
 # --- the comparison itself
 
 IMPORTS = """from dataclasses import dataclass
-from functools import cache
+from functools import cache, cached_property
 from typing import NamedTuple, TypedDict
 from msgspec import Struct
-from pydantic import BaseModel
+from pydantic import BaseModel, Field
 from engine.core.deprecation import keep_constants, keep_names, renamed_argument
 """
 
@@ -191,6 +204,8 @@ METHOD = "class C:\n def a(self): ..."
         (PROPERTY, "class C: ...", ["a is gone"]),
         (PROPERTY, "class C:\n def __init__(self): self.a = 1", []),
         (PROPERTY, "class C:\n def __init__(self): self.b.a = self.a", ["a is gone"]),
+        (PROPERTY, "class C:\n def reset(self): self.a = 1", ["a is gone"]),
+        ("class C:\n def __init__(self): self.a = 1", "class C: ...", ["a is gone"]),
         (PROPERTY, METHOD, ["it has become a method"]),
         ("class C(TypedDict):\n a: int", "class C(TypedDict):\n b: int", ["a is gone"]),
         ("class _B:\n def a(self): ...\nclass C(_B): ...", "class C: ...", ["a is gone"]),
@@ -212,6 +227,48 @@ METHOD = "class C:\n def a(self): ..."
 )
 def test_the_comparison_finds_missing_names_and_follows_forwards(compared, then, now, problems):
     assert compared(then, now) == problems
+
+
+ATTRIBUTE = "class C:\n def __init__(self): self.a = 1"
+ASSIGNABLE = {
+    "attribute": ATTRIBUTE,
+    "later attribute": "class C:\n def reset(self): self.b, self.a = 1, 2\n b = 0",
+    "inherited attribute": "class _B:\n def __init__(self): self.a: int = 1\nclass C(_B): ...",
+    "constant": "class C:\n a = 1",
+    "slot": "class C:\n __slots__ = ('a',)",
+    "setter": f"{PROPERTY}\n @a.setter\n def a(self, value): ...",
+    "cached": "class C:\n @cached_property\n def a(self): ...",
+    "dataclass": "@dataclass\nclass C:\n a: int = 1",
+    "dataclass with slots": "@dataclass(slots=True)\nclass C:\n a: int = 1",
+    "struct": "class C(Struct):\n a: int = 1",
+    "model": "class C(BaseModel):\n a: int = 1",
+}
+UNASSIGNABLE = {
+    "property": PROPERTY,
+    "constant beside slots": "class C:\n __slots__ = ()\n a = 1",
+    "guard": "class C:\n a = 1\n def __setattr__(self, name, value): raise AttributeError(name)",
+    "frozen dataclass": "@dataclass(frozen=True)\nclass C:\n a: int = 1",
+    "named tuple": "class C(NamedTuple):\n a: int = 1",
+    "frozen struct": "class C(Struct, frozen=True):\n a: int = 1",
+    "frozen model": "class C(BaseModel, frozen=True):\n a: int = 1",
+    "frozen field": "class C(BaseModel):\n a: int = Field(1, frozen=True)",
+}
+LOST = "it can no longer be assigned"
+
+
+@pytest.mark.parametrize("source", ASSIGNABLE.values(), ids=ASSIGNABLE)
+def test_the_comparison_knows_each_kind_of_attribute_that_can_be_assigned(compared, source):
+    assert compared(ATTRIBUTE, source) == []
+    sys.modules["sample"].C().a = 2  # Python agrees
+    assert LOST in compared(source, PROPERTY)
+
+
+@pytest.mark.parametrize("source", UNASSIGNABLE.values(), ids=UNASSIGNABLE)
+def test_the_comparison_finds_an_attribute_that_can_no_longer_be_assigned(compared, source):
+    assert compared(source, source) == []
+    assert compared(ATTRIBUTE, source) == [LOST]
+    with pytest.raises((AttributeError, ValueError)):  # Python agrees
+        sys.modules["sample"].C().a = 2
 
 
 def test_the_comparison_finds_a_missing_module_and_follows_a_moved_module():
