@@ -749,7 +749,9 @@ class EventMessage(Outgoing):
         "stored in the scenario"
     )
     named: dict[str, Any] | None = Field(
-        default=None, description="the command with the ids of its nodes, if it has chosen up to eight nodes"
+        default=None,
+        description="the command with the ids of its nodes, if it has chosen up to eight nodes; "
+        "or the note that replaces it, if the radio leaves out its link",
     )
 
 
@@ -935,7 +937,8 @@ class History(Outgoing):
     attached: Attached
     log: list[Line] = Field(description="the latest 400 lines of the event log")
     named: dict[int, dict[str, Any]] = Field(
-        default={}, description="by index: the scenario's events that have chosen nodes, as in `event`"
+        default={},
+        description="by index: the scenario's events that have chosen nodes or become notes, as in `event`",
     )
 
 

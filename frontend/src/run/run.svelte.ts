@@ -174,7 +174,7 @@ export class Run {
   readonly hunting = $derived(this.state?.hunt?.state === 'open')
   readonly #written = $derived(this.scenario?.events ?? [])
   #named = $state.raw<History['named']>({})
-  /** The commands of the document. A command that has chosen nodes, for example at random, names them. */
+  /** The commands of the document. A command names the nodes that it has chosen, and is a note if its link is left out. */
   readonly events = $derived(
     this.#written.map((event, k) => (this.#named[k] ? asEvent(this.#named[k]) : event)),
   )
@@ -513,7 +513,7 @@ export class Run {
     if (named && index !== null) this.#named = { ...this.#named, [index]: named }
     if (by === 'owner' && index !== null) {
       const known = this.events[index]
-      this.setEvents(this.#written.toSpliced(index, known && same(known, event) ? 1 : 0, event))
+      this.setEvents(this.#written.toSpliced(index, known && same(known, event) ? 1 : 0, asEvent(plain)))
     }
     previewEvent(this.model.state, event, this)
     this.measures.addEvent(event, by === 'scenario')
