@@ -143,9 +143,11 @@ def _with_remembered(run: Run, flags: list[int], lists: list[list[int]], where: 
 def hunt_of(run: Run) -> Hunt | None:
     """Return the hunt for the latest hidden fault, or None if no fault has been hidden so far."""
     hunt = None
-    for event in _moves(run):
+    for index, event in _moves(run):
         if event.t > run.now:
             break
+        if index in run.schedule._notes:  # the radio leaves out the link, so no fault is hidden
+            continue
         if event.do == "plant":
             hunt = Hunt(event)
         elif hunt is not None and hunt.state == "open":
@@ -153,15 +155,15 @@ def hunt_of(run: Run) -> Hunt | None:
     return hunt
 
 
-_searched: WeakKeyDictionary[Run, tuple[Scenario, list[Plant | Guess]]] = WeakKeyDictionary()
+_searched: WeakKeyDictionary[Run, tuple[Scenario, list[tuple[int, Plant | Guess]]]] = WeakKeyDictionary()
 
 
-def _moves(run: Run) -> list[Plant | Guess]:
-    """Return the scenario's `plant` and `guess` events by time.
+def _moves(run: Run) -> list[tuple[int, Plant | Guess]]:
+    """Return the scenario's `plant` and `guess` events with their indices, by time.
 
     The result is cached, because every state frame needs it.
     """
     if run not in _searched or _searched[run][0] is not run.scenario:
-        hunt_events = (event for event in run.scenario.events if event.do in ("plant", "guess"))
-        _searched[run] = run.scenario, sorted(hunt_events, key=lambda event: event.t)
+        moves = [(k, event) for k, event in run.scenario.in_order() if isinstance(event, Plant | Guess)]
+        _searched[run] = run.scenario, moves
     return _searched[run][1]

@@ -4,6 +4,7 @@ import pytest
 
 from engine.commands.registry import COMMANDS
 from engine.core.errors import ScenarioError
+from engine.run._interactive.hunt import hunt_of
 from engine.run._measure.outlook import outlook
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -61,7 +62,7 @@ def test_the_run_equals_a_run_with_a_note_instead_of_the_command(do, network):
     plain = play(document({"t": 4, "do": "note", "text": "nothing"}, network=network))
     assert run.digest == plain.digest
     assert run_report(run)["stabilisation"] == run_report(plain)["stabilisation"]
-    assert outlook(run) == outlook(plain)
+    assert (outlook(run), hunt_of(run)) == (outlook(plain), None)
     assert without_effect(run) == [
         f"events[2]: {do} had no effect, because this radio leaves out the link between c and a, "
         "whose signal is too weak or missing"
