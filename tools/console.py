@@ -18,18 +18,6 @@ BACKGROUND_NICE = 10
 PROGRESS_S = 45.0
 """The longest time without a line of output while a command runs."""
 
-_GUARDED = (
-    "/bin/sh",
-    "-c",
-    """exec 3<&0 </dev/null; ( (trap '' TERM; read _ <&3; kill -9 0) & ); exec "$@" 3<&-""",
-    "sh",
-)
-"""Runs the command that follows, beside a guard that kills the whole process group when standard input closes.
-
-Standard input is a pipe from this process, so the group ends even if this process is killed. The command replaces the
-shell and keeps its process id. The guard is not its child, and outlasts the SIGTERM of `end_group`.
-"""
-
 _STARTED = _last_line = time.monotonic()
 _LIVE = sys.stdout.isatty()
 _running: dict[str, tuple[float, Path | None]] = {}  # the start and the log of each command
@@ -86,14 +74,15 @@ def run_logged(
         log.parent.mkdir(parents=True, exist_ok=True)
     with log.open("wb") if log else nullcontext() as out:
         child = subprocess.Popen(
-            [*_GUARDED, *map(str, command)],
+            [str(part) for part in command],
             cwd=ROOT,
             env=dict(env),
-            stdin=subprocess.PIPE,
+            stdin=subprocess.DEVNULL,
             stdout=out,
             stderr=subprocess.STDOUT if out else None,
             start_new_session=True,
         )
+        guard = _guard(child.pid)
         if background:
             _lower_priority(child.pid)
         started = time.monotonic()
@@ -113,8 +102,19 @@ def run_logged(
             return 130
         finally:
             del _running[name]
-            with child.stdin or nullcontext():  # closing it lets the guard kill what has ignored SIGTERM
+            with guard:  # this closes its pipe, so it kills what has ignored SIGTERM
                 end_group(child)
+
+
+def _guard(leader: int) -> subprocess.Popen[bytes]:
+    """Start a shell that kills a process group when a pipe from this process closes, as it does even after SIGKILL."""
+    return subprocess.Popen(
+        ["/bin/sh", "-c", f"read _; kill -s KILL -- -{leader}"],
+        stdin=subprocess.PIPE,
+        stdout=subprocess.DEVNULL,
+        stderr=subprocess.DEVNULL,
+        start_new_session=True,
+    )
 
 
 def _lower_priority(leader: int) -> None:

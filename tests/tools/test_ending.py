@@ -16,7 +16,7 @@ import pytest
 from tests.backend.support import wait_for
 from tests.backend.test_lifeline import has_ended
 from tools import steps
-from tools.console import ROOT
+from tools.console import ROOT, run_logged
 
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(sys.platform != "linux", reason="needs /proc")]
 
@@ -133,3 +133,10 @@ def test_killing_the_real_server_ends_the_build_and_the_compiler(tmp_path: Path,
     run = start("background", shlex.join([sys.executable, "server.py"]))
     wait_for((tmp_path / "compiling").exists, "the compiler", PATIENCE_S)
     expect_end(tmp_path, run.kill)
+
+
+def test_a_command_gets_variables_whose_names_a_shell_would_drop(tmp_path):
+    name = "npm_config_@scope:registry"
+    command = [sys.executable, "-c", f"import os; print(os.environ[{name!r}])"]
+    assert run_logged("print", command, tmp_path / "log", os.environ | {name: "mirror"}) == 0
+    assert (tmp_path / "log").read_text("utf-8") == "mirror\n"
