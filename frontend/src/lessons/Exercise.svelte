@@ -69,7 +69,7 @@
     <Check>
       {#if best || earlier}
         <p>{best ? `Your best answer so far needed ${best}.` : earlier}</p>
-        {#if next}<button class="solid" title={next} onclick={onnext}>Next exercise</button>{/if}
+        {#if best && next}<button class="solid" title={next} onclick={onnext}>Next exercise</button>{/if}
       {/if}
     </Check>
   </div>
