@@ -12,6 +12,7 @@ from typing import Any
 
 from engine.commands.set_timer import timer_names
 from engine.core._warning_kinds import RunWarning, WarningKind, names_in, texts
+from engine.core._warning_text import with_parameters
 from engine.core.contents import argument_names
 from engine.core.declare import Param, ProtocolSpec, Role, fields
 from engine.core.errors import PluginError, ScenarioError
@@ -283,7 +284,9 @@ def _warnings(spec: ProtocolSpec, values: Mapping[str, Any]) -> list[RunWarning]
     for name, check in checks:
         # A check returns only sentences, so its parameters are the names that occur in them.
         for text in check(values) if check else ():
-            notes += WarningKind.PROTOCOL_CHECK.of(text, subject=name, params=names_in(text, names))
+            notes += WarningKind.PROTOCOL_CHECK.of(
+                with_parameters(text, names), subject=name, params=names_in(text, names)
+            )
     if spec.origin is not None and spec.name in BUILT_IN:
         remedy = f'To use both, give the plug-in another name, such as "my-{spec.name}"'
         notes += WarningKind.REPLACED_PROTOCOL.of(

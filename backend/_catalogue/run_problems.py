@@ -5,8 +5,9 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from backend._catalogue._field_titles import NamedNodes, with_titles
+from backend._catalogue._field_titles import titles_in_warnings
 from engine.core._warning_kinds import Form, RunWarning, WarningKind
+from engine.core._warning_text import in_web_ui
 from engine.core.checked_port import MessageStorm, _ManyInFlight
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ScenarioError
@@ -42,16 +43,15 @@ class Stop(Fixable):
     reason: str = Field(description="`text` as a clause that can follow a colon")
 
 
-def details(
-    warnings: Iterable[RunWarning], spec: ProtocolSpec | None, network: NamedNodes | None = None
-) -> list[WarningDetail]:
+def details(warnings: Iterable[RunWarning], spec: ProtocolSpec | None) -> list[WarningDetail]:
     """Return the warnings for a client. Without the run's protocol `spec`, parameters keep their names."""
+    parameter_titles = {p.name: p.title for p in spec.all_params()} if spec else {}
     return [
         WarningDetail(
             kind=warning.kind.value,
             subject=warning.subject,
             key=f"{warning.name}/{warning.case}",
-            text=_sentence(with_titles(warning, spec, network)),
+            text=_sentence(in_web_ui(warning.wording, titles_in_warnings(), parameter_titles)),
             form=warning.advice.form,
             field=warning.advice.field or None,
         )

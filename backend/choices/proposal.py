@@ -123,7 +123,7 @@ def _proposal(
     warnings = given_up_warnings(scenario) + warnings
     proposal.warnings, proposal.warning_details = (
         texts(warnings),
-        details(warnings, setup.protocol, setup.first_network),
+        details(warnings, setup.protocol),
     )
     return proposal
 

@@ -292,7 +292,7 @@ class Broadcast:
             stop=stop,
             hunt=run_messages.hunt(self.present),
             warnings=texts(warnings),
-            warning_details=details(warnings, run.protocol, run.network),
+            warning_details=details(warnings, run.protocol),
         )
 
     def _stop(self) -> Stop | None:

@@ -5,6 +5,7 @@ from math import inf
 from typing import Any
 
 from engine.core._warning_kinds import RunWarning, WarningKind, texts
+from engine.core._warning_text import parameter
 from engine.core.contents import Call
 from engine.core.declare import NONE, Kind, Layer, Role, fields
 from engine.core.trace import BY_COMMAND, REASONS
@@ -347,7 +348,7 @@ def _of_limits(simulation: Simulation, fixed_depth: bool) -> list[RunWarning]:
     lost = may_cut and sum(dist > deepest for dist in simulation.trees().dist)
     if lost and simulation.overlay("tree", "depth") is not None:
         messages += WarningKind.DEPTH_LIMIT.of(
-            f"{depth} = {deepest} is less than the depth of the tree: {lost} of the nodes are farther from their root",
-            params=[depth],
+            f"{parameter(depth)} = {deepest} is less than the depth of the tree: "
+            f"{lost} of the nodes are farther from their root"
         )
     return messages

@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 
 from engine.core._warning_kinds import Advice, RunWarning, WarningKind
+from engine.core._warning_text import titled
 from engine.core.errors import ScenarioError
 from engine.networks.explicit import Explicit
 from engine.radios._own_mesh import NEW_SITE, OwnMesh, unusable
@@ -47,24 +48,33 @@ def _heights(scenario: Scenario, use: MeshUse) -> Iterator[Ignored]:
         return
     if use.has_signals:
         yield Ignored(
-            "heights", f"{HEIGHT} is ignored, because the links' signals include the heights. {NEW_SITE}"
+            "heights",
+            f"{titled(HEIGHT)} is ignored, because the links' signals include the heights. {NEW_SITE}",
         )
     elif not getattr(radio, "_uses_heights", False):
-        yield Ignored("heights", f"The radio {radio.kind} ignores {HEIGHT}. Only lora uses it", OTHER_RADIO)
+        text = f"The radio {titled(radio.kind)} ignores {titled(HEIGHT)}. Only {titled('lora')} uses it"
+        yield Ignored("heights", text, OTHER_RADIO)
 
 
 def _of_nodes(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[Ignored]:
     radio = scenario.radio
     has_powers = isinstance(radio, Propagation)
     if not has_powers and (keys := [key for key in topology.radio_fields() if key not in (HEIGHT, "role")]):
-        text = f"The radio {radio.kind} has no powers, so it ignores {', '.join(keys)}. Choose lora or log-distance"
+        text = (
+            f"The radio {titled(radio.kind)} has no powers, so it ignores {', '.join(map(titled, keys))}. "
+            f"Choose {titled('lora')} or {titled('log-distance')}"
+        )
         yield Ignored("powers", text, OTHER_RADIO)
     for key in use.fields[use.has_signals :]:
         if reason := unusable(topology, key):
-            yield Ignored(f"unusable-{key}", f"Nodes with an unusable {key} get the default value: {reason}")
+            yield Ignored(
+                f"unusable-{key}", f"Nodes with an unusable {titled(key)} get the default value: {reason}"
+            )
     is_projected = topology.origin is not None and topology.origin.globe  # z is then the earth's curvature
     if getattr(radio, "_uses_heights", False) and not is_projected and any(node.z for node in topology.nodes):
-        as_distance = f"z only lengthens distances. For an antenna's height above the ground, use {HEIGHT}"
+        as_distance = (
+            f"z only lengthens distances. For an antenna's height above the ground, use {titled(HEIGHT)}"
+        )
         yield Ignored("z", "z is ignored, because the links have signals" if use.has_signals else as_distance)
 
 
@@ -93,8 +103,8 @@ def _of_links(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[
         if radio.needs_metres and total and not any(x.subject == "signals" for x in use.given_up):
             yield Ignored(
                 "links",
-                f"The radio {radio.kind} replaces the listed links ({total:,}) with links that follow from "
-                "the positions. To keep the listed links, give them an snr or rssi",
+                f"The radio {titled(radio.kind)} replaces the listed links ({total:,}) with links that follow "
+                "from the positions. To keep the listed links, give them an snr or rssi",
             )
         return
     if unknown := links_without_signal(topology):
@@ -147,7 +157,9 @@ def _of_weak_links(topology: Explicit, own: OwnMesh) -> Ignored:
     they_work = (
         "these links work" if len(weak) + len(one_way) > 1 else "it works" if weak else "that direction works"
     )
-    sentences.append(f"If {they_work} in the real network, check radio.{field} and the nodes' powers")
+    sentences.append(
+        f"If {they_work} in the real network, check {titled(f'radio.{field}')} and the nodes' powers"
+    )
     if isinstance(radio, LoRa):
         sentences.append("A slower preset receives weaker signals")
     return Ignored("weak-links", ". ".join(sentences), Advice("radio", field))

@@ -9,6 +9,7 @@ from typing import NamedTuple
 
 from engine.commands.command import Command
 from engine.core._warning_kinds import NO_FORM, Advice
+from engine.core._warning_text import titled
 from engine.core.errors import ScenarioError
 from engine.documents.wording import enumerated
 from engine.networks.explicit import SIGNALS, Explicit
@@ -19,7 +20,7 @@ from engine.radios.radio import Radio
 
 
 class Ignored(NamedTuple):
-    """The subject, the text and the advice of a warning about data or settings that a run does not use."""
+    """The subject, the wording and the advice of a warning about data or settings that a run does not use."""
 
     subject: str
     text: str
@@ -69,7 +70,7 @@ def mesh_use(radio: Radio, topology: Source, demands: Demands) -> MeshUse:
     is_set = any(getattr(entry, key) is not None for entry in radio.nodes for key in use.fields)
     if not is_set and (keys := [key for key in topology.radio_fields() if key in use.fields]):
         text = (
-            f"The run ignores the nodes' own {enumerated(keys)}, because mobility needs equal nodes. "
+            f"The run ignores the nodes' own {enumerated(map(titled, keys))}, because mobility needs equal nodes. "
             "To use these values, choose static nodes and move them with move-node events"
         )
         return MeshUse([], [*use.given_up, Ignored("node-values", text)])
@@ -86,7 +87,8 @@ def _obstacles(
         measurement(radio, topology)
     except ScenarioError as error:
         advice = Advice("radio", error.path.removeprefix("radio."))
-        yield f"{error.path} is {error.problem}", f"set {error.path} to {error.allowed}", advice
+        field, problem = titled(error.path), error.problem.replace("tx_dbm", titled("tx_dbm"))
+        yield f"{field} is {problem}", f"set {field} to {error.allowed}", advice
     if demands.moves:
         yield "measured signals do not follow mobile nodes", "choose static nodes", NO_FORM
     if demands.has_clients:

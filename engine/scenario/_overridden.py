@@ -5,6 +5,7 @@ A share link leaves out a default that was written, so a setting counts as set o
 
 from collections.abc import Iterator
 
+from engine.core._warning_text import titled
 from engine.documents.wording import enumerated
 from engine.networks.explicit import SIGNALS, Explicit
 from engine.radios._own_mesh import has_all_powers
@@ -24,8 +25,8 @@ def overridden(scenario: Scenario, radio: Propagation, use: MeshUse) -> Iterator
     if isinstance(radio, LoRa) and _is_preset_replaced(radio):
         yield Ignored(
             "preset",
-            "radio.preset has no effect, because spreading_factor, bandwidth_hz and coding_rate replace its values. "
-            "To use the preset, remove these settings",
+            f"{titled('radio.preset')} has no effect, because {titled('spreading_factor')}, {titled('bandwidth_hz')} "
+            f"and {titled('coding_rate')} replace its values. To use the preset, remove these settings",
         )
     sites, has_power = scenario._sites(), _is_set(radio, "tx_dbm") and "tx_dbm" in use.fields
     if not (radio.nodes[1:] or (has_power and sites.has("tx_dbm"))):
@@ -34,8 +35,8 @@ def overridden(scenario: Scenario, radio: Propagation, use: MeshUse) -> Iterator
     if has_power and all(sites.has_own_power(node) for node in ids):
         yield Ignored(
             "radio-power",
-            "radio.tx_dbm has no effect, because every node has its own tx_dbm. To change the power of all nodes, "
-            f'end radio.nodes with {{"match": "*", "tx_dbm": {radio.tx_dbm:g}}}',
+            f"{titled('radio.tx_dbm')} has no effect, because every node has its own {titled('tx_dbm')}. "
+            f'To change the power of all nodes, end radio.nodes with {{"match": "*", "tx_dbm": {radio.tx_dbm:g}}}',
         )
     if replaced := sites.replaced(ids, [key for key in use.fields if key not in SIGNALS]):
         (k, field), more = replaced[0], f" (and {len(replaced) - 1:,} more)" if replaced[1:] else ""
@@ -47,7 +48,7 @@ def overridden(scenario: Scenario, radio: Propagation, use: MeshUse) -> Iterator
 
 
 def _by_signals(radio: Propagation, topology: Explicit) -> Iterator[Ignored]:
-    if paths := [f"radio.{name}" for name in _OF_POSITIONS if _is_set(radio, name)]:
+    if paths := [titled(f"radio.{name}") for name in _OF_POSITIONS if _is_set(radio, name)]:
         yield Ignored(
             "path-loss",
             f"The links' signals replace the model of path loss, so the run ignores {enumerated(paths)}. "
@@ -58,12 +59,14 @@ def _by_signals(radio: Propagation, topology: Explicit) -> Iterator[Ignored]:
     if radio.measured_tx_dbm not in (None, usual_dbm) and has_all_powers(topology):
         yield Ignored(
             "measured-power",
-            "radio.measured_tx_dbm has no effect, because the network gives each node's power during the measurement",
+            f"{titled('radio.measured_tx_dbm')} has no effect, "
+            "because the network gives each node's power during the measurement",
         )
     if topology.rssi and _is_set(radio, "measured_bandwidth_hz"):
         yield Ignored(
             "measured-bandwidth",
-            "radio.measured_bandwidth_hz has no effect, because it converts only snr, and the links have rssi",
+            f"{titled('radio.measured_bandwidth_hz')} has no effect, "
+            "because it converts only snr, and the links have rssi",
         )
 
 

@@ -65,6 +65,7 @@ def test_a_warning_names_a_setting_that_its_text_advises_or_no_form(kind, case):
     untitled = {p.name for p in run.protocol.all_params() if not p.title}  # the form shows their names too
     assert set(NAME.findall(sent.text)) - untitled == NAMES_IN_CODE.get(kind, set())
     assert not re.search(r"  | --", sent.text), "neither an empty title nor an option of the command line"
+    assert f"{warning.text} {sent.text} {sent.key}".isprintable(), "no delimiter of a part remains"
 
 
 @pytest.mark.parametrize(
@@ -99,9 +100,17 @@ def test_a_node_keeps_a_name_that_is_also_the_name_of_a_radio_or_a_field():
     nodes = [{"id": "a", "name": "lora"}, {"id": "b", "name": "my tx_dbm"}]
     topology = {"kind": "explicit", "nodes": nodes, "links": [["a", "b"]], "snr": [[-19, -19]]}
     run = play(line("flooding", topology=topology, radio={"kind": "lora"}))
-    text = " ".join(x.text for x in details(run._warnings(), run.protocol, run.network))
+    text = " ".join(x.text for x in details(run._warnings(), run.protocol))
     assert "The link lora–my tx_dbm, measured" in text
     assert "check Preset and" in text
+
+
+def test_a_field_gets_its_title_beside_a_node_of_the_same_name():
+    nodes = [{"id": "a", "name": "tx_dbm", "tx_dbm": 14}, {"id": "b"}]
+    topology = {"kind": "explicit", "nodes": nodes, "links": [["a", "b"]]}
+    run = play(line("flooding", topology=topology))
+    (sent,) = details(run._warnings(), run.protocol)
+    assert "so it ignores Transmit power. Choose LoRa" in sent.text
 
 
 def test_only_the_parameters_of_a_warning_get_their_titles():

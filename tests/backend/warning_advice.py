@@ -6,7 +6,7 @@ As a program, this module prints the warnings of these scenarios for the tests o
 import json
 import sys
 
-from backend._catalogue._field_titles import _words
+from backend._catalogue._field_titles import titles_in_warnings
 from backend._catalogue.run_problems import details
 from engine.core._warning_kinds import WarningKind as Kind
 from engine.run._measure.books import books_of
@@ -101,4 +101,4 @@ if __name__ == "__main__":
         {"case": case, "scenario": document, "warning": warned(kind, case)[2].model_dump()}
         for (kind, case), document in ALL_CASES.items()
     ]
-    json.dump({"cases": cases, "served": served(), "words": _words()}, sys.stdout)
+    json.dump({"cases": cases, "served": served(), "words": titles_in_warnings()}, sys.stdout)

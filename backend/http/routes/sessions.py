@@ -175,9 +175,7 @@ async def report_warnings(server: Server, id: Id) -> list[WarningDetail]:
     """The warnings of the run report, with their kinds and the forms that can fix them."""
 
     def find(run: Run) -> list[WarningDetail]:
-        return details(
-            all_warnings(run, books_of(run, _REPORT_EVENTS), after_warmup(run)), run.protocol, run.network
-        )
+        return details(all_warnings(run, books_of(run, _REPORT_EVENTS), after_warmup(run)), run.protocol)
 
     return await server.sessions.on(id, lambda session: find(session.finish_moment()))
 

@@ -20,6 +20,7 @@ from weakref import WeakKeyDictionary
 from engine.commands.publish import Publish
 from engine.core._own_metrics import unknown_metrics, unknown_warning
 from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.core._warning_text import titled
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.documents.wording import plural
 from engine.registry import is_built_in
@@ -100,7 +101,7 @@ class Books:
         # Overflows of tables that happened only in the continuation get a warning of their own.
         earlier_overflows = run._overflow_warnings()
         self._later_overflows = [
-            warning._replace(text=f"While the simulation was continued after its end, {warning.text}.")
+            warning._replace(wording=f"While the simulation was continued after its end, {warning.wording}.")
             for table, warning in continued._overflow_warnings().items()
             if table not in earlier_overflows
         ]
@@ -187,7 +188,7 @@ class Books:
             messages += WarningKind.LOAD_ENDED.of(
                 f"{counts['after_end']:,} of {counts['delivered']:,} deliveries to reachable subscribers took place after "
                 "the end of the run, when the workload no longer loaded the medium. "
-                "For a lasting load, set workload.end_s later than duration_s."
+                f"For a lasting load, set {titled('workload.end_s')} later than {titled('duration_s')}."
             )
         return messages
 
@@ -196,12 +197,12 @@ class Books:
         if self._warmup_s and self._end_s <= self._warmup_s:
             return [
                 f"The run has reached only {self._end_s:g} s, and its warm-up lasts until {self._warmup_s:g} s, "
-                "so the metrics cover no time. Simulate for longer, or lower warmup_s."
+                f"so the metrics cover no time. Simulate for longer, or lower {titled('warmup_s')}."
             ]
         if self.publications and not self.measured and not self._ignored_all:
             return [
                 f"All publications were made during the warm-up, before {self._warmup_s:g} s, "
-                "so the metrics count no delivery. Publish later, or lower warmup_s."
+                f"so the metrics count no delivery. Publish later, or lower {titled('warmup_s')}."
             ]
         return []
 

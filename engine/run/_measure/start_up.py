@@ -9,6 +9,7 @@ from statistics import median_low
 from engine.commands.change_links import ChangeLinks
 from engine.commands.request import Request
 from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.core._warning_text import titled
 from engine.core.simulator import JITTER
 from engine.layers.neighbourhood import Hood
 from engine.layers.truth import structure
@@ -64,7 +65,7 @@ def of_start_up(run: RunState, books: Books) -> list[RunWarning]:
     return WarningKind.WARMUP.of(
         f"The metrics count publications from {books.measured[0].t:,.0f} s on, but with these periods the start-up can "
         f"take about {float(f'{end_s:.2g}'):,.0f} s, and {early['missed']:,} of {early['expected']:,} deliveries in "
-        "that time were missed. The metrics may describe the start-up. Raise warmup_s and publish after it, or let the "
-        "protocol repeat its messages sooner.",
+        f"that time were missed. The metrics may describe the start-up. Raise {titled('warmup_s')} and publish after it, "
+        "or let the protocol repeat its messages sooner.",
         subject="start-up",
     )

@@ -13,6 +13,7 @@ from statistics import median
 from typing import NamedTuple
 
 from engine.core._warning_kinds import NO_FORM, Advice, RunWarning, WarningKind
+from engine.core._warning_text import titled
 from engine.radios.radio import Radio
 from engine.run._measure.figure_types import TrafficGap
 from engine.run._records.deliveries import Publication
@@ -141,10 +142,11 @@ def of_traffic_gap(run: RunState) -> list[RunWarning]:
     if (found := _larger_gap(run)) is None:
         return []
     gap, is_planned = found
+    warmup, start, end = map(titled, ("warmup_s", "workload.start_s", "workload.end_s"))
     what, remedy = {
-        ("start", True): ("workload starts only", "Give warmup_s and workload.start_s the same value"),
-        ("end", True): ("workload ends", "Measure only until then, or raise workload.end_s"),
-        ("start", False): ("traffic starts only", "Set warmup_s to that time, or publish earlier"),
+        ("start", True): ("workload starts only", f"Give {warmup} and {start} the same value"),
+        ("end", True): ("workload ends", f"Measure only until then, or raise {end}"),
+        ("start", False): ("traffic starts only", f"Set {warmup} to that time, or publish earlier"),
         ("end", False): ("traffic ends", "Measure only until then, or keep publishing"),
         ("pause", False): ("traffic pauses", "Measure only until then, or keep publishing"),
     }[gap["edge"], is_planned]

@@ -27,6 +27,7 @@ from engine.commands.reschedule import DelayMessage
 from engine.commands.storm import Storm
 from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core._warning_kinds import NO_FORM, PROTOCOL, RunWarning, WarningKind, texts
+from engine.core._warning_text import parameter, with_parameters
 from engine.core.declare import Overflows, Param, ProtocolSpec, Role, TooSmall
 from engine.core.demand import Size
 from engine.networks.network import Network, depths
@@ -260,14 +261,15 @@ class Sizes:
         """Return the warning that a table or a rate limit has overflowed `count` times, with the remedy."""
         name, times = kind.parameter, "once" if count == 1 else f"{count:,} times"
         text = f"a table of fixed size was too small {times}: {kind.label}. Enlarge it in the protocol's code"
-        advice, params = NO_FORM, []
+        advice = NO_FORM
         if name in self._params:
-            value, params = self._values[name], [name]
-            remedy = f"This is the largest value of protocol.params.{name}, so reduce the load"
+            value, path = self._values[name], parameter(f"protocol.params.{name}")
+            label = with_parameters(kind.label, [name])
+            remedy = f"This is the largest value of {path}, so reduce the load"
             if value < self._params[name].hi:
-                remedy, advice = f"Raise protocol.params.{name}", PROTOCOL
-            text = f"{name} = {value} was too small {times}: {kind.label}. {remedy}"
-        return WarningKind.OVERFLOW.of(text, subject=name, case=kind.label, params=params, advice=advice)[0]
+                remedy, advice = f"Raise {path}", PROTOCOL
+            text = f"{parameter(name)} = {value} was too small {times}: {label}. {remedy}"
+        return WarningKind.OVERFLOW.of(text, subject=name, case=kind.label, advice=advice)[0]
 
     def _of_small_tables(self) -> list[RunWarning]:
         """A warning for each table that is smaller than the scenario may need. A size of 0 turns a table off."""
@@ -275,9 +277,9 @@ class Sizes:
         for p, size in self._declared:
             if size.shortage and 0 < values[p.name] < (needed := size.needed(self.demand)):
                 found += WarningKind.SMALL_TABLE.of(
-                    f"{p.name} = {values[p.name]} is less than the {needed} that this scenario may need: {size.shortage}",
+                    f"{parameter(p.name)} = {values[p.name]} is less than the {needed} that this scenario may need: "
+                    f"{with_parameters(size.shortage, [p.name])}",
                     case=p.name,
-                    params=[p.name],
                 )
         return found
 

@@ -9,6 +9,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from engine.core._warning_kinds import PROTOCOL, Advice, RunWarning, WarningKind
+from engine.core._warning_text import either, parameter, titled
 from engine.networks._device import Device, DeviceRadio
 from engine.radios.lora import LoRa, Modulation, _described, _title_of
 from engine.run._warnings.direct_links import lora_device
@@ -41,13 +42,18 @@ def _of_modulation(settings: DeviceRadio, radio: LoRa) -> list[RunWarning]:
     for name, wanted, present in zip(Modulation._fields, device.modulation, with_preset, strict=True):
         if wanted != present:
             changes[name] = round(wanted) if wanted == round(wanted) else wanted
-    values = ", ".join(f"radio.{name} = {json.dumps(value)}" for name, value in changes.items())
+    values = ", ".join(_setting(name, value) for name, value in changes.items())
     return WarningKind.DEVICE_SETTINGS.of(
         _differs(f"uses {_described(device)}", f"uses {_described(radio)}", values),
         subject="preset",
         advice=Advice("radio", next(iter(changes))),
-        in_form={json.dumps(device.preset): _title_of(device.preset)},
     )
+
+
+def _setting(name: str, value: Any) -> str:
+    """Return the wording for a value of the radio. The web UI calls a preset as the firmware does."""
+    worded = either(json.dumps(value), _title_of(value)) if name == "preset" else json.dumps(value)
+    return f"{titled(f'radio.{name}')} = {worded}"
 
 
 def _of_power(device: Device, scenario: Scenario, radio: LoRa) -> list[RunWarning]:
@@ -57,7 +63,7 @@ def _of_power(device: Device, scenario: Scenario, radio: LoRa) -> list[RunWarnin
     if wanted is None or wanted == present:
         return []
     of_node = f"tx_dbm = {wanted:g} for {device.node} in radio.nodes"
-    value = f"radio.tx_dbm = {wanted:g}" if present == radio.tx_dbm else of_node
+    value = f"{titled('radio.tx_dbm')} = {wanted:g}" if present == radio.tx_dbm else of_node
     return WarningKind.DEVICE_SETTINGS.of(
         _differs(f"sends with {wanted:g} dBm", f"uses {present:g} dBm", value),
         subject="power",
@@ -73,10 +79,9 @@ def _of_hop_limit(device: Device, params: Mapping[str, Any]) -> list[RunWarning]
         _differs(
             f"has a hop limit of {wanted}",
             f"has {params['hop_limit']}",
-            f"protocol.params.hop_limit = {wanted}",
+            f"{parameter('protocol.params.hop_limit')} = {wanted}",
         ),
         subject="hop-limit",
-        params=["hop_limit"],
         advice=PROTOCOL,
     )
 

@@ -13,6 +13,7 @@ from pydantic import Field, with_config
 from typing_extensions import TypedDict
 
 from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.core._warning_text import either, titled
 from engine.networks._device import Device
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network
@@ -97,8 +98,7 @@ def of_direct_links(scenario: Scenario, network: Network) -> list[RunWarning]:
     return WarningKind.MISSING_LINKS.of(
         f"The simulation lacks {len(links['missing']):,} of {_described(links['measured'], network, links['node'])}, "
         "so it may deliver far less than the real mesh. If the radio has the device's settings, try a greater "
-        "antenna_height_m in radio.nodes",
-        in_form={" in radio.nodes": ""},
+        f"{titled('antenna_height_m')}{either(' in radio.nodes', '')}"
     )
 
 

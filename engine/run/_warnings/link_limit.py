@@ -6,6 +6,7 @@ Deciding that in general is NP-hard, so some cases depend on the links that the 
 from collections.abc import Sequence
 
 from engine.core._warning_kinds import RunWarning, WarningKind, texts
+from engine.core._warning_text import parameter
 from engine.core.declare import NONE, Role
 from engine.layers.groups import is_settled
 from engine.layers.truth import Truth, completed, parts, structure
@@ -65,17 +66,16 @@ def of_link_limit(simulation: Simulation) -> list[RunWarning]:
     # No node has more working links than the limit allows.
     if not any(sum(row) > most for row in sim.works):
         return []
-    cut_warnings = WarningKind.NEIGHBOUR_LIMIT.of(*_of_cut(simulation, name, most), params=[name])
+    cut_warnings = WarningKind.NEIGHBOUR_LIMIT.of(*_of_cut(simulation, name, most))
     if (
         simulation.is_crowded
         and simulation.spec.has_far_messages
         and max(map(sum, _unlimited(simulation).up)) > most
     ):
         cut_warnings += WarningKind.NEIGHBOUR_LIMIT.of(
-            f"{name} = {most} leaves out links that the routes to distant nodes still use, so messages on these routes "
-            "are dropped",
+            f"{parameter(name)} = {most} leaves out links that the routes to distant nodes still use, so messages on "
+            "these routes are dropped",
             case="routes",
-            params=[name],
         )
     return cut_warnings
 
@@ -109,7 +109,8 @@ def _of_cut(simulation: Simulation, name: str, most: int) -> list[str]:
     if simulation.is_crowded and not must_cut(adjacency, most) and not _has_settled(simulation, most):
         return []
     return [
-        f"{name} = {most} cuts the network into {parts_after} partitions; without this limit there would be {parts_before}"
+        f"{parameter(name)} = {most} cuts the network into {parts_after} partitions; "
+        f"without this limit there would be {parts_before}"
     ]
 
 

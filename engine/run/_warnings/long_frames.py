@@ -2,6 +2,7 @@
 
 from engine.core._medium.meter import TRAFFIC_ROWS
 from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.core._warning_text import titled
 from engine.core.trace import TOO_LONG
 from engine.radios.lora import LONGEST_BYTES
 from engine.run._simulation.simulation import Simulation
@@ -18,7 +19,7 @@ def long_frame_warnings(simulation: Simulation) -> list[RunWarning]:
             found += WarningKind.LONG_FRAMES.of(
                 f"The radio dropped {message.name} frames of up to {size:,} bytes, because a frame may have at most "
                 f"{LONGEST_BYTES}. They count as messages and transmissions, but took no air time. "
-                "Shorten the message, or lower the radio's payload_bytes or field_bytes",
+                f"Shorten the message, or lower the radio's {titled('payload_bytes')} or {titled('field_bytes')}",
                 case=message.name,
             )
     return found

@@ -13,8 +13,10 @@ from typing import Any, NamedTuple
 
 from engine.core._medium.meter import frame_sizes
 from engine.core._warning_kinds import NO_FORM, PROTOCOL, Advice, RunWarning, WarningKind
+from engine.core._warning_text import parameter, titled
 from engine.core.declare import Param, ProtocolSpec
 from engine.core.trace import BUSY
+from engine.documents.wording import enumerated
 from engine.radios._sleep import VALIDATED_LOAD
 from engine.radios.radio import Radio
 from engine.radios.shared_medium import SharedMedium
@@ -33,15 +35,14 @@ NOTICEABLE = 0.2
 SHORTEST_S = 5.0
 """A shorter run shows only the burst at the start."""
 OTHER_REMEDY = "Use a protocol without periodic messages, such as managed-flooding, or a faster radio"
-SLEEPING_REMEDY = "Shorten radio.wake_interval_s, or use a protocol with fewer periodic messages"
+SLEEPING_REMEDY = f"Shorten {titled('radio.wake_interval_s')}, or use a protocol with fewer periodic messages"
 
 
 class _Remedy(NamedTuple):
-    """What to do about an overload: in words, as a form, and the names of the periods in those words."""
+    """What to do about an overload: in words, and as a form."""
 
     text: str
     advice: Advice
-    periods: Collection[str] = ()
 
 
 def overload_warnings(
@@ -93,7 +94,6 @@ def overload_warnings(
     return WarningKind.OVERLOAD.of(
         f"{'Periodic' if periods else 'Control'} messages, mostly {worst}, overload the channel: they need about "
         f"{100 * load:,.0f} % of the air time around node {simulation.network.names[v]}, so {effect}. {remedy.text}",
-        params=[name for name in remedy.periods if name in params],
         advice=remedy.advice,
     )
 
@@ -178,7 +178,7 @@ def _sleeping_advice(
     raising = _raising(spec, longer)
     return raising._replace(
         text=f"{raising.text}. The start-up then takes up to {radio.protocol_hints.start_up_s:g} s, "
-        "so set warmup_s to that time, and publish after it"
+        f"so set {titled('warmup_s')} to that time, and publish after it"
     )
 
 
@@ -192,11 +192,11 @@ def _advice(
         longest_s = _longest_s(declared.get(name))
         # The longest period that is allowed will do if it ends the overload with a margin.
         if seconds * factor * TARGET > longest_s * NOTICEABLE:
+            period = parameter(name) if name in declared else name
             return _Remedy(
-                f"{name} would have to be about {_rounded_up(seconds * factor):g} s, but can be at most "
+                f"{period} would have to be about {_rounded_up(seconds * factor):g} s, but can be at most "
                 f"{longest_s:g} s. {SLEEPING_REMEDY if radio.sleeps else OTHER_REMEDY}",
                 Advice("radio", "wake_interval_s") if radio.sleeps else Advice("radio"),
-                [name],
             )
         values[name] = min(longest_s, max(values.get(name, 0.0), _rounded_up(seconds * factor)))
     for p in declared.values():
@@ -209,10 +209,12 @@ def _advice(
 def _raising(spec: ProtocolSpec, values: Mapping[str, float]) -> _Remedy:
     """Return the advice to raise parameters to these values, which are seconds unless declared without a unit."""
     plain = {p.name for p in spec.all_params() if not p.unit and spec.nodes.declares_timers}
-    *first, last = (f"{name} to {x:g}{' s' * (name not in plain)}" for name, x in values.items())
     # No form has a period that is written in the code of a class.
-    advice = PROTOCOL if any(p.name in values for p in spec.all_params()) else NO_FORM
-    return _Remedy(f"Raise {', '.join(first)}{' and ' * bool(first)}{last}", advice, values)
+    declared = {p.name: parameter(p.name) for p in spec.all_params() if p.name in values}
+    raised = (
+        f"{declared.get(name, name)} to {x:g}{' s' * (name not in plain)}" for name, x in values.items()
+    )
+    return _Remedy(f"Raise {enumerated(raised)}", PROTOCOL if declared else NO_FORM)
 
 
 def _longest_s(p: Param | None) -> float:

@@ -11,6 +11,7 @@ from typing import Any
 from engine.commands.command import Command
 from engine.commands.node_command import NodeCommand
 from engine.core._warning_kinds import RunWarning, WarningKind
+from engine.core._warning_text import command_at, parameter
 from engine.documents.wording import enumerated, plural
 from engine.networks._mesh import mesh_with
 from engine.networks.node_choice import ROLE
@@ -41,9 +42,8 @@ def role_warnings(
             subject = f"The roles {which} have" if unused[1:] else f"The role {which} has"
             found += WarningKind.UNUSED_ROLE.of(
                 f"{subject} no effect, so these nodes {_WITHOUT_IT[name]}. "
-                f"Set the protocol's parameter {name} = {_extended(params[name], unused)}",
+                f"Set the protocol's parameter {parameter(name)} = {_extended(params[name], unused)}",
                 subject=name,
-                params=[name],
             )
     return found
 
@@ -63,7 +63,7 @@ def vacant_role_warnings(events: Sequence[Command], played: Mapping[int, Command
         return []
     (k, event), more = found[0], f" (and {len(found) - 1:,} more)" if found[1:] else ""
     return WarningKind.NO_EFFECT.of(
-        f"events[{k}]{more}: {event.do} selects nobody, because no node matches {json.dumps(event.nodes)}",
+        f"{command_at(k)}{more}: {event.do} selects nobody, because no node matches {json.dumps(event.nodes)}",
         subject="role",
     )
 

@@ -6,6 +6,7 @@ from typing import Any
 
 from engine.commands.publish import Publish
 from engine.core._warning_kinds import NO_FORM, PROTOCOL, Advice, RunWarning, WarningKind, texts
+from engine.core._warning_text import either, in_report, parameter, titled
 from engine.core.declare import Role
 from engine.core.underlay import ROUTE_METRIC
 from engine.layers._good_links import USABLE as USABLE
@@ -27,7 +28,7 @@ from engine.scenario.scenario import Scenario
 
 ROUTES_FACTOR = 2.5
 """Imperfect links take longer to be accepted than perfect links, and then routes form and subscriptions spread."""
-_AS_SWITCH = {'set link_selection to "off"': "turn off link_selection", " in the scenario": ""}
+_TURN_OFF = either('set link_selection to "off"', f"turn off {titled('link_selection')}")
 
 
 def usable(made: Setup, quality_in: float | None = None) -> Network:
@@ -59,23 +60,28 @@ def _selectable(made: Setup) -> dict[str, Any]:
 
 def selection_note(made: Setup) -> str:
     """What automatic link selection has chosen or, because of mobile nodes, has not chosen; empty: it has no effect."""
+    return in_report(_selection_wording(made))
+
+
+def _selection_wording(made: Setup) -> str:
+    """Return the wording of the `selection_note`, which is also a warning if nodes are mobile."""
     scenario, chosen = made.scenario, _selectable(made)
     if not chosen:
         return ""
-    values = ", ".join(f"{name} = {x if isinstance(x, str) else f'{x:g}'}" for name, x in chosen.items())
+    values = ", ".join(
+        f"{parameter(name)} = {x if isinstance(x, str) else f'{x:g}'}" for name, x in chosen.items()
+    )
+    turn_off = _TURN_OFF + either(" in the scenario", "")
     if scenario.mobility.moves:
         return (
             f"Some links are weak, so automatic link selection would set {values}, but it is off because nodes are "
             "mobile. If only a few nodes move slowly, these parameters can raise the delivery ratio. To hide this "
-            'warning, set link_selection to "off" in the scenario'
+            f"warning, {turn_off}"
         )
     seconds = waiting_s(made)
     waiting = f" Nodes measure even perfect links for about {seconds:,} s, and deliver nothing until then."
     waiting = waiting * bool(seconds) + longer_wait(made)
-    return (
-        f"Some links are weak, so automatic link selection has set {values}.{waiting} "
-        'To turn it off, set link_selection to "off" in the scenario'
-    )
+    return f"Some links are weak, so automatic link selection has set {values}.{waiting} To turn it off, {turn_off}"
 
 
 def longer_wait(made: Setup) -> str:
@@ -122,17 +128,15 @@ def early_warnings(made: Setup, scenario: Scenario) -> list[RunWarning]:
     if first_s >= accepted_s:
         return []
     name = spec.name_of(Role.QUALITY_IN)
-    other_remedy = 'set link_selection to "off"' if name in made.selected else f"lower {name}"
+    other_remedy = _TURN_OFF if name in made.selected else f"lower {parameter(name)}"
     advice = Advice("protocol", "link_selection" if name in made.selected else name)
     if workload and first_s == max(workload.start_s, scenario.warmup_s):
         advice = Advice("traffic", "start_s")
     return WarningKind.EARLY_PUBLICATIONS.of(
         f"Publications begin at {first_s:g} s, but link selection accepts no link before about {accepted_s:g} s, and "
         f"routes form only afterwards, so early publications may be lost. Publish from {traffic_start_s(made):g} s on, "
-        f"leave the start out of the metrics with warmup_s, or {other_remedy}",
-        params=[name],
+        f"leave the start out of the metrics with {titled('warmup_s')}, or {other_remedy}",
         advice=advice,
-        in_form=_AS_SWITCH,
     )
 
 
@@ -169,14 +173,8 @@ def weak_routes(made: Setup) -> list[RunWarning]:
 
 def of_links(made: Setup) -> list[RunWarning]:
     """Return the warnings about nodes that weak links make unreachable, and about weak links that stay in use."""
-    not_selected = "" if made.selected or not made.scenario.mobility.moves else selection_note(made)
-    return [
-        *_of_threshold(made),
-        *WarningKind.NO_LINK_SELECTION.of(
-            not_selected, params=_selectable(made) if not_selected else (), in_form=_AS_SWITCH
-        ),
-        *weak_routes(made),
-    ]
+    not_selected = "" if made.selected or not made.scenario.mobility.moves else _selection_wording(made)
+    return [*_of_threshold(made), *WarningKind.NO_LINK_SELECTION.of(not_selected), *weak_routes(made)]
 
 
 def threshold_warnings(made: Setup) -> list[str]:
@@ -251,10 +249,9 @@ def _left_out(made: Setup, name: str) -> list[RunWarning]:
         return hopeless_warnings
     return hopeless_warnings + WarningKind.UNREACHABLE_NODES.of(
         f"{_unreachable_nodes(network, nodes, least)}, and automatic link selection avoids such links. Deliveries to "
-        f"these nodes are still expected. A lower {name} than {made.params[name]:g} may reach them, but makes all "
-        "routes less stable",
+        f"these nodes are still expected. A lower {parameter(name)} than {made.params[name]:g} may reach them, but makes "
+        "all routes less stable",
         case=name,
-        params=[name],
         advice=PROTOCOL,
     )
 
@@ -288,13 +285,12 @@ def _too_strict(made: Setup, name: str) -> list[RunWarning]:
     )
     quality_out = made.protocol.name_of(Role.QUALITY_OUT)
     quality_out_advice = (
-        f" and {quality_out} = {better_threshold / 2:g}"
+        f" and {parameter(quality_out)} = {better_threshold / 2:g}"
         if made.params.get(quality_out, 0.0) > better_threshold / 2
         else ""
     )
     return WarningKind.STRICT_THRESHOLD.of(
-        f"{name} = {threshold:g} excludes so many weak links that the network falls into about {len(parts):,} "
+        f"{parameter(name)} = {threshold:g} excludes so many weak links that the network falls into about {len(parts):,} "
         f"partitions; the largest has {len(parts[0]):,} of {sum(map(len, parts)):,} nodes. "
-        f"With {name} = {better_threshold:g}{quality_out_advice}, the weak links between them are used",
-        params=[name, quality_out] if quality_out_advice else [name],
+        f"With {parameter(name)} = {better_threshold:g}{quality_out_advice}, the weak links between them are used"
     )
