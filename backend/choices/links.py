@@ -4,10 +4,11 @@ from engine.core._warning_kinds import Advice, RunWarning, WarningKind, texts
 from engine.core.declare import Role
 from engine.layers.neighbourhood import Hood
 from engine.networks.network import Network
+from engine.run._setup.link_survey import radio_partitions
 from engine.run._setup.setup import Setup
 from engine.run._warnings import weak_links
 from engine.run._warnings.link_limit import likely_parts, must_cut
-from engine.run._warnings.radio_fit import radio_partitions
+from engine.run._warnings.radio_fit import counted_partitions
 from engine.run._warnings.weak_links import LUCK as LUCK
 from engine.run._warnings.weak_links import longer_wait, usable, waiting_s
 
@@ -116,4 +117,4 @@ def _sizes(components: list[list[int]], nodes: int) -> list[int]:
 
 def _falls_apart(sizes: list[int], about: str = "") -> str:
     """Return a sentence that gives the number of partitions and the size of the largest."""
-    return f"The network falls into {about}{len(sizes):,} partitions; the largest has {sizes[0]:,} of {sum(sizes):,} nodes."
+    return f"The network falls into {about}{counted_partitions(sizes)}."

@@ -22,6 +22,7 @@ from engine.core.deprecation import Moved, keep_old_constants, renamed_argument,
 _CALLS = "engine.compat.calls"
 _COMPILED = "engine.compat._compiled"
 _DIAGNOSES = "engine.compat.diagnoses"
+_LINK_SURVEY = "engine.run._setup.link_survey"
 _MPL = "engine.compat._mpl_scans"
 _SENTENCES = "engine.compat._sentences"
 _SPARK = "spark_batch._compat"
@@ -195,6 +196,8 @@ _CHANGED: dict[str, list[Entry]] = {
     "engine.run._measure.outlook": [names(_UNUSED, "commands_since_correct"), exported],
     "engine.run._setup.link_selection": [
         constants("Scenario.mobility.moves, which turns the selection off", MOST_MOBILE=0.25),
+        names(_LINK_SURVEY, "HOPELESS History Link MOST_LEFT_OUT POOR START_S TAIL_S link_ratios with_loss"),
+        names(_UNUSED, "needs_weak_link selected_params"),
         exported,
     ],
     "engine.run._setup.setup": [_WORTH_COMPILING, exported],
@@ -207,6 +210,7 @@ _CHANGED: dict[str, list[Entry]] = {
         exported,
     ],
     "engine.run._warnings.weak_links": [
+        names(_LINK_SURVEY, "Link"),
         names(_UNUSED, "suited_params"),
         exported,
         constants("engine.run._setup.link_selection", MOST_CUT_OFF=0.25, MOST_TIMEOUTS=0.02),

@@ -1,6 +1,6 @@
 """Keeps released functions and constants that Ringcast itself no longer uses."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from math import inf
 from typing import Any
 
@@ -8,15 +8,19 @@ from engine.commands.command import Command
 from engine.core._medium import ieee802154, medium
 from engine.core.contents import NodeObjects
 from engine.core.declare import Input, Int, ProtocolSpec, Role
+from engine.networks.network import Network
 from engine.plugins.class_hash import _Description
-from engine.radios.radio import ProtocolHints
+from engine.radios.radio import ProtocolHints, Radio
 from engine.run._measure.books import books_of
 from engine.run._measure.outlook import since_correct
 from engine.run._records.deliveries import Publication
+from engine.run._setup.link_selection import select_links
+from engine.run._setup.link_survey import LinkSurvey
 from engine.run._simulation.copies import idle_advice
 from engine.run.state import RunState
 from engine.run.why.case import Case
 from engine.run.why.story import Hop
+from engine.scenario.scenario import Scenario
 
 WANTS = Input("subscribed channels", 0, "channels")
 FILTERS = Int("Channels of a subscriber", 0, "channels")
@@ -82,3 +86,15 @@ def delivery_counts(run: RunState, publications: Sequence[Publication]) -> dict[
 def buffers_are_idle(simulation: Any) -> bool:
     """Return whether the protocol is MPL and all its timers have expired."""
     return bool(idle_advice(simulation))
+
+
+def selected_params(
+    scenario: Scenario, spec: ProtocolSpec, network: Network, values: Mapping[str, Any], mobile: int
+) -> dict[str, Any]:
+    """Return the parameters that automatic link selection changes, with their new values."""
+    return select_links(scenario, spec, LinkSurvey(network, scenario.radio), values, mobile)
+
+
+def needs_weak_link(network: Network, radio: Radio, quality_in: float) -> bool:
+    """Return whether the network's connectivity depends on a link whose delivery ratio is at most `quality_in`."""
+    return LinkSurvey(network, radio).needs_weak_link(quality_in)

@@ -13,7 +13,8 @@ from engine.networks.network import Network
 from engine.registry import parameters, protocol
 from engine.run._environment.chosen_nodes import with_ids
 from engine.run._environment.inputs import knows_places
-from engine.run._setup.link_selection import selected_params
+from engine.run._setup.link_selection import select_links
+from engine.run._setup.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import check_events
 
@@ -54,7 +55,9 @@ def _parameters(spec: ProtocolSpec, scenario: Scenario, network: Network) -> dic
         spec, {name: x for name, x in given.items() if name != quality_out}, network.ids
     )
     mobile_nodes = len(scenario.mobility.ways(network, scenario.seed).legs)
-    selected = selected_params(scenario, spec, network, without_quality_out, mobile_nodes)
+    selected = select_links(
+        scenario, spec, LinkSurvey(network, scenario.radio), without_quality_out, mobile_nodes
+    )
     if quality_in not in selected:
         return parameters(spec, given, network.ids)
     try:

@@ -1,6 +1,5 @@
 """Builds the notes and warnings about weak links: what link selection chose, and which deliveries it prevents."""
 
-from dataclasses import replace
 from math import ceil, log
 from typing import Any
 
@@ -12,18 +11,11 @@ from engine.core.underlay import ROUTE_METRIC
 from engine.layers._good_links import USABLE as USABLE
 from engine.layers.neighbourhood import STEP
 from engine.networks.network import Network
-from engine.run._setup.link_selection import (
-    HOPELESS,
-    STEPS,
-    Link,
-    link_ratios,
-    needs_weak_link,
-    selected_params,
-    with_loss,
-)
-from engine.run._setup.link_selection import LUCK as LUCK
+from engine.run._setup.link_selection import STEPS, select_links
+from engine.run._setup.link_survey import HOPELESS, radio_partitions
+from engine.run._setup.link_survey import LUCK as LUCK
 from engine.run._setup.setup import Setup
-from engine.run._warnings.radio_fit import radio_partitions
+from engine.run._warnings.radio_fit import counted_partitions
 from engine.scenario.scenario import Scenario
 
 ROUTES_FACTOR = 2.5
@@ -36,26 +28,16 @@ def usable(made: Setup, quality_in: float | None = None) -> Network:
 
     `quality_in` replaces the threshold of the scenario.
     """
-    network, radio = made.first_network, made.scenario.radio
     if quality_in is None:
         quality_in = made.params.get(made.protocol.name_of(Role.QUALITY_IN), 0.0)
-    least_ratio = USABLE if radio.needs_metres else 0.0
-    # A link's measured quality can exceed its true ratio by LUCK, so links slightly below the threshold are used too.
-    good = {
-        link
-        for _, link, ratio in link_ratios(network, radio)
-        if ratio >= least_ratio
-        and (net_ratio := with_loss(ratio, radio)) > 0
-        and net_ratio >= quality_in - LUCK
-    }
-    return replace(network, links=tuple(link for link in network.links if link in good), quality=None)
+    return made._survey.accepted(quality_in)
 
 
 def _selectable(made: Setup) -> dict[str, Any]:
     """Return the parameters that automatic link selection has set, or would set if no node were mobile."""
     if not made.scenario.mobility.moves:
         return made.selected
-    return selected_params(made.scenario, made.protocol, made.first_network, made.params, mobile=0)
+    return select_links(made.scenario, made.protocol, made._survey, made.params, mobile=0)
 
 
 def selection_note(made: Setup) -> str:
@@ -90,7 +72,7 @@ def longer_wait(made: Setup) -> str:
     Nodes accept such a link only when its measured quality exceeds the threshold by chance.
     """
     threshold = made.selected.get(made.protocol.name_of(Role.QUALITY_IN))
-    if threshold is None or not needs_weak_link(made.first_network, made.scenario.radio, threshold):
+    if threshold is None or not made._survey.needs_weak_link(threshold):
         return ""
     wait = "an hour" if made.scenario.radio.period_scale > 1 else "a minute"
     return f" The network needs a weak link, and nodes can take {wait} or more to accept it."
@@ -156,11 +138,8 @@ def weak_routes(made: Setup) -> list[RunWarning]:
         return []
     if spec.has_routing and made.params[ROUTE_METRIC.name] == "etx":
         return []
-    # A link's quality is a pair of delivery ratios, one for each direction. The worse direction is counted.
-    # Routes take only links that work in both directions, so a one-way link does no harm.
-    one_way = {way for way, ratio in network.first_ratios().items() if not ratio}
-    qualities = zip(network.links, network.quality or (), strict=False)
-    weak_links = sum(min(x) < USABLE and one_way.isdisjoint([(a, b), (b, a)]) for (a, b), x in qualities)
+    # Routes take only links that work in both directions, so a one-way link, whose ratio is 0, does no harm.
+    weak_links = sum(0 < ratio < USABLE for _, _, ratio in made._survey.ratios)
     if not weak_links:
         return []
     remedy = f' Set "{ROUTE_METRIC.title}" to the expected number of transmissions.' * spec.has_routing
@@ -191,28 +170,6 @@ def _of_threshold(made: Setup) -> list[RunWarning]:
     return _unreachable(made) + too_strict
 
 
-def _in_run(made: Setup) -> list[tuple[Link, float]]:
-    """Return (link, delivery ratio) for each ratio that a link has during the run while it works in both directions."""
-    ratios, end_s = link_ratios(made.first_network, made.scenario.radio), made.scenario.duration_s
-    return [(link, ratio) for t, link, ratio in ratios if t <= end_s and ratio > 0]
-
-
-def _cut_off(network: Network, ratios: list[tuple[Link, float]], least: float) -> list[int]:
-    """Return the nodes that lose their connection to most of their partition without the links below the ratio `least`."""
-
-    def components(least: float) -> list[list[int]]:
-        """Return the partitions that the links with at least this delivery ratio form."""
-        links = tuple(sorted({link for link, ratio in ratios if ratio >= least - 1e-9}))
-        return replace(network, links=links, quality=None).components()
-
-    if len(parts := components(least)) == 1:
-        return []
-    component_of = {v: k for k, nodes in enumerate(components(0.0)) for v in nodes}
-    # Partitions come largest first, so in reverse order the largest piece of each original partition is stored last.
-    largest = {component_of[part[0]]: part for part in reversed(parts)}
-    return sorted(v for part in parts if part is not largest[component_of[part[0]]] for v in part)
-
-
 def _unreachable(made: Setup) -> list[RunWarning]:
     """Return a warning about the nodes of a static, measured network that only links below HOPELESS connect."""
     network, scenario = made.first_network, made.scenario
@@ -222,7 +179,7 @@ def _unreachable(made: Setup) -> list[RunWarning]:
         or not (network.quality or network.has_lossy_trace)
     ):
         return []
-    return _hopeless(network, _cut_off(network, _in_run(made), HOPELESS))
+    return _hopeless(network, made._survey.cut_off(HOPELESS))
 
 
 def _hopeless(network: Network, nodes: list[int]) -> list[RunWarning]:
@@ -238,12 +195,10 @@ def _hopeless(network: Network, nodes: list[int]) -> list[RunWarning]:
 
 def _left_out(made: Setup, name: str) -> list[RunWarning]:
     """Return warnings about the nodes that the automatically selected threshold parameter `name` cuts off."""
-    network, radio, least = made.first_network, made.scenario.radio, max(HOPELESS, made.params[name] - LUCK)
-    ratios = [(link, with_loss(ratio, radio)) for link, ratio in _in_run(made)]
-    left_out = _cut_off(network, ratios, least)
-    hopeless = set(
-        _cut_off(network, ratios, HOPELESS) if left_out else ()
-    )  # no threshold would help these nodes
+    network, least = made.first_network, max(HOPELESS, made.params[name] - LUCK)
+    left_out = made._survey.cut_off(least, net=True)
+    # No threshold would help these nodes.
+    hopeless = set(made._survey.cut_off(HOPELESS, net=True) if left_out else ())
     hopeless_warnings = _hopeless(network, [v for v in left_out if v in hopeless])
     if not (nodes := [v for v in left_out if v not in hopeless]):
         return hopeless_warnings
@@ -290,7 +245,7 @@ def _too_strict(made: Setup, name: str) -> list[RunWarning]:
         else ""
     )
     return WarningKind.STRICT_THRESHOLD.of(
-        f"{parameter(name)} = {threshold:g} excludes so many weak links that the network falls into about {len(parts):,} "
-        f"partitions; the largest has {len(parts[0]):,} of {sum(map(len, parts)):,} nodes. "
+        f"{parameter(name)} = {threshold:g} excludes so many weak links that the network falls into about "
+        f"{counted_partitions(map(len, parts))}. "
         f"With {parameter(name)} = {better_threshold:g}{quality_out_advice}, the weak links between them are used"
     )

@@ -20,7 +20,7 @@ def set_up(protocol, topology, radio, **more):
 def test_clients_without_a_radio_link_are_no_partitions(own_values, last_m, parts):
     nodes = [{"id": str(v), "x": x, "y": 0} | own_values for v, x in enumerate([0, 100, last_m])]
     made = set_up("hash", {"kind": "explicit", "unit": "m", "nodes": nodes}, LORA, clients={"count": 2})
-    found = fit_warnings(made.scenario, made.first_network)
+    found = fit_warnings(made.scenario, made._survey)
     assert [parts in x.text for x in found] == [True] * bool(parts)
     assert is_clique(made.first_network) == (parts is None)
 
