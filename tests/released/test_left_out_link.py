@@ -26,7 +26,7 @@ def test_the_link_opens_and_its_session_is_restored_with_a_further_command_on_th
     with serving(settings_for(tmp_path)) as server:
         report = server.http.get(f"/api/sessions/{session['id']}/report").json()
     assert [event["do"] for event in report["scenario"]["events"]][1::2] == ["fail-link", "loss-burst"]
-    assert any(warning.startswith("events[1] (and 1 more): fail-link") for warning in report["warnings"])
+    assert any(warning.startswith("events[1]: fail-link and 1 later") for warning in report["warnings"])
 
 
 def test_viewers_get_the_warning_and_a_note_when_the_run_reaches_the_command(tmp_path):
@@ -38,7 +38,8 @@ def test_viewers_get_the_warning_and_a_note_when_the_run_reaches_the_command(tmp
         viewer.send(type="pause")
         state = viewer.until(lambda m: kind(m) == "run" and not m["playing"])
     assert (cut["event"]["do"], cut["named"]["do"]) == ("fail-link", "note")
-    assert any(warning.startswith("events[1]: fail-link had no effect") for warning in state["warnings"])
+    assert cut["named"]["text"] == "“Cut” had no effect, because the radio leaves out the link a–c"
+    assert state["warning_details"][-1]["text"].startswith("Command 2: “Cut” had no effect")
 
 
 def test_a_lesson_may_still_label_that_link():

@@ -64,8 +64,8 @@ def test_the_run_equals_a_run_with_a_note_instead_of_the_command(do, network):
     assert run_report(run)["stabilisation"] == run_report(plain)["stabilisation"]
     assert (outlook(run), hunt_of(run)) == (outlook(plain), None)
     assert without_effect(run) == [
-        f"events[2]: {do} had no effect, because this radio leaves out the link between c and a, "
-        "whose signal is too weak or missing"
+        f"events[2]: {do} had no effect, because the radio leaves out the link a–c. "
+        "Choose a link that the run has, or change the radio's settings"
     ]
     live = play(document(network=network), 4)
     live.command(command)
@@ -78,7 +78,7 @@ def test_the_run_equals_a_run_with_a_note_instead_of_the_command(do, network):
 def test_one_warning_counts_all_such_commands_and_a_guess_may_name_the_link():
     events = [{"t": 4, "do": do, **fields} for do, fields in commands("a", "c").items()]
     (warning,) = without_effect(play(document(*events, {"t": 5, "do": "guess", "where": ["a", "c"]})))
-    assert warning.startswith("events[2] (and 6 more): fail-link had no effect")
+    assert warning.startswith("events[2]: fail-link and 6 later commands had no effect")
 
 
 def test_a_command_acts_once_a_move_has_created_the_link():
@@ -106,7 +106,9 @@ def test_a_left_out_link_of_a_removed_node_is_refused():
 
 def test_a_fault_storm_runs_although_the_radio_leaves_out_all_links():
     storm = {"t": 1, "do": "storm", "duration_s": 2, "link_flaps_per_s": 5}
-    silent = document(storm, {"t": 4, "do": "fail-link", "link": ["a", "b"]})
+    silent = document(storm, *({"t": 4, "do": "fail-link", "link": link} for link in LINKS[:2]))
     silent["radio"]["noise_dbm"] = -60
     run = play(silent)
-    assert (run.network.links, len(without_effect(run))) == ([], 1)
+    assert run.network.links == []
+    (warning,) = without_effect(run)
+    assert "and 1 later command had no effect, because the radio leaves out the links a–b, b–c. " in warning
