@@ -112,8 +112,8 @@
     {#if lesson.toBeat}To beat: <b>{toBeat.text}</b>, as shared with you.
     {:else}To match or beat: <b>{toBeat.text}</b>.{/if}
     {#if own}Your best: <b>{own.text}</b>.{:else}{solvedEarlier(lesson.lesson)}{/if}
-    {#if lesson.ignoresSharedRun}The shared result does not count, because its run does not solve the present
-      version of this challenge.{/if}
+    {#if lesson.ignoresSharedRun}The shared result does not count, because its run is from another version of
+      this challenge, or does not solve it.{/if}
   </p>
   <div role="status">
     {#if result && isSolved}
