@@ -15,7 +15,9 @@ const KEY = /^ringcast\.challenge\.([\w-]+)(?:\.\w+)?$/
 /** Returns the text of the user's best result, or '' if the lesson is not solved yet. */
 export const solved = (lesson: Rules): string => ownBest(lesson)?.text ?? ''
 
-export const ownBest = (lesson: Rules): Score | null => read(key(lesson))
+export function ownBest(lesson: Rules): Score | null {
+  return read(key(lesson))
+}
 
 /** Returns a sentence with the user's results under all other rules of the lesson, or '' if there is no such result. */
 export function solvedEarlier(lesson: Rules): string {
