@@ -19,6 +19,8 @@ from engine.sweeps.folder import FORMAT, UNRECORDED_ENGINE, chunk_name
 from engine.sweeps.problems import _COLUMNS, OF_DELIVERIES, Problems, _sweep_warnings, format_warning
 
 ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, All runs, Parquet)"
+_FORMATS = {"2.0.": 1, "2.1.": 2, "2.2.": 3, "2.3.": 4, "2.4.": 5, "2.5.": 6, "2.6.": 7}
+"""The folder format that each earlier release wrote, by the beginning of its version."""
 
 
 def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
@@ -63,7 +65,7 @@ def _has_values(table: pa.Table, column: str) -> bool:
 def _format_of(table: pa.Table) -> int:
     """Return the format of the rows, inferred from their engine version, because an exported file does not state it."""
     engine = table["engine"][0].as_py() if _has_values(table, "engine") else UNRECORDED_ENGINE
-    return {"2.0.": 1, "2.1.": 2, "2.2.": 3, "2.3.": 4, "2.4.": 5, "2.5.": 6}.get(str(engine)[:4], FORMAT)
+    return _FORMATS.get(str(engine)[:4], FORMAT)
 
 
 def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator
 from itertools import product
 from math import prod
+from typing import Any
 
 from engine.commands.registry import AnyCommand
 from engine.core.errors import ScenarioError
@@ -25,16 +26,28 @@ class Timeline(Part):
     workload: Workload | None = None
 
 
-def timelines(sweep: Sweep, paths: re.Pattern[str]) -> Iterator[Timeline | None]:
-    """Yield a timeline for each combination of the axes that match `paths`, and None for timelines that are unknown."""
+def documents(sweep: Sweep, paths: re.Pattern[str]) -> Iterator[dict[str, Any] | None]:
+    """Yield a scenario for each combination of the axes that match `paths`, and None for scenarios that are unknown."""
     sizes = [axis.size if any(paths.fullmatch(c.path) for c in axis.columns) else 1 for axis in sweep.axes]
     if prod(sizes) > MAX_TIMELINES:
         yield None
         return
     for digits in product(*map(range, sizes)):
         try:
-            document = sweep.document(sweep.point_of(digits) * sweep.repetitions)
-            fields = {name: x for name, x in document.items() if name in Timeline.model_fields}
-            yield load_part(Timeline, fields, "base")
-        except ScenarioError:  # the timeline may be valid with other values of the remaining axes
+            yield sweep.document(sweep.point_of(digits) * sweep.repetitions)
+        except ScenarioError:  # the scenario may be valid with other values of the remaining axes
             yield None
+
+
+def timelines(sweep: Sweep, paths: re.Pattern[str]) -> Iterator[Timeline | None]:
+    """Yield a timeline for each combination of the axes that match `paths`, and None for timelines that are unknown."""
+    return (None if document is None else _timeline(document) for document in documents(sweep, paths))
+
+
+def _timeline(document: dict[str, Any]) -> Timeline | None:
+    """Return the timeline of a scenario, or None if it is invalid. It may be valid with other values of the axes."""
+    fields = {name: x for name, x in document.items() if name in Timeline.model_fields}
+    try:
+        return load_part(Timeline, fields, "base")
+    except ScenarioError:
+        return None

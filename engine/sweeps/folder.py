@@ -21,6 +21,7 @@ after its path. `engine.sweeps.problems` describes the old definitions.
 Formats 1 to 5 have no column `warnings_by_kind`, and their rows lack some kinds of warning.
 Formats 1 to 6 have other definitions of the channel utilisation of sleeping radios, and of the radio time of clients.
 They also count a neighbourhood as correct while good links are unused, and have no column `connected_share`.
+Formats 1 to 7 count relapses towards the healing times, and every move of a node as a fault.
 """
 
 import json
@@ -47,7 +48,7 @@ from engine.sweeps.problems import format_warning
 PART = "part.parquet"
 CHUNK = re.compile(rf"rows/chunk=([0-9]+)/{re.escape(PART)}")
 SUMMARY_FILE = re.compile(r"summary\.json|summary\.parquet/part-[0-9]+\.parquet")
-FORMAT = 7
+FORMAT = 8
 MAX_POINTS = 2_000
 """The largest number of points in summary.json. summary.parquet has all points."""
 MIN_FOR_QUANTILES = 5

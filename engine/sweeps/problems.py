@@ -13,6 +13,7 @@ from engine.run._measure.metrics import METRICS
 from engine.sweeps._absent_nodes import affected_by_absent_nodes
 from engine.sweeps._incomparable import incomparable_warnings
 from engine.sweeps._late_subscriptions import may_subscribe_late
+from engine.sweeps._old_recoveries import affected_by_moves, affected_by_relapses
 from engine.sweeps._unused_links import affected_by_unused_links
 from engine.sweeps._warnings import Affected, in_rows, merged
 from engine.sweeps.grid import Sweep
@@ -65,6 +66,14 @@ _SIMULATED_NOISE = (
     "On log-distance, Ringcast 2.5.0 took radio.noise_dbm for the noise during the measurement of snr, "
     "so less noise weakened the links."
 )
+_WITHOUT_RELAPSES = (
+    "With random loss or mobile nodes, Ringcast 2.6.0 and earlier counted every later error towards the last fault or "
+    "the start-up, so the times to heal can be far too long, and grow with the length of the run."
+)
+_FROM_ANY_MOVE = (
+    "Ringcast 2.6.0 and earlier measured recoveries from a move-node or attach command even if it changed nothing for the "
+    "protocol, so the times to heal can be far too short."
+)
 _OF_UTILISATION = ("mean_channel_utilisation", "most_channel_utilisation")
 _OF_RADIO_TIME = (
     *("air_time_s", "most_air_time_s", "most_air_time_share", "mean_radio_on_share", "most_radio_on_share"),
@@ -101,6 +110,9 @@ def format_warning(folder_format: int, metrics: Iterable[str], sweep: Sweep | No
         flaws.append(
             ("a correct neighbourhood", _WITHOUT_NEIGHBOURS, affected_by_unused_links(sweep, metrics))
         )
+    if folder_format <= 7 and sweep is not None:
+        flaws.append(("a recovery", _WITHOUT_RELAPSES, affected_by_relapses(sweep, metrics)))
+        flaws.append(("a fault", _FROM_ANY_MOVE, affected_by_moves(sweep, metrics)))
     messages = [
         f"This sweep uses an old definition of {subject}. {flaw} "
         f"Run the sweep again before you quote or compare these metrics: {', '.join(affected)}."

@@ -240,7 +240,7 @@ def test_an_exported_sweep_opens(version):
     of_rows = {
         "2.4.0": "old definition|2 of 8 runs come",
         "2.5.0": "old definition|of 8 runs",
-        "2.6.0": "of 12 runs|cannot be compared by total_energy_j",
+        "2.6.0": "old definition|of 12 runs|cannot be compared by total_energy_j",
     }
     warning = of_rows.get(version, "old definition" if version in OLD_DEFINITIONS else None)
     with pytest.warns(UserWarning, match=warning) if warning else nullcontext():

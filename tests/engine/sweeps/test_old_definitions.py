@@ -3,6 +3,7 @@
 import csv
 import io
 import json
+import re
 from dataclasses import replace
 
 import pyarrow as pa
@@ -103,6 +104,13 @@ def named_in_format_5(metrics, sweep):
     assert format_warning(FORMAT, metrics, sweep) is None
     warning = format_warning(5, metrics, sweep)
     return warning.rpartition("metrics: ")[2][:-1].split(", ") if warning else []
+
+
+def named_for(subject, folder_format, metrics, sweep):
+    """Return the metrics that the warning about the old definition of one subject names."""
+    warning = format_warning(folder_format, metrics, sweep) or ""
+    found = re.search(rf"old definition of {subject}\. .*? metrics: (.*?)\.( |$)", warning)
+    return found[1].split(", ") if found else []
 
 
 def test_an_old_sweep_warns_about_the_healing_of_a_protocol_that_is_not_wholly_judged_or_unknown():
@@ -241,9 +249,8 @@ def test_a_folder_of_format_4_warns_everywhere_and_keeps_its_own_warnings_and_ax
 )
 def test_an_old_sweep_warns_if_unused_good_links_counted_as_correct(base, axes, warns):
     sweep, metrics = stored(base, *axes), ["healed_s", "stabilised_s.neighbourhood", "stabilised_s.tree"]
-    warning = format_warning(6, metrics, sweep) or ""
-    assert [name for name in metrics if name in warning] == (metrics[:2] if warns else [])
-    assert format_warning(7, metrics, sweep) is None
+    assert named_for("a correct neighbourhood", 6, metrics, sweep) == (metrics[:2] if warns else [])
+    assert named_for("a correct neighbourhood", 7, metrics, sweep) == []
 
 
 @pytest.mark.parametrize(
@@ -263,3 +270,39 @@ def test_a_sweep_over_the_noise_warns_if_it_took_that_noise_for_the_noise_of_its
     }
     sweep = load_sweep({"version": 1, "base": base, "axes": [{"path": "radio.noise_dbm", "values": [-110]}]})
     assert ("less noise" in (format_warning(folder_format, ["delay_s"], sweep) or "")) == is_affected
+
+
+OF_RECOVERY = ["healed_s", "delivery_while_healing", "stabilised_s.tree", "stabilised_rounds.tree"]
+MOVE = {"t": 30, "do": "move-node", "node": "1", "x": 1, "y": 1}
+ATTACH = {"t": 30, "do": "attach", "node": "c0", "to": "1"}
+
+
+@pytest.mark.parametrize(
+    ("base", "axes", "subjects"),
+    [
+        ({}, [], []),
+        ({"events": [FAULT, storm(30, link_flaps_per_s=1)]}, [], []),
+        ({"radio": {"kind": "ideal", "loss": 0, "order": "random"}, "mobility": {"kind": "static"}}, [], []),
+        ({"radio": {"loss": 0.1}}, [{"path": "radio.loss", "values": [0]}], []),
+        ({}, [{"path": "radio.delay_s", "from": 0.01, "to": 1, "count": 10**6}], []),
+        ({"radio": LORA, "protocol": {"name": "managed-flooding"}, "events": [MOVE]}, [], []),
+        ({"radio": {"loss": 0.1}}, [], ["a recovery"]),
+        ({}, [{"path": "radio.loss", "values": [0, 0.1]}], ["a recovery"]),
+        ({}, [{"path": "radio.loss", "from": 0, "to": 0.1, "count": 10**6}], ["a recovery"]),
+        ({}, [{"path": "radio", "values": [{"kind": "ideal"}, {"kind": "unit-disk"}]}], ["a recovery"]),
+        ({"mobility": {"kind": "waypoint"}}, [], ["a recovery"]),
+        ({"events": [{"t": 5, "do": "set-loss", "loss": 0.1}]}, [], ["a recovery"]),
+        ({"events": [{"t": 5, "do": "loss-burst", "loss": 1, "duration_s": 5}]}, [], ["a recovery"]),
+        ({"events": [MOVE]}, [], ["a fault"]),
+        ({"events": [FAULT]}, [{"path": "events.0", "values": [FAULT, ATTACH]}], ["a fault"]),
+        ({"radio": LORA, "events": [MOVE]}, [], ["a recovery", "a fault"]),
+    ],
+)
+def test_an_old_sweep_warns_about_its_recoveries_only_with_chance_or_moves(base, axes, subjects):
+    sweep, metrics = stored(base, *axes), [*OF_RECOVERY, "legitimate_s.tree", "wrong.tree", "messages"]
+    for subject in ("a recovery", "a fault"):
+        expected = OF_RECOVERY if subject in subjects else []
+        assert [named_for(subject, number, metrics, sweep) for number in (1, 7)] == [expected] * 2
+    assert (format_warning(7, metrics, sweep) is None) == (not subjects)
+    assert format_warning(7, metrics[len(OF_RECOVERY) :], sweep) is None
+    assert format_warning(8, metrics, sweep) is None
