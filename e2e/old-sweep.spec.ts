@@ -67,7 +67,8 @@ test('an old sweep names its engine, shows runs that did not heal, and is run ag
     const dots = await page.request.get(`${ownServer.url}/api/sweeps/${ID}/dots?metric=delivery_ratio`)
     const { value } = (await dots.json()) as { value: number[] }
     // The runs 0 to 2 are PSVR's, and the runs 3 to 5 are Shen's with the same seeds.
-    const gain = [0, 1, 2].reduce((sum, k) => sum + (100 * value[k]!) / value[k + 3]! - 100, 0) / 3
+    const sumFrom = (k: number) => value[k]! + value[k + 1]! + value[k + 2]!
+    const gain = (100 * sumFrom(0)) / sumFrom(3) - 100
     const relateTo = async (name: RegExp) => {
       await page.getByRole('button', { name: 'Options' }).click()
       const menu = page.getByRole('combobox', { name: 'relative to' })

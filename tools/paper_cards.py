@@ -54,15 +54,14 @@ def _picture(file: str, measure: str, ends: list[str], lines: dict[str, list[flo
 def _fig_7() -> Card:
     document = examples.document(papers.FIG_7)
     counts, degree = document["axes"][0]["values"], document["axes"][1]["values"][0]
-    lines = {
-        label: _along(papers.FIG_7, label, papers.GAIN, {"topology.mean_degree": str(degree)})
-        for label in ("PSVR", "Single tree")
-    }
+    fixed = {"topology.mean_degree": str(degree)}
+    lines = {label: _along(papers.FIG_7, label, papers.RELATIVE, fixed) for label in ("PSVR", "Single tree")}
     gain = dict(zip(counts, lines["PSVR"], strict=True))
     return {
         "name": papers.FIG_7,
         "source": "PSVR, Fig. 7",
-        "verdicts": f"{verdicts('psvr-7')} They come from a larger experiment with denser networks.",
+        "verdicts": f"{verdicts('psvr-7')} They come from a larger experiment with denser networks, "
+        "which averages each network’s percentage. This chart compares the means instead.",
         "page": "figures/psvr.html#psvr-7",
         "title": "Are PSVR’s routes longer?",
         "sentence": f"PSVR needs {gain[1]:.0f}\xa0% more messages than a tree for each publisher if one node subscribes, "

@@ -6,6 +6,7 @@ restrict it to these sweeps.
 
 import sys
 from pathlib import Path
+from statistics import fmean
 from typing import Any
 
 from backend import examples
@@ -22,6 +23,9 @@ FIG_7, FIG_8, CHANGES = FILES = ("psvr-fig7", "psvr-fig8", "subscription-changes
 PER_PUBLISHER = "Tree per publisher"
 """The label of the protocol to which Fig. 7 relates the messages. The paper calls it T_D."""
 GAIN = "gain_percent"
+"""The paper's estimator, which the figure psvr-7 uses too: the mean of 100·B/A - 100 over the networks."""
+RELATIVE = "relative_percent"
+"""The estimator of the chart option *Relative to*: the paired differences B - A, in percent of the mean of A."""
 
 
 def data(file: str) -> Path:
@@ -37,7 +41,7 @@ def labels(file: str) -> list[str]:
 def measured(file: str, setting: int, engine: str = "compiled") -> list[Cell]:
     """Run all protocols and seeds of a setting, which is a combination of the values of the other axes.
 
-    Fig. 7 also gets the paper's gain, 100·B/A - 100, which is computed for each seed and then averaged.
+    Fig. 7 also gets the transmissions relative to a tree for each publisher, as GAIN and as RELATIVE.
     """
     grid, protocols = sweep(file), labels(file)
     first = setting * len(protocols)
@@ -49,10 +53,12 @@ def measured(file: str, setting: int, engine: str = "compiled") -> list[Cell]:
         for metric in grid.metrics
     ]
     if file == FIG_7:
+        sent = {label: [row["transmissions"] for row in rows[label]] for label in protocols}
+        mean_a = fmean(sent[PER_PUBLISHER])
         for label in protocols:
-            pairs = zip(rows[PER_PUBLISHER], rows[label], strict=True)
-            gains = [100 * b["transmissions"] / a["transmissions"] - 100 for a, b in pairs]
-            cells.append(cell(label, axes, GAIN, gains))
+            pairs = list(zip(sent[PER_PUBLISHER], sent[label], strict=True))
+            cells.append(cell(label, axes, GAIN, [100 * b / a - 100 for a, b in pairs]))
+            cells.append(cell(label, axes, RELATIVE, [100 * (b - a) / mean_a for a, b in pairs]))
     return cells
 
 

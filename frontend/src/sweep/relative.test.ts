@@ -35,7 +35,7 @@ const FIRST: View = {
   dots: true,
 }
 const TREES = 'relative.protocol=source-trees'
-/** By point and seed. PSVR needs 50, 100 and 30 % more with one subscriber, and 10, 10 and 40 % fewer with ten. */
+/** By point and seed. PSVR needs 24 instead of 16 transmissions with one subscriber, and 60 instead of 70 with ten. */
 const RUNS = [
   [3, 8, 13],
   [2, 4, 10],
@@ -84,31 +84,33 @@ function chart(
 
 const rounded = (...values: number[]): number[] => values.map((value) => Number(value.toFixed(1)))
 
-it('each dot is 100·B/A − 100 for one seed, and belongs to the run B', () => {
+it('each dot is 100·(B − A)/Ā for one seed, and belongs to the run B', () => {
   const { spec, note } = chart(TREES)
   expect(spec.dots.map(({ run }) => run)).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11])
-  expect(rounded(...spec.dots.map(({ y }) => y))).toEqual([50, 100, 30, 0, 0, 0, -10, -10, -40, 0, 0, 0])
+  expect(rounded(...spec.dots.map(({ y }) => y))).toEqual([
+    18.8, 75, 56.3, 0, 0, 0, -8.6, -17.1, -17.1, 0, 0, 0,
+  ])
   expect(note).toBe('')
 })
 
-it('the mean is taken over the seeds’ ratios, and its interval is not cut at 0 or 100 %', () => {
-  // The ratio of the sums would be 50 %. The half widths are 4.303 · 36.06 / √3 and 4.303 · 17.32 / √3.
+it('the mean compares the sums, and its interval is not cut at 0 or 100 %', () => {
+  // The mean of the ratios would be 60 %. The intervals are those of `scipy.stats.ttest_rel`, divided by Ā.
   expect(chart(TREES).spec.means.map(({ low, y, high }) => rounded(low, y, high))).toEqual([
-    [-29.6, 60, 149.6],
-    [-63, -20, 23],
+    [-21.1, 50, 121.1],
+    [-26.6, -14.3, -2],
     [0, 0, 0],
     [0, 0, 0],
   ])
 })
 
 it('the axis and the headline name the reference, and negative values survive a logarithmic axis', () => {
-  const { spec, headline, open } = chart(`${TREES}&log=y`)
+  const { spec, headline, details, open } = chart(`${TREES}&log=y`)
   expect(spec.y).toMatchObject({ label: `${NAME.toLowerCase()} Source trees (%)`, log: false })
-  expect(spec.means.map(({ value }) => value)).toEqual(['60.0', '-20.0', '0.0', '0.0'])
+  expect(spec.means.map(({ value }) => value)).toEqual(['50.0', '-14.3', '0.0', '0.0'])
   expect(headline).toBe(
-    `${NAME} Source trees: PSVR goes from +60.0 % to −20.0 % as the number of subscribers grows from 1 to 10, ` +
-      'but no difference is clear yet',
+    `${NAME} Source trees: PSVR goes from +50.0 % to −14.3 % as the number of subscribers grows from 1 to 10`,
   )
+  expect(details).toEqual(['At 1 of 2 points, the runs do not yet show a clear difference.'])
   expect(open).toBe(true)
 })
 
@@ -120,8 +122,8 @@ it('a single point has its interval in the headline', () => {
 
 it('the reference may be on any axis', () => {
   const { spec, headline } = chart('relative.workload.subscribers=1')
-  expect(rounded(...spec.dots.slice(6).map(({ y }) => y))).toEqual([500, 350, -53.8, 900, 900, 0])
-  expect(headline).toContain(`${NAME} subscribers 1: subscribers 10 is between +265 % and +600 %`)
+  expect(rounded(...spec.dots.slice(6).map(({ y }) => y))).toEqual([187.5, 350, -87.5, 337.5, 675, 0])
+  expect(headline).toContain(`${NAME} subscribers 1: subscribers 10 is between +150 % and +338 %`)
 })
 
 it('a chart of the reference alone says so', () =>
@@ -130,13 +132,11 @@ it('a chart of the reference alone says so', () =>
     note: '',
   }))
 
-it('pairs with a reference of zero or without a value are counted, and do not shift the other pairs', () => {
+it('a run with the value 0 counts, and pairs without a value do not shift the other pairs or the reference’s mean', () => {
   const runs = [[3, 8, 13], [0, null, 10], [null, 36, 6], RUNS[3]!]
   const { spec, note } = chart(TREES, runs)
-  expect(rounded(...spec.means.slice(0, 2).map(({ y }) => y))).toEqual([30, -25])
-  expect(note).toBe(
-    'Of 6 pairs, the chart leaves out 1 in which the value of Source trees is zero, and 2 in which a run has no value.',
-  )
+  expect(rounded(...spec.means.slice(0, 2).map(({ y }) => y))).toEqual([60, -16])
+  expect(note).toBe('Of 6 pairs, the chart leaves out 2 in which a run has no value.')
   expect(chart(TREES, runs, { failed: 1 }).note).toContain('2 in which a run has no value or has failed.')
 })
 
@@ -190,10 +190,22 @@ it.each([
   )
 })
 
-it('a reference that is always zero gives no answer', () =>
+it('a point whose reference has the mean 0 is not drawn, and the headline gives its difference', () => {
+  const { headline, spec, note } = chart(TREES, [[14, 15, 16], [0, 0, 0], ...RUNS.slice(2)])
+  expect(headline).toBe(
+    `${NAME} Source trees: PSVR is at −14.3 ± 12.3 %; PSVR is higher by 15.0 ± 2.5 where Source trees has a mean of 0`,
+  )
+  expect(spec.dots.map(({ run }) => run)).toEqual([3, 4, 5, 6, 7, 8, 9, 10, 11])
+  expect(note).toBe('Of 6 pairs, the chart leaves out 3 for which the mean of Source trees is 0.')
   expect(chart(TREES, [RUNS[0]!, [0, 0, 0], RUNS[2]!, [0, 0, 0]]).headline).toBe(
-    `${NAME} Source trees: no pair of runs can be compared`,
-  ))
+    `${NAME} Source trees: PSVR is higher by up to 20.0 where Source trees has a mean of 0, but no difference is clear yet`,
+  )
+})
+
+it('a chart of several points has as many unclear points for either reference', () => {
+  for (const runs of [RUNS, [RUNS[0]!, [0, 0, 0], [14, 15, 16], [0, 0, 0]]])
+    expect(chart('relative.protocol=psvr', runs).details).toEqual(chart(TREES, runs).details)
+})
 
 it('thinning out the dots keeps the means, but a sample of the runs gives no final answer', () => {
   const thinned = chart(TREES, RUNS, {}, { mostDots: 2 })

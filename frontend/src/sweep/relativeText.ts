@@ -4,10 +4,10 @@ import { groupsOf, maxBy, minBy, sortBy, sumBy } from '../util/lists'
 import { answer, named, where, type Answer } from './answer'
 import { valueName, withUnit, type Dimension } from './dimensions'
 import { notComparable } from './incomparable'
-import { equal, few, mean, meanTexts } from './intervals'
+import { differenceText, mean, meanTexts } from './intervals'
 import { measureOf } from './measures'
 import { withReach } from './reach'
-import type { Relative } from './relative'
+import type { Comparison, Relative } from './relative'
 import { obstacleOf, type Cell } from './results'
 
 /** A headline has room for so many values of the reference's axis. */
@@ -16,37 +16,91 @@ const MOST_RIVALS = 3
 const withoutReference = (cells: readonly Cell[], { indexOf, at }: Relative): Cell[] =>
   cells.filter(({ point }) => indexOf(point) !== at)
 
-/** Returns whether the runs of a cell leave open if it differs from the reference. */
-function isOpen(cell: Cell): boolean {
-  const { ci95_low: low, ci95_high: high } = cell.spread
-  return few(cell) || (low! <= 0 && high! >= 0 && !equal(low!, high!))
+const comparisonOf = ({ point }: Cell, { comparisons }: Relative): Comparison => comparisons.get(point)!
+
+const rivalOf = ({ point }: Cell, { dim, indexOf }: Relative): string => valueName(dim, indexOf(point))
+
+/** Returns whether the pairs leave open if a point differs from the reference. Equal runs do not. */
+function isOpen({ difference: { ci95_low: low, ci95_high: high } }: Comparison): boolean {
+  return low === null || high === null || (low <= 0 && high >= 0 && low < high)
 }
 
-/**
- * Gives the means of each value on the reference's axis, with the digits of the chart and the table. A trend along x is
- * given at the first value of the chart's further axes, which the headline names.
- */
-export function relativeAnswer(
-  all: readonly Cell[],
-  { x, series, facet }: { x: Dimension | null; series: Dimension | null; facet?: Dimension | null },
-  relative: Relative,
-): Answer {
-  const { measure, dim, indexOf } = relative
+type Axes = { x: Dimension | null; series: Dimension | null; facet?: Dimension | null }
+
+/** Gives the values of the chart's rivals, and says at how many points their difference from the reference is unclear. */
+export function relativeAnswer(all: readonly Cell[], axes: Axes, relative: Relative): Answer {
+  const { measure, dim } = relative
   const name = capitalise(measure.title)
   const others = withoutReference(all, relative)
   if (all.length && !others.length) return answer(`${name}: the chart shows only the reference`)
-  const cells = others.filter(({ spread }) => spread.mean !== null)
-  if (!cells.length) return answer(`${name}: no pair of runs can be compared`)
+  const isUnhealed = others.some((cell) => comparisonOf(cell, relative).leavesOutUnhealed)
+  const cells = others.filter((cell) => comparisonOf(cell, relative).difference.n)
+  if (!cells.length)
+    return answer(
+      `${name}: no pair of runs can be compared${isUnhealed ? ', because runs did not heal' : ''}`,
+    )
   const why = obstacleOf(cells, dim)
   if (why) return answer(notComparable([measureOf(measure.name)], [why]))
 
+  const isAgainstZero = (cell: Cell): boolean => comparisonOf(cell, relative).isAgainstZero
+  const [drawn, undrawn] = [cells.filter((cell) => !isAgainstZero(cell)), cells.filter(isAgainstZero)]
+  const values = [
+    drawn.length && percentages(drawn, all, axes, relative),
+    undrawn.length && differences(undrawn, relative),
+  ].filter(Boolean)
+  const open = cells.filter((cell) => isOpen(comparisonOf(cell, relative))).length
+  const caveats = [
+    open === cells.length ? ', but no difference is clear yet' : '',
+    isUnhealed ? ', without the runs that did not heal' : '',
+    withReach(all, [dim], measure),
+  ]
+  return {
+    ...answer(`${name}: ${values.join('; ')}${caveats.join('')}`, open > 0),
+    details: open
+      ? [
+          `At ${count(open)} of ${plural(cells.length, 'point')}, the runs do not yet show a clear difference.`,
+        ]
+      : [],
+  }
+}
+
+/** Gives each rival's largest difference from a reference whose mean is 0, in the metric's own unit. */
+function differences(cells: readonly Cell[], relative: Relative): string {
+  const differenceOf = (cell: Cell) => comparisonOf(cell, relative).difference
+  const size = (cell: Cell): number => Math.abs(differenceOf(cell).mean!)
+  const rivals = groupsOf(
+    sortBy(cells, (cell) => -size(cell)),
+    (cell) => rivalOf(cell, relative),
+  )
+  const clauses = rivals.slice(0, MOST_RIVALS).map(([largest, ...rest]) => {
+    const { mean: value, ci95_high: high } = differenceOf(largest)
+    const half = high === null || rest.length ? null : high - value!
+    const amount = `${rest.length ? 'up to ' : ''}${differenceText(size(largest), half, relative.recorded)}`
+    return `${rivalOf(largest, relative)} is ${value! < 0 ? 'lower' : 'higher'} by ${amount}`
+  })
+  const unnamed = rivals.length - clauses.length
+  if (unnamed) clauses.push(`${count(unnamed)} more ${unnamed === 1 ? 'differs' : 'differ'} less`)
+  return `${andList(clauses)} where ${valueName(relative.dim, relative.at)} has a mean of 0`
+}
+
+/**
+ * Gives the means of each value on the reference's axis, with the digits of the chart and the table, which show `all`.
+ * A trend along x is given at the first value of the chart's further axes, which the text names.
+ */
+function percentages(
+  cells: readonly Cell[],
+  all: readonly Cell[],
+  { x, series, facet }: Axes,
+  relative: Relative,
+): string {
+  const { measure, dim } = relative
   const textsOf = meanTexts(all, measure)
   function text(cell: Cell, withMargin = false): string {
     const [value, margin] = textsOf(cell)
     const signed = mean(cell) > 0 ? `+${value}` : value.replace('-', '−')
     return [signed, withMargin && margin, cell.biased ? '%*' : '%'].filter(Boolean).join(' ')
   }
-  const rival = ({ point }: Cell): string => valueName(dim, indexOf(point))
+  const rival = (cell: Cell): string => rivalOf(cell, relative)
   const rivals = groupsOf(cells, rival)
   const further = [series, facet].flatMap((d) => (d && d !== dim && d.values.length > 1 ? d : []))
   const isFirst = ({ si, fi }: Cell): boolean => further.every((d) => (d === series ? si : fi) === 0)
@@ -66,31 +120,18 @@ export function relativeAnswer(
     ? ` as ${named(x)} grows from ${withUnit(x, first.xi)} to ${withUnit(x, last.xi)}`
     : ''
   const place = isTrend ? further.map((d) => `${where(d, [0])}, `).join('') : ''
-  const values =
-    rivals.length > MOST_RIVALS
-      ? `between ${text(lowest)} (${rival(lowest)}) and ${text(highest)} (${rival(highest)})`
-      : place + andList(lines.map((line) => `${rival(line[0]!)} ${range(line)}`)) + along
-  const open = cells.filter(isOpen).length
-  const caveats = [
-    open === cells.length ? ', but no difference is clear yet' : '',
-    all.some(({ spread }) => spread.unhealed) ? ', without the runs that did not heal' : '',
-    withReach(all, [dim], measure),
-  ]
-  return {
-    ...answer(`${name}: ${values}${caveats.join('')}`, open > 0),
-    details: open
-      ? [
-          `At ${count(open)} of ${plural(cells.length, 'point')}, the runs do not yet show a clear difference.`,
-        ]
-      : [],
-  }
+  return rivals.length > MOST_RIVALS
+    ? `between ${text(lowest)} (${rival(lowest)}) and ${text(highest)} (${rival(highest)})`
+    : place + andList(lines.map((line) => `${rival(line[0]!)} ${range(line)}`)) + along
 }
 
 /** Defines the values of the chart. */
-export const formula = ({ dim, at }: Relative): string =>
-  `Each value is 100·B/A − 100, where B is a run, and A is the run of ${valueName(dim, at)} with the same seed.`
+export function formula({ dim, at }: Relative): string {
+  const name = valueName(dim, at)
+  return `Each value is a run’s difference from the run of ${name} with the same seed, divided by the mean of ${name}.`
+}
 
-/** Counts the pairs of the chart that cannot be formed, and says if it draws only some pairs. `seeds` is per point. */
+/** Counts the pairs that the chart leaves out, and says if it draws only some pairs. `seeds` is per point. */
 export function unpaired(
   all: readonly Cell[],
   { x, series, facet }: Record<'x' | 'series' | 'facet', Dimension | null>,
@@ -105,13 +146,13 @@ export function unpaired(
   relative: Relative,
   seeds: number,
 ): string {
-  const { dim, at, zeros, isSample, summary, dots, measure } = relative
+  const { dim, at, isSample, summary, dots, measure } = relative
   const cells = withoutReference(all, relative)
   if (all.length && !cells.length) return ''
   // Points without a finished run have no cell yet.
   const points = [x, series, facet].reduce((n, d) => (d ? n * (d.values.length - Number(d === dim)) : n), 1)
-  const zero = sumBy(cells, ({ point }) => zeros.get(point) ?? 0)
-  const missing = points * seeds - zero - sumBy(cells, ({ spread }) => spread.n)
+  const formed = sumBy(cells, (cell) => comparisonOf(cell, relative).difference.n)
+  const [zero, missing] = [formed - sumBy(cells, ({ spread }) => spread.n), points * seeds - formed]
   const causes = [
     'has no value',
     progress.failed && 'has failed',
@@ -121,7 +162,7 @@ export function unpaired(
     (isSample || progress.truncated) && 'was not loaded',
   ].filter(Boolean)
   const reasons = [
-    zero && `${count(zero)} in which the value of ${valueName(dim, at)} is zero`,
+    zero && `${count(zero)} for which the mean of ${valueName(dim, at)} is 0`,
     missing && `${count(missing)} in which a run ${causes.join(' or ')}`,
   ].filter(Boolean)
   const paired = sumBy(summary?.points ?? [], ({ metrics }) => metrics[measure.name]?.n ?? 0)

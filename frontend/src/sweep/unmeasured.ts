@@ -5,9 +5,12 @@ import type { Dimension } from './dimensions'
 import type { Measure } from './measures'
 import type { Cell } from './results'
 
-/** Returns whether a cell lacks a metric of recovery although none of its runs has failed to heal. */
-export const isUnmeasured = ({ spread }: Cell, { group }: Measure): boolean =>
-  group === 'Healing' && spread.mean === null && !spread.unhealed
+/**
+ * Returns whether a cell lacks a metric of recovery although none of its runs has failed to heal. A relative value can be
+ * missing because of its reference, so it never counts.
+ */
+export const isUnmeasured = ({ spread }: Cell, { group, is_relative }: Measure): boolean =>
+  group === 'Healing' && !is_relative && spread.mean === null && !spread.unhealed
 
 /** Names the values of a chart's axes at which nothing was measured; empty if there are none, or no others. */
 export function unmeasuredNote(

@@ -3,6 +3,7 @@
 import csv
 from itertools import product
 
+import numpy as np
 import pytest
 
 from backend import examples
@@ -36,9 +37,10 @@ def assert_stored(file, cells):
 
 def test_every_gain_of_the_prepared_fig_7_overlaps_the_interval_of_the_published_figure():
     ours, figure = rows_of(papers.data(papers.FIG_7)), rows_of(ROOT / "docs" / "figures" / "psvr-7.csv")
-    for degree, subscribers in product(psvr_7.DEGREES, psvr_7.SUBSCRIBERS):
+    estimators = (papers.GAIN, papers.RELATIVE)
+    for degree, subscribers, metric in product(psvr_7.DEGREES, psvr_7.SUBSCRIBERS, estimators):
         axes = {"topology.mean_degree": degree, "workload.subscribers": subscribers}
-        a = only(ours, {"series": "PSVR", "metric": papers.GAIN, **axes})
+        a = only(ours, {"series": "PSVR", "metric": metric, **axes})
         b = only(
             figure,
             {"series": "over T_D, all-links", "nodes": 100, "degree": degree, "subscribers": subscribers},
@@ -58,10 +60,12 @@ def test_the_stored_gain_of_fig_7_is_the_mean_of_the_papers_formula_over_the_net
         return row["transmissions"]
 
     seeds = range(1, document["repetitions"] + 1)
-    gains = [100 * messages("psvr", seed) / messages("source-trees", seed) - 100 for seed in seeds]
-    columns = {"series": "PSVR", "metric": papers.GAIN, "topology.mean_degree": 8, "workload.subscribers": 2}
-    stored = float(only(rows_of(papers.data(papers.FIG_7)), columns)["mean"])
-    assert sum(gains) / len(gains) == pytest.approx(stored, rel=1e-5), REGENERATE
+    a, b = (np.array([messages(name, seed) for seed in seeds]) for name in ("source-trees", "psvr"))
+    expected = {papers.GAIN: np.mean(100 * b / a - 100), papers.RELATIVE: 100 * b.sum() / a.sum() - 100}
+    for metric, mean in expected.items():
+        columns = {"series": "PSVR", "metric": metric, "topology.mean_degree": 8, "workload.subscribers": 2}
+        stored = float(only(rows_of(papers.data(papers.FIG_7)), columns)["mean"])
+        assert mean == pytest.approx(stored, rel=1e-5), REGENERATE
 
 
 def test_the_prepared_fig_8_has_the_first_runs_of_two_settings_of_the_published_figure():

@@ -85,7 +85,7 @@
       coverage(progress, drawn?.of ?? null),
       result.summary?.truncated && 'Only the first points are drawn; the export has them all.',
       biasNote(cells),
-      !relative && unmeasuredNote(cells, measure, shown),
+      unmeasuredNote(cells, measure, shown),
     ]
       .filter(Boolean)
       .join(' '),

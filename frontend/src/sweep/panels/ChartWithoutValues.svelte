@@ -23,10 +23,10 @@
 
 <div class="runs scroll" data-testid="sweep-no-values">
   <p class="lead">
-    {#if cells.some(({ spread }) => spread.unhealed)}
+    {#if result.relative}
+      No pair of runs has a relative value to draw{progress.state === 'pending' ? ' yet' : ''}.
+    {:else if cells.some(({ spread }) => spread.unhealed)}
       No run has healed, so there is no {measure.title} to draw.
-    {:else if result.relative}
-      There is no pair of runs to draw{progress.state === 'pending' ? ' yet' : ''}.
     {:else if measure.group === 'Healing'}
       The {measure.title} was not measured, so there is nothing to draw.
     {:else}

@@ -1,0 +1,81 @@
+/** Lets tests read the verdict of a relative chart of two rivals, and check that swapping the rivals mirrors it. */
+import { expect } from 'vitest'
+import { dimensionsOf } from './dimensions'
+import { measureOf } from './measures'
+import { relativeTo } from './relative'
+import { relativeAnswer } from './relativeText'
+import { cellsOf, defaultView, summaryOfDots } from './results'
+import { spreadOfRuns } from './statistics'
+import type { SweepDocument } from './document'
+
+/** A rival's values by seed, and how many of its runs without a value did not heal. */
+export interface Rival {
+  values: readonly (number | null)[]
+  unhealed: number
+}
+
+export type Verdict = 'higher' | 'lower' | 'same' | 'open' | 'none'
+const MIRRORED = { higher: 'lower', lower: 'higher', same: 'same', open: 'open', none: 'none' } as const
+
+const axes = [{ path: 'protocol', values: [{ name: 'a' }, { name: 'b' }], labels: ['A', 'B'] }]
+const dims = dimensionsOf(axes, () => ({ title: 'Protocol', unit: '' }))
+
+/** Returns what the chart says about the other rival if the rival with the index `at` is the reference. */
+export function relativeChart(rivals: readonly [Rival, Rival], metric: string, at: number) {
+  const seeds = rivals[0].values.length
+  const runs = rivals.flatMap(({ values }, point) =>
+    values.flatMap((value, seed) =>
+      value === null ? [] : { run: point * seeds + seed, point, seed, value },
+    ),
+  )
+  const column = (name: keyof (typeof runs)[number]): number[] => runs.map((run) => run[name])
+  const dots = {
+    run: column('run'),
+    point: column('point'),
+    seed: column('seed'),
+    value: column('value'),
+    of: 2 * seeds,
+  }
+  const points = rivals.map(({ unhealed }, point) => {
+    const spread = spreadOfRuns(
+      runs.filter((run) => run.point === point),
+      '',
+    )
+    const values = { protocol: dims[0]!.values[point]! }
+    return { point, values, metrics: { [metric]: { ...spread, unhealed } }, reach: null, standings: {} }
+  })
+  const summary = { ...summaryOfDots(dots, dims, metric), points }
+  const relative = relativeTo(
+    { key: 'protocol', at },
+    { measure: measureOf(metric), summary, dots },
+    dims,
+    1000,
+  )!
+  const view = defaultView({ axes, compare: 'protocol' } as SweepDocument, dims, [metric])
+  const cells = cellsOf(relative.summary!, dims, view, 'protocol')
+  const { headline, open } = relativeAnswer(cells, { x: dims[0]!, series: null }, relative)
+  return { headline, verdict: verdictOf(headline, open), spread: cells[1 - at]!.spread }
+}
+
+/** Reads the verdict from the words of the headline, as a user does. */
+function verdictOf(headline: string, open: boolean): Verdict {
+  expect(headline.includes('no difference is clear')).toBe(open)
+  if (open) return 'open'
+  if (headline.includes('no pair of runs')) return 'none'
+  if (/is at \+|is higher by/.test(headline)) return 'higher'
+  if (/is at −|is lower by/.test(headline)) return 'lower'
+  expect(headline).toMatch(/is at 0(\.0+)? %/)
+  return 'same'
+}
+
+/** Expects both references to give mirrored verdicts and the same caveat, and returns the verdict about the second rival. */
+export function expectMirrored(rivals: readonly [Rival, Rival], metric: string): Verdict {
+  const [b, a] = [relativeChart(rivals, metric, 0), relativeChart(rivals, metric, 1)]
+  const context = `${JSON.stringify(rivals)}\n${b.headline}\n${a.headline}`
+  expect(a.verdict, context).toBe(MIRRORED[b.verdict])
+  for (const { headline } of [a, b]) {
+    expect(headline.includes('did not heal'), context).toBe(rivals.some(({ unhealed }) => unhealed > 0))
+    expect(headline).not.toMatch(/NaN|Infinity|∞|undefined/)
+  }
+  return b.verdict
+}
