@@ -12,6 +12,8 @@ import pyarrow.parquet as pq
 import pytest
 
 from backend.jobs import folders, results, row_statistics
+from engine import ENGINE_VERSION
+from engine.core.errors import ScenarioError
 from engine.plugin_transfer import unpack
 from engine.sweeps import Folder
 from engine.sweeps.problems import format_warning
@@ -57,6 +59,26 @@ def test_the_export_of_format_5_keeps_the_warnings_of_its_rows_beside_the_warnin
     then = list(csv.DictReader(io.StringIO(frozen("2.4.0", "sweep-results.json")["rows.csv"])))
     assert within(now, then) == then
     assert all("delivery_while_healing" in row["format_warning"] for row in now)
+
+
+@pytest.mark.parametrize("place", ["data/sweeps/*", "exported.parquet"])
+def test_read_sweep_warns_about_the_healing_time_of_2_6_0_on_a_shared_medium(place):
+    (path,) = (HERE / "2.6.0").glob(place)
+    with pytest.warns(UserWarning, match="sweep|runs|compared") as caught:
+        read_sweep(path)
+    assert re.search("old definition of a recovery.*metrics: healed_s.$", str(caught[0].message))
+
+
+@pytest.mark.parametrize("engine", ["2.6.0", ENGINE_VERSION])
+def test_a_folder_of_format_7_gets_no_rows_of_the_new_definition_even_from_its_own_version(tmp_path, engine):
+    (released,) = HERE.glob("2.6.0/data/sweeps/*")
+    folder = Folder(shutil.copytree(released, tmp_path / "old"))
+    folder.remove("_done")
+    folder.write("versions.json", json.dumps({"format": 7, "engine": engine}).encode())
+    assert "old definition of a recovery" in folder.format_warning()
+    with pytest.raises(ScenarioError, match=f"simulated by engine {engine}"):
+        folder.begin()
+    assert folder.versions().format == 7
 
 
 def name_of(path):
