@@ -25,7 +25,7 @@ _NEW_FIELDS = {
     "RuleCall": ("values", "lines_without_values"),
     "ReportedCounts": _NEW_COUNTS,
     "ReportedFault": (*_NEW_COUNTS, "kind", "joined", "relapsed_s"),
-    "ReportedStabilisation": ("left_out",),
+    "ReportedStabilisation": ("left_out", "relapses", "relapses_left_out"),
     **dict.fromkeys(("ReportedTotal", "ReportedBusiest", "ReportedRadios"), ("sleeping_s",)),
     "ReportedBudget": ("mean_radio_on_share", "most_awake"),
     "ReportedBudgets": ("radio_on_share", "channel_utilisation"),

@@ -5,8 +5,8 @@ Each diagnosis now returns the general observation. `engine.run.why.answer.why` 
 
 from collections.abc import Sequence
 
+from engine.core._chance import BY_CHANCE as BY_CHANCE
 from engine.layers.virtual_ring import in_open
-from engine.run.why._replays import BY_CHANCE as BY_CHANCE
 from engine.run.why.reasons import reason
 from engine.run.why.table_watch import Look
 

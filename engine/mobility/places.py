@@ -20,14 +20,17 @@ class Places:
         self._ends = [(0.0, i) for i in range(count)]  # a heap of the times at which the current legs end
         heapify(self._ends)
 
-    def put(self, t: float, x: MutableSequence[float], y: MutableSequence[float]) -> None:
-        """Write the positions of the mobile nodes at time t into the coordinates of all nodes."""
+    def put(self, t: float, x: MutableSequence[float], y: MutableSequence[float]) -> bool:
+        """Write the mobile nodes' positions at time t into the coordinates of all nodes. Return whether any has moved."""
         # `_ends` is a heap of (end time, mobile node). Advance each node to the straight leg that it is on at time t.
         while self._ends and self._ends[0][0] <= t:
             self._next_leg(self._ends[0][1])
         at_x, at_y = (self._start + self._speed * (t - self._begin)).tolist()
+        has_moved = False
         for v, a, b in zip(self.nodes, at_x, at_y, strict=True):
+            has_moved = has_moved or x[v] != a or y[v] != b
             x[v], y[v] = a, b
+        return has_moved
 
     def _next_leg(self, i: int) -> None:
         """Start the next leg of the i-th mobile node, whose current leg is the first to end."""

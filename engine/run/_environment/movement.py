@@ -81,9 +81,12 @@ class Movement:
             allowed = f"at most {SLOTS_FOR_ALL} nodes where nodes join and some move"
             raise ScenarioError(path, f"{n + 1:,} nodes", allowed, "too many nodes for another one")
 
-    def put(self, network: LiveNetwork) -> None:
-        """Write the positions after `self.steps` steps into the network. The number of steps must never decrease."""
-        self._places.put(self.steps * self.step_s, network.x, network.y)
+    def put(self, network: LiveNetwork) -> bool:
+        """Write the positions after `self.steps` steps into the network, and return whether any node has moved.
+
+        The number of steps must never decrease.
+        """
+        return self._places.put(self.steps * self.step_s, network.x, network.y)
 
     def fail_links(self, cut: Iterable[tuple[int, int]], n: int) -> None:
         """Replace the set of directed links, among n nodes, that stay failed even when their nodes are in range."""

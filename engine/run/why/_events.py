@@ -19,12 +19,13 @@ from typing import NamedTuple
 from engine.commands.add_node import AddNode
 from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
+from engine.core._chance import BY_CHANCE
 from engine.core.trace import REASONS
 from engine.documents.wording import enumerated
 from engine.run.run import Run
 from engine.run.why._command_words import CommandWords, span
 from engine.run.why._references import in_periods
-from engine.run.why._replays import BY_CHANCE, LeftOut, TooLong
+from engine.run.why._replays import LeftOut, TooLong
 from engine.run.why._search import RECENT_S, Search, needed
 
 MOST_SINGLES = 4

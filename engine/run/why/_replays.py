@@ -11,6 +11,7 @@ from typing import Any, TypeAlias
 from engine.commands.add_link import AddLink
 from engine.commands.command import Command
 from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.core._chance import BY_CHANCE
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.errors import PluginError, ProtocolBug, ScenarioError
@@ -24,7 +25,6 @@ from engine.run.why._variables import Place, Source
 from engine.run.why.origin import Start
 from engine.run.why.story import Hop, Story, read
 
-BY_CHANCE = ("loss", "fading", "collision", "busy")
 CAN_BE_SAVED = (*BY_CHANCE, "dead-link", "dead-node", "command", "too-long")
 FIRST_STEP_S = 0.25
 LONGER_S = 20.0

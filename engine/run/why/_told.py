@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
 from engine.commands.command import Command
+from engine.core._chance import BY_CHANCE
 from engine.core.declare import NONE
 from engine.core.errors import PluginError
 from engine.run._simulation.simulation import Simulation
@@ -18,7 +19,6 @@ from engine.run.why._ending import copies_at
 from engine.run.why._events import Event
 from engine.run.why._references import in_periods
 from engine.run.why._replays import (
-    BY_CHANCE,
     Correction,
     Repeated,
     Restored,
