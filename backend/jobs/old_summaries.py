@@ -3,7 +3,8 @@
 Nobody continues such a sweep, so the summary of an unfinished sweep would lag behind its rows for ever. It is computed
 from the rows instead. Format 1 does not count unhealed runs, and names the wrong worst run for some metrics. Both also
 follow from the rows, and so does the reach, which formats 1 to 5 lack. Reading rows needs the extra `spark`.
-Before format 7, the total energy follows from the rows, and the incomparable points follow from the document.
+Before format 7, the total energy follows from the rows. Before format 8, the incomparable points follow from the document,
+and the standings by metric follow from the other standings.
 """
 
 import json
@@ -19,7 +20,7 @@ from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, _extension
 from engine.sweeps._incomparable import incomparable_points
-from engine.sweeps._reach import REACH_COLUMNS, Reaches
+from engine.sweeps._reach import REACH_COLUMNS, Reaches, with_metric_standings
 from engine.sweeps._total_energy import TOTAL
 from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.metrics import declaration
@@ -133,9 +134,15 @@ def all_points(folder: Folder) -> Iterator[dict[str, Any]]:
 def current_summary(folder: Folder) -> dict[str, Any] | None:
     """Return the latest summary of a sweep in the current format, or None if there is none yet. Raises DamagedFile."""
     summary = _with_statistics(folder)
-    if summary is not None and "incomparable" not in summary:
-        with suppress(ScenarioError):  # an intact summary stays readable beside a damaged document
-            return summary | {"incomparable": incomparable_points(folder.sweep(), MAX_POINTS)}
+    if summary is None or ("incomparable" in summary and folder.versions().format >= 8):
+        return summary
+    summary = summary | {"points": [with_metric_standings(x, x["metrics"]) for x in summary["points"]]}
+    with suppress(ScenarioError):  # an intact summary stays readable beside a damaged document
+        found = incomparable_points(folder.sweep(), MAX_POINTS)
+        # The stored entries may know more, because the plug-ins were loaded when they were written.
+        known = {(x["metric"], x["axis"]) for x in found}
+        stored = (x for x in summary.get("incomparable", ()) if (x["metric"], x["axis"]) not in known)
+        summary["incomparable"] = [*found, *stored]
     return summary
 
 

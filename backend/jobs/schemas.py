@@ -123,6 +123,12 @@ class SweepPoint(BaseModel):
         exclude_if=lambda standings: not standings,
         json_schema_extra={"x-optional": True},
     )
+    metric_standings: dict[str, dict[str, Standing]] = Field(
+        default={},
+        description="by metric and axis: the standing for that metric, wherever it differs from `standings`",
+        exclude_if=lambda standings: not standings,
+        json_schema_extra={"x-optional": True},
+    )
 
 
 class SweepDifference(BaseModel):

@@ -12,6 +12,7 @@ from backend.jobs.parquet import _current_names, _with_total_energy, opened
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, _extension, _sources, load_sweep
 from engine.sweeps._columns import axis_columns
+from engine.sweeps._old_defaults import with_old_defaults
 from engine.sweeps._reach import REACH_COLUMNS, Reaches
 from engine.sweeps._total_energy import with_total_energy
 from engine.sweeps.damage import REPAIR, DamagedFile, matches_checksum
@@ -34,6 +35,8 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     table = table.rename_columns(
         list(_current_names(table.column_names, axis_columns(sweep).values()).values())
     )
+    if "all_transmissions" not in table.column_names:
+        sweep = with_old_defaults(sweep)
     if _format_of(table) <= 6:
         sweep, table = with_total_energy(sweep), _with_total_energy(table)
     columns = table.select(

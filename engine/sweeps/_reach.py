@@ -5,22 +5,21 @@ Rows of format 6 have the counts `received` and `subscribed`. Older rows give th
 
 from array import array
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from itertools import chain, repeat
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from itertools import repeat
 from math import isnan, nan, prod
 from typing import Any
 
 from engine.documents.wording import plural
-from engine.run._measure.reach import Reach, Standing, recovery_standings, standings
+from engine.run._measure.columns import declaration, metric_standings
+from engine.run._measure.reach import Bar, Reach, Standing, recovery_standings, standing_for, standings
 from engine.sweeps.grid import Sweep
-from engine.sweeps.metrics import declaration, need_judges
 
 REACH_COLUMNS = (
     "received", "subscribed", "expected", "delivered", "out_of_reach", "delivery_of_published", "delivery_ratio",
     "received_in_time", "received_backlog", "connected_share",
 )  # fmt: skip
 """The columns that can tell the reach."""
-_OF_EXPECTED = frozenset(("delivery_ratio", "expected", "delivered", "missed"))
 MOST_NAMED = 3
 """A warning names at most this many values, and counts the rest."""
 
@@ -50,7 +49,7 @@ class Reaches:
         return _reach(*(sums[point] if point < len(sums) else 0 for sums in self._sums))
 
     def added_to(self, points: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
-        """Return these points of summary.json, each with its `reach` and its `standings` by axis."""
+        """Return these points of summary.json, each with its `reach`, and its standings by axis and by metric."""
         end = max((point["point"] + 1 for point in points), default=0)
         by_axis = {axis.columns[0].path: dict(self._along(k, end)) for k, axis in enumerate(self._sweep.axes)}
         by_axis = by_axis or {"": {0: standings([self.of(0)])[0]}}
@@ -58,7 +57,7 @@ class Reaches:
         for k, axis in enumerate(self._sweep.axes):
             for point, standing in self._along(k, end, recovery_standings):
                 of_recovery[point][axis.columns[0].path] = standing
-        return [
+        found = [
             {
                 **point,
                 "reach": self.of(point["point"]).share,
@@ -67,6 +66,7 @@ class Reaches:
             | ({"recovery_standings": own} if (own := of_recovery.get(point["point"])) else {})
             for point in points
         ]
+        return [with_metric_standings(point, self._sweep.metrics) for point in found]
 
     def _along(
         self, axis: int, end: int, rule: Callable[[Sequence[Reach]], list[Standing] | None] = standings
@@ -83,18 +83,17 @@ class Reaches:
     def warning(self) -> str | None:
         """Return a warning that names the values whose results look better than they are, or None if there are none."""
         sweep, starred = self._sweep, dict[int, tuple[int, Standing]]()
-        # The delivery ratio shows a low reach by itself, unless the rivals differ in who is reachable.
-        has_costs = any(not declaration(name).is_reach and name not in _OF_EXPECTED for name in sweep.metrics)
+        all_bars = list(dict.fromkeys(declaration(name).barred_by for name in sweep.metrics))
+        has_costs = any(bars and not _counts_misses(bars) for bars in all_bars)
         end = len(self._sums[0])
         for axis in _ranked_axes(sweep):
-            for point, standing in chain(self._along(axis, end), self._along(axis, end, recovery_standings)):
-                misleads = has_costs or (
-                    standing["reachability"] == "different" and not _OF_EXPECTED.isdisjoint(sweep.metrics)
-                )
-                if standing["reachability"] == "nodes":
-                    misleads = need_judges(sweep.metrics)
-                if standing["is_starred"] and misleads:
-                    starred.setdefault(point, (axis, standing))
+            of_recovery = dict(self._along(axis, end, recovery_standings))
+            for point, usual in self._along(axis, end):
+                for bars in all_bars:
+                    standing = standing_for(bars, usual, of_recovery.get(point))
+                    is_evident = _counts_misses(bars) and standing["reachability"] != "different"
+                    if standing["is_starred"] and not is_evident:
+                        starred.setdefault(point, (axis, standing))
         if not starred:
             return None
         worst_first = sorted(starred, key=lambda point: (starred[point][1]["reach"] or 0, point))
@@ -117,9 +116,26 @@ class Reaches:
             return f"{name} has no deliveries to make"
         whom = "the" if standing["reachability"] == "unknown" else "all"
         own, best = _percent(standing["reach"]), _percent(standing["best_reach"] or 0)
+        if standing["reachability"] == "nodes" and not standing["best_reach"]:
+            return f"{name} connects no nodes at the end"
         if standing["reachability"] == "nodes":
             return f"{name} connects {own} of the pairs of nodes at the end, against {best}"
         return f"{name} reaches {own} of {whom} subscribers, against {best}"
+
+
+def with_metric_standings(point: Mapping[str, Any], metrics: Iterable[str]) -> dict[str, Any]:
+    """Return a point of summary.json with the `metric_standings` that follow from its other standings, if there are any."""
+    found, names = defaultdict[str, dict[str, Standing]](dict), list(metrics)
+    for axis, usual in point.get("standings", {}).items():
+        of_recovery = point.get("recovery_standings", {}).get(axis)
+        for name, standing in metric_standings(names, usual, of_recovery).items():
+            found[name][axis] = standing
+    return {**point, **({"metric_standings": dict(found)} if found else {})}
+
+
+def _counts_misses(bars: Sequence[Bar]) -> bool:
+    """Return whether a metric shows a low reach by itself, as long as the rivals do not differ in who is reachable."""
+    return "reachability" in bars and "connectivity" not in bars
 
 
 def reach_of_row(row: Mapping[str, Any]) -> float | None:

@@ -37,6 +37,7 @@ from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.documents.locations import local_path
 from engine.scenario.scenario import dump
+from engine.sweeps._old_defaults import with_old_defaults
 from engine.sweeps._total_energy import with_total_energy
 from engine.sweeps.damage import DamagedFile, checksum, matches_checksum
 from engine.sweeps.document import Sweep, load_sweep, sweep_id
@@ -310,6 +311,9 @@ class Folder:
             if self.engine != ENGINE_VERSION and (points := (self.read_summary() or {}).get("points")):
                 sweep = replace(sweep, metrics=tuple(points[0]["metrics"]))  # the defaults may have changed
                 return with_total_energy(sweep)
+        with suppress(ScenarioError):  # the document stays readable beside a damaged versions.json
+            if self.exists("plan.json") and self.versions().format <= 7:
+                return with_old_defaults(sweep)
         return sweep
 
     def plan(self, runs: int | None = None) -> Plan | None:

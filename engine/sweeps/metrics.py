@@ -51,8 +51,9 @@ def metrics_of(specs: Iterable[ProtocolSpec]) -> list[str]:
 def default_metrics(specs: Sequence[ProtocolSpec], *, routes: bool) -> list[str]:
     """Return the names of the metrics for a sweep that lists none.
 
-    They are the delivery metrics (if a protocol can publish), the stabilisation time of each layer, the number of
-    messages, and the protocols' own metrics. With `routes`, nothing is simulated, so only the delivery metrics remain.
+    They are the delivery metrics (if a protocol can publish), the stabilisation time of each layer, the numbers of
+    transmissions and messages, and the protocols' own metrics. With `routes`, nothing is simulated, so only the
+    delivery metrics remain.
     """
     names = ["delivery_ratio", "hops_per_delivery", "transmissions_per_delivery", "duplicates"]
     if not any("publish" in spec.services for spec in specs):
@@ -63,7 +64,11 @@ def default_metrics(specs: Sequence[ProtocolSpec], *, routes: bool) -> list[str]
     protocol_metrics = dict.fromkeys(
         metric.column(name) for spec in specs for name, metric in spec.own_metrics
     )
-    return [*names, *(f"stabilised_s.{layer}" for layer in layers), "messages", *protocol_metrics]
+    names += (f"stabilised_s.{layer}" for layer in layers)
+    # The protocols' own metrics may need the last free column.
+    if len(names) + len(protocol_metrics) + 1 != MOST_METRICS:
+        names.append("all_transmissions")
+    return [*names, "messages", *protocol_metrics]
 
 
 def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool) -> None:

@@ -66,6 +66,7 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
         **{f"sent.{name}": count for name, count in report["messages"].items()},
         **{f"stabilised_s.{name}": layers[name]["seconds"] for name in simulated.layers},
         "healed_s": layers["all"]["seconds"],
+        "missed_while_healing": fault["expected"] - fault["delivered"] if is_judged else None,
         "delivery_while_healing": fault["delivered"] / fault["expected"]
         if fault["expected"] and is_judged
         else None,
@@ -79,6 +80,7 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
     healing = compared["healings"][-1]
     shown = compared["metrics"] | {
         "healed_s": healing["seconds"] if healing["healed"] else None,
+        "missed_while_healing": healing["expected"] - healing["delivered"] if is_judged else None,
         "delivery_while_healing": healing["delivered"] / healing["expected"]
         if healing["expected"] and healing["healed"] is not None
         else None,

@@ -1,6 +1,6 @@
 """Computes metrics by the names of their columns, such as `delay_s.p95`, for comparisons, time series and sweeps."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from typing import Any
 
@@ -8,6 +8,7 @@ from engine.documents.wording import one_of
 from engine.run._measure.comparability import MIXED_LINKS, Incomparable, Rival
 from engine.run._measure.metrics import METRICS, Metric, Results
 from engine.run._measure.percentiles import delay_percentiles
+from engine.run._measure.reach import Standing, standing_for
 
 RATIOS = {metric.name: metric.ratio for metric in METRICS if metric.ratio is not None}
 """The numerator and the denominator of each ratio metric. A ratio has no value if its denominator is 0."""
@@ -40,6 +41,14 @@ def incomparable(names: Sequence[str], rivals: Sequence[Rival]) -> dict[str, Inc
         return None
 
     return {name: why for name in names if (why := why_not(name))}
+
+
+def metric_standings(
+    names: Iterable[str], usual: Standing, of_recovery: Standing | None
+) -> dict[str, Standing]:
+    """Return a value's standing for each of these columns, unless it equals the `usual` standing."""
+    found = {name: standing_for(declaration(name).barred_by, usual, of_recovery) for name in names}
+    return {name: standing for name, standing in found.items() if standing != usual}
 
 
 def parts_of(names: Sequence[str]) -> set[Metric]:

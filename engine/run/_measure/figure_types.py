@@ -40,7 +40,7 @@ class HealingFigures(TypedDict):
         float, Field(description="seconds until all layers were correct, until the next fault, or until now")
     ]
     final: Annotated[
-        bool, Field(description="the next fault has come, or all layers have been correct for a round")
+        bool, Field(description="the time to heal is final, or the next fault has ended the recovery")
     ]
     pending: Annotated[
         int, Field(description="publications in this period that are still in flight or stored")
@@ -105,6 +105,12 @@ class Figures(TypedDict):
     ]
     standing: Annotated[
         Standing, Field(description="whether the run may win against the runs at the same simulated time")
+    ]
+    metric_standings: NotRequired[
+        Annotated[
+            dict[str, Standing] | None,
+            if_set("the standing for each metric for which it differs from `standing`, if there are any"),
+        ]
     ]
     settled: Annotated[
         SettledDeliveries,

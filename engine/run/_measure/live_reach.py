@@ -6,15 +6,19 @@ which are those before the first recent publication that a subscriber in any of 
 because a choice by outcome would favour whichever outcome is known sooner.
 
 Totals such as bytes cover all publications, so the deliveries that a run still awaits count as `Reach.postponed`.
+
+Nodes that choose their links begin without any, so a run gets no star for its few links while it is still starting up.
 """
 
 from collections.abc import Sequence
 from math import inf
+from typing import NamedTuple
 
+from engine.core.declare import NONE
 from engine.run._measure.delivery_states import pending
 from engine.run._measure.figure_types import SettledDeliveries
 from engine.run._measure.metrics import LATE_S
-from engine.run._measure.reach import Reach, Standing, standings
+from engine.run._measure.reach import Reach, Standing, connected_share, recovery_standings, standings
 from engine.run._records.deliveries import made_between, received_since, tally
 from engine.run.state import RunState
 
@@ -22,11 +26,38 @@ PATIENCE_S = 30.0
 """A publication is recent for this long (longer on LoRa). After that, only the deliveries that have arrived count."""
 
 
-def live_standings(runs: Sequence[RunState]) -> list[tuple[Standing, SettledDeliveries]]:
-    """Return the standing of each of these runs at the same simulated time, and the deliveries that it is based on."""
+class LiveStanding(NamedTuple):
+    """The arguments of `standing_for` for a compared run, and the deliveries that they are based on."""
+
+    usual: Standing
+    of_recovery: Standing | None
+    settled: SettledDeliveries
+
+
+def live_standings(runs: Sequence[RunState]) -> list[LiveStanding]:
+    """Return the standing of each of these runs at the same simulated time."""
     until_s = min(map(_unsettled_from_s, runs))
     reaches, counts = zip(*(_reach(run, until_s) for run in runs), strict=True)
-    return list(zip(standings(reaches), counts, strict=True))
+    with_nodes = [x._replace(connected=connected_now(run)) for x, run in zip(reaches, runs, strict=True)]
+    of_recovery = recovery_standings(with_nodes) or standings(with_nodes)
+    return [
+        LiveStanding(usual, None if _is_starting(run) else of_nodes, settled)
+        for run, usual, of_nodes, settled in zip(runs, standings(reaches), of_recovery, counts, strict=True)
+    ]
+
+
+def connected_now(run: RunState) -> float | None:
+    """Return the share of the pairs of working nodes, except clients, that are connected; None without judges."""
+    if not run.layers:
+        return None
+    simulation = run.simulation
+    parts = enumerate(simulation.trees().part)
+    return connected_share(part for v, part in parts if part != NONE and not simulation.is_client(v))
+
+
+def _is_starting(run: RunState) -> bool:
+    recovery = run.recoveries.last_fault
+    return recovery.kind == "start" and recovery.end is None
 
 
 def _unsettled_from_s(run: RunState) -> float:

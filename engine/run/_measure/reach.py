@@ -2,17 +2,20 @@
 
 The *reach* of a value is the share of all subscribers that received a publication, `received` ÷ `subscribed`. Its
 *rivals* are the values that it is ranked against. Almost every cost and time improves when fewer subscribers are served,
-so the rule covers every metric except the reach and its counts (`Metric.is_reach`).
+so the rule covers every metric except the reach and its counts.
 
 The thresholds are relative to the best rival. An absolute threshold would stop all ranking once a few subscribers have
 failed, although that affects all rivals alike.
 
 A network without links has nothing to heal, and a few links may carry the whole workload. For the metrics of recovery,
 the rule therefore also applies to the share of connected pairs of nodes.
+
+`standings` and `recovery_standings` compare the rivals, whatever the metric. Each metric declares which of these findings
+concern it (`Metric.barred_by`), and `standing_for` applies that declaration, both in sweeps and among compared runs.
 """
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from typing import Annotated, Literal, NamedTuple
 
 from pydantic import Field
@@ -23,6 +26,14 @@ ENOUGH = 0.9
 NOTICED = 0.01
 """From this difference on, two shares of all subscribers count as different."""
 
+Bar = Literal["reach", "reachability", "connectivity", "postponement"]
+"""What can keep a value from winning a metric, or qualify its win.
+
+reach: the value reaches clearly fewer subscribers than its best rival.
+reachability: the same, but only if some subscribers were unreachable, which the metric itself does not count.
+connectivity: its network connects clearly fewer pairs of nodes than its best rival, or no nodes at all.
+postponement: it makes more of its deliveries after the measured time. This gives a caveat, but no star.
+"""
 Caveat = Literal["behind", "low", "fewer-deliveries", "postponed", "unknown"]
 Reachability = Literal["complete", "equal", "different", "unknown", "nodes"]
 
@@ -138,12 +149,37 @@ def standings(rivals: Sequence[Reach]) -> list[Standing]:
 
 
 def recovery_standings(rivals: Sequence[Reach]) -> list[Standing] | None:
-    """Return the standings for the metrics of recovery, if a rival connects too few nodes although its reach suffices."""
+    """Return the standings for the metrics of recovery, if the connected nodes bar a rival.
+
+    A value that its reach already bars keeps that reason, unless it connects no nodes at all.
+    """
     usual = standings(rivals)
-    both = list(zip(usual, _by_nodes(rivals, usual), strict=True))
-    if not any(of_nodes["is_starred"] and not own["is_starred"] for own, of_nodes in both):
-        return None
-    return [own if own["is_starred"] else of_nodes for own, of_nodes in both]
+    both = zip(usual, _by_nodes(rivals, usual), rivals, strict=True)
+    found = [own if own["is_starred"] and x.connected != 0 else of_nodes for own, of_nodes, x in both]
+    return found if any(_falls_apart(x) and x != own for x, own in zip(found, usual, strict=True)) else None
+
+
+def standing_for(
+    barred_by: Collection[Bar], usual: Standing, of_recovery: Standing | None = None
+) -> Standing:
+    """Return a value's standing for a metric with these bars, given its `standings` and any `recovery_standings`."""
+    found = (of_recovery if of_recovery and "connectivity" in barred_by else usual).copy()
+    if found["reachability"] == "nodes":
+        applies = "connectivity" in barred_by
+        found["is_starred"] = applies and _falls_apart(found)
+    else:
+        applies = bool(barred_by)
+        is_hidden = "reachability" in barred_by and found["reachability"] != "complete"
+        found["is_starred"] &= "reach" in barred_by or is_hidden
+    found["caveats"] = [
+        x for x in found["caveats"] if applies and (x != "postponed" or "postponement" in barred_by)
+    ]
+    return found
+
+
+def _falls_apart(standing: Standing) -> bool:
+    """Return whether the value connects too few nodes. Without any link it does, whatever its rivals connect."""
+    return standing["reachability"] == "nodes" and (standing["is_starred"] or standing["reach"] == 0)
 
 
 def _by_nodes(rivals: Sequence[Reach], usual: Sequence[Standing]) -> list[Standing]:

@@ -24,7 +24,10 @@ const METRICS = {
 }
 
 /** Returns the deliveries and the standing of a run that has made so many of 140 deliveries, and its best rival `best`. */
-function reaching(delivered: number, best = 140): Pick<Figures, 'delivered' | 'settled' | 'standing'> {
+function reaching(
+  delivered: number,
+  best = 140,
+): Pick<Figures, 'delivered' | 'settled' | 'standing' | 'metric_standings'> {
   const standing: Standing = {
     reach: delivered / 140,
     best_reach: best / 140,
@@ -37,7 +40,9 @@ function reaching(delivered: number, best = 140): Pick<Figures, 'delivered' | 's
     reachability: 'complete',
   }
   const settled = { publications: 10, expected: 140, delivered, subscribed: 140, received: delivered }
-  return { delivered, settled, standing }
+  const unbarred = { ...standing, is_starred: false }
+  const metric_standings = { delivery_ratio: unbarred, delivery_of_published: { ...unbarred, caveats: [] } }
+  return { delivered, settled, standing, metric_standings }
 }
 
 const FIGURES = {
@@ -127,7 +132,7 @@ describe('the comparison table', () => {
     expect(row(runs, 'bytes')).toEqual(['7.4 MB', '820 kB best'])
     expect(row(runs, 'energy_j')).toEqual(['58.2 J', '950 mJ best'])
     expect(row(runs, 'healed 80')).toEqual(['27 s', '3.5 s best'])
-    expect(row(runs, 'meanwhile 80')).toEqual(['12 of 14', '14 of 14 best'])
+    expect(row(runs, 'meanwhile 80')).toEqual(['2', '0 best'])
   })
 
   test('marks no value of a metric that cannot compare the runs, says why, and does not sweep it', () => {
@@ -135,17 +140,17 @@ describe('the comparison table', () => {
     const incomparable = {
       bytes: { reason: 'trains count once', instead: 'air_time_s' },
       healed_s: why,
-      delivery_while_healing: why,
+      missed_while_healing: why,
     }
     const runs = [psvr, flooding].map((run) => ({ ...run, figures: { ...run.figures, incomparable } }))
     expect(row(runs, 'bytes')).toEqual(['7.4 MB', '820 kB'])
     expect(row(runs, 'healed 80')).toEqual(['27 s', '3.5 s'])
-    expect(row(runs, 'meanwhile 80')).toEqual(['12 of 14', '14 of 14'])
+    expect(row(runs, 'meanwhile 80')).toEqual(['2', '0'])
     expect(row(runs, 'energy_j')).toEqual(['58.2 J', '950 mJ best'])
     expect(totalsOf(runs)).not.toContain('fewest bytes')
     expect(notesOf(runs)).toEqual([
       'Bytes sent are not comparable, because trains count once; compare the air time instead.',
-      'Time to heal and delivery ratio while healing are not comparable, because the clocks differ; compare the delivery ratio instead.',
+      'Time to heal and deliveries missed while healing are not comparable, because the clocks differ; compare the delivery ratio instead.',
     ])
     const scenario = { version: 1, topology: { kind: 'line' }, protocol: { name: 'psvr' } } as const
     expect(questionOf(runs, scenario, []).metrics).toEqual(Object.keys(METRICS).filter((x) => x !== 'bytes'))
@@ -170,7 +175,7 @@ describe('the comparison table', () => {
     const labels = rowsOf([psvr, flooding], (id) => id.toUpperCase()).map(({ label }) => label)
     expect(labels.slice(-3)).toEqual([
       'Healed after A fails',
-      'Delivered while healing after A fails',
+      'Missed while healing after A fails',
       'Ready after the start',
     ])
   })
@@ -195,11 +200,36 @@ describe('the comparison table', () => {
     ])
   })
 
+  test('stars only the healing of a run without links, and gives the reason', () => {
+    const apart: Standing = { ...reaching(0).standing, reachability: 'nodes' }
+    const metric_standings = { healed_s: apart, missed_while_healing: apart }
+    const runs = [psvr, { title: 'Lone', figures: { ...flooding.figures, metric_standings } }]
+    expect(row(runs, 'healed 80')).toEqual(['27 s', 'no links*'])
+    expect(row(runs, 'healed 0'), 'it may have had links earlier').toEqual(['38 s', '3.5 s*'])
+    expect(row(runs, 'meanwhile 80')).toEqual(['2', '0*'])
+    expect(row(runs, 'bytes')).toEqual(['7.4 MB', '820 kB best'])
+    expect(marksOf(runs, rowsOf(runs))[0]).toMatch(
+      /^\* Lone connects clearly fewer nodes .* It connects 0 % of the pairs of nodes, against 100 %.$/,
+    )
+  })
+
+  test('marks the same values and draws the same conclusions if the runs are swapped', () => {
+    for (const rival of [flooding, { ...flooding, figures: { ...flooding.figures, ...reaching(70) } }]) {
+      const [runs, swapped] = [
+        [psvr, rival],
+        [rival, psvr],
+      ] as const
+      expect(rowsOf(swapped).map(({ cells }) => cells.toReversed())).toEqual(rowsOf(runs).map((r) => r.cells))
+      for (const conclude of [findingOf, totalsOf, worthFrom])
+        expect(conclude(swapped)).toEqual(conclude(runs))
+    }
+  })
+
   test('stars the overhead and the healing too', () => {
     const runs = [psvr, { title: 'Lazy', figures: { ...flooding.figures, ...reaching(70) } }]
     expect(row(runs, 'upkeep_per_s')).toEqual(['1,801', '209*'])
     expect(row(runs, 'healed 80')).toEqual(['27 s', '3.5 s*'])
-    expect(row(runs, 'meanwhile 80')).toEqual(['12 of 14', '14 of 14*'])
+    expect(row(runs, 'meanwhile 80')).toEqual(['2', '0*'])
   })
 
   test('ranks runs with an equal reach, however low it is, and gives the reach in every sentence', () => {
@@ -227,7 +257,7 @@ describe('the comparison table', () => {
     const plain = { title: 'Plain', figures: { ...FIGURES, healings } }
     expect(rowsOf([plain, plain]).map(({ key }) => key)).toEqual(Object.keys(METRICS))
     expect(row([psvr, plain], 'healed 80')).toEqual(['27 s', '–'])
-    expect(row([psvr, plain], 'meanwhile 80')).toEqual(['12 of 14', '–'])
+    expect(row([psvr, plain], 'meanwhile 80')).toEqual(['2', '–'])
   })
 
   test('says that the delivery ratio may rise only while a delivery is awaited', () => {
@@ -418,7 +448,7 @@ describe('the sweep of the button "Is it always so?"', () => {
     expect(questionOf([psvr, mine, mine], scenario, protocols).metrics).toEqual([
       ...Object.keys(METRICS),
       'healed_s',
-      'delivery_while_healing',
+      'missed_while_healing',
       'count.grafts',
     ])
   })

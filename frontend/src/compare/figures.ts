@@ -4,10 +4,17 @@ import { capitalise, count, durationText, percentOf, plural } from '../util/form
 import { titleWithNouns } from '../run/commands'
 import type { ScenarioEvent } from '../run/scenario'
 import { notComparable } from '../sweep/incomparable'
-import { DELIVERY_RATIO, REACH, formatMeasure, measureOf, type Measure } from '../sweep/measures'
-import { isStarred, shareText } from '../sweep/standing'
+import {
+  DELIVERY_RATIO,
+  MISSED_WHILE_HEALING,
+  REACH,
+  formatMeasure,
+  measureOf,
+  type Measure,
+} from '../sweep/measures'
+import { connectsNoNodes, shareText, standingIn } from '../sweep/standing'
 import { quantityText } from '../util/units'
-import type { Figures, HealingFigures, Incomparable } from '../wire/messages.gen'
+import type { Figures, HealingFigures, Incomparable, Standing } from '../wire/messages.gen'
 
 export interface ComparedFigures {
   title: string
@@ -23,8 +30,10 @@ export interface Cell {
   text: string
   state: FigureState
   best: boolean
-  /** The run reaches clearly fewer subscribers than its best rival, so the value cannot be the best. */
+  /** The run's standing bars the value from being the best. */
   starred: boolean
+  /** The run's standing for the metric of the row. */
+  standing: Standing
 }
 
 export interface Row {
@@ -40,13 +49,9 @@ interface Measured {
   metric?: string
   label: string
   help: string
-  /** By default, less is better. */
-  better?: Measure['better']
   value: (figures: Figures) => number | null
   /** By default, a plain number. */
   text?: (value: number, figures: Figures) => string
-  /** The value counts only reachable subscribers, so it is not ranked if the runs differ in who is reachable. */
-  ofReachable?: boolean
   /** Returns the state of the value. Without this function, the value is always final. */
   state?: (figures: Figures) => FigureState
 }
@@ -102,7 +107,6 @@ const SPECIAL: Readonly<Record<string, Partial<Measured>>> = {
     value: (f) => (f.awaited === f.expected ? null : reached(f)),
     state: (f) => (f.awaited ? 'pending' : 'final'),
     text: (_, { delivered, expected }) => percentOf(delivered, expected),
-    ofReachable: true,
   },
   duplicates: {
     value: (f) =>
@@ -117,7 +121,6 @@ function measuredOf(key: string): Measured {
     key,
     label: capitalise(measure.title),
     help: measure.help,
-    better: measure.better,
     value: (f) => f.metrics[key] ?? f.preliminary?.[key] ?? null,
     text: (value) => textOf(value, measure),
     state: (f) => (measure.of_delivered ? ofPublications(f) : 'final'),
@@ -141,7 +144,10 @@ export const hasStopped = ({ t }: Figures, runs: readonly ComparedFigures[]): bo
 
 /** Builds the row of one metric, with a cell for each run, and marks the best cells. */
 function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
-  const { key, metric = key, label, help, better, ofReachable } = measured
+  const { key, metric = key, label, help } = measured
+  const { better, barred_by } = measureOf(metric)
+  // Such a metric counts only reachable subscribers.
+  const ofReachable = barred_by.includes('reachability')
   const isDiluted = NEED_TRAFFIC.includes(key) && runs.some(({ figures }) => figures.traffic_gap)
   const why = obstacleTo(metric, runs)
   const isRanked = !isDiluted && !why && !(ofReachable && differInReachability(runs))
@@ -150,8 +156,8 @@ function rowOf(measured: Measured, runs: readonly ComparedFigures[]): Row {
     const own = hasStopped(figures, runs) ? 'not comparable' : (measured.state?.(figures) ?? 'final')
     const state = own === 'final' && (!isRanked || value === null) ? 'not comparable' : own
     const text = value !== null ? (measured.text ?? number)(value, figures) : state === 'pending' ? '…' : '–'
-    const starred = value !== null && isStarred(figures.standing, measureOf(key))
-    return { value, text, state, starred, best: false }
+    const standing = standingIn(figures, metric)
+    return { value, text, state, standing, starred: value !== null && standing.is_starred, best: false }
   })
   const final = cells.filter(({ state }) => state === 'final')
   const eligible = final.filter(({ starred }) => !starred)
@@ -176,6 +182,9 @@ const after = (t: number, figures: Figures): HealingFigures | undefined =>
 const timeToHeal = (healing: HealingFigures | undefined): number | null =>
   healing?.healed === true ? healing.seconds : healing?.healed === false ? Infinity : null
 
+const missed = (healing: HealingFigures | undefined): number | null =>
+  healing ? healing.expected - healing.delivered : null
+
 /**
  * Returns whether a time to heal can be compared. An unfinished healing is final once it has taken longer than the
  * `shortest` time of another run.
@@ -187,7 +196,16 @@ function healingState(healing: HealingFigures | undefined, shortest: number): Fi
   return healing.final ? 'not comparable' : 'pending'
 }
 
-/** Builds the rows for the fault at time `t`: the time to heal, and the deliveries in the meantime. */
+/** Words the time to heal after time `t`. Nodes without any link have nothing to heal, so their time would mislead. */
+function healingText(t: number, figures: Figures): string {
+  const healing = after(t, figures)
+  if (healing === figures.healings.at(-1) && connectsNoNodes(standingIn(figures, 'healed_s')))
+    return 'no links'
+  if (healing?.promised === false) return 'not promised'
+  return `${healing?.healed ? '' : 'over '}${durationText(healing?.seconds ?? 0)}`
+}
+
+/** Builds the rows for the fault at time `t`: the time to heal, and the deliveries that were missed in the meantime. */
 function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: string) => string): Row[] {
   // Without a judge, a healing has no end, so nothing is known about it.
   const judged = (f: Figures): HealingFigures | undefined =>
@@ -208,32 +226,26 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
         help: 'The time until the state of every node was correct.',
         state: (f) => healingState(after(t, f), shortest),
         value: (f) => timeToHeal(after(t, f)),
-        text: (value, f) =>
-          after(t, f)?.promised === false
-            ? 'not promised'
-            : `${value === Infinity ? 'over ' : ''}${durationText(after(t, f)?.seconds ?? 0)}`,
+        text: (_, f) => healingText(t, f),
       },
       runs,
     ),
     rowOf(
       {
         key: `meanwhile ${t}`,
-        metric: 'delivery_while_healing',
+        metric: MISSED_WHILE_HEALING,
         label: cause
-          ? `Delivered while healing after ${titleWithNouns(cause, name)}`
-          : 'Delivered during the start-up',
-        help: 'Deliveries of the publications that were sent before the state was correct.',
-        better: 'more',
-        ofReachable: true,
+          ? `Missed while healing after ${titleWithNouns(cause, name)}`
+          : 'Missed during the start-up',
+        help: 'The expected deliveries that did not take place, of the publications before the state was correct.',
         state: (f) => (judged(f) && (!judged(f)?.final || judged(f)?.pending) ? 'pending' : 'final'),
-        value: (f) => reached(judged(f) ?? { delivered: 0, expected: 0 }),
-        text: (_, f) => `${count(after(t, f)?.delivered ?? 0)} of ${count(after(t, f)?.expected ?? 0)}`,
+        value: (f) => missed(judged(f)),
       },
       runs,
     ),
   ]
   // The second row is left out if nothing was published during the healing.
-  return rows.filter(({ key, cells }) => key.startsWith('healed') || cells.some(({ text }) => text !== '–'))
+  return found.some((healing) => healing?.expected) ? rows : rows.slice(0, 1)
 }
 
 /** The metrics that the protocols define. Only their authors know whether more is better, so no value is the best. */

@@ -1,11 +1,11 @@
 /** Words the conclusions from the table that compares runs. A sentence that names a winner carries its caveat. */
 import { andList, count, durationText, momentText, plural } from '../util/format'
-import { groupsOf } from '../util/lists'
+import { groupsOf, maxBy } from '../util/lists'
 import { OVERLOADED, offText } from '../radioUse/sleeping'
 import { notComparable } from '../sweep/incomparable'
 import { REACH, measureOf } from '../sweep/measures'
-import { butOf, caveatOf, concerning, keeping, shareText, starNote } from '../sweep/standing'
-import type { Figures, Standing } from '../wire/messages.gen'
+import { butOf, caveatOf, keeping, shareText, starNote } from '../sweep/standing'
+import type { Figures } from '../wire/messages.gen'
 import { BATTERY, differInReachability, hasStopped, isLeftOut, lifeMetricOf, metricRow } from './figures'
 import type { Cell, ComparedFigures, Row } from './figures'
 
@@ -24,7 +24,6 @@ const PARTS = [
 
 interface Valued extends Cell {
   name: string
-  standing: Standing | undefined
   value: number
 }
 
@@ -35,7 +34,6 @@ function finalRow(key: string, runs: readonly ComparedFigures[]): Valued[] | nul
   return cells.map((cell, i) => ({
     ...cell,
     name: runs[i]?.title ?? '',
-    standing: runs[i] && concerning(runs[i].figures.standing, [measureOf(key)]),
     value: Number(cell.value),
   }))
 }
@@ -45,9 +43,10 @@ function finalRow(key: string, runs: readonly ComparedFigures[]): Valued[] | nul
  * publication." It is empty while the metrics are not final.
  */
 export function findingOf(runs: readonly ComparedFigures[]): string {
-  const shares = finalRow(REACH, runs)
+  // The reach has no caveats as a metric, but this conclusion is about the runs as a whole.
+  const shares = finalRow(REACH, runs)?.map((cell, i) => ({ ...cell, standing: runs[i]!.figures.standing }))
   if (!shares) return ''
-  const differ = shares.some(({ standing }) => standing?.caveats.includes('behind'))
+  const differ = shares.some(({ standing }) => standing.caveats.includes('behind'))
   if (differ && shares.some(({ best }) => best)) return leadOf(shares)
   const missesNobody = ({ figures: f }: ComparedFigures): boolean =>
     f.settled.delivered === f.settled.expected && f.delivered + f.awaited === f.expected
@@ -136,7 +135,7 @@ function leadOf(shares: readonly Valued[]): string {
   const but = butOf(
     winners.map(({ name, standing }) => ({
       name,
-      standing: standing && keeping(standing, (caveat) => caveat !== 'low'),
+      standing: keeping(standing, (caveat) => caveat !== 'low' && caveat !== 'postponed'),
     })),
   )
   const who = `${andList(winners.map(({ name }) => name))} ${winners.length > 1 ? 'reach' : 'reaches'}`
@@ -199,21 +198,25 @@ export function worthFrom(runs: readonly ComparedFigures[]): Worth | null {
 
 /** Explains the stars of the table, and gives the caveat of each run that has a value in bold. */
 export function marksOf(runs: readonly ComparedFigures[], rows: readonly Row[]): string[] {
-  const having = (mark: 'starred' | 'best'): ComparedFigures[] =>
-    runs.filter((_, i) => rows.some(({ cells }) => cells[i]?.[mark]))
+  const having = (mark: 'starred' | 'best') =>
+    runs.flatMap(({ title }, i) => {
+      const marked = rows.flatMap(({ cells }) => (cells[i]?.[mark] ? cells[i].standing : []))
+      // Rows of recovery may count the connected nodes instead of the reach. Each count is explained once.
+      return groupsOf(marked, ({ reachability }) => reachability).map((same) => ({
+        name: title,
+        standing: maxBy(same, ({ caveats }) => caveats.length)!,
+      }))
+    })
   const [starred, bold] = [having('starred'), having('best')]
   return [
-    ...starred.map(({ title, figures }) => {
-      const caveat = caveatOf(concerning(figures.standing, []))
-      return `* ${title} ${starNote()}.${caveat && ` It ${caveat}.`}`
+    ...starred.map(({ name, standing }) => {
+      const caveat = caveatOf(keeping(standing, (kind) => kind !== 'postponed' && kind !== 'low'))
+      return `* ${name} ${starNote([{ standings: { '': standing } }])}.${caveat && ` It ${caveat}.`}`
     }),
     ...(starred.length && bold.length ? ['A value in bold is the best of the values without a star.'] : []),
     ...bold.flatMap((run) => {
-      const { title, figures } = run
-      const won = rows.filter(({ key, cells }) => key in figures.metrics && cells[runs.indexOf(run)]?.best)
-      const measures = won.map(({ key }) => measureOf(key))
-      const but = butOf([{ name: title, standing: concerning(figures.standing, measures) }])
-      return but ? [`${title} has values in bold${but}.`] : []
+      const but = butOf([run])
+      return but ? [`${run.name} has values in bold${but}.`] : []
     }),
   ]
 }

@@ -36,7 +36,7 @@ test.each(['Silent', 'FrozenTree', 'ShortRange', 'Hoarder'])('%s has a star, and
     // The honest run is bold only where its number is really better.
     for (const { key, cells } of rows.filter((row) => row.cells[0]?.best)) {
       const lead = Number(cells[1]?.value) - Number(cells[0]?.value)
-      expect(/^(delivery|meanwhile)/.test(key) ? -lead : lead).toBeGreaterThan(0)
+      expect(key.startsWith('delivery') ? -lead : lead).toBeGreaterThan(0)
     }
   }
 })
@@ -81,9 +81,11 @@ test('a run that postpones its traffic wins the totals only with its caveat, unt
     expect(marks).toEqual([expect.stringMatching(but)])
     expect(finding).toMatch(/^Both reach about equally many subscribers, but Rival makes/)
     // The caveat does not concern a win in a delay, per publication or in healing.
-    const cells = rows.find(({ key }) => key === 'bytes')?.cells ?? []
-    for (const key of ['delay_s.p95', 'transmissions_per_publication', 'healed 40'])
-      expect(marksOf(runs, [{ key, label: '', help: '', cells }])).toEqual([])
+    const others = rows.filter(({ key }) =>
+      /^(delay_s.p95|transmissions_per_publication|healed 40)$/.test(key),
+    )
+    const won = others.map((row) => ({ ...row, cells: row.cells.map((cell) => ({ ...cell, best: true })) }))
+    expect([won.length, marksOf(runs, won)]).toEqual([3, []])
   }
   expect(views.at(-1)?.marks).toEqual([])
 })

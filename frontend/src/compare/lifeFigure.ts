@@ -17,7 +17,7 @@ export function lifeFigureOf(runs: readonly ComparedFigures[], k: number): LifeF
   const cell = key && metricRow(key, runs).cells[k]
   if (!figures || !cell || cell.value === null) return null
   const doubts = [
-    cell.starred && `* It ${caveatOf(figures.standing)}.`,
+    cell.starred && `* It ${caveatOf(cell.standing)}.`,
     figures.is_overloaded && OVERLOADED,
     figures.off_node ? `Here, ${offText(figures.off_node)}.` : figures.traffic_gap && IDLE,
   ]

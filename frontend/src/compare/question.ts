@@ -3,6 +3,7 @@ import { fits } from '../run/commands'
 import type { Scenario } from '../run/scenario'
 import { isSameValue } from '../sweep/compositeAxes'
 import { pathOf, type Axis, type PlainAxis, type SweepDocument, type Value } from '../sweep/document'
+import { MISSED_WHILE_HEALING } from '../sweep/measures'
 import { paramValue } from '../run/paramText'
 import type { Param, Protocol } from '../wire/messages.gen'
 import { metricsOf, obstacleTo, type ComparedFigures } from './figures'
@@ -29,7 +30,7 @@ export function questionOf(
     (event) => (event.t ?? 0) <= t && compared.every((protocol) => fits(event, protocol)),
   )
   const own = runs.flatMap(({ figures }) => Object.keys(figures.own_metrics ?? {}))
-  const comparable = [...metricsOf(runs), 'healed_s', 'delivery_while_healing'].filter(
+  const comparable = [...metricsOf(runs), 'healed_s', MISSED_WHILE_HEALING].filter(
     (metric) => !obstacleTo(metric, runs),
   )
   return {

@@ -12,7 +12,7 @@ import type { Axis, PlainAxis, SweepDocument, ZipAxis } from './document'
 import { failureAxisOf } from './failures/axis'
 import { fieldsToVary, isComposite, SEEDS, titleOfPath } from './fields'
 import type { SweepField } from './fields'
-import { measureOf, defaultMeasures, importantFirst, withDeliveryRatio } from './measures'
+import { ALL_TRANSMISSIONS, measureOf, defaultMeasures, importantFirst, withDeliveryRatio } from './measures'
 import { candidates, editable, inProportion, proposal } from './proposals'
 import { defaultTitle, FAILURE_QUESTION } from './title'
 import { missingTraffic, withTimeToArrive } from './traffic'
@@ -96,7 +96,7 @@ export class Draft {
           this.compare !== null && this.varied.includes(this.compare)
             ? titleOfPath(this.compare, this.fields).title
             : null,
-          measureOf(this.measured[0] ?? 'messages', this.protocol).title,
+          measureOf(this.measured[0] ?? ALL_TRANSMISSIONS, this.protocol).title,
         ),
   )
   /** What a title may name: the first metric, the fault, the fields that vary, and the number of protocols or networks. */

@@ -230,7 +230,11 @@ describe('the metrics of a sweep', () => {
   it('omit delivery metrics for a protocol without publications, before the server replies', () => {
     const names = (of: Protocol): string[] => measuresOf(of).map((m) => m.name)
     expect(names(psvr)).toContain('delivery_ratio')
-    expect(names(protocol('token', 'Token', { services: [] }))).toEqual(['messages', 'events'])
+    expect(names(protocol('token', 'Token', { services: [] }))).toEqual([
+      'all_transmissions',
+      'messages',
+      'events',
+    ])
   })
 
   it('include the delivery ratio if another metric depends on deliveries', () => {
@@ -245,11 +249,12 @@ describe('the metrics of a sweep', () => {
       'hops_per_delivery',
       'transmissions_per_delivery',
       'duplicates',
+      'all_transmissions',
       'messages',
       'stabilised_s.tree',
       'stabilised_s.pubsub',
     ])
-    expect(defaultMeasures(protocol('token', 'Token', { services: [] }))[0]).toBe('messages')
+    expect(defaultMeasures(protocol('token', 'Token', { services: [] }))[0]).toBe('all_transmissions')
   })
 })
 

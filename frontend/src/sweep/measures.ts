@@ -18,8 +18,10 @@ export interface Measure {
   help: string
   /** It looks better the fewer subscribers are reached. */
   of_delivered: boolean
-  /** It is the reach or one of its counts, so the reach does not restrict its ranking. */
-  is_reach: boolean
+  /** What keeps a value from winning. The engine applies this list, and sends the standings by metric. */
+  barred_by: readonly ('reach' | 'reachability' | 'connectivity' | 'postponement')[]
+  /** False if the metric can never say which of two runs is better. */
+  ranks: boolean
   /** `publications`: it also counts what happens to the publications after the end of the run. */
   covers: 'publications' | 'time' | 'state' | 'run'
   /** False for an older name of another metric. */
@@ -47,7 +49,8 @@ const UNKNOWN: Declared = {
   help: '',
   family: 'other',
   of_delivered: false,
-  is_reach: false,
+  barred_by: [],
+  ranks: true,
   covers: 'time',
   is_offered: true,
   says: '',
@@ -62,7 +65,7 @@ export function measuresOf(
   const serves = protocol?.services.includes('publish') ?? true
   const declared = serves
     ? Object.keys(DECLARED).filter((name) => !DECLARED[name]?.family)
-    : ['messages', 'events']
+    : [ALL_TRANSMISSIONS, 'messages', 'events']
   return (names.length ? names : declared)
     .filter((name) => name !== 'end_s')
     .map((name) => measureOf(name, protocol, others))
@@ -131,6 +134,9 @@ function memberTitle(family: string, member: string, protocol: Protocol | null):
   return family === 'message' ? member : member.replace(/[-_.]/g, ' ')
 }
 
+/** The total that counts every hop, and can therefore compare all protocols. */
+export const ALL_TRANSMISSIONS = 'all_transmissions'
+export const MISSED_WHILE_HEALING = 'missed_while_healing'
 export const DELIVERY_RATIO = 'delivery_ratio'
 /** The metric that counts unreachable subscribers too. */
 export const REACH = 'delivery_of_published'
@@ -148,7 +154,12 @@ export function defaultMeasures(protocol: Protocol | null): string[] {
   if (!protocol) return []
   const outcome = [DELIVERY_RATIO, 'hops_per_delivery', 'transmissions_per_delivery', 'duplicates']
   const healing = protocol.layers.map(({ name }) => `stabilised_s.${name}`)
-  return [...(protocol.services.includes('publish') ? outcome : []), 'messages', ...healing]
+  return [
+    ...(protocol.services.includes('publish') ? outcome : []),
+    ALL_TRANSMISSIONS,
+    'messages',
+    ...healing,
+  ]
 }
 
 /** Orders the `available` metrics with the `important` metrics first. Returns `important` while `available` is empty. */

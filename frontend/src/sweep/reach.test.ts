@@ -5,7 +5,6 @@ import { dimensionsOf } from './dimensions'
 import { asSweep } from './document'
 import type { Axis } from './document'
 import { biasNote } from './finding'
-import { measureOf } from './measures'
 import { pageOf } from './pageFixture'
 import { standingsFor } from './standing'
 
@@ -166,13 +165,16 @@ describe('a sweep without deliveries', () => {
     )
   })
 
-  it('also uses the connected nodes beside a full reach, for the metrics of recovery only', () => {
-    const point = { standings: { a: FULL, b: FULL }, recovery_standings: { a: apart } }
-    expect(standingsFor(point, measureOf('healed_s'))).toEqual({ a: apart, b: FULL })
-    expect(standingsFor(point, measureOf('messages'))).toEqual(point.standings)
+  it('names no winner if no network has a link', () => {
+    const lone: Standing = { ...apart, best_reach: 0, caveats: ['low'] }
+    const { headline, cells } = page('healed_s', [PROTOCOLS], [1, lone], [2, lone])
+    expect(headline).toBe('Too few nodes are connected to tell which heals fastest')
+    expect(biasNote(cells)).toContain('connects no nodes')
   })
 
-  it('ranks the other metrics as usual', () => {
-    expect(best('messages', ...given)).toBe('P sends the fewest messages')
+  it('takes the standing of a metric from the server, where that differs from the usual standing', () => {
+    const point = { standings: { a: FULL, b: FULL }, metric_standings: { healed_s: { a: apart } } }
+    expect(standingsFor(point, 'healed_s')).toEqual({ a: apart, b: FULL })
+    expect(standingsFor(point, 'messages')).toEqual(point.standings)
   })
 })

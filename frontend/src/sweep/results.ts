@@ -11,8 +11,7 @@ import type {
 import { valueKey } from './dimensions'
 import type { Dimension } from './dimensions'
 import { plainAxes } from './document'
-import { measureOf } from './measures'
-import { concerning, isStarred, standingsFor } from './standing'
+import { standingsFor } from './standing'
 import { spreadOfRuns } from './statistics'
 import type { SweepDocument } from './document'
 
@@ -61,7 +60,7 @@ export interface Cell {
   spread: SweepSpread
   /** The value cannot win: it reaches clearly fewer subscribers than a rival, or some of its runs did not heal. */
   biased: boolean
-  /** By the key of an axis: how its reach compares along that axis. Missing if the metric is the reach itself. */
+  /** By the key of an axis: how its reach compares along that axis, as far as that concerns the metric. */
   standings?: Record<string, Standing>
   /** By the key of an axis of the chart: why the metric cannot compare the cell along that axis. */
   incomparable?: Record<string, Incomparable>
@@ -188,7 +187,6 @@ export function cellsOf(
   const roles = rolesOf(view)
   const held = fixedAxes(view, dims)
   const place = places(dims)
-  const measure = measureOf(view.metric)
   const shown = dims.filter(({ key, values }) => Object.values(roles).includes(key) && values.length > 1)
   const ranked = shown.find(({ key }) => key === compared) ?? shown.find(({ numeric }) => !numeric)
   const obstacles = (summary.incomparable ?? [])
@@ -202,15 +200,9 @@ export function cellsOf(
         key ? place(point, key) : 0,
       )
       if (Math.min(xi, si, fi) < 0) return []
-      const standings = Object.fromEntries(
-        Object.entries(standingsFor(point, measure)).map(([key, standing]) => [
-          key,
-          concerning(standing, [measure]),
-        ]),
-      )
-      const biased = isStarred(ranked && standings[ranked.key], measure) || !!spread.unhealed
-      const cell: Cell = { point: point.point, xi, si, fi, spread, biased }
-      if (!measure.is_reach) cell.standings = standings
+      const standings = standingsFor(point, view.metric)
+      const biased = Boolean((ranked && standings[ranked.key]?.is_starred) || spread.unhealed)
+      const cell: Cell = { point: point.point, xi, si, fi, spread, biased, standings }
       for (const { axis, points, why } of obstacles)
         if (points.has(cell.point)) cell.incomparable = { ...cell.incomparable, [axis]: why }
       return [cell]

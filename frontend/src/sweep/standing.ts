@@ -1,7 +1,6 @@
 /** Words a value's standing, which the engine derives from its reach, for the sweeps and the compared runs. */
 import { andList, count, percentOf } from '../util/format'
-import type { Standing, SweepPoint } from '../wire/messages.gen'
-import { DELIVERY_RATIO, type Measure } from './measures'
+import type { Figures, Standing, SweepPoint } from '../wire/messages.gen'
 
 /** A sentence has room for so many different caveats. */
 const MOST_CLAUSES = 2
@@ -16,8 +15,13 @@ const countsNodes = (standing: Standing | undefined): boolean => standing?.reach
 export const reachWords = (cells: readonly { standings?: Record<string, Standing> }[]) =>
   cells.some(({ standings }) => Object.values(standings ?? {}).some(countsNodes)) ? OF_NODES : OF_SUBSCRIBERS
 
+export const connectsNoNodes = (standing: Standing): boolean => countsNodes(standing) && standing.reach === 0
+
 /** Explains the star of these cells. */
-export function starNote(cells: Parameters<typeof reachWords>[0] = []): string {
+export function starNote(cells: Parameters<typeof reachWords>[0]): string {
+  const ofNodes = cells.flatMap(({ standings }) => Object.values(standings ?? {})).filter(countsNodes)
+  if (ofNodes.length && ofNodes.every(({ best_reach }) => !best_reach))
+    return 'connects no nodes, so it has nothing to heal, and cannot win'
   const { does, whom } = reachWords(cells)
   return `${does} clearly fewer ${whom} than its best rival, so it can lose, but cannot win`
 }
@@ -28,21 +32,15 @@ export function tooFewReached(cells: Parameters<typeof reachWords>[0]): string {
   return `too few ${whom} are ${done} to tell`
 }
 
-/** Returns whether the value cannot win this metric. The delivery ratio is the reach if everybody was reachable. */
-export const isStarred = (
-  standing: Standing | undefined,
-  { name, is_reach, group }: Pick<Measure, 'name' | 'is_reach'> & Partial<Pick<Measure, 'group'>>,
-): boolean =>
-  Boolean(standing?.is_starred) &&
-  !is_reach &&
-  (group === 'Healing' || !countsNodes(standing)) &&
-  !(name === DELIVERY_RATIO && standing?.reachability === 'complete')
-
 /** Returns a point's standings by axis for this metric. */
 export const standingsFor = (
-  point: Pick<SweepPoint, 'standings' | 'recovery_standings'>,
-  { group }: Measure,
-): Record<string, Standing> => ({ ...point.standings, ...(group === 'Healing' && point.recovery_standings) })
+  point: Pick<SweepPoint, 'standings' | 'metric_standings'>,
+  metric: string,
+): Record<string, Standing> => ({ ...point.standings, ...point.metric_standings?.[metric] })
+
+/** Returns a compared run's standing for this metric. */
+export const standingIn = (figures: Figures, metric: string): Standing =>
+  figures.metric_standings?.[metric] ?? figures.standing
 
 /** Returns the standing with only those caveats that pass the test. */
 export const keeping = (
@@ -52,15 +50,6 @@ export const keeping = (
   ...standing,
   caveats: standing.caveats.filter(test),
 })
-
-/** Returns the standing with the caveats that concern one of these metrics. Postponing lowers only what ends with the run. */
-export const concerning = (standing: Standing, measures: readonly Measure[]): Standing =>
-  keeping(standing, (caveat) =>
-    countsNodes(standing)
-      ? measures.some(({ group }) => group === 'Healing')
-      : caveat !== 'postponed' ||
-        measures.some(({ covers, group }) => covers !== 'publications' && group !== 'Healing'),
-  )
 
 /** Formats a reach. Just below 90 %, it keeps a decimal, because a rounded "90 %" would seem to be enough. */
 export const shareText = (share: number | null): string =>

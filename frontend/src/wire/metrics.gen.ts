@@ -13,11 +13,14 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "The delivery ratio was {}.",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": true
+    "barred_by": [
+      "reachability"
+    ],
+    "is_ratio": true,
+    "ranks": true
   },
   "delivery_of_published": {
     "title": "delivery ratio of all subscribers",
@@ -30,11 +33,12 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": true,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": true
+    "barred_by": [],
+    "is_ratio": true,
+    "ranks": true
   },
   "delivery_of_routed": {
     "title": "delivery ratio of known subscribers",
@@ -47,11 +51,14 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": true
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": true,
+    "ranks": true
   },
   "delay_s": {
     "title": "time until delivery",
@@ -64,11 +71,14 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "The average delivery took {}.",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "last_delivery_s": {
     "title": "time until the last delivery",
@@ -81,11 +91,14 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "late_ratio": {
     "title": "share of late deliveries",
@@ -98,11 +111,14 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "hops_per_delivery": {
     "title": "hops per delivery",
@@ -115,11 +131,14 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": true
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": true,
+    "ranks": true
   },
   "most_hops": {
     "title": "hops of the longest route",
@@ -132,11 +151,14 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "transmissions_per_publication": {
     "title": "transmissions per publication",
@@ -149,11 +171,35 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": true
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": true,
+    "ranks": true
+  },
+  "all_transmissions": {
+    "title": "transmissions of all kinds",
+    "group": "Cost",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "Publications and control messages, without retries. A multi-hop message counts at every hop, and a broadcast once.",
+    "family": "",
+    "of_delivered": true,
+    "is_offered": true,
+    "says": "",
+    "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "all_messages_per_publication": {
     "title": "messages of all kinds per publication",
@@ -161,16 +207,20 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "All messages, including control messages, divided by the publications.",
+    "help": "All messages, including control messages, divided by the publications. A multi-hop message counts once.",
     "family": "",
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": true
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": true,
+    "ranks": true
   },
   "messages_per_publication": {
     "title": "messages of all kinds per publication",
@@ -178,16 +228,20 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "All messages, including control messages, divided by the publications.",
+    "help": "All messages, including control messages, divided by the publications. A multi-hop message counts once.",
     "family": "",
     "of_delivered": true,
     "is_offered": false,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": true
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": true,
+    "ranks": true
   },
   "transmissions_per_delivery": {
     "title": "transmissions per delivery",
@@ -200,11 +254,14 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": true
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": true,
+    "ranks": true
   },
   "messages": {
     "title": "messages",
@@ -212,16 +269,20 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "All messages sent, of every kind.",
+    "help": "All messages sent, of every kind. A multi-hop message counts once.",
     "family": "",
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "messages",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "sent_by": {
     "title": "messages sent by {}",
@@ -234,11 +295,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "upkeep_per_s": {
     "title": "control transmissions per second",
@@ -251,11 +316,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "subscription_upkeep_per_s": {
     "title": "subscription messages per second",
@@ -268,11 +337,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "transmissions_per_subscription": {
     "title": "transmissions per subscription and minute",
@@ -285,11 +358,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "upkeep": {
     "title": "transmissions per node and second for {}",
@@ -302,11 +379,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "memory": {
     "title": "numbers stored per node for {}",
@@ -319,11 +400,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "state",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "bytes": {
     "title": "bytes sent",
@@ -336,11 +421,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "bytes",
     "after_unit": "sent",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "bytes_for": {
     "title": "bytes sent for {}",
@@ -353,11 +442,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "sent for {}",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "air_time_s": {
     "title": "air time",
@@ -370,11 +463,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "total_energy_j": {
     "title": "total energy use",
@@ -387,11 +484,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "energy_j": {
     "title": "energy use for sending and receiving",
@@ -404,11 +505,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "listening_j": {
     "title": "energy use for listening",
@@ -421,11 +526,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "most_bytes": {
     "title": "bytes sent by the busiest node",
@@ -438,11 +547,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "sent by the busiest node",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "most_air_time_s": {
     "title": "air time of the busiest node",
@@ -455,11 +568,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "most_energy_j": {
     "title": "energy use of the busiest node for sending and receiving",
@@ -472,11 +589,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "most_air_time_share": {
     "title": "air time share of the busiest node",
@@ -489,11 +610,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "The busiest node sent for {} of the time.",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "mean_channel_utilisation": {
     "title": "mean channel utilisation",
@@ -506,11 +631,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "most_channel_utilisation": {
     "title": "channel utilisation of the busiest node",
@@ -523,11 +652,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "The busiest node's channel was in use for {} of the time.",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "mean_radio_on_share": {
     "title": "mean time with the radio on",
@@ -540,11 +673,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "most_radio_on_share": {
     "title": "time with the radio on at the busiest node",
@@ -557,11 +694,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "The busiest node's radio was on for {} of the time.",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "least_battery_days": {
     "title": "shortest battery life",
@@ -574,11 +715,15 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "The first battery would be empty after {}.",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "briefly_on": {
     "title": "nodes that were on only briefly",
@@ -591,11 +736,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "publications": {
     "title": "publications",
@@ -608,11 +757,14 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "unfinished": {
     "title": "unfinished publications",
@@ -625,11 +777,14 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "kept": {
     "title": "kept deliveries",
@@ -642,11 +797,14 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "missed": {
     "title": "missed deliveries",
@@ -659,11 +817,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "reachability"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "on_its_way": {
     "title": "deliveries still on their way",
@@ -676,11 +838,14 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "out_of_reach": {
     "title": "publication–subscriber pairs out of reach",
@@ -693,11 +858,14 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "cut_off": {
     "title": "deliveries cut off",
@@ -710,11 +878,14 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "expected": {
     "title": "deliveries expected",
@@ -727,11 +898,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "reachability"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "delivered": {
     "title": "deliveries to reachable subscribers",
@@ -744,11 +919,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "reachability"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "subscribed": {
     "title": "publication–subscriber pairs",
@@ -761,11 +940,12 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": true,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [],
+    "is_ratio": false,
+    "ranks": true
   },
   "received": {
     "title": "deliveries to all subscribers",
@@ -778,11 +958,12 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": true,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [],
+    "is_ratio": false,
+    "ranks": true
   },
   "routed": {
     "title": "publication–subscriber pairs that brokers knew",
@@ -795,11 +976,14 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "duplicates": {
     "title": "duplicate deliveries",
@@ -812,11 +996,14 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "overflows": {
     "title": "entries and messages lost to overflows",
@@ -829,11 +1016,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "run",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "transmissions": {
     "title": "transmissions of publications",
@@ -846,11 +1037,14 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "hops": {
     "title": "hops of all deliveries",
@@ -863,11 +1057,14 @@ export const METRICS = {
     "of_delivered": true,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "publications",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "events": {
     "title": "engine events",
@@ -880,11 +1077,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "run",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "end_s": {
     "title": "virtual time simulated",
@@ -897,11 +1098,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "run",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "healed_s": {
     "title": "time to heal",
@@ -914,11 +1119,37 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "Healing took {}.",
-    "is_reach": false,
     "covers": "run",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "connectivity"
+    ],
+    "is_ratio": false,
+    "ranks": true
+  },
+  "missed_while_healing": {
+    "title": "deliveries missed while healing",
+    "group": "Healing",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "The expected deliveries that did not take place, of the publications during the time to heal. It is not measured if the top layer lacks a judge.",
+    "family": "",
+    "of_delivered": false,
+    "is_offered": true,
+    "says": "",
+    "covers": "run",
+    "what_is_sent": "",
+    "after_unit": "",
+    "barred_by": [
+      "reach",
+      "reachability",
+      "connectivity"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "delivery_while_healing": {
     "title": "delivery ratio while healing",
@@ -926,16 +1157,21 @@ export const METRICS = {
     "better": "more",
     "unit": "%",
     "counted": false,
-    "help": "Of the publications during the time to heal. It is not measured if the top layer lacks a judge.",
+    "help": "Of the publications during the time to heal. Fast healing can lower it, so it ranks nothing. It is not measured if the top layer lacks a judge.",
     "family": "",
     "of_delivered": false,
     "is_offered": true,
     "says": "The delivery ratio while healing was {}.",
-    "is_reach": false,
     "covers": "run",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "reachability",
+      "connectivity"
+    ],
+    "is_ratio": false,
+    "ranks": false
   },
   "stabilised_s": {
     "title": "time until the {} is stable",
@@ -948,11 +1184,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "run",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "connectivity"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "stabilised_rounds": {
     "title": "rounds until the {} is stable",
@@ -965,11 +1205,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "run",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "connectivity"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "legitimate_s": {
     "title": "time since when the {} is legitimate",
@@ -982,11 +1226,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "run",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "connectivity"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "wrong": {
     "title": "wrong variables of the {}",
@@ -999,11 +1247,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "state",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "connectivity"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "sent": {
     "title": "{} messages",
@@ -1016,11 +1268,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "{} messages",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "records": {
     "title": "subscriptions stored by {}",
@@ -1033,11 +1289,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "state",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "count": {
     "title": "count of {}",
@@ -1050,11 +1310,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "mean": {
     "title": "mean of {}",
@@ -1067,11 +1331,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "travel": {
     "title": "{}",
@@ -1084,11 +1352,15 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   },
   "dropped": {
     "title": "lost receptions ({})",
@@ -1101,10 +1373,14 @@ export const METRICS = {
     "of_delivered": false,
     "is_offered": true,
     "says": "",
-    "is_reach": false,
     "covers": "time",
     "what_is_sent": "",
     "after_unit": "",
-    "is_ratio": false
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true
   }
 } as const;

@@ -46,6 +46,7 @@ class Recount:
     def __init__(self, document, ids, links):
         self.publications = []
         self.messages, self.dropped = Counter(), Counter()
+        self.transmissions = 0
         self.least_bytes, self.most_bytes = Counter(), Counter()  # by node and "publication" or "upkeep"
         self._events, self._ids, self._graph = document["events"], ids, nx.Graph(links)
         self._graph.add_nodes_from(ids)
@@ -138,6 +139,7 @@ class Recount:
         }
         transmitted = len(ends) == 2  # a message from a node to itself is not counted
         self.messages[line["message"]] += 1
+        self.transmissions += transmitted
         if transmitted and not (self._shared and frame["on_radio"]):
             self._charge(line["from"], frame, frame["size"], frame["size"])
         if frame["number"]:

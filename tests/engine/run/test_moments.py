@@ -110,7 +110,7 @@ def expected_moment(report, events, column):
         "unfinished": lambda: {"t": next((p for p in published if p["on_its_way"]), published[0])["t"]},
         "publications expected subscribed routed": lambda: first([]),
         "healed_s stabilised_s stabilised_rounds": healing,
-        "delivery_while_healing": while_healing,
+        "missed_while_healing delivery_while_healing": while_healing,
         "legitimate_s": legitimate,
         "most_bytes": lambda: busiest("bytes"),
         "most_air_time_s": lambda: busiest("air_time_s"),
@@ -126,7 +126,7 @@ def expected_moment(report, events, column):
         "overflows events end_s": lambda: {"t": 0},
         "all_messages_per_publication messages_per_publication messages sent_by upkeep_per_s upkeep bytes bytes_for "
         "subscription_upkeep_per_s transmissions_per_subscription air_time_s energy_j listening_j sent travel dropped "
-        "total_energy_j count mean briefly_on mean_channel_utilisation mean_radio_on_share": lambda: {
+        "total_energy_j count mean briefly_on mean_channel_utilisation mean_radio_on_share all_transmissions": lambda: {
             "t": WARMUP_S,
             "publication": None,
         },

@@ -121,6 +121,7 @@ def check_traffic(report, row, counted):
     assert Counter(report["messages"]) == counted.messages
     assert Counter(report["dropped"]) == counted.dropped
     assert row["messages"] == counted.messages.total()
+    assert row["all_transmissions"] == counted.transmissions
     nodes, total = report["radio_use"]["nodes"], report["radio_use"]["total"]
     for part, column in (("publication", "bytes_for.publications"), ("upkeep", "bytes_for.upkeep")):
         for node, size in zip(nodes["node"], nodes[f"{part}_bytes"], strict=True):

@@ -22,7 +22,7 @@ from tests.engine.support import document_of, play, publish, subscribe
 UNDECLARED = (NEIGHBOURHOOD, replace(FLOOD, needs_judge=True))
 """The layers of flooding, without the declaration that the top layer needs no judge."""
 EVENTS = [subscribe("2"), {"t": 10, "do": "fail-node", "node": "3"}, publish("0", 10.5), publish("0", 18)]
-OF_ALL_LAYERS = ["healed_s", "delivery_while_healing"]
+OF_ALL_LAYERS = ["healed_s", "missed_while_healing", "delivery_while_healing"]
 
 
 class Silent(ringcast.Protocol):
@@ -50,10 +50,10 @@ def test_a_layer_that_needs_no_judge_does_not_excuse_the_layers_around_it():
 def test_flooding_heals_with_its_neighbourhood_unless_the_judges_are_off():
     row = results(played("flooding"), OF_ALL_LAYERS)
     assert 0.5 < row["healed_s"] == row["stabilised_s.neighbourhood"] < 8
-    assert row["delivery_while_healing"] == 1
+    assert (row["missed_while_healing"], row["delivery_while_healing"]) == (0, 1)
     assert null_is_unhealed("healed_s", FLOODING)
     row = results(played("flooding", judged=False), OF_ALL_LAYERS)
-    assert row["healed_s"] is row["delivery_while_healing"] is None
+    assert row["healed_s"] is row["missed_while_healing"] is row["delivery_while_healing"] is None
 
 
 @pytest.mark.parametrize("name", ["silent", "undeclared"])

@@ -13,7 +13,7 @@ OTHER_FAMILIES = {
     "routes": "hops hops_per_delivery most_hops",
     "messages": "messages sent sent_by travel dropped transmissions transmissions_per_publication upkeep upkeep_per_s "
     "all_messages_per_publication messages_per_publication transmissions_per_delivery subscription_upkeep_per_s "
-    "transmissions_per_subscription",
+    "transmissions_per_subscription all_transmissions",
     "bytes": "bytes bytes_for most_bytes",
     "memory": "memory records overflows",
     "other counts": "briefly_on events count mean",

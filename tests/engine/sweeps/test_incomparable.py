@@ -29,10 +29,10 @@ BASE = {
 AWAKE, LORA = {"kind": "unit-disk"}, {"kind": "lora"}
 ASLEEP = AWAKE | {"mac": "low-power-listening"}
 NAMES = [metric.name for metric in METRICS]
-HEALING = "healed_s delivery_while_healing stabilised_s stabilised_rounds legitimate_s"
+HEALING = "healed_s missed_while_healing stabilised_s stabilised_rounds legitimate_s"
 TRANSMISSIONS = (
     "transmissions transmissions_per_publication transmissions_per_delivery transmissions_per_subscription "
-    "upkeep upkeep_per_s"
+    "upkeep upkeep_per_s all_transmissions"
 )
 BYTES, PARTIAL, WHOLE = (
     "bytes bytes_for most_bytes",
@@ -42,8 +42,10 @@ BYTES, PARTIAL, WHOLE = (
 UTILISATION = "mean_channel_utilisation most_channel_utilisation"
 TOTALS = (
     f"{BYTES} {PARTIAL} total_energy_j listening_j air_time_s most_air_time_s messages sent sent_by travel dropped count "
-    "events overflows duplicates delivered received missed kept on_its_way hops transmissions"
+    "events overflows duplicates delivered received missed kept on_its_way hops transmissions all_transmissions"
 )
+MESSAGES = "messages all_messages_per_publication messages_per_publication sent"
+ALWAYS = "delivery_while_healing"
 
 
 def axis(path, *values):
@@ -62,9 +64,9 @@ def own_power(match):
 PROTOCOLS, MACS = axis("protocol.name", "flooding", "psvr"), axis("radio.mac", "simple", ASLEEP["mac"])
 DELAYS, CLIENTS = "delay_s last_delivery_s late_ratio", axis("clients", {"count": 2}, {"count": 2})
 CASES = [
-    (LORA, {"zip": [axis("protocol.name", "hash", "brokers"), CLIENTS]}, DELAYS),
-    (LORA, {"zip": [axis("protocol.name", "hash", "spine"), CLIENTS]}, ""),
-    (LORA, axis("protocol.name", "hash", "brokers"), ""),
+    (LORA, {"zip": [axis("protocol.name", "hash", "brokers"), CLIENTS]}, f"{DELAYS} {MESSAGES}"),
+    (LORA, {"zip": [axis("protocol.name", "hash", "spine"), CLIENTS]}, MESSAGES),
+    (LORA, axis("protocol.name", "hash", "brokers"), MESSAGES),
     (AWAKE, MACS, f"late_ratio {PARTIAL} {BYTES} {TRANSMISSIONS} {HEALING}"),
     ({"kind": "log-distance"}, axis("radio.mac", "simple", "ieee802.15.4"), f"{PARTIAL} {WHOLE}"),
     (AWAKE, axis("events", [], [{"t": 5, "do": "publish", "node": "0", "channel": "news"}]), WHOLE),
@@ -102,7 +104,7 @@ CASES = [
 @pytest.mark.parametrize(("radio", "varied", "expected"), CASES)
 def test_exactly_the_affected_metrics_are_incomparable_and_no_alternative_is(radio, varied, expected):
     found = incomparable_points(sweep_of(radio, varied), 2)
-    assert {x["metric"] for x in found} == set(expected.split())
+    assert {x["metric"] for x in found} == {*expected.split(), ALWAYS}
     assert all(x["points"] == [0, 1] and x["instead"] not in expected.split() for x in found)
 
 
@@ -117,6 +119,14 @@ def test_every_obstacle_of_every_metric_is_tested_and_names_a_metric_that_users_
     }
     alternatives = [declaration(name) for metric in METRICS for _, name in metric.obstacles if name]
     assert all(metric.is_offered and not metric.family for metric in alternatives)
+
+
+def test_messages_compare_the_networks_of_one_protocol_with_far_messages_but_not_two_protocols():
+    base, metrics = BASE | {"protocol": {"name": "rb"}}, ["messages", "all_transmissions"]
+    assert unranked(base, axis("topology.n", 3, 4), metrics=metrics) == {}
+    assert unranked(base, axis("protocol.name", "rb", "psvr"), metrics=metrics) == {
+        ("messages", "protocol.name", "all_transmissions"): [0, 1]
+    }
 
 
 def test_only_the_points_with_an_obstacle_are_listed_and_each_reason_is_one_warning():
@@ -177,7 +187,7 @@ def test_no_metric_ranks_runs_from_signals_against_runs_from_positions(varied):
     base = BASE | {"topology": MESH, "radio": LORA}
     assert unranked(base, varied, axis("topology.nodes.1.x", 500, 600), metrics=NAMES) == {
         (metric, varied["path"], None): [0, 1, 2, 3] for metric in NAMES
-    }
+    } | {(ALWAYS, "topology.nodes.1.x", "missed_while_healing"): [0, 1, 2, 3]}
 
 
 def test_runs_are_ranked_if_all_use_the_signals_or_all_use_the_positions():

@@ -48,7 +48,11 @@
     aria-label="Title of the sweep"
     placeholder={draft.defaultTitle}
     bind:value={() => draft.name.replace(CONTROLS, '\ufffd'), (text) => (draft.name = text)}></textarea>
-  <Sentence {draft} metric={draft.measured[0] ?? 'messages'} onmeasure={(name) => draft.lead(name)} />
+  <Sentence
+    {draft}
+    metric={draft.measured[0] ?? 'all_transmissions'}
+    onmeasure={(name) => draft.lead(name)}
+  />
   {@render children?.()}
   <RunOffer {draft} onrun={() => void run()} />
   <div class="buttons folds">

@@ -7,7 +7,7 @@
 
   let { result, stored }: { result: Result; stored: SweepDocument } = $props()
   const { draft } = $derived(result)
-  const metric = $derived(result.wanted ?? (result.view?.metric || result.metrics[0]) ?? 'messages')
+  const metric = $derived(result.wanted ?? (result.view?.metric || result.metrics[0]) ?? 'all_transmissions')
   let root = $state<HTMLElement>()
 
   function measure(name: string): void {

@@ -9,7 +9,7 @@ import { dimensionsOf, withUnit } from '../dimensions'
 import type { SweepDocument } from '../document'
 import { titleOfPath } from '../fields'
 import { formatMeasure, measureOf } from '../measures'
-import { isStarred, reachWords, standingsFor } from '../standing'
+import { reachWords, standingsFor } from '../standing'
 
 const KEY = 'ringcast.questions'
 const MOST_REMEMBERED = 50
@@ -52,8 +52,8 @@ export function chartOf(
   const measure = measureOf(document.metrics[0] ?? '', protocol)
   const unhealed = sumBy(summary.points, ({ metrics }) => metrics[measure.name]?.unhealed ?? 0)
   const starred = summary.points
-    .map((point) => ({ ...point, standings: standingsFor(point, measure) }))
-    .filter(({ standings }) => !dim.numeric && isStarred(standings[dim.key], measure))
+    .map((point) => ({ ...point, standings: standingsFor(point, measure.name) }))
+    .filter(({ standings }) => !dim.numeric && standings[dim.key]?.is_starred)
   const { does, whom } = reachWords(starred)
   return {
     measure:

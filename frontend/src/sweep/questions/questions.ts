@@ -11,7 +11,7 @@ import type { Scenario } from '../../run/scenario'
 import { andList, plural } from '../../util/format'
 import type { Protocol } from '../../wire/messages.gen'
 import type { ListAxis, SweepDocument } from '../document'
-import { DELIVERY_RATIO } from '../measures'
+import { ALL_TRANSMISSIONS, DELIVERY_RATIO, MISSED_WHILE_HEALING } from '../measures'
 import { axisOfOptions } from '../proposals'
 import { RANDOM_FAILURE, faultOf, inOrder, scheduled } from './fault'
 import type { Fault } from './fault'
@@ -88,9 +88,14 @@ function delivery(situation: Situation, name: string, varies: string, axis: List
   return {
     varies: `${varies}, with ${protocol.title}${setting.own ? ' on this network' : ''}.`,
     notes: [...setting.notes, roles.note, leftOutNote(situation)].filter(Boolean),
-    document: sweep(name, base, axis, [DELIVERY_RATIO, 'transmissions_per_delivery', 'messages'], work, [
-      protocol,
-    ]),
+    document: sweep(
+      name,
+      base,
+      axis,
+      [DELIVERY_RATIO, 'transmissions_per_delivery', ALL_TRANSMISSIONS],
+      work,
+      [protocol],
+    ),
   }
 }
 
@@ -124,7 +129,14 @@ function healingByProtocol(situation: Situation): Question | null {
     varies: `In each run, ${fault.title}. ${andList(contenders.map(({ label }) => label))} each get ${healing} s to heal.`,
     notes: [...setting.notes, ...fault.notes, roles.note].filter(Boolean),
     document: {
-      ...sweep(name, base, axis, ['healed_s', DELIVERY_RATIO, 'messages'], work, protocols),
+      ...sweep(
+        name,
+        base,
+        axis,
+        ['healed_s', MISSED_WHILE_HEALING, DELIVERY_RATIO, ALL_TRANSMISSIONS],
+        work,
+        protocols,
+      ),
       compare: 'protocol',
     },
   }
@@ -149,7 +161,7 @@ function costByDensity(situation: Situation): Question {
   return cost(situation, 'How does cost change with density?', networks, axis, settings)
 }
 
-/** Builds a question that counts messages along `axis`. `settings` has one entry for each value of the axis. */
+/** Builds a question that counts transmissions along `axis`. `settings` has one entry for each value of the axis. */
 function cost(
   situation: Situation,
   name: string,
@@ -162,12 +174,12 @@ function cost(
   const base = withTraffic(slowest, protocol, GENERATED_ROLES)
   const work = sumBy(settings, (setting) => workOf(setting, base.duration_s))
   const metrics = [
-    'messages',
+    ALL_TRANSMISSIONS,
     'bytes',
     ...(publishes(protocol) ? ['transmissions_per_delivery', DELIVERY_RATIO] : []),
   ]
   return {
-    varies: `${protocol.title} runs for ${base.duration_s} s on ${networks}, and all its messages are counted.`,
+    varies: `${protocol.title} runs for ${base.duration_s} s on ${networks}, and all its transmissions are counted.`,
     notes: slowest.notes,
     document: sweep(name, base, axis, metrics, work, [protocol]),
   }
@@ -188,9 +200,14 @@ function healingBySize(situation: Situation): Question | null {
   return {
     varies: `A random node fails in ${networks}. ${protocol.title} gets ${healing} s to heal.`,
     notes: slowest.notes,
-    document: sweep('Do larger networks heal more slowly?', base, axis, ['healed_s', 'messages'], work, [
-      protocol,
-    ]),
+    document: sweep(
+      'Do larger networks heal more slowly?',
+      base,
+      axis,
+      ['healed_s', ALL_TRANSMISSIONS],
+      work,
+      [protocol],
+    ),
   }
 }
 

@@ -133,13 +133,13 @@ export function generated(situation: Situation, topology: Topology, extent: Exte
 }
 
 /**
- * Returns the setting with a lossless radio. Lost messages are faults too, so a protocol never counts as healed on a
- * lossy radio.
+ * Returns the setting with a lossless radio. Messages that are lost during a recovery lengthen it by chance, which
+ * would hide the differences that a question about healing asks for.
  */
 export function withoutLoss(
   setting: Setting,
   protocol: Protocol,
-  reason = 'lost messages would be further faults',
+  reason = 'lost messages would lengthen the recovery by chance',
 ): Setting {
   const radio = radioOf(setting.scenario)
   if (radioFacts(radio).is_lossless && !radio['loss']) return setting
