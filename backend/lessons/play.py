@@ -97,17 +97,34 @@ class Player:
 
         Up to Ringcast 2.5.0, an unused good link was no error. A lesson that fails is therefore tried again with that rule.
         """
-        self._accepts_unused_links = False
+        self._accepts_unused_links = self._heals_strictly = False
         try:
-            self._play_all(lesson)
+            self._play_either_healing(lesson)
         except ScenarioError as error:
             if not any(run.simulation.by_use for run in self.runs):
                 raise
-            self._accepts_unused_links = True
+            self._accepts_unused_links = self._heals_strictly = True
             self._play_all(lesson)
             self.warnings.append(
                 f"{lesson.file}: The lesson's measures ignore good links that are still unused, although the map shows "
                 f"their nodes as wrong. If such links count, the lesson fails: {error}"
+            )
+
+    def _play_either_healing(self, lesson: LessonFile) -> None:
+        """Simulate the lesson. If it fails, try the measure `healing` of 2.6.0, which counted relapses and every move."""
+        try:
+            self._play_all(lesson)
+        except ScenarioError as error:
+            moves = (
+                command for run in self.runs for command in run.disturbances() if command.do == "move-node"
+            )
+            if not (any(moves) or any(run.recoveries.relapses.all for run in self.runs)):
+                raise
+            self._heals_strictly = True
+            self._play_all(lesson)
+            self.warnings.append(
+                f"{lesson.file}: The lesson's measure `healing` counts relapses and restarts at every move, so it can "
+                f"differ from the time in the story line. With the story line's time, the lesson fails: {error}"
             )
 
     def _play_all(self, lesson: LessonFile) -> None:
@@ -162,7 +179,7 @@ class Player:
     def _now(self, begin: float, *, fresh: bool = False) -> Moment:
         """Return the current run as a `Moment` of a step. With `fresh`, earlier publications do not count."""
         run = self.runs[-1]
-        return Moment(run, begin, begin if fresh else 0.0, run.counts, self.file.format)
+        return Moment(run, begin, begin if fresh else 0.0, run.counts, self.file.format, self._heals_strictly)
 
     # --- runs
 
