@@ -27,6 +27,7 @@ from engine.core.declare import (
     NodeId,
     Param,
     Period,
+    Role,
     Seconds,
     Slot,
     Table,
@@ -277,6 +278,7 @@ BROKER_TREE = Layer(
             300.0,
             "s",
             multiple_of="heartbeat_s",
+            role=Role.SILENCE,
         ),
     ),
 )

@@ -34,6 +34,7 @@ from engine.core.declare import (
     NodeId,
     Param,
     Period,
+    Role,
     RoutedNet,
     Seconds,
     Table,
@@ -380,6 +381,7 @@ CHORD = Layer(
             0.2,
             300.0,
             "s",
+            role=Role.SILENCE,
         ),
     ),
 )

@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
+from itertools import chain
 
 from engine.commands.world import Burst, Pair
 from engine.core.engine import Engine
@@ -29,6 +30,15 @@ class Losses:
             ratio = self.ratios.get((v, w))
             link_loss = max(self.base, self.measured.get((v, w), 0.0) if ratio is None else _lost(ratio))
         return max([link_loss, *(burst.loss for burst in self.bursts.values() if burst.covers(v, w))])
+
+    @property
+    def is_random(self) -> bool:
+        """Whether any loss rate leaves the fate of a frame to chance. A rate of 1 does not."""
+        bursts = (burst.loss for burst in self.bursts.values())
+        rates = chain(
+            [self.base], bursts, self.by_link.values(), self.measured.values(), self.ratios.values()
+        )
+        return any(0.0 < rate < 1.0 for rate in rates)
 
     def apply(self, sim: Engine, links: Sequence[Pair]) -> None:
         """Set the current loss rate of every link in the engine."""

@@ -30,12 +30,15 @@ def _is_repair(run: RunState, fault: Recovery) -> bool:
 
 def _overlap(run: RunState, fault: Recovery) -> str:
     """Describe the errors that were still there at the fault. Repairs and generated commands are meant to come early."""
-    if fault.overlaps_s is None or not _is_written(fault) or _is_repair(run, fault):
+    # The end of a loss burst is a generated repair, and belongs to the burst.
+    episodes = reversed(run.recoveries.of_faults)
+    hit = next((x for x in episodes if _is_written(x) or not _is_repair(run, x)), fault)
+    if hit.overlaps_s is None or not _is_written(hit) or _is_repair(run, hit):
         return ""
-    earlier = f"the errors that began at {fault.overlaps_s:g} s" if fault.overlaps_s else "its start-up"
+    earlier = f"the errors that began at {hit.overlaps_s:g} s" if hit.overlaps_s else "its start-up"
     return (
-        f"The time to heal counts from the last fault at {fault.t:g} s, when the network had not yet recovered from "
-        f"{earlier}. To measure that fault alone, let it happen when the network is correct."
+        f"The fault at {hit.t:g} s hit the network before it had recovered from {earlier}, and the time to heal counts "
+        f"only from {fault.t:g} s. To measure that fault alone, let it happen when the network is correct."
     )
 
 
@@ -45,7 +48,7 @@ def _not_final(run: RunState, fault: Recovery) -> str:
         return ""
     return (
         f"The recovery time of {fault.end - fault.t:.3g} s is not final, because the run ends {run.now - fault.t:.3g} s "
-        "after its last fault, whose effects may not have shown yet. Simulate for longer after that fault."
+        f"after its last fault at {fault.t:g} s, whose effects may not have shown yet. Simulate for longer."
     )
 
 

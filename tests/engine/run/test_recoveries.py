@@ -296,7 +296,7 @@ def test_a_subscription_never_shortens_the_healing_after_a_fault_that_shows_late
         return inf if (seconds := results(run)["healed_s"]) is None else seconds
 
     alone_s = healed_s(run_with())
-    assert alone_s > 10
+    assert alone_s > (8 if fault == "loss" else 10)  # later errors under that loss are relapses
     for t in range(12, 37, 3):
         for change in (subscribe("0", "b", t), subscribe("2", "b", t) | {"do": "unsubscribe"}):
             run = run_with(change)
@@ -304,7 +304,8 @@ def test_a_subscription_never_shortens_the_healing_after_a_fault_that_shows_late
                 # Other messages get lost in this run, so only its own samples can tell how long it took.
                 # The subscription explains no error before its own time, and no error below the top layer.
                 errors = [when for when, wrong in run.samples if any(wrong if when < t else wrong[:-1])]
-                assert healed_s(run) > max(errors) - 10, change
+                relapse_s = min((x.t for x in run.recoveries.relapses.all), default=inf)
+                assert healed_s(run) > max(when for when in errors if when < relapse_s) - 10, change
             else:
                 assert healed_s(run) >= alone_s - run.sample_s, change
 
