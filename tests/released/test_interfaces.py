@@ -86,8 +86,8 @@ def test_the_run_report_keeps_its_released_keys(report_of, version):
 
 START_UPS = {
     "sessions/0cd170c3705eb897/comparison": ("0cd170c3705eb897.1", {"healed": False, "promised": True}),
-    "sessions/85ac3b30181bd836/comparison": ("85ac3b30181bd836", {"seconds": 100.0}),
-    "sessions/85ac3b30181bd836/figures": (None, {"seconds": 100.0}),
+    "sessions/85ac3b30181bd836/comparison": ("85ac3b30181bd836", {"seconds": 100.0, "final": False}),
+    "sessions/85ac3b30181bd836/figures": (None, {"seconds": 100.0, "final": False}),
 }
 """The runs whose start-up ended before the nodes knew their neighbours, with the right values. See corrected/README.md."""
 

@@ -47,6 +47,8 @@ from tests.released.support import (
 )
 
 pytestmark = pytest.mark.filterwarnings(f"ignore:.*{OF_REACH}:UserWarning")
+RELAPSED_START_UPS = {("2.4.0", "battery"): 2.5, ("2.6.0", "migration"): 1.2}
+"""The scenarios whose start-up included relapses, with the right seconds. See corrected/README.md."""
 
 
 @each(
@@ -59,8 +61,16 @@ def test_a_released_scenario_keeps_its_run_digest_unless_a_documented_fix_change
 ):
     report = report_of(version, name)
     assert report["end_s"] == end_of(version, name)
-    assert set(then.get("keys", ())) <= {*report, *paths(report)}
-    results = results_of(version, name)
+    keys, results = set(then.get("keys", ())), results_of(version, name)
+    if (version, name) in RELAPSED_START_UPS:
+        (start, *others), seconds = report["stabilisation"]["faults"], RELAPSED_START_UPS[version, name]
+        assert start["layers"]["all"]["seconds"] == seconds
+        assert report["stabilisation"]["relapses"]
+        results = {key: value for key, value in results.items() if key != "stabilisation"}
+        # A subscription after the start-up has an episode of its own.
+        if [episode["kind"] for episode in others] == ["subscription"]:
+            keys.remove(".stabilisation.faults.joined.subscribe")
+    assert keys <= {*report, *paths(report)}
     assert (report["digest"] == results["digest"]) == keeps_digest(version, name), "see corrected/README.md"
     if version == "2.5.0" and name.startswith("sleep"):
         # That version counted only a part of each train as utilisation. See corrected/README.md.
@@ -238,7 +248,7 @@ def test_rerunning_a_released_unfinished_sweep_gives_the_digests_of_its_finished
 def test_an_exported_sweep_opens(version):
     rows = exported_table(version, "rows.csv")
     of_rows = {
-        "2.4.0": "old definition|2 of 8 runs come",
+        "2.4.0": "old definition|2 of 8 runs come|cannot be compared by delivery_while_healing",
         "2.5.0": "old definition|of 8 runs",
         "2.6.0": "old definition|of 12 runs|cannot be compared by total_energy_j",
     }
