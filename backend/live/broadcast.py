@@ -39,6 +39,7 @@ from engine.run._interactive.hunt import hunt_of
 from engine.run._measure.delivery_states import copies_of, is_at_rest
 from engine.run._measure.link_measurement import is_measuring, measured_at, required_quality
 from engine.run._measure.outlook import outlook
+from engine.run._measure.recovery_reading import RecoveryReading, reading_of
 from engine.run._measure.warning_list import current_warnings
 from engine.run._records.deliveries import Publication
 from engine.run._records.untraced import why_untraced
@@ -47,9 +48,8 @@ from engine.run._simulation.plugin_mistakes import mistake_of
 from engine.run.run import Run
 
 RUN_STATE_S = 0.25
-EPISODE_S = (
-    0.1  # the least time between two `run` messages that are sent early because an episode began or ended
-)
+EPISODE_S = 0.1
+"""The least time between two `run` messages that are sent early because the reading of the recovery has changed."""
 INSPECT_S = 0.25
 BIG_PUBLICATION_S = 0.25
 LATEST_PUBLICATIONS = 200
@@ -114,8 +114,8 @@ class Broadcast:
         self._routes = self._present_routes if run is self.present else RouteStream(run)
         self.meter = RadioMeter(run)
         self.frames.replace_run(run, self.present)
-        self._run_state_due = self._episode_due = 0.0
-        self._episode = _episode_of(run)  # at the latest throttled `run` message
+        self._run_state_due = self._reading_due = 0.0
+        self._reading: RecoveryReading | None = reading_of(run)  # at the latest throttled `run` message
         self._emitted: tuple[float, int] | None = None  # the run's time and events at the latest frame
         self._outlook = outlook(run).state  # at the latest command
         self._warned_of: tuple[object, ...] | None = None
@@ -436,14 +436,14 @@ class Broadcast:
             self._publications(batch, now, at_once)
             self._log(batch)
         # The web UI takes the state of the recovery from the `run` message, so that must not lag behind the frames.
-        episode = _episode_of(self.run)
-        if episode != self._episode and now >= self._episode_due:
-            self._run_state_due, self._episode_due = now, now + EPISODE_S
+        if now >= self._reading_due and reading_of(self.run) != self._reading:
+            self._run_state_due, self._reading_due = now, now + EPISODE_S
         if at_once:
             self.meter.forget()  # the `run` message has its warning
         if at_once or now >= self._run_state_due:
-            self._episode = episode
-            self.send(self.run_state(), "run")
+            state = self.run_state()
+            self._reading = state.recovery.reading
+            self.send(state, "run")
             self._run_state_due = now + RUN_STATE_S
         self.meter.emit(self.viewers, now, at_once)
         self._inspections(now, at_once)
@@ -605,8 +605,3 @@ def _progress(run: Run, p: Publication) -> Progress:
     """Return the values of a publication whose change makes it necessary to send the publication again."""
     done = p.expected <= p.delivered.keys()
     return done, is_at_rest(run, p), copies_of(run, p), len(p.delivered), p.duplicates, p.messages
-
-
-def _episode_of(run: Run) -> tuple[float, float | None]:
-    """Return the times at which the run's latest episode began and ended."""
-    return run.recoveries.last.t, run.recoveries.last.end

@@ -15,6 +15,7 @@ from engine.documents._response_fields import if_set
 from engine.run._air.types import Air
 from engine.run._intervals.types import Intervals
 from engine.run._measure import outlook as outlooks
+from engine.run._measure.recovery_reading import RecoveryReading
 from engine.run._routes.types import NextHops, RingEntries
 from engine.run._warnings.direct_links import DirectLinks
 
@@ -529,6 +530,9 @@ class Recovery(Outgoing):
         "the scenario's events, or the generated command",
     )
     more: int = Field(default=0, description="the number of commands that have followed `cause`")
+    reading: RecoveryReading | None = Field(
+        default=None, description="what the story line and the timeline show; the server always sends it"
+    )
 
 
 class Outlook(Outgoing):

@@ -770,6 +770,8 @@ export interface Figures {
   awaited: number;
   /** whether the run may win against the runs at the same simulated time */
   standing: Standing;
+  /** the standing for each metric for which it differs from `standing`, if there are any */
+  metric_standings?: Record<string, Standing> | null;
   /** leaves out the latest publications while a subscriber in some run waits for them */
   settled: SettledDeliveries;
   /** the rows of the comparison's table, by the names that the metrics have in a sweep */
@@ -988,7 +990,7 @@ export interface HealingFigures {
   promised: boolean | null;
   /** seconds until all layers were correct, until the next fault, or until now */
   seconds: number;
-  /** the next fault has come, or all layers have been correct for a round */
+  /** the time to heal is final, or the next fault has ended the recovery */
   final: boolean;
   /** publications in this period that are still in flight or stored */
   pending: number;
@@ -2176,6 +2178,36 @@ export interface Recovery {
   cause: number | Record<string, unknown> | null;
   /** the number of commands that have followed `cause` */
   more: number;
+  /** what the story line and the timeline show; the server always sends it */
+  reading: RecoveryReading | null;
+}
+
+/** The state of the latest recovery, with the times of its episode in the report. */
+export interface RecoveryReading {
+  /** growing: the start-up lasts; healing: later errors last; relapse: chance has made layers wrong whose times were final; unjudged: no layer has a judge, or nodes move in a run without a fault */
+  phase: 'growing' | 'healing' | 'legitimate' | 'relapse' | 'unjudged';
+  /** what opened the episode */
+  kind: 'start' | 'fault' | 'subscription';
+  /** the first of the faults that overlap, as in `Recovery.cause`; null: power-on */
+  cause: number | Record<string, unknown> | null;
+  /** the number of commands that have followed `cause` */
+  more: number;
+  /** the time of `cause`, or 0 */
+  caused_s: number;
+  /** `caused_s`, or when a subscription began that was still spreading then */
+  unsettled_s: number;
+  /** `caused_s`, or when errors returned or a relapse began; null: none is known now */
+  wrong_since_s: number | null;
+  /** when the episode began, so the last of those faults */
+  counted_from_s: number;
+  /** when all layers had recovered, also during a relapse; null: not yet */
+  correct_since_s: number | null;
+  /** from `counted_from_s` until `correct_since_s` */
+  took_s: number | null;
+  /** whether `took_s` is final */
+  final: boolean;
+  /** how many of the lowest layers have final times */
+  final_layers: number;
 }
 
 /** Return to the branch and time at which the latest undo was requested. */
@@ -2853,6 +2885,8 @@ export interface SweepPoint {
   standings: Record<string, Standing>;
   /** they replace these `standings` for the metrics of recovery, if a rival connects too few nodes */
   recovery_standings?: Record<string, Standing>;
+  /** by metric and axis: the standing for that metric, wherever it differs from `standings` */
+  metric_standings?: Record<string, Record<string, Standing>>;
 }
 
 /** One run, and the document that replays it. */
@@ -3169,7 +3203,7 @@ export interface WarningDetail {
   form: 'network' | 'protocol' | 'radio' | 'traffic' | null;
   /** the setting to change in `form`; null: no single setting */
   field: string | null;
-  kind: 'removed-parameter' | 'after-the-end' | 'trace-times' | 'wildcards' | 'similar-channels' | 'positions' | 'ignored-data' | 'code' | 'protocol-check' | 'unused-role' | 'replaced-protocol' | 'small-table' | 'overflow' | 'neighbour-limit' | 'depth-limit' | 'reordering' | 'unreachable-nodes' | 'strict-threshold' | 'no-link-selection' | 'weak-routes' | 'early-publications' | 'client-out-of-range' | 'default-rate' | 'radio-range' | 'missing-links' | 'device-settings' | 'long-frames' | 'overload' | 'no-carrier-sense' | 'no-acks' | 'no-effect' | 'untraced' | 'duty-cycle' | 'sleep-overload' | 'briefly-on' | 'traffic-gap' | 'battery-current' | 'warm-up' | 'unknown-metric' | 'out-of-reach' | 'ignored-requests' | 'unfinished' | 'kept' | 'load-ended' | 'healing-not-final';
+  kind: 'removed-parameter' | 'after-the-end' | 'trace-times' | 'wildcards' | 'similar-channels' | 'positions' | 'ignored-data' | 'code' | 'protocol-check' | 'unused-role' | 'replaced-protocol' | 'small-table' | 'overflow' | 'neighbour-limit' | 'depth-limit' | 'reordering' | 'unreachable-nodes' | 'strict-threshold' | 'no-link-selection' | 'weak-routes' | 'early-publications' | 'client-out-of-range' | 'default-rate' | 'radio-range' | 'missing-links' | 'device-settings' | 'long-frames' | 'overload' | 'no-carrier-sense' | 'no-acks' | 'no-effect' | 'untraced' | 'duty-cycle' | 'sleep-overload' | 'briefly-on' | 'traffic-gap' | 'battery-current' | 'warm-up' | 'unknown-metric' | 'out-of-reach' | 'ignored-requests' | 'unfinished' | 'kept' | 'load-ended' | 'healing-not-final' | 'healing-overlaps' | 'harmless-fault' | 'relapse';
   /** what it concerns, such as the table that has overflowed; may be empty */
   subject: string;
   /** identifies the warning within its run, while the numbers in its text change */

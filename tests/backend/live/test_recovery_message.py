@@ -1,8 +1,16 @@
 """Tests that the socket's `recovery` is the report's latest episode, with the command that caused it."""
 
+import json
+from itertools import groupby
+from types import SimpleNamespace
+
+from backend.live import broadcast
+from backend.live.branches import Branch, Branches
 from backend.live.run_messages import recovery
+from backend.live.state_machine import Playback
+from backend.live.viewer import Viewer
 from engine.run.report import run_report
-from tests.engine.support import play, scenario, subscribe
+from tests.engine.support import document_of, play, scenario, subscribe
 
 LINE = {"kind": "line", "n": 3}
 
@@ -23,3 +31,38 @@ def test_the_socket_counts_from_the_last_fault_and_names_the_first_unhealed_faul
 def test_the_socket_spells_out_a_generated_cause():
     message = recovery(play(scenario(LINE, [], 11, workload={"subscribers": ["1"], "subscribe_s": 10})))
     assert (message.cause["do"], message.cause["node"]) == ("subscribe", "1")
+
+
+def statuses_and_readings(monkeypatch, frame_s):
+    """Stream a run with a relapse in frames of this wall time, and return the sent readings and those of all frames."""
+    monkeypatch.setattr(broadcast, "RUN_STATE_S", 1e9)
+    events, radio = [{"t": 21, "do": "fail-node", "node": "2"}], {"kind": "ideal", "loss": 0.3}
+    run = play(document_of("flooding", {"kind": "ring", "n": 4}, events, 40, radio=radio), 21)
+    playback = Playback(0.0, run.now, end_s=100, pause_s=100, speed=1, goal=None, play=False)
+    stream = broadcast.Broadcast(run, playback, Branches(Branch(run.scenario, run.now, 1)), 1, None)
+    viewer, sent, readings = Viewer(SimpleNamespace(), "owner", 1.0), [], []
+    viewer.send = lambda text, key=None: key == "run" and sent.append(json.loads(text)["recovery"]["reading"])
+    viewer.send_frame = viewer.send_log = lambda *_, **__: None
+    stream.viewers.append(viewer)
+    for frame in range(1, 38):
+        run.advance(21 + frame / 2)
+        stream.emit(frame * frame_s)
+        readings.append(recovery(run).reading)
+    return sent, [reading for reading, _ in groupby(readings)]
+
+
+def test_each_change_of_the_reading_sends_one_status(monkeypatch):
+    sent, readings = statuses_and_readings(monkeypatch, frame_s=1.0)
+    assert sent == readings
+    assert [(reading["phase"], reading["final"]) for reading in sent] == [
+        ("healing", False),
+        ("legitimate", False),
+        ("legitimate", True),
+        ("relapse", True),
+        ("legitimate", True),
+    ]
+
+
+def test_a_reading_that_changes_quickly_is_throttled(monkeypatch):
+    sent, readings = statuses_and_readings(monkeypatch, frame_s=broadcast.EPISODE_S / 100)
+    assert len(sent) == 2 < len(readings)
