@@ -43,7 +43,7 @@ interface Ringcast {
   } | null
   readonly recovery: { t: number; seconds: (number | null)[]; rounds: (number | null)[] } | null
   readonly selected: string | null
-  readonly phase: 'growing' | 'healing' | 'legitimate' | 'unjudged' | null
+  readonly phase: 'growing' | 'healing' | 'legitimate' | 'relapse' | 'unjudged' | null
   readonly layers: { name: string; wrong: number; since: number | null }[]
   readonly publications: {
     id: string

@@ -5,7 +5,7 @@ import { test } from './fixtures.ts'
 import { clickNode, cutLink, expect, live, openSession, switchOff, watcherOf } from './page.ts'
 import { runCommand } from './palette.ts'
 import { backToNow, missedMarks, sentence, status, story, undo, whyLink } from './story.ts'
-import { stepTo } from './time.ts'
+import { layersButton, openTimeline, slider, stepTo } from './time.ts'
 import { expectUncovered } from './uncovered.ts'
 
 const { scenario } = JSON.parse(
@@ -86,7 +86,7 @@ test('the story line reports a cut link, the missed publication and the healing 
   })
 
   await test.step('the healing is told, and undo takes the whole story back', async () => {
-    await stepTo(page, 58)
+    await stepTo(page, 59)
     await expect(sentence(page)).toHaveText(/^The network healed 2\d\.\d s after you cut e–c\.$/)
     await expect(status(page)).toContainText('The tree now uses c–d.')
     await undo(page)
@@ -94,6 +94,41 @@ test('the story line reports a cut link, the missed publication and the healing 
     await expect(page.getByTestId('story-aloud')).not.toContainText(/cut|missed/)
     await expect(missedMarks(page)).toHaveCount(0)
   })
+})
+
+const LOSSY = {
+  version: 1,
+  topology: { kind: 'ring', n: 4 },
+  protocol: { name: 'flooding' },
+  radio: { kind: 'ideal', loss: 0.3 },
+  events: [{ t: 21, do: 'fail-node', node: '2' }],
+  duration_s: 100,
+}
+
+test('a healing time becomes final and outlasts a relapse, also after rewinding @slow', async ({ page }) => {
+  const healed = 'The network healed 3.0 s after node 2 failed'
+  const lane = page.getByTestId('stabilised')
+  await openSession(page, LOSSY)
+  await stepTo(page, 25)
+  await openTimeline(page)
+  await expect(sentence(page)).toHaveText(`${healed} (not final yet).`)
+  await expect(lane).toHaveText('3.0 s, not final')
+  await stepTo(page, 29)
+  await expect(sentence(page)).toHaveText(`${healed}.`)
+  await stepTo(page, 33)
+  await expect(status(page)).toContainText('Relapse since 0:32.')
+  await expect(status(page)).toBeVisible()
+  await expect(layersButton(page)).toContainText('1 layer relapsed')
+  await expect(sentence(page)).toHaveText(`${healed}.`)
+  await stepTo(page, 37)
+  await expect(story(page)).toHaveAttribute('data-phase', 'legitimate')
+  await expect(lane).toHaveText('3.0 s, 3 rounds')
+
+  const x = await page.evaluate(() => window.ringcast.timeX(33.7))
+  const { y, height } = (await slider(page).boundingBox())!
+  await page.mouse.click(x!, y + height / 2)
+  await expect(sentence(page)).toContainText('in the past')
+  await expect(status(page)).toContainText('Relapse since 0:32.')
 })
 
 test('after an undo and a reload, the story line still knows who gave each command @slow', async ({

@@ -46,7 +46,7 @@ test('stopping all mobile nodes lets the protocol become legitimate, and they ca
   await play(page)
   await until(page, () => window.ringcast.phase === 'legitimate', 60_000)
   await expect(sentence(page)).toHaveText(
-    /^All nodes were up to date .* after you stopped all mobile nodes\.$/,
+    /^All nodes were up to date .* after you stopped all mobile nodes( \(not final yet\))?\.$/,
   )
   await speed(page, 1)
   const where = (await node(page, '3')).screen

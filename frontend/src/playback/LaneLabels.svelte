@@ -2,7 +2,6 @@
 <script lang="ts">
   import type { Lane as Place, TimelineGeometry } from '../canvas/timeline/geometry'
   import { WINDOW_S, windowText, type DeliveryCounts } from '../run/measures/deliveryRatio'
-  import { countedFrom } from '../run/measures/stopwatch'
   import { run } from '../run/run.svelte'
   import { session, type Lane } from '../run/session.svelte'
   import { runLabels } from './runLabels'
@@ -28,26 +27,26 @@
   /** Returns the words that follow the delivery ratio, such as " so far". */
   const qualifier = ({ onItsWay, kept }: DeliveryCounts): string =>
     kept ? `, ${count(kept)} kept` : someOutOfReach ? ' in reach' : onItsWay ? ' so far' : ' arrived'
-  const stopwatch = $derived(run.summary?.stopwatch)
-  // While a network starts, commands are no faults to recover from. After a relapse, the times include a correct period.
-  const recovery = $derived(
-    stopwatch?.start && !stopwatch.relapse && !session.lanes ? run.state?.recovery : null,
-  )
+  // While a network starts, commands are no faults to recover from.
+  const recovery = $derived.by(() => {
+    const latest = session.lanes ? null : run.state?.recovery
+    const reading = latest?.reading
+    return reading && reading.kind !== 'start' && reading.phase !== 'unjudged' ? latest : null
+  })
 
-  /** How long a layer took to recover, if that counts from the stopwatch's start; otherwise since when it is correct. */
+  /** Says how long a layer took to recover, or since when it has been correct if it had no errors to correct. */
   function took(layer: number, since: number): string {
     const [seconds, rounds] = [recovery?.seconds[layer], recovery?.rounds[layer]]
-    const from = stopwatch && countedFrom(stopwatch)
-    if (!seconds || typeof rounds !== 'number' || from !== recovery?.t) return `since ${secondsText(since)}`
-    return `${durationText(seconds)}, ${plural(rounds, 'round')}`
+    if (!seconds || typeof rounds !== 'number') return `since ${secondsText(since)}`
+    const isFinal = layer < (recovery?.reading?.final_layers ?? 0)
+    return `${durationText(seconds)}${isFinal ? `, ${plural(rounds, 'round')}` : ', not final'}`
   }
 
   /** Returns the tooltip that says since when a layer has been correct, and how long it took to recover. */
   function wellSince(layer: number, since: number): string {
     const seconds = recovery?.seconds[layer]
     if (!recovery || !seconds) return `All correct since ${clock(since, 1)}`
-    const cause = recovery.t > 0 ? `the change at ${clock(recovery.t, 1)}` : 'the start'
-    return `All correct ${durationText(seconds)} and ${plural(recovery.rounds[layer] ?? 0, 'round')} after ${cause}; since ${clock(since, 1)}. A round is one turn for every node.`
+    return `Recovered ${durationText(seconds)} and ${plural(recovery.rounds[layer] ?? 0, 'round')} after the change at ${clock(recovery.t, 1)}; all correct since ${clock(since, 1)}. A round is one turn for every node.`
   }
 
   /** Returns the CSS that aligns a label with its lane. */

@@ -21,6 +21,7 @@ const HOPEFUL = new Set(['Starting', 'Healing', 'Updating'])
 function wordOfLayers({ compares, run, topic }: LayerFacts): string {
   if (compares || run.hunting) return 'wrong'
   const word = wordWhileWrong(run, topic)
+  if (word === 'Relapse') return 'relapsed'
   return HOPEFUL.has(word) ? word.toLowerCase() : 'wrong'
 }
 

@@ -216,7 +216,7 @@ export function watchSubject(isAwaited: () => boolean): Watched {
       hasWorkload: Boolean(run.scenario?.workload),
       latest: run.publications.at(-1),
       isWrong: summary.wrong > 0,
-      healedAt: summary.stopwatch.stop,
+      healedAt: summary.stopwatch.correct_since_s,
     })
   })
   /** Returns the publisher that the preview of a failure has shown, or -1 if there is none or it has failed. */

@@ -134,7 +134,7 @@ const view = {
   get delivery() {
     return typeof run.delivery === 'object' ? { ...run.delivery } : null
   },
-  /** Since the latest fault, by layer: seconds and rounds until it was legitimate. */
+  /** The latest episode: by layer the seconds and rounds until it was legitimate, and the server's `reading`. */
   get recovery() {
     return run.state && { ...run.state.recovery }
   },

@@ -34,7 +34,7 @@
   let started = { session: '', t: 0 }
   const startedAt = $derived.by(() => {
     const watch = shown.summary?.stopwatch
-    if (watch && !watch.start) started = { session: shown.session, t: watch.stop ?? 0 }
+    if (watch?.kind === 'start') started = { session: shown.session, t: watch.correct_since_s ?? 0 }
     return started.session === shown.session ? started.t : 0
   })
   /** A previewed flood marks its own misses. The preview after a fault comes unasked, so it removes no button. */

@@ -17,8 +17,8 @@
       run.live &&
       run.summary !== null &&
       run.summary.subscribers === 0 &&
-      // The healing after a fault matters more.
-      run.summary.stopwatch.phase !== 'healing' &&
+      // A healing or a relapse matters more.
+      !['healing', 'relapse'].includes(run.summary.stopwatch.phase) &&
       !hasSubscriptions(run.events, run.publications) &&
       dismissed !== run.session,
   )

@@ -13,7 +13,7 @@
 import { WINDOW_S, windowText } from '../run/measures/deliveryRatio'
 import { isWrong } from '../run/measures/headline'
 import { outcomeOf } from '../run/measures/outcome'
-import { countedFrom } from '../run/measures/stopwatch'
+import { caveatOf } from '../run/measures/stopwatch'
 import type { Summary } from '../run/measures/summary'
 import { elapsedTime, momentText, plural } from '../util/format'
 import type { Publication } from '../wire/messages.gen'
@@ -28,8 +28,6 @@ import { say, sentence, type Words } from './words'
 const READ_S = 20
 /** A publication that is so much older than a deed may have been in flight then, virtual s. */
 const IN_FLIGHT_S = 30
-/** On a radio that loses messages, a state that has been correct for less than this may be a pause in the healing. */
-const CALM_S = 10
 /** A deed that is no fault is told beside a miss only for this long, virtual s. */
 const FRESH_S = 10
 /** A shorter time would be shown as 0.0 s. */
@@ -41,7 +39,8 @@ const scaled = ({ facts }: Scene, s: number): number => s * (facts.timeScale ?? 
 export const seconds = (s: number): string => Object.values(elapsedTime(s)).join(' ')
 
 /** When the start-up ended, if nothing has gone wrong since; otherwise 0. */
-export const startedAt = ({ stopwatch }: Summary): number => (stopwatch.start ? 0 : (stopwatch.stop ?? 0))
+export const startedAt = ({ stopwatch }: Summary): number =>
+  stopwatch.kind === 'start' ? (stopwatch.correct_since_s ?? 0) : 0
 
 /** Returns the time up to which deeds count. The viewer's command may arrive before the frame that shows its time. */
 const nowOf = ({ facts, playback, deeds }: Scene): number =>
@@ -56,7 +55,7 @@ export function latestDeed(scene: Scene): Deed | undefined {
   if (scene.facts.hunting) return undefined
   const now = nowOf(scene)
   const isSetUp = ({ own, t, events }: Deed): boolean =>
-    !own && (t <= 0 || (events[0].do.endsWith('subscribe') && !scene.facts.summary.stopwatch.start))
+    !own && (t <= 0 || (events[0].do.endsWith('subscribe') && scene.facts.summary.stopwatch.kind === 'start'))
   return scene.deeds.findLast((deed) => deed.t <= now && !isSetUp(deed) && (deed.own || !deed.inVain))
 }
 
@@ -123,9 +122,9 @@ function ofPublication(scene: Scene, p: Publication): Told {
  * is among them.
  */
 function suspects(scene: Scene, p: Publication): Deed[] {
-  const { cause, start, stop, spreadingSince } = scene.facts.summary.stopwatch
+  const { cause, unsettled_s, wrong_since_s, correct_since_s: stop } = scene.facts.summary.stopwatch
   const isUnhealed = cause !== null && p.t <= (stop ?? Infinity)
-  const deeds = deedsBetween(scene, isUnhealed ? (spreadingSince ?? cause.t) : (stop ?? start), p.t).filter(
+  const deeds = deedsBetween(scene, isUnhealed ? unsettled_s : (stop ?? wrong_since_s ?? 0), p.t).filter(
     (deed) => isUnhealed || (deed.t > 0 && p.t - endOf(deed) < scaled(scene, WINDOW_S)),
   )
   const matters = ({ effect, t }: Deed): boolean =>
@@ -156,20 +155,19 @@ function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
 
 /**
  * Returns when the layers became correct after the latest deed, and the sentence about that, or null. The stopwatch also
- * counts what the engine does by itself, such as the end of a burst or the arrival of mobile nodes. The sentence names
- * only deeds.
+ * counts what the engine does by itself, such as the end of a burst. The sentence names only deeds.
  */
 function healing(scene: Scene, latest: Deed | undefined): { at: number; told: Told } | null {
-  const { summary, outlook, hunting, measuring } = scene.facts
-  const { cause, stop, relapse, spreadingSince } = summary.stopwatch
-  if (!cause || stop === null || stop < (latest?.t ?? 0) || isWrong(scene.facts)) return null
+  const { summary, hunting, measuring } = scene.facts
+  const { cause, unsettled_s, counted_from_s: from, correct_since_s: stop, took_s, final } = summary.stopwatch
+  if (!cause || stop === null || took_s === null || stop < (latest?.t ?? 0)) return null
+  // A frame shows new errors before the reading does. They may lengthen a time that is not final.
+  if (!final && summary.wrong > 0 && summary.stopwatch.phase === 'legitimate') return null
   if (hunting || measuring || lastingDeed(scene)) return null
-  if (outlook?.state === 'lossy' && summary.t - stop < scaled(scene, CALM_S)) return null
-  const deeds = deedsBetween(scene, spreadingSince ?? cause.t, stop)
+  const deeds = deedsBetween(scene, unsettled_s, stop)
   const [first, last] = [deeds[0], deeds.at(-1)]
   // A deed that makes the state correct at once, such as the repair of a cut, has left nothing to heal.
-  const from = countedFrom(summary.stopwatch)
-  if (!first || !last || stop - from < INSTANT_S) return null
+  if (!first || !last || took_s < INSTANT_S) return null
   const nodes = scene.failed ? 'all working nodes' : 'all nodes'
   const outcome = summary.judgedUpTo
     ? 'the checked layers were correct'
@@ -178,14 +176,7 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
       : summary.parts.length > 1
         ? `${nodes} were correct again`
         : 'the network healed'
-  // The report's time would include the correct period between the deeds and these errors.
-  if (relapse && !deedsBetween(scene, relapse, relapse).length) {
-    const words = sentence(
-      `errors appeared at ${momentText(relapse)}, and ${outcome} ${seconds(stop - relapse)} later`,
-    )
-    return { at: stop, told: { words, key: `healed ${relapse}`, helped: last !== first } }
-  }
-  const [all, took] = [clausesOf(deeds, scene.name), seconds(stop - from)]
+  const [all, took] = [clausesOf(deeds, scene.name), seconds(took_s)]
   const you = deeds.every(({ own }) => own) ? 'you made ' : ''
   // The time is that of the report. It need not count from the last deed, which may be a subscription or a long storm.
   const since = `${outcome} ${took} after the change at ${momentText(from)}`
@@ -199,7 +190,8 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
         : first.from === last.from
           ? say`${outcome} ${took} after ${all}`
           : say`${all}, and ${outcome} ${took} after the last change`
-  return { at: stop, told: { words: sentence(clause), key: `healed ${cause.t}`, helped: last !== first } }
+  const words = sentence(say`${clause}${caveatOf(summary.stopwatch)}`)
+  return { at: stop, told: { words, key: `healed ${cause.t}`, helped: last !== first } }
 }
 
 /** Returns the sentence about publications that were missed after the time `since`, or null if there is no recent miss. */

@@ -5,7 +5,6 @@ import { factsOf, topicOf, type Facts } from '../run/measures/headline'
 import { divideLayers } from '../run/measures/healing'
 import { readingOf } from '../run/measures/stopwatch'
 import { summarise } from '../run/measures/summary'
-import { movesUntil } from '../run/mobility'
 import { columnOf, createCurves, createFlights, createState, FLAG } from '../run/model'
 import type { Scenario } from '../run/scenario'
 import { worldOf } from '../run/worldFixture'
@@ -65,13 +64,7 @@ export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity)
   Object.assign(state.healing, divideLayers(layers, protocol))
   const names = { name: (id: string) => id, indexOf: () => -1 }
   const events = scenario.events ?? []
-  const watch = readingOf(moment.state.recovery, {
-    t,
-    events,
-    names,
-    movesUntil: movesUntil(scenario),
-    measuredAt: moment.state.measured_at,
-  })
+  const watch = readingOf(moment.state.recovery?.reading, events, names)
   const model = { world: worldOf(ids, []), state, curves, flights: createFlights(1), columns: [], frame: 0 }
   const summary = summarise(model, protocol, [], watch)
   const shownRatio = new DeliveryRatio()
@@ -98,7 +91,7 @@ export const statusText = ({ status }: Story): string =>
 const VERB =
   /\b(is|are|was|were|has|have|had|do|does|cut|set|let|hid|held|made|left|came|began|lies|lasts|loses|takes|uses|show|starts|differ|agree|fails|will|Switch|\w{2,}ed)\b/
 const LEAD =
-  /^((Starting|Healing|Updating|Damaged|Disturbed|Wrong)( for (?!0\.0)[\d.]+ (s|min|h))?|Still wrong( after (?!0\.0)[\d.]+ (s|min|h))?|(Healing|Updating|Damaged|Disturbed|Wrong|Still wrong) since \d+(:\d\d)+)\.$/
+  /^((Starting|Healing|Updating|Damaged|Disturbed|Wrong)( for (?!0\.0)[\d.]+ (s|min|h))?|Still wrong( after (?!0\.0)[\d.]+ (s|min|h))?|(Healing|Updating|Damaged|Disturbed|Wrong|Still wrong|Relapse) since \d+(:\d\d)+)\.$/
 const FAULTS: Record<string, RegExp> = {
   'has a gap or a placeholder': /undefined|null|NaN|Infinity|false|\[|\]|[{}]|“”| {2}|\s[.,]|\.\.|some nodes/,
   'has a duration of zero': /\b0\.0 s/,

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { quietFacts } from '../run/measures/headlineFixture'
 import { causeOf } from '../run/measures/history'
-import { readingOf } from '../run/measures/stopwatch'
+import { readingAfter } from '../run/measures/readingFixture'
 import type { ScenarioEvent } from '../run/scenario'
 import type { Publication } from '../wire/messages.gen'
 import { deedsOf } from './deeds'
@@ -72,17 +72,14 @@ function sceneAfter(
   const changes = events.filter((one) => one.do !== 'publish')
   const faults = changes.filter((one) => !one.do.endsWith('subscribe'))
   const [cause, from] = [faults[0] ?? changes[0], (faults.at(-1) ?? changes[0])?.t ?? 0]
-  const took = !cause ? 10 : heals <= shown ? last + heals - from : null
-  const episode = { t: from, caused_by: {}, seconds: [took], rounds: [], relapsed_s: null }
-  const causes = cause
-    ? {
-        cause: events.indexOf(cause),
+  const stopwatch = cause
+    ? readingAfter(causeOf(cause, NAMES), heals <= shown ? last + heals : null, {
         more: changes.length - 1 - changes.indexOf(cause),
-        unsettled_s: changes[0]?.t ?? null,
-      }
-    : { cause: null, more: 0, unsettled_s: null }
-  const stopwatch = readingOf({ ...episode, ...causes }, { t, events, names: NAMES })
-  const wrong = stopwatch.stop === null ? 2 : 0
+        unsettled_s: changes[0]?.t ?? 0,
+        counted_from_s: from,
+      })
+    : readingAfter(null, 10)
+  const wrong = stopwatch.correct_since_s === null ? 2 : 0
   const counts = {
     alive: 6,
     joined: 6,
@@ -188,7 +185,10 @@ it('the story names three actions of one pause in one sentence, and only counts 
 it('does not name an old subscription beside a miss on a radio that loses messages', () => {
   const scene = sceneAfter([PUBLISH], { apart: 0, heals: 0, shown: 16, arrives: false })
   for (const cause of [null, causeOf(SET_UP, NAMES)]) {
-    scene.facts.summary.stopwatch = { phase: 'healing', cause, more: 0, start: cause?.t ?? 45, stop: null }
+    scene.facts.summary.stopwatch = readingAfter(cause, null, {
+      phase: 'healing',
+      wrong_since_s: cause?.t ?? 45,
+    })
     expect(mainText(tell(scene))).toBe('Node a missed your publication from node d.')
   }
 })
@@ -214,16 +214,10 @@ it('the story says "other subscriber" if the publisher subscribed when it publis
 it('dates errors that follow a correct period from their appearance', () => {
   const scene = sceneAfter(ACTIONS.slice(0, 1), { apart: 0, heals: Infinity, shown: 40 })
   expect(tell(scene).status.lead).toMatch(/ 40\.0 s\.$/)
-  scene.facts.summary.stopwatch.relapse = 65
+  scene.facts.summary.stopwatch.wrong_since_s = 65
   expect(tell(scene).status.lead).toMatch(/^\w+ since 1:05\.$/)
   scene.facts.outlook = { state: 'overdue', reason: '', damage: [] }
   expect(tell(scene).status.lead).toBe('Wrong since 1:05.')
-  scene.facts.summary.stopwatch = { phase: 'healing', cause: null, more: 0, start: 65, stop: null }
-  expect(tell(scene).status.lead).toBe('Wrong for 25.0 s.')
-})
-
-it('does not count a correct period as time to heal', () => {
-  const scene = sceneAfter(ACTIONS.slice(0, 1), { apart: 0, heals: 603, shown: 604 })
-  scene.facts.summary.stopwatch.relapse = FIRST_S + 600
-  expect(mainText(tell(scene))).toBe('Errors appeared at 10:50, and the network healed 3.0 s later.')
+  scene.facts.summary.stopwatch = readingAfter(null, null, { phase: 'healing', wrong_since_s: 65 })
+  expect(tell(scene).status.lead).toBe('Wrong since 1:05.')
 })

@@ -1,6 +1,7 @@
 /** Words the second line of the story: the state of the layers, and whether the protocol promises to correct them. */
 import { windowText } from '../run/measures/deliveryRatio'
 import { isWrong, wordWhileWrong } from '../run/measures/headline'
+import { returnedAt } from '../run/measures/stopwatch'
 import type { Part, Summary } from '../run/measures/summary'
 import { andList, count, momentText, placeCalled, plural } from '../util/format'
 import { missedBy } from '../run/measures/misses'
@@ -41,7 +42,8 @@ function whoIsWrong(scene: Scene): string {
   }
   // Only after a change of links were the wrong values right before.
   const k = scene.unaware.length
-  if (k && !isStarting && builds(scene, 'neighbourhood') && outlook?.damage.join() === 'links') {
+  const isAfterChange = !isStarting && s.stopwatch.phase !== 'relapse'
+  if (k && isAfterChange && builds(scene, 'neighbourhood') && outlook?.damage.join() === 'links') {
     const names = andList(scene.unaware.map(scene.name))
     const who = k > MOST_NAMED ? plural(k, 'node') : `${k > 1 ? 'Nodes' : 'Node'} ${names}`
     const isCut = !s.stopwatch.more && latestDeed(scene)?.events[0].do === 'fail-link'
@@ -69,11 +71,13 @@ function whoIsWrong(scene: Scene): string {
 function leadWhileWrong(scene: Scene): string {
   const { t, stopwatch } = scene.facts.summary
   const word = wordWhileWrong(scene.facts, scene.topic)
-  if (stopwatch.relapse) return `${word} since ${momentText(stopwatch.relapse)}.`
+  const since = stopwatch.wrong_since_s
+  // A frame shows new errors before the reading says when they began.
+  if (since === null) return `${word}.`
   // Below a later deed, a duration would be read as the time since that deed.
-  if (stopwatch.start > 0 && (latestDeed(scene)?.from ?? 0) - stopwatch.start >= INSTANT_S)
-    return `${word} since ${momentText(stopwatch.start)}.`
-  const age = t - stopwatch.start
+  const isBeforeDeed = since > 0 && (latestDeed(scene)?.from ?? 0) - since >= INSTANT_S
+  if (isBeforeDeed || returnedAt(stopwatch) !== null) return `${word} since ${momentText(since)}.`
+  const age = t - since
   return age < INSTANT_S ? `${word}.` : `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${seconds(age)}.`
 }
 

@@ -5,6 +5,7 @@ import { withOwnLabels } from '../playback/eventMarks'
 import { COMMANDS, marks } from '../run/commands'
 import type { Facts } from '../run/measures/headline'
 import { quietFacts } from '../run/measures/headlineFixture'
+import { readingAfter } from '../run/measures/readingFixture'
 import type { Reading } from '../run/measures/stopwatch'
 import type { Summary } from '../run/measures/summary'
 import type { CommandName, ScenarioEvent } from '../run/scenario'
@@ -17,13 +18,14 @@ import { plainText, sentence } from './words'
 
 const CUT: ScenarioEvent = { do: 'fail-link', t: 31.5, link: ['e', 'c'] }
 const cause = { t: 31.5, subject: 'e – c', past: 'failed', effect: 'fault' } as const
-const STARTED: Reading = { phase: 'legitimate', cause: null, more: 0, start: 0, stop: 23 }
-const HEALING: Reading = { phase: 'healing', cause, more: 0, start: 31.5, stop: null }
-const HEALED: Reading = { ...HEALING, phase: 'legitimate', stop: 53.9 }
+const STARTED = readingAfter(null, 23)
+const HEALING = readingAfter(cause, null)
+const HEALED = readingAfter(cause, 53.9)
+const RELAPSED: Reading = { ...HEALED, phase: 'relapse', wrong_since_s: 65 }
 const PROMISED: Outlook = { state: 'promised', reason: '', damage: ['links'] }
 
 function factsAt(t: number, stopwatch: Reading, more: Partial<Facts> = {}, of: Partial<Summary> = {}): Facts {
-  const wrong = stopwatch.stop === null ? 2 : 0
+  const wrong = stopwatch.phase !== 'legitimate' ? 2 : 0
   const counts = { alive: 6, joined: 6, subscribers: 2, clients: 0, links: 6, learning: 0 }
   const parts = [{ size: 6, wrong, since: null }]
   const summary = {
@@ -227,7 +229,7 @@ it('the story reports a healing until a much later publication replaces it', () 
 
 it('the story reports the publication after a scripted subscription, even if the run then pauses', () => {
   const deeds = deedsOf([{ do: 'subscribe', t: 22, node: 'a', channel: 'news' }], 1)
-  const spread: Reading = { ...HEALED, cause: { ...cause, t: 22, effect: 'change' }, start: 22, stop: 23.9 }
+  const spread = readingAfter({ ...cause, t: 22, effect: 'change' }, 23.9)
   const at = (publications: Publication[]): string =>
     said(sceneWith(factsAt(25, spread), { deeds, publications }))
   expect(at([])).toBe('All nodes were up to date 1.9 s after node a subscribed to “news”.')
@@ -236,13 +238,7 @@ it('the story reports the publication after a scripted subscription, even if the
 
 it('the story names the scenario’s similar commands together with their healing', () => {
   const events = ['a', 'b'].map((node, k) => ({ do: 'subscribe', t: 22 + k, node, channel: 'news' }) as const)
-  const watch: Reading = {
-    ...HEALED,
-    cause: { ...cause, t: 22, effect: 'change' },
-    more: 1,
-    start: 22,
-    stop: 24.6,
-  }
+  const watch = readingAfter({ ...cause, t: 22, effect: 'change' }, 24.6, { more: 1 })
   const after = (all: ScenarioEvent[]): string =>
     said(sceneWith(factsAt(25, watch), { deeds: deedsOf(all, 2) }))
   expect(after(events)).toBe(
@@ -288,27 +284,35 @@ describe('the sentence about a healing', () => {
       'The network healed 22.4 s after the link e–c failed and node a failed.',
     ))
 
-  it('keeps the caveat after a relapse, and blames a burst for a relapse during the burst', () => {
-    const relapsed = (event: ScenarioEvent) =>
-      tell(sceneWith(factsAt(55, { ...HEALED, relapse: 50 }, { outlook }), { deeds: deedsOf([event], 0) }))
-    expect(mainText(relapsed(CUT))).toBe('Errors appeared at 0:50, and the network healed 3.9 s later.')
-    expect(relapsed(CUT).status.text).toContain('It has healed, although')
-    expect(mainText(relapsed({ do: 'loss-burst', t: 31.5, loss: 0.3, duration_s: 20 }))).toContain('a burst')
+  it('stays during a relapse, which the second line names without blaming the cut', () => {
+    const story = tell(sceneWith(factsAt(70, RELAPSED), { deeds: deedsOf([CUT], 0), unaware: ['e'] }))
+    expect(mainText(story)).toBe('The network healed 22.4 s after you cut e–c.')
+    expect(statusText(story)).toBe('Relapse since 1:05. 2 nodes have a wrong view of the network.')
+  })
+
+  it('marks a time that is not final, and withdraws it as soon as a frame shows errors', () => {
+    const at = (final: boolean, wrong: number): string =>
+      mainText(
+        tell(sceneWith(factsAt(55, { ...HEALED, final }, {}, { wrong }), { deeds: deedsOf([CUT], 0) })),
+      )
+    expect(at(false, 0)).toBe('The network healed 22.4 s after you cut e–c (not final yet).')
+    expect(at(false, 2)).toBe('You cut e–c.')
+    expect(at(true, 2)).toBe('The network healed 22.4 s after you cut e–c.')
   })
 
   it('counts a burst as one fault, and the time to heal from its end', () => {
     const deeds = deedsOf([{ do: 'loss-burst', t: 31.5, loss: 1, duration_s: 10 }], 0)
-    expect(mainText(tell(sceneWith(factsAt(55, { ...HEALED, restart: 41.5 }), { deeds })))).toBe(
-      'You started a burst of 100 % loss, and the network healed 12.4 s after the change at 0:41.',
-    )
+    expect(
+      mainText(tell(sceneWith(factsAt(55, readingAfter(cause, 53.9, { counted_from_s: 41.5 })), { deeds }))),
+    ).toBe('You started a burst of 100 % loss, and the network healed 12.4 s after the change at 0:41.')
   })
 
-  it('gives way to the last command and the kept publications when mobile nodes have arrived', () => {
-    const arrived: Reading = { ...HEALED, cause: { ...cause, t: 34, effect: 'change' }, start: 34, stop: 34 }
+  it('gives way to the last command and the kept publications if there was nothing to heal', () => {
+    const harmless = readingAfter({ ...cause, t: 23 }, 23)
     const parts = [3, 2].map((size) => ({ size, wrong: 0, since: null }))
     const waiting = { expected: [], out_of_reach: ['s'], kept: ['s'], final: false }
     const story = tell(
-      sceneWith(factsAt(38, arrived, {}, { parts }), {
+      sceneWith(factsAt(38, harmless, {}, { parts }), {
         deeds: deedsOf([{ do: 'fail-node', t: 23, node: 'b3' }], 0),
         publications: [1, 2].map((k) => published(k, 31 + 3 * k, 'p', [], waiting)),
       }),
@@ -354,7 +358,7 @@ it.each([
   [1, 3, '1 of 3 deliveries of the last minute has arrived.'],
 ])('the second line words that %d of %d deliveries have arrived', (reached, expected, text) => {
   const delivery = { publications: 1, expected, reached, onItsWay: 0, kept: 0 }
-  const facts = factsAt(60, { ...STARTED, phase: 'unjudged', stop: null }, { delivery })
+  const facts = factsAt(60, readingAfter(null, null, { phase: 'unjudged' }), { delivery })
   expect(tell(sceneWith(facts)).status.text).toContain(text)
 })
 
@@ -496,7 +500,9 @@ it('the story is grammatical in every state of a run', () => {
     STARTED,
     HEALING,
     HEALED,
-    ...(['growing', 'unjudged'] as const).map((phase) => ({ ...STARTED, phase, stop: null })),
+    { ...HEALED, final: false },
+    RELAPSED,
+    ...(['growing', 'unjudged'] as const).map((phase) => readingAfter(null, null, { phase })),
   ]
   const troubles: Partial<Facts>[] = [
     {},

@@ -3,6 +3,7 @@
  */
 import type { Comparing } from '../compare/firstDifference.svelte'
 import { isWrong } from '../run/measures/headline'
+import { caveatOf } from '../run/measures/stopwatch'
 import { called, count, momentText } from '../util/format'
 import { clauseOf } from './deeds'
 import { INSTANT_S, lastPublished, latestDeed, plotOf, seconds } from './plot'
@@ -15,7 +16,7 @@ const noted = (glyph: Status['glyph'], text: string): Status => ({ glyph, lead: 
 /** Returns the main sentence while no command or publication has happened. */
 function beginning({ facts, topic, playback, protocol }: Scene): Told {
   const { summary, byQuality, moving, ended } = facts
-  const { phase, stop, start } = summary.stopwatch
+  const { phase, kind, wrong_since_s, took_s } = summary.stopwatch
   if (ended) return told('ended', 'the run has ended')
   if (!playback.playing && summary.t === 0) return told('paused', 'the run is paused at its start')
   if (topic === 'measuring')
@@ -28,12 +29,15 @@ function beginning({ facts, topic, playback, protocol }: Scene): Told {
       phase,
       playback.playing ? 'the network is starting up' : 'the run is paused during the start-up',
     )
-  if (isWrong(facts)) return told('errors', `errors appeared at ${momentText(start)}`)
+  if (isWrong(facts)) return told('errors', `errors appeared at ${momentText(wrong_since_s ?? summary.t)}`)
   if (moving && phase === 'unjudged')
     return told('moving', 'nodes are moving, and nothing has been published yet')
   if (protocol.services.includes('publish')) return told('ready', 'nothing has been published yet')
-  if (stop !== null && stop >= INSTANT_S && !start)
-    return told('ready', `the network finished its start-up after ${seconds(stop)}`)
+  if (kind === 'start' && took_s !== null && took_s >= INSTANT_S)
+    return told(
+      'ready',
+      `the network finished its start-up after ${seconds(took_s)}${caveatOf(summary.stopwatch)}`,
+    )
   return told('ready', playback.playing ? 'the network is running' : 'the run is paused')
 }
 

@@ -42,13 +42,13 @@ function followTree(): () => string[][] {
   let added = $state.raw<string[][]>([])
   let before: { of: string; start: number; parent: Int32Array } | null = null
   const moment = $derived(`${run.session} ${run.state?.jumps}`)
-  const stop = $derived(run.summary?.wrong ? null : (run.summary?.stopwatch.stop ?? null))
+  const stop = $derived(run.summary?.wrong ? null : (run.summary?.stopwatch.correct_since_s ?? null))
   $effect.pre(() => {
     if (stop === null) return
     const of = moment
     untrack(() => {
       const [{ parent }, { ids, from, to }] = [run.model.state, run.world]
-      const start = run.summary?.stopwatch.start ?? 0
+      const start = run.summary?.stopwatch.caused_s ?? 0
       const known = before?.of === of ? before : null
       const old = known?.start === start ? null : known?.parent
       if (old)

@@ -7,18 +7,14 @@ import { factsOf, type Facts } from './headline'
 import { headlineOf, headlineText } from './headlineWords'
 import { quietFacts } from './headlineFixture'
 import type { Cause } from './history'
+import { readingAfter } from './readingFixture'
 import type { Reading } from './stopwatch'
 import type { Summary } from './summary'
 
 const fault: Cause = { t: 50, subject: 'a', past: 'failed', effect: 'fault' }
 const joins: Cause = { t: 50, subject: 'a', past: 'subscribed', effect: 'change', spreads: 'Subscription' }
-const reading = (phase: Reading['phase'], cause: Cause | null = null): Reading => ({
-  phase,
-  cause,
-  more: 0,
-  start: cause?.t ?? 0,
-  stop: phase === 'legitimate' ? 55 : null,
-})
+const reading = (phase: Reading['phase'], cause: Cause | null = null): Reading =>
+  readingAfter(cause, phase === 'legitimate' ? 55 : null, { phase })
 
 function summaryOf(stopwatch: Reading, sizes: number[], more: Partial<Summary> = {}): Summary {
   const alive = sizes.reduce((a, b) => a + b, 0)
@@ -150,26 +146,33 @@ it.each([
   },
 )
 
-it('says when errors appeared without a command, and blames only a radio that loses messages', () => {
-  const summary = summaryOf({ ...reading('legitimate'), start: 50 }, [6])
-  const said = (state: Outlook['state']): string =>
-    headlineText(headlineOf(quietFacts(summary, { ...promised, state })))
-  expect(said('lossy')).toBe('All correct: after a lost message or a change of links at 00:50')
-  expect(said('promised')).toBe('All correct: after errors appeared at 00:50')
+it('the headline names a relapse, and keeps the time to heal', () => {
+  const said = (cause: Cause | null): string => {
+    const watch = readingAfter(cause, 55, { phase: 'relapse', wrong_since_s: 66 })
+    return headlineText(headlineOf(quietFacts(summaryOf(watch, [6]), promised)))
+  }
+  expect(said(fault)).toBe('Relapse: since 1:06; nodes correct 5.0 s after a failed')
+  expect(said(joins)).toMatch(/^Relapse: since 1:06/)
+  expect(said(null)).toBe('Relapse: since 1:06')
+})
+
+it('the headline marks a time that is not final', () => {
+  const summary = summaryOf(readingAfter(fault, 55, { final: false }), [3, 3])
+  expect(headlineOf(quietFacts(summary, promised)).detail).toMatch(/5\.0 s after a failed \(not final yet\)$/)
 })
 
 it('the headline does not date errors that follow a correct period from the fault', () => {
   const detail = (stopwatch: Reading): string =>
     headlineOf(quietFacts(summaryOf(stopwatch, [6]), promised)).detail
   expect(detail(reading('healing', fault))).toBe('since a failed')
-  expect(detail({ ...reading('healing', fault), relapse: 66 })).toBe('since 1:06')
+  expect(detail({ ...reading('healing', fault), wrong_since_s: 66 })).toBe('since 1:06')
 })
 
 it.each([
   ['overdue', 'Wrong: since 1:06'],
   ['lossy', 'Disturbed: since 1:06'],
 ] as const)('the headline words errors that follow a correct period (%s)', (state, text) => {
-  const summary = summaryOf({ ...reading('healing', fault), relapse: 66 }, [6])
+  const summary = summaryOf({ ...reading('healing', fault), wrong_since_s: 66 }, [6])
   expect(headlineText(headlineOf(quietFacts(summary, { ...promised, state })))).toBe(text)
 })
 
@@ -226,12 +229,12 @@ it('the headline distinguishes a message storm from ordinary flooding', () => {
 })
 
 it('the headline says "Healing" for a fault that closely follows a subscription', () => {
-  const watch = { ...reading('healing', fault), spreadingSince: 49.8 }
+  const watch = { ...reading('healing', fault), unsettled_s: 49.8 }
   expect(headlineOf(quietFacts(summaryOf(watch, [6]), promised)).word).toBe('Healing')
 })
 
 it('counts the time to heal from the last fault, as the report does', () => {
-  const watch = { ...reading('legitimate', fault), more: 1, restart: 52 }
+  const watch = readingAfter(fault, 55, { more: 1, counted_from_s: 52 })
   const { detail } = headlineOf(quietFacts(summaryOf(watch, [3, 3]), promised))
   expect(detail).toContain('nodes correct 3.0 s after the change at 0')
 })

@@ -8,6 +8,7 @@ import { stopsOrStarts } from '../mobility'
 import type { Scenario } from '../scenario'
 import type { DeliveryCounts, DeliveryRatio } from './deliveryRatio'
 import { outcomeOf } from './outcome'
+import { returnedAt } from './stopwatch'
 import type { Summary } from './summary'
 
 /** Why a run has stopped, according to the server, or because the server cannot be reached. */
@@ -57,6 +58,7 @@ const RULES = {
     measuring && (s.parts.length > 1 || s.stopwatch.phase !== 'healing' || !s.stopwatch.cause),
   spreading: (f) =>
     isWrong(f) &&
+    f.summary.stopwatch.phase !== 'relapse' &&
     f.summary.stopwatch.cause?.spreads !== undefined &&
     (f.outlook?.state === 'promised' || (f.outlook?.state === 'lossy' && !f.summary.lost)),
   // In a counterexample, "Healing" would hide that the failure is the point of the run.
@@ -97,10 +99,9 @@ const LONGEST_LOSSY_START_S = 60
 export function wordWhileWrong(f: Facts, topic?: Topic): string {
   if (topic === 'spreading') return 'Updating'
   const { stopwatch, lost, checked } = f.summary
+  if (stopwatch.phase === 'relapse') return 'Relapse'
   const [state, fault] = [f.outlook?.state, stopwatch.cause?.effect === 'fault']
-  // In a run without faults, the stopwatch starts when errors return.
-  const haveErrorsReturned = stopwatch.relapse || (!stopwatch.cause && stopwatch.start > 0)
-  const wrong = haveErrorsReturned ? 'Wrong' : 'Still wrong'
+  const wrong = returnedAt(stopwatch) === null ? 'Still wrong' : 'Wrong'
   if (state === 'overdue') return wrong
   if (startsWithLoss(f) && f.startingFor > LONGEST_LOSSY_START_S) return 'Disturbed'
   if (stopwatch.phase === 'growing')

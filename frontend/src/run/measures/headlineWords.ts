@@ -3,7 +3,7 @@ import { clock, count, durationText, momentText, plural } from '../../util/forma
 import type { Glyph } from '../symbols'
 import { awaitedText, deliveredShare, windowText } from './deliveryRatio'
 import { topicOf, wordWhileWrong, type Facts, type Topic } from './headline'
-import { countedFrom } from './stopwatch'
+import { caveatOf, returnedAt } from './stopwatch'
 import type { Summary } from './summary'
 
 export interface Headline {
@@ -62,7 +62,7 @@ const STATEMENTS: Record<Topic, (facts: Facts) => Statement> = {
   }),
   wrong: (f) => ({
     word: wordWhileWrong(f),
-    detail: f.summary.stopwatch.phase === 'growing' ? progress(f.summary) : since(f),
+    detail: f.summary.stopwatch.phase === 'growing' ? progress(f.summary) : `${since(f)}${settled(f)}`,
     glyph: 'bad',
   }),
   missed: (f) =>
@@ -140,25 +140,17 @@ const shareOfDeliveries = (word: string, { delivery, exercising, summary, timeSc
         figure: deliveredShare(delivery),
       }
 
-/** Words what started the stopwatch, such as "a failed" or "the start". */
-function firstCause({ summary, outlook, hunting }: Facts): string {
-  const { cause, start } = summary.stopwatch
-  if (cause) return `${cause.subject} ${cause.past}`
-  if (!start) return 'the start'
-  const isRadio = outlook?.state === 'lossy' && !hunting
-  return `${isRadio ? 'a lost message or a change of links' : 'errors appeared'} at ${clock(start, 0)}`
-}
-
-/** Words what started the stopwatch, and counts the changes that followed. */
-function causeOf(f: Facts): string {
-  const { more } = f.summary.stopwatch
-  return `${firstCause(f)}${more ? `, followed by ${plural(more, 'more change')}` : ''}`
+/** Words what started the stopwatch, such as "a failed" or "the start", and counts the changes that followed. */
+function causeOf({ summary }: Facts): string {
+  const { cause, more } = summary.stopwatch
+  const first = cause ? `${cause.subject} ${cause.past}` : 'the start'
+  return `${first}${more ? `, followed by ${plural(more, 'more change')}` : ''}`
 }
 
 /** Says since when variables have been wrong. */
 function since(f: Facts): string {
-  const { relapse } = f.summary.stopwatch
-  return `since ${relapse ? momentText(relapse) : causeOf(f)}`
+  const returned = returnedAt(f.summary.stopwatch)
+  return `since ${returned === null ? causeOf(f) : momentText(returned)}`
 }
 
 /**
@@ -170,11 +162,10 @@ const split = ({ summary: { parts }, hunting }: Facts): string =>
 /** Returns a clause with the time to heal, for a headline whose main number is something else; '' if there is none. */
 function settled(f: Facts): string {
   const { stopwatch, judgedUpTo } = f.summary
-  const { cause, restart, relapse, stop } = stopwatch
-  const took = (stop ?? 0) - countedFrom(stopwatch)
-  if (!cause || relapse || took <= 0 || judgedUpTo) return ''
-  const after = restart === undefined ? causeOf(f) : `the change at ${clock(restart, 0)}`
-  return `; nodes correct ${durationText(took)} after ${after}`
+  const { cause, caused_s, counted_from_s, took_s } = stopwatch
+  if (!cause || !took_s || judgedUpTo) return ''
+  const after = counted_from_s === caused_s ? causeOf(f) : `the change at ${clock(counted_from_s, 0)}`
+  return `; nodes correct ${durationText(took_s)} after ${after}${caveatOf(stopwatch)}`
 }
 
 /** Describes the progress of the start-up, such as "4 of 6 nodes in the tree". */

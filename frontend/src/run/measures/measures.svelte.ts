@@ -1,11 +1,10 @@
 /** Keeps a run's summary, stopwatch, marks, delivery ratio and log for the panels, and updates them ten times a second. */
 import { commandLines, withLines, type LogLine } from './logLines'
 import { rightSince } from '../past'
-import { movesUntil } from '../mobility'
 import { addSample, type Frame, type Model } from '../frames'
 import type { History, Protocol, Publication, Recovery, RunState } from '../../wire/messages.gen'
 import type { Mark } from '../model'
-import type { Scenario, ScenarioEvent } from '../scenario'
+import type { ScenarioEvent } from '../scenario'
 import { DeliveryRatio, type DeliveryCounts } from './deliveryRatio'
 import { followHealing } from './healing'
 import { marksUntil, type Names } from './history'
@@ -17,7 +16,6 @@ const SUMMARY_MS = 100
 /** The parts of a run that are measured. */
 interface Measured extends Names {
   readonly model: Model
-  readonly scenario: Scenario | null
   readonly events: ScenarioEvent[]
   readonly protocol: Protocol | null
   readonly state: RunState | null
@@ -127,7 +125,7 @@ export class Measures {
       const { layers, t, wrong } = samples
       this.wrongThen = Array.from({ length: layers }, (_, layer) => wrong[(layer + 1) * t.length - 1] ?? 0)
     }
-    followHealing(this.run.model.state, this.stopwatch.start)
+    followHealing(this.run.model.state, this.stopwatch.caused_s)
     this.summaryStale = true
   }
 
@@ -141,17 +139,11 @@ export class Measures {
 
   /** Recomputes the summary, the delivery ratio, the marks and the log. */
   summarise(): void {
-    const { model, protocol, looksBack, state, events, scenario } = this.run
+    const { model, protocol, looksBack, state, events } = this.run
     const { t } = model.state
     this.recovery = state?.recovery
-    this.stopwatch = readingOf(this.recovery, {
-      t,
-      events,
-      names: this.run,
-      movesUntil: movesUntil(scenario),
-      measuredAt: state?.measured_at,
-    })
-    followHealing(model.state, this.stopwatch.start)
+    this.stopwatch = readingOf(this.recovery?.reading, events, this.run)
+    followHealing(model.state, this.stopwatch.caused_s)
     this.summaryStale = false
     if (this.marksStale) this.updateMarks()
     const ratio = this.shownRatio
