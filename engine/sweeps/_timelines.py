@@ -48,6 +48,7 @@ def _timeline(document: dict[str, Any]) -> Timeline | None:
     """Return the timeline of a scenario, or None if it is invalid. It may be valid with other values of the axes."""
     fields = {name: x for name, x in document.items() if name in Timeline.model_fields}
     try:
-        return load_part(Timeline, fields, "base")
+        timeline: Timeline = load_part(Timeline, fields, "base")
     except ScenarioError:
         return None
+    return timeline

@@ -1,12 +1,12 @@
 /** Lets tests read the verdict of a relative chart of two rivals, and check that swapping the rivals mirrors it. */
 import { expect } from 'vitest'
 import { dimensionsOf } from './dimensions'
+import { asSweep } from './document'
 import { measureOf } from './measures'
 import { relativeTo } from './relative'
 import { relativeAnswer } from './relativeText'
 import { cellsOf, defaultView, summaryOfDots } from './results'
 import { spreadOfRuns } from './statistics'
-import type { SweepDocument } from './document'
 
 /** A rival's values by seed, and how many of its runs without a value did not heal. */
 export interface Rival {
@@ -51,7 +51,7 @@ export function relativeChart(rivals: readonly [Rival, Rival], metric: string, a
     dims,
     1000,
   )!
-  const view = defaultView({ axes, compare: 'protocol' } as SweepDocument, dims, [metric])
+  const view = defaultView(asSweep({ base: {}, axes, compare: 'protocol' }), dims, [metric])
   const cells = cellsOf(relative.summary!, dims, view, 'protocol')
   const { headline, open } = relativeAnswer(cells, { x: dims[0]!, series: null }, relative)
   return { headline, verdict: verdictOf(headline, open), spread: cells[1 - at]!.spread }
