@@ -75,13 +75,17 @@ test('a run that delivers everything late gets no star under traffic, and loses 
 test('a run that postpones its traffic wins the totals only with its caveat, until it has caught up', () => {
   const but = /, but makes [\d,]+ deliveries in the measured time, against [\d,]+\.$/
   const views = laterViews('Postpones')
-  for (const { runs, rows, finding, totals, marks, rival } of views.slice(0, -1)) {
+  for (const { runs, finding, totals, marks, rival } of views.slice(0, -1)) {
     expect(rival).toEqual(expect.arrayContaining(['bytes', 'most_bytes']))
     expect(totals).toMatch(but)
     expect(marks).toEqual([expect.stringMatching(but)])
     expect(finding).toMatch(/^Both reach about equally many subscribers, but Rival makes/)
-    // The caveat does not concern a win in a delay, per publication or in healing.
-    const others = rows.filter(({ key }) =>
+    // The caveat does not concern a win in a delay, per publication or in healing, which these classes lack.
+    const healed = runs.map(({ title, figures }) => ({
+      title,
+      figures: { ...figures, healings: figures.healings.map((healing) => ({ ...healing, healed: true })) },
+    }))
+    const others = rowsOf(healed).filter(({ key }) =>
       /^(delay_s.p95|transmissions_per_publication|healed 40)$/.test(key),
     )
     const won = others.map((row) => ({ ...row, cells: row.cells.map((cell) => ({ ...cell, best: true })) }))

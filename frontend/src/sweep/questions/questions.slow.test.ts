@@ -388,7 +388,11 @@ describe('a ready question gets a chart that varies, and a true headline', () =>
     const dims = dimensionsOf(document.axes, (path) => titleOfPath(path, fields))
     const { view, headline } = pageOf(document, dims, summary)
     const { name } = document
-    const metric = /deliver/.test(name) ? 'delivery_ratio' : /heal/.test(name) ? 'healed_s' : 'messages'
+    const metric = /deliver/.test(name)
+      ? 'delivery_ratio'
+      : /heal/.test(name)
+        ? 'healed_s'
+        : 'all_transmissions'
     expect([view.x, view.metric]).toEqual([axis.path, metric])
     const points = axis.values.map((_value, k) =>
       rows.filter(({ point }) => point === k).map((row) => row[metric] as number | null),
