@@ -103,7 +103,8 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
 
 @pytest.mark.slow
 def test_a_sweep_without_metrics_says_a_warning_about_its_document_once(session):
-    late = BASE | {"topology": NETWORKS["whole"], "duration_s": 5}
+    events = [event for event in BASE["events"] if event["do"] != "fail-node"]
+    late = BASE | {"topology": NETWORKS["whole"], "duration_s": 5, "events": events}
     with pytest.warns(UserWarning, match="^2 of 2 runs have the warning after-the-end") as caught:
         ringcast.sweep(
             SWEEP.plain | {"base": late, "axes": [], "compare": None, "metrics": []}, spark=session.spark
