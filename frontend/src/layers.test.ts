@@ -9,7 +9,7 @@ const ORDER = [
   ['run'],
   ['canvas'],
   ['state'],
-  ['ui', 'air'],
+  ['ui', 'air', 'repair'],
   ['structure', 'radioUse', 'playback', 'commands', 'share', 'setup', 'draw', 'sweep', 'compare'],
   ['sandbox', 'code', 'lessons', 'learn', 'hall', 'story', 'guide', 'cards', 'preview', 'why', 'inspector'],
   ['move', 'routes', 'stage', 'palette', 'shell'],
