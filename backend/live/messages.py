@@ -15,6 +15,7 @@ from engine.documents._response_fields import if_set
 from engine.run._air.types import Air
 from engine.run._intervals.types import Intervals
 from engine.run._measure import outlook as outlooks
+from engine.run._measure.delivery_states import SubscriberGroup
 from engine.run._measure.recovery_reading import RecoveryReading
 from engine.run._routes.types import NextHops, RingEntries
 from engine.run._warnings.direct_links import DirectLinks
@@ -776,6 +777,9 @@ class Publication(Outgoing):
     node: str = Field(description="id of the publisher")
     channel: str
     data: Any = None
+    subscribers: list[SubscriberGroup] = Field(
+        description="each subscriber but the publisher in exactly one group, by its state"
+    )
     expected: list[str] = Field(description="the subscribers that were alive and reachable at that time")
     out_of_reach: list[str] = Field(description="the other subscribers")
     delivered: dict[str, Delivered] = Field(description="the deliveries so far, by subscriber id")
@@ -1128,6 +1132,9 @@ class PreviewOutcome(Outgoing):
 
     node: str = Field(description="the publisher")
     channel: str = Field(description="the channel, or the content in words")
+    subscribers: list[SubscriberGroup] = Field(
+        description="each subscriber but the publisher in exactly one group, by its state"
+    )
     delivered: dict[str, Delivered] = Field(description="the subscribers that would get it")
     missed: list[str] = Field(description="the reachable subscribers that would miss it")
     kept: list[str] = Field(description="the subscribers for which a node would store a copy")

@@ -1,7 +1,8 @@
 /** Words the status in the header of a compared run, so that a run that fails does not just look cheap. */
 import type { Topic } from '../run/measures/headline'
 import type { Headline } from '../run/measures/headlineWords'
-import { outcomeOf, reachedText, type Deliveries } from '../run/measures/outcome'
+import { outcomeOf, reachedText } from '../run/measures/outcome'
+import type { Deliveries } from '../run/subscribers'
 
 const CALM: readonly Topic[] = ['correct', 'partlyJudged', 'unjudged', 'moving', 'replaying']
 

@@ -1846,6 +1846,8 @@ export interface PreviewOutcome {
   node: string;
   /** the channel, or the content in words */
   channel: string;
+  /** each subscriber but the publisher in exactly one group, by its state */
+  subscribers: SubscriberGroup[];
   /** the subscribers that would get it */
   delivered: Record<string, Delivered>;
   /** the reachable subscribers that would miss it */
@@ -2063,6 +2065,8 @@ export interface Publication {
   node: string;
   channel: string;
   data: unknown;
+  /** each subscriber but the publisher in exactly one group, by its state */
+  subscribers: SubscriberGroup[];
   /** the subscribers that were alive and reachable at that time */
   expected: string[];
   /** the other subscribers */
@@ -2766,6 +2770,13 @@ export interface StoredLink {
 export interface StoredSent {
   node: number;
   count: number;
+}
+
+/** The subscribers that are in the same state for a publication, and whether their deliveries were expected. */
+export interface SubscriberGroup {
+  state: 'arrived' | 'on-its-way' | 'kept' | 'missed' | 'out-of-reach' | 'switched-off';
+  expected: boolean;
+  ids: string[];
 }
 
 /** What a user should know before starting a sweep on this server. */

@@ -308,7 +308,7 @@ export const SHAPES = {
 
   PreviewMove: {"node": "string", "x": "number", "y": "number"},
 
-  PreviewOutcome: {"node": "string", "channel": "string", "delivered": {"map": "Delivered"}, "missed": {"list": "string"}, "kept": {"list": "string"}, "on_its_way": {"list": "string"}, "out_of_reach": {"list": "string"}, "switched_off": {"any": ["undefined", {"list": "string"}]}, "is_by_subscriber": {"any": ["undefined", "boolean"]}, "transmissions": {"any": ["number", "null"]}, "finished": "boolean", "hops": {"list": "PreviewHop"}, "left_out": "number", "air": {"any": ["Air", "null"]}, "intervals": {"any": ["undefined", {"any": ["Intervals", "null"]}]}},
+  PreviewOutcome: {"node": "string", "channel": "string", "subscribers": {"list": "SubscriberGroup"}, "delivered": {"map": "Delivered"}, "missed": {"list": "string"}, "kept": {"list": "string"}, "on_its_way": {"list": "string"}, "out_of_reach": {"list": "string"}, "switched_off": {"any": ["undefined", {"list": "string"}]}, "is_by_subscriber": {"any": ["undefined", "boolean"]}, "transmissions": {"any": ["number", "null"]}, "finished": "boolean", "hops": {"list": "PreviewHop"}, "left_out": "number", "air": {"any": ["Air", "null"]}, "intervals": {"any": ["undefined", {"any": ["Intervals", "null"]}]}},
 
   Previewed: {"type": {"is": ["previewed"]}, "ref": "number", "t": "number", "outcomes": {"list": "PreviewOutcome"}, "by_chance": "boolean", "none": {"any": ["NoPreview", "null"]}, "moved": {"any": ["PreviewedMove", "null"]}},
 
@@ -334,7 +334,7 @@ export const SHAPES = {
 
   ProtocolSource: {"files": {"list": "SourceFile"}, "note": "string", "start": {"any": ["CodePlace", "null"]}},
 
-  Publication: {"type": {"is": ["publication"]}, "id": "string", "number": "number", "t": "number", "node": "string", "channel": "string", "data": "unknown", "expected": {"list": "string"}, "out_of_reach": {"list": "string"}, "delivered": {"map": "Delivered"}, "duplicates": "number", "messages": "number", "done": "boolean", "on_its_way": {"list": "string"}, "kept": {"list": "string"}, "final": "boolean", "is_broadcast": {"any": ["undefined", "boolean"]}, "is_by_subscriber": {"any": ["undefined", "boolean"]}},
+  Publication: {"type": {"is": ["publication"]}, "id": "string", "number": "number", "t": "number", "node": "string", "channel": "string", "data": "unknown", "subscribers": {"list": "SubscriberGroup"}, "expected": {"list": "string"}, "out_of_reach": {"list": "string"}, "delivered": {"map": "Delivered"}, "duplicates": "number", "messages": "number", "done": "boolean", "on_its_way": {"list": "string"}, "kept": {"list": "string"}, "final": "boolean", "is_broadcast": {"any": ["undefined", "boolean"]}, "is_by_subscriber": {"any": ["undefined", "boolean"]}},
 
   PublicationLine: {"t": "number", "node": "number", "kind": {"is": ["publication"]}, "publication": "string", "channel": "string", "expected": "number"},
 
@@ -439,6 +439,8 @@ export const SHAPES = {
   StoredLink: {"fragment": "string", "kept_until": "string"},
 
   StoredSent: {"node": "number", "count": "number"},
+
+  SubscriberGroup: {"state": {"is": ["arrived", "on-its-way", "kept", "missed", "out-of-reach", "switched-off"]}, "expected": "boolean", "ids": {"list": "string"}},
 
   SweepAvailability: {"refusal": {"any": ["string", "null"]}, "warning": {"any": ["string", "null"]}, "needs_key": "boolean"},
 

@@ -6,7 +6,8 @@
  */
 import { count } from '../../util/format'
 import type { Publication, Reached } from '../../wire/messages.gen'
-import { outcomeOf, type Deliveries, type Outcome } from './outcome'
+import type { Deliveries } from '../subscribers'
+import { outcomeOf, type Outcome } from './outcome'
 
 /** Length of the window, virtual s. */
 export const WINDOW_S = 60
@@ -16,6 +17,7 @@ export function windowText(t: number, timeScale = 1): string {
   return timeScale > 1 ? `the last ${timeScale} minutes` : 'the last minute'
 }
 const MAX_PUBLICATIONS = 4000
+/** Stands for a publication that has not been received. */
 const EMPTY: Outcome = { expected: 0, arrived: 0, onItsWay: 0, kept: 0, missed: 0 }
 
 export interface DeliveryCounts {
@@ -34,6 +36,31 @@ export function deliveredShare(counts: DeliveryCounts): { value: string; unit: s
 /** Words the deliveries that may still raise the ratio, as in ", 3 on the way, 1 kept". */
 export const awaitedText = ({ onItsWay, kept }: DeliveryCounts): string =>
   (onItsWay ? `, ${count(onItsWay)} on the way` : '') + (kept ? `, ${count(kept)} kept` : '')
+
+/** The expected deliveries of one or more publications. Pending deliveries are in transit or kept. */
+export interface Tally {
+  expected: number
+  arrived: number
+  missed: number
+  pending: number
+}
+
+export interface TalliedPublication extends Tally {
+  number: number
+  t: number
+}
+
+/** What has become of the publications of a period. */
+export interface PeriodDeliveries {
+  /** The known publications, oldest first. */
+  publications: TalliedPublication[]
+  /** The sums over the known publications. They are lower bounds unless `isComplete`. */
+  total: Tally
+  /** The latest known publication that a subscriber has missed. A miss is dated by the time of its publication. */
+  lastMissed: TalliedPublication | null
+  /** False if the period may have publications that this browser has never received, or has dropped. */
+  isComplete: boolean
+}
 
 export class DeliveryRatio {
   /** The factor by which the radio stretches the window. */
@@ -70,11 +97,13 @@ export class DeliveryRatio {
     if (!this.t.length) this.first = p.number
     const at = p.number - this.first
     if (at < 0) return
-    // Publications missed on a slow connection count as empty.
+    // Publications missed on a slow connection count as empty, and get the time of their known successor.
     while (this.t.length <= at) {
       this.t.push(p.t)
       this.outcomes.push(EMPTY)
     }
+    this.t[at] = p.t
+    for (let i = at - 1; this.outcomes[i] === EMPTY; i--) this.t[i] = p.t
     this.outcomes[at] = outcomeOf(p)
     if (this.t.length > MAX_PUBLICATIONS) this.dropOldest(MAX_PUBLICATIONS >> 1)
   }
@@ -103,6 +132,31 @@ export class DeliveryRatio {
     const open = this.outcomes.findIndex((o, i) => o.onItsWay + o.kept > 0 || (this.t[i] ?? 0) > now)
     const final = open < 0 ? this.outcomes : this.outcomes.slice(0, open)
     return { t: this.t, expected: final.map((o) => o.expected), reached: final.map((o) => o.arrived) }
+  }
+
+  /** Returns what has become of the publications from time `from` to time `to`, both included. */
+  between(from: number, to: number): PeriodDeliveries {
+    const { t, outcomes, first } = this
+    const total: Tally = { expected: 0, arrived: 0, missed: 0, pending: 0 }
+    const publications: TalliedPublication[] = []
+    const begin = t.findLastIndex((time) => time < from) + 1
+    let isComplete = begin > 0 || first === 1 || !t.length
+    for (let i = begin; i < t.length; i++) {
+      const [time, outcome] = [t[i]!, outcomes[i]!]
+      // An unknown publication has the time of its known successor, so it may belong to the period even if that is later.
+      if (outcome === EMPTY) isComplete = false
+      if (time > to) break
+      if (outcome === EMPTY) continue
+      const { expected, arrived, missed } = outcome
+      const pending = outcome.onItsWay + outcome.kept
+      publications.push({ number: first + i, t: time, expected, arrived, missed, pending })
+      total.expected += expected
+      total.arrived += arrived
+      total.missed += missed
+      total.pending += pending
+    }
+    const lastMissed = publications.findLast(({ missed }) => missed > 0) ?? null
+    return { publications, total, lastMissed, isComplete }
   }
 
   /** Returns the times of all publications, and how many subscribers missed each. */

@@ -1,6 +1,7 @@
 /** Counts and words the deliveries of a publication, from the states that the server reports. */
 import { plural } from '../../util/format'
 import type { Publication } from '../../wire/messages.gen'
+import { countOf, type Deliveries, type SubscriberState } from '../subscribers'
 
 /** The expected subscribers by the state of their delivery. */
 export interface Outcome {
@@ -11,14 +12,16 @@ export interface Outcome {
   missed: number
 }
 
-export type Deliveries = Pick<Publication, 'expected' | 'delivered' | 'on_its_way' | 'kept'>
-
 /** Counts the expected subscribers of a publication by the state of their delivery. */
 export function outcomeOf(p: Deliveries): Outcome {
-  const due = new Set(p.expected)
-  const among = (ids: readonly string[]): number => ids.filter((id) => due.has(id)).length
-  const [arrived, onItsWay, kept] = [among(Object.keys(p.delivered)), among(p.on_its_way), among(p.kept)]
-  return { expected: due.size, arrived, onItsWay, kept, missed: due.size - arrived - onItsWay - kept }
+  const among = (state?: SubscriberState): number => countOf(p, { state, expected: true })
+  return {
+    expected: among(),
+    arrived: among('arrived'),
+    onItsWay: among('on-its-way'),
+    kept: among('kept'),
+    missed: among('missed'),
+  }
 }
 
 /** Returns the subscribers that counted as out of reach but got the publication, for example over a one-way link. */
