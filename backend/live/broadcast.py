@@ -37,6 +37,8 @@ from engine.registry import describe
 from engine.run import views
 from engine.run._interactive.hunt import hunt_of
 from engine.run._measure.delivery_states import copies_of, is_at_rest
+from engine.run._measure.layer_timers import layer_steps
+from engine.run._measure.link_losses import link_losses
 from engine.run._measure.link_measurement import is_measuring, measured_at, required_quality
 from engine.run._measure.outlook import outlook
 from engine.run._measure.recovery_reading import RecoveryReading, reading_of
@@ -165,6 +167,7 @@ class Broadcast:
                 workload_nodes=workload_nodes(run),
                 columns=list(self.frames.state.columns),
                 layers=run.layers,
+                layer_steps=layer_steps(run),
                 world=self.frames.world,
                 run=self.run_state(),
                 history=self._history(),
@@ -251,7 +254,8 @@ class Broadcast:
         Values that concern the whole session, such as the undo count, come from the main track's broadcast (`main`).
         """
         run, playback, main = self.run, self.playback, self.main
-        recovery, travel = run_messages.recovery(run), run.travel if run.protocol.has_far_messages else {}
+        recovery, losses = run_messages.recovery(run, self.present), link_losses(run)
+        travel = run.travel if run.protocol.has_far_messages else {}
         stop, warnings = self._stop(), self._latest_warnings()
         return RunState(
             t=run.now,
@@ -291,6 +295,7 @@ class Broadcast:
             stopped=stop.reason if stop else "",
             stop=stop,
             hunt=run_messages.hunt(self.present),
+            losses=losses if losses["everywhere"] or losses["links"] else None,
             warnings=texts(warnings),
             warning_details=details(warnings, run.protocol),
         )

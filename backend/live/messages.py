@@ -16,7 +16,10 @@ from engine.run._air.types import Air
 from engine.run._intervals.types import Intervals
 from engine.run._measure import outlook as outlooks
 from engine.run._measure.delivery_states import SubscriberGroup
+from engine.run._measure.layer_timers import LayerStep
+from engine.run._measure.link_losses import LinkLosses
 from engine.run._measure.recovery_reading import RecoveryReading
+from engine.run._measure.repair_steps import RepairSteps
 from engine.run._routes.types import NextHops, RingEntries
 from engine.run._warnings.direct_links import DirectLinks
 
@@ -534,6 +537,9 @@ class Recovery(Outgoing):
     reading: RecoveryReading | None = Field(
         default=None, description="what the story line and the timeline show; the server always sends it"
     )
+    steps: RepairSteps | None = if_set(
+        "the steps since the latest fault; missing while `reading.phase` is `unjudged` or a fault is hidden"
+    )
 
 
 class Outlook(Outgoing):
@@ -678,6 +684,9 @@ class RunState(Outgoing):
     )
     stop: Stop | None = Field(default=None, description="`stopped` with its kind; null: the run can continue")
     hunt: Hunt | None = None
+    losses: LinkLosses | None = if_set(
+        "the current losses; missing if neither the radio nor a command sets any"
+    )
     warnings: list[str] = Field(
         [], description="warnings about unexpected effects of the parameters, the radio and the commands"
     )
@@ -1403,6 +1412,11 @@ class Welcome(Outgoing):
     columns: list[str] = Field(description="names of the node columns, in the order of their ids")
     layers: list[str] = Field(
         description="names of the judged layers, bottom up: the order of `history` and of flag bits"
+    )
+    layer_steps: list[LayerStep] = Field(
+        default=[],
+        description="the step and the timers of each of the `layers`",
+        json_schema_extra={"x-optional": True},
     )
     world: World
     run: RunState

@@ -724,6 +724,14 @@ export interface Fact {
   precedes_label: boolean;
 }
 
+/** The role that a failed link or node had in the protocol's tree, as the nodes saw it just before the fault. */
+export interface FailedPart {
+  /** what has failed or was removed */
+  what: 'link' | 'node';
+  /** whether the link joined a node to its parent, or the node had a child */
+  in_tree: boolean;
+}
+
 /** The smallest run that was found to fail. */
 export interface FailingRun {
   kind: string;
@@ -1204,6 +1212,27 @@ export interface LayerMessages {
   hops: MessageHop[];
 }
 
+/** How a judged layer appears in the chart of a repair. */
+export interface LayerStep {
+  /** the layer's name */
+  layer: string;
+  /** such as "Renumber the ring", or else the layer's title */
+  phrase: string;
+  timers: LayerTimer[];
+}
+
+/** A parameter that sets a timer of a layer. */
+export interface LayerTimer {
+  /** the parameter's name in `protocol.params` of a scenario */
+  name: string;
+  /** the words before the value, such as "leases every", or else the title */
+  phrase: string;
+  /** in this run, also if link selection or the radio has set it */
+  value: number;
+  unit: string;
+  help: string;
+}
+
 /** The owner goes on in another session, and watchers should come along. */
 export interface Lead {
   type: 'lead';
@@ -1300,6 +1329,18 @@ export interface Link {
   type: 'link';
 }
 
+/** The current losses, except for those of measured links and signals, which are in `world.quality`. */
+export interface LinkLosses {
+  /** the loss of all links that are not listed */
+  everywhere: number;
+  /** when the burst ends that sets `everywhere`; null: no burst does */
+  until_s: number | null;
+  /** the links that differ from `everywhere` */
+  links: LossyLink[];
+  /** how many more such links there are */
+  left_out: number;
+}
+
 /** The answer to `link`, with the share link. */
 export interface Linked {
   type: 'linked';
@@ -1354,6 +1395,20 @@ export interface LossLine {
   sender: number;
   /** the number of the drop reason, as in state frames */
   reason: number;
+}
+
+/** A link to which a command has given a loss of its own. */
+export interface LossyLink {
+  /** the index of a node */
+  a: number;
+  /** the index of the other node, which is greater */
+  b: number;
+  /** the share of the frames from a to b that are lost */
+  loss: number;
+  /** the same from b to a */
+  back: number;
+  /** when the burst ends that sets the higher loss; null: no burst does */
+  until_s: number | null;
 }
 
 /** How to simulate the mesh in a file. */
@@ -2184,6 +2239,8 @@ export interface Recovery {
   more: number;
   /** what the story line and the timeline show; the server always sends it */
   reading: RecoveryReading | null;
+  /** the steps since the latest fault; missing while `reading.phase` is `unjudged` or a fault is hidden */
+  steps?: RepairSteps | null;
 }
 
 /** The state of the latest recovery, with the times of its episode in the report. */
@@ -2244,6 +2301,34 @@ export interface Reordering {
   sentence: string;
   /** the counterexample */
   scenario: Record<string, unknown> | null;
+}
+
+/** The steps of the repair from the latest fault, or else from the start, until the moment shown. */
+export interface RepairSteps {
+  /** the time of the latest fault, or 0 */
+  from_s: number;
+  /** the latest periods, without gaps; the time after the last error is not a period */
+  periods: StepPeriod[];
+  /** how many earlier periods are not listed */
+  left_out: number;
+  /** of all periods, also of those that are left out */
+  totals: StepTotals;
+  /** the same until `correct_since_s`, so they add up to the healing time */
+  healing: StepTotals;
+  /** when all judged layers had recovered from that fault; null: not yet */
+  correct_since_s: number | null;
+  /** the lowest wrong layer now; null: no errors */
+  current: number | null;
+  /** whether the current step, or a later step, has already had a period */
+  returned: boolean;
+  /** how many relapses have begun since `correct_since_s` */
+  relapses: number;
+  /** whether the fault hit a network that had not recovered */
+  was_wrong: boolean;
+  /** the interval of the samples, which limits the resolution */
+  sample_s: number;
+  /** null unless the fault is the failure of one link or node, and there is a tree */
+  failed: FailedPart | null;
 }
 
 /** A value that a line has produced once or several times in a row. */
@@ -2470,6 +2555,8 @@ export interface RunState {
   /** `stopped` with its kind; null: the run can continue */
   stop: Stop | null;
   hunt: Hunt | null;
+  /** the current losses; missing if neither the radio nor a command sets any */
+  losses?: LinkLosses | null;
   /** warnings about unexpected effects of the parameters, the radio and the commands */
   warnings: string[];
   /** `warnings` with their kinds */
@@ -2732,6 +2819,24 @@ export interface Step {
   what: 'event' | 'round' | 'second';
   /** towards the past */
   back?: boolean;
+}
+
+/** A period in which the lowest wrong layer stayed the same. */
+export interface StepPeriod {
+  from_s: number;
+  to_s: number;
+  /** an index into the judged layers; null: no errors */
+  layer: number | null;
+  /** repair: a part of the healing time; earlier: the same, but the layer has been wrong since before the fault; relapse, subscription: errors after the healing time; correct: no errors */
+  kind: 'repair' | 'earlier' | 'relapse' | 'subscription' | 'correct';
+}
+
+/** Where the time went. */
+export interface StepTotals {
+  /** for each judged layer, how long it was the lowest wrong layer */
+  layers_s: number[];
+  /** how long there were no errors */
+  correct_s: number;
 }
 
 /** The rules that ran in the latest step or command; otherwise, those of all events at exactly the time shown. */
@@ -3260,6 +3365,8 @@ export interface Welcome {
   columns: string[];
   /** names of the judged layers, bottom up: the order of `history` and of flag bits */
   layers: string[];
+  /** the step and the timers of each of the `layers` */
+  layer_steps?: LayerStep[];
   world: World;
   run: RunState;
   history: History;

@@ -130,6 +130,8 @@ export const SHAPES = {
 
   Fact: {"label": "string", "value": "string", "wrong": "boolean", "help": "string", "neighbours": {"list": "NamedNeighbour"}, "more": "string", "neighbour_limit": {"any": ["number", "null"]}, "precedes_label": "boolean"},
 
+  FailedPart: {"what": {"is": ["link", "node"]}, "in_tree": "boolean"},
+
   FailingRun: {"kind": "string", "scenario": {"map": "unknown"}, "from_s": "number", "until_s": "number", "link": "string", "search": {"any": ["string", "null"]}, "advice": "string"},
 
   FieldValue: {"name": "string", "value": "string"},
@@ -194,6 +196,10 @@ export const SHAPES = {
 
   LayerMessages: {"t": "number", "until": "number", "hops": {"list": "MessageHop"}},
 
+  LayerStep: {"layer": "string", "phrase": "string", "timers": {"list": "LayerTimer"}},
+
+  LayerTimer: {"name": "string", "phrase": "string", "value": "number", "unit": "string", "help": "string"},
+
   Lead: {"type": {"is": ["lead"]}, "session": "string", "ref": {"any": ["number", "null"]}},
 
   Led: {"type": {"is": ["led"]}, "session": "string"},
@@ -212,6 +218,8 @@ export const SHAPES = {
 
   Link: {"type": {"is": ["link"]}},
 
+  LinkLosses: {"everywhere": "number", "until_s": {"any": ["number", "null"]}, "links": {"list": "LossyLink"}, "left_out": "number"},
+
   Linked: {"type": {"is": ["linked"]}, "fragment": "string"},
 
   Loaded: {"mistake": {"any": ["Mistake", "null"]}, "printed": {"list": "Printed"}, "protocol": {"any": ["Protocol", "null"]}},
@@ -223,6 +231,8 @@ export const SHAPES = {
   Looked: {"type": {"is": ["looked"]}, "box": {"any": [{"list": "number"}, "null"]}, "pane": {"any": [{"is": ["network", "both", "overlay"]}, "null"]}, "selected": {"list": "string"}, "lesson": {"any": ["ShownStep", "null"]}},
 
   LossLine: {"t": "number", "node": "number", "kind": {"is": ["loss"]}, "message": "string", "sender": "number", "reason": "number"},
+
+  LossyLink: {"a": "number", "b": "number", "loss": "number", "back": "number", "until_s": {"any": ["number", "null"]}},
 
   MeshProposal: {"radio": {"map": "unknown"}, "unsuited": {"map": "unknown"}, "stated": {"list": "string"}, "params": {"map": "unknown"}, "protocol": "string", "roles": {"map": {"list": "string"}}, "workload": {"map": "unknown"}},
 
@@ -348,7 +358,7 @@ export const SHAPES = {
 
   ReceiveLine: {"t": "number", "node": "number", "kind": {"is": ["receive"]}, "message": "string", "sender": "number"},
 
-  Recovery: {"t": "number", "caused_by": {"map": "number"}, "seconds": {"list": {"any": ["number", "null"]}}, "rounds": {"list": {"any": ["number", "null"]}}, "relapsed_s": {"any": ["number", "null"]}, "unsettled_s": {"any": ["number", "null"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "reading": {"any": ["RecoveryReading", "null"]}},
+  Recovery: {"t": "number", "caused_by": {"map": "number"}, "seconds": {"list": {"any": ["number", "null"]}}, "rounds": {"list": {"any": ["number", "null"]}}, "relapsed_s": {"any": ["number", "null"]}, "unsettled_s": {"any": ["number", "null"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "reading": {"any": ["RecoveryReading", "null"]}, "steps": {"any": ["undefined", {"any": ["RepairSteps", "null"]}]}},
 
   RecoveryReading: {"phase": {"is": ["growing", "healing", "legitimate", "relapse", "unjudged"]}, "kind": {"is": ["start", "fault", "subscription"]}, "cause": {"any": ["number", {"map": "unknown"}, "null"]}, "more": "number", "caused_s": "number", "unsettled_s": "number", "wrong_since_s": {"any": ["number", "null"]}, "counted_from_s": "number", "correct_since_s": {"any": ["number", "null"]}, "took_s": {"any": ["number", "null"]}, "final": "boolean", "final_layers": "number"},
 
@@ -359,6 +369,8 @@ export const SHAPES = {
   ReopenPoll: {"type": {"is": ["reopen-poll"]}, "poll": "string", "asked": "Ask"},
 
   Reordering: {"states": "number", "sentence": "string", "scenario": {"any": [{"map": "unknown"}, "null"]}},
+
+  RepairSteps: {"from_s": "number", "periods": {"list": "StepPeriod"}, "left_out": "number", "totals": "StepTotals", "healing": "StepTotals", "correct_since_s": {"any": ["number", "null"]}, "current": {"any": ["number", "null"]}, "returned": "boolean", "relapses": "number", "was_wrong": "boolean", "sample_s": "number", "failed": {"any": ["FailedPart", "null"]}},
 
   RepeatedValue: {"value": "string", "times": "number"},
 
@@ -382,7 +394,7 @@ export const SHAPES = {
 
   RuleOutput: {"how": {"is": ["broadcast", "unicast", "send", "forward", "after", "timer", "deliver"]}, "to": {"any": ["string", "null"]}, "message": "MessageValue", "place": {"any": ["CodePlace", "null"]}},
 
-  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "hurrying": {"any": ["number", "null"]}, "achieved": "number", "held": "boolean", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "at_breakpoint": "boolean", "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "special": {"list": "SpecialNode"}, "waiting": {"list": "string"}, "previews_for": {"is": ["all", "owner", "nobody"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "stop": {"any": ["Stop", "null"]}, "hunt": {"any": ["Hunt", "null"]}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}},
+  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "hurrying": {"any": ["number", "null"]}, "achieved": "number", "held": "boolean", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "at_breakpoint": "boolean", "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "special": {"list": "SpecialNode"}, "waiting": {"list": "string"}, "previews_for": {"is": ["all", "owner", "nobody"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "stop": {"any": ["Stop", "null"]}, "hunt": {"any": ["Hunt", "null"]}, "losses": {"any": ["undefined", {"any": ["LinkLosses", "null"]}]}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}},
 
   ScenarioAsked: {"scenario": {"map": "unknown"}},
 
@@ -431,6 +443,10 @@ export const SHAPES = {
   StateTable: {"title": "string", "files": {"list": "string"}, "index": "string", "columns": {"list": "StateColumn"}, "rows": {"list": "StateRow"}, "has_more": "boolean", "has_unused": "boolean"},
 
   Step: {"type": {"is": ["step"]}, "what": {"is": ["event", "round", "second"]}, "back": "boolean"},
+
+  StepPeriod: {"from_s": "number", "to_s": "number", "layer": {"any": ["number", "null"]}, "kind": {"is": ["repair", "earlier", "relapse", "subscription", "correct"]}},
+
+  StepTotals: {"layers_s": {"list": "number"}, "correct_s": "number"},
 
   StepTrace: {"t": "number", "events": "number", "commands": {"list": "string"}, "calls": {"list": "RuleCall"}, "more_calls": "number"},
 
@@ -514,7 +530,7 @@ export const SHAPES = {
 
   WayOut: {"label": "string", "change": {"map": "unknown"}, "outcome": "string"},
 
-  Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "first_command": "number", "protocol": "Protocol", "selected": {"map": {"any": ["number", "string"]}}, "has_air_time": "boolean", "time_scale": "number", "hop_scale": "number", "workload_nodes": {"map": {"list": "string"}}, "columns": {"list": "string"}, "layers": {"list": "string"}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}, "poll": {"any": ["Poll", "null"]}, "closed_questions": {"list": "string"}, "real_commands": {"any": [{"list": "string"}, "null"]}},
+  Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "first_command": "number", "protocol": "Protocol", "selected": {"map": {"any": ["number", "string"]}}, "has_air_time": "boolean", "time_scale": "number", "hop_scale": "number", "workload_nodes": {"map": {"list": "string"}}, "columns": {"list": "string"}, "layers": {"list": "string"}, "layer_steps": {"any": ["undefined", {"list": "LayerStep"}]}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}, "poll": {"any": ["Poll", "null"]}, "closed_questions": {"list": "string"}, "real_commands": {"any": [{"list": "string"}, "null"]}},
 
   Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "network": "WhyNetwork", "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}, "air": {"any": ["Air", "null"]}, "intervals": {"any": ["Intervals", "null"]}, "cause": {"any": ["WhyCause", "null"]}},
 
