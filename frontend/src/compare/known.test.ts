@@ -1,6 +1,7 @@
 /** Tests the sentences about one publication in compared runs. */
 
 import { expect, it } from 'vitest'
+import { publicationOf } from '../run/publicationFixture'
 import type { Publication } from '../wire/messages.gen'
 import { comparable, knownSoFar } from './known'
 import { newsOf } from './news'
@@ -9,8 +10,8 @@ import { newsOf } from './news'
 function sent(messages: number, final: boolean, reached = 14, expected = 14, hops: number | null = 1) {
   const ids = Array.from({ length: expected }, (_, k) => `s${k}`)
   const delivered = Object.fromEntries(ids.slice(0, reached).map((id) => [id, { t: 29, hops }]))
-  const rest = { on_its_way: final ? [] : ids.slice(reached), kept: [], out_of_reach: [] }
-  return { t: 28, node: 'p', expected: ids, delivered, messages, final, ...rest } as unknown as Publication
+  const fates = { arrived: ids.slice(0, reached), [final ? 'missed' : 'on-its-way']: ids.slice(reached) }
+  return publicationOf(fates, { t: 28, delivered, messages, final })
 }
 
 const known = (...publications: (Publication | undefined)[]) =>
@@ -56,7 +57,11 @@ it.each([
 })
 
 it('counts all subscribers if the runs differ in who is reachable, also in the headers', () => {
-  const [whole, cutOff] = [sent(9, true, 3, 3), { ...sent(2, true, 1, 1), out_of_reach: ['x', 'y'] }]
+  const whole = sent(9, true, 3, 3)
+  const cutOff = publicationOf(
+    { arrived: ['s0'], 'out-of-reach': ['x'], 'switched-off': ['y'] },
+    { t: 28, messages: 2 },
+  )
   expect(known(whole, cutOff)?.text).toBe('A reached all 3 with 9 transmissions and B 1 of 3 with 2.')
   expect(newsOf(null, comparable(cutOff, [whole, cutOff]), false)).toBe('reached 1 of 3')
   expect(newsOf(null, comparable(cutOff, [cutOff, cutOff]), false)).toBe('')

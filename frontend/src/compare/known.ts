@@ -1,5 +1,6 @@
 /** Words what each compared run has done with one publication so far, without waiting for the slowest run. */
 import { isTraced, outcomeOf } from '../run/measures/outcome'
+import { countOf, expectingAll } from '../run/subscribers'
 import { andList, count, plural } from '../util/format'
 import type { Publication } from '../wire/messages.gen'
 
@@ -21,8 +22,9 @@ interface Result {
  * all subscribers are expected, so that a run does not look complete because it has cut some off.
  */
 export function comparable(own: Publication, inAllRuns: readonly (Publication | undefined)[]): Publication {
-  const isSame = inAllRuns.every((other) => !other || other.out_of_reach.length === own.out_of_reach.length)
-  return isSame ? own : { ...own, expected: [...own.expected, ...own.out_of_reach] }
+  const unexpected = (p: Publication): number => countOf(p, { expected: false })
+  const isSame = inAllRuns.every((other) => !other || unexpected(other) === unexpected(own))
+  return isSame ? own : expectingAll(own)
 }
 
 /** Returns whom a finished publication has reached: "all 14", "12 of 14" or "nobody". */

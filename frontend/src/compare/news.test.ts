@@ -4,29 +4,26 @@ import { expect, it } from 'vitest'
 import type { Facts } from '../run/measures/headline'
 import { headlineOf, type Headline } from '../run/measures/headlineWords'
 import { quietFacts } from '../run/measures/headlineFixture'
-import type { Deliveries } from '../run/measures/outcome'
 import type { Summary } from '../run/measures/summary'
+import { publicationOf } from '../run/publicationFixture'
 import { newsOf } from './news'
 
 const correct: Headline = { topic: 'correct', word: 'All correct', detail: 'after the start', glyph: 'ok' }
 const healing: Headline = { topic: 'wrong', word: 'Healing', detail: 'since a failed', glyph: 'bad' }
-const toA: Deliveries = {
-  expected: ['a', 'b'],
-  delivered: { a: { t: 1, hops: 1 } },
-  on_its_way: [],
-  kept: [],
-}
+const toA = publicationOf({ arrived: ['a'], missed: ['b'] })
 
 it('reports a missed delivery, whatever the headline and the available space', () => {
   for (const headline of [null, correct, healing])
     for (const roomy of [false, true]) {
       expect(newsOf(headline, toA, roomy)).toBe('reached 1 of 2')
-      expect(newsOf(headline, { ...toA, kept: ['b'] }, roomy)).toBe('reached 1 of 2 so far')
+      expect(newsOf(headline, publicationOf({ arrived: ['a'], kept: ['b'] }), roomy)).toBe(
+        'reached 1 of 2 so far',
+      )
     }
 })
 
 it('gives the headline if nothing was missed, unless the run has no problem', () => {
-  const travelling = { ...toA, on_its_way: ['b'] }
+  const travelling = publicationOf({ arrived: ['a'], 'on-its-way': ['b'] })
   expect(newsOf(correct, travelling, false)).toBe('')
   expect(newsOf(healing, travelling, false)).toBe('Healing')
   expect(newsOf(healing, undefined, true)).toBe('Healing, since a failed')

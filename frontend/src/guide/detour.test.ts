@@ -1,13 +1,18 @@
 /** Tests how the introduction compares and labels the routes before and after a fault. */
 import { expect, it } from 'vitest'
+import { publicationOf, type Fates } from '../run/publicationFixture'
 import type { Routed } from '../state/introduction.svelte'
+import type { Publication } from '../wire/messages.gen'
 import { detourOf, detourText, LABEL, placeLabel } from './detour'
 
 /** A publication that goes along these nodes to subscriber "s". */
-function routed(nodes: number[], changes: object = {}): Routed {
+function routed(
+  nodes: number[],
+  changes: Partial<Publication> = {},
+  fates: Fates = { arrived: ['s'] },
+): Routed {
   const route = nodes.slice(1).map((v, i) => [nodes[i], v])
-  const arrived = { expected: ['s'], out_of_reach: [], delivered: { s: {} }, final: true }
-  return { route, publication: { node: 'p', messages: route.length, ...arrived, ...changes } } as never
+  return { route, publication: publicationOf(fates, { messages: route.length, ...changes }) } as never
 }
 
 const before = routed([0, 1, 2, 3])
@@ -20,14 +25,14 @@ it('counts a new link once even if it is used in both directions', () => {
 
 it('reports no detour if the route is unchanged or subscribers are unreachable', () => {
   expect(detourText(before, before)).toContain('the same route')
-  const cutOff = routed([0, 1], { out_of_reach: ['t', 'u'] })
+  const cutOff = routed([0, 1], {}, { arrived: ['s'], 'out-of-reach': ['t', 'u'] })
   expect(detourText(before, cutOff)).toBe(
     'It reached 1 of 3 subscribers: there is no route to the rest. The links that it no longer used are dotted.',
   )
 })
 
 it('compares routes only if both are complete and have the same publisher', () => {
-  const travelling = routed([0, 4], { final: false, delivered: {} })
+  const travelling = routed([0, 4], {}, { 'on-its-way': ['s'] })
   expect(detourText(before, travelling)).toBe('It has reached 0 of 1 so far.')
   for (const changes of [{ messages: 9 }, { node: 'q' }])
     expect(detourText(before, routed([0, 4, 3], changes))).toBe('It reached 1 of 1 subscriber.')

@@ -1,6 +1,8 @@
 /** Compares a publication after the first fault with one before it. */
 import { boundsOf, boxAround, direction, findRoom, isFree, middleOf } from '../canvas/room'
 import type { Point } from '../canvas/types'
+import { outcomeOf } from '../run/measures/outcome'
+import { countOf } from '../run/subscribers'
 import type { Box } from '../util/box'
 import { plural } from '../util/format'
 import type { Routed } from '../state/introduction.svelte'
@@ -22,12 +24,11 @@ export function detourOf(before: Routed | null, after: Routed | null): { left: H
 /** Describes whom the later publication reached, and how its route changed. The fault may have partitioned the network. */
 export function detourText(before: Routed | null, after: Routed | null): string {
   if (!after) return ''
-  const { expected, delivered, out_of_reach, final } = after.publication
-  const got = expected.filter((id) => id in delivered).length
-  if (!final) return `It has reached ${got} of ${expected.length} so far.`
-  const all = expected.length + out_of_reach.length
+  const { arrived: got, expected } = outcomeOf(after.publication)
+  if (!after.publication.final) return `It has reached ${got} of ${expected} so far.`
+  const all = countOf(after.publication)
   const reached =
-    got === expected.length && got < all
+    got === expected && got < all
       ? `It reached ${got} of ${plural(all, 'subscriber')}: there is no route to the rest.`
       : `It reached ${got} of ${plural(all, 'subscriber')}.`
   const detour = detourOf(before, after)

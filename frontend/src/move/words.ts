@@ -1,5 +1,6 @@
 /** Words what a move would change. */
 import { reachOf } from '../preview/words'
+import { countOf } from '../run/subscribers'
 import { called, count, plural } from '../util/format'
 import type { Previewed, PreviewedLink, PreviewedMove } from '../wire/messages.gen'
 import { isExact, isWeak, lostOf, type Links } from './links'
@@ -62,7 +63,7 @@ export function noteOf(
   const worst = answer?.outcomes[0]
   return [
     answer?.none?.brief,
-    adapts && worst?.missed.length && 'The protocol may need time to adapt.',
+    adapts && worst && countOf(worst, 'missed') && 'The protocol may need time to adapt.',
     answer?.by_chance && 'One possible outcome.',
     answer && hasShadowing
       ? 'Shadowing changes every 5\u00a0m, so a small move can change the links.'

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte'
   import PreviewSentence from '../cards/PreviewSentence.svelte'
+  import { receiversOf } from '../share/receivers'
   import { offerCaption } from '../state/captions.svelte'
   import { previewing } from '../state/previewing.svelte'
   import { sketches } from '../state/sketches.svelte'
@@ -79,8 +80,7 @@
   offerCaption('preview', () => {
     const outcome = answer?.outcomes[0]
     if (!text || !outcome) return null
-    const receivers = { ...outcome, arrived: Object.keys(outcome.delivered) }
-    return { title: aloud({ ...text, note: '' }), text: text.note, receivers }
+    return { title: aloud({ ...text, note: '' }), text: text.note, receivers: receiversOf(outcome) }
   })
 
   /** A screen reader hears a sentence only if the subject or the gist has changed. */

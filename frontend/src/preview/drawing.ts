@@ -6,6 +6,7 @@ import { sketchOf, type NodeMark } from '../canvas/sketch/sketch'
 import type { SketchHop } from '../canvas/sketch/types'
 import { lossReasons } from '../run/measures/losses'
 import type { Run } from '../run/run.svelte'
+import { idsOf, type SubscriberState } from '../run/subscribers'
 import type { ShownSketch } from '../state/sketches.svelte'
 import { plural } from '../util/format'
 import type { PreviewHop, PreviewOutcome } from '../wire/messages.gen'
@@ -44,23 +45,26 @@ export function drawingOf(
   const { world, model } = shown
   const [a = -1, b] = fail.map((id) => shown.indexOf(id))
   const publisher = shown.indexOf(outcome.node)
-  const marksOf = (ids: readonly string[], text: string): NodeMark[] =>
-    ids
+  const marksOf = (state: SubscriberState, text: string): NodeMark[] =>
+    idsOf(outcome, state)
       .map((id) => shown.indexOf(id))
       .filter((node) => isAlive(model.state, node) && (b !== undefined || node !== a))
       .map((node) => ({ node, look: 'misses', label: { text, ink: 'wrong-ink', framed: true } }))
   const misses = [
-    ...marksOf(outcome.missed, 'would miss it'),
-    ...marksOf(outcome.out_of_reach, 'out of reach'),
-    ...marksOf(outcome.kept, 'kept for later'),
-    ...marksOf(outcome.on_its_way, 'delayed'),
+    ...marksOf('missed', 'would miss it'),
+    ...marksOf('out-of-reach', 'out of reach'),
+    ...marksOf('kept', 'kept for later'),
+    ...marksOf('on-its-way', 'delayed'),
   ]
-  const haloed = new Set(Object.keys(outcome.delivered).map((id) => shown.indexOf(id)))
+  const arrived = idsOf(outcome, 'arrived')
+  const haloed = new Set(arrived.map((id) => shown.indexOf(id)))
   const onMap = hasBroadcast(outcome.air)
     ? new FloodSketch(floodOf(outcome.air), { isHypothetical: true, haloed })
     : undefined
-  const gets = Object.entries(outcome.delivered).map(([id, { hops }], _, all): NodeMark => {
-    const text = onMap || hops === null || all.length > FEW_SUBSCRIBERS ? '' : `after ${plural(hops, 'hop')}`
+  const gets = arrived.map((id): NodeMark => {
+    const hops = outcome.delivered[id]?.hops ?? null
+    const text =
+      onMap || hops === null || arrived.length > FEW_SUBSCRIBERS ? '' : `after ${plural(hops, 'hop')}`
     return { node: shown.indexOf(id), look: 'gets', label: text ? { text, ink: 'pub' } : undefined }
   })
   const nodes: NodeMark[] = [

@@ -1,28 +1,15 @@
 /** Tests the words of a preview, its faint hops, and when it follows a fault. */
 import { describe, expect, it } from 'vitest'
+import { previewOutcomeOf, publicationOf, type Fates } from '../run/publicationFixture'
 import type { ScenarioEvent } from '../run/scenario'
 import type { Previewed, PreviewOutcome } from '../wire/messages.gen'
 import { hopsOf } from './drawing'
 import { afterFault, type Situation } from './quiet'
 import { aloud, gistOf, textOf } from './words'
 
-const got = (...ids: string[]): PreviewOutcome['delivered'] =>
-  Object.fromEntries(ids.map((id) => [id, { t: 1, hops: 1 }]))
-const OUTCOME: PreviewOutcome = {
-  node: 'd',
-  channel: 'news',
-  delivered: {},
-  missed: [],
-  kept: [],
-  on_its_way: [],
-  out_of_reach: [],
-  transmissions: 3,
-  finished: true,
-  hops: [],
-  left_out: 0,
-  air: null,
-}
-function worded(outcomes: Partial<PreviewOutcome>[], fail: string[] = [], rest: Partial<Previewed> = {}) {
+type Case = Fates & Partial<Omit<PreviewOutcome, keyof Fates>>
+
+function worded(outcomes: Case[], fail: string[] = [], rest: Partial<Previewed> = {}) {
   const answer: Previewed = {
     type: 'previewed',
     ref: 1,
@@ -30,7 +17,9 @@ function worded(outcomes: Partial<PreviewOutcome>[], fail: string[] = [], rest: 
     by_chance: false,
     none: null,
     moved: null,
-    outcomes: outcomes.map((one) => ({ ...OUTCOME, ...one })),
+    outcomes: outcomes.map((one) =>
+      previewOutcomeOf(one, { node: 'd', transmissions: 3, finished: true, ...(one as object) }),
+    ),
     ...rest,
   }
   return textOf(answer, fail, (id) => id)
@@ -39,31 +28,28 @@ const said = (...answer: Parameters<typeof worded>): string =>
   aloud(worded(...answer)).replaceAll('\u00a0', ' ')
 
 describe('the words of a preview', () => {
-  it.each<[Partial<PreviewOutcome>, string]>([
-    [{ delivered: got('a') }, 'reaches a, 3 transmissions'],
-    [
-      { delivered: got('a', 'b', 'c'), finished: false },
-      'reaches all 3 subscribers, at least 3 transmissions',
-    ],
-    [{ delivered: got('a', 'b'), transmissions: null }, 'reaches both subscribers'],
+  it.each<[Case, string]>([
+    [{ arrived: ['a'] }, 'reaches a, 3 transmissions'],
+    [{ arrived: ['a', 'b', 'c'], finished: false }, 'reaches all 3 subscribers, at least 3 transmissions'],
+    [{ arrived: ['a', 'b'], transmissions: null }, 'reaches both subscribers'],
     [{ transmissions: 1 }, 'no other node subscribes, 1 transmission'],
-    [{ delivered: got('x'), missed: ['a', 'b', 'c'] }, '3 of 4 subscribers miss it, 3 transmissions'],
-    [{ missed: ['a'], out_of_reach: ['b'] }, 'a misses it, and b is out of reach, 3 transmissions'],
+    [{ arrived: ['x'], missed: ['a', 'b', 'c'] }, '3 of 4 subscribers miss it, 3 transmissions'],
+    [{ missed: ['a'], 'out-of-reach': ['b'] }, 'a misses it, and b is out of reach, 3 transmissions'],
     [
-      { out_of_reach: ['a', 'b'], switched_off: ['b'] },
+      { 'out-of-reach': ['a'], 'switched-off': ['b'] },
       'a is out of reach, and b is switched off, 3 transmissions',
     ],
     [
-      { delivered: got('a', 'b', 'c'), is_by_subscriber: true },
+      { arrived: ['a', 'b', 'c'], is_by_subscriber: true },
       'reaches all 3 other subscribers, 3 transmissions',
     ],
-    [{ kept: ['a'], on_its_way: ['b'] }, 'it is kept for a, and it is delayed for b, 3 transmissions'],
+    [{ kept: ['a'], 'on-its-way': ['b'] }, 'it is kept for a, and it is delayed for b, 3 transmissions'],
   ])('account for every subscriber of %j', (outcome, words) => {
     expect(said([outcome])).toBe(`Preview. From d: ${words}.`)
   })
 
   it('name a publisher that a failure does not affect, and a lossy radio', () => {
-    const outcomes = [{ node: 'r', missed: ['a'], delivered: got('b') }, { delivered: got('a', 'b') }]
+    const outcomes = [{ node: 'r', missed: ['a'], arrived: ['b'] }, { arrived: ['a', 'b'] }]
     expect(said(outcomes, ['e', 'c'], { by_chance: true })).toBe(
       'Preview. If you cut e–c and r publishes now, a misses it. From d, it would reach both. This is one possible outcome.',
     )
@@ -73,7 +59,7 @@ describe('the words of a preview', () => {
     expect(said([{ node: '0', missed: ['11'] }])).toBe(
       'Preview. From node 0: node 11 misses it, 3 transmissions.',
     )
-    expect(said([{ node: '0', delivered: got('5') }])).toContain('reaches node 5,')
+    expect(said([{ node: '0', arrived: ['5'] }])).toContain('reaches node 5,')
     expect(said([{ node: '0', missed: ['4', '7'] }], ['2', '3'])).toBe(
       'Preview. If you cut link 2–3 and node 0 publishes now, nodes 4 and 7 miss it.',
     )
@@ -100,9 +86,7 @@ describe('the words of a preview', () => {
 
   it('are announced when a preview replaces a refusal, and after a fault when the misses change', () => {
     const refused = worded([], [], { none: { reason: 'playing', message: '', brief: 'Pause first.' } })
-    const [reaches, costsMore] = [3, 4].map((transmissions) =>
-      worded([{ delivered: got('a'), transmissions }]),
-    )
+    const [reaches, costsMore] = [3, 4].map((transmissions) => worded([{ arrived: ['a'], transmissions }]))
     const misses = worded([{ missed: ['a'] }])
     expect(gistOf(reaches!, false)).not.toBe(gistOf(refused, false))
     expect(gistOf(reaches!, false)).toBe(gistOf(misses, false))
@@ -150,14 +134,14 @@ describe('after a cut at 60 s', () => {
   const publish = (t: number): ScenarioEvent => ({ t, do: 'publish', node: 'd' })
   const published = (t: number): Partial<Situation> => ({
     events: [CUT, publish(t)],
-    latest: { t, on_its_way: [] },
+    latest: publicationOf({}, { t }),
   })
   const QUIET: Situation = {
     t: 61,
     speed: 1,
     events: [publish(40), CUT],
     hasWorkload: false,
-    latest: { t: 40, on_its_way: [] },
+    latest: publicationOf({}, { t: 40 }),
     isWrong: true,
     healedAt: null,
   }
@@ -166,8 +150,8 @@ describe('after a cut at 60 s', () => {
     ['the run is quiet', {}, 'live'],
     ['the cut is yet to come', { t: 59 }, null],
     ['a publication is due', { events: [CUT, publish(65)] }, null],
-    ['a workload has just published', { hasWorkload: true, latest: { t: 58, on_its_way: [] } }, null],
-    ['a publication is travelling', { latest: { t: 59, on_its_way: ['a'] } }, null],
+    ['a workload has just published', { hasWorkload: true, latest: publicationOf({}, { t: 58 }) }, null],
+    ['a publication is travelling', { latest: publicationOf({ 'on-its-way': ['a'] }, { t: 59 }) }, null],
     ['the user has published in the same pause', { t: 60, ...published(60) }, null],
     ['that route has faded during the healing', { t: 70, ...published(60) }, 'live'],
     ['the network has just healed', { t: 80, isWrong: false, healedAt: 75 }, 'live'],

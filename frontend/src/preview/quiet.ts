@@ -2,6 +2,7 @@
 import { FADES_S, STAYS_S } from '../canvas/paths'
 import { effectOf } from '../run/commands'
 import type { ScenarioEvent } from '../run/scenario'
+import { countOf, type Deliveries } from '../run/subscribers'
 import type { Publication } from '../wire/messages.gen'
 
 /** A run is quiet if no publication is due within this time, virtual s. */
@@ -19,7 +20,7 @@ export interface Situation {
   events: readonly ScenarioEvent[]
   /** The scenario generates publications at random times. */
   hasWorkload: boolean
-  latest: Pick<Publication, 't' | 'on_its_way'> | undefined
+  latest: (Pick<Publication, 't'> & Deliveries) | undefined
   isWrong: boolean
   /** When the layers last became correct; null: unknown. */
   healedAt: number | null
@@ -31,7 +32,7 @@ export function afterFault(situation: Situation): 'live' | 'offer' | null {
   const soon = SOON_S * timeScale
   const past = events.filter((event) => (event.t ?? 0) <= t + 1e-6)
   const isFault = (event: ScenarioEvent): boolean => effectOf(event) === 'fault'
-  if (!latest || latest.on_its_way.length || !past.some(isFault)) return null
+  if (!latest || countOf(latest, 'on-its-way') || !past.some(isFault)) return null
   const isDue = ({ do: name, t: at = 0 }: ScenarioEvent): boolean =>
     name === 'publish' && at > t + 1e-6 && at < t + soon
   if (events.some(isDue) || (hasWorkload && t - latest.t < soon)) return null

@@ -13,6 +13,7 @@ import { effectOf } from '../run/commands'
 import { idsAt } from '../run/model'
 import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
+import { countOf } from '../run/subscribers'
 import { comparison } from '../state/comparison.svelte'
 import { pictures } from '../state/hook'
 import { ui } from '../state/openPanels.svelte'
@@ -183,7 +184,7 @@ export function watchSubject(isAwaited: () => boolean): Watched {
     hasYielded = true
   })
   const isTravelling = $derived(
-    run.publications.some(({ number, on_its_way }) => number === awaited?.number && on_its_way.length > 0),
+    run.publications.some((p) => p.number === awaited?.number && countOf(p, 'on-its-way') > 0),
   )
   const playing = $derived(run.state?.playing)
   $effect(() => {

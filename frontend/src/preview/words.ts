@@ -1,4 +1,5 @@
 /** Words the answer to a preview. */
+import { countOf, idsOf, UNSERVED, type SubscriberState } from '../run/subscribers'
 import type { PreviewText } from '../state/previewing.svelte'
 import { called, count, placeCalled, plural } from '../util/format'
 import type { Previewed, PreviewOutcome } from '../wire/messages.gen'
@@ -11,9 +12,8 @@ export const ON_ITS_WAY: PreviewText = { parts: [], note: 'The preview is on its
 /** More subscribers are counted instead of named. */
 const MOST_NAMED = 2
 
-const unreached = (o: PreviewOutcome): number =>
-  o.missed.length + o.out_of_reach.length + o.kept.length + o.on_its_way.length
-const reached = (o: PreviewOutcome): number => Object.keys(o.delivered).length
+const unreached = (o: PreviewOutcome): number => countOf(o, UNSERVED)
+const reached = (o: PreviewOutcome): number => countOf(o, 'arrived')
 
 /** No count includes the publisher, so the noun says "other" if the publisher subscribes too. */
 const nounOf = (o: PreviewOutcome): string => (o.is_by_subscriber ? 'other subscriber' : 'subscriber')
@@ -21,28 +21,29 @@ const nounOf = (o: PreviewOutcome): string => (o.is_by_subscriber ? 'other subsc
 /** Words the subscribers of an outcome that reaches all of them. */
 function everybody(outcome: PreviewOutcome, name: Name, noun: string): string {
   const k = reached(outcome)
-  if (k === 1) return called(name(Object.keys(outcome.delivered)[0]!))
+  if (k === 1) return called(name(idsOf(outcome, 'arrived')[0]!))
   return k === 2 ? `both${noun}` : `all ${count(k)}${noun}`
 }
 
+/** The clause about the subscribers in each state that is not an arrival, in the order of the sentence. */
+const TROUBLES: [SubscriberState, (who: string, several: boolean) => string][] = [
+  ['missed', (who, several) => `${who} ${several ? 'miss' : 'misses'} it`],
+  ['out-of-reach', (who, several) => `${who} ${several ? 'are' : 'is'} out of reach`],
+  ['switched-off', (who, several) => `${who} ${several ? 'are' : 'is'} switched off`],
+  ['kept', (who) => `it is kept for ${who}`],
+  ['on-its-way', (who) => `it is delayed for ${who}`],
+]
+
 /** Says who does not get the publication, and why not. */
 function troubles(outcome: PreviewOutcome, name: Name): string {
-  const { missed, switched_off: off = [], kept, on_its_way: awaited } = outcome
-  const cutOff = outcome.out_of_reach.filter((id) => !off.includes(id))
-  const all = reached(outcome) + unreached(outcome)
   const who = (ids: string[]): string =>
     ids.length > MOST_NAMED
-      ? `${count(ids.length)} of ${plural(all, nounOf(outcome))}`
+      ? `${count(ids.length)} of ${plural(countOf(outcome), nounOf(outcome))}`
       : called(...ids.map(name))
-  return [
-    missed.length && `${who(missed)} ${missed.length > 1 ? 'miss' : 'misses'} it`,
-    cutOff.length && `${who(cutOff)} ${cutOff.length > 1 ? 'are' : 'is'} out of reach`,
-    off.length && `${who(off)} ${off.length > 1 ? 'are' : 'is'} switched off`,
-    kept.length && `it is kept for ${who(kept)}`,
-    awaited.length && `it is delayed for ${who(awaited)}`,
-  ]
-    .filter(Boolean)
-    .join(', and ')
+  return TROUBLES.flatMap(([state, clause]) => {
+    const ids = idsOf(outcome, state)
+    return ids.length ? [clause(who(ids), ids.length > 1)] : []
+  }).join(', and ')
 }
 
 /** Says in a clause whom the publication reaches, or else who does not get it. */
@@ -92,7 +93,7 @@ export function textOf(
   const isUntouched = !worst.left_out && !worst.hops.some(({ lost }) => lost.startsWith('dead-'))
   const notes = [
     failing &&
-      worst.missed.length &&
+      countOf(worst, 'missed') &&
       worst.hops.length &&
       isUntouched &&
       `No copy would be lost at ${failing}.`,

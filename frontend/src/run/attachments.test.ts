@@ -4,6 +4,8 @@ import { expect, it } from 'vitest'
 import type { Publication } from '../wire/messages.gen'
 import { Attachments } from './attachments'
 import { createState } from './model'
+import { publicationOf } from './publicationFixture'
+import type { SubscriberState } from './subscribers'
 
 const ids = ['b1', 'b2', 's']
 const NOTHING = { t: [], node: [], broker: [] }
@@ -16,24 +18,9 @@ function at(t: number, broker: number) {
   return state
 }
 
-const publication = (number: number, t: number, delivered: Publication['delivered'] = {}): Publication => ({
-  type: 'publication',
-  id: `p${number}`,
-  number,
-  t,
-  node: 'b1',
-  channel: 'c',
-  data: null,
-  expected: ['b2'],
-  out_of_reach: ['s'],
-  on_its_way: [],
-  kept: delivered['s'] ? [] : ['s'],
-  final: false,
-  delivered,
-  duplicates: 0,
-  messages: 0,
-  done: false,
-})
+/** A publication at 3 s that b2 has missed, and for which s was out of reach. */
+const publication = (state: SubscriberState, delivered: Publication['delivered'] = {}): Publication =>
+  publicationOf({ missed: ['b2'], [state]: ['s'], unexpected: ['s'] }, { t: 3, delivered })
 
 it('records when a client was attached to which broker', () => {
   const history = new Attachments()
@@ -55,14 +42,14 @@ it('records when a client was attached to which broker', () => {
 
 it('records which publications a subscriber has received, missed or still expects', () => {
   const history = new Attachments()
-  history.note(publication(1, 3), indexOf)
+  history.note(publication('kept'), indexOf)
   expect([0, 1, 2].map((v) => history.expectedBy(v).length)).toEqual([0, 1, 1])
   expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: null, missed: false }])
-  history.note(publication(1, 3, { s: { t: 9, hops: 2 } }), indexOf)
+  history.note(publication('arrived', { s: { t: 9, hops: 2 } }), indexOf)
   expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: 9, missed: false }])
   history.restore(NOTHING, 5)
   expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: null, missed: false }])
-  history.note({ ...publication(1, 3), kept: [] }, indexOf)
+  history.note(publication('out-of-reach'), indexOf)
   expect(history.expectedBy(2)).toEqual([{ published: 3, delivered: null, missed: true }])
   history.restore(NOTHING, 2)
   expect(history.expectedBy(2)).toEqual([])

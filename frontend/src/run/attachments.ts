@@ -1,6 +1,7 @@
 /** Records to which broker each client has been attached, and which publications it still expects. */
 import type { Attached, Publication } from '../wire/messages.gen'
 import type { State } from './model'
+import { idsOf, PENDING } from './subscribers'
 
 /** From `from` to `to` the node was attached to `broker`; -1: to none. */
 export interface Stay {
@@ -52,12 +53,12 @@ export class Attachments {
 
   /** Records a new publication, or the progress of a known publication. */
   note(p: Publication, indexOf: (id: string) => number): void {
-    const { number, t, expected, out_of_reach, delivered } = p
-    const wanted = [...expected, ...out_of_reach, ...Object.keys(delivered)]
+    const { number, t, delivered } = p
+    const wanted = [...idsOf(p), ...Object.keys(delivered)]
     this.published.set(number, {
       t,
       wanted: new Map(wanted.map((id) => [indexOf(id), delivered[id]?.t ?? null])),
-      pending: new Set([...p.on_its_way, ...p.kept].map(indexOf)),
+      pending: new Set(idsOf(p, PENDING).map(indexOf)),
     })
     const [oldest] = this.published.keys()
     if (this.published.size > MOST_PUBLICATIONS && oldest !== undefined) this.published.delete(oldest)

@@ -60,3 +60,13 @@ export const stateOf = (p: Deliveries, id: string): SubscriberState | undefined 
 
 /** Whether the node subscribed, worked and could be reached at the time of the publication. */
 export const isExpected = (p: Deliveries, id: string): boolean => groupOf(p, id)?.expected ?? false
+
+/** Returns the publication as if every delivery had been expected, so that an unreachable subscriber has missed it. */
+export const expectingAll = <T extends Deliveries>(p: T): T => ({
+  ...p,
+  subscribers: p.subscribers.map(({ state, ids }) => ({
+    state: UNREACHABLE.includes(state) ? 'missed' : state,
+    expected: true,
+    ids,
+  })),
+})

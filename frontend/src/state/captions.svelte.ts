@@ -1,13 +1,13 @@
 /** Holds the words that a saved picture takes from the story line, *Why?*, a preview and the heads of compared runs. */
 import type { Run } from '../run/run.svelte'
-import type { PreviewOutcome } from '../wire/messages.gen'
+import type { SubscriberState } from '../run/subscribers'
+import type { Publication } from '../wire/messages.gen'
 
-/** A publisher and its subscribers, by id. */
-export interface Receivers extends Pick<
-  PreviewOutcome,
-  'node' | 'channel' | 'missed' | 'kept' | 'on_its_way' | 'out_of_reach'
-> {
-  arrived: string[]
+/** A publisher and its subscribers. */
+export interface Receivers extends Pick<Publication, 'node' | 'channel' | 'is_by_subscriber'> {
+  t?: number
+  /** Returns the ids of the subscribers in a state. */
+  having: (state: SubscriberState) => string[]
 }
 
 export interface Caption {

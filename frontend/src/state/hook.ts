@@ -18,6 +18,7 @@ import { hasFlag, idsAt, isAway, FLAG } from '../run/model'
 import { radioOf } from '../run/scenario'
 import { run, type Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
+import { countOf } from '../run/subscribers'
 import { isVisible } from '../util/visible'
 
 let onStage: (() => Picture | undefined) | null = null
@@ -146,7 +147,7 @@ const view = {
     return run.publications.map((p) => ({
       id: p.id,
       node: p.node,
-      expected: p.expected.length,
+      expected: countOf(p, { expected: true }),
       delivered: Object.keys(p.delivered).length,
       duplicates: p.duplicates,
     }))

@@ -3,6 +3,7 @@ import { untrack } from 'svelte'
 import { reading } from '../code/reading.svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
+import { countOf, PENDING } from '../run/subscribers'
 import { comparison } from '../state/comparison.svelte'
 import { notices } from '../state/notices.svelte'
 import { ui } from '../state/openPanels.svelte'
@@ -94,9 +95,7 @@ class Explanation {
     /** For a watcher the run goes on, so a pending delivery may become final. */
     const isPending = $derived(
       !session.owner &&
-        comparison.inspected.publications.some(
-          (p) => p.number === ui.why && p.on_its_way.length + p.kept.length > 0,
-        ),
+        comparison.inspected.publications.some((p) => p.number === ui.why && countOf(p, PENDING) > 0),
     )
     $effect.pre(() => {
       void [subject, isPending]

@@ -4,6 +4,7 @@
   import type { TopologyView } from '../../canvas/map'
   import type { Run } from '../../run/run.svelte'
   import { radioOf } from '../../run/scenario'
+  import { countOf } from '../../run/subscribers'
   import { sketches, type ShownFlood } from '../../state/sketches.svelte'
   import { plural } from '../../util/format'
   import { media } from '../../util/media.svelte'
@@ -52,7 +53,7 @@
   const known = $derived({ airs, broadcast, controls, isPlaying })
   const moment = $derived(pointed.moment?.shown === shown ? pointed.moment : null)
   const isSpreading = (air: Air): boolean =>
-    shown.publications.some(({ number, on_its_way }) => number === air.number && on_its_way.length > 0)
+    shown.publications.some((p) => p.number === air.number && countOf(p, 'on-its-way') > 0)
   const isOutdated = (air: Air): boolean =>
     !isSpreading(air) && hasBroadcast(air) && movesSince(air, shown).isOutdated
   const charted = $derived(chart && !isOutdated(chart) ? chart.number : null)

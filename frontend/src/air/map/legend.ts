@@ -2,7 +2,8 @@
 import type { LegendEntry, Part } from '../../canvas/glyphs'
 import { shape } from '../../canvas/shapes'
 import { lossIcon } from '../../canvas/sketch/sketch'
-import { outcomeOf, reachedAnyway } from '../../run/measures/outcome'
+import { outcomeOf } from '../../run/measures/outcome'
+import { countOf } from '../../run/subscribers'
 import { count, plural } from '../../util/format'
 import type { Air, AirFrame, Publication } from '../../wire/messages.gen'
 import { spreadOf } from '../spread'
@@ -86,8 +87,8 @@ export function spreadText(air: Air, p: Publication, t: number): string {
   const sent = `${plural(senders.size, 'node')} ${have(senders.size)}sent it`
   if (air.left_out) return `At least ${sent}.`
   const { arrived, expected, missed } = outcomeOf(p)
-  const inReach = p.out_of_reach.length ? ' in reach' : ''
-  const more = reachedAnyway(p).length
+  const inReach = countOf(p, { expected: false }) ? ' in reach' : ''
+  const more = countOf(p, { state: 'arrived', expected: false })
   const also = more ? `, and also ${count(more)} more` : ''
   return (
     (silent.size ? `${sent}, and ${count(silent.size)} ${have(silent.size)}stayed silent.` : `${sent}.`) +

@@ -1,9 +1,10 @@
 /** Tests what the live map draws while frames are on the air, and without the description of the frames. */
 import { expect, it } from 'vitest'
 import { pushFlight, reschedule } from '../../run/model'
+import { publicationOf } from '../../run/publicationFixture'
 import { range } from '../../util/lists'
 import { worldOf } from '../../run/worldFixture'
-import type { Air, AirFrame, Publication } from '../../wire/messages.gen'
+import type { Air, AirFrame } from '../../wire/messages.gen'
 import { mapOf } from './drawnFixture'
 import { spreadText } from './legend'
 
@@ -149,18 +150,16 @@ it('has arcs, but no words and no rings on a large map', () => {
 })
 
 it('words who has sent a publication', () => {
-  const p = {
-    expected: ['b', 'd'],
-    delivered: { b: {} },
-    on_its_way: [],
-    kept: [],
-    out_of_reach: [],
-    final: true,
-  } as unknown as Publication
+  const fates = { arrived: ['b'], missed: ['d'] }
+  const p = publicationOf(fates)
   expect(spreadText(AIR, p, 9)).toBe('2 nodes sent it, and 1 stayed silent. It reached 1 of 2 subscribers.')
-  expect(spreadText(AIR, { ...p, final: false, on_its_way: ['d'] }, 2)).toBe('1 node has sent it.')
-  expect(spreadText(AIR, { ...p, out_of_reach: ['c'] }, 9)).toContain('1 of 2 subscribers in reach.')
-  const beyond = { ...p, out_of_reach: ['c'], delivered: { ...p.delivered, c: { t: 3, hops: 1 } } }
+  expect(spreadText(AIR, publicationOf({ arrived: ['b'], 'on-its-way': ['d'] }), 2)).toBe(
+    '1 node has sent it.',
+  )
+  expect(spreadText(AIR, publicationOf({ ...fates, 'out-of-reach': ['c'] }), 9)).toContain(
+    '1 of 2 subscribers in reach.',
+  )
+  const beyond = publicationOf({ ...fates, arrived: ['b', 'c'], unexpected: ['c'] })
   expect(spreadText(AIR, beyond, 9)).toContain('1 of 2 subscribers in reach, and also 1 more.')
   expect(spreadText({ ...AIR, left_out: 3 }, p, 9)).toBe('At least 2 nodes sent it.')
 })

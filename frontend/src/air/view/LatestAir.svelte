@@ -1,6 +1,7 @@
 <!-- Shows the air view of the latest or the chosen publication in the drawer, up to the moment that the stage shows. -->
 <script lang="ts">
   import { run, type Run } from '../../run/run.svelte'
+  import { idsOf } from '../../run/subscribers'
   import { comparison } from '../../state/comparison.svelte'
   import { ui } from '../../state/openPanels.svelte'
   import Icon from '../../ui/Icon.svelte'
@@ -53,16 +54,17 @@
     return () => (pointed.chart = null)
   })
 
+  const idsBy = (expected: boolean): string[] => (publication ? idsOf(publication, { expected }) : [])
   /** The subscribers without the publication come first, and then the slowest. */
   const subscribers = $derived(
-    sortBy(publication?.expected ?? [], (id) => -(publication?.delivered[id]?.t ?? Number.MAX_VALUE)).map(
-      (id) => shown.indexOf(id),
+    sortBy(idsBy(true), (id) => -(publication?.delivered[id]?.t ?? Number.MAX_VALUE)).map((id) =>
+      shown.indexOf(id),
     ),
   )
   /** As on the map, the rows also mark the subscribers that are out of reach, and a publisher that subscribes. */
   const allSubscribers = $derived([
     ...subscribers,
-    ...(publication?.out_of_reach ?? []).map((id) => shown.indexOf(id)),
+    ...idsBy(false).map((id) => shown.indexOf(id)),
     ...(air && publication?.is_by_subscriber ? [air.node] : []),
   ])
   const target = $derived(

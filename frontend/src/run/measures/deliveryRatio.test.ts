@@ -1,6 +1,7 @@
 /** Tests the delivery ratio of the last minute. */
 
 import { describe, expect, it } from 'vitest'
+import { publicationOf } from '../publicationFixture'
 import { DeliveryRatio, awaitedText, windowText } from './deliveryRatio'
 
 const publication = (
@@ -8,16 +9,19 @@ const publication = (
   t: number,
   expected: string[],
   got: string[],
-  on_its_way: string[] = [],
+  onItsWay: string[] = [],
   kept: string[] = [],
-) => ({
-  on_its_way,
-  kept,
-  number,
-  t,
-  expected,
-  delivered: Object.fromEntries(got.map((id) => [id, { t, hops: 1 }])),
-})
+) =>
+  publicationOf(
+    {
+      arrived: got,
+      'on-its-way': onItsWay,
+      kept,
+      missed: expected.filter((id) => ![...got, ...onItsWay, ...kept].includes(id)),
+      unexpected: got.filter((id) => !expected.includes(id)),
+    },
+    { number, t },
+  )
 
 describe('the delivery ratio', () => {
   it('covers the publications of the last minute', () => {
@@ -136,8 +140,52 @@ describe('the delivery ratio at a past moment', () => {
       expect(shown(liveAt(90).asOf(t, liveAt(t)), t)).toEqual(shown(liveAt(t), t))
   })
 
+  it('has the deliveries of a period as they were at that moment', () => {
+    for (let t = 0; t < 30; t += 0.5)
+      expect(liveAt(90).asOf(t, liveAt(t)).between(15, t)).toEqual(liveAt(t).between(15, t))
+  })
+
   it('uses the present results for publications older than those sent for that moment', () => {
     const then = liveAt(90).asOf(22, liveAt(22, 2))
     expect(shown(then, 22)).toEqual([{ publications: 3, expected: 6, reached: 3, onItsWay: 2, kept: 1 }, 0])
+  })
+})
+
+describe('the deliveries of a period', () => {
+  const both = ['a', 'b']
+
+  it('are counted for each publication and in total, with the last miss', () => {
+    const r = new DeliveryRatio()
+    expect(r.between(0, 9)).toMatchObject({ publications: [], lastMissed: null, isComplete: true })
+    r.note(publication(1, 9, both, []))
+    r.note(publication(2, 10, both, ['a', 'unexpected']))
+    r.note(publication(3, 12, both, [], ['a'], ['b']))
+    r.note(publication(4, 15, both, []))
+    const missed = { number: 2, t: 10, expected: 2, arrived: 1, missed: 1, pending: 0 }
+    expect(r.between(10, 12)).toEqual({
+      publications: [missed, { number: 3, t: 12, expected: 2, arrived: 0, missed: 0, pending: 2 }],
+      total: { expected: 4, arrived: 1, missed: 1, pending: 2 },
+      lastMissed: missed,
+      isComplete: true,
+    })
+  })
+
+  it('are incomplete if the server’s history begins within the period', () => {
+    const r = new DeliveryRatio()
+    r.restart({ first: 7, t: [5, 6], expected: [1, 1], reached: [1, 0], on_its_way: [0, 0], kept: [0, 0] })
+    expect([4, 5, 5.5].map((from) => r.between(from, 9).isComplete)).toEqual([false, false, true])
+    expect(r.between(4, 9).total).toEqual({ expected: 2, arrived: 1, missed: 1, pending: 0 })
+  })
+
+  it('are incomplete until the publications that a slow connection has skipped arrive', () => {
+    const r = new DeliveryRatio()
+    const note = (number: number): void => r.note(publication(number, 10 * number, both, []))
+    for (const number of [1, 4]) note(number)
+    expect(r.between(0, 50)).toMatchObject({ total: { missed: 4 }, isComplete: false })
+    expect([r.between(0, 25).isComplete, r.between(41, 50).isComplete]).toEqual([false, true])
+    note(3)
+    expect([r.between(0, 50).isComplete, r.between(31, 50).isComplete]).toEqual([false, true])
+    note(2)
+    expect(r.between(15, 25)).toMatchObject({ publications: [{ number: 2, t: 20 }], isComplete: true })
   })
 })

@@ -1,4 +1,5 @@
 /** Words and groups the lines of the event log. */
+import { countOf } from '../subscribers'
 import type { Glyph } from '../symbols'
 import { called, plural } from '../../util/format'
 import { sortBy } from '../../util/lists'
@@ -119,7 +120,7 @@ const isLike = (a: LogLine | undefined, b: CommandLine): boolean =>
 /** Returns a publication's summary and cost, such as "p5 reached 12 of 14" and "38 transmissions". */
 function outcome(p: Publication): Pick<Entry, 'text' | 'cost'> {
   return {
-    text: `${p.id} ${p.expected.length ? `reached ${reachedText(p)}` : 'had nobody to reach'}`,
+    text: `${p.id} ${countOf(p, { expected: true }) ? `reached ${reachedText(p)}` : 'had nobody to reach'}`,
     cost: sendsText(p),
   }
 }

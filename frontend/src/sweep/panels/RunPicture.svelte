@@ -10,8 +10,9 @@
   import type { Picture } from '../../canvas/picture'
   import type { Sketch } from '../../canvas/sketch/types'
   import type { PictureOptions } from '../../canvas/types'
-  import { missedBy, missedSubscribers } from '../../run/measures/misses'
+  import { missedSubscribers } from '../../run/measures/misses'
   import { FLAG, hasFlag } from '../../run/model'
+  import { countOf, stateOf, type SubscriberState } from '../../run/subscribers'
   import { describeNode } from '../../state/node'
   import { describePicture, paintRun, roleText } from '../../state/picture.svelte'
   import PaneFrame from '../../structure/PaneFrame.svelte'
@@ -71,7 +72,7 @@
     if (structure) return ''
     const meanings = [
       wrongNodes(FLAG.anyWrong).length && 'wrong state',
-      publication && missedBy(publication).length && 'a miss',
+      publication && countOf(publication, 'missed') && 'a miss',
     ].filter(Boolean)
     return meanings.length ? `Amber: ${meanings.join(' or ')}.` : ''
   })
@@ -90,21 +91,23 @@
     run.kinds.map((kind) => ({ ...kind, hidden: publication !== undefined && kind.shape !== 'publication' })),
   )
 
+  const STATE_NOTES: Record<SubscriberState, string> = {
+    arrived: 'got it',
+    'on-its-way': 'lacks it',
+    kept: 'lacks it',
+    missed: 'missed it',
+    'out-of-reach': 'out of reach',
+    'switched-off': 'switched off',
+  }
+
   /** Returns labels for the publisher and the node that the sentence names, or else for the end of healing. */
   function momentNotes(): Note[] {
     const id = moment?.node ?? null
     if (!publication) return healingNotes()
     const notes = [{ at: [run.indexOf(publication.node)], text: 'published it' }]
     if (id === null) return notes
-    const lacks = publication.out_of_reach.includes(id)
-      ? 'out of reach'
-      : missedBy(publication).includes(id)
-        ? 'missed it'
-        : 'lacks it'
-    return [
-      ...notes,
-      { at: [run.indexOf(id)], text: Object.hasOwn(publication.delivered, id) ? 'got it' : lacks },
-    ]
+    const state = stateOf(publication, id)
+    return [...notes, { at: [run.indexOf(id)], text: state ? STATE_NOTES[state] : 'lacks it' }]
   }
 
   onMount(() => {
