@@ -42,6 +42,7 @@ from engine.run._measure.link_losses import link_losses
 from engine.run._measure.link_measurement import is_measuring, measured_at, required_quality
 from engine.run._measure.outlook import outlook
 from engine.run._measure.recovery_reading import RecoveryReading, reading_of
+from engine.run._measure.repair_steps import lowest_wrong
 from engine.run._measure.warning_list import current_warnings
 from engine.run._records.deliveries import Publication
 from engine.run._records.untraced import why_untraced
@@ -51,7 +52,7 @@ from engine.run.run import Run
 
 RUN_STATE_S = 0.25
 EPISODE_S = 0.1
-"""The least time between two `run` messages that are sent early because the reading of the recovery has changed."""
+"""The least time between two `run` messages that are sent early because the recovery's reading or step has changed."""
 INSPECT_S = 0.25
 BIG_PUBLICATION_S = 0.25
 LATEST_PUBLICATIONS = 200
@@ -117,7 +118,7 @@ class Broadcast:
         self.meter = RadioMeter(run)
         self.frames.replace_run(run, self.present)
         self._run_state_due = self._reading_due = 0.0
-        self._reading: RecoveryReading | None = reading_of(run)  # at the latest throttled `run` message
+        self._reading = _reading_and_step(run)  # at the latest throttled `run` message
         self._emitted: tuple[float, int] | None = None  # the run's time and events at the latest frame
         self._outlook = outlook(run).state  # at the latest command
         self._warned_of: tuple[object, ...] | None = None
@@ -441,13 +442,13 @@ class Broadcast:
             self._publications(batch, now, at_once)
             self._log(batch)
         # The web UI takes the state of the recovery from the `run` message, so that must not lag behind the frames.
-        if now >= self._reading_due and reading_of(self.run) != self._reading:
+        if now >= self._reading_due and _reading_and_step(self.run) != self._reading:
             self._run_state_due, self._reading_due = now, now + EPISODE_S
         if at_once:
             self.meter.forget()  # the `run` message has its warning
         if at_once or now >= self._run_state_due:
             state = self.run_state()
-            self._reading = state.recovery.reading
+            self._reading = _reading_and_step(self.run)
             self.send(state, "run")
             self._run_state_due = now + RUN_STATE_S
         self.meter.emit(self.viewers, now, at_once)
@@ -604,6 +605,12 @@ class Broadcast:
             .model_copy(update={"sleep": self.meter._sleep()})
             .model_dump_json()
         )
+
+
+def _reading_and_step(run: Run) -> tuple[RecoveryReading, int]:
+    """Return the facts about the recovery whose change makes it necessary to send the `run` message early."""
+    reading = reading_of(run)
+    return reading, lowest_wrong(run.samples[-1][1] if run.samples and reading["phase"] != "unjudged" else ())
 
 
 def _progress(run: Run, p: Publication) -> Progress:

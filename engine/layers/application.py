@@ -43,7 +43,17 @@ CHANNELS = Param(
     role=Role.CHANNELS,
 )
 LEASES = (
-    Param("lease_s", 10.0, "Lease", "How often subscriptions are renewed.", 0.2, 600.0, "s", symbol="δ_S"),
+    Param(
+        "lease_s",
+        10.0,
+        "Lease",
+        "How often subscriptions are renewed.",
+        0.2,
+        600.0,
+        "s",
+        symbol="δ_S",
+        phrase="leases every",
+    ),
     Param(
         "forget_s",
         25.0,
@@ -55,6 +65,7 @@ LEASES = (
         symbol="T_w/back",
         role=Role.FORGET,
         multiple_of="lease_s",
+        phrase="entries expire after",
     ),
     Period("clean_s", 1.0, "Clean period", "How often nodes remove expired entries.", symbol="T_clean"),
 )

@@ -245,6 +245,7 @@ BROKER_TREE = Layer(
     name="overlay",
     key="overlay",
     title="Brokers' tree",
+    step="Repair the brokers' tree",
     summary="Brokers elect a leader, whose heartbeats build a tree. Clients attach to a broker within range.",
     state=Overlay,
     every={pulse: "heartbeat_s"},
@@ -268,7 +269,13 @@ BROKER_TREE = Layer(
             'Which nodes are brokers, such as "b*". All others are clients. "*" means all routers, '
             "including routers that join later.",
         ),
-        Period("heartbeat_s", 1.0, "Heartbeat period", "How often the leader begins a round."),
+        Period(
+            "heartbeat_s",
+            1.0,
+            "Heartbeat period",
+            "How often the leader begins a round.",
+            phrase="heartbeats every",
+        ),
         Param(
             "silence_s",
             3.0,
@@ -279,6 +286,7 @@ BROKER_TREE = Layer(
             "s",
             multiple_of="heartbeat_s",
             role=Role.SILENCE,
+            phrase="timeout",
         ),
     ),
 )

@@ -347,6 +347,7 @@ CHORD = Layer(
     name="chord",
     key="chord",
     title="Chord",
+    step="Repair the Chord ring",
     summary="Peers form a circle in the order of their hashes, with shortcuts.",
     state=Chord,
     every={stabilise: "stabilise_s", search: "search_s", fix_fingers: "fix_s"},
@@ -365,12 +366,19 @@ CHORD = Layer(
     place=lambda v: id_of(v) >> BITS - 20,
     facts=facts,
     params=(
-        Period("stabilise_s", 1.0, "Stabilise period", "How often a peer notifies its successor."),
+        Period(
+            "stabilise_s",
+            1.0,
+            "Stabilise period",
+            "How often a peer notifies its successor.",
+            phrase="checks every",
+        ),
         Period(
             "search_s",
             2.0,
             "Search period",
             "How often a peer asks an arbitrary node to look up its successor.",
+            phrase="searches every",
         ),
         Period("fix_s", 5.0, "Finger period", "How often a peer looks for its fingers."),
         Param(
@@ -382,6 +390,7 @@ CHORD = Layer(
             300.0,
             "s",
             role=Role.SILENCE,
+            phrase="timeout",
         ),
     ),
 )

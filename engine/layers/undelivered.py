@@ -71,6 +71,7 @@ PARAMS = (
         10.0,
         "Retry period",
         "How often brokers try to reach subscribers that events are kept for.",
+        phrase="retries every",
     ),
     Param(
         "pause_s",

@@ -151,6 +151,7 @@ ROUTES = Layer(
     name="routes",
     key="routes",
     title="Routes",
+    step="Update the routes",
     summary="Brokers know the next hop to every subscriber, and keep events for subscribers that have moved away.",
     state=Routes,
     every={static_brokers.report: "heartbeat_s", undelivered.retry: "retry_s"},

@@ -301,6 +301,7 @@ PUBSUB = Layer(
     name="pubsub",
     key="pubsub",
     title="Pub/sub",
+    step="Update the routes",
     summary="Each node stores the next subscriber after each of its ring positions. Publications jump towards it.",
     state=PubSub,
     every={renew_when_due: "lease_s", clean: "clean_s"},

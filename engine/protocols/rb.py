@@ -345,6 +345,7 @@ RENDEZVOUS = Layer(
     name="rendezvous",
     key="rendezvous",
     title="Rendezvous",
+    step="Update the rendezvous",
     summary="The hash of an attribute leads subscriptions and events to the same peer.",
     state=Rendezvous,
     every={renew: "lease_s", clean: "clean_s"},

@@ -213,6 +213,7 @@ PUBSUB = Layer(
     name="pubsub",
     key="pubsub",
     title="Pub/sub",
+    step="Update the routes",
     summary="Subscriptions go around the ring and store the next subscriber at each position. Publications follow it.",
     state=PubSub,
     every={renew: "lease_s", clean: "clean_s"},

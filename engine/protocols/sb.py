@@ -298,6 +298,7 @@ PATHS = Layer(
     name="filters",
     key="filters",
     title="Reverse paths",
+    step="Update the paths",
     summary="Every node knows all subscriptions, and the neighbour that leads back to each subscriber.",
     state=Paths,
     every={renew: "lease_s", clean: "clean_s"},

@@ -150,6 +150,7 @@ FORWARDED_FILTERS = Layer(
     name="filters",
     key="filters",
     title="Filters",
+    step="Update the filters",
     summary="Every node knows behind which link of the tree a filter is wanted.",
     state=Filters,
     every={},

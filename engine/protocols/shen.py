@@ -236,6 +236,7 @@ PUBSUB = Layer(
     name="pubsub",
     key="pubsub",
     title="Pub/sub",
+    step="Update the routes",
     summary="Each node stores which tree neighbours lead to subscribers. Neighbours repair each "
     "other's tables, but cannot restore an entry that several nodes lose at once.",
     state=PubSub,
@@ -266,6 +267,7 @@ PUBSUB = Layer(
             "Exchange period",
             "How often tree neighbours exchange their routing tables.",
             600.0,
+            phrase="tables every",
         ),
         RECENT_PARAM,
         spare_subs_param("exchange_s"),

@@ -84,6 +84,7 @@ ROUTES = Layer(
     name="routes",
     key="routes",
     title="Routes",
+    step="Update the routes",
     summary="Brokers know the next hop to every subscriber.",
     state=Routes,
     every={static_brokers.report: "heartbeat_s"},

@@ -311,6 +311,7 @@ TREES = Layer(
     name="pubsub",
     key="pubsub",
     title="Pub/sub",
+    step="Repair the source trees",
     summary="Nodes build a tree for each source, and tell their parents in it which channels they want.",
     state=Sources,
     every={grow: "grow_s", prune: "prune_s"},
@@ -343,12 +344,19 @@ TREES = Layer(
     table=table,
     judge=Judge(everywhere=judge, truth=Trees),
     params=(
-        Period("grow_s", 1.0, "Distance period", "How often a node sends its distance to every source."),
+        Period(
+            "grow_s",
+            1.0,
+            "Distance period",
+            "How often a node sends its distance to every source.",
+            phrase="distances every",
+        ),
         Period(
             "prune_s",
             1.0,
             "Pruning period",
             "How often a node sends its parents the channels that are wanted.",
+            phrase="pruning every",
         ),
     ),
 )

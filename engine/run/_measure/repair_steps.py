@@ -1,7 +1,7 @@
 """Divides the time since the latest fault into the steps of the repair, which the web UI draws as a chart.
 
-A *step* is the time in which its layer was the lowest wrong layer. Each sample holds until the next sample, so the steps and
-the periods without errors add up to the healing time.
+A *step* is the time in which its layer was the lowest wrong layer. Each sample holds until the next sample, so the steps
+and the periods without errors add up to the healing time.
 
 A session asks several times a second, so each sample is read only once, and only the changes are kept. They follow from
 `run.samples` alone, so a replayed or resumed run has the same steps. What a period is called can change later, because
