@@ -9,6 +9,7 @@ from random import Random
 import pytest
 
 from backend import examples
+from backend.live import run_messages
 from backend.live._preview_answers import answer
 from engine.core.contents import publications_in
 from engine.core.errors import ScenarioError
@@ -69,6 +70,7 @@ def check(run, commands, *, later_s=0.0):
         run.command(command)
     p, ids = run.publications[-1], run.network.ids
     run.advance(end_s)
+    assert outcome.subscribers == run_messages.publication(run, p).subscribers
     lists = {"missed": outcome.missed + outcome.out_of_reach, "kept": outcome.kept}
     lists |= {"on-its-way": outcome.on_its_way, "arrived": outcome.delivered}
     told = sorted((node, state) for state, nodes in lists.items() for node in nodes)
