@@ -103,6 +103,8 @@ export class Run {
   protocol = $state.raw<Protocol | null>(null)
   /** The parameters that automatic link selection has set. */
   selected = $state.raw<Welcome['selected']>({})
+  /** The phrase and the timers of each judged layer's step. */
+  layerSteps = $state.raw<NonNullable<Welcome['layer_steps']>>([])
   /** The factor by which the radio stretches all times that assume hops of milliseconds. */
   timeScale = $state(1)
   /** The factor for the time that a publication travels, which leaves out the long periods of `timeScale`. */
@@ -357,6 +359,7 @@ export class Run {
     this.scenario = asScenario(message.scenario)
     this.protocol = message.protocol
     this.selected = message.selected
+    this.layerSteps = message.layer_steps ?? []
     this.timeScale = this.measures.deliveryRatio.timeScale = message.time_scale
     this.hopScale = message.hop_scale
     this.workloadNodes = message.workload_nodes
