@@ -1,5 +1,5 @@
 /**
- * Shows the timeline, with marks of events above the layers. As a compact trace it has a thin bar for each layer. Opened,
+ * Shows the timeline, with marks of events above the layers. As a compact trace it has a band for each run. Opened,
  * it has a lane for each layer, and can be zoomed. Dragging on the lanes shows another moment of the run; dragging on the
  * overview moves what the lanes show.
  */

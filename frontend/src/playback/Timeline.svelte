@@ -1,4 +1,4 @@
-<!-- Shows the time controls with the compact trace of the layers. One button opens the trace into the full timeline. -->
+<!-- Shows the time controls with a band for each run. One button opens the bands into the full timeline. -->
 <script lang="ts">
   import type { Snippet } from 'svelte'
   import { timelineGeometry, type Screen } from '../canvas/timeline/geometry'
@@ -6,19 +6,17 @@
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
-  import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Icon from '../ui/Icon.svelte'
   import Lazy from '../ui/Lazy.svelte'
   import { plural } from '../util/format'
   import { media } from '../util/media.svelte'
-  import { layerStatus } from './layerStatus'
   import Trace from './Trace.svelte'
   import Transport from './Transport.svelte'
 
   /** `children` stand at the end of a phone's second row. */
   let { children }: { children?: Snippet } = $props()
 
-  /** Below these widths in px, the button says only "Layers", and then shows only its symbols. */
+  /** Below these widths in px, the row is tighter, and then the button shows only its arrow. */
   const [NARROW, TINY] = [780, 375]
 
   let width = $state(innerWidth)
@@ -31,35 +29,26 @@
   const narrow = $derived(media.phone || width < NARROW)
   const compares = $derived(session.lanes !== null)
   const branches = $derived(session.branches.others.length)
-  /** The wrong variables of each lane; null: a compared run has no judges. */
-  const wrong = $derived(
-    compares
-      ? comparison.runs.map(({ summary }) =>
-          summary?.layers.length ? summary.layers.reduce((sum, layer) => sum + layer.wrong, 0) : null,
-        )
-      : (run.summary?.layers.map((layer) => layer.wrong) ?? []),
-  )
   // The summary changes ten times a second. These primitives keep the canvas from being set up as often.
-  const layers = $derived(wrong.length)
-  const unjudgedKey = $derived(wrong.map((k) => Number(k === null)).join(''))
+  const layers = $derived(compares ? comparison.runs.length : (run.summary?.layers.length ?? 0))
+  const unjudgedKey = $derived(
+    compares ? comparison.runs.map(({ summary }) => Number(!summary?.layers.length)).join('') : '',
+  )
   const unjudged = $derived([...unjudgedKey].map((flag) => flag === '1'))
   const delivery = $derived(run.offers('publish') && !compares)
   const hasOverview = $derived(open && (!showsAll || branches > 0))
-  const geometry = $derived(timelineGeometry({ screen, open, layers, delivery, overview: hasOverview }))
-
-  const status = $derived(
-    layerStatus(
-      run.facts && {
-        wrong: wrong.filter((k) => k !== null),
-        compares,
-        checked: run.facts.summary.checked && run.facts.startingFor >= 0,
-        run: run.facts,
-        topic: run.headline?.topic,
-      },
-    ),
+  const geometry = $derived(
+    timelineGeometry({
+      screen,
+      open,
+      layers: open || compares ? layers : 1,
+      delivery,
+      overview: hasOverview,
+    }),
   )
+
   /** Beside the user's code, the state of the given layers would be read as a verdict on that code. */
-  const hidesStatus = $derived(
+  const hidesButton = $derived(
     ui.source && !open && !compares && run.facts?.exercising && run.summary?.judgedUpTo,
   )
   const remark = $derived.by(() => {
@@ -99,17 +88,15 @@
       </div>
     {/if}
     <div class="end">
-      {#if !hidesStatus}<button
+      {#if !hidesButton}<button
           class="layers"
           aria-expanded={open}
           title={open ? 'Close the timeline' : 'Open the timeline'}
           data-testid="layers"
           onclick={() => (ui.timelineOpen = !open)}
         >
-          <span class="glyph"><GlyphIcon name={status.glyph} size={15} /></span>
-          {#if narrow}<span class={[width < TINY && 'aloud']}>Layers</span>{/if}
-          <span class={[narrow && 'aloud']}>{status.text}</span>
-          <!-- A phone has room for the state, and for either the word or the arrow. -->
+          <span class={[width < TINY && 'aloud']}>Timeline</span>
+          <!-- A phone has room for either the word or the arrow. -->
           {#if !media.phone || width < TINY}<Icon name="chevron" small />{/if}
         </button>{/if}
       {#if remark}<span class="remark">{remark}</span>{/if}
@@ -270,10 +257,5 @@
   }
   .phone .remark {
     display: none;
-  }
-  @media (max-width: 339px) {
-    .layers > :global(.ic) {
-      display: none;
-    }
   }
 </style>

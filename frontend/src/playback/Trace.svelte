@@ -4,6 +4,7 @@
   import { TimelineView } from '../canvas/timeline'
   import type { TimelineGeometry } from '../canvas/timeline/geometry'
   import type { EventMark } from '../canvas/timeline/marks'
+  import { hasRepair } from '../repair/hasRepair'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { onTick } from '../state/animationLoop'
@@ -26,6 +27,7 @@
   let host = $state.raw<HTMLElement>()
   let view = $state.raw<TimelineView>()
   const seeks = $derived(session.owner && !run.real)
+  const hasChart = $derived(hasRepair(run))
 
   export const reset = (): void => view?.reset()
 
@@ -46,7 +48,11 @@
     const { deliveryRatio } = run.measures
     const commands = withOwnLabels(run.measures.marks, ui.ownMarks)
     const all = session.difference ? [...commands, session.difference] : commands
-    const found = eventMarks(all, deliveryRatio, (number) => publishers.get(number))
+    // After a fault, the chart has the publications. Their marks do not return while the user drags to an earlier time.
+    const isCharted = !geometry.open && (hasChart || commands.some(({ effect }) => effect === 'fault'))
+    const found = isCharted
+      ? all.filter(({ symbol }) => symbol !== 'pub').toSorted((a, b) => a.t - b.t)
+      : eventMarks(all, deliveryRatio, (number) => publishers.get(number))
     if (!ui.whySteps) return found
     // The steps of *Why?* need the room of the labels, and of the marks between them.
     const times = ui.whySteps.steps.map(({ t }) => t)
@@ -90,14 +96,10 @@
     }
   })
 
-  /** Changes when a publication is added or missed. The deliveries are not reactive, but the summary follows them. */
-  const outcomes = $derived.by(() => {
-    void run.summary
-    const { t, missed } = run.measures.deliveryRatio.misses()
-    return `${t.at(-1)} ${missed.reduce((sum, k) => sum + k, t.length)}`
-  })
+  /** Changes when a publication is added. The deliveries are not reactive, but the summary follows them. */
+  const published = $derived(run.summary && run.measures.deliveryRatio.size)
   $effect(() => {
-    void [outcomes, session.difference, ui.ownMarks, ui.whySteps]
+    void [published, hasChart, geometry, session.difference, ui.ownMarks, ui.whySteps]
     view?.setMarks(untrack(marks))
   })
   const present = $derived(run.state?.present ?? null)

@@ -6,7 +6,7 @@ import { eventMarks, spread } from './eventMarks'
 
 const arrived = { t: 0, hops: 1 } as never
 
-it('marks each publication once, and distinguishes a missed publication from a simultaneous delivered one', () => {
+it('marks each publication once, also if two are simultaneous', () => {
   const ratio = new DeliveryRatio()
   const note = (
     number: number,
@@ -27,7 +27,7 @@ it('marks each publication once, and distinguishes a missed publication from a s
     [10, 'pub', 'd publishes', 7],
     [15, 'cross', 'e fails', undefined],
     [20, 'pub', 'a publication', 8],
-    [20, 'missed', '1 subscriber missed it', 9],
+    [20, 'pub', 'a publication', 9],
     [30, 'pub', 'node 0 publishes', 10],
   ])
 })

@@ -1,9 +1,9 @@
-/** Builds the marks of the timeline: the commands, the publications, and the publications that a subscriber missed. */
+/** Builds the marks of the timeline: the commands and the publications. */
 import type { EventMark } from '../canvas/timeline/marks'
 import type { DeliveryRatio } from '../run/measures/deliveryRatio'
 import type { Mark } from '../run/model'
 import type { OwnMark } from '../state/openPanels.svelte'
-import { called, plural } from '../util/format'
+import { called } from '../util/format'
 
 /** Labels the marks of commands. A mark that stands for exactly one action of the user gets the label of that action. */
 export const withOwnLabels = (commands: readonly Mark[], own: readonly OwnMark[]): Mark[] =>
@@ -23,22 +23,14 @@ export function eventMarks(
   ratio: DeliveryRatio,
   publisherOf: (publication: number) => string | undefined,
 ): EventMark[] {
-  const { t: times, missed } = ratio.misses()
+  const times = ratio.misses().t
   const first = ratio.numberAt(times[0] ?? NaN) ?? 0
   const byCommand = new Map(commands.filter(({ symbol }) => symbol === 'pub').map((mark) => [mark.t, mark]))
   const publications = times.map((t, i): EventMark => {
-    const [publication, misses] = [first + i, missed[i] ?? 0]
+    const publication = first + i
     const publisher = publisherOf(publication)
     const label = publisher ? `${called(publisher)} publishes` : (byCommand.get(t)?.label ?? 'a publication')
-    const mark = { t, effect: 'none', node: byCommand.get(t)?.node ?? -1, publication } as const
-    return misses
-      ? {
-          ...mark,
-          symbol: 'missed',
-          many: 'publications missed',
-          label: `${plural(misses, 'subscriber')} missed it`,
-        }
-      : { ...mark, symbol: 'pub', label }
+    return { t, symbol: 'pub', label, effect: 'none', node: byCommand.get(t)?.node ?? -1, publication }
   })
   const published = new Set(times)
   const others = commands.filter(({ symbol, t }) => symbol !== 'pub' || !published.has(t))

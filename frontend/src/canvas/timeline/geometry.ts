@@ -12,8 +12,9 @@ export type Screen = 'wide' | 'low' | 'flat' | 'phone'
 
 export interface TimelineParts {
   screen: Screen
-  /** Each layer has a lane with a curve. Otherwise the timeline is a compact trace, with a thin bar for each layer. */
+  /** Each layer has a lane with a curve. Otherwise the timeline is a compact trace, with a band for each run. */
   open: boolean
+  /** The number of lanes or bands. */
   layers: number
   /** Whether the opened timeline has a lane for deliveries, and an overview of the whole run. */
   delivery: boolean
@@ -38,7 +39,7 @@ export interface TimelineGeometry {
   height: number
 }
 
-/** The heights in px of the marks, of all bars together, and of the rest below them. */
+/** The heights in px of the marks, of all bands together, and of the rest below them. */
 const TRACE: Record<Screen, [events: number, bars: number, rest: number]> = {
   wide: [30, 24, 15],
   low: [30, 24, 15],
@@ -59,13 +60,13 @@ const OVERVIEW = 34
 export const timelineGeometry = (parts: TimelineParts): TimelineGeometry =>
   parts.open ? openedGeometry(parts) : traceGeometry(parts)
 
-/** The trace has the same height for any number of layers. Without layers, one bar shows how far the run is. */
+/** The trace has the same height for any number of bands. Without judges, a band only shows how far the run is. */
 function traceGeometry({ screen, layers }: TimelineParts): TimelineGeometry {
   const [top, room, rest] = TRACE[screen]
   const bars = Math.max(1, layers)
-  const pitch = Math.min(8, room / bars)
+  const pitch = Math.min(16, room / bars)
   const first = top + Math.floor((room - bars * pitch) / 2)
-  const height = pitch < 4 ? pitch * 0.7 : pitch - 1.5
+  const height = pitch - (bars > 1 ? 1 : 0)
   const hasAxis = screen === 'wide' || screen === 'low'
   return {
     open: false,

@@ -3,7 +3,7 @@ import type { Mark } from '../../run/model'
 import { ICON, glyph } from '../glyphs'
 import { paint } from '../paint'
 import { strokeLine } from '../pen'
-import { hatch, type Theme } from '../theme'
+import type { Theme } from '../theme'
 import { timeToX, type LaneScene } from './lanes'
 
 /** A mark on the timeline, with the number of its publication if it stands for one. */
@@ -35,8 +35,7 @@ const APART = 15
 /** Only the latest publications are labelled, because a run may have hundreds. */
 const LABELLED_PUBLICATIONS = 2
 
-const isRoutine = (mark: Mark | undefined): boolean =>
-  mark?.effect === 'change' || (mark?.effect === 'none' && mark.symbol !== 'missed')
+const isRoutine = (mark: Mark | undefined): boolean => mark?.effect === 'change' || mark?.effect === 'none'
 
 /** Groups marks that have the same symbol and would overlap. The marks and the groups are in ascending order of time. */
 export function cluster(marks: readonly EventMark[], toX: (t: number) => number, width: number): Cluster[] {
@@ -56,17 +55,6 @@ export function cluster(marks: readonly EventMark[], toX: (t: number) => number,
     out.push(made)
   }
   return out
-}
-
-/** Moves a missed publication beside the fault just before it, which it would otherwise hide. */
-export function stepAside(clusters: readonly Cluster[]): void {
-  let before = -Infinity
-  for (const c of clusters) {
-    if (c.marks[0]?.symbol === 'missed' && c.x - before < APART) {
-      c.x = before + APART
-      c.end = Math.max(c.end, c.x)
-    } else if (c.marks[0]?.effect === 'fault') before = c.x
-  }
 }
 
 /** Sorts faults and repairs last, so that a routine symbol at the same moment does not cover them. */
@@ -99,13 +87,15 @@ export function paintMarks(
   const now = Math.min(s.width, timeToX(s, s.now))
   for (const mark of marks) paintSpan(ctx, s, mark, y, now)
   const clusters = cluster(marks, (t) => timeToX(s, t), s.width)
-  stepAside(clusters)
   for (const c of inPaintOrder(clusters)) paintSymbol(ctx, s.theme, c, y)
   if (s.geometry.labelled) paintLabels(ctx, s, clusters, hovered)
   return clusters
 }
 
-/** Labels the mark under the pointer, the latest fault or repair, and then the other marks as far as there is room. */
+/**
+ * Labels the mark under the pointer, and then the other marks as far as there is room. The closed timeline leaves faults
+ * and repairs to the story.
+ */
 function paintLabels(
   ctx: CanvasRenderingContext2D,
   { theme, width, geometry }: LaneScene,
@@ -113,57 +103,42 @@ function paintLabels(
   hovered: Mark | null,
 ): void {
   const y = geometry.events.base
-  const latest = clusters.findLast(({ marks: [m] }) => m?.effect === 'fault' || m?.effect === 'repair')
   const unlabelled = new Set(
     clusters.filter((c) => c.marks[0]?.symbol === 'pub').slice(0, -LABELLED_PUBLICATIONS),
   )
   const pointed = clusters.find((c) => hovered && c.marks.includes(hovered))
-  const weight = (c: Cluster): number => (c === latest ? 2 : isRoutine(c.marks[0]) ? 0 : 1)
   const labels: Placed[] = []
   const write = (c: Cluster, forced: boolean): void => {
-    const [text, strong] = [labelOf(c), forced || c === latest]
-    ctx.font = `${strong ? 600 : 400} 12px ${theme.sans}`
+    const text = labelOf(c)
+    ctx.font = `${forced ? 600 : 400} 12px ${theme.sans}`
     const w = ctx.measureText(text).width
     const sides = [c.x - 11 - w, c.end + 11].map((left) => ({ left, right: left + w }))
     const inside = sides.filter(({ left, right }) => left >= 0 && right <= width)
-    const isFree = ({ left, right }: Placed, mayCoverRoutine: boolean): boolean =>
+    const isFree = ({ left, right }: Placed): boolean =>
       !labels.some((other) => left < other.right + 12 && right > other.left - 12) &&
-      !clusters.some(
-        (other) =>
-          other !== c &&
-          left < other.end + 14 &&
-          right > other.x - 14 &&
-          !(mayCoverRoutine && weight(other) === 0),
-      )
-    const place =
-      inside.find((side) => isFree(side, false)) ??
-      inside.find((side) => forced || (strong && isFree(side, true)))
+      !clusters.some((other) => other !== c && left < other.end + 14 && right > other.x - 14)
+    const place = inside.find(isFree) ?? (forced ? inside[0] : undefined)
     if (!text || !place) return
     labels.push(place)
     ctx.fillStyle = theme.color.panel
     ctx.fillRect(place.left - 4, y - 8, w + 7, 16)
-    ctx.fillStyle = theme.color[strong ? 'ink' : 'ink-3']
+    ctx.fillStyle = theme.color[forced ? 'ink' : 'ink-3']
     ctx.fillText(text, place.left, y + 4)
   }
   ctx.textAlign = 'left'
   ctx.textBaseline = 'alphabetic'
   if (pointed) write(pointed, true)
-  for (const c of clusters.toReversed().toSorted((a, b) => weight(b) - weight(a)))
-    if (c !== pointed && !unlabelled.has(c)) write(c, false)
+  for (const c of inPaintOrder(clusters).toReversed())
+    if (c !== pointed && !unlabelled.has(c) && (geometry.open || isRoutine(c.marks[0]))) write(c, false)
 }
 
-/** Paints a hatched bar for the duration of a command, up to now. */
+/** Paints a line for the duration of a command, up to now. */
 function paintSpan(ctx: CanvasRenderingContext2D, s: LaneScene, mark: Mark, y: number, now: number): void {
   if (mark.end === undefined) return
   const from = Math.max(0, timeToX(s, mark.t))
   const to = Math.min(now, timeToX(s, mark.end))
   if (to <= from) return
-  const { color } = s.theme
-  ctx.fillStyle = hatch(ctx, color.wrong, color['wrong-soft'], 2, 5)
-  ctx.fillRect(from, y - 5, to - from, 10)
-  ctx.strokeStyle = color['wrong-ink']
-  ctx.lineWidth = 1
-  ctx.strokeRect(from, y - 5, to - from, 10)
+  strokeLine(ctx, from, y, to, y, s.theme.color['ink-3'], 2)
 }
 
 function paintSymbol(ctx: CanvasRenderingContext2D, theme: Theme, c: Cluster, y: number): void {

@@ -32,7 +32,7 @@ describe('the lanes of the timeline', () => {
   })
 
   it.each(['wide', 'flat', 'phone'] as const)(
-    'keep the compact trace at one height for any number of layers on a %s screen',
+    'keep the compact trace at one height for any number of runs on a %s screen',
     (screen) => {
       const traces = [0, 1, 4, 8].map((layers) => timelineGeometry({ ...parts, screen, open: false, layers }))
       expect(new Set(traces.map((g) => g.height)).size).toBe(1)
