@@ -1,8 +1,14 @@
-<!-- Shows the title of a compared run above its map, with its battery life or the transmissions that the publication took. -->
+<!--
+  Shows the title of a compared run above its map, with its battery life or the transmissions that the publication took.
+  After a fault, the title shrinks to one line, and the chart of the run's repair follows.
+-->
 <script lang="ts">
   import { untrack } from 'svelte'
   import { protocolColors } from '../canvas/protocolColors'
   import { theme } from '../util/theme.svelte'
+  import { hasRepair } from '../repair/hasRepair'
+  import { deliveriesOf, missesText, originOf } from '../repair/misses'
+  import RepairChart from '../repair/RepairChart.svelte'
   import Icon from '../ui/Icon.svelte'
   import { capitalise, count } from '../util/format'
   import { media } from '../util/media.svelte'
@@ -52,6 +58,22 @@
     life?.doubt || newsOf(of.headline && headlineOf(of.headline.facts), deliveries, roomy, sameParts),
   )
 
+  /** The least width of a chart with its margins, px. A phone's maps leave no height for charts. */
+  const CHART_WIDTH = 300
+  /** From this width on, the misses fit beside the title, px. */
+  const ONE_LINE = 680
+  let width = $state(0)
+  const hasChart = $derived(
+    comparison.runs.some(hasRepair) && !run.hunting && !media.phone && !media.flat && width >= CHART_WIDTH,
+  )
+  const sinceFault = $derived(hasChart && !life ? deliveriesOf(of) : null)
+  /** The chart and the story say how far the repair is, and the line of the title counts the misses. */
+  const otherNews = $derived(
+    of.headline && !['wrong', 'missed'].includes(of.headline.topic)
+      ? newsOf(headlineOf(of.headline.facts), undefined, false, sameParts)
+      : '',
+  )
+
   const value = $derived(life?.value ?? (figure === undefined ? '–' : count(figure)))
   const label = $derived(
     life?.label ?? soFar(figure === 1 ? 'transmission' : 'transmissions', publication?.final ?? false),
@@ -66,7 +88,7 @@
 
   function askWhy(): void {
     comparison.inspect(of)
-    ui.why = number ?? null
+    ui.why = sinceFault?.lastMissed?.number ?? number ?? null
   }
 
   /** Removes this run from the comparison. */
@@ -75,41 +97,68 @@
   }
 </script>
 
-<header class={[ui.presenting && 'large']} data-testid="compared">
-  <div class="who">
-    <div class="title">
-      <h2
-        style:color
-        title={of.protocol?.summary}
-        class={[of === comparison.inspected && !ui.presenting && 'inspected']}
-      >
-        {title}
-      </h2>
-      {#if of !== run && session.owner && comparison.runs.length > 2}
-        <button class="icon" aria-label="Stop comparing with {title}" onclick={remove}>
-          <Icon name="close" small />
-        </button>
+{#snippet name()}
+  <h2
+    style:color
+    title={of.protocol?.summary}
+    class={[of === comparison.inspected && !ui.presenting && 'inspected']}
+  >
+    {title}
+  </h2>
+  {#if of !== run && session.owner && comparison.runs.length > 2}
+    <button class="icon" aria-label="Stop comparing with {title}" onclick={remove}>
+      <Icon name="close" small />
+    </button>
+  {/if}
+{/snippet}
+
+<div bind:clientWidth={width}></div>
+{#if sinceFault}
+  <div class={['line', width < ONE_LINE && 'stacked']} data-testid="compared">
+    <div class="flex-row">{@render name()}</div>
+    <p class="told">
+      {#if problem}<span class="amber ellipsis" title={problem}>{problem}</span>
+      {:else}
+        {const text = $derived(missesText(sinceFault, originOf(of)))}
+        {#if otherNews}<span class="amber" data-testid="news">{otherNews}.</span>{/if}
+        <span class="ellipsis" title={text}>{text}</span>
       {/if}
-      {#if publication && life}<button class="link" onclick={askWhy}>Why?</button>{/if}
-    </div>
-    {#if problem}<p class="amber">{problem}</p>{/if}
-    {#if news || (!roomy && !problem)}
-      <p class={['amber', !roomy && 'brief']} data-testid="news">{news}</p>
-    {:else if !problem}
-      <p class="mute">{life?.mean ?? of.protocol?.summary ?? ''}</p>
-    {/if}
+      {#if sinceFault.lastMissed}<button class="link" onclick={askWhy}>Why?</button>{/if}
+    </p>
+    <p class="cost help">
+      {#if behind}catching up{:else}<b>{value}</b> {label}{/if}
+      {#if publication && !behind && !sinceFault.lastMissed}<button class="link" onclick={askWhy}>
+          Why?
+        </button>{/if}
+    </p>
   </div>
-  <p class={['figure', life && 'life']}>
-    {#if behind}
-      <b aria-hidden="true">…</b>
-      <span>catching up</span>
-    {:else}
-      <b>{value}</b>
-      <span>{label}</span>
-      {#if publication && !life}<button class="link" onclick={askWhy}>Why?</button>{/if}
-    {/if}
-  </p>
-</header>
+{:else}
+  <header class={[ui.presenting && 'large']} data-testid="compared">
+    <div class="who">
+      <div class="title">
+        {@render name()}
+        {#if publication && life}<button class="link" onclick={askWhy}>Why?</button>{/if}
+      </div>
+      {#if problem}<p class="amber">{problem}</p>{/if}
+      {#if news || (!roomy && !problem)}
+        <p class={['amber', !roomy && 'brief']} data-testid="news">{news}</p>
+      {:else if !problem}
+        <p class="mute">{life?.mean ?? of.protocol?.summary ?? ''}</p>
+      {/if}
+    </div>
+    <p class={['figure', life && 'life']}>
+      {#if behind}
+        <b aria-hidden="true">…</b>
+        <span>catching up</span>
+      {:else}
+        <b>{value}</b>
+        <span>{label}</span>
+        {#if publication && !life}<button class="link" onclick={askWhy}>Why?</button>{/if}
+      {/if}
+    </p>
+  </header>
+{/if}
+{#if hasChart}<div class="chart"><RepairChart {of} among={comparison.runs} /></div>{/if}
 
 <style>
   header {
@@ -121,6 +170,42 @@
     flex: none;
     min-width: 0;
   }
+  .line {
+    flex: none;
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr) auto;
+    align-items: center;
+    column-gap: 12px;
+    padding: 8px var(--inset) 4px;
+    white-space: nowrap;
+  }
+  .line h2 {
+    overflow: hidden;
+    text-overflow: ellipsis;
+  }
+  .line .flex-row {
+    min-width: 0;
+    min-height: 24px;
+  }
+  .told {
+    display: flex;
+    gap: 0.3em;
+    min-height: 1.42em;
+    color: var(--ink-2);
+  }
+  .cost {
+    text-align: right;
+  }
+  .stacked {
+    grid-template-columns: minmax(0, 1fr) auto;
+  }
+  .stacked .told {
+    grid-area: 2 / 1 / auto / -1;
+  }
+  .chart {
+    flex: none;
+    padding: 0 var(--inset);
+  }
   .who {
     min-width: 0;
     position: relative;
@@ -131,7 +216,7 @@
     gap: 4px;
     min-height: 24px;
   }
-  .title .icon {
+  .icon {
     width: 24px;
     height: 24px;
   }

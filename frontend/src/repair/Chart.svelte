@@ -1,8 +1,266 @@
-<!-- Draws the steps of a repair and the publications over time. -->
+<!-- Lays out the steps of a repair and the publications over time. The chart is a table, which is also its text form. -->
 <script lang="ts">
   import type { Run } from '../run/run.svelte'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+  import { count } from '../util/format'
+  import { spanOf, ticksOf, type Extent } from './axis'
+  import Backdrop from './Backdrop.svelte'
+  import { deliveriesOf, originOf } from './misses'
+  import { earlierNote, stretchesOf } from './notes'
+  import { barsOf, barText } from './publicationBars'
+  import Publications from './Publications.svelte'
+  import { leadingRow, periodsText, rowsOf } from './rows'
+  import StepRow from './StepRow.svelte'
+  import Timers from './Timers.svelte'
+  import { Tip } from './tip.svelte'
+  import TipBox from './TipBox.svelte'
 
   let { of, among }: { of: Run; among: readonly Run[] } = $props()
+
+  /** The widths in px from which the timers have a column, and from which the steps have phrases with and without it. */
+  const [TIMERS, PHRASES_BESIDE_TIMERS, PHRASES] = [560, 660, 430]
+  /** A stretch of the axis needs about this width for each letter of its name, px. */
+  const LETTER = 5.5
+
+  const tip = new Tip()
+  let width = $state(0)
+  let plotWidth = $state(0)
+  const hasTimers = $derived(width >= TIMERS)
+  const hasPhrases = $derived(width >= (hasTimers ? PHRASES_BESIDE_TIMERS : PHRASES))
+
+  const extentOf = (one: Run): Extent => ({
+    from_s: originOf(one),
+    now_s: one.state?.t ?? 0,
+    steps: one.state?.recovery.steps ?? null,
+    missed_s: one.protocol?.wholly_judged ? undefined : deliveriesOf(one).lastMissed?.t,
+  })
+
+  const steps = $derived(of.state?.recovery.steps ?? null)
+  const from_s = $derived(originOf(of))
+  const now_s = $derived(of.state?.t ?? 0)
+  const span_s = $derived(spanOf(among.map(extentOf)))
+  const at = (t: number): number => (t - from_s) / span_s
+  const origin = $derived(from_s > 0 ? 'fault' : 'start')
+  const rows = $derived(steps ? rowsOf(steps, of.layerSteps) : [])
+  const leading = $derived(steps && leadingRow(rows, steps))
+  const earlier = $derived(steps && earlierNote(steps))
+  const stretches = $derived(
+    (steps ? stretchesOf(steps, from_s > 0) : []).filter(
+      (one, k) => !k || (at(one.to_s) - at(one.from_s)) * plotWidth >= (one.text.length + 4) * LETTER,
+    ),
+  )
+  /** The names of the stretches stand in the row whose bars cover the least time. */
+  const emptiest = $derived(steps ? steps.totals.layers_s.indexOf(Math.min(...steps.totals.layers_s)) : 0)
+
+  const publishes = $derived(of.offers('publish'))
+  const deliveries = $derived(deliveriesOf(of))
+  const { bars, barWidth } = $derived(barsOf(deliveries.publications, from_s, span_s, plotWidth))
+  const missed = $derived(deliveries.total.missed)
+  /** The axis of a healed network ends before now. */
+  const missedLater = $derived(missed - bars.reduce((sum, bar) => sum + bar.missed, 0))
+  const noMiss = $derived(
+    !deliveries.isComplete ? 'no miss known' : deliveries.publications.length ? 'none missed' : 'none yet',
+  )
 </script>
 
-<div data-testid="repair" data-run={among.indexOf(of)}></div>
+<div
+  class={['chart', hasTimers && 'wide', hasPhrases && 'phrases']}
+  data-testid="repair"
+  bind:clientWidth={width}
+>
+  {#if width && (rows.length || publishes)}
+    <div class="grid" style:--rows={rows.length + Number(publishes)}>
+      <div class="backdrop" aria-hidden="true" data-span={span_s} bind:clientWidth={plotWidth}>
+        <Backdrop
+          ticks={ticksOf(span_s, from_s > 0, at(now_s), plotWidth)}
+          now={at(now_s)}
+          healed={steps?.relapses && steps.correct_since_s !== null ? at(steps.correct_since_s) : null}
+        />
+      </div>
+      <div role="table" aria-label="Steps since the {origin}">
+        <div role="row" style:--row={1}>
+          <div role="columnheader" class="name">
+            <span class="aloud">Step</span>
+            {#if earlier}
+              <button class="note key ellipsis" {...tip.on(() => ({ lines: [earlier?.explanation ?? ''] }))}>
+                {hasPhrases ? earlier.text : 'earlier errors'}
+              </button>
+            {/if}
+          </div>
+          <div role="columnheader" class="plot"><span class="aloud">Periods</span></div>
+          <div role="columnheader" class="total"><span class="aloud">Total</span></div>
+          {#if hasTimers && rows.some(({ timers }) => timers.length)}
+            <div role="columnheader" class="timers note">The layer’s timers</div>
+          {/if}
+        </div>
+        {#each rows as row, k (row.layer)}
+          <div role="row" style:--row={k + 2} data-state={row.state}>
+            <StepRow
+              {row}
+              title={(hasPhrases ? null : of.summary?.layers[row.layer ?? -1]?.title) ?? row.phrase}
+              text={steps ? periodsText(row.periods, steps, origin) : ''}
+              {at}
+              isMeasuring={now_s < (of.state?.measured_at ?? 0)}
+              isBrief={!hasPhrases}
+            />
+            {#if hasTimers && row.timers.length}
+              <div role="cell" class="timers"><Timers {of} {row} {tip} /></div>
+            {/if}
+          </div>
+        {/each}
+        {#if publishes}
+          <div role="row" style:--row={rows.length + 2}>
+            <div role="rowheader" class="name">
+              <span class="sign"><GlyphIcon name="pub" /></span>Publications
+            </div>
+            <div role="cell" class="plot">
+              {#if bars.length}
+                <Publications {of} {bars} {barWidth} textOf={(bar) => barText(bar, from_s, origin)} {tip} />
+              {/if}
+            </div>
+            <div role="cell" class="total misses" data-testid="misses">
+              {#if missed}
+                <b>{deliveries.isComplete ? '' : '≥ '}{count(missed)}</b>
+                <span class={[!hasTimers && 'aloud']}>{missed > 1 ? 'deliveries' : 'delivery'}</span>
+                missed
+                {#if missedLater}
+                  <span class={['mute', !hasTimers && 'aloud']}>
+                    ({count(missedLater)} after the chart’s end)
+                  </span>
+                {/if}
+              {:else}{noMiss}{/if}
+            </div>
+          </div>
+        {/if}
+      </div>
+      <div class="stretches" style:grid-row={emptiest + 2}>
+        {#each stretches as stretch, k (k)}
+          <button
+            class="note"
+            style:left="{50 * (at(stretch.from_s) + at(stretch.to_s))}%"
+            {...tip.on(() => ({ lines: [stretches[k]?.explanation ?? ''] }))}
+          >
+            {stretch.text}<span class="aloud">. {stretch.explanation}</span>
+          </button>
+        {/each}
+      </div>
+    </div>
+    {#if !hasTimers && among.some(({ layerSteps }) => layerSteps.length)}
+      <p class="leading help">
+        {#if leading?.timers.length}
+          Timers of step {(leading.layer ?? 0) + 1}: <Timers {of} row={leading} {tip} />
+        {/if}
+      </p>
+    {/if}
+  {/if}
+  {#if tip.shown}<TipBox {tip} shown={tip.shown} />{/if}
+</div>
+
+<style>
+  .chart {
+    --axis: 17px;
+    font-size: var(--t1);
+    line-height: 1.2;
+    white-space: nowrap;
+  }
+  /* The columns do not depend on their content, so that the axis stands still and compared runs get the same scale. */
+  .grid {
+    --name: 112px;
+    --total: 78px;
+    display: grid;
+    grid-template-columns: var(--name) minmax(0, 1fr) var(--total);
+    grid-template-rows: var(--axis) repeat(var(--rows), clamp(16px, 107px / var(--rows), 21px));
+    min-height: 124px;
+  }
+  .phrases .grid {
+    --name: 172px;
+    --total: 100px;
+  }
+  .wide .grid {
+    grid-template-columns: var(--name) minmax(0, 1fr) var(--total) 228px;
+  }
+  [role='table'],
+  [role='row'] {
+    display: contents;
+  }
+  .backdrop {
+    grid-area: 1 / 2 / -1;
+    position: relative;
+    pointer-events: none;
+  }
+  /* These cells are also in StepRow. */
+  .grid :global(:is(.name, .plot, .total, .timers)) {
+    grid-row: var(--row);
+    position: relative;
+    display: flex;
+    align-items: center;
+    min-width: 0;
+  }
+  :where(.grid) :global(.name) {
+    grid-column: 1;
+    gap: 6px;
+    color: var(--ink-2);
+  }
+  .grid :global(.sign) {
+    flex: none;
+    display: grid;
+    place-items: center;
+    width: 16px;
+    height: 16px;
+  }
+  .grid :global(.plot) {
+    grid-column: 2;
+  }
+  .grid :global(.total) {
+    grid-column: 3;
+    gap: 0.28em;
+    padding-left: 12px;
+    font-size: var(--t0);
+  }
+  .grid .misses {
+    grid-column: 3 / -1;
+  }
+  .timers {
+    grid-column: 4;
+  }
+  .note {
+    font-size: var(--t-1);
+    color: var(--ink-3);
+  }
+  button.note {
+    color: var(--ink-2);
+    text-decoration: underline dotted var(--ghost);
+    text-underline-offset: 2px;
+    cursor: help;
+  }
+  .key::before {
+    content: '';
+    display: inline-block;
+    width: 16px;
+    height: 9px;
+    margin-right: 6px;
+    border: 1px solid var(--ghost);
+    border-radius: 2px;
+    background: repeating-linear-gradient(135deg, var(--ghost) 0 1px, transparent 1px 4px);
+  }
+  .stretches {
+    grid-column: 2;
+    position: relative;
+    pointer-events: none;
+  }
+  .stretches button {
+    position: absolute;
+    z-index: 2;
+    top: 50%;
+    translate: -50% -50%;
+    padding: 0 3px;
+    background: var(--paper);
+    pointer-events: auto;
+  }
+  .leading {
+    display: flex;
+    align-items: center;
+    gap: 0.3em;
+    height: 20px;
+  }
+</style>

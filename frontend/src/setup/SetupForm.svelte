@@ -32,6 +32,16 @@
   $effect.pre(() => {
     if (upload.file) draft.network.source = 'file'
   })
+  $effect.pre(() => {
+    const asked = ui.askedTimers
+    if (!asked) return
+    ui.askedTimers = null
+    untrack(() => {
+      if (asked.rival) draft.protocol.adopt(asked.rival.protocol, asked.rival.params)
+      draft.protocol.timers = asked
+    })
+    ui.advisedField = `param-${asked.names[0]}`
+  })
   onMount(() => sections?.querySelector<HTMLElement>('[aria-pressed=true]')?.focus())
   $effect(() => {
     const id = ui.advisedField
@@ -39,12 +49,14 @@
   })
   onDestroy(() => upload.clear())
 
-  /** Unfolds, shows and focuses the input that a warning advises changing. */
+  /** Unfolds, shows and focuses the input that a warning or the chart of a repair has named. */
   function reveal(id: string): void {
     ui.advisedField = null
     const input = document.getElementById(id)
     input?.closest('details')?.setAttribute('open', '')
-    input?.scrollIntoView({ block: 'center' })
+    const group = input?.closest('.timers')
+    if (group) group.scrollIntoView({ block: 'start' })
+    else input?.scrollIntoView({ block: 'center' })
     input?.focus({ preventScroll: true })
   }
 </script>

@@ -38,6 +38,14 @@ export interface SourceAsked {
   editing?: boolean
 }
 
+/** The parameters that are the timers of one step of a repair. */
+export interface AskedTimers {
+  step: string
+  names: readonly string[]
+  /** The compared run that has these timers; null: the main run. */
+  rival: { protocol: string; params: Record<string, unknown> } | null
+}
+
 export type OwnMark = Pick<Mark, 't' | 'symbol' | 'size' | 'label'>
 
 /** The moment and the playback that *Why?* has interrupted. A time of null is the present. */
@@ -77,6 +85,8 @@ class Ui {
   setup = $state<Setup | null>(null)
   /** The id of the input that the set-up panel is to show and focus, because a warning advises changing it. */
   advisedField = $state<string | null>(null)
+  /** The timers that the set-up panel is to show together, with the protocol and the parameters of their run. */
+  askedTimers = $state.raw<AskedTimers | null>(null)
   /** The editor for networks is open, with a new network or with that of the run. */
   drawing = $state<'new' | 'current' | null>(null)
   share = $state(false)

@@ -16,11 +16,20 @@
   const choice = $derived(draft.protocol)
   const { chosen, clash } = $derived(choice)
 
-  const groups = $derived(
-    [{ name: '', title: '' }, ...chosen.layers]
-      .map(({ name, title }) => ({ title, params: chosen.params.filter(({ layer }) => layer === name) }))
-      .filter(({ params }) => params.length),
-  )
+  /** The timers that the chart of a repair has opened stand together, before the other parameters. */
+  const groups = $derived.by(() => {
+    const { step = '', names = [] } = choice.timers ?? {}
+    const others = chosen.params.filter(({ name }) => !names.includes(name))
+    const timers = names.flatMap((name) => chosen.params.filter((p) => p.name === name))
+    return [
+      { title: `Timers of the step “${step}”`, params: timers, isAsked: true },
+      ...[{ name: '', title: '' }, ...chosen.layers].map(({ name, title }) => ({
+        title,
+        params: others.filter(({ layer }) => layer === name),
+        isAsked: false,
+      })),
+    ].filter(({ params }) => params.length)
+  })
   const changed = $derived(
     chosen.params.filter(
       (p) => !(p.name in choice.automatic) && paramText(choice.valueOf(p)) !== paramText(p.default),
@@ -95,8 +104,8 @@
 {/if}
 <Fold title="Parameters" note={changed ? `${changed} not at the default` : ''} bind:open>
   {#if clash && !chosen.params.some(clashes)}<ErrorMessage problem={clash} />{/if}
-  {#each groups as { title, params }, k (k)}
-    <fieldset class="stack">
+  {#each groups as { title, params, isAsked }, k (k)}
+    <fieldset class={['stack', isAsked && 'timers']}>
       {#if title}<legend class="subheading">{title}</legend>{/if}
       {#each params as p (p.name)}
         {#if isNumeric(p)}
@@ -129,6 +138,14 @@
     min-width: 0;
     padding: 0;
     border: 0;
+  }
+  .timers {
+    padding-bottom: 14px;
+    border-bottom: 1px solid var(--line);
+    scroll-margin-top: 8px;
+  }
+  .timers legend {
+    color: var(--ink);
   }
   label .mute {
     font-weight: 400;

@@ -7,6 +7,7 @@ import { radioFacts, isSelectable } from '../../run/scenario'
 import type { Radio, Scenario } from '../../run/scenario'
 import { withCompanions } from '../../run/suited'
 import type { Catalogue } from '../../run/suited'
+import type { AskedTimers } from '../../state/openPanels.svelte'
 import { debounce } from '../../util/debounce'
 import { checkNumber } from '../../util/numberRange'
 import { api, asProblem } from '../../wire/api'
@@ -20,6 +21,8 @@ const isLeftEmpty = (p: Param, value: unknown): boolean =>
   value === '' && p.kind !== 'text' && (p.default === '' || (p.default === '*' && !p.is_set))
 
 export class ProtocolChoice {
+  /** The timers of a step of the repair, which the form shows first. */
+  timers = $state.raw<Pick<AskedTimers, 'step' | 'names'> | null>(null)
   private picked = $state.raw<Protocol | null>(null)
   /** By the name of the protocol, so that a look at another protocol loses nothing. undefined: left to the engine. */
   private edits = $state.raw<Record<string, Params>>({})
@@ -98,8 +101,16 @@ export class ProtocolChoice {
   }
 
   choose(protocol: Protocol): void {
-    if (protocol.name !== this.chosen.name) [this.cautions, this.clash] = [[], null]
+    if (protocol.name !== this.chosen.name) [this.cautions, this.clash, this.timers] = [[], null, null]
     this.picked = protocol
+  }
+
+  /** Chooses the protocol of a compared run, with the parameters of that run. */
+  adopt(name: string, params: Params): void {
+    const protocol = this.catalogue.protocols.find((offered) => offered.name === name)
+    if (!protocol) return
+    this.choose(protocol)
+    this.edit(Object.fromEntries(protocol.params.map((p) => [p.name, params[p.name]])))
   }
 
   /** Returns the value to show for a parameter: edited, inherited, automatic or default, in that order. */
