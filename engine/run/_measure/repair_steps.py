@@ -8,7 +8,7 @@ A session asks several times a second, so each sample is read only once, and onl
 errors can reopen an episode, so the listed periods are classified again in each call.
 """
 
-from bisect import bisect_left, bisect_right
+from bisect import bisect_left, bisect_right, insort
 from collections.abc import Sequence
 from itertools import pairwise
 from math import inf
@@ -100,6 +100,8 @@ class _Changes:
 
     def update(self) -> None:
         """Read the new samples."""
+        if self.samples and not self._read:  # the first sample also stands for the time before it
+            self.lowest[0] = lowest_wrong(self.samples[0][1])
         previous = None
         for t, wrong in self.samples[self._read :]:
             if wrong != previous:
@@ -151,7 +153,8 @@ def steps_of(run: RunState) -> RepairSteps:
     fault, changes = run.recoveries.last_fault, _changes_of(run)
     end, current = fault.end, changes.lowest[-1]
     is_wrong = current != changes.none
-    until_s = run.now if is_wrong or end is None else max(end, changes.times[-1])
+    is_open = is_wrong or (end is None and bool(run.samples))
+    until_s = run.now if is_open else max(end or 0.0, changes.times[-1])
     periods, left_out = _periods(run, changes, until_s)
     earlier_s = changes.sums_at(changes.times[-1])
     return RepairSteps(
@@ -185,8 +188,11 @@ def _periods(run: RunState, changes: _Changes, until_s: float) -> tuple[list[Ste
     starts = changes.times[-MOST_PERIODS - 1 :]
     left_out = len(changes.times) - len(starts)
     # The upper layers can recover during a relapse of a lower layer, so the healing time can end within a period.
-    if end is not None and end not in changes.times[changes.index_at(end) :][:1] and end < until_s:
-        starts, left_out = (sorted([*starts, end]), left_out) if end > starts[0] else (starts, left_out + 1)
+    if end is not None and changes.times[changes.index_at(end)] < end < until_s:
+        if end > starts[0]:
+            insort(starts, end)
+        else:
+            left_out += 1
     # A step that has begun at this very moment is listed, although it has no length yet.
     if starts[-1] == until_s and changes.lowest[-1] == changes.none:
         starts.pop()
