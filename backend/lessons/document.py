@@ -42,8 +42,8 @@ _RULE = re.compile(r"([-*_])(\s*\1){2,}|[–—][-–—]*")
 _CLOSING_MARKS = re.compile(r"\s#+$")
 _FENCE = re.compile(r"(```+|~~~+)\s*(.*)")
 _OPTION = re.compile(r"([-*+•–]|\d+[.)])\s+(.+)")
-_SAME_CHALLENGE = {"a2297664": "6c921ce5", "27ea5084": "c9ee7875"}
-"""The earlier hashes of lessons 3 and 12, whose challenges have not changed, so that stored results still count."""
+_SAME_CHALLENGE = {"a2297664": "6c921ce5", "0b9e952e": "ae8e859b", "27ea5084": "c9ee7875"}
+"""The earlier hashes of lessons 3, 8 and 12, whose challenges have not changed, so that stored results still count."""
 
 
 @dataclass(frozen=True)

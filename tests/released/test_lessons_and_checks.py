@@ -5,8 +5,10 @@ import re
 
 import pytest
 
+from backend import lessons
 from backend.lessons.exercise_file import ExerciseFile
 from engine.registry import BUILT_IN, PROTOCOLS
+from engine.scenario.scenario import load_scenario
 from tests.released.support import HERE, each, each_version, frozen, get, paths, within
 
 
@@ -69,6 +71,16 @@ def test_a_built_in_challenge_keeps_the_hash_under_which_students_results_are_st
     """A result under another hash no longer counts. If a challenge must change, the changelog must name it."""
     keys = {f"ringcast.challenge.{x['name']}.{x['rules']}" for x in answer_of("2.0.1", "lessons")}
     assert set(frozen(version, "browser.json")["storage"]) <= keys
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", ["leases", "healing"])
+def test_stored_and_shared_results_of_a_rewritten_lesson_still_count(name):
+    """A shared result counts only if the challenge begins with the same run at the same time."""
+    then, player = frozen("2.6.0", "challenges.json")[name], lessons.played(name)
+    assert (lessons.files(None)[name].rules, player.lesson.steps[-1].start) == (then["rules"], then["start"])
+    result = player.judge(load_scenario(then["solution"]), then["start"] + 40)
+    assert (result.state, result.value) == ("solved", then["best"])
 
 
 @pytest.mark.slow

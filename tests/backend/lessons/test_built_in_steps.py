@@ -20,6 +20,7 @@ NEEDS = {
     r"\bunfolding": {"unfolding"},
     r"\bPress Ring": {"switch"},
     r"\btimeline": {"layers"},
+    r"\bchart": {"story"},
     r"\b[Ii]n flight": {"messages"},
     r"\bhas healed|up to date": {"story"},
 }

@@ -1,6 +1,7 @@
 """Tests the general statements of the built-in lessons with other inputs than the lessons' own."""
 
 from statistics import mean
+from typing import NamedTuple
 
 import networkx as nx
 import pytest
@@ -9,6 +10,8 @@ from backend import lessons
 from backend.lessons.play import merged
 from engine.core.declare import NONE
 from engine.protocols.psvr import table
+from engine.run._measure.recovery_reading import reading_of
+from engine.run._measure.repair_steps import steps_of
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
@@ -165,6 +168,66 @@ def test_lesson_8_the_wait_is_shorter_or_longer_than_the_lease_depending_on_the_
         simulated("leases", 45, [event(t, "fail-node", "P")]).recoveries.last for t in (25.2, 27.6)
     )
     assert late.end - late.changed_s < 12 < early.end - early.changed_s
+
+
+class Cut(NamedTuple):
+    steps_s: list[float]
+    missed_s: list[float]  # the times of the missed publications since the fault
+    subs_per_s: float  # without the fault
+
+
+def cuts(lease_s, forget_s):
+    """Fail the link G-J of lesson 8 at 20 moments of one long lease, while G publishes every two seconds."""
+    start = simulated("leases", 60, protocol={"params": {"lease_s": lease_s, "forget_s": forget_s}})
+    subs, saved, found = start.counts["SUB"], start.kept(), []
+    start.advance(160)
+    subs_per_s = (start.counts["SUB"] - subs) / 100
+    for fault_s in (60 + 0.4 * k for k in range(20)):
+        run = Run(start.scenario, saved=saved)
+        run.advance(fault_s)
+        run.command({"do": "fail-link", "link": ["G", "J"]})
+        run.advance(fault_s + 1)
+        while not reading_of(run)["final"]:
+            run.command({"do": "publish", "node": "G", "channel": "news"})
+            run.advance(run.now + 2)
+        missed_s = [one.t - fault_s for one in run.publications[:-1] if one.missing()]
+        found.append(Cut(steps_of(run)["healing"]["layers_s"], missed_s, subs_per_s))
+    return found
+
+
+@pytest.mark.slow
+def test_lesson_8_over_20_fault_moments_shorter_timers_shorten_only_the_last_step_and_double_the_subs():
+    long, short, only_lease = cuts(8, 24), cuts(4, 12), cuts(4, 24)
+    means = [round(mean(sum(cut.steps_s) for cut in each)) for each in (long, short, only_lease)]
+    told = " ".join(lessons.played("leases").lesson.steps[4].after)
+    assert f"Over {len(long)} such moments, the mean falls from {means[0]} to {means[1]} seconds" in told
+    assert f"raises the mean to {means[2]} seconds" in told
+    assert means[1] < means[0] < means[2]
+    assert mean(sum(cut.steps_s[:-1]) for cut in short) >= mean(sum(cut.steps_s[:-1]) for cut in long)
+    assert sum(len(cut.missed_s) for cut in short) >= sum(len(cut.missed_s) for cut in long)
+    for each in short, only_lease:
+        assert each[0].subs_per_s == pytest.approx(2 * long[0].subs_per_s, rel=0.1)
+    # At every moment, the steps take time, and the deliveries resume long before the routes are correct.
+    assert all(all(cut.steps_s) and cut.missed_s[-1] + 5 < sum(cut.steps_s) for cut in long)
+
+
+@pytest.mark.slow
+def test_lesson_8_the_last_publication_after_the_cut_is_made_while_only_the_routes_are_wrong():
+    lesson = lessons.played("leases").lesson
+    run = Run(load_scenario(lesson.scenarios[lesson.steps[3].run]))
+    run.advance(lesson.steps[3].end)
+    steps, latest = steps_of(run), run.publications[-1]
+    assert latest.t == pytest.approx(steps["from_s"] + 19)
+    assert steps["periods"][-1]["from_s"] < latest.t < steps["periods"][-1]["to_s"] - 10
+    assert (steps["periods"][-1]["layer"], latest.missing()) == (3, set())
+
+
+@pytest.mark.slow
+def test_lesson_9_the_bars_form_a_staircase_from_the_tree_upwards():
+    lesson = lessons.played("healing").lesson
+    run = Run(load_scenario(lesson.scenarios[0]))
+    run.advance(lesson.steps[1].end)
+    assert [period["layer"] for period in steps_of(run)["periods"]] == [1, 2, 3]
 
 
 @pytest.mark.slow
