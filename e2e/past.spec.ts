@@ -158,7 +158,7 @@ test('the command Play until pauses the run when the chosen layer breaks @slow',
   await until(page, () => !window.ringcast.playing)
   await expect(page.getByRole('status').filter({ hasText: 'Paused: Tree breaks' })).toBeVisible()
   await until(page, () => window.ringcast.layers.some(({ name, wrong }) => name === 'tree' && wrong > 0))
-  await expect(layersButton(page)).toHaveAccessibleName(/^\d layers? healing$/)
+  await expect(page.getByTestId('repair').getByRole('row', { name: /current step/ })).toBeVisible()
 })
 
 test('the time controls stay in place, and each press counts @slow', async ({ page }) => {
@@ -186,7 +186,7 @@ test('the time controls stay in place, and each press counts @slow', async ({ pa
   })
   await slider(page).focus()
   const { t } = await hold(page)
-  await expect(layersButton(page)).toHaveAccessibleName('4 layers correct')
+  expect(await page.evaluate(() => window.ringcast.layers.map(({ wrong }) => wrong))).toEqual([0, 0, 0, 0])
 
   await test.step('J and L seek by ten seconds', async () => {
     for (let i = 0; i < 3; i++) await page.keyboard.press('j')

@@ -5,7 +5,7 @@ import { test } from './fixtures.ts'
 import { clickNode, cutLink, expect, live, openSession, switchOff, watcherOf } from './page.ts'
 import { runCommand } from './palette.ts'
 import { backToNow, missedMarks, sentence, status, story, undo, whyLink } from './story.ts'
-import { layersButton, openTimeline, slider, stepTo } from './time.ts'
+import { openTimeline, slider, stepTo } from './time.ts'
 import { expectUncovered } from './uncovered.ts'
 
 const { scenario } = JSON.parse(
@@ -118,7 +118,7 @@ test('a healing time becomes final and outlasts a relapse, also after rewinding 
   await stepTo(page, 33)
   await expect(status(page)).toContainText('Relapse since 0:32.')
   await expect(status(page)).toBeVisible()
-  await expect(layersButton(page)).toContainText('1 layer relapsed')
+  await expect(page.getByTestId('repair')).toContainText('1 relapse')
   await expect(sentence(page)).toHaveText(`${healed}.`)
   await stepTo(page, 37)
   await expect(story(page)).toHaveAttribute('data-phase', 'legitimate')

@@ -21,7 +21,7 @@ export const clock = (page: Page): Locator => page.getByTestId('clock')
 
 export const slider = (page: Page): Locator => page.getByRole('slider', { name: 'Moment shown' })
 
-/** The button that opens the timeline, whose text is like "4 layers healing". */
+/** The button that opens the timeline. */
 export const layersButton = (page: Page): Locator => page.getByTestId('layers')
 
 /** Opens the full timeline, which has the layers' labels, the deliveries and the branches, and returns it. */
@@ -31,8 +31,9 @@ export async function openTimeline(page: Page): Promise<Locator> {
   return page.getByRole('contentinfo', { name: 'Timeline' })
 }
 
-/** Clicks the mark of the event or publication at this virtual time. The run must be paused, or the mark would move. */
+/** Opens the timeline, and clicks the mark at this virtual time. The run must be paused, or the mark would move. */
 export async function clickMark(page: Page, t: number): Promise<void> {
+  await openTimeline(page)
   await slider(page).hover()
   const { x, y } = (await slider(page).boundingBox())!
   const left = await page.evaluate((time) => window.ringcast.timeX(time), t)
