@@ -356,7 +356,7 @@ class Broadcast:
 
     def _latest_publications(self) -> list[messages.Publication]:
         """Return a WebSocket `publication` message for each of the shown run's latest publications."""
-        return [run_messages.publication(self.run, p) for p in self.run.publications[-LATEST_PUBLICATIONS:]]
+        return run_messages.latest_publications(self.run, LATEST_PUBLICATIONS)
 
     def catch_up(self, viewer: Viewer) -> None:
         """Send the history and a complete frame to a viewer that lagged. Post this when its queue has drained."""

@@ -1423,7 +1423,8 @@ class Welcome(Outgoing):
     history: History
     branches: Branches
     publications: list[Publication] = Field(
-        description="the latest 200 publications, as `publication` messages"
+        description="the latest 200 publications, as `publication` messages; fewer if they have more than 200,000 "
+        "subscribers in total"
     )
     expected_digest: str | None = Field(
         description="the digest recorded in the share link or sweep result that the session was created from, or "

@@ -3371,7 +3371,7 @@ export interface Welcome {
   run: RunState;
   history: History;
   branches: Branches;
-  /** the latest 200 publications, as `publication` messages */
+  /** the latest 200 publications, as `publication` messages; fewer if they have more than 200,000 subscribers in total */
   publications: Publication[];
   /** the digest recorded in the share link or sweep result that the session was created from, or null */
   expected_digest: string | null;

@@ -52,3 +52,11 @@ def test_a_snapshot_that_lacks_the_reasons_calls_no_subscriber_switched_off():
     run.publications[0].cut_off = None
     last = run_messages.publication(run, run.publications[0]).subscribers[-1]
     assert last == SubscriberGroup("out-of-reach", False, ["d", "e"])
+
+
+def test_the_latest_publications_are_limited_by_their_number_and_their_subscribers(monkeypatch):
+    run = line("flooding", 35, publish("a", 20), publish("b", 25))
+    assert [p.number for p in run_messages.latest_publications(run, 200)] == [1, 2, 3]
+    assert [p.number for p in run_messages.latest_publications(run, 1)] == [3]
+    monkeypatch.setattr(run_messages, "MOST_SUBSCRIBERS", 11)
+    assert [p.number for p in run_messages.latest_publications(run, 200)] == [2, 3]
