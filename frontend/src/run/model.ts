@@ -88,16 +88,12 @@ export interface State extends Record<Column, Int32Array> {
   healing: Healing
 }
 
-/** How the nodes heal since the latest fault; see `healing.ts`. */
+/** What the errors of each layer mean; see `healing.ts`. */
 export interface Healing {
   /** The FLAG.wrong bits of the structural layers: those up to the tree, or else the lowest layer. */
   place: number
   /** The bits of the layers that heal as a wave: the ring positions, or else all layers above the structural layers. */
   learned: number
-  /** Time of the fault, or of the start. */
-  since: number
-  /** When each node last had everything learned; Infinity: not yet, -1: it never lacked anything. */
-  learnedAt: Float64Array
 }
 
 export interface Places {
@@ -219,13 +215,6 @@ export const namesAt = (world: World, at: NodeOrLink): string[] =>
 export const contactsOf = ({ pos, posStart }: State, v: number): Int32Array =>
   pos.subarray(posStart[v], posStart[v + 1])
 
-const createHealing = (n: number): Healing => ({
-  place: FLAG.anyWrong,
-  learned: 0,
-  since: 0,
-  learnedAt: new Float64Array(n).fill(-1),
-})
-
 /** An empty state: every node alive and alone, every link working and not yet accepted. */
 export function createState(n: number, m: number): State {
   const columns = Object.fromEntries(COLUMNS.map((name) => [name, new Int32Array(n)])) as Record<
@@ -244,7 +233,7 @@ export function createState(n: number, m: number): State {
     posStart: new Uint32Array(n + 1),
     pos: new Int32Array(0),
     places: null,
-    healing: createHealing(n),
+    healing: { place: FLAG.anyWrong, learned: 0 },
   }
 }
 

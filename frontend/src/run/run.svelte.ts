@@ -500,7 +500,6 @@ export class Run {
   /** Clears messages and publications after a jump in time. The server then sends those of the new moment. */
   private jumped({ t }: RunState): void {
     this.model.state.t = t
-    this.model.state.healing.since = NaN // who has learned what before is not known
     clearFlights(this.model.flights)
     this.publications = []
     this.airs = []

@@ -1,10 +1,12 @@
 <!--
-  Shows the stage: a row with the story line and the switch, the pictures, and their legend. The rows above and below the
-  pictures have fixed heights, so that a picture never moves under the pointer.
+  Shows the stage: a row with the story line, the chart of a repair and the switch, then the pictures and their legend.
+  The rows above and below the pictures have fixed heights, so a picture moves only when the first fault adds the chart.
 -->
 <script lang="ts">
   import Cards from '../cards/Cards.svelte'
   import Introduction from '../guide/Introduction.svelte'
+  import { hasRepair } from '../repair/hasRepair'
+  import RepairChart from '../repair/RepairChart.svelte'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
@@ -13,6 +15,7 @@
   import { notices } from '../state/notices.svelte'
   import { opening } from '../state/open.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { repairLayout } from '../story/repairLayout'
   import Story from '../story/Story.svelte'
   import { panes } from '../structure/panes.svelte'
   import PaneSwitch from '../structure/PaneSwitch.svelte'
@@ -46,6 +49,19 @@
   )
   const hasSwitch = $derived(switches && ui.shows('switch') && !introduction.chapter && !ui.presenting)
 
+  let stageHeight = $state(innerHeight)
+  /** *Why?* may rewind to before the fault, which must not move the pictures. */
+  let hadRepair = false
+  const repairs = $derived(
+    (hadRepair = explains ? hadRepair : hasRepair(run)) &&
+      tells &&
+      !comparison.compares &&
+      !introduction.chapter,
+  )
+  const layout = $derived(repairs ? repairLayout(width, stageHeight, ui.presenting) : null)
+  /** On a narrow stage, *Why?* needs the room of the chart for its card. */
+  const fitted = $derived(explains && layout?.chart !== 'beside' ? null : layout)
+
   /** The introduction explains its symbols itself, and a phone shows them in the row of the cards. */
   const hasLegend = $derived(
     ui.shows('legend') && !introduction.chapter && !ui.presenting && !media.phone && !media.flat,
@@ -71,7 +87,11 @@
     hasSwitch && 'switches',
     explains && 'explains',
     !tells && !introduction.chapter && 'silent',
+    fitted && ['repairs', fitted.chart],
   ]}
+  style:--story={fitted && `${fitted.height}px`}
+  style:--chart={fitted && `${fitted.chartSize}px`}
+  bind:clientHeight={stageHeight}
   aria-label="Run"
 >
   <div class="head">
@@ -85,7 +105,8 @@
       >
         <Story />
       </div>{/if}
-    {#if hasSwitch}<PaneSwitch brief={narrow} />{/if}
+    {#if fitted?.chart && !explains}<div class="chart"><RepairChart of={run} /></div>{/if}
+    {#if hasSwitch}<div class="switch"><PaneSwitch brief={narrow} /></div>{/if}
   </div>
   <div class="tracks" bind:clientWidth={width} bind:clientHeight={height}>
     <Pictures bind:this={pictures} />
@@ -160,6 +181,33 @@
     justify-content: center;
     min-width: 0;
     container: story / size;
+  }
+  .switch {
+    display: flex;
+    flex: none;
+  }
+  .repairs .head {
+    position: relative;
+    border-bottom: 1px solid var(--line);
+  }
+  .chart {
+    flex: 0 0 var(--chart);
+    min-width: 0;
+  }
+  .repairs.stacked .head {
+    flex-direction: column;
+    align-items: stretch;
+    gap: 0;
+  }
+  /* Beside the chart there is no room, so the switch is in the row of the pictures' titles. */
+  .repairs:is(.beside, .stacked) .switch {
+    position: absolute;
+    z-index: 5;
+    top: calc(100% + 4px);
+    right: var(--inset);
+  }
+  .repairs.narrow .switch {
+    top: calc(100% - 6px);
   }
   .tracks {
     display: flex;

@@ -11,7 +11,8 @@
   import Panel from './Panel.svelte'
 
   interface Props extends HTMLAttributes<HTMLDivElement> {
-    glyph?: Glyph | 'branch' | 'info'
+    /** null: the note belongs to a place, which has a symbol of its own. */
+    glyph?: Glyph | 'info' | null
     details?: readonly string[]
     /** The children show more of themselves in the panel. */
     expands?: boolean
@@ -36,10 +37,11 @@
 </script>
 
 <div class="note" {...rest}>
-  <span class="sign">
-    {#if glyph === 'branch' || glyph === 'info'}<Icon name={glyph === 'info' ? glyph : 'fork'} />
-    {:else}<GlyphIcon name={glyph} size={15} />{/if}
-  </span>
+  {#if glyph}
+    <span class="sign">
+      {#if glyph === 'info'}<Icon name={glyph} />{:else}<GlyphIcon name={glyph} size={15} />{/if}
+    </span>
+  {/if}
   <div class="text" data-clamped={clamped || null} {@attach measure}>{@render children()}</div>
   {#if clamped || expands || details.length || open}
     <Panel label="More about the run" bind:open>
@@ -112,17 +114,17 @@
   .dismiss:hover {
     background: var(--sunk);
   }
-  /* In a narrow and high story line, the buttons stand below the text. */
+  /* In a narrow and high story line, the buttons stand below the text. Places have no room for that. */
   @container story (max-width: 480px) and (min-height: 150px) {
-    .note {
+    .note:not(:global(.places) *) {
       flex-wrap: wrap;
       row-gap: 4px;
       padding-left: 1.7em;
     }
-    .sign {
+    .sign:not(:global(.places) *) {
       margin-left: -1.7em;
     }
-    .text {
+    .text:not(:global(.places) *) {
       flex: 1 0 95%;
       -webkit-line-clamp: max(1, var(--lines) - 1);
       line-clamp: max(1, var(--lines) - 1);

@@ -1,6 +1,7 @@
 <!--
-  Shows the story line: one sentence about the run, and a second line with the state of the layers. Notices and hints
-  replace that state while they last, so the row never changes its height.
+  Shows the story line. After a fault, it has three places of fixed size: the fault, the current step and the latest
+  publication. Otherwise it has one sentence about the run, and a second line with the state of the layers. Notices and
+  hints replace the text about the layers while they last, so they never change the height of the row.
 -->
 <script lang="ts">
   import type { Comparing } from '../compare/firstDifference.svelte'
@@ -16,6 +17,7 @@
   import { ruleStop } from '../state/ruleStop.svelte'
   import { sketches } from '../state/sketches.svelte'
   import { undo, undoes } from '../state/timeActions'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Lazy from '../ui/Lazy.svelte'
   import { embedding } from '../util/embedding'
   import Announcer from './Announcer.svelte'
@@ -27,13 +29,14 @@
   import Note from './Note.svelte'
   import Notices from './Notices.svelte'
   import OnDisk from './OnDisk.svelte'
+  import Place from './Place.svelte'
+  import { belowText, headlineText } from './plainStory'
   import Reconnecting from './Reconnecting.svelte'
-  import type { Link, Story } from './scene'
+  import type { Link, Status, Story } from './scene'
   import Sentence from './Sentence.svelte'
   import SharedMoment from './SharedMoment.svelte'
   import { stopStory } from './stopStory'
   import { watchStory } from './watch.svelte'
-  import { plainText } from './words'
 
   /** How long the words stay as they are while the pointer rests on one of their buttons. */
   const AIM_MS = 2000
@@ -63,9 +66,8 @@
 
   offerCaption('story', () => {
     if (!story) return null
-    const { main, status } = story.atMoment ?? story
-    const { lead, text } = said ?? status
-    return { title: plainText(main.words), text: `${lead} ${text}`.trim(), publication: main.about?.number }
+    const text = said ? `${said.lead} ${said.text}`.trim() : belowText(story)
+    return { title: headlineText(story.main), text, publication: story.main.about?.number }
   })
 
   /** The air view explains how the flood of the sentence has spread, and why a publication was missed. */
@@ -114,9 +116,40 @@
   }
 </script>
 
+{#snippet note({ glyph, lead, text, details, link }: Status, testid: string)}
+  <Note glyph={story?.places ? null : glyph} {details} data-testid={testid}>
+    {#if lead && !story?.places}<b class={{ amber: !comparison.compares }}>{lead}</b>{/if}
+    {text}
+    {#snippet actions()}
+      {#if link}<button class="link" onclick={() => follow(link)}>{link.label}</button>{/if}
+    {/snippet}
+  </Note>
+{/snippet}
+
+{#snippet buttons()}
+  {#if story?.past}
+    <span class="past" data-testid="moment">
+      <span class={{ optional: session.owner }}>{story.past}</span>
+      {#if session.owner}<button class="link" onclick={() => session.seek(null)}>Back to now</button>{/if}
+    </span>
+  {/if}
+  {#if story?.places && story.main.link}
+    <button class="link offer" onclick={() => follow(story.main.link)}>{story.main.link.label}</button>
+  {/if}
+  {#if leadsToAir}
+    <button class="link" onclick={() => ui.openDrawer('flight')}>Air view</button>
+  {/if}
+  {#if session.owner && run.live && !run.real && !run.looksBack && undoes() === 'command'}
+    <button class="link" title={undoTitle(undone, (id) => run.name(id))} onclick={() => void undo()}>
+      Undo
+    </button>
+  {/if}
+  {#if warns}<Lazy part={() => import('./Warnings.svelte')} quiet announces={!hasVerdict} />{/if}
+{/snippet}
+
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
 <div
-  class={['story-line', ui.presenting && 'large']}
+  class={['story-line', ui.presenting && 'large', story?.places && 'places', story?.main.symbol && 'faulty']}
   role="group"
   aria-label="What happened"
   data-testid="story"
@@ -126,57 +159,62 @@
   onpointerleave={release}
   onclick={release}
 >
-  <p class="main" data-testid={story?.main.key === 'past' ? 'moment' : null} {@attach fitSentence}>
-    {#if story}
-      <span data-testid="sentence"><Sentence words={story.main.words} /></span>
-      {#if story.main.link}
-        <button onclick={() => follow(story.main.link)}>{story.main.link.label}</button>
+  {#if story?.main.symbol}
+    {const { symbol, words, verdict } = $derived(story.main)}
+    <p class="main fixed" title={headlineText(story.main)}>
+      <span class="symbol"><GlyphIcon name={symbol ?? 'cross'} size={16} /></span>
+      <span class="words" data-testid="sentence">
+        <Sentence {words} />
+        {#if verdict}<span class={verdict.tone}>{verdict.text}</span>{/if}
+        {#if verdict?.caveat}<small>{verdict.caveat}</small>{/if}
+      </span>
+    </p>
+  {:else}
+    <p class="main" {@attach fitSentence}>
+      {#if story}
+        <span data-testid="sentence"><Sentence words={story.main.words} /></span>
+        {#if story.main.link}
+          <button onclick={() => follow(story.main.link)}>{story.main.link.label}</button>
+        {/if}
+      {:else if run.outage}The server has not accepted the connection yet.{/if}
+    </p>
+  {/if}
+  <!-- The notes and buttons stay mounted when a fault changes the layout, because they have a state and the focus. -->
+  <Place name="step" of={story?.places ? story.status : null}>
+    <div class="second">
+      <!-- Only the first note is visible. -->
+      <div class="notes" role="status" aria-atomic="false" hidden={hidesNotes}>
+        <Reconnecting />
+        <MissingParts />
+        <Notices />
+        <OnDisk />
+        {#if hasVerdict}{#key run.session}<Lazy part={() => import('./Counterexample.svelte')} quiet />{/key}
+        {:else if session.moment && (!embedding || session.moment.question)}<SharedMoment />{/if}
+        {#if ui.lesson === null && !run.looksBack && !story?.places}<NobodySubscribes />{/if}
+      </div>
+      {#if said}
+        <Note details={said.details} data-testid="arc-said">
+          <b class={{ amber: said.isAmber }}>{said.lead}</b>
+          {said.text}
+        </Note>
+      {:else if story}
+        {@render note(story.status, comparison.compares ? 'first-difference' : 'status')}
       {/if}
-    {:else if run.outage}The server has not accepted the connection yet.{/if}
-  </p>
-  <div class="second">
-    <!-- Only the first note is visible. -->
-    <div class="notes" role="status" aria-atomic="false" hidden={hidesNotes}>
-      <Reconnecting />
-      <MissingParts />
-      <Notices />
-      <OnDisk />
-      {#if hasVerdict}{#key run.session}<Lazy part={() => import('./Counterexample.svelte')} quiet />{/key}
-      {:else if session.moment && (!embedding || session.moment.question)}<SharedMoment />{/if}
-      {#if ui.lesson === null && !run.looksBack}<NobodySubscribes />{/if}
     </div>
-    {#if said}
-      <Note details={said.details} data-testid="arc-said">
-        <b class={{ amber: said.isAmber }}>{said.lead}</b>
-        {said.text}
-      </Note>
-    {:else if story}
-      {const { glyph, lead, text, details, link } = $derived(story.status)}
-      <Note {glyph} {details} data-testid={comparison.compares ? 'first-difference' : 'status'}>
-        {#if lead}<b class="amber">{lead}</b>{/if}
-        {text}
-        {#snippet actions()}
-          {#if link}<button class="link" onclick={() => follow(link)}>{link.label}</button>{/if}
-        {/snippet}
-      </Note>
-    {/if}
-    {#if leadsToAir}
-      <button class="link" onclick={() => ui.openDrawer('flight')}>Air view</button>
-    {/if}
-    {#if session.owner && run.live && !run.real && !run.looksBack && undoes() === 'command'}
-      <button class="link" title={undoTitle(undone, (id) => run.name(id))} onclick={() => void undo()}>
-        Undo
-      </button>
-    {/if}
-    {#if warns}<Lazy part={() => import('./Warnings.svelte')} quiet announces={!hasVerdict} />{/if}
-  </div>
+    {#snippet actions()}{@render buttons()}{/snippet}
+  </Place>
+  {#if story?.places?.publication}
+    <Place name="publication" of={story.places.publication}>
+      <div class="second">{@render note(story.places.publication, 'deliveries')}</div>
+    </Place>
+  {/if}
 </div>
 {#if comparison.compares}<Lazy
     part={() => import('../compare/WatchDifference.svelte')}
     quiet
     tell={(now) => (comparing = now)}
   />{/if}
-<Announcer told={latest()?.main} />
+<Announcer story={latest()} />
 
 <style>
   .story-line {
@@ -216,6 +254,7 @@
     display: flex;
     align-items: flex-start;
     gap: 0.7em;
+    min-width: 0;
   }
   .notes {
     display: flex;
@@ -233,15 +272,28 @@
     display: none;
   }
   /* The padding makes a target of 24 px. */
-  .second :global(.link) {
+  .story-line :global(.link) {
     flex: none;
     min-width: 24px;
     margin-block: -3px;
     padding-block: 3px;
   }
-  .second :global(.offer) {
+  .story-line :global(.offer) {
     color: var(--sub);
     font-weight: 600;
+  }
+  .past {
+    display: flex;
+    align-items: flex-start;
+    flex: none;
+    gap: 0.7em;
+    color: var(--ink-3);
+  }
+  @container story (max-width: 520px) {
+    .past .optional {
+      position: absolute;
+      clip-path: inset(50%);
+    }
   }
   @container story (max-width: 700px) {
     .story-line {
@@ -259,7 +311,7 @@
       font-size: 12px;
       line-height: 16px;
     }
-    .second :global(.link) {
+    .story-line :global(.link) {
       margin-block: -4px;
       padding-block: 4px;
     }
@@ -281,5 +333,124 @@
     --least-lines: 1;
     font-size: var(--t1);
     line-height: calc(1.3 * var(--t1));
+  }
+  /* After a fault, the size of the type depends on the room, and never on the words. */
+  .story-line.faulty {
+    --indent: calc(var(--sentence) + 0.7em);
+    --lines: 1;
+    display: flex;
+    flex-direction: column;
+    padding-top: 4px;
+  }
+  .fixed {
+    display: flex;
+    align-items: center;
+    flex: none;
+    height: 2lh;
+    padding: 0;
+    line-height: 1.14;
+  }
+  .fixed .symbol {
+    display: grid;
+    place-items: center;
+    flex: none;
+    width: 1em;
+    height: 1em;
+    margin-right: 10px;
+  }
+  .fixed .symbol :global(svg) {
+    width: 0.9em;
+    height: 0.9em;
+  }
+  .fixed .words {
+    display: -webkit-box;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+    overflow: hidden;
+    font-variant-numeric: tabular-nums;
+  }
+  .wrong {
+    color: var(--wrong-ink);
+  }
+  .correct {
+    color: var(--legit);
+  }
+  .places :is(.wrong, .correct),
+  small {
+    white-space: nowrap;
+  }
+  small {
+    color: var(--ink-2);
+    font-size: max(12px, 0.64em);
+    font-weight: 450;
+    letter-spacing: 0;
+  }
+  .faulty:not(.places) .second {
+    padding-left: var(--indent);
+  }
+  .story-line.places {
+    --sentence: 21px;
+    --apart: 5px;
+    --step-lines: 1;
+    --publication-lines: 1;
+    padding-top: 0;
+    font-size: 14px;
+    line-height: 19px;
+  }
+  @container story (max-width: 560px) {
+    .story-line.places {
+      --sentence: 17px;
+      --step-lines: 2;
+      --publication-lines: 2;
+      --apart: 3px;
+      padding-top: 4px;
+      font-size: 13px;
+      line-height: 17px;
+    }
+  }
+  @container story (max-width: 380px) {
+    .story-line.places {
+      --sentence: 16px;
+      font-size: 12px;
+      line-height: 16px;
+    }
+  }
+  @container story (min-height: 190px) {
+    .story-line.places.large {
+      --sentence: 25px;
+      --step-lines: 2;
+      --publication-lines: 2;
+      font-size: 17px;
+      line-height: 22px;
+    }
+  }
+  @container story (max-height: 100px) {
+    .story-line.places {
+      --sentence: 16px;
+      --step-lines: 1;
+      --publication-lines: 1;
+      --apart: 7px;
+      padding-top: 2px;
+      font-size: 12px;
+      line-height: 17px;
+    }
+  }
+  @container story (max-height: 100px) and (min-width: 481px) {
+    .places .fixed {
+      height: 1lh;
+    }
+    .places .fixed .words {
+      -webkit-line-clamp: 1;
+      line-clamp: 1;
+    }
+  }
+  @container story (max-height: 60px) {
+    .faulty:not(.places) .fixed {
+      --sentence: 14px;
+    }
+  }
+  .faulty.large:not(.places) {
+    --sentence: var(--t2);
   }
 </style>

@@ -1,4 +1,4 @@
-/** Asks the server *Why?* in the background. A replay is expensive, so this happens rarely and gives up quietly. */
+/** Asks the server *Why?* in the background. Its replays take seconds, so this happens only while paused, and gives up quietly. */
 import { untrack } from 'svelte'
 import { run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
@@ -6,7 +6,7 @@ import { fetchWhy } from '../wire/api'
 import type { Why } from '../wire/messages.gen'
 import { missedBy } from '../run/measures/misses'
 
-/** In a larger network the replay would slow the run down. */
+/** In a larger network the replays would keep the server busy for too long. */
 const MOST_NODES = 500
 const KEPT = 8
 const SETTLE_MS = 150
@@ -28,12 +28,16 @@ export function askWhy(wanted: () => number | undefined): () => ReadonlyMap<numb
   /** On another branch, the same number is another publication. */
   const branch = $derived(`${run.session} ${session.branches.id}`)
   const canAsk = $derived(
-    run.live && !run.real && !run.looksBack && run.state?.replaying === null && run.world.n <= MOST_NODES,
+    run.live &&
+      !run.real &&
+      run.state?.playing === false &&
+      run.state.replaying === null &&
+      run.world.n <= MOST_NODES,
   )
   /** An answer covers only the subscribers that had missed the publication when it was given. */
   const question = $derived.by(() => {
     const p = run.publications.find(({ number }) => number === wanted())
-    return p && canAsk ? `${p.number} ${missedBy(p).length}` : ''
+    return p && canAsk ? `${p.number} ${missedBy(p).length} ${missedBy(p)[0]}` : ''
   })
 
   $effect.pre(() => {
@@ -53,7 +57,8 @@ export function askWhy(wanted: () => number | undefined): () => ReadonlyMap<numb
         asked.add(key)
         askedAt = performance.now()
         const number = parseInt(key)
-        const answer = await fetchWhy(run.session, number)
+        const p = run.publications.find((one) => one.number === number)
+        const answer = await fetchWhy(run.session, number, p && missedBy(p)[0])
         if (of !== askedOn) return
         // A seek may have kept the server busy. The question is asked again when it next comes up.
         if (!answer) return void asked.delete(key)

@@ -143,7 +143,7 @@ function whoOf({ events }: Deed, name: Name): string | Words | null {
   return valueOf(first, 'nodes', name)
 }
 
-const linkText = (ends: readonly string[], name: Name, oneway = false): string =>
+export const linkText = (ends: readonly string[], name: Name, oneway = false): string =>
   ends.map(name).join(oneway ? '→' : '–')
 
 /** Returns the words for a {field} of a clause, or null if the deed has no single value for it. */

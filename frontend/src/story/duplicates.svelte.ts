@@ -4,7 +4,7 @@ import { missedBy } from '../run/measures/misses'
 import { run } from '../run/run.svelte'
 import { followIntervals } from '../state/described.svelte'
 import type { Story } from './scene'
-import { nodeWords, say, type Words } from './words'
+import { nodeWords, plainText, say, type Words } from './words'
 
 const node = (v: number): Words => nodeWords(run.world.ids[v] ?? '', (id) => run.name(id))
 
@@ -22,6 +22,11 @@ export function withCauseOfDuplicates(told: () => Story | null): () => Story | n
     if (!plain || !of || !copy?.fault) return plain
     const cause = say`the copy from ${node(copy.sender)} to ${node(copy.receiver)} ${FAULTS[copy.fault]}`
     const which = hasOneCause(of, plain.main.about?.duplicates ?? 0) ? '' : 'in part '
+    const publication = plain.places?.publication
+    if (publication) {
+      const text = `${publication.text.slice(0, -1)}, ${which}because ${plainText(cause)}.`
+      return { ...plain, places: { publication: { ...publication, text } } }
+    }
     const words = say`${plain.main.words.slice(0, -1)}, ${which}because ${cause}.`
     return { ...plain, main: { ...plain.main, words } }
   })

@@ -26,13 +26,15 @@ const seen = variants.flatMap((variant) =>
         const scene = sceneAt(recorded, moment, own ? 0 : Infinity)
         const story = tell(scene)
         const isCorrect = !samples.findLast(([t]) => t <= moment.t)?.[1].some(Boolean)
-        const words = { main: mainText(story), word: story.status.lead, text: statusText(story) }
+        const words = { main: mainText(story), text: statusText(story) }
         return { of: variant.title, kind, heals, own, isCorrect, topic: scene.topic, story, ...words }
       }),
     ),
   ),
 )
-const promising = seen.filter(({ word }) => /^Healing|^Updating/.test(word))
+const promising = seen.filter(
+  ({ main, story }) => main.endsWith(' yet.') || /^Healing|^Updating/.test(story.status.lead),
+)
 
 describe('after each kind of fault', () => {
   it('the story is grammatical, and says "you" only of the viewer’s commands', () => {
@@ -41,12 +43,14 @@ describe('after each kind of fault', () => {
   })
 
   it('the network is said to have healed only while the engine finds no wrong variable', () => {
-    const healed = seen.filter(({ main }) => / healed | up to date |were correct/.test(main))
+    const healed = seen.filter(({ main }) =>
+      /Healed | up to date |Up to date|[Cc]orrect again|were correct|Nothing to repair/.test(main),
+    )
     expect(healed.length).toBeGreaterThan(100)
     expect(healed.filter(({ isCorrect }) => !isCorrect)).toEqual([])
   })
 
-  it('the story says "Healing" only of runs that heal', () => {
+  it('the story says "Not healed yet" only of runs that heal', () => {
     expect(promising.length).toBeGreaterThan(200)
     expect(promising.filter(({ heals }) => !heals)).toEqual([])
   })
@@ -56,7 +60,12 @@ describe('after each kind of fault', () => {
       ({ title, protocol }) => protocol.stabilises && title === protocol.name,
     )
     const titles = new Set(stabilising.map(({ title }) => title))
-    expect(seen.filter(({ of, word }) => titles.has(of) && /Damaged|[Ww]rong/.test(word))).toEqual([])
+    expect(
+      seen.filter(
+        ({ of, main, text }) =>
+          titles.has(of) && /Not healed\.|does not promise|longer than it should/.test(main + text),
+      ),
+    ).toEqual([])
   })
 
   it.each(['simple-routing', 'phoenix', 'sf', 'sb renewal=never'])(

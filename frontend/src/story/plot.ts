@@ -1,5 +1,5 @@
 /**
- * Chooses which event of a run the story's main sentence reports.
+ * Chooses which event the story's main sentence reports in a run without a fault.
  *
  * Theory of operation. A run has a few kinds of turning point: a deed (a group of commands), the healing after it, a
  * publication of the viewer's, and a missed publication. The latest turning point is told. Of several misses in a row the
@@ -11,13 +11,12 @@
  * was last correct, or none of them. Only the server's explanation can single one deed out.
  */
 import { WINDOW_S, windowText } from '../run/measures/deliveryRatio'
-import { isWrong } from '../run/measures/headline'
 import { outcomeOf } from '../run/measures/outcome'
 import { caveatOf } from '../run/measures/stopwatch'
 import type { Summary } from '../run/measures/summary'
-import { elapsedTime, momentText, plural } from '../util/format'
+import { plural } from '../util/format'
+import { timeText } from '../util/timeText'
 import type { Publication } from '../wire/messages.gen'
-import { canBeCause, causeOfMiss } from './cause'
 import { clauseOf, clausesOf, type Deed } from './deeds'
 import { missedBy } from '../run/measures/misses'
 import { publicationClause } from './publication'
@@ -26,8 +25,6 @@ import { say, sentence, type Words } from './words'
 
 /** How long a turning point outlasts routine publications, in seconds on the screen. */
 const READ_S = 20
-/** A publication that is so much older than a deed may have been in flight then, virtual s. */
-const IN_FLIGHT_S = 30
 /** A deed that is no fault is told beside a miss only for this long, virtual s. */
 const FRESH_S = 10
 /** A shorter time would be shown as 0.0 s. */
@@ -35,8 +32,6 @@ export const INSTANT_S = 0.05
 
 /** Stretches virtual seconds by the radio's time scale. */
 const scaled = ({ facts }: Scene, s: number): number => s * (facts.timeScale ?? 1)
-
-export const seconds = (s: number): string => Object.values(elapsedTime(s)).join(' ')
 
 /** When the start-up ended, if nothing has gone wrong since; otherwise 0. */
 export const startedAt = ({ stopwatch }: Summary): number =>
@@ -59,10 +54,10 @@ export function latestDeed(scene: Scene): Deed | undefined {
   return scene.deeds.findLast((deed) => deed.t <= now && !isSetUp(deed) && (deed.own || !deed.inVain))
 }
 
-const endOf = ({ t, events }: Deed): number => t + (events[0].duration_s ?? 0)
+export const endOf = ({ t, events }: Deed): number => t + (events[0].duration_s ?? 0)
 
 /** The deeds that were in effect at some time from `since` to `until`. */
-const deedsBetween = ({ deeds }: Scene, since: number, until: number): Deed[] =>
+export const deedsBetween = ({ deeds }: Scene, since: number, until: number): Deed[] =>
   deeds.filter((deed) => deed.t <= until && endOf(deed) + 1e-6 >= since && (deed.own || !deed.inVain))
 
 /** Returns the viewer's publication, unless the viewer or the scenario has done something after it. */
@@ -132,24 +127,33 @@ function suspects(scene: Scene, p: Publication): Deed[] {
   return deeds.some(matters) ? deeds : []
 }
 
+/** Whether this deed has unsubscribed all the subscribers that missed `p`. */
+const haveLeft = ({ events }: Deed, p: Publication): boolean =>
+  missedBy(p).length > 0 &&
+  missedBy(p).every((id) => events.some((event) => event.do === 'unsubscribe' && event.node === id))
+
+/** Whether the server's explanation confirms that the subscribers missed `p` because of this deed. */
+function explains({ answers }: Scene, deed: Deed, p: Publication): boolean {
+  const rows = answers.get(p.number)?.rows.filter(({ state }) => state === 'missed') ?? []
+  return haveLeft(deed, p) && rows.length > 0 && rows.every(({ kind }) => kind === 'unsubscribed')
+}
+
 /**
  * Returns the sentence about a missed publication and the deeds before it. It says "so" only if the server's explanation
- * names the deed. Otherwise the deed and the miss are two statements.
+ * finds that the subscribers have left. Otherwise the deed and the miss are two statements.
  */
 function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
   const told = ofPublication(scene, p)
   if (!deed) return told
-  const { name, deeds } = scene
-  const cause = causeOfMiss(scene.answers.get(p.number), missedBy(p), deeds, nowOf(scene))
-  const miss = outcomeClause(scene, p)
-  if (cause)
-    return { ...told, words: withLatestMiss(scene, p, sentence(say`${clauseOf(cause, name)}, so ${miss}`)) }
-  const related = deed.t <= p.t ? suspects(scene, p) : []
-  const before = clausesOf(related, name)
+  if (explains(scene, deed, p)) {
+    const clause = say`${clauseOf(deed, scene.name)}, so ${outcomeClause(scene, p)}`
+    return { ...told, words: withLatestMiss(scene, p, sentence(clause)) }
+  }
+  const before = clausesOf(deed.t <= p.t ? suspects(scene, p) : [], scene.name)
   return {
     ...told,
     words: before ? say`${sentence(before)} ${told.words}` : told.words,
-    asks: [deed, ...related].some(canBeCause) ? p.number : undefined,
+    asks: haveLeft(deed, p) ? p.number : undefined,
   }
 }
 
@@ -171,15 +175,11 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
   const nodes = scene.failed ? 'all working nodes' : 'all nodes'
   const outcome = summary.judgedUpTo
     ? 'the checked layers were correct'
-    : !deeds.some(({ effect }) => effect === 'fault')
-      ? `${nodes} were up to date`
-      : summary.parts.length > 1
-        ? `${nodes} were correct again`
-        : 'the network healed'
-  const [all, took] = [clausesOf(deeds, scene.name), seconds(took_s)]
+    : `${nodes} were ${deeds.some(({ effect }) => effect === 'fault') ? 'correct again' : 'up to date'}`
+  const [all, took] = [clausesOf(deeds, scene.name), timeText(took_s)]
   const you = deeds.every(({ own }) => own) ? 'you made ' : ''
   // The time is that of the report. It need not count from the last deed, which may be a subscription or a long storm.
-  const since = `${outcome} ${took} after the change at ${momentText(from)}`
+  const since = `${outcome} ${took} after the change at ${timeText(from)}`
   const clause =
     Math.abs(from - last.t) >= INSTANT_S
       ? all
@@ -218,12 +218,9 @@ function missesSince(scene: Scene, since: number, deed: Deed | undefined): Told 
 /** Returns the sentence about a deed, including the loss of a publication in flight if the deed caused it. */
 function ofDeed(scene: Scene, deed: Deed): Told {
   const told = { words: sentence(clauseOf(deed, scene.name)), key: `deed ${deed.from} ${deed.events[0].do}` }
-  const p = scene.publications.findLast(
-    (one) => one.t <= deed.t && deed.t - one.t < scaled(scene, IN_FLIGHT_S) && missedBy(one).length > 0,
-  )
-  if (!p || !canBeCause(deed)) return told
-  const cause = causeOfMiss(scene.answers.get(p.number), missedBy(p), scene.deeds, deed.t)
-  return cause && deed.events.includes(cause.events[0]) ? ofMiss(scene, p, deed) : { ...told, asks: p.number }
+  const p = scene.publications.findLast((one) => one.t <= deed.t && haveLeft(deed, one))
+  if (!p || deed.t - p.t >= scaled(scene, WINDOW_S)) return told
+  return explains(scene, deed, p) ? ofMiss(scene, p, deed) : { ...told, asks: p.number }
 }
 
 /** Returns the sentence about the event that matters most now, or null if nothing has happened yet. */
@@ -257,13 +254,10 @@ export function plotOf(scene: Scene): Told | null {
 
   const routine = publications.find(({ number }) => number === scene.followed) ?? publications.at(-1)
   if (!routine || !turn) return routine ? ofPublication(scene, routine) : (turn?.told ?? null)
-  const hasFault = facts.summary.stopwatch.cause?.effect === 'fault'
-  const isDamaged = hasFault && isWrong(facts)
-  const isOver = !isRecentMiss && !(deed && turn.at === deed.t && (isDamaged || lastingDeed(scene)))
-  // A scenario's subscriptions and moves only prepare its publications. Faults are told alike whoever caused them, so that
-  // a copy of the run, in which they belong to the scenario, tells the same.
+  const isOver = !isRecentMiss && !(deed && turn.at === deed.t && lastingDeed(scene))
+  // A scenario's subscriptions only prepare its publications.
   const hasBeenRead =
-    !own && deed?.effect === 'change' && !(healed && hasFault)
+    !own && deed?.effect === 'change'
       ? routine.t >= deed.t
       : routine.t - turn.at > READ_S * Math.max(1, playback.speed)
   const isNews = routine.duplicates > 0 && routine.t > turn.at

@@ -1,30 +1,30 @@
 /** Tests the wording of a publication's outcome. */
 
 import { describe, expect, it } from 'vitest'
+import { publicationOf } from '../run/publicationFixture'
 import type { Publication } from '../wire/messages.gen'
 import { publicationClause, publicationDetails } from './publication'
 import { plainText } from './words'
 
+const nodes = (length: number): string[] => Array.from({ length }, (_, v) => `n${v}`)
+
 describe('the text about a publication', () => {
-  const published = (got: number, of: number, more: Partial<Publication> = {}): Publication => ({
-    type: 'publication',
-    id: 'p5',
-    number: 5,
-    t: 60,
-    node: 'R6',
-    channel: 'c',
-    data: null,
-    expected: Array.from({ length: of }, (_, v) => `n${v}`),
-    out_of_reach: [],
-    delivered: Object.fromEntries(Array.from({ length: got }, (_, v) => [`n${v}`, { t: 61, hops: 2 }])),
-    duplicates: 0,
-    messages: 38,
-    done: got === of,
-    on_its_way: [],
-    kept: [],
-    final: true,
-    ...more,
-  })
+  /** Of the nodes n0, n1 and so on, the first `got` have the publication, and the first `of` were in reach. */
+  const published = (got: number, of: number, more: Partial<Publication> = {}): Publication => {
+    const { out_of_reach = [], on_its_way = [], kept = [] } = more
+    const { delivered = Object.fromEntries(nodes(got).map((id) => [id, { t: 61, hops: 2 }])) } = more
+    const isLeft = (id: string): boolean => !delivered[id] && ![...on_its_way, ...kept].includes(id)
+    const subscribers = [...nodes(of), ...out_of_reach]
+    const fates = {
+      arrived: subscribers.filter((id) => delivered[id]),
+      'on-its-way': on_its_way.filter((id) => subscribers.includes(id)),
+      kept,
+      missed: nodes(of).filter(isLeft),
+      'out-of-reach': out_of_reach.filter(isLeft),
+      unexpected: out_of_reach,
+    }
+    return publicationOf(fates, { t: 60, node: 'R6', messages: 38, final: true, ...more, delivered })
+  }
 
   const told = (p: Publication): string =>
     plainText(publicationClause(p, (id) => id)).replace('the publication from R6', 'it')

@@ -1,14 +1,19 @@
 /** Words the outcome of a publication. A count that may still grow is in the present perfect, or says "so far". */
-import { isTraced, outcomeOf, reachedAnyway, soFar } from '../run/measures/outcome'
-import { count, plural, secondsText } from '../util/format'
+import { isTraced, outcomeOf, soFar } from '../run/measures/outcome'
+import { countOf, idsOf, UNREACHABLE } from '../run/subscribers'
+import { count, plural } from '../util/format'
+import { timeText } from '../util/timeText'
 import type { Publication } from '../wire/messages.gen'
-import { missedBy, withoutCopy } from '../run/measures/misses'
+import { missedBy } from '../run/measures/misses'
 import { nodeList, nodeWords, say, type Name, type Words } from './words'
 
 const MOST_NAMED = 2
 
 const subscribers = (k: number): string => plural(k, 'subscriber')
 const transmissions = (p: Publication): string => plural(p.messages, 'transmission')
+
+/** Returns the subscribers that counted as out of reach but got the publication, for example over a one-way link. */
+const reachedAnyway = (p: Publication): string[] => idsOf(p, { state: 'arrived', expected: false })
 
 const everySubscriber = (k: number, noun: string): string =>
   k === 1 ? `its only ${noun}` : k === 2 ? `both ${noun}s` : `all ${plural(k, noun)}`
@@ -17,7 +22,7 @@ const everySubscriber = (k: number, noun: string): string =>
 function beyondReach(p: Publication, name: Name): Words {
   const who = (ids: readonly string[], more: string): string | Words =>
     ids.length > MOST_NAMED ? `${count(ids.length)} ${more}` : nodeList(ids, name)
-  const left = withoutCopy(p, p.out_of_reach)
+  const left = idsOf(p, UNREACHABLE)
   return say`${who(reachedAnyway(p), 'more')}${left.length ? say`, but not ${who(left, 'others')}` : ''}`
 }
 
@@ -31,11 +36,11 @@ interface Circumstances {
 /** Words the outcome of a publication as a clause, such as "node a missed the publication from node r". */
 export function publicationClause(p: Publication, name: Name, { own, earlier }: Circumstances = {}): Words {
   const noun = p.is_by_subscriber ? 'other subscriber' : 'subscriber'
-  const when = earlier ? ` at ${secondsText(p.t)}` : ''
+  const when = earlier ? ` at ${timeText(p.t)}` : ''
   const it = say`${own ? 'your' : 'the'} publication from ${nodeWords(p.node, name)}${when}`
   const { expected, arrived, onItsWay, kept } = outcomeOf(p)
   const missed = missedBy(p)
-  const inReach = p.out_of_reach.length ? ' in reach' : ''
+  const inReach = countOf(p, { expected: false }) ? ' in reach' : ''
   const hasMore = reachedAnyway(p).length > 0
   const also = hasMore ? say`, and also ${beyondReach(p, name)}` : ''
   if (missed.length > MOST_NAMED) {
@@ -61,9 +66,9 @@ export function publicationClause(p: Publication, name: Name, { own, earlier }: 
 /** Returns sentences with the details that the clause leaves out. `hasFailed` tells whether a node is switched off now. */
 export function publicationDetails(p: Publication, hasFailed: (id: string) => boolean): string[] {
   const { arrived, kept } = outcomeOf(p)
-  const failed = outcomeOf({ ...p, on_its_way: p.on_its_way.filter(hasFailed) }).onItsWay
-  const [others, waiting] = [Object.keys(p.delivered).length - arrived, p.kept.length - kept]
-  const away = p.out_of_reach.length - reachedAnyway(p).length
+  const failed = idsOf(p, { state: 'on-its-way', expected: true }).filter(hasFailed).length
+  const [others, waiting] = [Object.keys(p.delivered).length - arrived, countOf(p, 'kept') - kept]
+  const away = countOf(p, { expected: false }) - reachedAnyway(p).length
   const duplicates = plural(p.duplicates, 'duplicate delivery', 'duplicate deliveries')
   return [
     failed && `${subscribers(failed)} failed before the publication arrived.`,

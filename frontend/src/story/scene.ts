@@ -1,10 +1,29 @@
 /** Declares the input of the story line (`Scene`) and its output (`Story`). */
 import type { Comparing } from '../compare/firstDifference.svelte'
+import type { PeriodDeliveries } from '../run/measures/deliveryRatio'
 import type { Facts, Topic } from '../run/measures/headline'
 import type { Glyph } from '../run/symbols'
-import type { Protocol, Publication, RunState, Why } from '../wire/messages.gen'
+import type { LayerStep, Protocol, Publication, RepairSteps, RunState, Why } from '../wire/messages.gen'
 import type { Deed } from './deeds'
 import type { Name, Words } from './words'
+
+/** What is known of the repair since the latest fault. */
+export interface Repair {
+  /** null: no layer is judged. */
+  steps: RepairSteps | null
+  /** The step of each judged layer. */
+  phrases: readonly LayerStep[]
+  /** The working nodes that are wrong in the current step's layer. */
+  wrong: readonly string[]
+  deliveries: PeriodDeliveries
+  /** The share of frames that every link loses; 0: none, or the links differ. */
+  loss: number
+}
+
+export interface ComparedRun extends Pick<Repair, 'steps' | 'phrases'> {
+  title: string
+  facts: Facts
+}
 
 export interface Scene {
   facts: Facts
@@ -33,8 +52,8 @@ export interface Scene {
   hasFailed(id: string): boolean
   /** The run has been paused since its latest command, so the layers have not been checked after it. */
   awaitsCheck: boolean
-  /** The working nodes whose lowest layer is wrong. */
-  unaware: readonly string[]
+  /** null: there has been no fault or relapse by the moment shown, or the fault is hidden. */
+  repair: Repair | null
   /** The links that the latest healing has added to the tree. */
   newTreeLinks: readonly (readonly string[])[]
   /** After a fault in a quiet run: the id of a publisher, and the command that publishes. */
@@ -43,6 +62,8 @@ export interface Scene {
   spreadText?: ((publication: Publication) => string) | undefined
   disconnected: boolean
   comparing: Comparing | null
+  /** All runs of a comparison; empty: there is a single run. */
+  compared: readonly ComparedRun[]
 }
 
 export type Link =
@@ -51,9 +72,20 @@ export type Link =
   | { label: 'Go there'; t: number }
   | { label: `Publish from ${string}`; run: () => void }
 
+/** Whether the network has healed. */
+export interface Verdict {
+  text: string
+  tone: 'wrong' | 'correct' | 'plain'
+  /** Says that a time may still grow. */
+  caveat?: string | undefined
+}
+
 /** A sentence, and where it leads. */
 export interface Told {
   words: Words
+  /** After a fault: its symbol, and the words that follow the sentence. */
+  symbol?: Glyph
+  verdict?: Verdict | null
   link?: Link | undefined
   /** Stays the same while only numbers change, so that a screen reader hears the sentence once. Empty: it is routine. */
   key: string
@@ -71,8 +103,8 @@ export interface Told {
 
 /** The second line. */
 export interface Status {
-  glyph: Glyph | 'branch' | 'info'
-  /** A warning that comes first, such as "Healing for 2.0 s."; empty: none. */
+  glyph: Glyph | 'info'
+  /** The title of a place, or a warning that comes first, such as "Starting for 2.0 s."; empty: none. */
   lead: string
   text: string
   /** Further sentences, which are shown on request. */
@@ -83,6 +115,8 @@ export interface Status {
 export interface Story {
   main: Told
   status: Status
-  /** While a past moment is shown: the story as it was told at that moment. */
-  atMoment?: Story
+  /** After a fault in a single run, `status` is the current step, and this is the latest publication. */
+  places?: { publication: Status | null }
+  /** While a past moment is shown: how long before the present it lies. */
+  past?: string
 }

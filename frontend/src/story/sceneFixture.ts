@@ -1,22 +1,28 @@
 /** Builds scenes for tests from what the server sends, and checks the grammar of the story's sentences. */
+import { hasRepair } from '../repair/hasRepair'
 import { addSample } from '../run/frames'
 import { DeliveryRatio } from '../run/measures/deliveryRatio'
 import { factsOf, topicOf, type Facts } from '../run/measures/headline'
 import { divideLayers } from '../run/measures/healing'
-import { readingOf } from '../run/measures/stopwatch'
+import { readingOf, type Reading } from '../run/measures/stopwatch'
 import { summarise } from '../run/measures/summary'
 import { columnOf, createCurves, createFlights, createState, FLAG } from '../run/model'
 import type { Scenario } from '../run/scenario'
 import { worldOf } from '../run/worldFixture'
-import type { Protocol, Publication, Reached, RunState } from '../wire/messages.gen'
+import type { Protocol, Publication, Reached, RepairSteps, RunState } from '../wire/messages.gen'
 import { deedsOf } from './deeds'
-import type { Scene, Story } from './scene'
-import { plainText } from './words'
+import { headlineText } from './plainStory'
+import type { Repair, Scene, Story } from './scene'
 
 export const sceneWith = (facts: Facts, more: Partial<Scene> = {}): Scene => ({
   facts,
   topic: topicOf(facts),
-  protocol: { overlays: { neighbourhood: {}, tree: {}, ring: {} }, services: ['publish', 'subscribe'] },
+  protocol: {
+    overlays: Object.fromEntries(
+      ['neighbourhood', 'tree', 'ring'].map((name) => [name, { of: `${name}.x` }]),
+    ),
+    services: ['publish', 'subscribe'],
+  },
   name: (id) => id,
   deeds: [],
   publications: [],
@@ -31,12 +37,39 @@ export const sceneWith = (facts: Facts, more: Partial<Scene> = {}): Scene => ({
   failed: 0,
   hasFailed: () => false,
   awaitsCheck: false,
-  unaware: [],
+  repair: null,
   newTreeLinks: [],
   disconnected: false,
   comparing: null,
+  compared: [],
   ...more,
 })
+
+/** Returns steps that agree with this reading. While there are errors, the lowest layer is wrong. */
+export function stepsOf({ counted_from_s, correct_since_s, phase }: Reading): RepairSteps {
+  const totals = { layers_s: [], correct_s: 0 }
+  return {
+    from_s: counted_from_s,
+    periods: [],
+    left_out: 0,
+    totals,
+    healing: totals,
+    correct_since_s,
+    current: phase === 'legitimate' ? null : 0,
+    returned: false,
+    relapses: 0,
+    was_wrong: false,
+    sample_s: 0.1,
+    failed: null,
+  }
+}
+
+export function repairOf(steps: RepairSteps | null, publications: readonly Publication[]): Repair {
+  const ratio = new DeliveryRatio()
+  for (const p of publications) ratio.note(p)
+  const phrases = [{ layer: 'neighbourhood', phrase: 'Update the neighbours', timers: [] }]
+  return { steps, phrases, wrong: [], deliveries: ratio.between(steps?.from_s ?? 0, Infinity), loss: 0 }
+}
 
 export interface Recorded {
   scenario: Scenario
@@ -71,6 +104,13 @@ export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity)
   if (moment.reached) shownRatio.restart(moment.reached)
   const measures = { shownRatio, delivery: shownRatio.at(t) ?? shownRatio.why(t) }
   const has = (id: string, flag: number): boolean => ((state.flags[ids.indexOf(id)] ?? 0) & flag) !== 0
+  const steps = moment.state.recovery?.steps ?? null
+  const layer = steps?.current ?? null
+  const repair = {
+    ...repairOf(steps, publications),
+    phrases: summary.layers.map(({ name, title }) => ({ layer: name, phrase: title, timers: [] })),
+    wrong: ids.filter((id) => layer !== null && has(id, FLAG.alive) && has(id, FLAG.wrong(layer))),
+  }
   return sceneWith(factsOf(summary, { state: moment.state as RunState, scenario, publications, measures }), {
     protocol,
     deeds: deedsOf(
@@ -80,21 +120,21 @@ export function sceneAt(recorded: Recorded, moment: Moment, firstOwn = Infinity)
     publications,
     failed: ids.length - summary.alive,
     hasFailed: (id) => !has(id, FLAG.alive),
-    unaware: ids.filter((id) => has(id, FLAG.alive) && has(id, FLAG.wrong(0))),
+    repair: hasRepair({ state: moment.state as RunState, hunting: false }) ? repair : null,
   })
 }
 
-export const mainText = ({ main }: Story): string => plainText(main.words)
+export const mainText = ({ main }: Story): string => headlineText(main)
 export const statusText = ({ status }: Story): string =>
   [status.lead, status.text, ...status.details].filter(Boolean).join(' ')
 
 const VERB =
-  /\b(is|are|was|were|has|have|had|do|does|cut|set|let|hid|held|made|left|came|began|lies|lasts|loses|takes|uses|show|starts|differ|agree|fails|will|Switch|\w{2,}ed)\b/
+  /\b(is|are|was|were|has|have|had|do|does|cut|set|let|hid|held|made|left|came|began|lies|lasts|loses|takes|uses|show|starts|differ|agree|fails|will|Switch|got|took|Nothing to|Up to date|Not up|Correct again|No errors|remain|lose|\w{2,}ed)\b/
 const LEAD =
-  /^((Starting|Healing|Updating|Damaged|Disturbed|Wrong)( for (?!0\.0)[\d.]+ (s|min|h))?|Still wrong( after (?!0\.0)[\d.]+ (s|min|h))?|(Healing|Updating|Damaged|Disturbed|Wrong|Still wrong|Relapse) since \d+(:\d\d)+)\.$/
+  /^((Starting|Healing|Updating|Damaged|Disturbed|Wrong)( for (?!0\.0)[\d.]+ (s|min|h))?|Still wrong( after (?!0\.0)[\d.]+ (s|min|h))?|(Healing|Updating|Damaged|Disturbed|Wrong|Still wrong|Relapse) since [\d.]+ s)\.$/
 const FAULTS: Record<string, RegExp> = {
   'has a gap or a placeholder': /undefined|null|NaN|Infinity|false|\[|\]|[{}]|“”| {2}|\s[.,]|\.\.|some nodes/,
-  'has a duration of zero': /\b0\.0 s/,
+  'has a duration of zero': /(?<![\d.])0\.0 s/,
   'has a negative number': /(^|\s)-\d/,
   'has a plural after 1':
     /(?<![\d.,]|of )\b1 (more )?(nodes|links|subscribers|deliveries|partitions|transmissions|changes)\b/,
@@ -121,6 +161,11 @@ export function faultsOfText(text: string): string[] {
 export const faultsOf = (story: Story): string[] => [
   ...faultsOfText(mainText(story)),
   ...(story.status.text ? faultsOfText(story.status.text) : []),
-  ...(story.status.lead && !LEAD.test(story.status.lead) ? [`“${story.status.lead}” is no state`] : []),
+  ...(story.places?.publication
+    ? faultsOfText(`${story.places.publication.lead}. ${story.places.publication.text}`.trim())
+    : []),
+  ...(story.status.lead && !story.main.symbol && !LEAD.test(story.status.lead)
+    ? [`“${story.status.lead}” is no state`]
+    : []),
   ...(statusText(story) ? [] : [`“${mainText(story)}” has no second line`]),
 ]

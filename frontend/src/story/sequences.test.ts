@@ -3,11 +3,13 @@ import { describe, expect, it } from 'vitest'
 import { quietFacts } from '../run/measures/headlineFixture'
 import { causeOf } from '../run/measures/history'
 import { readingAfter } from '../run/measures/readingFixture'
+import { publicationOf } from '../run/publicationFixture'
 import type { ScenarioEvent } from '../run/scenario'
 import type { Publication } from '../wire/messages.gen'
 import { deedsOf } from './deeds'
+import { belowText } from './plainStory'
 import type { Scene } from './scene'
-import { faultsOf, mainText, sceneWith, statusText } from './sceneFixture'
+import { faultsOf, mainText, repairOf, sceneWith, statusText, stepsOf } from './sceneFixture'
 import { tell } from './tell'
 
 interface Action {
@@ -30,24 +32,8 @@ const SEQUENCES = [longer([[]]), longer(longer([[]])), longer(longer(longer([[]]
 const [FIRST_S, NAMES] = [50, { name: (id: string) => id, indexOf: () => -1 }]
 const SET_UP: ScenarioEvent = { do: 'subscribe', t: 20, node: 'z' }
 
-const published = (number: number, t: number, node: string, arrives: boolean): Publication => ({
-  type: 'publication',
-  id: `p${number}`,
-  number,
-  t,
-  node,
-  channel: 'news',
-  data: null,
-  expected: ['a'],
-  out_of_reach: [],
-  delivered: arrives ? { a: { t: t + 0.5, hops: 2 } } : {},
-  duplicates: 0,
-  messages: 3,
-  done: arrives,
-  on_its_way: [],
-  kept: [],
-  final: true,
-})
+const published = (number: number, t: number, node: string, arrives: boolean): Publication =>
+  publicationOf({ [arrives ? 'arrived' : 'missed']: ['a'] }, { number, t, node, messages: 3 })
 
 interface Course {
   /** The time between two actions, from the last action to the healing, and from the last action to the moment shown. */
@@ -91,12 +77,14 @@ function sceneAfter(
   const parts = [{ size: 6, wrong, since: null }]
   const summary = { ...counts, t, wrong, lost: wrong, checked: true, layers: [], parts, stopwatch }
   const mine = events.find((event) => event.do === 'publish')
+  const publications = [
+    ...(mine ? [published(1, mine.t, 'd', arrives)] : []),
+    ...(routine ? [published(2, t - 1, 'p', arrives)] : []),
+  ]
   return sceneWith(quietFacts(summary, { state: 'promised', reason: '', damage: ['links'] }), {
     deeds: deedsOf([SET_UP, ...events], own ? 1 : Infinity),
-    publications: [
-      ...(mine ? [published(1, mine.t, 'd', arrives)] : []),
-      ...(routine ? [published(2, t - 1, 'p', arrives)] : []),
-    ],
+    publications,
+    repair: faults.length ? repairOf(stepsOf(stopwatch), publications) : null,
     ownPublication: mine && own ? 1 : null,
     playback: { playing: false, speed: 1, present: null },
   })
@@ -119,39 +107,36 @@ describe.each([0, 3])('actions %d s apart', (apart) => {
 
   it('are all named with their healing', () => {
     for (const actions of SEQUENCES.filter((one) => one.at(-1) !== PUBLISH)) {
-      const text = mainText(tell(sceneAfter(actions, { apart, heals: 5, shown: 8 })))
-      expect(namedIn(text, actions), text).toEqual(changesOf(actions))
-      const hasFault = actions.some(({ event }) => /fail|corrupt/.test(event.do))
-      expect(text).toMatch(hasFault ? /network healed/ : /up to date/)
+      const story = tell(sceneAfter(actions, { apart, heals: 5, shown: 8 }))
+      const text = `${mainText(story)} ${statusText(story)}`
+      expect(namedIn(text, changesOf(actions)), text).toEqual(changesOf(actions))
+      expect(mainText(story)).toMatch(story.places ? /Healed in/ : /up to date/)
     }
   })
 
-  it('are all named beside a miss that has no explanation', () => {
-    for (const actions of WITHOUT_PUBLISHING) {
-      const course = { apart, heals: Infinity, shown: 3, arrives: false, routine: true }
-      const text = mainText(tell(sceneAfter(actions, course)))
-      expect(text).toMatch(/\. Node a missed the publication from node p\.$/)
-      expect(namedIn(text, actions), text).toEqual(actions)
-    }
-  })
-
-  it('are not named beside a miss that follows their healing', () => {
+  it('are not blamed for a miss that has no explanation', () => {
     for (const actions of WITHOUT_PUBLISHING)
-      expect(
-        mainText(tell(sceneAfter(actions, { apart, heals: 5, shown: 9, arrives: false, routine: true }))),
-      ).toBe('Node a missed the publication from node p.')
+      for (const heals of [1, Infinity]) {
+        const story = tell(sceneAfter(actions, { apart, heals, shown: 3, arrives: false, routine: true }))
+        const text = `${mainText(story)} ${belowText(story)}`
+        expect(text).toContain('Node a missed')
+        expect(text).not.toMatch(/, so |because/)
+      }
   })
 
-  it('end with the result of the publication if that was the last action', () => {
+  it('come with the result of the publication if that was the last action', () => {
     for (const actions of SEQUENCES.filter((one) => one.at(-1) === PUBLISH))
       for (const arrives of [true, false]) {
         const scene = sceneAfter(actions, { apart, heals: 5, shown: 8, arrives })
         const story = tell(scene)
-        expect(mainText(story)).toMatch(arrives ? /^Your publication .* reached/ : /missed your publication/)
-        expect(story.main.link).toEqual({ label: arrives ? 'Its route' : 'Why?', publication: 1 })
-        expect(/healed|up to date/.test(statusText(story))).toBe(actions.length > 1)
+        const place = story.places?.publication
+        expect(place?.lead ?? mainText(story)).toMatch(
+          arrives ? /^Your publication .* reached|got your publication/ : /missed your publication/,
+        )
+        expect((place ?? story.main).link).toEqual({ label: arrives ? 'Its route' : 'Why?', publication: 1 })
+        expect(/Healed|up to date/.test(`${mainText(story)} ${statusText(story)}`)).toBe(actions.length > 1)
         const compared = tell({ ...scene, comparing: { t: 30, behind: '', text: 'They differ.' } })
-        expect(mainText(compared)).toMatch(/^You published from node d at 0:5\d\. The runs/)
+        expect(mainText(compared)).toMatch(/^You published from node d at 5\d\.0 s\. The runs/)
       }
   })
 
@@ -166,7 +151,7 @@ describe.each([0, 3])('actions %d s apart', (apart) => {
   })
 })
 
-it('the story names three actions of one pause in one sentence, and only counts more', () => {
+it('the story names three faults of one pause in one sentence, and only counts more', () => {
   const after = (...chosen: number[]): string =>
     mainText(
       tell(
@@ -176,10 +161,10 @@ it('the story names three actions of one pause in one sentence, and only counts 
         ),
       ),
     )
-  expect(after(0, 2, 4)).toBe(
-    'The network healed 14.0 s after you cut d–b, switched off node r and unsubscribed node g.',
+  expect(after(0, 2, 3)).toBe(
+    'You cut d–b, switched off node r and corrupted node e 15.0 s ago. Healed in 14.0 s.',
   )
-  expect(after(0, 1, 2, 4)).toBe('The network healed 14.0 s after you made the last of 4 changes.')
+  expect(after(0, 1, 2, 3)).toBe('There were 4 changes 15.0 s ago. Healed in 14.0 s.')
 })
 
 it('does not name an old subscription beside a miss on a radio that loses messages', () => {
@@ -201,7 +186,7 @@ it('the story says "other subscriber" if the publisher subscribed when it publis
   }
   expect(mainText(tell(scene))).toContain('its only subscriber')
   expect(mainText(tell(subscribing))).toContain('its only other subscriber')
-  const alone = [{ ...published(1, FIRST_S, 'd', false), expected: [], is_by_subscriber: true }]
+  const alone = [publicationOf({}, { t: FIRST_S, node: 'd', is_by_subscriber: true })]
   expect(mainText(tell({ ...subscribing, publications: alone }))).toBe(
     'Your publication from node d had no other subscriber.',
   )
@@ -212,12 +197,13 @@ it('the story says "other subscriber" if the publisher subscribed when it publis
 })
 
 it('dates errors that follow a correct period from their appearance', () => {
-  const scene = sceneAfter(ACTIONS.slice(0, 1), { apart: 0, heals: Infinity, shown: 40 })
+  const scene = sceneAfter(ACTIONS.slice(4, 5), { apart: 0, heals: Infinity, shown: 40 })
   expect(tell(scene).status.lead).toMatch(/ 40\.0 s\.$/)
   scene.facts.summary.stopwatch.wrong_since_s = 65
-  expect(tell(scene).status.lead).toMatch(/^\w+ since 1:05\.$/)
+  expect(tell(scene).status.lead).toMatch(/^\w+ since 65\.0 s\.$/)
   scene.facts.outlook = { state: 'overdue', reason: '', damage: [] }
-  expect(tell(scene).status.lead).toBe('Wrong since 1:05.')
+  scene.topic = 'wrong'
+  expect(tell(scene).status.lead).toBe('Wrong since 65.0 s.')
   scene.facts.summary.stopwatch = readingAfter(null, null, { phase: 'healing', wrong_since_s: 65 })
-  expect(tell(scene).status.lead).toBe('Wrong since 1:05.')
+  expect(tell(scene).status.lead).toBe('Wrong since 65.0 s.')
 })

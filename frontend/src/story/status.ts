@@ -3,10 +3,13 @@ import { windowText } from '../run/measures/deliveryRatio'
 import { isWrong, wordWhileWrong } from '../run/measures/headline'
 import { returnedAt } from '../run/measures/stopwatch'
 import type { Part, Summary } from '../run/measures/summary'
-import { andList, count, momentText, placeCalled, plural } from '../util/format'
+import { countOf, idsOf, isExpected, stateOf } from '../run/subscribers'
+import { andList, count, plural } from '../util/format'
+import { timeText } from '../util/timeText'
 import { missedBy } from '../run/measures/misses'
-import { INSTANT_S, lastingDeed, latestDeed, seconds, startedAt } from './plot'
+import { INSTANT_S, lastingDeed, latestDeed, startedAt } from './plot'
 import { publicationDetails } from './publication'
+import type { Publication } from '../wire/messages.gen'
 import type { Scene, Status, Told } from './scene'
 import { plainText } from './words'
 
@@ -18,20 +21,19 @@ const DOUBTS = {
   overdue: 'This takes longer than it should.',
 }
 const COUNTING = 'Deliveries are counted as the run goes on.'
-const MOST_NAMED = 2
 const MOST_PARTITIONS = 3
 
-const have = (k: number): string => (k === 1 ? 'has' : 'have')
-const are = (k: number): string => (k === 1 ? 'is' : 'are')
+export const have = (k: number): string => (k === 1 ? 'has' : 'have')
+export const are = (k: number): string => (k === 1 ? 'is' : 'are')
 const nodesHave = (k: number): string => `${plural(k, 'node')} ${have(k)}`
-const joined = (...sentences: (string | false)[]): string => sentences.filter(Boolean).join(' ')
+export const joined = (...sentences: (string | false)[]): string => sentences.filter(Boolean).join(' ')
 const builds = ({ protocol }: Scene, overlay: string): boolean => protocol.overlays[overlay] !== undefined
 /** Returns whether the protocol builds a spanning tree. A tree of brokers with clients does not span the network. */
-const hasTree = (scene: Scene): boolean => builds(scene, 'tree') && !builds(scene, 'brokers')
+export const hasTree = (scene: Scene): boolean => builds(scene, 'tree') && !builds(scene, 'brokers')
 
 /** Says which nodes are wrong, and in what. Wrong nodes need not know it, so this does not say what they do about it. */
 function whoIsWrong(scene: Scene): string {
-  const { summary: s, outlook } = scene.facts
+  const { summary: s } = scene.facts
   const isStarting = s.stopwatch.phase === 'growing'
   if (!s.wrong) return ''
   if (scene.topic === 'spreading')
@@ -39,18 +41,6 @@ function whoIsWrong(scene: Scene): string {
   if (isStarting && hasTree(scene) && s.joined < s.alive) {
     const root = s.parts.length > 1 ? 'a root' : 'the root'
     return `${count(s.joined)} of ${plural(s.alive, 'node')} ${have(s.joined)} found ${root}.`
-  }
-  // Only after a change of links were the wrong values right before.
-  const k = scene.unaware.length
-  const isAfterChange = !isStarting && s.stopwatch.phase !== 'relapse'
-  if (k && isAfterChange && builds(scene, 'neighbourhood') && outlook?.damage.join() === 'links') {
-    const names = andList(scene.unaware.map(scene.name))
-    const who = k > MOST_NAMED ? plural(k, 'node') : `${k > 1 ? 'Nodes' : 'Node'} ${names}`
-    const isCut = !s.stopwatch.more && latestDeed(scene)?.events[0].do === 'fail-link'
-    // A bare number would be compared with the number of nodes that are marked as wrong.
-    const rest = k > MOST_NAMED ? s.wrong - k : 0
-    const others = rest > 0 ? `, and ${count(rest)} more ${have(rest)} wrong values` : ''
-    return `${who} ${have(k)} not noticed the ${isCut ? 'cut' : 'change'} yet${others}.`
   }
   if (s.lost) {
     const rest = s.wrong - s.lost
@@ -76,22 +66,24 @@ function leadWhileWrong(scene: Scene): string {
   if (since === null) return `${word}.`
   // Below a later deed, a duration would be read as the time since that deed.
   const isBeforeDeed = since > 0 && (latestDeed(scene)?.from ?? 0) - since >= INSTANT_S
-  if (isBeforeDeed || returnedAt(stopwatch) !== null) return `${word} since ${momentText(since)}.`
+  if (isBeforeDeed || returnedAt(stopwatch) !== null) return `${word} since ${timeText(since)}.`
   const age = t - since
-  return age < INSTANT_S ? `${word}.` : `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${seconds(age)}.`
+  return age < INSTANT_S
+    ? `${word}.`
+    : `${word} ${word === 'Still wrong' ? 'after' : 'for'} ${timeText(age)}.`
+}
+
+/** Says whether the errors may stay, with the reason as a detail. */
+export function doubtOf({ facts: { summary: s, outlook } }: Scene): Pick<Status, 'text' | 'details'> {
+  const isBuilding = s.stopwatch.phase === 'growing' && s.lost > 0 && outlook?.state !== 'overdue'
+  if (!outlook || outlook.state === 'promised' || isBuilding || !s.wrong) return { text: '', details: [] }
+  return { text: DOUBTS[outlook.state], details: outlook.reason ? [outlook.reason] : [] }
 }
 
 /** Returns the second line while variables are wrong: for how long, at which nodes, and whether healing is in doubt. */
 function whileWrong(scene: Scene): State {
-  const { summary: s, outlook } = scene.facts
-  const isBuilding = s.stopwatch.phase === 'growing' && s.lost > 0 && outlook?.state !== 'overdue'
-  const doubt = outlook && outlook.state !== 'promised' && !isBuilding && s.wrong > 0 && DOUBTS[outlook.state]
-  return {
-    glyph: 'wrong',
-    lead: leadWhileWrong(scene),
-    text: joined(whoIsWrong(scene), doubt ?? false),
-    details: doubt && outlook.reason ? [outlook.reason] : [],
-  }
+  const { text, details } = doubtOf(scene)
+  return { glyph: 'wrong', lead: leadWhileWrong(scene), text: joined(whoIsWrong(scene), text), details }
 }
 
 /** Says how many deliveries of the last minute have arrived, or returns '' if there were none to count. */
@@ -110,8 +102,8 @@ function deliveryShare({ facts: { delivery, summary, timeScale } }: Scene): stri
 }
 
 /** Returns the second line while all checked layers are correct. */
-function whileCorrect(scene: Scene, main: Told): State {
-  const { summary: s, outlook } = scene.facts
+export function allCorrect(scene: Scene): State {
+  const { summary: s } = scene.facts
   // Only the headline decides whether the state deserves a tick.
   const glyph = scene.topic === 'correct' ? 'ok' : 'forwards'
   // That the given layers are correct tells a student nothing about the student's own code.
@@ -124,15 +116,7 @@ function whileCorrect(scene: Scene, main: Told): State {
     }
   const working = scene.failed ? 'working ' : ''
   const all = s.alive > 2 ? `All ${count(s.alive)} ${working}nodes` : `Both ${working}nodes`
-  const correct = `${s.alive === 1 ? `The only ${working}node` : all} ${are(s.alive)} correct.`
-  if (!main.key.startsWith('healed')) return { glyph, text: correct }
-  const links = scene.newTreeLinks.map((ends) => placeCalled(ends.map(scene.name)))
-  const isLucky = outlook?.state === 'unpromised' && s.stopwatch.cause?.effect === 'fault'
-  const luck = main.helped
-    ? 'This protocol does not promise to heal by itself.'
-    : 'It has healed, although this protocol does not promise that.'
-  const isBrief = links.length > 0 && links.length <= MOST_NAMED && hasTree(scene)
-  return { glyph, text: joined(isBrief ? `The tree now uses ${andList(links)}.` : correct, isLucky && luck) }
+  return { glyph, text: `${s.alive === 1 ? `The only ${working}node` : all} ${are(s.alive)} correct.` }
 }
 
 /**
@@ -145,8 +129,8 @@ function isOutdated(scene: Scene): boolean {
   return scene.playback.playing && deed.t > t + (isWrong(scene.facts) ? 1e-6 : -1e-6)
 }
 
-/** Returns the part of the second line that describes the state of the layers. */
-function stateOf(scene: Scene, main: Told): State {
+/** Says why the state of the layers is not known, or returns null if it is known. */
+export function uncheckedState(scene: Scene): State | null {
   const { summary: s, hunting, moving, byQuality } = scene.facts
   if (hunting)
     return { glyph: 'unchecked', text: 'The state of the nodes is hidden until the fault is found.' }
@@ -166,7 +150,7 @@ function stateOf(scene: Scene, main: Told): State {
   if (isOutdated(scene)) return { glyph: 'unchecked', text: 'The layers are being checked.' }
   if (!s.checked || (scene.awaitsCheck && !isWrong(scene.facts)))
     return { glyph: 'unchecked', text: 'The layers are checked as soon as the run plays.' }
-  return isWrong(scene.facts) ? whileWrong(scene) : whileCorrect(scene, main)
+  return null
 }
 
 function partitionText({ size, wrong, since }: Part): string {
@@ -175,7 +159,7 @@ function partitionText({ size, wrong, since }: Part): string {
     ? `has ${plural(wrong, 'wrong node')}`
     : since === null
       ? 'is correct'
-      : `has been correct since ${momentText(since)}`
+      : `has been correct since ${timeText(since)}`
   return `A partition of ${plural(size, 'node')} ${state}.`
 }
 
@@ -200,16 +184,17 @@ function partitionsOf({ parts, stopwatch, checked }: Summary): Pick<Status, 'tex
 }
 
 /**
- * Says how many publications are kept for subscribers, or returns '' if there is none besides the one that `main` tells.
+ * Says how many publications are kept for subscribers, or returns '' if there is none besides the publication `told`.
  */
-function keptText(scene: Scene, main: Told): string {
+function keptText(scene: Scene, told: Publication | undefined): string {
   const { publications, facts, name } = scene
-  const kept = publications.filter((p) => p.kept.length)
-  const [latest, [id = '', ...others]] = [publications.at(-1), new Set(kept.flatMap((p) => p.kept))]
-  if (!latest || facts.hunting || kept.every((p) => p === main.about)) return ''
+  const kept = publications.filter((p) => countOf(p, 'kept'))
+  const [latest, [id = '', ...others]] = [publications.at(-1), new Set(kept.flatMap((p) => idsOf(p, 'kept')))]
+  if (!latest || facts.hunting || kept.every((p) => p === told)) return ''
   const isCutOff =
     facts.summary.parts.length > 1 &&
-    latest.out_of_reach.includes(id) &&
+    stateOf(latest, id) !== undefined &&
+    !isExpected(latest, id) &&
     latest.t > (latestDeed(scene)?.t ?? 0)
   const who = others.length
     ? plural(others.length + 1, 'subscriber')
@@ -232,42 +217,55 @@ function routingOf({ routing: { flooded, travel }, facts, publications }: Scene)
   ].filter((text) => typeof text === 'string')
 }
 
-/** Returns the whole second line of the story. `main` is the sentence above, which this line does not repeat. */
-export function statusOf(scene: Scene, main: Told): Status {
-  const { summary, hunting, missed, ended } = scene.facts
-  const { glyph, lead = '', text, details = [] } = stateOf(scene, main)
+/** Adds the partitions, the kept publications, a lasting fault and the routing to the state of the layers. */
+export function withCircumstances(scene: Scene, state: Status, told?: Publication): Status {
+  const { summary, hunting, ended } = scene.facts
   // The partitions would give a hidden fault away, and while links are measured they are no news.
   const partitions =
     hunting || scene.topic === 'measuring' || isOutdated(scene) ? null : partitionsOf(summary)
+  const lasting = lastingDeed(scene)
+  return {
+    ...state,
+    text: joined(
+      ended && 'The run has reached its time limit.',
+      state.text,
+      partitions?.text ?? false,
+      keptText(scene, told),
+      lasting !== undefined &&
+        `The ${lasting.deed.events[0].do === 'storm' ? 'storm' : 'burst'} lasts until ${timeText(lasting.end)}.`,
+    ),
+    details: [
+      ...state.details,
+      ...(partitions?.details ?? []),
+      ...(told ? publicationDetails(told, scene.hasFailed) : []),
+      ...routingOf(scene),
+    ],
+  }
+}
+
+/** Returns the second line of a run without a fault. `main` is the sentence above, which this line does not repeat. */
+export function statusOf(scene: Scene, main: Told): Status {
+  const { summary, hunting, missed } = scene.facts
+  const state = uncheckedState(scene) ?? (isWrong(scene.facts) ? whileWrong(scene) : allCorrect(scene))
+  const { glyph, lead = '', text, details = [] } = state
   const spread = (main.about && !lead && !hunting && scene.spreadText?.(main.about)) ?? ''
   // After a single publication, the share of all deliveries says nothing new.
   const isRepeated = spread && scene.publications.length === 1 && text === deliveryShare(scene)
-  const lasting = lastingDeed(scene)
   const tellsMisses = missed > (main.missed ?? 0) && summary.stopwatch.phase !== 'unjudged'
   const lastMiss = scene.publications.findLast((p) => missedBy(p).length)
   const when =
     lastMiss && lastMiss.t < startedAt(summary)
       ? 'during the start-up'
       : `in ${windowText(summary.t, scene.facts.timeScale)}`
+  const own = joined(!isRepeated && text, main.healing !== undefined && plainText(main.healing))
+  const whole = withCircumstances(scene, { glyph, lead, text: own, details }, main.about)
   return {
+    ...whole,
     glyph: tellsMisses && glyph === 'forwards' ? 'missed' : glyph,
-    lead,
     text: joined(
       spread,
-      ended && 'The run has reached its time limit.',
-      !isRepeated && text,
-      main.healing !== undefined && plainText(main.healing),
-      partitions?.text ?? false,
-      keptText(scene, main),
-      lasting !== undefined &&
-        `The ${lasting.deed.events[0].do === 'storm' ? 'storm' : 'burst'} lasts until ${momentText(lasting.end)}.`,
+      whole.text,
       tellsMisses && `${plural(missed, 'delivery was', 'deliveries were')} missed ${when}.`,
     ),
-    details: [
-      ...details,
-      ...(partitions?.details ?? []),
-      ...(main.about ? publicationDetails(main.about, scene.hasFailed) : []),
-      ...routingOf(scene),
-    ],
   }
 }

@@ -1,4 +1,4 @@
-/** Tests the sentences of the story line. */
+/** Tests the story line where it has no fault to report. afterFault.test.ts tests its three places. */
 
 import { describe, expect, it } from 'vitest'
 import { withOwnLabels } from '../playback/eventMarks'
@@ -8,11 +8,12 @@ import { quietFacts } from '../run/measures/headlineFixture'
 import { readingAfter } from '../run/measures/readingFixture'
 import type { Reading } from '../run/measures/stopwatch'
 import type { Summary } from '../run/measures/summary'
+import { publicationOf } from '../run/publicationFixture'
 import type { CommandName, ScenarioEvent } from '../run/scenario'
 import type { Outlook, Publication, Why } from '../wire/messages.gen'
 import { clauseOf, deedsOf, ownMarks, undoTitle } from './deeds'
 import type { Scene } from './scene'
-import { faultsOf, faultsOfText, mainText, sceneWith, statusText } from './sceneFixture'
+import { faultsOf, faultsOfText, mainText, repairOf, sceneWith, statusText, stepsOf } from './sceneFixture'
 import { tell } from './tell'
 import { plainText, sentence } from './words'
 
@@ -41,34 +42,25 @@ function factsAt(t: number, stopwatch: Reading, more: Partial<Facts> = {}, of: P
   return { ...quietFacts({ ...summary, ...of }, PROMISED), ...more }
 }
 
-const published = (number: number, t: number, node: string, got: string[], more = {}): Publication => ({
-  type: 'publication',
-  id: `p${number}`,
-  number,
-  t,
-  node,
-  channel: 'news',
-  data: null,
-  expected: ['a', 'b'],
-  out_of_reach: [],
-  delivered: Object.fromEntries(got.map((id) => [id, { t: t + 1, hops: 2 }])),
-  duplicates: 0,
-  messages: 3,
-  done: got.length === 2,
-  on_its_way: [],
-  kept: [],
-  final: true,
-  ...more,
-})
+const published = (
+  number: number,
+  t: number,
+  node: string,
+  got: string[],
+  more: Partial<Publication> = {},
+): Publication =>
+  publicationOf(
+    {
+      arrived: got,
+      'on-its-way': more.on_its_way ?? [],
+      missed: ['a', 'b'].filter((id) => !got.includes(id) && !more.on_its_way?.includes(id)),
+    },
+    { number, t, node, messages: 3, ...more },
+  )
 const [WHOLE, MISSED] = [published(1, 24, 'd', ['a', 'b']), published(2, 32, 'r', ['b'])]
 
-const lostAt = (sender: string, receiver: string, outcome: string, t = 32): Map<number, Why> => {
-  const rows = [{ node: 'a', state: 'missed', kind: 'lost', way: [0], about: [sender, receiver] }]
-  return new Map([[2, { t, rows, hops: [{ sender, receiver, outcome, start: 0.4, end: 0.8 }] } as Why]])
-}
-
 const afterCut = (more: Partial<Scene> = {}, facts = factsAt(33.5, HEALING, { missed: 1 })): Scene =>
-  sceneWith(facts, { deeds: deedsOf([CUT], 0), publications: [WHOLE, MISSED], unaware: ['e', 'c'], ...more })
+  sceneWith(facts, { deeds: deedsOf([CUT], 0), publications: [WHOLE, MISSED], ...more })
 const said = (scene: Scene): string => mainText(tell(scene))
 
 it('a comparison says what is known about a publication, unless the viewer has acted since', () => {
@@ -79,91 +71,21 @@ it('a comparison says what is known about a publication, unless the viewer has a
   expect(about(24, { deeds: [] })).toBe('A reached nobody.')
   expect(about(32)).toBe('You cut e–c. A reached nobody.')
   expect(about(24)).toBe('You cut e–c. No difference in deliveries or correctness is known yet.')
-  expect(about(32, { ownPublication: 2 })).toBe('You published from node r at 0:32. A reached nobody.')
+  expect(about(32, { ownPublication: 2 })).toBe('You published from node r at 32.0 s. A reached nobody.')
   expect(about(33, { ownPublication: 2 })).not.toContain('nobody')
 })
 
 describe('a missed publication', () => {
-  it('is blamed on a cut link only when the server’s explanation says so', () => {
-    const story = tell(afterCut({ answers: lostAt('e', 'c', 'dead-link') }))
-    expect(mainText(story)).toBe('You cut e–c, so node a missed the publication from node r.')
-    expect(statusText(story)).toBe('Healing for 2.0 s. Nodes e and c have not noticed the cut yet.')
-    expect(story.main).toMatchObject({ link: { label: 'Why?', publication: 2 } })
-    expect(story.main.asks).toBeUndefined()
-  })
-
-  it.each([
-    ['there is no explanation', new Map()],
-    ['the radio lost it on that link', lostAt('e', 'c', 'loss')],
-    ['it was lost on another link', lostAt('e', 'd', 'dead-link')],
-  ])('gets a sentence separate from the cut if %s', (_, answers) => {
-    const story = tell(afterCut({ answers }))
-    expect(mainText(story)).toBe('You cut e–c. Node a missed the publication from node r.')
-    expect(story.main.asks).toBe(2)
-  })
-
-  it('is not blamed on the cut if that explains only some of the subscribers', () => {
-    const publications = [published(2, 32, 'r', [])]
-    expect(said(afterCut({ publications, answers: lostAt('e', 'c', 'dead-link') }))).toBe(
-      'You cut e–c. Nodes a and b missed the publication from node r.',
-    )
-  })
-
-  it('is blamed on the earlier of two cuts if that was the cause', () => {
-    const deeds = deedsOf(
-      [
-        { ...CUT, t: 29 },
-        { ...CUT, link: ['d', 'b'] },
-      ],
-      0,
-    )
-    expect(said(afterCut({ deeds, answers: lostAt('c', 'e', 'dead-link') }))).toMatch(/^You cut e–c, so/)
-  })
-
-  it('is blamed only on those commands of one pause that the explanation names', () => {
-    const deeds = deedsOf(
-      ['G', 'Q'].map((node) => ({ do: 'fail-node', t: 31.5, node }) as const),
-      0,
-    )
-    for (const node of ['G', 'Q'])
-      expect(said(afterCut({ deeds, answers: lostAt('J', node, 'dead-node') }))).toBe(
-        `You switched off node ${node}, so node a missed the publication from node r.`,
-      )
-  })
-
-  it('is not blamed on a cut that had been repaired before the link failed again', () => {
-    const deeds = deedsOf(
-      [
-        { ...CUT, t: 25 },
-        { do: 'restore-link', t: 27, link: ['c', 'e'] },
-        { do: 'partition', t: 31, nodes: ['a', 'c'] },
-        { ...CUT, link: ['d', 'b'] },
-      ],
-      0,
-    )
-    expect(said(afterCut({ deeds, answers: lostAt('e', 'c', 'dead-link') }))).toBe(
-      'You cut d–b. Node a missed the publication from node r.',
-    )
-  })
-
-  it('is not blamed on a second failure of the subscriber', () => {
-    const events = (['fail-node', 'restore-node', 'fail-node'] as const).map((name, k) => ({
-      do: name,
-      t: 32.2 + k / 2,
-      node: 'a',
-    }))
-    const answers = new Map([[2, { t: 32, rows: [{ node: 'a', state: 'missed', kind: 'off' }] } as Why]])
-    const after = (k: number): string => said(afterCut({ deeds: deedsOf(events.slice(0, k), 0), answers }))
-    expect(after(1)).toBe('You switched off node a, so node a missed the publication from node r.')
-    expect(after(3)).toBe('You switched off node a.')
-  })
-
-  it('is blamed on a command that dropped its message in flight', () => {
-    const deeds = deedsOf([{ do: 'drop-message', t: 32.5, message: 'PUB', from: 'e', to: 'c' }], 0)
-    const scene = afterCut({ deeds }, factsAt(33, STARTED, { missed: 1 }))
-    expect(tell(scene).main.asks).toBe(2)
-    expect(said({ ...scene, answers: lostAt('e', 'c', 'command') })).toBe(
-      'You dropped the PUB from node e to node c, so node a missed the publication from node r.',
+  it('is blamed on an unsubscription only when the server’s explanation says so', () => {
+    const deeds = deedsOf([{ do: 'unsubscribe', t: 32.2, node: 'a' }], 0)
+    const after = (kind?: string) => {
+      const answers = new Map(kind ? [[2, { rows: [{ node: 'a', state: 'missed', kind }] } as Why]] : [])
+      return tell(afterCut({ deeds, answers }, factsAt(33, STARTED, { missed: 1 })))
+    }
+    expect(after().main.asks).toBe(2)
+    expect(mainText(after('lost'))).toBe('You unsubscribed node a.')
+    expect(mainText(after('unsubscribed'))).toBe(
+      'You unsubscribed node a, so node a missed the publication from node r.',
     )
   })
 
@@ -180,13 +102,6 @@ describe('a missed publication', () => {
     const publications = [MISSED, published(3, 33, 'd', ['a'])]
     expect(said(afterCut({ publications, pictured: MISSED.number }))).toBe(
       'You cut e–c. Node a missed the publication from node r.',
-    )
-  })
-
-  it('does not extend its cause to the miss of the latest publication', () => {
-    const publications = [MISSED, published(3, 33, 'd', [])]
-    expect(said(afterCut({ publications, answers: lostAt('e', 'c', 'dead-link') }))).toBe(
-      'You cut e–c, so node a missed the publication from node r at 32.0 s. The latest was missed too.',
     )
   })
 
@@ -210,23 +125,6 @@ describe('a missed publication', () => {
   })
 })
 
-it('the story reports a healing until a much later publication replaces it', () => {
-  const at = (t: number, speed = 1): Scene =>
-    afterCut(
-      {
-        publications: [published(3, t - 2, 'd', ['a', 'b'])],
-        newTreeLinks: [['c', 'd']],
-        playback: { playing: true, speed, present: null },
-      },
-      factsAt(t, HEALED),
-    )
-  expect(said(at(60))).toBe('The network healed 22.4 s after you cut e–c.')
-  expect(tell(at(60)).status).toMatchObject({ glyph: 'ok', text: 'The tree now uses c–d.' })
-  expect(said(at(100, 10))).toBe(said(at(60)))
-  expect(said(at(100))).toBe('The publication from node d reached both subscribers with 3 transmissions.')
-  expect(tell(at(100))).toMatchObject({ main: { key: '' }, status: { text: 'All 6 nodes are correct.' } })
-})
-
 it('the story reports the publication after a scripted subscription, even if the run then pauses', () => {
   const deeds = deedsOf([{ do: 'subscribe', t: 22, node: 'a', channel: 'news' }], 1)
   const spread = readingAfter({ ...cause, t: 22, effect: 'change' }, 23.9)
@@ -242,90 +140,26 @@ it('the story names the scenario’s similar commands together with their healin
   const after = (all: ScenarioEvent[]): string =>
     said(sceneWith(factsAt(25, watch), { deeds: deedsOf(all, 2) }))
   expect(after(events)).toBe(
-    'Nodes a and b subscribed to “news”, and all nodes were up to date 2.6 s after the change at 0:22.',
+    'Nodes a and b subscribed to “news”, and all nodes were up to date 2.6 s after the change at 22.0 s.',
   )
   expect(after([events[0]!, { ...events[1]!, do: 'unsubscribe' }])).toBe(
-    'Node a subscribed to “news”, then node b unsubscribed from “news”, and all nodes were up to date 2.6 s after the change at 0:22.',
+    'Node a subscribed to “news”, then node b unsubscribed from “news”, and all nodes were up to date 2.6 s after the change at 22.0 s.',
   )
 })
 
-describe('the sentence about a healing', () => {
-  const outlook: Outlook = { ...PROMISED, state: 'unpromised' }
-  const healed = (events: ScenarioEvent[], firstOwn: number) =>
-    tell(
-      sceneWith(factsAt(55, { ...HEALED, more: 1 }, { outlook }), {
-        deeds: deedsOf(events, firstOwn),
-      }),
-    )
-  const corrupt = (node: string, field: string) =>
-    ({ do: 'corrupt', t: 31.5, node, layer: 'tree', field }) as const
-
-  it('treats corruptions at the same time as one fault', () => {
-    const story = healed([corrupt('n5', 'own'), corrupt('n5', 'behind')], 2)
-    expect(mainText(story)).toBe('The network healed 22.4 s after a fault corrupted the tree layer of n5.')
-    expect(story.status.text).toContain('It has healed, although')
-  })
-
-  it('names every corrupted node, and the last command before the healing', () => {
-    const story = healed(
-      [corrupt('n5', 'own'), corrupt('n4', 'behind'), { do: 'subscribe', t: 53, node: 'n5' }],
-      3,
-    )
-    expect(mainText(story)).toBe(
-      'A fault corrupted the tree layer of n5 and n4, then n5 subscribed, and the network healed 22.4 s after the change at 0:31.',
-    )
-    expect(story.status.text).toBe(
-      'All 6 nodes are correct. This protocol does not promise to heal by itself.',
-    )
-  })
-
-  it('names different commands of one moment', () =>
-    expect(mainText(healed([CUT, { do: 'fail-node', t: 31.5, node: 'a' }], 2))).toBe(
-      'The network healed 22.4 s after the link e–c failed and node a failed.',
-    ))
-
-  it('stays during a relapse, which the second line names without blaming the cut', () => {
-    const story = tell(sceneWith(factsAt(70, RELAPSED), { deeds: deedsOf([CUT], 0), unaware: ['e'] }))
-    expect(mainText(story)).toBe('The network healed 22.4 s after you cut e–c.')
-    expect(statusText(story)).toBe('Relapse since 1:05. 2 nodes have a wrong view of the network.')
-  })
-
-  it('marks a time that is not final, and withdraws it as soon as a frame shows errors', () => {
-    const at = (final: boolean, wrong: number): string =>
-      mainText(
-        tell(sceneWith(factsAt(55, { ...HEALED, final }, {}, { wrong }), { deeds: deedsOf([CUT], 0) })),
-      )
-    expect(at(false, 0)).toBe('The network healed 22.4 s after you cut e–c (not final yet).')
-    expect(at(false, 2)).toBe('You cut e–c.')
-    expect(at(true, 2)).toBe('The network healed 22.4 s after you cut e–c.')
-  })
-
-  it('counts a burst as one fault, and the time to heal from its end', () => {
-    const deeds = deedsOf([{ do: 'loss-burst', t: 31.5, loss: 1, duration_s: 10 }], 0)
-    expect(
-      mainText(tell(sceneWith(factsAt(55, readingAfter(cause, 53.9, { counted_from_s: 41.5 })), { deeds }))),
-    ).toBe('You started a burst of 100 % loss, and the network healed 12.4 s after the change at 0:41.')
-  })
-
-  it('gives way to the last command and the kept publications if there was nothing to heal', () => {
-    const harmless = readingAfter({ ...cause, t: 23 }, 23)
-    const parts = [3, 2].map((size) => ({ size, wrong: 0, since: null }))
-    const waiting = { expected: [], out_of_reach: ['s'], kept: ['s'], final: false }
-    const story = tell(
-      sceneWith(factsAt(38, harmless, {}, { parts }), {
-        deeds: deedsOf([{ do: 'fail-node', t: 23, node: 'b3' }], 0),
-        publications: [1, 2].map((k) => published(k, 31 + 3 * k, 'p', [], waiting)),
-      }),
-    )
-    expect(mainText(story)).toBe('You switched off b3.')
-    expect(story.status.text).toContain('2 publications are kept for node s, which is out of reach.')
-  })
+it('the second line counts the publications that are kept for a subscriber out of reach', () => {
+  const parts = [3, 2].map((size) => ({ size, wrong: 0, since: null }))
+  const publications = [1, 2].map((k) =>
+    publicationOf({ kept: ['s'], unexpected: ['s'] }, { number: k, t: 31 + 3 * k }),
+  )
+  const story = tell(sceneWith(factsAt(38, STARTED, {}, { parts }), { publications }))
+  expect(story.status.text).toContain('2 publications are kept for node s, which is out of reach.')
 })
 
 it('gives the start of a healing that began before the latest command', () => {
   const deeds = deedsOf([CUT, { do: 'corrupt', t: 43.6, node: '*' }], 0)
   const story = tell(sceneWith(factsAt(43.6, { ...HEALING, more: 1 }), { deeds }))
-  expect([mainText(story), story.status.lead]).toEqual(['You corrupted every node.', 'Healing since 0:31.'])
+  expect([mainText(story), story.status.lead]).toEqual(['You corrupted every node.', 'Healing since 31.5 s.'])
 })
 
 it('the second line hides a state that is older than the latest command', () => {
@@ -362,36 +196,35 @@ it.each([
   expect(tell(sceneWith(facts)).status.text).toContain(text)
 })
 
-it('does not suggest that partitions have rejoined', () => {
-  const parts = [4, 2].map((size) => ({ size, wrong: 0, since: null }))
-  expect(said(afterCut({ publications: [] }, factsAt(60, HEALED, {}, { parts })))).toBe(
-    'All nodes were correct again 22.4 s after you cut e–c.',
-  )
-})
-
 describe('a command of the scenario', () => {
   const OFF: ScenarioEvent = { do: 'fail-node', t: 31.5, node: 'e' }
-  const after = (scripted: ScenarioEvent, ...own: ScenarioEvent[]): string =>
-    said(sceneWith(factsAt(76, HEALED), { deeds: deedsOf([{ ...scripted, t: 60 }, ...own], 1) }))
+  const after = (scripted: ScenarioEvent, ...own: ScenarioEvent[]): string => {
+    const deeds = deedsOf([{ ...scripted, t: 60 }, ...own], 1)
+    // The engine opens no episode for a command without effect.
+    const reading = deeds.at(-1)?.inVain ? HEALED : readingAfter({ ...cause, t: 60 }, null)
+    return said(sceneWith(factsAt(76, reading), { deeds, repair: repairOf(stepsOf(reading), []) }))
+  }
 
   it('is not reported if its node or link has already failed', () => {
-    expect(after(CUT, OFF)).toBe('The network healed 22.4 s after you switched off node e.')
-    expect(after(OFF, OFF)).toBe('The network healed 22.4 s after you switched off node e.')
-    expect(after({ ...CUT, link: ['c', 'e'] }, CUT)).toBe('The network healed 22.4 s after you cut e–c.')
+    expect(after(CUT, OFF)).toBe('You switched off node e 44.5 s ago. Healed in 22.4 s.')
+    expect(after(OFF, OFF)).toBe('You switched off node e 44.5 s ago. Healed in 22.4 s.')
+    expect(after({ ...CUT, link: ['c', 'e'] }, CUT)).toBe('You cut e–c 44.5 s ago. Healed in 22.4 s.')
   })
 
   it('is reported if its node or link was working', () => {
-    expect(after(CUT, OFF, { do: 'restore-node', t: 40, node: 'e' })).toBe('The link e–c failed.')
-    expect(after(CUT, CUT, { do: 'restore-all', t: 40 })).toBe('The link e–c failed.')
-    expect(after(CUT, { ...CUT, oneway: true })).toBe('The link e–c failed.')
+    expect(after(CUT, OFF, { do: 'restore-node', t: 40, node: 'e' })).toMatch(
+      /^The link e–c failed 16\.0 s ago/,
+    )
+    expect(after(CUT, CUT, { do: 'restore-all', t: 40 })).toMatch(/^The link e–c failed 16\.0 s ago/)
+    expect(after(CUT, { ...CUT, oneway: true })).toMatch(/^The link e–c failed 16\.0 s ago/)
   })
 })
 
 it('says "you" only of the viewer’s own commands', () => {
   expect(said(afterCut({ deeds: deedsOf([CUT], 1), publications: [] }))).toBe('The link e–c failed.')
   const playback = { playing: false, speed: 1, present: 43.5 }
-  expect(tell(afterCut({ playback })).main).toMatchObject({ link: { label: 'Back to now' } })
-  expect(said(afterCut({ playback }))).toBe('You are 10 s in the past.')
+  expect(tell(afterCut({ playback })).past).toBe('10.0 s in the past')
+  expect(statusText(tell(afterCut({ playback })))).toContain('starts a new branch')
   const watched = tell(afterCut({ playback, owner: false, deeds: deedsOf([CUT], Infinity) }))
   expect(`${mainText(watched)} ${statusText(watched)}`).not.toMatch(/you|branch/i)
 })
@@ -402,7 +235,7 @@ it('the story reveals nothing about a hidden fault', () => {
   for (const watch of [HEALING, HEALED])
     for (const publications of [[], [MISSED]]) {
       const facts = factsAt(60, watch, { hunting: true }, { parts })
-      const story = tell(afterCut({ deeds, publications, answers: lostAt('e', 'c', 'dead-link') }, facts))
+      const story = tell(afterCut({ deeds, publications }, facts))
       expect(`${mainText(story)} ${statusText(story)}`).not.toMatch(/\b[ec]\b|cut|partition|heal|, so/i)
       expect(story.main.asks).toBeUndefined()
     }
@@ -424,7 +257,7 @@ it('the second line and its details give the partitions, the reason for doubt an
   expect(status.details).toEqual([
     'Nothing renews a route.',
     'A partition of 4 nodes has 2 wrong nodes.',
-    'A partition of 2 nodes has been correct since 0:32.',
+    'A partition of 2 nodes has been correct since 32.0 s.',
     expect.stringContaining('Routing is idealised'),
     'The latest publication was flooded. It had no route.',
   ])
@@ -522,7 +355,7 @@ it('the story is grammatical in every state of a run', () => {
     {},
     { deeds: [], publications: [] },
     { deeds: [], publications: [], playback: { playing: false, speed: 1, present: null } },
-    { unaware: ['e'], failed: 1, publications: [WHOLE] },
+    { failed: 1, publications: [WHOLE] },
     { playback: { playing: false, speed: 1, present: 700 } },
     { disconnected: true },
     { playback: { playing: true, speed: 1, present: null, hurrying: 20 } },
@@ -537,8 +370,11 @@ it('the story is grammatical in every state of a run', () => {
           const parts = sizes.map((size) => ({ size, wrong: 0, since: null }))
           const alive = sizes.reduce((a, b) => a + b, 0)
           const facts = factsAt(60, watch, trouble, { parts, alive, joined: Math.min(alive, 1), judgedUpTo })
+          const repairs =
+            watch.cause && !facts.hunting ? [null, repairOf(stepsOf(watch), [WHOLE, MISSED])] : [null]
           for (const view of views)
-            for (const fault of faultsOf(tell(afterCut(view, facts)))) faults.add(fault)
+            for (const repair of repairs)
+              for (const fault of faultsOf(tell(afterCut({ ...view, repair }, facts)))) faults.add(fault)
         }
   expect([...faults]).toEqual([])
 })

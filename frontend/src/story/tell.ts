@@ -1,14 +1,21 @@
 /**
- * Composes the story of a run: one sentence about what the user last did or what went wrong, and a line about the layers.
+ * Composes the story of the moment shown. After a fault, it has three places: the fault, the current step and the latest
+ * publication. Otherwise it is one sentence about the latest event that matters, and a line about the layers.
  */
 import type { Comparing } from '../compare/firstDifference.svelte'
 import { isWrong } from '../run/measures/headline'
+import { missedBy } from '../run/measures/misses'
 import { caveatOf } from '../run/measures/stopwatch'
-import { called, count, momentText } from '../util/format'
+import { called, count } from '../util/format'
+import { timeText } from '../util/timeText'
+import { comparedSteps, comparedVerdict } from './comparedRepairs'
+import { stepOf } from './currentStep'
 import { clauseOf } from './deeds'
-import { INSTANT_S, lastPublished, latestDeed, plotOf, seconds } from './plot'
-import type { Link, Scene, Status, Story, Told } from './scene'
-import { statusOf } from './status'
+import { faultOf, faultTime, verdictOf } from './faultHeadline'
+import { publicationOf } from './latestPublication'
+import { INSTANT_S, lastPublished, latestDeed, plotOf } from './plot'
+import type { Link, Repair, Scene, Status, Story, Told } from './scene'
+import { joined, statusOf } from './status'
 import { nodeWords, plainText, say, sentence } from './words'
 
 const told = (key: string, clause: string): Told => ({ key, words: sentence(clause) })
@@ -29,14 +36,14 @@ function beginning({ facts, topic, playback, protocol }: Scene): Told {
       phase,
       playback.playing ? 'the network is starting up' : 'the run is paused during the start-up',
     )
-  if (isWrong(facts)) return told('errors', `errors appeared at ${momentText(wrong_since_s ?? summary.t)}`)
+  if (isWrong(facts)) return told('errors', `errors appeared at ${timeText(wrong_since_s ?? summary.t)}`)
   if (moving && phase === 'unjudged')
     return told('moving', 'nodes are moving, and nothing has been published yet')
   if (protocol.services.includes('publish')) return told('ready', 'nothing has been published yet')
   if (kind === 'start' && took_s !== null && took_s >= INSTANT_S)
     return told(
       'ready',
-      `the network finished its start-up after ${seconds(took_s)}${caveatOf(summary.stopwatch)}`,
+      `the network finished its start-up after ${timeText(took_s)}${caveatOf(summary.stopwatch)}`,
     )
   return told('ready', playback.playing ? 'the network is running' : 'the run is paused')
 }
@@ -61,44 +68,78 @@ function mainOf(scene: Scene): Told {
   return plot ?? beginning(scene)
 }
 
+/** Returns the story after a fault. */
+function afterFault(scene: Scene, repair: Repair): Story {
+  const fault = faultOf(scene)
+  const verdict = verdictOf(scene, fault)
+  const publication = publicationOf(scene, repair)
+  const about = publication?.about
+  const at = faultTime(scene.facts, repair.steps)
+  const main: Told = {
+    words: fault.words,
+    symbol: fault.symbol,
+    verdict,
+    // Steps and publications follow each other too quickly to be read aloud, so only the first miss is announced.
+    key: `fault ${fault.deeds[0]?.from ?? at} ${verdict?.tone} ${repair.deliveries.lastMissed !== null}`,
+    asks: about && missedBy(about).length ? about.number : undefined,
+    ...(about && { about }),
+  }
+  const status = stepOf(scene, repair, fault)
+  const { failure } = scene.facts
+  if (failure) status.text = joined(plainText(sentence(failure)), status.text)
+  return { main, status, places: { publication } }
+}
+
 function ofMoment(scene: Scene): Story {
+  const { repair, facts } = scene
+  if (repair && !facts.storm && facts.summary.alive) return afterFault(scene, repair)
   const main = mainOf(scene)
   return { main, status: statusOf(scene, main) }
 }
 
-/** Returns the story while a past moment is shown. `present` is the latest simulated time. */
-function inThePast(scene: Scene, present: number): Story {
-  const { owner, facts } = scene
+/** Marks the story of a past moment as such. `present` is the latest simulated time. */
+function inThePast({ owner, facts }: Scene, story: Story, present: number): Story {
   const ago = present - facts.summary.t
-  const span = ago < INSTANT_S ? 'a moment' : seconds(ago).replace('.0 ', ' ')
-  const { main: then, status: state } = ofMoment(scene)
   const hint = owner ? ['An action here starts a new branch, and keeps the old one.'] : []
-  const main: Told = {
-    ...told('past', owner ? `you are ${span} in the past` : `this moment lies ${span} in the past`),
-    link: owner ? { label: 'Back to now' } : undefined,
+  return {
+    ...story,
+    status: { ...story.status, details: [...story.status.details, ...hint] },
+    past: `${ago < INSTANT_S ? 'A moment' : timeText(ago)} in the past`,
   }
-  if (then.missed) {
-    const details = [state.text, ...state.details, ...hint]
-    return { main, status: { ...state, text: plainText(then.words), link: then.link, details } }
+}
+
+/** Returns the story of a comparison after a fault: the healing times, and the step in which they differ. */
+function comparedAfterFault(scene: Scene, { t, text, life }: Comparing): Story {
+  const { words, symbol, deeds } = faultOf(scene)
+  const verdict = comparedVerdict(scene.compared)
+  const steps = comparedSteps(scene.compared)
+  const link: Link | undefined = !steps && t !== null && scene.owner ? { label: 'Go there', t } : undefined
+  const key = `compared fault ${deeds[0]?.from} ${verdict.text.replaceAll(/[\d.]+ s/g, '')}`
+  const status = {
+    ...noted('differs', text),
+    ...steps,
+    details: [steps ? text : '', life ?? ''].filter(Boolean),
+    link,
   }
-  const glyph = owner && !state.lead ? 'branch' : state.glyph
-  const text = (state.lead ? [state.text, ...hint] : [...hint, state.text]).join(' ').trim()
-  return { main, status: { ...state, glyph, text, link: then.link } }
+  return { main: { words, symbol, verdict, key }, status }
 }
 
 /** Returns the story of a comparison: the viewer's last action, and where the runs first differ. */
-function compared(scene: Scene, { t, behind, text, known, life }: Comparing): Story {
+function compared(scene: Scene, comparing: Comparing): Story {
+  const { t, behind, text, known, life } = comparing
+  const isJudged = scene.compared.some(({ steps }) => steps?.from_s)
+  if (scene.repair && isJudged && !behind) return comparedAfterFault(scene, comparing)
   const deed = latestDeed(scene)
   const mine = lastPublished(scene, deed)
   // The head of each run tells what has become of a publication there.
   const action = mine
-    ? say`you published from ${nodeWords(mine.node, scene.name)} at ${momentText(mine.t)}`
+    ? say`you published from ${nodeWords(mine.node, scene.name)} at ${timeText(mine.t)}`
     : deed?.own && clauseOf(deed, scene.name)
   const result = behind
     ? `the comparison is waiting for ${behind} to catch up`
     : t === null
       ? 'no difference in deliveries or correctness is known yet'
-      : `the runs first differ at ${momentText(t)}`
+      : `the runs first differ at ${timeText(t)}`
   // The result of another publication would read as the consequence of the viewer's action.
   const fits = known && t === null && (mine ? known.t === mine.t : !deed?.own || known.t >= deed.t)
   const state = life ? [life] : fits ? [known.text] : sentence(result)
@@ -114,7 +155,7 @@ function compared(scene: Scene, { t, behind, text, known, life }: Comparing): St
   }
 }
 
-/** Returns both lines of the story for a scene. */
+/** Returns the story for a scene. */
 export function tell(scene: Scene): Story {
   const { facts, playback, comparing } = scene
   if (scene.disconnected)
@@ -123,15 +164,12 @@ export function tell(scene: Scene): Story {
       status: noted('dead', 'The pictures show the last state that arrived.'),
     }
   // Every seek replays a little, so the past comes first and stays while the user drags through it.
-  if (playback.present !== null) {
-    const atMoment = comparing ? compared(scene, comparing) : ofMoment(scene)
-    const past = { ...inThePast(scene, playback.present), atMoment }
-    return comparing?.text ? { ...past, status: atMoment.status } : past
-  }
+  if (playback.present !== null)
+    return inThePast(scene, comparing ? compared(scene, comparing) : ofMoment(scene), playback.present)
   if (facts.replaying !== null)
     return {
-      main: told('', `the run is being simulated up to ${momentText(facts.replaying)}`),
-      status: noted('unchecked', `It has reached ${momentText(facts.summary.t)}.`),
+      main: told('', `the run is being simulated up to ${timeText(facts.replaying)}`),
+      status: noted('unchecked', `It has reached ${timeText(facts.summary.t)}.`),
     }
   if (playback.hurrying && !facts.stopped) {
     const main = told('hurrying', 'the run is hurrying through its start-up')
@@ -145,9 +183,10 @@ export function tell(scene: Scene): Story {
     }
   }
   if (comparing) return compared(scene, comparing)
-  const { main, status } = ofMoment(scene)
-  const { offer } = scene
-  if (!offer) return { main, status }
+  const story = ofMoment(scene)
+  const [{ main, status, places }, { offer }] = [story, scene]
+  if (!offer) return story
   const link: Link = { label: `Publish from ${called(scene.name(offer.node))}`, run: offer.publish }
+  if (places) return { ...story, main: { ...main, link } }
   return main.link ? { main, status: { ...status, link } } : { main: { ...main, link }, status }
 }

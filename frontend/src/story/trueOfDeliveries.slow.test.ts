@@ -6,8 +6,9 @@ import { folded, textOf } from '../run/measures/eventLog'
 import { DeliveryRatio, WINDOW_S } from '../run/measures/deliveryRatio'
 import { question, rowText } from './whyWords'
 import { printedBy } from '../util/pythonFixture'
-import type { CompletionLine, Publication, Reached, Why } from '../wire/messages.gen'
+import type { CompletionLine, Publication, Reached, SubscriberGroup, Why } from '../wire/messages.gen'
 import { missedBy } from '../run/measures/misses'
+import { PENDING } from '../run/subscribers'
 import { publicationClause, publicationDetails } from './publication'
 import { faultsOfText } from './sceneFixture'
 import { plainText, sentence } from './words'
@@ -186,10 +187,12 @@ it('the recorded runs cover both final and pending wordings', () => {
 })
 
 it('the check detects texts that treat deliveries as final after five seconds', () => {
+  const givenUp = (group: SubscriberGroup): SubscriberGroup =>
+    PENDING.includes(group.state) ? { ...group, state: group.expected ? 'missed' : 'out-of-reach' } : group
   const impatient = (moment: Moment): Moment => ({
     ...moment,
     publications: moment.publications.map((p) =>
-      moment.t - p.t < 5 ? p : { ...p, on_its_way: [], kept: [], final: true },
+      moment.t - p.t < 5 ? p : { ...p, subscribers: p.subscribers.map(givenUp), final: true },
     ),
   })
   expect(cases.filter((one) => contradictions(one, impatient).length).length).toBeGreaterThan(3)

@@ -24,15 +24,17 @@ function pageAt(one: Case, moment: Moment) {
   const [story, { delivery }] = [tell(scene), scene.facts]
   const lane = typeof delivery === 'string' ? null : delivery
   const missedInLane = lane ? lane.expected - lane.reached - lane.onItsWay - lane.kept : 0
-  const main = mainText(story)
-  const showsMiss = main.includes('missed') || missedInLane > 0
+  const place = story.places?.publication
+  const main = place ? `${mainText(story)} ${place.lead}. ${place.text}`.trim() : mainText(story)
+  const showsMiss = /missed (the|it)/.test(main) || missedInLane > 0
   return {
     t: moment.t,
     ...headlineOf(scene.facts),
     story,
     main,
     showsMiss,
-    ticked: story.status.glyph === 'ok',
+    // After a fault, the tick belongs to the layers alone, and the misses have a place of their own.
+    ticked: story.places ? scene.topic === 'correct' : story.status.glyph === 'ok',
   }
 }
 
@@ -57,11 +59,15 @@ describe.each(cases)('$title', ({ title, lost, report }) => {
         if (found) expect(end !== undefined && claim(...found), `at ${t} s: ${main}`).toBe(true)
       }
       holds(/publication from (?:node )?([^\s,.]+)/, (node) => node === end?.node)
-      holds(/(?:([^\s,]+) and )?([^\s,]+)(?<!subscribers|have) missed the/, (...ids) =>
+      holds(/(?:([^\s,]+) and )?([^\s,]+)(?<!subscribers?|have) missed (?:the|it)/, (...ids) =>
         ids.every((id) => missed.includes(id)),
       )
-      holds(/(\d+)(?: of \d+)? subscribers (?:have )?missed the/, (k) => Number(k) <= missed.length)
+      holds(
+        /(\d+)(?: of \d+)? (?:reachable )?subscribers (?:have )?missed the/,
+        (k) => Number(k) <= missed.length,
+      )
       holds(/reached (\d+) of (\d+)/, (k, n) => Number(k) === had && Number(n) === end?.expected.length)
+      holds(/subscribers? got the/, () => had === end?.expected.length)
       holds(/reached (its only|both|all)/, () => had === end?.expected.length)
       holds(/subscribers?(?: in reach)? with ([\d,]+) transmission/, (k) => k === count(end?.messages ?? -1))
       holds(/caused ([\d,]+) duplicate deliver\w+\./, (k) => k === count(end?.duplicates ?? -1))
@@ -111,19 +117,19 @@ it('the headline is never "All correct" in a counterexample that fails', () => {
 })
 
 it('tells the cut of the link e–c in Fig. 5, its consequence and the healing', () => {
-  const told = [...new Set(seen.get('cut')!.map(({ main }) => main.replace(/[\d.]+ s/, 'N s')))]
+  const told = [...new Set(seen.get('cut')!.map(({ main }) => main.replaceAll(/[\d.]+ s\b/g, 'N s')))]
   expect(told).toEqual(
     expect.arrayContaining([
       'The network is starting up.',
       'The publication from node d reached both subscribers with 3 transmissions.',
-      'The link e–c failed, so node a missed the publication from node r.',
-      'The network healed N s after the link e–c failed.',
+      'The link e–c failed N s ago. Not healed yet. 1 of 2 reachable subscribers missed the latest publication. Node a missed it.',
+      expect.stringMatching(/^The link e–c failed N s ago\. Healed in N s\. /),
     ]),
   )
 })
 
 it('does not blame a fault for a publication that the radio lost', () => {
   const told = seen.get('cut and loss')!.map(({ main }) => main)
-  expect(told.join()).toMatch(/link c–d failed[^.]*\. Nodes a and b missed/)
-  expect(told.join()).not.toContain(', so ')
+  expect(told.join()).toMatch(/link c–d failed .* Nodes a and b missed it/)
+  expect(told.join()).not.toMatch(/, so |because/)
 })

@@ -1,16 +1,21 @@
 /** Collects the scene of the story from the live run. */
 import { untrack } from 'svelte'
 import type { Comparing } from '../compare/firstDifference.svelte'
+import { hasRepair } from '../repair/hasRepair'
 import { hasFlag, FLAG, nodeCount } from '../run/model'
-import { run } from '../run/run.svelte'
+import { run, type Run } from '../run/run.svelte'
+import type { Facts } from '../run/measures/headline'
 import { session } from '../run/session.svelte'
+import { countOf } from '../run/subscribers'
+import { comparison } from '../state/comparison.svelte'
 import { ui } from '../state/openPanels.svelte'
 import { previewing } from '../state/previewing.svelte'
 import { sketches } from '../state/sketches.svelte'
 import { askWhy } from './answers.svelte'
 import { deedsOf, ownMarks } from './deeds'
+import { faultTime } from './faultHeadline'
 import { routeNews } from './routeNews.svelte'
-import type { Scene, Story } from './scene'
+import type { Repair, Scene, Story } from './scene'
 import { tell } from './tell'
 
 /** How long a routine publication's outcome is shown, and how long a publication that never arrives can be shown. */
@@ -23,7 +28,7 @@ function followPublications(): () => number | null {
   $effect.pre(() => {
     const [latest, now] = [run.publications.at(-1)?.number ?? null, performance.now()]
     const told = run.publications.find(({ number }) => number === followed)
-    if (told?.on_its_way.length) travelledAt = now
+    if (told && countOf(told, 'on-its-way')) travelledAt = now
     if (latest === followed) return
     const follow = (): void => {
       followed = latest
@@ -69,6 +74,27 @@ function followTree(): () => string[][] {
 
 const has = (id: string, flag: number): boolean => hasFlag(run.model, run.indexOf(id), flag)
 
+const stepsOf = ({ state, layerSteps }: Run): Pick<Repair, 'steps' | 'phrases'> => ({
+  steps: state?.recovery.steps ?? null,
+  phrases: layerSteps,
+})
+
+/** Returns what is known of the repair at the moment shown. */
+function repairOf(facts: Facts): Repair {
+  const { steps, phrases } = stepsOf(run)
+  const layer = steps?.current ?? null
+  const isWrong = (v: number): boolean =>
+    layer !== null && hasFlag(run.model, v, FLAG.alive) && hasFlag(run.model, v, FLAG.wrong(layer))
+  const losses = run.state?.losses
+  return {
+    steps,
+    phrases,
+    wrong: run.world.ids.filter((_, v) => isWrong(v)),
+    deliveries: run.measures.shownRatio.between(faultTime(facts, steps), Infinity),
+    loss: losses && !losses.links.length ? losses.everywhere : 0,
+  }
+}
+
 /** Returns a getter for the story, which gives null until a run has opened. Call it while a component is set up. */
 export function watchStory(comparing: () => Comparing | null): () => Story | null {
   const [followed, newTreeLinks] = [followPublications(), followTree()]
@@ -106,12 +132,17 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
       failed: nodeCount(world) - summary.alive,
       hasFailed: (id) => run.indexOf(id) >= 0 && !has(id, FLAG.alive),
       awaitsCheck: !state.playing && state.recovery.seconds.every((s) => s === null),
-      unaware: summary.lost ? world.ids.filter((id) => has(id, FLAG.alive) && has(id, FLAG.wrong(0))) : [],
+      repair: comparison.runs.some(hasRepair) ? repairOf(facts) : null,
       newTreeLinks: newTreeLinks(),
       offer: offer && { node: world.ids[offer.node] ?? '', publish: offer.publish },
       spreadText: sketches.floodOf(run)?.textOf,
       disconnected: run.outage !== null || run.link.state === 'closed',
       comparing: comparing(),
+      compared: comparison.compares
+        ? comparison.runs.flatMap((one) =>
+            one.facts ? [{ title: comparison.titleOf(one), facts: one.facts, ...stepsOf(one) }] : [],
+          )
+        : [],
     }
     const told = tell(scene)
     return routeNews.retell?.(told, scene) ?? told

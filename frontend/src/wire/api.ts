@@ -356,8 +356,9 @@ export const api = {
  * Fetches the explanation of a publication, without waiting for a busy server or showing an error. Returns null if there
  * is no answer, for example after an undo.
  */
-export async function fetchWhy(id: string, number: number): Promise<Why | null> {
-  const path = `/api/sessions/${part(id)}/publications/${number}/why?background=true`
+export async function fetchWhy(id: string, number: number, subscriber?: string): Promise<Why | null> {
+  const about = subscriber === undefined ? '' : `&subscriber=${encodeURIComponent(subscriber)}`
+  const path = `/api/sessions/${part(id)}/publications/${number}/why?background=true${about}`
   return ask(path, asOwner(path))
     .then((response) => (response.status === 200 ? (response.json() as Promise<Why>) : null))
     .catch(() => null)

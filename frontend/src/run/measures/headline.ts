@@ -6,6 +6,7 @@ import type { Outlook, Publication, RunState, Stop, Verdict } from '../../wire/m
 import { failureText } from '../counterexample'
 import { stopsOrStarts } from '../mobility'
 import type { Scenario } from '../scenario'
+import { countOf } from '../subscribers'
 import type { DeliveryCounts, DeliveryRatio } from './deliveryRatio'
 import { outcomeOf } from './outcome'
 import { returnedAt } from './stopwatch'
@@ -137,7 +138,7 @@ export function factsOf(summary: Summary, observed: Observed): Facts {
     outlook: state?.outlook ?? null,
     replaying: state?.replaying ?? null,
     stopped: state?.stop ?? null,
-    storm: publications.find((p) => !p.final && !p.kept.length && p.messages > most)?.messages ?? 0,
+    storm: publications.find((p) => !p.final && !countOf(p, 'kept') && p.messages > most)?.messages ?? 0,
     measuring: state?.measuring ?? false,
     byQuality: state?.by_quality ?? false,
     startingFor: summary.t - (state?.measured_at ?? 0),

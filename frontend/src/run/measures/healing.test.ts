@@ -1,8 +1,8 @@
-/** Tests the division of layers and the tracking of nodes during a healing. */
+/** Tests the division of layers. */
 
 import { describe, expect, it } from 'vitest'
-import { divideLayers, followHealing } from './healing'
-import { FLAG, createState } from '../model'
+import { divideLayers } from './healing'
+import { FLAG } from '../model'
 
 const bits = (...layers: number[]): number => layers.reduce((all, layer) => all | FLAG.wrong(layer), 0)
 
@@ -23,20 +23,4 @@ describe('dividing layers into structural layers and learned layers', () => {
     const judged = bits(...layers.keys())
     expect(found.learned & judged).toBe(bits(...learned))
   })
-})
-
-it('the time at which a node’s learned layer became correct is recorded until the next fault', () => {
-  const state = createState(2, 0)
-  const number = FLAG.wrong(2)
-  Object.assign(state.healing, { place: FLAG.wrong(0), learned: number })
-  const at = (t: number, lacks: boolean, since: number): number[] => {
-    state.t = t
-    state.flags[0] = FLAG.alive | (lacks ? number : 0)
-    followHealing(state, since)
-    return [...state.healing.learnedAt]
-  }
-  expect(at(10, true, 9)).toEqual([Infinity, -1])
-  expect(at(14, false, 9)).toEqual([14, -1])
-  expect(at(20, false, 9)).toEqual([14, -1])
-  expect(at(31, true, 30)).toEqual([Infinity, -1])
 })

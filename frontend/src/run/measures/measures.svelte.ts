@@ -6,7 +6,6 @@ import type { History, Protocol, Publication, Recovery, RunState } from '../../w
 import type { Mark } from '../model'
 import type { ScenarioEvent } from '../scenario'
 import { DeliveryRatio, type DeliveryCounts } from './deliveryRatio'
-import { followHealing } from './healing'
 import { marksUntil, type Names } from './history'
 import { readingOf, STARTING } from './stopwatch'
 import { summarise, type Summary } from './summary'
@@ -117,7 +116,7 @@ export class Measures {
     this.marksStale = this.summaryStale = true
   }
 
-  /** Updates the healing from a frame that has been applied to the model. */
+  /** Takes note of a frame that has been applied to the model. */
   addFrame({ samples, full }: Frame): void {
     // The state before a full frame was a placeholder, or that of another moment.
     if (full) this.partsSince = []
@@ -125,7 +124,6 @@ export class Measures {
       const { layers, t, wrong } = samples
       this.wrongThen = Array.from({ length: layers }, (_, layer) => wrong[(layer + 1) * t.length - 1] ?? 0)
     }
-    followHealing(this.run.model.state, this.stopwatch.caused_s)
     this.summaryStale = true
   }
 
@@ -143,7 +141,6 @@ export class Measures {
     const { t } = model.state
     this.recovery = state?.recovery
     this.stopwatch = readingOf(this.recovery?.reading, events, this.run)
-    followHealing(model.state, this.stopwatch.caused_s)
     this.summaryStale = false
     if (this.marksStale) this.updateMarks()
     const ratio = this.shownRatio

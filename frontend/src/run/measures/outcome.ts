@@ -24,10 +24,6 @@ export function outcomeOf(p: Deliveries): Outcome {
   }
 }
 
-/** Returns the subscribers that counted as out of reach but got the publication, for example over a one-way link. */
-export const reachedAnyway = (p: Publication): string[] =>
-  p.out_of_reach.filter((id) => Object.hasOwn(p.delivered, id))
-
 /** Appends "so far" to a number that may still grow. */
 export const soFar = (text: string, final: boolean): string => (final ? text : `${text} so far`)
 

@@ -1,0 +1,88 @@
+<!--
+  Shows one of the story's places after a fault: a symbol, a title with its buttons, and the text below. Without a title,
+  the buttons follow the text.
+-->
+<script lang="ts">
+  import type { Snippet } from 'svelte'
+  import GlyphIcon from '../ui/GlyphIcon.svelte'
+  import type { Status } from './scene'
+
+  interface Props {
+    name: 'step' | 'publication'
+    of: Status | null
+    children: Snippet
+    actions?: Snippet
+  }
+  let { name, of, children, actions }: Props = $props()
+</script>
+
+<div class={[of ? 'place' : 'line', name]} data-testid="story-{name}">
+  {#if of}
+    <span class="symbol"><GlyphIcon name={of.glyph === 'info' ? 'unchecked' : of.glyph} size={18} /></span>
+    <b title={of.lead}>{of.lead}</b>
+  {/if}
+  <div class="text">{@render children()}</div>
+  <div class="actions">{@render actions?.()}</div>
+</div>
+
+<style>
+  .line,
+  .actions {
+    display: flex;
+    align-items: flex-start;
+    gap: 0.7em;
+  }
+  .text {
+    grid-area: text;
+    min-width: 0;
+  }
+  .actions {
+    grid-area: actions;
+    flex: none;
+  }
+  .place {
+    --lines: var(--step-lines);
+    display: grid;
+    grid-template:
+      'symbol title actions' 1lh
+      'symbol text text' calc(var(--lines) * 1lh)
+      / var(--indent) minmax(0, max-content) 1fr;
+    flex: none;
+    margin-bottom: var(--apart);
+  }
+  .place .actions {
+    justify-content: end;
+    padding-left: 0.7em;
+  }
+  .place.publication {
+    --lines: var(--publication-lines);
+  }
+  .symbol {
+    display: grid;
+    place-items: center;
+    width: var(--sentence);
+    height: 1lh;
+  }
+  .symbol :global(svg) {
+    width: 1.25em;
+    height: 1.25em;
+  }
+  b {
+    overflow: hidden;
+    color: var(--ink);
+    font-weight: 620;
+    white-space: nowrap;
+    text-overflow: ellipsis;
+  }
+  /* A low story line has one line for each place. */
+  @container story (max-height: 100px) {
+    .place {
+      grid-template:
+        'symbol title text actions' 1lh / var(--indent) minmax(0, max-content) minmax(7em, 1fr)
+        auto;
+    }
+    b {
+      margin-right: 0.7em;
+    }
+  }
+</style>
