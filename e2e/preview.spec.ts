@@ -129,7 +129,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
     await story(page).getByRole('button', { name: 'Publish from r' }).click()
     await expect(label).toHaveCount(0)
     await play(page)
-    await expect(missedMarks(page)).toHaveAccessibleName(/Node a missed 1/)
+    await expect(missedMarks(page)).toHaveAccessibleName(/Node a missed it/)
   })
 
   await test.step('the preview returns, and heals with the network', async () => {

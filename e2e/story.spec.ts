@@ -42,7 +42,7 @@ test('the story line reports a cut link, the missed publication and the healing 
     await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
     await page.keyboard.press('Escape')
     expect(await map.boundingBox(), 'the map stays in place').toEqual(place)
-    await expect(missedMarks(page)).toHaveAccessibleName('Node a missed 1 · Why?')
+    await expect(missedMarks(page)).toHaveAccessibleName('Node a missed it · Why?')
     await checkInBothThemes(page, 'the story line')
     await expectUncovered(page, 'the story line')
   })

@@ -3,7 +3,6 @@ import { expect, it } from 'vitest'
 import { FLAG, LINK } from '../run/model'
 import { drawnRoots } from '../run/roots'
 import { ALL_DETAILS, reduced } from './details'
-import { hasGreen } from './map/wave'
 import { example } from './overlay/ringFixture'
 import { LinkKind, linkKind } from './tree'
 
@@ -17,11 +16,9 @@ it('without the tree detail, all working links look alike and no node is the roo
   expect([plain, state].map((one) => drawnRoots({ world, state: one }).size)).toEqual([0, 1])
 })
 
-it('without the control detail, no node is marked as wrong or healed, and subscribers stay marked', () => {
+it('without the control detail, no node is marked as wrong, and subscribers stay marked', () => {
   const { state } = example(2)
   state.flags[1]! |= FLAG.subscriber | FLAG.wrong(2)
-  state.healing.learnedAt[0] = 0
   const calm = reduced(state, { ...ALL_DETAILS, control: false })
   expect([...calm.flags]).toEqual([FLAG.alive | FLAG.root, FLAG.alive | FLAG.subscriber])
-  expect([calm, state].map((one) => hasGreen(one, 0, 1, true))).toEqual([false, true])
 })

@@ -14,12 +14,11 @@ export const ALL_DETAILS: Details = { tree: true, positions: true, control: true
 
 /** Returns a copy of a state without wrong nodes, or without a tree. The painters then need no special cases. */
 export function reduced(state: State, { tree, control }: Details): State {
-  const { flags, parent, link, broker, ringLength, healing } = state
+  const { flags, parent, link, broker, ringLength } = state
   const hidden = (tree ? 0 : FLAG.root) | (control ? 0 : FLAG.anyWrong)
   return {
     ...state,
     flags: flags.map((bits) => bits & ~hidden),
-    ...(!control && { healing: { ...healing, learnedAt: healing.learnedAt.map(() => -1) } }),
     ...(!tree && {
       parent: parent.map(() => -1),
       link: link.map((bits) => bits | LINK.acceptedForth | LINK.acceptedBack),

@@ -1,4 +1,4 @@
-/** Tests that a failed link is dashed and weaker than a working link, in every picture and every state. */
+/** Tests that a failed link is dashed and has no trail, in every picture and every state. */
 import { beforeEach, describe, expect, it, vi } from 'vitest'
 import { createFlights, LINK, pushFlight } from '../run/model'
 import { Camera } from './camera'
@@ -9,7 +9,6 @@ import { drawnLink, paintLinkMarks, paintLinks } from './map/links'
 import type { Focus } from './map/names'
 import { createScene } from './map/scene'
 import { paintTrails } from './map/traffic'
-import { paintWave } from './map/wave'
 import { along, type Curve } from './overlay/curve'
 import type { Overlay } from './overlay/drawing'
 import { Figure } from './overlay/figure'
@@ -36,11 +35,20 @@ interface Stroke {
 /** Records where lines are stroked. */
 class Recorder extends SvgContext {
   readonly strokes: Stroke[] = []
+  /** Where symbols in the colour of the ink are painted. */
+  readonly signs: Point[] = []
+  private origin: Point = { x: 0, y: 0 }
   private points: Point[] = []
   private pen: Point | null = null
 
   constructor(private readonly theme: Theme) {
     super(900, 600)
+  }
+  override translate(x: number, y: number): void {
+    this.origin = { x, y }
+  }
+  override fill(path?: Path2D): void {
+    if (path && this.fillStyle === this.theme.color.ink) this.signs.push(this.origin)
   }
   override beginPath(): void {
     ;[this.points, this.pen] = [[], null]
@@ -97,7 +105,6 @@ const map: Painter = (ctx, { world, state }, theme, paths, focus) => {
   scene.r = 10
   paintLinks(ctx, scene, { left: 0, top: 0, right: 900, bottom: 600 })
   paintTrails(ctx, scene, paths, 9, false)
-  paintWave(ctx, scene, 9, 1, 1, false)
   paintLinkMarks(ctx, scene, focus)
   return (link) => [drawnLink(scene, link).curve]
 }
@@ -178,19 +185,24 @@ describe.each(Object.entries(PICTURES))('in the %s', (_, picture) => {
           // The tree and the ring are stale: no node has noticed the failure.
           const made = example(6)
           fail(made, link)
-          made.state.healing = { ...made.state.healing, since: 1, place: 0 }
-          made.state.healing.learnedAt.fill(Infinity)
           const { ctx, curvesOf } = paint(picture, theme, made, trailOver(made, link), {
             ...NO_FOCUS,
             ...focus,
           })
           expect(curvesOf(link)).not.toEqual([])
           for (const curve of curvesOf(link)) {
-            const strokes = ctx.through(curve, 0.33, 0.67).filter(({ isBand }) => !isBand)
+            const strokes = ctx
+              .through(curve, 0.33, 0.67)
+              .filter(({ isBand, strength }) => !isBand && strength)
             expect(strokes.map(({ dashed }) => dashed)).toEqual([true])
-            expect(strokes[0]!.strength).toBeLessThan(weakest)
+            // The map stresses the fault itself. The links of a failed node only follow from its fault.
+            if (picture === map && name !== 'at a failed node')
+              expect(strokes[0]!.strength).toBeGreaterThan(weakest)
+            else expect(strokes[0]!.strength).toBeLessThan(weakest)
             if (name === 'cut')
-              expect(ctx.through(curve, 0.5).some(({ dashed, isBand }) => !dashed && !isBand)).toBe(true)
+              expect(ctx.signs).toContainEqual(
+                expect.objectContaining({ x: along(curve, 0.5).x, y: along(curve, 0.5).y }),
+              )
           }
         }
     })

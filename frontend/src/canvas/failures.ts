@@ -1,11 +1,14 @@
 /**
- * Finds failed links, and paints failed and highlighted links in every picture. A failed link is a pale dashed line with
- * a sign in its middle. No trail is drawn along it, so that it never looks stronger than a working link.
+ * Finds failed and lossy links, and paints them and highlighted links in every picture. A link with a fault is a dashed
+ * line with a black sign in its middle. No trail crosses a failed link, so that it never seems to work.
  */
 import { FLAG, LINK, type State, type World } from '../run/model'
+import type { LossyLink } from '../wire/messages.gen'
+import { faultSign } from './glyphs'
 import { along, type Curve } from './overlay/curve'
+import { paint } from './paint'
 import type { Hop } from './paths'
-import { circle, fill, line, polyline, stroke, strokeCurves } from './pen'
+import { circle, fill, stroke, strokeCurves } from './pen'
 import type { Theme } from './theme'
 import { LinkKind, linkKind } from './tree'
 
@@ -44,6 +47,16 @@ export function hasFailed({ world, state }: Network, link: number): boolean {
 export function isCut(network: Network, k: number): boolean {
   const { world, state } = network
   return hasFailed(network, k) && isAlive(state, world.from[k]!) && isAlive(state, world.to[k]!)
+}
+
+/** A lossy link with its index. */
+export type Lossy = LossyLink & { link: number }
+
+/** Returns the lossy links that work and are in range. A link that has also failed shows only its failure. */
+export function workingLossy({ world, state }: Network, lossy: readonly LossyLink[]): Lossy[] {
+  return lossy
+    .map((one) => ({ ...one, link: linkBetween(world, one.a, one.b) }))
+    .filter(({ link }) => link >= 0 && linkKind(world, state, link) <= LinkKind.excluded)
 }
 
 /** Whether a failure stops messages from one node to its neighbour. */
@@ -93,6 +106,31 @@ export function paintFailedLines(
   ctx.restore()
 }
 
+/** Paints links with a fault as strong dashed lines, which cover what has been painted for these links. */
+export function paintFaultLines(
+  ctx: CanvasRenderingContext2D,
+  { color }: Theme,
+  links: readonly DrawnLink[],
+  width: number,
+): void {
+  if (!links.length) return
+  const curves = links.map(({ curve }) => curve)
+  ctx.lineCap = 'butt'
+  strokeCurves(ctx, curves, color.paper, width + 1.5)
+  strokeCurves(ctx, curves, color.ink, width, [2 + 2 * width, 1.5 + 1.2 * width])
+}
+
+/** Paints the signs of lossy links, with the radius `size`. */
+export function paintLossSigns(
+  ctx: CanvasRenderingContext2D,
+  theme: Theme,
+  links: readonly DrawnLink[],
+  size: number,
+): void {
+  for (const { x, y } of links.map(({ curve }) => along(curve, 0.5)))
+    paint(ctx, faultSign('lossy', size), theme, x, y)
+}
+
 /**
  * Paints a cross on each cut link, or an arrowhead in the direction that still works. The links of a failed node get a
  * cross only while they are highlighted, because the node has its own. `size` is the radius of a sign.
@@ -105,22 +143,20 @@ export function paintFailureSigns(
   focus: { link: number; hoveredLink: number },
 ): void {
   const { world, theme } = scene
-  ctx.lineCap = ctx.lineJoin = 'round'
+  const signs = { failed: faultSign('failed', size), oneway: faultSign('oneway', size) }
   for (const { link, from, curve } of links) {
     const highlighted = link === focus.link || link === focus.hoveredLink
     if (!highlighted && !isCut(scene, link)) continue
     const { x, y, angle } = along(curve, 0.5)
     const to = world.from[link]! + world.to[link]! - from
     const heading = +isBlocked(scene, to, from) - +isBlocked(scene, from, to)
-    circle(ctx, x, y, highlighted ? size + 4 : size)
-    fill(ctx, theme.color.paper)
-    if (highlighted) stroke(ctx, theme.color.focus, link === focus.link ? 2 : 1.2)
-    const arm = size * 0.55
-    ctx.beginPath()
-    for (const side of [-1, 1])
-      if (heading) polyline(ctx, [0.7, 0, -0.7, side], x, y, angle, heading * arm)
-      else line(ctx, x - arm, y - side * arm, x + arm, y + side * arm)
-    stroke(ctx, theme.color.ink, Math.max(1.5, size * 0.26))
+    if (highlighted) {
+      circle(ctx, x, y, size + 4)
+      fill(ctx, theme.color.paper)
+      stroke(ctx, theme.color.focus, link === focus.link ? 2 : 1.2)
+    }
+    if (heading) paint(ctx, signs.oneway, theme, x, y, heading > 0 ? angle : angle + Math.PI)
+    else paint(ctx, signs.failed, theme, x, y)
   }
 }
 

@@ -10,10 +10,9 @@ const known = new WeakMap<State, { version: number; print: number }>()
 export function fingerprint(state: State): number {
   const before = known.get(state)
   if (before?.version === state.version) return before.print
-  const { place, learned } = state.healing
   let hash = 0
   const columns = [...COLUMNS.map((name) => state[name]), state.link, state.posStart, state.pos]
-  for (const column of [...columns, Int32Array.of(place, learned)])
+  for (const column of columns)
     for (let i = 0; i < column.length; i++) {
       hash = Math.imul(hash ^ column[i]!, 0x9e3779b1) + 1
       hash ^= hash >>> 15

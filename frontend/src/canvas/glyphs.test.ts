@@ -12,10 +12,11 @@ const NODES: Glyph[] = [
   'root',
   'publisher',
   'wrong',
-  'wrong-subscriber',
-  'wrong-delivered',
+  'on-its-way',
+  'kept',
+  'missed',
+  'out-of-reach',
   'root-subscriber',
-  'wrong-root',
   'failed',
   'corrupted',
 ]
@@ -34,7 +35,7 @@ const ALL: Glyph[] = [
   'excluded',
   'dead',
   'oneway',
-  'region',
+  'lossy-link',
 ]
 
 /** Describes a symbol without its colours: its outlines, and whether they are filled or dashed. */

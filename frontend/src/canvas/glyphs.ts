@@ -6,7 +6,7 @@ import type { Token } from './theme'
 /** One stroke of a symbol. Hatched fills are amber on soft amber. */
 export interface Part {
   d: string
-  fill?: Token | 'dot' | 'sub-soft' | 'hatch'
+  fill?: Token | 'sub-soft' | 'hatch'
   stroke?: Token | 'path'
   width?: number
   dash?: readonly number[]
@@ -31,17 +31,48 @@ export function lossShape(loss: Loss, r: number): string {
   }
 }
 
-/** Returns the small mark of a state, which a node with its name inside has at its upper right. */
-export function cornerMark(state: 'failed' | 'corrupted' | 'wrong', size: number): Part[] {
-  if (state === 'failed')
-    return [{ d: shape.circle(1.9 * size), fill: 'paper' }, ...glyph('cross', 1.05 * size)]
-  return glyph(state, state === 'corrupted' ? 1.1 * size : size)
+/** Returns the black sign of a fault on a link or a node, with the radius `r`. */
+export function faultSign(fault: 'failed' | 'lossy' | 'oneway', r: number): Part[] {
+  const d = { failed: shape.cross(0.36 * r), lossy: shape.zigzag(0.58 * r), oneway: shape.chevron(0.45 * r) }
+  return [
+    { d: shape.circle(r), fill: 'ink', stroke: 'paper', width: Math.min(1.5, r / 5) },
+    { d: d[fault], stroke: 'paper', width: Math.max(1, r * (fault === 'lossy' ? 0.15 : 0.19)) },
+  ]
 }
+
+/** Why a subscriber lacks a publication that is no longer on its way. */
+export type Lack = 'missed' | 'kept' | 'out-of-reach'
+
+/** Returns the badge at the upper right of a hollow subscriber, with the radius `r`. Only a miss is black. */
+export function lackBadge(lack: Lack, r: number): Part[] {
+  const width = Math.max(1, 0.27 * r)
+  if (lack === 'missed')
+    return [
+      { d: shape.circle(r), fill: 'ink', stroke: 'paper', width: r / 5 },
+      { d: `M0 ${n(-0.5 * r)}L0 ${n(0.08 * r)}M0 ${n(0.5 * r)}L0 ${n(0.52 * r)}`, stroke: 'paper', width },
+    ]
+  const [x, y] = [n(0.26 * r), n(0.36 * r)]
+  return [
+    { d: shape.circle(0.9 * r), fill: 'panel', stroke: 'ink', width: Math.max(0.8, r / 6) },
+    {
+      d: lack === 'kept' ? `M-${x} -${y}L-${x} ${y}M${x} -${y}L${x} ${y}` : shape.line(0.42 * r),
+      stroke: 'ink',
+      width: 0.85 * width,
+    },
+  ]
+}
+
+/** Returns the small mark of a fault, which a node with its name inside has at its corner. */
+export const cornerMark = (state: 'failed' | 'corrupted', size: number): Part[] =>
+  state === 'failed' ? faultSign(state, 2.1 * size) : glyph(state, 1.1 * size)
+
+const movedBy = (parts: Part[], dx: number, dy: number): Part[] =>
+  parts.map((part) => ({ ...part, d: moved(part.d, dx, dy) }))
 
 /** Returns the icon of a named node with the outline `node` and a corner mark. */
 const withMark = (node: Omit<Part, 'd'>, mark: Part[]): Part[] => [
   { ...node, d: shape.circle(5.8, -1, 1), fill: 'paper', width: 1.1 },
-  ...mark.map((part) => ({ ...part, d: moved(part.d, 3.8, -3.8) })),
+  ...movedBy(mark, 3.8, -3.8),
 ]
 
 /** Returns the strokes of a symbol around (0, 0); `r` is the radius of a plain node in the same picture. */
@@ -85,24 +116,21 @@ export function glyph(name: Glyph, r: number): Part[] {
         { ...glyph('root', r)[0]!, stroke: 'pub' },
         { d: name === 'root-publisher' ? shape.arrow(r) : shape.circle(r), fill: 'pub' },
       ]
-    case 'wrong-root':
-      return [{ ...glyph('root', r)[0]!, stroke: 'wrong-ink' }, ...glyph('wrong', r * 0.62)]
     case 'publisher':
       return [
         { d: shape.circle(r * 2.1), fill: 'paper', stroke: 'pub', width: Math.min(2, 0.8 + r * 0.3) },
         { d: shape.arrow(r * 1.35), fill: 'pub' },
       ]
     case 'named-publisher':
-      // The name takes the place of the arrowhead.
-      return [{ d: shape.circle(r * 2.1), fill: 'paper', stroke: 'pub', width: 1.7 }]
-    case 'named-publisher-subscriber':
-      return [{ ...glyph('named-publisher', r)[0]!, fill: 'ink' }]
-    case 'named-wrong':
-      return withMark({ stroke: 'ink' }, cornerMark('wrong', 2.1))
+      // The name takes the place of the arrowhead, which moves beside the node.
+      return [
+        { d: shape.circle(4, -3.4), fill: 'paper', stroke: 'ink', width: 1.1 },
+        { d: moved(shape.arrow(3.6), 4.4, 0), fill: 'pub' },
+      ]
     case 'named-corrupted':
       return withMark({ stroke: 'ink' }, cornerMark('corrupted', 1.55))
     case 'named-failed':
-      return withMark({ stroke: 'ink-3', dash: [1.6, 2.4] }, cornerMark('failed', 2.2))
+      return withMark({ stroke: 'ink-3', dash: [1.6, 2.4] }, cornerMark('failed', 1.8))
     case 'publisher-subscriber':
     case 'root-publisher-subscriber': {
       const [outline, arrow] = glyph(name === 'publisher-subscriber' ? 'publisher' : 'root-publisher', r)
@@ -112,37 +140,29 @@ export function glyph(name: Glyph, r: number): Part[] {
       ]
     }
     case 'wrong':
-      return [{ d: shape.triangle(r * 1.75), fill: 'wrong', stroke: 'tri', width: w + 0.05 }]
-    case 'wrong-subscriber':
-      return [
-        ...glyph('wrong', r * 1.08),
-        { d: shape.circle(Math.max(1.4, r * 0.5), 0, r * 0.34), fill: 'dot', stroke: 'tri', width: 0.9 },
-      ]
-    case 'wrong-delivered':
-      return [
-        { d: shape.circle(r * 2.1 + 1.5), fill: 'paper', stroke: 'pub', width: 1.6 },
-        { d: shape.triangle(r * 1.6), fill: 'wrong', stroke: 'tri', width: w },
-        { d: shape.circle(Math.max(1.5, r * 0.55), 0, r * 0.3), fill: 'pub', stroke: 'paper', width: 0.8 },
-      ]
     case 'learning':
-      return [{ d: shape.circle(r * 2.1), stroke: 'wrong', width: 1 }, ...glyph('forwards', r)]
-    case 'learned':
       return [
-        { d: shape.circle(r * 2.1), fill: 'legit-soft', stroke: 'legit', width: 1.6 },
+        { d: shape.circle(r * 2.1), fill: 'wrong-soft', stroke: 'wrong', width: name === 'wrong' ? 2 : 1 },
         ...glyph('forwards', r),
       ]
+    case 'on-its-way':
+      return [{ d: shape.circle(Math.max(2.6, r * 1.35)), fill: 'paper', stroke: 'pub', width: w + 0.7 }]
+    case 'kept':
     case 'missed':
+    case 'out-of-reach':
       return [
-        { d: shape.circle(r * 2.1), fill: 'wrong-soft', stroke: 'wrong-ink', width: 1.6, dash: [3, 2.4] },
-        { d: shape.circle(r * 1.1), fill: 'ink' },
+        ...movedBy(glyph('on-its-way', r), -0.35 * r, 0.35 * r),
+        ...movedBy(lackBadge(name, 1.15 * r), r, -r),
       ]
     case 'decides':
       return [
-        { d: shape.circle(r * 2.1), fill: 'wrong-soft', stroke: 'wrong', width: 2 },
+        { d: shape.circle(r * 2.1), fill: 'sub-soft', stroke: 'sub', width: 2 },
         ...glyph('forwards', r),
       ]
     case 'believed':
-      return glyph('missed', r).slice(0, 1)
+      return [
+        { d: shape.circle(r * 2.1), fill: 'wrong-soft', stroke: 'wrong-ink', width: 1.6, dash: [3, 2.4] },
+      ]
     case 'would-get':
       return [
         { d: shape.circle(r * 2.1), fill: 'pub-soft', stroke: 'pub', width: 1.3, dash: [2, 2.6] },
@@ -178,8 +198,8 @@ export function glyph(name: Glyph, r: number): Part[] {
     }
     case 'corrupted':
       return [
-        { d: shape.diamond(r * 2.1), fill: 'paper', stroke: 'wrong-ink', width: w + 0.35 },
-        { d: shape.bolt(r * 2.1), stroke: 'wrong-ink', width: w + 0.25 },
+        { d: shape.diamond(r * 2.1), fill: 'paper', stroke: 'ink', width: w + 0.35 },
+        { d: shape.bolt(r * 2.1), stroke: 'ink', width: w + 0.25 },
       ]
     case 'pub':
       return [{ d: shape.arrow(r), fill: 'pub' }]
@@ -221,20 +241,18 @@ export function glyph(name: Glyph, r: number): Part[] {
     case 'earlier':
       return [{ d: shape.line(r), stroke: 'pub', width: 0.7 }]
     case 'step':
-      return [{ d: shape.line(r), stroke: 'pub', width: 1.6, dash: [1, 3.5] }]
+      return [{ d: `M${n(-r)} 3Q0 -8 ${n(r)} 3`, stroke: 'pub', width: 1 }]
     case 'excluded':
       return [{ d: shape.line(r), stroke: 'excl', width: 1.4, dash: [1, 4] }]
     case 'dangling':
       return [{ d: shape.line(r), stroke: 'ghost', width: 1.2, dash: [3, 3] }]
     case 'dead':
-      return [...glyph('dangling', r), { d: shape.cross(r * 0.35), stroke: 'ink', width: 1.6 }]
     case 'oneway':
+    case 'lossy-link':
       return [
-        { d: shape.line(r), stroke: 'ghost', width: 1.4, dash: [5, 4] },
-        { d: `M${n(r * 0.1)} -3.2L${n(r * 0.55)} 0L${n(r * 0.1)} 3.2`, stroke: 'ink', width: 1.4 },
+        { d: shape.line(r), stroke: 'ink', width: 1.4 },
+        ...faultSign(name === 'dead' ? 'failed' : name === 'oneway' ? name : 'lossy', 6.8),
       ]
-    case 'region':
-      return [{ d: shape.circle(r), fill: 'wrong-soft', stroke: 'wrong', width: 1.25 }]
     case 'quality':
       return [0.8, 2, 3.6].map((width, i) => ({
         d: `M${n(-r)} ${n((i - 1) * r * 0.55)}H${n(r)}`,
@@ -283,17 +301,15 @@ export const ICON: Partial<Record<Glyph, number>> = {
   delivered: 2.9,
   root: 3.2,
   'root-subscriber': 3.2,
-  'wrong-root': 3.2,
   publisher: 3,
   'named-publisher': 3,
   'publisher-subscriber': 3,
-  'named-publisher-subscriber': 3,
-  wrong: 3.7,
-  'wrong-subscriber': 3.6,
-  'wrong-delivered': 2.6,
-  learning: 3.1,
-  learned: 3.1,
-  missed: 3,
+  wrong: 3.3,
+  learning: 3.3,
+  'on-its-way': 3.7,
+  kept: 3.5,
+  missed: 3.5,
+  'out-of-reach': 3.5,
   'would-get': 3,
   decides: 3,
   believed: 3,
@@ -306,7 +322,6 @@ export const ICON: Partial<Record<Glyph, number>> = {
   structure: 4,
   cross: 4,
   restore: 6,
-  region: 6.5,
   storm: 7,
   move: 6,
   halt: 5,
@@ -320,7 +335,7 @@ export const ICON: Partial<Record<Glyph, number>> = {
 }
 
 /** Triangles look centred a little below the middle of their box. */
-const SINK: Partial<Record<Glyph, number>> = { wrong: 0.8, 'wrong-subscriber': 0.8, bad: 0.4 }
+const SINK: Partial<Record<Glyph, number>> = { bad: 0.4 }
 
 /** Returns the strokes of a symbol in a box of 16 × 16 (line samples: 20 × 16), half the box's width, and its shift down. */
 export function iconOf(symbol: Glyph | Part[]): { parts: Part[]; half: number; sink: number } {
@@ -339,6 +354,7 @@ export function iconOf(symbol: Glyph | Part[]): { parts: Part[]; half: number; s
     'dead',
     'dangling',
     'oneway',
+    'lossy-link',
     'quality',
   ].includes(name)
   const parts = Array.isArray(symbol) ? symbol : glyph(name, ICON[name] ?? (wide ? 9 : 7))
@@ -364,7 +380,6 @@ let hatches = 0
 
 /** The colours that have no CSS variable of their own. */
 const DERIVED: Partial<Record<string, string>> = {
-  dot: 'var(--dot, var(--tri))',
   path: 'color-mix(in srgb, var(--pub) 55%, var(--paper))',
   'sub-soft': 'color-mix(in srgb, var(--sub) 16%, var(--paper))',
 }

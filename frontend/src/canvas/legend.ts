@@ -3,26 +3,26 @@ import type { State, World } from '../run/model'
 import type { Glyph } from '../run/symbols'
 import { isCut } from './failures'
 import type { LegendEntry } from './glyphs'
-import { LOOKS } from './map/scene'
-import { CORNER_STATES, TRAIT } from './named'
+import { LOOK, LOOKS } from './map/scene'
+import { CORNER_STATES, HOLLOW, lackOf, TRAIT, type Marked } from './named'
+import type { Sketch } from './sketch/types'
 import { LinkKind } from './tree'
 
 /** What each symbol means, in every picture and at every size. The nodes come first, up to `forwards`. */
 export const MEANINGS = {
-  subscriber: 'subscriber',
+  wrong: 'wrong in the current step',
   delivered: 'subscriber, got the publication',
+  missed: 'subscriber, missed it',
+  'on-its-way': 'subscriber, waits for it',
+  kept: 'subscriber, kept for later',
+  'out-of-reach': 'subscriber, out of reach',
+  subscriber: 'subscriber',
   'would-get': 'subscriber, would get it',
-  missed: 'subscriber, missed a publication',
   publisher: 'publisher',
   'named-publisher': 'publisher',
   'publisher-subscriber': 'publisher, also subscribes',
-  'named-publisher-subscriber': 'publisher, also subscribes',
   corrupted: 'corrupted',
   'named-corrupted': 'corrupted',
-  wrong: 'wrong state',
-  'named-wrong': 'wrong state',
-  learning: 'wrong in an upper layer',
-  learned: 'just updated',
   failed: 'switched off',
   'named-failed': 'switched off',
   broker: 'broker',
@@ -32,8 +32,8 @@ export const MEANINGS = {
   route: 'route',
   step: 'a step between two positions of one node',
   earlier: 'earlier route',
-  region: 'area of wrong nodes',
   dead: 'failed link',
+  'lossy-link': 'lossy link',
   dangling: 'link of a switched-off node',
   oneway: 'works one way',
   tree: 'tree link',
@@ -44,13 +44,19 @@ export const MEANINGS = {
 
 type Meant = keyof typeof MEANINGS
 
-/** Returns the entries of these symbols, in the order of MEANINGS. */
-export const entriesOf = (drawn: ReadonlySet<string>): LegendEntry[] => [
-  ...(Object.keys(MEANINGS) as Meant[])
-    .filter((name) => drawn.has(name))
-    .map((name): LegendEntry => [name, MEANINGS[name]]),
-  ...(drawn.has('out-of-reach') ? [['missed', 'subscriber, was out of reach'] as const] : []),
-]
+/** Returns the entries of these symbols, in the order of MEANINGS. Beside a preview, a miss may be only predicted. */
+export function entriesOf(
+  drawn: ReadonlySet<string>,
+  { states }: Marked,
+  sketch: Sketch | null,
+): LegendEntry[] {
+  const predicted = sketch?.isHypothetical ? [...(sketch.states?.values() ?? [])] : []
+  const hasRealMiss = states.size > predicted.length
+  const words = { ...MEANINGS }
+  if (predicted.includes('missed'))
+    words.missed = `subscriber, ${hasRealMiss ? 'missed it or ' : ''}would miss it`
+  return (Object.keys(words) as Meant[]).filter((name) => drawn.has(name)).map((name) => [name, words[name]])
+}
 
 /** The symbol of each LinkKind. */
 const LINK_SYMBOLS: Partial<Record<number, Meant>> = {
@@ -78,22 +84,22 @@ export function addNode(
 ): void {
   const has = (trait: keyof typeof TRAIT): boolean => (traits & TRAIT[trait]) !== 0
   if (has('special')) drawn.add('special')
-  if (has('missed')) drawn.add(has('outOfReach') ? 'out-of-reach' : 'missed')
-  const isPlain = !has('missed') && !isHaloed
+  const isHollow = (traits & HOLLOW) !== 0
+  if (isHollow) drawn.add(lackOf(traits) ?? 'on-its-way')
   const parts = LOOKS[look]!.split(/(?<!publisher)-/)
   if (!isNamed) {
-    for (const part of parts) if (part !== 'subscriber' || isPlain) drawn.add(part)
+    if (look === LOOK.hollow) return
+    for (const part of parts) if (part !== 'subscriber' || !isHaloed) drawn.add(part)
     return
   }
   const state = CORNER_STATES.find(has)
   if (state) drawn.add(`named-${state}`)
   if (state === 'failed') return
-  const isBlack = has('subscriber') && !has('delivered')
-  if (has('publisher')) drawn.add(isBlack ? 'named-publisher-subscriber' : 'named-publisher')
-  else if (isBlack && isPlain) drawn.add('subscriber')
+  if (has('publisher')) drawn.add('named-publisher')
   if (has('root')) drawn.add('root')
-  if (has('delivered')) drawn.add('delivered')
-  else if (!isBlack && !has('publisher') && !has('root') && parts[0] !== 'broker') drawn.add('forwards')
   if (parts[0] === 'broker') drawn.add('broker')
-  if (has('waits') && !has('missed')) drawn.add('learning')
+  if (has('delivered')) drawn.add('delivered')
+  else if (has('subscriber')) {
+    if (!isHollow && !isHaloed) drawn.add('subscriber')
+  } else if (!has('publisher') && !has('root') && parts[0] !== 'broker') drawn.add('forwards')
 }

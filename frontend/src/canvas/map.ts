@@ -74,7 +74,7 @@ export class TopologyView extends Picture<TopologyOptions> {
     this.painter.setTint(tint)
   }
 
-  /** Hides trails, deliveries and the healing wave, so that routes drawn above the map stand out. */
+  /** Hides trails, deliveries and wrong nodes, so that routes drawn above the map stand out. */
   setQuiet(quiet: boolean): void {
     if (quiet !== this.quiet) this.scene = null
     this.quiet = quiet
@@ -229,6 +229,11 @@ export class TopologyView extends Picture<TopologyOptions> {
     if (this.moment) this.painter.draw(ctx, this.moment)
   }
 
+  /** The boxes of the labels of failed and lossy links, which nothing should cover. */
+  get faultBoxes(): readonly Box[] {
+    return this.painter.faultBoxes
+  }
+
   legend(): LegendEntry[] {
     return this.moment ? [...legendOfMap(this.moment), ...this.sprites.legend()] : []
   }
@@ -245,7 +250,8 @@ export class TopologyView extends Picture<TopologyOptions> {
     scene.lifted = view.layout.lifted?.node
     scene.control = this.details.control
     // Earlier misses would be taken for the result of a move.
-    scene.marked = view.layout.lifted ? { ...this.marked, missed: new Set() } : this.marked
+    const isBare = this.quiet || (view.layout.lifted && !paths.sketch)
+    scene.marked = isBare ? { ...this.drawnMarks, states: new Map() } : this.drawnMarks
     const print = fingerprint(state)
     if (state.places && state.places !== this.places) {
       this.places = state.places

@@ -1,46 +1,58 @@
 /** Paints nodes that are large enough for their names, and the halos around nodes, on the map and in the structures. */
-import { FLAG, type State } from '../run/model'
-import { cornerMark } from './glyphs'
+import { FLAG } from '../run/model'
+import type { SubscriberState } from '../run/subscribers'
+import type { LossyLink } from '../wire/messages.gen'
+import { cornerMark, lackBadge, type Lack } from './glyphs'
 import { paint } from './paint'
+import type { Paths } from './paths'
 import { setFont, stroke } from './pen'
 import { shape } from './shapes'
 import type { Theme } from './theme'
 import type { Point } from './types'
 
-/** The nodes that the web UI marks, in addition to their state. */
+/** What the web UI marks in the pictures, in addition to the state of the nodes and links. */
 export interface Marked {
-  /** The subscribers that missed a publication. */
-  missed: ReadonlySet<number>
-  /** The subscribers that were out of reach of the latest publication. They have the halo of a miss. */
-  outOfReach?: ReadonlySet<number>
+  /** The state of each subscriber for the publication that is shown. */
+  states: ReadonlyMap<number, SubscriberState>
   /** The special nodes of the protocol, each with its role in words. */
   roles: ReadonlyMap<number, string>
+  /** The links that lose more than the other links. */
+  lossy: readonly LossyLink[]
 }
-export const UNMARKED: Marked = { missed: new Set(), roles: new Map() }
+export const UNMARKED: Marked = { states: new Map(), roles: new Map(), lossy: [] }
 
 /** The bits of what a picture shows about a node. Unlike symbols, they can be combined. */
 export const TRAIT = {
   subscriber: 1,
   root: 2,
   publisher: 4,
-  delivered: 8,
-  wrong: 16,
-  corrupted: 32,
-  failed: 64,
-  missed: 128,
-  special: 256,
-  waits: 512,
-  outOfReach: 1024,
+  corrupted: 8,
+  failed: 16,
+  special: 32,
+  // A subscriber has at most one of the following traits.
+  delivered: 64,
+  'on-its-way': 128,
+  kept: 256,
+  missed: 512,
+  'out-of-reach': 1024,
 } as const
 
-/** The states that a named node shows as a mark at its corner. Only the first state that applies is shown. */
-export const CORNER_STATES = ['failed', 'corrupted', 'wrong'] as const
+const LACKS = ['missed', 'kept', 'out-of-reach'] as const
+/** The traits of a subscriber that has a badge, and of a subscriber that is hollow. */
+export const BADGED = TRAIT.missed | TRAIT.kept | TRAIT['out-of-reach']
+export const HOLLOW = BADGED | TRAIT['on-its-way']
+
+export const lackOf = (traits: number): Lack | undefined => LACKS.find((lack) => traits & TRAIT[lack])
+
+/** The faults that a named node shows as a mark at its corner. Only the first fault that applies is shown. */
+export const CORNER_STATES = ['failed', 'corrupted'] as const
 
 /** The role of a node, besides its flags. */
 export interface Standing {
   /** The only root of its component. */
   root: boolean
   publisher: boolean
+  /** The picture has shown a copy arriving, which is sooner than the server's next report. */
   delivered: boolean
   /** Has children in the tree. */
   inner: boolean
@@ -48,31 +60,46 @@ export interface Standing {
   broker?: boolean
 }
 
-/** The traits of a node, except `waits`: the map paints that trait on another canvas, as part of the healing wave. */
-export function traitsOf(
-  flags: number,
-  v: number,
-  standing: Standing,
-  { missed, outOfReach, roles }: Marked,
-): number {
-  const marks = (missed.has(v) ? TRAIT.missed : 0) | (roles.has(v) ? TRAIT.special : 0)
-  if (!(flags & FLAG.alive)) return TRAIT.failed | marks
-  const isAway = flags & FLAG.subscriber && outOfReach?.has(v) && !missed.has(v)
+/** The trait of each state. A subscriber that was switched off and works again was out of the publication's reach too. */
+const STATE_TRAITS: Record<SubscriberState, number> = {
+  arrived: TRAIT.delivered,
+  'on-its-way': TRAIT['on-its-way'],
+  kept: TRAIT.kept,
+  missed: TRAIT.missed,
+  'out-of-reach': TRAIT['out-of-reach'],
+  'switched-off': TRAIT['out-of-reach'],
+}
+
+export function traitsOf(flags: number, v: number, standing: Standing, { states, roles }: Marked): number {
+  const special = roles.has(v) ? TRAIT.special : 0
+  if (!(flags & FLAG.alive)) return TRAIT.failed | special
+  const state = standing.delivered ? 'arrived' : flags & FLAG.subscriber ? states.get(v) : undefined
   return (
-    marks |
-    (isAway ? TRAIT.missed | TRAIT.outOfReach : 0) |
+    special |
+    (state ? STATE_TRAITS[state] : 0) |
     (flags & FLAG.subscriber ? TRAIT.subscriber : 0) |
-    (flags & FLAG.anyWrong ? TRAIT.wrong : 0) |
     (flags & FLAG.corrupted ? TRAIT.corrupted : 0) |
     (standing.root ? TRAIT.root : 0) |
-    (standing.publisher ? TRAIT.publisher : 0) |
-    (standing.delivered ? TRAIT.delivered : 0)
+    (standing.publisher ? TRAIT.publisher : 0)
   )
 }
 
-/** Whether a node is wrong only in an upper layer, because an update has not reached it yet. */
-export const waits = ({ flags, healing }: State, v: number): boolean =>
-  (flags[v]! & FLAG.anyWrong) !== 0 && !(flags[v]! & healing.place)
+/**
+ * Returns the marks that go with what a picture draws. A sketch has its own states. Only the misses of the real
+ * publication stay beside them, and a moment of a flood that has its own deliveries has no other arrivals.
+ */
+export function markedWith(marked: Marked, { sketch, drawn }: Pick<Paths, 'sketch' | 'drawn'>): Marked {
+  if (!sketch && !drawn?.delivered) return marked
+  const misses = [...marked.states].filter(([, state]) => state === 'missed')
+  return { ...marked, states: new Map([...misses, ...(sketch?.states ?? [])]) }
+}
+
+/** Returns the first `most` subscribers that have missed the publication. */
+export function missedOf({ states }: Marked, most: number): number[] {
+  const missed: number[] = []
+  for (const [v, state] of states) if (state === 'missed' && missed.push(v) === most) break
+  return missed
+}
 
 /** The width of a text in a bold sans-serif font, in em. Layout needs it before there is a canvas to measure on. */
 export function emWidth(text: string): number {
@@ -91,8 +118,7 @@ export const SMALLEST_FONT = 9
 export const fontIn = (r: number, em: number): number =>
   Math.max(SMALLEST_FONT, Math.min(Math.max(10.5, 0.88 * r), (1.56 * r) / em))
 
-/** The radius of the thin amber circle, and of all other halos, around a named node of radius `r`. */
-export const waitRadius = (r: number): number => 1.36 * r + 0.5
+/** The radius of the halos around a named node of radius `r`. */
 export const haloRadius = (r: number): number => 1.45 * r + 2
 
 /** The size of a node's mark, px. `half` is half its width, which exceeds `r` where a long name needs that. */
@@ -108,26 +134,25 @@ export function outline(ctx: CanvasRenderingContext2D, { x, y }: Point, radius: 
   ctx.roundRect(x - radius - wider, y - radius, 2 * (radius + wider), 2 * radius, radius)
 }
 
-/** Paints the hexagon of a special node and the dashed halo of a missed subscriber, which lie below the node. */
-export function paintHalos(
+/** Paints the hexagon of a special node, which lies below the node. */
+export function paintRole(ctx: CanvasRenderingContext2D, theme: Theme, at: Point, radius: number): void {
+  const part = { d: shape.hexagon(1.1 * radius), width: Math.min(2, 1 + radius / 30) + 0.3 }
+  paint(ctx, [{ ...part, fill: 'sub-soft', stroke: 'sub' }], theme, at.x, at.y)
+}
+
+/** Paints the badge of a subscriber that is drawn as a symbol, if it has a badge. `r` is the radius of a plain node. */
+export function paintLack(
   ctx: CanvasRenderingContext2D,
   theme: Theme,
-  at: Point,
+  { x, y }: Point,
   traits: number,
-  radius: number,
-  wider = 0,
+  r: number,
 ): void {
-  const width = Math.min(2, 1 + radius / 30)
-  if (traits & TRAIT.special) {
-    const d = shape.hexagon(1.1 * (radius + wider))
-    paint(ctx, [{ d, fill: 'sub-soft', stroke: 'sub', width: width + 0.3 }], theme, at.x, at.y)
-  }
-  if (!(traits & TRAIT.missed)) return
-  outline(ctx, at, radius, wider)
-  ctx.fillStyle = theme.color['wrong-soft']
-  ctx.fill()
-  ctx.lineCap = 'butt'
-  stroke(ctx, theme.color['wrong-ink'], width, [2.4 * width, 1.7 * width])
+  const lack = lackOf(traits)
+  if (!lack) return
+  const size = Math.max(3.2, Math.min(6.5, 1.2 * r))
+  const away = Math.max(2.6, 1.2 * r) + 0.2 * size
+  paint(ctx, lackBadge(lack, size), theme, x + away, y - away)
 }
 
 /** Paints a node with its name inside. `broker` is the colour of a broker that has clients. */
@@ -152,13 +177,10 @@ export function paintNamed(
     ctx.beginPath()
     ctx.roundRect(x - h - half + r, y - h, 2 * (h + half - r), 2 * h, is('root') ? 1 : square ? r / 4 : h)
   }
-  paintHalos(ctx, theme, at, traits, haloRadius(r), half - r)
-  if (is('waits') && !is('missed')) {
-    outline(ctx, at, waitRadius(r), half - r)
-    stroke(ctx, color.wrong, 1.3)
-  }
-  const filled = is('subscriber') || is('delivered')
-  const ink = is('failed') ? color['ink-3'] : is('publisher') || is('delivered') ? color.pub : color.ink
+  if (is('special')) paintRole(ctx, theme, at, haloRadius(r) + half - r)
+  const isHollow = (traits & HOLLOW) !== 0
+  const filled = is('delivered') || (is('subscriber') && !isHollow)
+  const ink = is('failed') ? color['ink-3'] : isHollow || is('delivered') ? color.pub : color.ink
   // A filled node keeps a gap to its links. If it got the publication, a second line surrounds that gap.
   const gap = 1 + r / 12
   body(filled ? gap : 0)
@@ -168,7 +190,7 @@ export function paintNamed(
     stroke(
       ctx,
       ink,
-      is('root') || is('publisher') ? 1.4 * line : line,
+      line * (isHollow ? 2 : is('root') ? 1.4 : 1),
       is('failed') ? [2 * line, 2 * line] : undefined,
     )
   else if (is('delivered')) stroke(ctx, ink, 0.8 * line)
@@ -176,12 +198,18 @@ export function paintNamed(
     body(is('delivered') ? -gap / 2 : 0)
     ctx.fillStyle = is('delivered') ? color.pub : color.ink
     ctx.fill()
-    if (is('publisher')) stroke(ctx, color.pub, 1.6 * line)
   }
   setFont(ctx, theme, 650, Math.round(2 * font) / 2)
   ctx.fillStyle = filled ? color.paper : ink
   if (name) ctx.fillText(name, x, y + font * 0.02)
-  const state = CORNER_STATES.find(is)
-  const corner = square ? 0.92 * r : 0.74 * r + 1
-  if (state) paint(ctx, cornerMark(state, 2.2 + r / 9), theme, x + half - r + corner, y - corner)
+  if (is('publisher')) {
+    const size = 3 + 0.25 * r
+    const arrow = [{ d: shape.arrow(size), fill: 'pub', stroke: 'paper', width: 0.8 }] as const
+    paint(ctx, arrow, theme, x + half + 2 + 0.75 * size, y)
+  }
+  const [fault, lack] = [CORNER_STATES.find(is), lackOf(traits)]
+  const corner = square ? 0.92 * r : 0.74 * r + 1.5
+  const right = half - r + corner
+  if (lack) paint(ctx, lackBadge(lack, 4 + 0.24 * r), theme, x + right, y - corner)
+  if (fault) paint(ctx, cornerMark(fault, 2.2 + r / 9), theme, x + (lack ? -right : right), y - corner)
 }

@@ -135,7 +135,8 @@ export class OverlayView extends Picture<OverlayOptions> {
 
   /** A click on an arc keeps the selection, because the arcs may belong to the preview of the selected node. */
   protected override click(at: Point, via: Via): void {
-    const { layer } = this.band
+    // Hidden arcs appear where the user taps.
+    const layer = this.band.layer ?? this.bandLayers.copies
     layer?.click?.(at, via)
     if (!layer?.has?.(at, via)) super.click(at, via)
   }
@@ -277,7 +278,7 @@ export class OverlayView extends Picture<OverlayOptions> {
 
   legend(): LegendEntry[] {
     const { figure, paths, moment, sprites } = this
-    return figure ? [...legendOfFigure(figure, paths, moment), ...sprites.legend()] : []
+    return figure ? [...legendOfFigure(figure, paths, moment, this.drawnMarks), ...sprites.legend()] : []
   }
 
   /** Returns the `most` largest components, always including the component of the selected node or link. */
@@ -360,7 +361,7 @@ export class OverlayView extends Picture<OverlayOptions> {
   private drawLive(ctx: CanvasRenderingContext2D, figure: Figure): void {
     const { paths, flights, sprites, moment, focus, theme } = this
     const underPointer = this.hovered && 'node' in this.hovered ? this.hovered.node : -1
-    const { hops, taken } = paintLive(ctx, figure, paths, focus, moment, this.marked, underPointer)
+    const { hops, taken } = paintLive(ctx, figure, paths, focus, moment, this.drawnMarks, underPointer)
     const { texts = [], shortcutWord } = figure.drawing
     const written = texts.filter((box) => !figure.hasArcs || box !== shortcutWord)
     taken.push(...(this.band.layer?.above?.(ctx, figure, [...taken, ...written]) ?? []))

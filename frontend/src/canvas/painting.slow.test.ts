@@ -34,7 +34,7 @@ function show(view: Picture, { world, state }: Example): void {
   view.setState(state)
   view.paths.choose(1)
   for (let v = 0; v < world.n; v++) view.paths.deliver(v, 1)
-  view.setMissed([1])
+  view.setStates([[1, 'missed']])
   view.setRoles([[0, 'broker']])
   view.select({ node: 0 })
 }

@@ -1,5 +1,7 @@
 /** Defines the base class of the map and the structures, which holds their state, selection, keys and publication paths. */
 import { endsAt, type Flights, type MessageKind, type State, type World } from '../run/model'
+import type { SubscriberState } from '../run/subscribers'
+import type { LossyLink } from '../wire/messages.gen'
 import { ALL_DETAILS, reduced, type Details } from './details'
 import { linkBetween } from './failures'
 import { listen, type GestureTarget } from './gestures'
@@ -7,7 +9,7 @@ import type { LegendEntry } from './glyphs'
 import type { Focus, Note } from './map/names'
 import type { Shade } from './map/painter'
 import type { DrawnMessage, MessageSprites } from './messageSprites'
-import { UNMARKED, type Marked } from './named'
+import { markedWith, UNMARKED, type Marked } from './named'
 import { along, apart, distanceToCurve, type Curve } from './overlay/curve'
 import { Paths } from './paths'
 import type { Sketch } from './sketch/types'
@@ -43,7 +45,8 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
   flights: Flights | null = null
   kinds: readonly MessageKind[] = []
   protected selected: Pointed | null = null
-  marked = UNMARKED
+  private marked = UNMARKED
+  private merged = { of: UNMARKED, drawn: null as Sketch | null, marks: UNMARKED }
   /** Where the user last clicked, or pointed while nothing was selected. */
   protected clicked: Point | null = null
   private playing = true
@@ -204,9 +207,16 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
       : undefined
   }
 
-  /** Marks the subscribers that missed a publication, or were out of its reach. */
-  setMissed(nodes: Iterable<number>, outOfReach: Iterable<number> = []): void {
-    this.mark({ ...this.marked, missed: new Set(nodes), outOfReach: new Set(outOfReach) })
+  /** Gives the subscribers their states for the publication that is shown. */
+  setStates(states: Iterable<readonly [number, SubscriberState]>): void {
+    this.mark({ ...this.marked, states: new Map(states) })
+  }
+
+  /** Marks the links that lose more than the other links. */
+  setLossy(lossy: readonly LossyLink[]): void {
+    if (JSON.stringify(lossy) === JSON.stringify(this.marked.lossy)) return
+    this.marked = { ...this.marked, lossy }
+    this.seen.state = -1
   }
 
   /** Marks the special nodes of the protocol, and writes their roles beside them. */
@@ -214,10 +224,17 @@ export abstract class Picture<Options extends PictureOptions = PictureOptions> {
     this.mark({ ...this.marked, roles: new Map(roles) })
   }
 
+  /** The marks as they are drawn beside the present sketch. They stay the same object while they do not change. */
+  get drawnMarks(): Marked {
+    const { marked, paths, merged } = this
+    if (merged.of !== marked || merged.drawn !== paths.drawn)
+      this.merged = { of: marked, drawn: paths.drawn, marks: markedWith(marked, paths) }
+    return this.merged.marks
+  }
+
   /** Replaces the marked nodes, and requests a repaint if they have changed. */
   private mark(marked: Marked): void {
-    const keyOf = ({ missed, outOfReach = new Set(), roles }: Marked): string =>
-      JSON.stringify([[...missed], [...outOfReach], [...roles]])
+    const keyOf = ({ states, roles }: Marked): string => JSON.stringify([[...states], [...roles]])
     if (keyOf(marked) === keyOf(this.marked)) return
     this.marked = marked
     this.seen.paths = -1

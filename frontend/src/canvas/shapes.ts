@@ -13,12 +13,13 @@ export const shape = {
   circle: (r: number, x = 0, y = 0): string =>
     `M${n(x - r)} ${n(y)}a${n(r)} ${n(r)} 0 1 0 ${n(2 * r)} 0a${n(r)} ${n(r)} 0 1 0 ${n(-2 * r)} 0z`,
   square: (r: number): string => `M${n(-r)} ${n(-r)}h${n(2 * r)}v${n(2 * r)}h${n(-2 * r)}z`,
-  triangle: (t: number): string => `M0 ${n(-t)}L${n(t)} ${n(t * 0.78)}H${n(-t)}z`,
   diamond: (r: number): string => `M0 ${n(-r)}L${n(r)} 0L0 ${n(r)}L${n(-r)} 0z`,
   hexagon: (r: number): string =>
     `M${n(r)} 0L${n(r / 2)} ${n(r * 0.87)}H${n(-r / 2)}L${n(-r)} 0L${n(-r / 2)} ${n(-r * 0.87)}H${n(r / 2)}z`,
   bolt: (r: number): string =>
     `M${n(r * 0.13)} ${n(-r * 0.62)}L${n(-r * 0.2)} ${n(r * 0.04)}H${n(r * 0.2)}L${n(-r * 0.13)} ${n(r * 0.62)}`,
+  zigzag: (r: number): string =>
+    `M${n(-r)} ${n(r * 0.4)}L${n(-r * 0.5)} ${n(-r * 0.45)}L0 ${n(r * 0.4)}L${n(r * 0.5)} ${n(-r * 0.45)}L${n(r)} ${n(r * 0.4)}`,
   /** Points along +x, its point at s. */
   arrow: (s: number): string =>
     `M${n(-s * 0.75)} ${n(-s * 0.62)}L${n(s)} 0L${n(-s * 0.75)} ${n(s * 0.62)}L${n(-s * 0.3)} 0z`,

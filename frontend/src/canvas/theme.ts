@@ -53,7 +53,7 @@ export function readTheme(element: Element | null): Theme {
   const dark = luminance(color.paper) < 0.3
   color.twig = mix(color.tree, color.paper, dark ? 0.36 : 0.22)
   color.path = mix(color.pub, color.paper, 0.45)
-  // The dot of a wrong subscriber; in the dark theme a dark dot would look like a hole.
+  // The core of an amber disc in a sweep; in the dark theme a dark core would look like a hole.
   color.dot = dark ? color.ink : color.tri
   color.link = mix(color.chord, color.paper, dark ? 0.3 : 0.36)
   color['sub-soft'] = mix(color.sub, color.paper, 0.84)

@@ -1,7 +1,7 @@
 /** Tests the sizes of subtrees, the kinds of links and the healing region. */
 import { describe, expect, it } from 'vitest'
 import { createState, FLAG, LINK } from '../run/model'
-import { healingRegion, LinkKind, linkKind, subtreeSizes } from './tree'
+import { LinkKind, linkKind, subtreeSizes } from './tree'
 import { worldOf } from '../run/worldFixture'
 
 describe('subtree sizes', () => {
@@ -73,26 +73,5 @@ describe('kinds of links', () => {
     expect(linkKind(world, s, 1)).toBe(LinkKind.dead)
     s.flags[0] = 0
     expect(linkKind(world, s, 0)).toBe(LinkKind.dead)
-  })
-})
-
-describe('the healing region', () => {
-  const flags = (...wrong: number[]): Int32Array => Int32Array.from(wrong, (w) => FLAG.alive | w)
-
-  it('contains the nodes that are wrong in a lower layer, unless most nodes are', () => {
-    const out = new Uint8Array(4)
-    const learning = FLAG.wrong(3)
-    const some = flags(learning, learning | FLAG.wrong(1), learning, learning)
-    expect(healingRegion(some, FLAG.wrong(1), out)).toBe(1)
-    expect([...out]).toEqual([0, 1, 0, 0])
-    expect(healingRegion(some, learning, out)).toBe(0)
-    expect([...out]).toEqual([0, 0, 0, 0])
-  })
-
-  it('holds no failed nodes', () => {
-    const out = new Uint8Array(3)
-    const f = flags(FLAG.wrong(0), 0, 0)
-    f[0] = FLAG.wrong(0)
-    expect(healingRegion(f, FLAG.anyWrong, out)).toBe(0)
   })
 })

@@ -1,4 +1,4 @@
-/** Computes sizes of subtrees, kinds of links and the healing region from the nodes' variables. */
+/** Computes sizes of subtrees and kinds of links from the nodes' variables. */
 import { FLAG, LINK, type State, type World } from '../run/model'
 
 /**
@@ -43,21 +43,4 @@ export function linkKind(world: World, state: State, k: number): number {
   if (state.parent[a] === b || state.parent[b] === a) return LinkKind.tree
   const accepted = LINK.acceptedForth | LINK.acceptedBack
   return (bits & accepted) === accepted ? LinkKind.shortcut : LinkKind.excluded
-}
-
-/**
- * Marks in `out` the working nodes that are wrong in a lower layer, and returns their number. `place` has the bits of
- * those layers. If more than the share `most` of the working nodes are wrong, none is marked, since they show no region.
- */
-export function healingRegion(flags: Int32Array, place: number, out: Uint8Array, most = 0.5): number {
-  let [alive, size] = [0, 0]
-  flags.forEach((f, v) => {
-    const up = (f & FLAG.alive) !== 0
-    out[v] = up && f & place ? 1 : 0
-    alive += up ? 1 : 0
-    size += out[v]
-  })
-  if (size <= alive * most) return size
-  out.fill(0)
-  return 0
 }

@@ -165,7 +165,7 @@ export class Follower {
     // A card is placed before its preview arrives, which will mark the subscribers.
     const costOf = (node: number): number =>
       (own.includes(node) ? 8 : neighbours.has(node) || sketch?.marks(node) ? 5 : 2) +
-      (hasFlag(model, node, FLAG.subscriber) || picture.marked.missed.has(node) ? 5 : 0)
+      (hasFlag(model, node, FLAG.subscriber) ? 5 : 0)
     return [
       ...picture.spots().map(({ x, y, r, node }) => ({ x, y, r: r + 3, cost: costOf(node) })),
       // Even two crosses cost less than a node, which the user may want to click next.

@@ -17,14 +17,14 @@ const root = (x: number, y = 20): string =>
 /** Returns an SVG text element centred at x. */
 const write = (x: number, y: number, text: string): string =>
   `<text x="${x}" y="${y}" font-size="12" text-anchor="middle" fill="var(--ink-2)">${text}</text>`
-const triangle = (x: number): string =>
-  `<path d="M${x} 12l8 14h-16z" fill="var(--wrong)" stroke="var(--tri)" stroke-width="1.2"/>`
+const wrong = (x: number): string =>
+  `<circle cx="${x}" cy="20" r="11" fill="var(--wrong-soft)" stroke="var(--wrong)" stroke-width="2"/>${node(x)}`
 
 export const TERMS: readonly Term[] = [
   {
     title: 'All correct, or legitimate',
     text: 'Every variable of every node has the value it should have in the present network. From any other state a self-stabilising protocol reaches this state by itself.',
-    drawing: `${triangle(30)}${node(60)}${triangle(90)}${line('M112 20h24m-6-5 6 5-6 5')}${node(160)}${node(190)}${node(220)}`,
+    drawing: `${wrong(30)}${node(60)}${wrong(90)}${line('M112 20h24m-6-5 6 5-6 5')}${node(160)}${node(190)}${node(220)}`,
     source: 'PSVR §4.4',
   },
   {

@@ -2,13 +2,11 @@
 import type { Summary } from '../run/measures/summary'
 import type { Caption } from '../state/introduction.svelte'
 
-/** Returns the caption for the drawn state. The `lost` nodes are amber, and the other `wrong` nodes are not. */
-export function unhealedCaption(summary: Pick<Summary, 'wrong' | 'lost'> | null): Caption {
-  const state = summary?.lost
+/** Returns the caption for the drawn state. While any node is wrong, some node is amber. */
+export function unhealedCaption(summary: Pick<Summary, 'wrong'> | null): Caption {
+  const state = summary?.wrong
     ? ' Amber marks the nodes whose information is out of date, until they have corrected it.'
-    : summary?.wrong
-      ? ' The nodes are still updating their routes to the subscribers.'
-      : ''
+    : ''
   return {
     title: 'The node is off, and nobody is told.',
     text: `Its neighbours notice only its silence.${state}`,

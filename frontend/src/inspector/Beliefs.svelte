@@ -1,7 +1,6 @@
 <!-- Shows a node's variables, with a row for each layer. A click on a value tells which rule has set it. -->
 <script lang="ts">
   import { peersOf, staleNeighbours } from '../cards/words'
-  import { FLAG } from '../run/model'
   import type { Run } from '../run/run.svelte'
   import type { Glyph } from '../run/symbols'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
@@ -33,8 +32,7 @@
         ? { glyph: 'ok', text: 'correct' }
         : { glyph: 'unchecked', text: 'depends on a wrong layer' }
     }
-    const glyph = shown.model.state.healing.place & FLAG.wrong(k) ? 'wrong' : 'learning'
-    return { glyph, text: `${plural(wrong, 'variable')} wrong` }
+    return { glyph: 'wrong', text: `${plural(wrong, 'variable')} wrong` }
   }
 </script>
 

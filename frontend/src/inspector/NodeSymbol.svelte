@@ -1,5 +1,6 @@
 <!-- Shows a node as the pictures draw it, with its name inside if the name is short. -->
 <script lang="ts">
+  import { lowestWrongBit } from '../canvas/wrong'
   import { FLAG } from '../run/model'
   import { drawnRoots } from '../run/roots'
   import type { Run } from '../run/run.svelte'
@@ -18,19 +19,16 @@
     root,
     subscriber: alive && flags & FLAG.subscriber,
     failed: !alive,
+    wrong: alive && flags & lowestWrongBit(shown.model.state),
     long: name.length > 2,
   }}
   aria-hidden="true"
 >
   {#if !alive}<GlyphIcon name="cross" />{:else if name.length <= 4}{name}{/if}
-  {#if alive && flags & FLAG.anyWrong & shown.model.state.healing.place}
-    <i><GlyphIcon name="wrong" size={15} /></i>
-  {/if}
 </span>
 
 <style>
   span {
-    position: relative;
     display: grid;
     place-items: center;
     width: 38px;
@@ -55,9 +53,9 @@
   .failed {
     border: 1.5px dashed var(--ghost);
   }
-  i {
-    position: absolute;
-    top: -5px;
-    right: -6px;
+  .wrong {
+    box-shadow:
+      0 0 0 4px var(--wrong-soft),
+      0 0 0 5.5px var(--wrong);
   }
 </style>

@@ -49,7 +49,7 @@ export function drawingOf(
     idsOf(outcome, state)
       .map((id) => shown.indexOf(id))
       .filter((node) => isAlive(model.state, node) && (b !== undefined || node !== a))
-      .map((node) => ({ node, look: 'misses', label: { text, ink: 'wrong-ink', framed: true } }))
+      .map((node) => ({ node, look: 'misses', state, label: { text, ink: 'ink', framed: true } }))
   const misses = [
     ...marksOf('missed', 'would miss it'),
     ...marksOf('out-of-reach', 'out of reach'),
@@ -69,7 +69,7 @@ export function drawingOf(
   })
   const nodes: NodeMark[] = [
     { node: publisher, look: 'publishes' },
-    ...(misses.length > FEW_SUBSCRIBERS ? misses.map(({ node, look }) => ({ node, look })) : misses),
+    ...(misses.length > FEW_SUBSCRIBERS ? misses.map((mark) => ({ ...mark, label: undefined })) : misses),
     ...gets,
   ]
   if (a >= 0 && b === undefined) nodes.push({ node: a, look: 'fails' })

@@ -1,8 +1,8 @@
 <!-- Shows the marks of a presenter, a lesson or a poll above the main picture. -->
 <script lang="ts">
   import type { Picture } from '../canvas/picture'
-  import { leavesOut } from '../run/measures/misses'
   import { run } from '../run/run.svelte'
+  import { countOf } from '../run/subscribers'
   import { session } from '../run/session.svelte'
   import { comparison } from '../state/comparison.svelte'
   import { ui } from '../state/openPanels.svelte'
@@ -11,10 +11,12 @@
 
   let { view }: { view: Picture } = $props()
 
-  /** The marks are mounted for the first halo, and then stay, because they remember when the start-up ended. */
+  /** The buttons are loaded at the first miss, and then stay. */
   let hasMissed = false
   const hasMisses = $derived(
-    (hasMissed ||= comparison.runs.some(({ publications }) => publications.some(leavesOut))),
+    (hasMissed ||= comparison.runs.some(({ publications }) =>
+      publications.some((p) => countOf(p, 'missed')),
+    )),
   )
 </script>
 

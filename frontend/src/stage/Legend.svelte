@@ -4,11 +4,10 @@
   import type { LegendEntry } from '../canvas/glyphs'
   import { run } from '../run/run.svelte'
   import { onTick } from '../state/animationLoop'
-  import { isFleeting, legendOf } from '../state/legend'
+  import { isFleeting, isMinor, legendOf } from '../state/legend'
   import { shownMaps } from '../state/picture.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Popover from '../ui/Popover.svelte'
-  import { media } from '../util/media.svelte'
 
   /** The pause between two readings of the pictures, ms. */
   const READ_MS = 120
@@ -41,13 +40,14 @@
 
   let width = $state(0)
   let fitting = $state(Infinity)
-  const leftOut = $derived(used.slice(fitting).map(([, label]) => label))
-  /** A touch screen has no tooltips, so its count is a button. A wide window has too many controls for a further button. */
-  const opens = $derived(media.touch || media.compact)
+  /** After a fault, the row has only the entries that explain the repair, and the deliveries. */
+  const hasFault = $derived(run.state?.recovery?.reading?.kind === 'fault')
+  const inRow = $derived(hasFault ? used.filter((entry) => !isMinor(entry)) : used)
+  const leftOut = $derived(used.length - Math.min(fitting, inRow.length))
 
   /** Counts the entries that fit into one line, because the row keeps its height. */
   function fit(row: HTMLElement): void {
-    void used
+    void [used, inRow]
     const { paddingLeft, columnGap, fontSize } = getComputedStyle(row)
     const [room, gap] = [width - 2 * parseFloat(paddingLeft), parseFloat(columnGap)]
     let end = -gap
@@ -55,25 +55,19 @@
       row.querySelectorAll(':scope > span'),
       (entry) => (end += gap + entry.getBoundingClientRect().width),
     )
-    const most = end <= room ? room : room - gap - COUNT_EM * parseFloat(fontSize)
+    const most =
+      end <= room && inRow.length === used.length ? room : room - gap - COUNT_EM * parseFloat(fontSize)
     fitting = ends.filter((one) => one <= most).length
   }
 </script>
 
-<div
-  class="key"
-  data-testid="symbols"
-  data-more={(!opens && leftOut.length) || null}
-  title={leftOut.length ? `Also drawn: ${leftOut.join('; ')}. A saved picture lists all symbols.` : null}
-  bind:clientWidth={width}
-  {@attach fit}
->
-  {#each used as [glyph, label], k (label)}<span class={{ out: k >= fitting }}>
+<div class="key" data-testid="symbols" bind:clientWidth={width} {@attach fit}>
+  {#each inRow as [glyph, label], k (label)}<span class={{ out: k >= fitting }}>
       <GlyphIcon name={glyph} size={16} />{label}
     </span>{/each}
-  {#if opens && leftOut.length}
+  {#if leftOut}
     <Popover label="Legend" floats buttonClass="link">
-      {#snippet button()}+{leftOut.length} more{/snippet}
+      {#snippet button()}+{leftOut} more{/snippet}
       <ul>
         {#each used as [glyph, label] (label)}<li class="flex-row">
             <GlyphIcon name={glyph} size={16} />{label}
@@ -97,16 +91,12 @@
     color: var(--ink-2);
   }
   .key > span,
-  .key::after,
   .key :global(button) {
     display: inline-flex;
     align-items: center;
     gap: 6px;
     height: 32px;
     white-space: nowrap;
-  }
-  .key[data-more]::after {
-    content: '+' attr(data-more) ' more';
   }
   li + li {
     margin-top: 6px;

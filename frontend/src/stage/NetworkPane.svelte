@@ -4,6 +4,7 @@
   import { act, isClient } from '../commands/actions'
   import { TopologyView } from '../canvas/map'
   import type { Hit, Padding, Point, Pointed, Via } from '../canvas/types'
+  import { wrongOf } from '../canvas/wrong'
   import MarkedNode from '../guide/MarkedNode.svelte'
   import { bands } from '../state/bands.svelte'
   import { comparison } from '../state/comparison.svelte'
@@ -165,7 +166,9 @@
     if (!summary) return ''
     return (
       `${size}, ${count(summary.alive)} up; ${plural(summary.links, 'link')}; ${summary.subscribers} subscribe; ` +
-      (run.hunting ? 'a fault is hidden. ' : `${wrongNodesText(summary)}. `) +
+      (run.hunting
+        ? 'a fault is hidden. '
+        : `${wrongNodesText(summary.wrong, wrongOf(shown.model.state).nodes.length)}. `) +
       ui.labels.map((note) => `${note.at.map((id) => shown.name(id)).join('–')}: ${note.text}. `).join('') +
       'Arrow keys move between nodes, Enter goes to the actions, ? lists the keys.'
     )

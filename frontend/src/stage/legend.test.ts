@@ -9,9 +9,10 @@ import { SvgContext } from '../canvas/svg'
 import { readTheme } from '../canvas/theme'
 import { drawingOf } from '../preview/drawing'
 import { createFlights, createState, FLAG, LINK, pushFlight } from '../run/model'
+import { previewOutcomeOf } from '../run/publicationFixture'
 import type { Run } from '../run/run.svelte'
 import { worldOf } from '../run/worldFixture'
-import { legendOf } from '../state/legend'
+import { isMinor, legendOf } from '../state/legend'
 import { range } from '../util/lists'
 import { sketchOfStep } from '../why/marks'
 import type { Air, PreviewOutcome, Why, WhyStep } from '../wire/messages.gen'
@@ -24,12 +25,11 @@ const SEEN: Record<string, string[]> = {
   subscriber: ['black node'],
   'subscriber, got the publication': ['pink node'],
   'does not subscribe': ['hollow node'],
-  publisher: ['pink outline'],
-  'subscriber, missed a publication': ['amber halo'],
-  'subscriber, misses it': ['amber halo'],
-  'subscriber, would miss it': ['amber halo'],
+  publisher: ['publisher'],
+  'subscriber, missed it': ['hollow subscriber', 'black badge'],
+  'subscriber, would miss it': ['hollow subscriber', 'black badge'],
   'subscriber, would get it': ['pink halo'],
-  decides: ['amber ring'],
+  decides: ['blue ring'],
   sent: ['arcs'],
   'sent, in this order': ['arcs', 'ordinal'],
   'would send': ['arcs'],
@@ -136,17 +136,7 @@ function preview({ view, shown }: Stage, air: Air | null): void {
     lost: '',
     on_route: true,
   }))
-  const delivered = { 2: { hops: 2 }, 4: { hops: 4 } }
-  const outcome = {
-    node: '0',
-    delivered,
-    missed: ['9'],
-    kept: [],
-    on_its_way: [],
-    out_of_reach: [],
-    hops,
-    air,
-  }
+  const outcome = { ...previewOutcomeOf({ arrived: ['2', '4'], missed: ['9'] }), node: '0', hops, air }
   view.setSketch(drawingOf(shown, outcome as unknown as PreviewOutcome, [], true).sketch)
 }
 
@@ -184,11 +174,11 @@ const DRAWINGS: Record<string, (stage: Stage) => void> = {
       controls: new Set(),
       isPlaying: false,
     })
-    view.setMissed([9])
+    view.setStates([[9, 'missed']])
   },
   'a route'({ view, flights }) {
     for (const v of SENDERS) pushFlight(flights, v + 1, 1, v, v + 1, -1, -1, 1, 0)
-    view.setMissed([9])
+    view.setStates([[9, 'missed']])
   },
   'a previewed flood': (stage) => preview(stage, AIR),
   'a previewed route': (stage) => preview(stage, null),
@@ -204,10 +194,10 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
     const at = (...names: string[]): Set<number> =>
       new Set(names.flatMap((one) => [...(symbols.get(one) ?? [])]))
     expect(stage.view.scene!.font > 0, 'the names are inside the nodes').toBe(n === 10)
-    expect(at('black node', 'pink node')).toEqual(new Set(SUBSCRIBERS))
-    expect(at('pink outline')).toEqual(new Set([0]))
+    expect(at('black node', 'pink node')).toEqual(new Set([2, 4]))
+    expect(at('publisher')).toEqual(new Set([0]))
     expect(at('hollow node').size).toBe(n - SUBSCRIBERS.length - 1)
-    expect(at('amber halo')).toEqual(new Set([9]))
+    expect([at('hollow subscriber'), at('black badge')]).toEqual([new Set([9]), new Set([9])])
     expect(at('arcs')).toEqual(new Set(name.includes('flood') ? SENDERS : []))
 
     const texts = legendOf([[stage.view, stage.shown]]).map(([, text]) => text)
@@ -217,7 +207,7 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
     const expected =
       name === 'a previewed flood' ? listed.map((one) => (one === 'arrow' ? 'dashed arrow' : one)) : listed
     // A black node inside a halo belongs to the entry of that halo.
-    for (const v of at('amber halo', 'pink halo')) symbols.get('black node')?.delete(v)
+    for (const v of at('pink halo')) symbols.get('black node')?.delete(v)
     if (!symbols.get('black node')?.size) symbols.delete('black node')
     expect(expected.toSorted()).toEqual([...symbols.keys()].sort())
   })
@@ -261,11 +251,11 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
     expect(words).toEqual(expect.arrayContaining(['0', '3', '4', '9']))
   })
 
-  it("the publisher's icon has an arrowhead only if the node has no name inside", () => {
+  it("the publisher's icon has its arrowhead beside the node if the node has a name inside", () => {
     const { view, paint } = stageOf(n)
     paint()
     const [icon] = view.legend().find(([, text]) => text === 'publisher')!
-    expect(iconOf(icon).parts.map(({ fill }) => fill)).toEqual(n === 10 ? ['paper'] : ['paper', 'pub'])
+    expect(icon).toBe(n === 10 ? 'named-publisher' : 'publisher')
   })
 
   it.each([
@@ -279,19 +269,17 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
     for (const k of links) state.link[k] = 0
     view.setState(state)
     paint()
-    const dashed = view.legend().filter(([icon]) => iconOf(icon).parts[0]!.stroke === 'ghost')
+    const dashed = view.legend().filter(([icon]) => icon === 'dead' || icon === 'dangling')
     expect(dashed.map(([icon]) => icon)).toEqual(icons)
   })
 
   it.each([
     ['switched off', 0, 'failed'],
     ['corrupted', FLAG.alive | FLAG.corrupted, 'corrupted'],
-    ['wrong state', FLAG.alive | FLAG.anyWrong, 'wrong'],
   ])('the icon of "%s" has a corner mark only if the node has its name inside', (text, flags, symbol) => {
     const { view, shown, paint } = stageOf(n)
     const { state } = shown.model
     state.flags[6] = flags
-    state.healing.place = FLAG.anyWrong
     view.setState(state)
     paint()
     expect(view.legend().filter(([, own]) => own === text)).toEqual([
@@ -302,20 +290,58 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
   it('a publisher that subscribes is filled, in the legend too', () => {
     const { view, paint } = stageOf(n, undefined, [0])
     const { symbols } = paint()
-    expect([symbols.get('black node'), symbols.get('pink outline')]).toEqual([new Set([0]), new Set([0])])
+    expect([symbols.get('black node'), symbols.get('publisher')]).toEqual([new Set([0]), new Set([0])])
     const entries = view.legend().filter(([, text]) => /^publisher|^subscriber$/.test(text))
-    expect(entries.map(([icon, text]) => [text, iconOf(icon).parts.map(({ fill }) => fill)])).toEqual([
-      ['publisher, also subscribes', n === 10 ? ['ink'] : ['ink', 'paper']],
-    ])
+    expect(entries.map(([icon, text]) => [text, iconOf(icon).parts[0]!.fill])).toEqual(
+      n === 10
+        ? [
+            ['subscriber', 'ink'],
+            ['publisher', 'paper'],
+          ]
+        : [['publisher, also subscribes', 'ink']],
+    )
   })
 
-  it('a subscriber that was out of reach differs from a subscriber that waits', () => {
-    const { view, shown, paint } = stageOf(n, undefined, [5, 7, 9])
-    view.setMissed([9], [7])
-    expect(paint().symbols.get('amber halo')).toEqual(new Set([7, 9]))
-    expect(legendOf([[view, shown]]).map(([, text]) => text)).toEqual(
-      expect.arrayContaining(['subscriber', 'subscriber, missed a publication or was out of reach']),
-    )
+  it('only a subscriber that has missed the publication has the black badge', () => {
+    const { view, shown, paint } = stageOf(n, undefined, [3, 5, 6, 7, 8, 9])
+    view.setStates([
+      [3, 'arrived'],
+      [5, 'on-its-way'],
+      [6, 'kept'],
+      [7, 'out-of-reach'],
+      [9, 'missed'],
+    ])
+    const { symbols } = paint()
+    expect(symbols.get('hollow subscriber')).toEqual(new Set([5, 6, 7, 9]))
+    expect([symbols.get('black badge'), symbols.get('black node')]).toEqual([new Set([9]), new Set([8])])
+    expect(
+      legendOf([[view, shown]])
+        .map(([icon]) => icon)
+        .slice(0, 6),
+    ).toEqual(['delivered', 'missed', 'on-its-way', 'kept', 'out-of-reach', 'subscriber'])
+  })
+
+  it('after a fault, the map has amber and labels, and the row of the legend has few entries', () => {
+    const stage = stageOf(n)
+    const { view, shown, paint } = stage
+    const { state } = shown.model
+    DRAWINGS['a route']!(stage)
+    state.link[5] = LINK.acceptedForth | LINK.acceptedBack
+    for (const v of range(n)) state.flags[v]! |= FLAG.wrong(v === 5 || v === 6 ? 0 : 2)
+    view.setState(state)
+    view.setLossy([{ a: 7, b: 8, loss: 0.5, back: 0.5, until_s: null }])
+    const { symbols, texts } = paint()
+    expect(symbols.get('amber disc')).toEqual(new Set([5, 6]))
+    expect(texts).toEqual(expect.arrayContaining(['failed', '5 and 6 still use it', 'loses 50 %']))
+    expect(legendOf([[view, shown]]).flatMap((entry) => (isMinor(entry) ? [] : [entry[0]]))).toEqual([
+      'wrong',
+      'delivered',
+      'missed',
+      'route',
+      'dead',
+      'lossy-link',
+      'shortcut',
+    ])
   })
 
   it('messages that have arrived do not linger over a preview at a high speed', () => {
@@ -339,19 +365,6 @@ describe.each([10, 30, 200])('on %i nodes', (n) => {
     const gaps = view.messages().flatMap((at) => [5, 6].map((v) => apart(at, view.screenOf(v))))
     expect(gaps).toHaveLength(4)
     expect(Math.min(...gaps)).toBeGreaterThan(view.scene!.r + 2)
-  })
-
-  it.each([
-    [1, false],
-    [100, true],
-  ])('the legend has the green flash for as long as it lasts at speed %i', (speed, isListed) => {
-    const { view, shown, paint } = stageOf(n)
-    paint()
-    shown.model.state.healing.learnedAt[5] = 1
-    shown.model.state.t = 50
-    view.setPlaying(true)
-    view.frame(50, speed)
-    expect(view.legend().some(([icon]) => icon === 'learned')).toBe(isListed)
   })
 })
 

@@ -16,6 +16,8 @@ const TOKENS = [
   'chord',
   'tree',
   'twig',
+  'sub',
+  'sub-soft',
   'wrong',
   'wrong-ink',
   'wrong-soft',
@@ -32,20 +34,24 @@ const FORMS: Record<string, string> = {
   MHaVaHaVaZ: 'round',
   MAA: 'round',
   MLAA: 'arc',
+  MLLLz: 'arrowhead',
   ML: 'line',
   MQ: 'line',
 }
 
 /** What each shape says. The first match counts, and an empty text stands for a ground or a part of another symbol. */
 const READINGS: [RegExp, string][] = [
-  [/ (paper|panel|pale|wrong-soft) /, ''],
+  [/^fill (pub|paper) arrowhead on a node/, 'publisher'],
+  [/ (paper|panel|pale|wrong-soft|sub-soft) /, ''],
   [/^fill ink round on a node/, 'black node'],
   [/^fill pub round on a node/, 'pink node'],
   [/^stroke ink round on a node/, 'hollow node'],
-  [/^stroke pub round on a node/, 'pink outline'],
+  [/^stroke pub round on a node/, 'hollow subscriber'],
+  [/^fill pub arrowhead/, 'publisher'],
+  [/^fill ink round turned/, 'black badge'],
   [/^dashed pub round on a node/, 'pink halo'],
-  [/^dashed wrong-ink round on a node/, 'amber halo'],
-  [/^stroke wrong round on a node/, 'amber ring'],
+  [/^(fill|stroke) wrong (round|arc)/, 'amber disc'],
+  [/^stroke sub round on a node/, 'blue ring'],
   [/^stroke translucent round on a node/, 'rings'],
   [/^(fill|stroke) pub round$/, 'ordinal'],
   // The frame of a label, and its leader line.
@@ -60,7 +66,7 @@ const READINGS: [RegExp, string][] = [
   [/^dashed wrong line/, 'amber gap'],
   [/^stroke chord line/, 'grey link'],
   [/^stroke (tree|twig) line/, 'dark link'],
-  [/^\w+ (pub|wrong-ink) MLLL[zZ]?\b|^fill translucent|^stroke wrong-ink bar/, ''],
+  [/^\w+ (pub|wrong-ink) (MLLL[zZ]?\b|arrowhead)|^fill translucent|^stroke wrong-ink bar/, ''],
 ]
 
 /** Returns the nodes at which each symbol is painted, and the texts. An unknown shape is returned under its own description. */
@@ -97,8 +103,10 @@ export function paintedOn(
       if (symbol) add(symbol, v)
     }
   }
-  // The ring around a pink node belongs to that node's symbol.
-  for (const v of symbols.get('pink node') ?? []) symbols.get('pink outline')?.delete(v)
+  // The outline of a pink node or of the publisher belongs to that node's symbol.
+  for (const v of [...(symbols.get('pink node') ?? []), ...(symbols.get('publisher') ?? [])])
+    symbols.get('hollow subscriber')?.delete(v)
+  for (const v of symbols.get('publisher') ?? []) symbols.get('hollow node')?.delete(v)
   return {
     symbols,
     texts: [...svg.matchAll(/<text [^>]*fill="#[^>]*>([^<]*)/g)].map(([, text = '']) => text.trim()),

@@ -3,11 +3,10 @@ import { expect, it } from 'vitest'
 import { wrongNodesText } from './wrongNodes'
 
 it.each([
-  [209, 80, '209 nodes with wrong state, 129 of them only in an upper layer'],
-  [5, 0, '5 nodes with wrong state, 5 of them only in an upper layer'],
+  [209, 80, '209 nodes with wrong state, 80 of them in the current step'],
   [1, 1, '1 node with wrong state'],
   [0, 0, '0 nodes with wrong state'],
 ])(
-  'counts the wrong nodes as the story line does: %i are wrong, %i of them in a lower layer',
-  (wrong, lost, text) => expect(wrongNodesText({ wrong, lost })).toBe(text),
+  'counts the wrong nodes as the story line does: %i are wrong, %i of them in the lowest wrong layer',
+  (wrong, marked, text) => expect(wrongNodesText(wrong, marked)).toBe(text),
 )

@@ -18,6 +18,22 @@ function rankOf(entry: LegendEntry): number {
   return isFleeting(entry) ? ORDER.length : rank < 0 ? ORDER.indexOf('forwards') + 0.5 : rank
 }
 
+/** The map names these symbols itself, or they say nothing about a fault. */
+const MINOR: unknown[] = [
+  'forwards',
+  'root',
+  'publisher',
+  'named-publisher',
+  'publisher-subscriber',
+  'step',
+  'earlier',
+  'dangling',
+  'excluded',
+]
+
+/** Whether the row leaves an entry to its list of all entries once a fault has happened. */
+export const isMinor = (entry: LegendEntry): boolean => MINOR.includes(entry[0]) || isFleeting(entry)
+
 /** Returns the legend of these pictures as they were last painted, the most important entry first. */
 export function legendOf(drawn: Iterable<readonly [{ legend(): LegendEntry[] }, Run]>): LegendEntry[] {
   const all = [...drawn].flatMap(([picture, shown]) => [
@@ -25,11 +41,7 @@ export function legendOf(drawn: Iterable<readonly [{ legend(): LegendEntry[] }, 
     ...(shownRoutes.of(shown)?.legend ?? []),
     ...picture.legend(),
   ])
-  const texts = new Map<LegendEntry[0], string[]>()
-  for (const [symbol, text] of all.filter(([, own], k) => all.findIndex(([, other]) => other === own) === k))
-    texts.set(symbol, [...(texts.get(symbol) ?? []), text])
-  // Several states of a subscriber have the same symbol, such as a real miss and a previewed miss.
-  return [...texts]
-    .map(([symbol, own]): LegendEntry => [symbol, own.join(' or ').replaceAll(' or subscriber, ', ' or ')])
+  return all
+    .filter(([, own], k) => all.findIndex(([, other]) => other === own) === k)
     .toSorted((a, b) => rankOf(a) - rankOf(b))
 }

@@ -1,6 +1,7 @@
 /** Provides the symbol, description and title with which panels show a node. */
 import type { Glyph } from '../run/symbols'
 import type { Hit } from '../canvas/types'
+import { lowestWrongBit } from '../canvas/wrong'
 import { called, plural } from '../util/format'
 import { hasFlag, namesAt, FLAG, LINK } from '../run/model'
 import { drawnRoots } from '../run/roots'
@@ -9,11 +10,10 @@ import type { Run } from '../run/run.svelte'
 
 export function glyphOf(v: number, shown = run): Glyph {
   if (!hasFlag(shown.model, v, FLAG.alive)) return 'failed'
-  const wrong = hasFlag(shown.model, v, FLAG.anyWrong)
+  if (hasFlag(shown.model, v, lowestWrongBit(shown.model.state))) return 'wrong'
   if (hasFlag(shown.model, v, FLAG.root) && drawnRoots(shown.model).has(v))
-    return wrong ? 'wrong-root' : hasFlag(shown.model, v, FLAG.subscriber) ? 'root-subscriber' : 'root'
+    return hasFlag(shown.model, v, FLAG.subscriber) ? 'root-subscriber' : 'root'
   if (hasFlag(shown.model, v, FLAG.corrupted)) return 'corrupted'
-  if (wrong) return hasFlag(shown.model, v, FLAG.subscriber) ? 'wrong-subscriber' : 'wrong'
   if (hasFlag(shown.model, v, FLAG.subscriber)) return 'subscriber'
   return 'forwards'
 }

@@ -14,6 +14,7 @@ import type { Run } from '../run/run.svelte'
 import { session } from '../run/session.svelte'
 import { theme } from '../util/theme.svelte'
 import type { SpecialNode } from '../wire/messages.gen'
+import { lossyLinksOf, markedPublication, statesOf } from './marks'
 import { ui } from './openPanels.svelte'
 import { picked } from './picked.svelte'
 import { sketches } from './sketches.svelte'
@@ -164,6 +165,8 @@ export function followPage(view: () => Picture | undefined, shown: () => Run, tr
     const special = world.n && tree() ? (state?.special ?? []) : []
     view()?.setRoles(special.map((one) => [shown().indexOf(one.node), roleText(one)]))
   })
+  $effect(() => view()?.setLossy(lossyLinksOf(shown())))
+  $effect(() => view()?.setStates(statesOf(shown(), markedPublication(shown()))))
   $effect(() => view()?.setPlaying(run.state?.playing ?? false))
   $effect(() => view()?.setKinds(shownKinds(shown())))
   $effect(() => view()?.paths.showOlder(!introduction.chapter && !ui.parts))

@@ -1,26 +1,26 @@
-<!-- Marks the subscribers that have missed a publication. On the map, a button beside a mark opens the explanation. -->
+<!-- Puts a button beside each subscriber on the map that has missed the publication. The button opens the explanation. -->
 <script lang="ts">
   import { TopologyView } from '../canvas/map'
   import type { Picture } from '../canvas/picture'
   import { boxAround } from '../canvas/room'
+  import { FLAG, hasFlag } from '../run/model'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import { idsOf } from '../run/subscribers'
   import { onTick } from '../state/animationLoop'
   import { comparison } from '../state/comparison.svelte'
   import { pictures } from '../state/hook'
-  import { introduction } from '../state/introduction.svelte'
+  import { markedPublication } from '../state/marks'
   import { ui } from '../state/openPanels.svelte'
-  import { previewing } from '../state/previewing.svelte'
   import { sketches } from '../state/sketches.svelte'
   import type { Box } from '../util/box'
   import { media } from '../util/media.svelte'
-  import { inButtonOrder, missedSubscribers, withoutCopy, type Missed } from '../run/measures/misses'
   import { boxOnSide, freeSide, roomOfOther } from './placeMark'
 
   let { view }: { view: Picture } = $props()
 
-  /** More buttons would hide the network. The other subscribers have only their halo. */
-  const MOST_BUTTONS = 3
+  /** More buttons would hide the network. The other subscribers have only their badge. */
+  const MOST_BUTTONS = 5
   /** So many subscribers are tried, because a crowded node has no room for a button. */
   const MOST_TRIED = 12
   const ARRANGE_MS = 300
@@ -29,56 +29,35 @@
   const MOST_LINKS = 100
 
   const shown = $derived(pictures.get(view) ?? run)
-  const second = $derived(Math.floor(shown.summary?.t ?? 0))
-  /** The stopwatch forgets the end of the start-up at the first fault. */
-  let started = { session: '', t: 0 }
-  const startedAt = $derived.by(() => {
-    const watch = shown.summary?.stopwatch
-    if (watch?.kind === 'start') started = { session: shown.session, t: watch.correct_since_s ?? 0 }
-    return started.session === shown.session ? started.t : 0
-  })
-  /** A previewed flood marks its own misses. The preview after a fault comes unasked, so it removes no button. */
-  const isPreviewed = $derived(sketches.of(shown)?.onMap?.isHypothetical && !previewing.isLive)
-  const publications = $derived(
-    run.hurrying || introduction.chapter || ui.why !== null || isPreviewed ? [] : shown.publications,
-  )
+  const publication = $derived(markedPublication(shown))
   const missed = $derived(
-    missedSubscribers(publications, second, startedAt, shown.timeScale).filter(
-      ({ id }) => !shown.world.removed?.has(shown.indexOf(id)),
+    (publication ? idsOf(publication, 'missed') : []).filter(
+      (id) => (
+        void shown.summary,
+        hasFlag(shown.model, shown.indexOf(id), FLAG.alive) &&
+          hasFlag(shown.model, shown.indexOf(id), FLAG.subscriber)
+      ),
     ),
   )
-  const nodes = $derived(missed.map(({ id }) => shown.indexOf(id)).join())
-  /** Every preview marks the subscribers that are out of its own reach. */
-  const outOfReach = $derived(
-    (sketches.of(shown)?.isHypothetical ? [] : publications.slice(-1))
-      .flatMap((p) => withoutCopy(p, p.out_of_reach))
-      .map((id) => shown.indexOf(id))
-      .join(),
-  )
-  const listOf = (joined: string): number[] => (joined ? joined.split(',').map(Number) : [])
   // While a click on the map means something else, nothing may be in its way.
   const hasButtons = $derived(
-    view instanceof TopologyView && nodes !== '' && !shown.real && !ui.placing && !session.asksForPlace,
+    view instanceof TopologyView && missed.length > 0 && !shown.real && !ui.placing && !session.asksForPlace,
   )
 
-  $effect(() => {
-    const picture = view
-    picture.setMissed(listOf(nodes), listOf(outOfReach))
-    return () => picture.setMissed([])
-  })
-
   /** `reason` says how the subscriber has lost its copy of the flood on the map, or is empty. */
-  type Mark = Missed & { reason: string }
-  function withReason(mark: Missed): Mark {
-    const flood = mark.count === 1 && !media.phone ? sketches.floodOf(shown) : undefined
-    return { ...mark, reason: flood?.lossAt(shown.indexOf(mark.id), mark.publication) ?? '' }
+  interface Mark {
+    id: string
+    reason: string
   }
-  const missText = ({ count, earlier }: Missed): string => `missed ${count}${earlier ? ' earlier' : ''}`
+  function withReason(id: string): Mark {
+    const flood = media.phone ? undefined : sketches.floodOf(shown)
+    return { id, reason: (publication && flood?.lossAt(shown.indexOf(id), publication.number)) || '' }
+  }
   /** On a phone's map, the whole label would rarely have room. */
-  const labelOf = (mark: Mark): string => (media.phone ? 'Why?' : `${mark.reason || missText(mark)} · Why?`)
+  const leadOf = ({ reason }: Mark): string => (media.phone ? '' : `${reason || 'missed'} · `)
   function sizeOf(mark: Mark): { width: number; height: number } {
     const scale = ui.presenting ? 1.4 : 1
-    return { width: Math.round((labelOf(mark).length * 6.7 + 18) * scale), height: 25 * scale }
+    return { width: Math.round((leadOf(mark).length * 6.3 + 38) * scale), height: 24 * scale }
   }
 
   let sides = new Map<string, number>()
@@ -93,12 +72,13 @@
     })
   }
 
-  /** Returns the boxes that a button must not cover: the middles of links, and other buttons. */
+  /** Returns the boxes that a button must not cover: the middles of links, the labels of faults, and other buttons. */
   function obstacles(): Box[] {
     const links =
       shown.world.m > MOST_LINKS ? [] : Array.from(shown.world.from, (_, link) => view.anchorOf({ link }))
     return [
       ...links.flatMap((at) => (at ? [boxAround(at, LINK_R)] : [])),
+      ...(view instanceof TopologyView ? view.faultBoxes : []),
       ...boxesOf(view.element.closest('section')?.querySelectorAll('button:not(.missed)') ?? []),
     ]
   }
@@ -110,7 +90,7 @@
   function arrange(): void {
     const [before, taken, spots] = [sides, obstacles(), view.spots()]
     const cards = boxesOf(document.querySelectorAll('.card.floating'))
-    const tried = inButtonOrder(missed, (id) => before.has(id))
+    const tried = missed.toSorted((a, b) => Number(before.has(b)) - Number(before.has(a)))
     sides = new Map()
     for (const mark of tried.slice(0, MOST_TRIED).map(withReason)) {
       const v = shown.indexOf(mark.id)
@@ -138,7 +118,7 @@
         arrangedAt = performance.now()
       }
       const placed = [...sides].flatMap(([id, side]) => {
-        const [mark] = missed.filter((one) => one.id === id).map(withReason)
+        const [mark] = missed.filter((one) => one === id).map(withReason)
         const node = view.anchorOf({ node: shown.indexOf(id) })
         return mark && node ? [{ ...mark, ...boxOnSide(node, side, sizeOf(mark), view.size) }] : []
       })
@@ -151,9 +131,11 @@
   })
 
   /** Opens *Why?* for the missed publication. */
-  function explain({ id, publication }: Missed): void {
+  function explain({ id }: Mark): void {
+    if (!publication) return
+    const { number } = publication
     comparison.inspect(shown)
-    ui.why = publication
+    ui.why = number
     ui.whySubscriber = id
   }
 </script>
@@ -165,11 +147,11 @@
     style:width="{sizeOf(mark).width}px"
     style:height="{sizeOf(mark).height}px"
     style:font-size="{sizeOf(mark).height / 2}px"
-    aria-label="Node {shown.name(mark.id)} {missText(mark)}{mark.reason && `, ${mark.reason}`} · Why?"
+    aria-label="Node {shown.name(mark.id)} missed it{mark.reason && `, ${mark.reason}`} · Why?"
     data-testid="missed"
     onclick={() => explain(mark)}
   >
-    {labelOf(mark)}
+    {leadOf(mark)}<u>Why?</u>
   </button>
 {/each}
 
@@ -179,15 +161,17 @@
     top: 0;
     left: 0;
     z-index: 3;
-    border: 1px solid var(--wrong-ink);
-    border-radius: 1em;
-    background: var(--wrong-soft);
-    color: var(--wrong-ink);
+    border-radius: 6px;
+    background: color-mix(in srgb, var(--paper) 85%, transparent);
+    color: var(--ink);
     font-weight: 620;
     line-height: 1;
     white-space: nowrap;
   }
+  u {
+    color: var(--sub);
+  }
   button:hover {
-    background: var(--panel);
+    background: var(--sunk);
   }
 </style>

@@ -6,7 +6,7 @@ import type { Box } from '../util/box'
 
 /** The map keeps the room below a missed subscriber free of captions, so that side comes first. */
 const SIDES = sides(0.75)
-const GAP = 4
+const GAP = 0
 const CLEARANCE = 14
 
 /** The room that a label leaves around another node, so that it is not read as that node's label. A dot needs little. */

@@ -14,9 +14,11 @@
   import { followIntervals } from '../state/described.svelte'
   import { introduction } from '../state/introduction.svelte'
   import { ui } from '../state/openPanels.svelte'
+  import { previewing } from '../state/previewing.svelte'
   import { sketches } from '../state/sketches.svelte'
   import { plural } from '../util/format'
   import { media } from '../util/media.svelte'
+  import { hidesArcs } from './hidesArcs'
 
   /** Neither ever changes. */
   let { view, shown }: { view: OverlayView; shown: Run } = $props()
@@ -34,10 +36,12 @@
 
   const real = followIntervals(() => (number === null ? null : { shown, number }))
   const isStill = $derived(sketches.of(shown) !== null || !shown.state?.playing)
+  /** A preview or an explanation that the user has asked for keeps its arcs. */
+  const isOnRequest = $derived(hidesArcs(shown) && (!sketches.of(shown) || previewing.isLive))
   $effect(() => {
     // The arcs would give a hidden fault away, and a lesson explains them in its own words.
     const isOff = shown.hunting || introduction.chapter !== null
-    layer.source = { real: real(), isOff, summarises: isStill && !ui.parts }
+    layer.source = { real: real(), isOff, isOnRequest, summarises: isStill && !ui.parts }
   })
 
   const explanation = $derived(spread && chosen ? explain(spread, names, chosen) : null)

@@ -13,6 +13,8 @@
   import { describePicture, followPage, inputOf, paintRun } from '../state/picture.svelte'
   import Lazy from '../ui/Lazy.svelte'
   import NotLoaded from '../ui/NotLoaded.svelte'
+  import { media } from '../util/media.svelte'
+  import { hidesArcs } from './hidesArcs'
   import PaneFrame from './PaneFrame.svelte'
   import { countOf, panes } from './panes.svelte'
 
@@ -80,6 +82,8 @@
     if (partitioned && name === 'ring') return 'Each partition has its own ring.'
     if (ui.parts) return ''
     if (ui.why !== null && name === 'ring') return 'The positions that the nodes claim at this moment.'
+    if (banded && size && hidesArcs(shown))
+      return `p0, p1, … are positions. ${media.touch ? 'Tap beside' : 'Point at'} the ring to see copies.`
     // Only the ring has a size.
     if (!size) return structure.hint
     if (shown.world.n <= FEW_NODES)
@@ -103,7 +107,7 @@
   <p id="{uid}-text" class="aloud">
     {size && `${size}. `}{caption}
     {remark} Arrow keys move from node to node.
-    {band && !band.isOfEntries ? 'E and Shift+E move from arc to arc.' : ''}
+    {(band ? !band.isOfEntries : banded && hidesArcs(shown)) ? 'E and Shift+E move from arc to arc.' : ''}
   </p>
   {#if view && banded}<Lazy part={() => import('./Copies.svelte')} quiet {view} {shown} />{/if}
   {@render children?.()}

@@ -179,9 +179,9 @@ function paintDecider(
   const radius = Math.max(r, 11)
   // A ring has the number of the position right beside the node.
   circle(ctx, x, y, isMap ? 1.3 * radius : radius)
-  fill(ctx, color['wrong-soft'])
+  fill(ctx, color['sub-soft'])
   circle(ctx, x, y, radius)
-  stroke(ctx, color.wrong, 3)
+  stroke(ctx, color.sub, 3)
 }
 
 /** Marks the believed and the true position of a node on the ring, with an arrow between. Returns their labels. */
@@ -261,7 +261,7 @@ function subscriberMarks({ shown, why, row, t }: Scene): NodeMark[] {
     return all.map((v, k) => ({
       node: v,
       look: 'misses',
-      label: k < MOST_LABELS ? { text, ink: 'wrong-ink' } : undefined,
+      label: k < MOST_LABELS ? { text, ink: 'ink' } : undefined,
     }))
   }
   const text = row.t === null ? 'waits for it' : t < why.t + row.t - 1e-5 ? 'will get it' : 'gets it'

@@ -87,7 +87,9 @@ function marksOf(view: TopologyView, n: number) {
     ),
     rings: circles.filter(({ ink }) => ink.startsWith('rgba')),
     ripples: circles.filter(({ ink }) => ink.startsWith('#')).map(({ node }) => node),
-    arrowheads: svg.match(new RegExp(`fill="${color.pub}" transform`, 'g'))?.length ?? 0,
+    // The publisher's own arrowhead is the only one that is not turned or scaled.
+    arrowheads:
+      svg.match(new RegExp(`fill="${color.pub}" transform="(?!matrix\\(1 0 0 1 )`, 'g'))?.length ?? 0,
     texts: texts.map(({ text }) => text),
   }
 }

@@ -3,7 +3,7 @@ import { isAlive, isBlocked } from '../../canvas/failures'
 import type { LegendEntry } from '../../canvas/glyphs'
 import { haloOf, isInSight, reachOf, type Scene } from '../../canvas/map/scene'
 import { trailWidth } from '../../canvas/map/traffic'
-import { TRAIT } from '../../canvas/named'
+import { BADGED, TRAIT } from '../../canvas/named'
 import { along, straight, trace, type Curve } from '../../canvas/overlay/curve'
 import { stroke } from '../../canvas/pen'
 import { boxAround } from '../../canvas/room'
@@ -123,7 +123,7 @@ export class FloodSketch implements Sketch {
 
   /** How far a node reaches with its halo, if it has a halo, px. */
   private reachOf(scene: Scene, v: number): number {
-    const hasHalo = this.style.haloed?.has(v) || scene.traits[v]! & (TRAIT.missed | TRAIT.special)
+    const hasHalo = this.style.haloed?.has(v) || scene.traits[v]! & (BADGED | TRAIT.special)
     return hasHalo ? haloOf(scene, v) : reachOf(scene, v)
   }
 
@@ -256,7 +256,7 @@ export class FloodSketch implements Sketch {
         ),
       // The button beside a subscriber that has missed the publication gives the reason.
       ...losers
-        .filter((v) => !this.style.isLive || !scene.marked.missed.has(v))
+        .filter((v) => !this.style.isLive || !(scene.traits[v]! & TRAIT.missed))
         .flatMap((v) => beside(v, reasonOf(losses.get(v)!).text, 'loss')),
     ]
   }

@@ -46,8 +46,8 @@ function paintFlood(
     r: 3 / MARKS,
     sx: real.sx.map((x) => x / scale),
     sy: real.sy.map((y) => y / scale),
-    // Only the sizes of these looks matter. A card's other symbols are all about as large as the triangle.
-    look: Uint8Array.from(symbols, (name) => (name === 'forwards' ? LOOK.inner : LOOK.wrong)),
+    // Only the sizes of these looks matter. A card's other symbols are all about as large as a hollow subscriber.
+    look: Uint8Array.from(symbols, (name) => (name === 'forwards' ? LOOK.inner : LOOK.hollow)),
   }
   const { theme } = scene
   const { pub, paper } = theme.color

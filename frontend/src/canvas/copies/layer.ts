@@ -20,6 +20,8 @@ export interface Source {
   real: Intervals | null
   /** Nothing is drawn, not even a preview. */
   isOff: boolean
+  /** The arcs appear only while the pointer is on the ring, or while one of them is chosen. */
+  isOnRequest?: boolean
   /** The ring has a summary inside it while no arc is chosen. */
   summarises: boolean
 }
@@ -56,6 +58,8 @@ export class CopiesLayer implements BandLayer {
   private pinned = ''
   private notes: { key: string; figure: Figure; list: Note[] } | null = null
   private key = ''
+  /** The spread that was made last, even if it is hidden. */
+  private spread: Spread | null = null
 
   constructor(
     private readonly paths: Paths,
@@ -83,10 +87,19 @@ export class CopiesLayer implements BandLayer {
     this.painting = { spread, band, scene, chosen: undefined, shareOf: (arc) => shares.get(arc) ?? 1 }
     const asked =
       (this.pointer && this.arcAt(this.pointer, 'mouse')) ?? spread.arcs.find(({ id }) => id === this.pinned)
+    if (source.isOnRequest && !asked && !this.isPointedAt(band)) {
+      this.tell({ number, spread: null, chosen: undefined, isAsked: false })
+      return ''
+    }
     const chosen = (this.painting.chosen = asked ?? culpritOf(spread) ?? spread.arcs.find(isFaulty))
     this.tell({ number, spread, chosen, isAsked: asked !== undefined })
     this.key = [this.made.version, chosen?.id, asked?.id, source.summarises].join()
     return [this.key, this.strength, ...shares.values()].join()
+  }
+
+  private isPointedAt({ g, outer }: Band): boolean {
+    const { pointer } = this
+    return pointer !== null && Math.hypot(pointer.x - g.cx, pointer.y - g.cy) <= outer
   }
 
   private get strength(): number {
@@ -105,11 +118,11 @@ export class CopiesLayer implements BandLayer {
   }
 
   private spreadOf(of: Intervals, band: Band, now: number): Spread {
-    const { made, seen } = this
+    const { made, spread } = this
     const [happened, width] = [happenedBy(of, now), widthOf(band)]
-    if (seen.spread?.of === of && made.happened === happened && made.width === width) return seen.spread
+    if (spread?.of === of && made.happened === happened && made.width === width) return spread
     this.made = { happened, width, version: made.version + 1 }
-    return spreadAt(of, now, width)
+    return (this.spread = spreadAt(of, now, width))
   }
 
   /** Returns how far the message of a copy has come on the ring. */

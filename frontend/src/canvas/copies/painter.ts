@@ -74,7 +74,7 @@ function paintJump(ctx: CanvasRenderingContext2D, painting: Painting, arc: CopyA
   const onDark = isAmber && !dark ? color.ink : dark ? color.paper : color.panel
   writeAlong(ctx, lane, start, covered, { texts, color: onDark, weight: 650, sans })
   writeAlong(ctx, lane, start + jump, span - jump, {
-    texts: [`end point ${copy.end}`, `until ${copy.end}`],
+    texts: [`end point p${copy.end}`, `until p${copy.end}`],
     color: mix(isAmber ? color['wrong-ink'] : color.pub, color.ink, 0.45),
     weight: arc === painting.chosen ? 700 : 500,
     sans,
@@ -115,7 +115,7 @@ function paintChoice(ctx: CanvasRenderingContext2D, painting: Painting, arc: Arc
   if (!isCopy(arc)) return
   const reached = painting.spread.of.copies[arc.copy.parent]?.goal ?? arc.start
   if (reached !== arc.start && isOn(painting.spread.of, reached))
-    strokeCurves(ctx, [g.chord(reached, arc.start)], ink, 1.6, [1.6, 3.6])
+    strokeCurves(ctx, [g.chord(reached, arc.start)], ink, 1)
   const curves = otherJumps(painting, arc)
   strokeCurves(ctx, curves, color['ink-3'], 1.1, [5, 4])
   ctx.beginPath()

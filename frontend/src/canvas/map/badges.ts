@@ -1,20 +1,15 @@
-/** Paints node symbols with their broker colours, and the small badges beside mobile nodes, which keep their symbols. */
+/** Paints node symbols with their broker colours, and the numbers of the publications that mobile nodes store. */
 import { FLAG, type State } from '../../run/model'
-import { glyph } from '../glyphs'
 import { paint } from '../paint'
 import { setFont, stroke } from '../pen'
 import type { Canvas2D, Theme } from '../theme'
 import { LOOK, partsOf, type Scene } from './scene'
 
 const MOST = 999
-/** The bit of a badge that says that the node is wrong. */
-export const WRONG_BADGE = 1
 
-/** Encodes a node's badges as one number: twice the number of stored events, plus 1 if it is wrong. 0 means no badge. */
-export function badgeOf({ flags, kept }: State, v: number): number {
-  if (!(flags[v]! & FLAG.alive)) return 0
-  return 2 * Math.min(MOST, kept[v]!) + (flags[v]! & FLAG.anyWrong ? WRONG_BADGE : 0)
-}
+/** Returns the number in a node's badge; 0: it has no badge. */
+export const badgeOf = ({ flags, kept }: State, v: number): number =>
+  flags[v]! & FLAG.alive ? Math.min(MOST, kept[v]!) : 0
 
 /** Paints the symbol of a node. A broker has its `color` inside its square. */
 export function paintSymbol(
@@ -36,17 +31,10 @@ export function paintSymbol(
   if (root) paint(ctx, parts.slice(1), theme, x, y)
 }
 
-/** Paints a node's badges: at the upper right whether it is wrong, and below that how many events it stores for others. */
+/** Paints at a node's lower right how many publications it stores for others. */
 export function paintBadges(ctx: CanvasRenderingContext2D, scene: Scene, v: number): void {
-  const badge = scene.badge[v]!
-  if (!badge) return
   const { theme, r } = scene
-  const [x, y] = [scene.sx[v]!, scene.sy[v]!]
-  // A named node has this mark as one of its traits.
-  if (badge & WRONG_BADGE && !scene.font)
-    paint(ctx, glyph('wrong', Math.max(2, r * 0.36)), theme, x + r * 1.15, y - r * 1.15)
-  const kept = badge >> 1
-  if (!kept) return
+  const [x, y, kept] = [scene.sx[v]!, scene.sy[v]!, scene.badge[v]!]
   const size = Math.max(9, Math.min(12, r * 1.2))
   setFont(ctx, theme, 650, size)
   const text = String(kept)

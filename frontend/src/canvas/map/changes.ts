@@ -1,22 +1,24 @@
-/** Finds the node symbols, links and healing regions of the map that have changed since the last painting. */
-import { FLAG, LINK, type State } from '../../run/model'
+/** Finds the node symbols, links and wrong nodes of the map that have changed since the last painting. */
+import { FLAG, type State } from '../../run/model'
 import { drawnRoots } from '../../run/roots'
-import { TRAIT, traitsOf } from '../named'
+import { isCut, workingLossy } from '../failures'
+import { BADGED, TRAIT, traitsOf } from '../named'
 import type { Paths } from '../paths'
-import { badgeOf, WRONG_BADGE } from './badges'
-import { healingRegion, LinkKind, linkKind, subtreeSizes } from '../tree'
+import { LinkKind, linkKind, subtreeSizes } from '../tree'
+import { NOBODY_WRONG, wrongOf } from '../wrong'
+import { badgeOf } from './badges'
 import { LOOK, lookOf, type Scene } from './scene'
 
 export interface Changes {
   /** Nodes that look different. */
   nodes: number[]
   links: boolean
-  region: boolean
+  wrong: boolean
   /** A root, publisher or failed node came or went. */
   names: boolean
 }
 
-export const noChanges = (): Changes => ({ nodes: [], links: false, region: false, names: false })
+export const noChanges = (): Changes => ({ nodes: [], links: false, wrong: false, names: false })
 
 /** Brings the scene up to date with `state`, adding to `changes` what differs. */
 export function absorbState(scene: Scene, state: State, paths: Paths, changes: Changes): void {
@@ -32,17 +34,24 @@ export function absorbState(scene: Scene, state: State, paths: Paths, changes: C
     scene.kind[k] = kind
     changes.links = true
   }
-  // The sign of a failed link may change while its kind stays the same.
-  const cuts = scene.failedLinks.map((k) => state.link[k]! & (LINK.forth | LINK.back)).join('')
+  const cut = scene.failedLinks.filter((k) => isCut(scene, k))
+  scene.cutCount = cut.length
+  scene.lossy = workingLossy(scene, scene.marked.lossy)
+  // The sign and the label of a link may change while its kind stays the same.
+  const bits = [...cut, ...scene.lossy.map(({ link }) => link)].map((k) => state.link[k])
+  const cuts = JSON.stringify([bits, scene.lossy])
   changes.links ||= cuts !== scene.cuts
   scene.cuts = cuts
   if (state.home.some((router, v) => router !== scene.home[v])) {
     scene.home = state.home.slice()
     changes.links = true
   }
-  const before = scene.region.slice()
-  healingRegion(state.flags, state.healing.place, scene.region)
-  changes.region ||= before.some((r, v) => r !== scene.region[v])
+  const [before, wrong] = [scene.wrong, scene.quiet ? NOBODY_WRONG : wrongOf(state)]
+  changes.wrong ||=
+    before.isWidespread !== wrong.isWidespread ||
+    before.nodes.length !== wrong.nodes.length ||
+    before.nodes.some((v, k) => v !== wrong.nodes[k])
+  scene.wrong = wrong
   absorbLooks(scene, paths, changes)
 }
 
@@ -50,11 +59,7 @@ export function absorbState(scene: Scene, state: State, paths: Paths, changes: C
 export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void {
   const { state, look, subtree, world, badge, serves, traits } = scene
   const hasClients = state.broker.some((b, v) => b !== v && state.flags[v]! & FLAG.alive)
-  // Mobile nodes are often wrong, so a badge beside their symbol says so.
-  const drawn = scene.walks ? ~FLAG.anyWrong : ~0
   const { publisher, delivered } = paths
-  // A node that is wrong only in an upper layer gets no triangle, because the healing wave shows it.
-  const shown = ~FLAG.anyWrong | state.healing.place
   const roots = drawnRoots(scene)
   for (let v = 0; v < world.n; v++) {
     serves[v] = hasClients && state.broker[v] === v ? 1 : 0
@@ -65,17 +70,13 @@ export function absorbLooks(scene: Scene, paths: Paths, changes: Changes): void 
       inner: subtree[v]! > 1,
       broker: serves[v] === 1,
     }
-    const is = lookOf(state.flags[v]! & drawn & shown, standing)
-    const own = traitsOf(state.flags[v]! & (scene.walks ? ~0 : shown), v, standing, scene.marked)
-    // The publisher's symbol replaces the triangle, so the publisher gets the small mark too.
-    const hidesWrong =
-      (is === LOOK.publisher || is === LOOK.publisherSubscriber) &&
-      (state.flags[v]! & shown & FLAG.anyWrong) !== 0
-    const marks = scene.walks ? badgeOf(state, v) : hidesWrong ? WRONG_BADGE : 0
+    const own = traitsOf(state.flags[v]!, v, standing, scene.marked)
+    const is = lookOf(own, standing)
+    const marks = scene.walks ? badgeOf(state, v) : 0
     const was = look[v]!
     if (is === was && marks === badge[v] && own === traits[v]) continue
     // Captions and their positions depend on these traits.
-    const captioned = TRAIT.missed | TRAIT.special | (scene.font ? TRAIT.subscriber | TRAIT.root : 0)
+    const captioned = BADGED | TRAIT.special | (scene.font ? TRAIT.subscriber | TRAIT.root : 0)
     if ((own ^ traits[v]!) & captioned || (is !== was && Math.max(is, was) >= LOOK.root)) changes.names = true
     if (is === LOOK.failed && was !== is) scene.failed.unshift(v)
     else if (was === LOOK.failed && was !== is) scene.failed = scene.failed.filter((f) => f !== v)

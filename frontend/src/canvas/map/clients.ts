@@ -11,14 +11,14 @@ export interface Carried {
   router: number
 }
 
-/** Paints a short dotted line from every client to its router. */
+/** Paints a short line from every client to its router. */
 export function paintAccess(ctx: CanvasRenderingContext2D, scene: Scene): void {
   const { home, theme, font } = scene
   ctx.lineCap = 'butt'
   ctx.beginPath()
   home.forEach((router, v) => router !== v && lineBetween(ctx, scene, v, router))
   // Between large nodes, little of the line can be seen.
-  stroke(ctx, theme.color['ink-3'], font ? 2 : 1, [1.5, 2.5])
+  stroke(ctx, theme.color['ink-3'], font ? 2 : 1)
 }
 
 /** Returns the working router that is nearest to a point of the picture, or -1 if there is none. */

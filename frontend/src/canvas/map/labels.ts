@@ -3,7 +3,7 @@ import type { Box } from '../../util/box'
 import type { Grid } from '../grid'
 import type { Hop } from '../paths'
 import { isVector } from '../paint'
-import { TRAIT } from '../named'
+import { BADGED, missedOf, TRAIT } from '../named'
 import { circle, stroke, writeWithHalo } from '../pen'
 import { boxAround, distanceTo, overlap } from '../room'
 import type { Canvas2D, Ink, Theme } from '../theme'
@@ -96,9 +96,9 @@ export class Labels {
     const { sx, sy, camera } = scene
     const x = sx[label.node]!
     const y = sy[label.node]!
-    const haloed = scene.font > 0 || scene.traits[label.node]! & (TRAIT.missed | TRAIT.special)
+    const haloed = scene.font > 0 || scene.traits[label.node]! & (BADGED | TRAIT.special)
     const gap = haloed
-      ? haloOf(scene, label.node) + (scene.traits[label.node]! & TRAIT.special ? 8 : 3)
+      ? haloOf(scene, label.node) + (scene.traits[label.node]! & (TRAIT.special | TRAIT.publisher) ? 8 : 3)
       : reachOf(scene, label.node) + (label.size > 12 ? 8 : 4)
     const { from, to } = scene.world
     const links = [...from.keys()]
@@ -169,11 +169,11 @@ export function isNearerToAnother(
   return found
 }
 
-/** Returns the boxes below missed subscribers, which stay free because the web UI writes there what they missed. */
+/** Returns the boxes below missed subscribers, which stay free because the web UI puts its buttons there. */
 export function keptFree(scene: Scene): Box[] {
-  return [...scene.marked.missed].slice(0, 12).map((v) => {
+  return missedOf(scene.marked, 12).map((v) => {
     const [x, top] = [scene.sx[v]!, scene.sy[v]! + haloOf(scene, v)]
-    return { left: x - 62, right: x + 62, top, bottom: top + 32 }
+    return { left: x - 48, right: x + 48, top, bottom: top + 26 }
   })
 }
 
@@ -311,7 +311,7 @@ export function paintRings(
   }
   if (hovered >= 0 && hovered !== selected) ring(hovered, haloOf(scene, hovered), theme.color.focus, 1.4)
   if (selected < 0) return
-  const radius = haloOf(scene, selected) + (scene.traits[selected]! & (TRAIT.missed | TRAIT.special) ? 4 : 0)
+  const radius = haloOf(scene, selected) + (scene.traits[selected]! & TRAIT.special ? 4 : 0)
   if (!scene.font) ring(selected, radius, theme.color.paper, 5)
   ring(selected, radius, theme.color.focus, 2.4)
   if (focused) ring(selected, radius + 4, theme.color.ink, 1.4)

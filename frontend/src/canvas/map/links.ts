@@ -1,7 +1,8 @@
 /** Paints the links: tree links dark, and between symbols wider for larger subtrees; other links in grey by quality. */
 import type { World } from '../../run/model'
 import type { Box } from '../../util/box'
-import { paintBand, paintFailedLines, paintFailureSigns, type DrawnLink } from '../failures'
+import { isCut, paintBand, paintFailedLines, paintFailureSigns, paintFaultLines } from '../failures'
+import { paintLossSigns, type DrawnLink } from '../failures'
 import { along, straight } from '../overlay/curve'
 import { stroke } from '../pen'
 import { LinkKind } from '../tree'
@@ -10,6 +11,9 @@ import { reachOf, type Scene } from './scene'
 
 /** Above this number of links there are no dashes. */
 const DASHES = 4000
+
+/** More failed and lossy links get smaller signs and thinner lines, which leave the network visible. */
+const FEW_FAULTS = 8
 
 /** Width of the tree link above a subtree of `size` of `n` nodes, for plain nodes of radius `r`, px. */
 export function treeWidth(size: number, n: number, r = 4): number {
@@ -85,7 +89,7 @@ export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: 
   paintFailedLines(
     ctx,
     theme,
-    scene.failedLinks.map((k) => drawnLink(scene, k)),
+    scene.failedLinks.filter((k) => !isCut(scene, k)).map((k) => drawnLink(scene, k)),
     thin,
   )
 
@@ -106,6 +110,14 @@ export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: 
     list.forEach(line)
     stroke(ctx, bucket ? color.tree : color.twig, bucket ? bucket / 4 : fancy ? treeWidth(1, n, r) : pixel)
   }
+  const faulty = [...scene.failedLinks.filter((k) => isCut(scene, k)), ...scene.lossy.map(({ link }) => link)]
+  const strong = scene.font ? 1.2 + r / 11 : 2
+  paintFaultLines(
+    ctx,
+    theme,
+    faulty.map((k) => drawnLink(scene, k)),
+    faulty.length > FEW_FAULTS ? thin : strong,
+  )
 }
 
 export function drawnLink({ world, sx, sy }: Scene, link: number): DrawnLink {
@@ -113,11 +125,13 @@ export function drawnLink({ world, sx, sy }: Scene, link: number): DrawnLink {
   return { link, from, curve: straight({ x: sx[from]!, y: sy[from]! }, { x: sx[to]!, y: sy[to]! }) }
 }
 
-/** The radius of the sign on a failed link, px. */
-export const signSize = ({ r, font }: Scene): number =>
-  font ? 4 + 0.28 * r : Math.max(3, Math.min(11, 2 + r))
+/** The radius of the sign on a failed or lossy link, px. */
+export function signSize({ r, font, cutCount, lossy }: Scene): number {
+  if (cutCount + lossy.length <= FEW_FAULTS) return font ? 7 + 0.42 * r : Math.max(7.5, Math.min(11, 4 + r))
+  return font ? 4 + 0.28 * r : Math.max(3, Math.min(11, 2 + r))
+}
 
-/** Paints the bands of the selected and the hovered link, and the signs of failed links. They lie above the trails. */
+/** Paints the bands of the selected and the hovered link, and the signs of faults. They lie above the trails. */
 export function paintLinkMarks(ctx: CanvasRenderingContext2D, scene: Scene, focus: Focus): void {
   const { world, r } = scene
   for (const k of new Set([focus.hoveredLink, focus.link])) {
@@ -131,4 +145,6 @@ export function paintLinkMarks(ctx: CanvasRenderingContext2D, scene: Scene, focu
   }
   const failed = scene.failedLinks.map((k) => drawnLink(scene, k))
   paintFailureSigns(ctx, scene, failed, signSize(scene), focus)
+  const lossy = scene.lossy.map(({ link }) => drawnLink(scene, link))
+  paintLossSigns(ctx, scene.theme, lossy, signSize(scene))
 }

@@ -1,5 +1,5 @@
 /** Chooses the labels beside the nodes: the roles of special nodes, and the names that do not fit inside their nodes. */
-import { emWidth, TRAIT } from '../named'
+import { BADGED, emWidth, missedOf, TRAIT } from '../named'
 import type { Sketch } from '../sketch/types'
 import type { Ink } from '../theme'
 import { fitsInside, isRoot, showsAllNames, type Scene } from './scene'
@@ -99,7 +99,7 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
     const optional = world.n > FEW
     if (fewRoots) for (const v of roots) add(v, 12, 600, optional)
     add(focus.publisher, 13, 650, optional)
-    for (const v of [...marked.missed].slice(0, MOST_MISSED)) add(v, 12, 700, optional)
+    for (const v of missedOf(marked, MOST_MISSED)) add(v, 12, 700, optional)
   }
   if (world.n <= FEW || showsAllNames(world.n, r))
     for (let v = 0; v < world.n; v++) add(v, r > 8 ? 14 : 12, 500, namedInside(scene, v))
@@ -126,7 +126,7 @@ function captionOf(
   const publishes = v === focus.publisher && !focus.sketch?.isHypothetical
   const words = [role, fewRoots && own & TRAIT.root && 'root', publishes && 'publishes'].filter(Boolean)
   // The page writes below a subscriber that it missed a publication.
-  const subscribes = saysSubscriber && own & TRAIT.subscriber && !(own & TRAIT.missed)
+  const subscribes = saysSubscriber && own & TRAIT.subscriber && !(own & BADGED)
   return {
     caption: words.join(', ') || (subscribes && !focus.sketch?.marks(v) ? SUBSCRIBER : ''),
     ink: role ? 'sub' : publishes ? 'pub' : 'ink-2',

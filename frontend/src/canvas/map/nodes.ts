@@ -2,8 +2,9 @@
 import type { Box } from '../../util/box'
 import { isVector } from '../paint'
 import type { Grid } from '../grid'
-import { haloRadius, paintHalos, paintNamed, TRAIT } from '../named'
+import { BADGED, haloRadius, paintLack, paintNamed, paintRole, TRAIT } from '../named'
 import { brokerColor, type Theme } from '../theme'
+import type { Point } from '../types'
 import { paintBadges, paintSymbol } from './badges'
 import { namedInside } from './names'
 import { DOTS, haloOf, LOOKS, reach, widestReach, type Scene } from './scene'
@@ -46,7 +47,7 @@ export function paintNodes(
   snap: boolean,
 ): void {
   const { world, look, sx, sy, traits } = scene
-  const haloed: number[] = []
+  const marked: number[] = []
   for (const list of order) list.length = 0
   const take = (v: number): void => {
     const x = sx[v]!
@@ -54,16 +55,18 @@ export function paintNodes(
     if (!(x > bounds.left - 40 && x < bounds.right + 40 && y > bounds.top - 40 && y < bounds.bottom + 40))
       return
     order[look[v]!]!.push(v)
-    if (!scene.font && traits[v]! & (TRAIT.missed | TRAIT.special)) haloed.push(v)
+    if (!scene.font && traits[v]! & (BADGED | TRAIT.special)) marked.push(v)
   }
   if (which) which.forEach(take)
   else for (let v = 0; v < world.n; v++) take(v)
-  for (const v of haloed) paintHalos(ctx, scene.theme, { x: sx[v]!, y: sy[v]! }, traits[v]!, haloOf(scene, v))
+  const at = (v: number): Point => ({ x: sx[v]!, y: sy[v]! })
+  for (const v of marked) if (traits[v]! & TRAIT.special) paintRole(ctx, scene.theme, at(v), haloOf(scene, v))
   order.forEach((list, l) => {
     if (!list.length) return
     if (scene.font) paintNamedNodes(ctx, scene, list)
     else paintGlyphs(ctx, scene, list, l, snap)
   })
+  for (const v of marked) paintLack(ctx, scene.theme, at(v), traits[v]!, scene.r)
 }
 
 function paintGlyphs(
@@ -118,7 +121,7 @@ export function repaintNodes(
   changed: readonly number[],
 ): void {
   const { camera, sx, sy, r } = scene
-  const most = Math.ceil(1.1 * (scene.font ? haloRadius(r) : widestReach(r) + 2.5) + 2)
+  const most = Math.ceil(1.1 * (scene.font ? haloRadius(r) + 4 : widestReach(r) + 2.5) + 2)
   const [kx, ky] = [camera.scale * camera.ax, camera.scale * camera.ay]
   const touched = new Set<number>()
   ctx.save()

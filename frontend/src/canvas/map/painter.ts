@@ -1,6 +1,6 @@
 /**
- * Paints the map on several canvases, and repaints each only after changes. From the bottom, they show links and healing
- * region; paths; the tint; the healing wave; nodes; and messages, selections and names.
+ * Paints the map on several canvases, and repaints each only after changes. From the bottom, they show links; wrong
+ * nodes; paths; the tint; nodes; and messages, selections and names.
  */
 import type { Flights, MessageKind } from '../../run/model'
 import type { Box } from '../../util/box'
@@ -11,9 +11,9 @@ import { Layer } from '../layer'
 import type { Paths } from '../paths'
 import type { Size } from '../surface'
 import { paintAccess, paintCarried, type Carried } from './clients'
-import { paintHealingRegion } from './healingRegion'
 import type { Changes } from './changes'
 import { CrossFade } from './crossfade'
+import { paintFaultLabels } from './faultLabels'
 import { keptFree, Labels, paintRings } from './labels'
 import { paintLinkMarks, paintLinks } from './links'
 import { namesToShow, type Focus } from './names'
@@ -23,8 +23,8 @@ import type { Scene, TintPainter } from './scene'
 import { sheetOf } from './sheet'
 import { collectMessages, messageSizes, paintTrails, type Copies } from './traffic'
 import { Walking } from './walking'
-import { paintWave, waveState } from './wave'
 import { nodeBoxes, paintActivities, paintLinkNotes, paintWords, shortcutWord } from './words'
+import { paintWrongNodes } from './wrongNodes'
 
 const OVERSCAN = 64
 /** Milliseconds that a link takes at least. Browsers paint later, so most of that cannot be measured. */
@@ -79,9 +79,9 @@ export interface Moment {
 
 export class Painter {
   private readonly ground: CrossFade
+  private readonly wrong: Layer
   private readonly trails: Layer
   private readonly tints: Layer
-  private readonly wave: Layer
   private readonly nodes: Layer
   private readonly top: Layer
   private readonly labels = new Labels()
@@ -96,30 +96,30 @@ export class Painter {
   private tintStale = true
   private tintPainted = 0
   private groundPainted = 0
-  /** Version of the state that the wave shows. */
-  private wavePainted = -1
+  private wrongStale = true
+  /** Where the labels of failed and lossy links stand. */
+  faultBoxes: readonly Box[] = []
   private last = { now: NaN, version: -1, focused: false }
 
   constructor(surface: HTMLElement) {
     this.ground = new CrossFade(surface, 'links', { overscan: OVERSCAN, opaque: true })
+    this.wrong = new Layer(surface, 'wrong')
     this.trails = new Layer(surface, 'trails')
     this.tints = new Layer(surface, 'tint', { overscan: OVERSCAN })
-    this.wave = new Layer(surface, 'wave')
     this.nodes = new Layer(surface, 'nodes', { overscan: OVERSCAN })
     this.top = new Layer(surface, 'messages')
   }
 
   /** Resizes all canvases; returns true if the size has changed. */
   resize({ width, height, ratio }: Size): boolean {
-    return [this.ground, this.trails, this.tints, this.wave, this.nodes, this.top]
+    return [this.ground, this.wrong, this.trails, this.tints, this.nodes, this.top]
       .map((l) => l.resize(width, height, ratio))
       .includes(true)
   }
 
   /** Marks all canvases for repainting, after a change of the network, the size or the theme. */
   everything(): void {
-    this.wavePainted = -1
-    this.tintStale = true
+    this.wrongStale = this.tintStale = true
     this.stale = { ground: true, fade: false, nodes: true, trails: true, top: true, places: true }
     this.changed = []
   }
@@ -149,22 +149,23 @@ export class Painter {
     for (const v of changes.nodes) this.changed.push(v)
     if (changes.links) this.stale.ground = this.stale.fade = this.stale.trails = this.stale.top = true
     if (changes.nodes.length) this.tintStale = true
-    if (changes.region) this.stale.ground = true
+    // The disc of a small node has the size of its symbol.
+    if (changes.wrong || changes.nodes.length) this.wrongStale = true
     if (changes.names) this.refocus()
   }
 
   paint(m: Moment): void {
     if (m.glided) this.stale.ground = this.stale.nodes = this.tintStale = true
     this.paintGround(m)
+    this.paintWrong(m)
     this.paintTrails(m)
     this.paintTint(m)
-    this.paintWave(m)
     this.paintNodes(m)
     this.paintTop(m)
     this.last = { now: m.now, version: m.scene.state.version, focused: m.focused }
   }
 
-  /** Repaints the lowest canvas, which has the links and the healing region, if that is due. */
+  /** Repaints the lowest canvas, which has the links, if that is due. */
   private paintGround({ scene, settled, reducedMotion, wall, now }: Moment): void {
     const { ground, stale, walking } = this
     if (scene.walks && walking.step(scene, wall, now, reducedMotion)) stale.ground = true
@@ -184,8 +185,6 @@ export class Painter {
     ctx.fillStyle = scene.theme.color.paper
     ctx.fillRect(left, top, right - left, bottom - top)
     if (scene.walks) this.walking.paint(ctx, scene)
-    // Named nodes are few and large, so their badges need no region to be found.
-    else if (!scene.font) paintHealingRegion(ctx, scene)
     this.shade?.below(ctx, scene)
     paintLinks(ctx, scene, bounds)
     paintAccess(ctx, scene)
@@ -212,14 +211,12 @@ export class Painter {
     this.tintStale = false
   }
 
-  private paintWave({ scene, now, speed, moved, reducedMotion }: Moment): void {
-    const { tint, moving } = waveState(scene, now, speed)
-    this.wave.show(tint >= 0)
-    if (tint < 0) return
-    const seen = scene.state.version
-    if (!moved && !moving && seen === this.wavePainted) return
-    this.wave.repaint((ctx) => paintWave(ctx, scene, now, speed, tint, reducedMotion))
-    this.wavePainted = seen
+  private paintWrong({ scene, moved }: Moment): void {
+    const any = scene.wrong.nodes.length > 0
+    this.wrong.show(any)
+    if (!any || !(this.wrongStale || moved)) return
+    this.wrong.repaint((ctx) => paintWrongNodes(ctx, scene))
+    this.wrongStale = false
   }
 
   private paintNodes({ scene, settled, grid }: Moment): void {
@@ -267,6 +264,12 @@ export class Painter {
     const { messageSprites } = this
     paintLinkMarks(ctx, scene, focus)
     const notes = [...paintScaleBar(ctx, scene), ...paintLinkNotes(ctx, scene, focus.notes)]
+    this.faultBoxes = paintFaultLabels(ctx, scene, focus, () => [
+      ...notes,
+      ...keptFree(scene),
+      ...nodeBoxes(scene),
+    ])
+    notes.push(...this.faultBoxes)
     paintRings(ctx, scene, focus.hoveredNode, focus.node, m.focused)
     m.broadcasts?.paint(ctx, m)
     messageSprites.paint(ctx, scene.theme, ...messageSizes(scene))
@@ -288,13 +291,12 @@ export class Painter {
 
   /** Paints everything on another context, such as that of a file. */
   draw(ctx: CanvasRenderingContext2D, m: Moment): void {
-    const { scene, paths, now, speed, reducedMotion } = m
+    const { scene, paths, now, reducedMotion } = m
     const bounds = { left: 0, top: 0, right: scene.camera.width, bottom: scene.camera.height }
     this.drawGround(ctx, scene, bounds)
+    paintWrongNodes(ctx, scene)
     paintTrails(ctx, scene, paths, now, reducedMotion)
     this.tint?.(ctx, scene)
-    const { tint } = waveState(scene, now, speed)
-    if (tint >= 0) paintWave(ctx, scene, now, speed, tint, reducedMotion)
     paintNodes(ctx, scene, bounds, null, false)
     this.drawTop(ctx, m)
   }

@@ -1,13 +1,13 @@
 /** Tests how the map chooses the symbols, sizes and labels of nodes, and how it detects changes. */
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { createState, FLAG, LINK, type World } from '../../run/model'
 import { Camera } from '../camera'
 import { Layout } from '../layout'
-import { emWidth, TRAIT } from '../named'
+import { emWidth, TRAIT, traitsOf, UNMARKED } from '../named'
 import { Paths } from '../paths'
 import { readTheme } from '../theme'
-import { clustered } from './healingRegion'
 import { absorbState, noChanges } from './changes'
+import { cutLabel, lossyLabel } from './faultLabels'
 import { treeWidth } from './links'
 import { namesToShow } from './names'
 import { createScene, LOOK, lookOf, nodeRadius, nodeSize, type Scene } from './scene'
@@ -23,9 +23,9 @@ describe('the symbol of a node is chosen correctly for', () => {
     ['a root that subscribes', alive | FLAG.subscriber, { ...plain, root: true }, LOOK.rootSubscriber],
     ['a root that publishes', alive, { ...plain, root: true, publisher: true }, LOOK.rootPublisher],
     ['a root that was reached', alive, { ...plain, root: true, delivered: true }, LOOK.rootDelivered],
-    ['a wrong root', alive | FLAG.wrong(1), { ...plain, root: true }, LOOK.wrongRoot],
-    ['a wrong subscriber', alive | FLAG.subscriber | FLAG.wrong(3), plain, LOOK.wrongSubscriber],
-    ['a wrong node', alive | FLAG.wrong(22), plain, LOOK.wrong],
+    ['a wrong root', alive | FLAG.wrong(1), { ...plain, root: true }, LOOK.root],
+    ['a wrong subscriber', alive | FLAG.subscriber | FLAG.wrong(3), plain, LOOK.subscriber],
+    ['a wrong node', alive | FLAG.wrong(22), plain, LOOK.leaf],
     ['a subscriber', alive | FLAG.subscriber, plain, LOOK.subscriber],
     ['somebody who published before', alive | FLAG.publisher, plain, LOOK.leaf],
     [
@@ -36,10 +36,12 @@ describe('the symbol of a node is chosen correctly for', () => {
     ],
     ['the publisher, wrong or not', alive | FLAG.wrong(1), { ...plain, publisher: true }, LOOK.publisher],
     ['who got it', alive | FLAG.subscriber, { ...plain, delivered: true }, LOOK.delivered],
-    ['who got it and is wrong', alive | FLAG.wrong(1), { ...plain, delivered: true }, LOOK.wrongDelivered],
+    ['who got it and is wrong', alive | FLAG.wrong(1), { ...plain, delivered: true }, LOOK.delivered],
     ['an inner node', alive, { ...plain, inner: true }, LOOK.inner],
     ['anybody else', alive, plain, LOOK.leaf],
-  ])('%s', (_, flags, standing, look) => expect(lookOf(flags, standing)).toBe(look))
+  ])('%s', (_, flags, standing, look) =>
+    expect(lookOf(traitsOf(flags, 0, standing, UNMARKED), standing)).toBe(look),
+  )
 })
 
 describe('sizes', () => {
@@ -80,7 +82,7 @@ describe('the changes between two states', () => {
     state.flags[20]! |= FLAG.subscriber
     const some = noChanges()
     absorbState(scene, state, new Paths(), some)
-    expect(some).toEqual({ nodes: [20], links: false, region: false, names: false })
+    expect(some).toEqual({ nodes: [20], links: false, wrong: false, names: false })
   })
 
   it('include links and labels when a node fails, which is listed as failed until it is restored', () => {
@@ -96,21 +98,25 @@ describe('the changes between two states', () => {
   })
 })
 
-describe('the publisher', () => {
-  it('gets a badge while it is wrong in a lower layer', () => {
-    const { scene, state } = line(3)
-    const paths = new Paths()
-    vi.spyOn(paths, 'publisher', 'get').mockReturnValue(1)
-    state.healing.place = FLAG.wrong(0)
-    const badgesWith = (wrong: number): number[] => {
-      state.flags.fill(FLAG.alive | wrong)
-      absorbState(scene, state, paths, noChanges())
-      return [...scene.badge]
-    }
-    expect(badgesWith(FLAG.wrong(0))).toEqual([0, 1, 0])
-    expect([...scene.look]).toEqual([LOOK.wrong, LOOK.publisher, LOOK.wrong])
-    expect(badgesWith(FLAG.wrong(2))).toEqual([0, 0, 0])
-    expect(badgesWith(0)).toEqual([0, 0, 0])
+describe('a subscriber has exactly one state', () => {
+  const plain = { root: false, publisher: false, delivered: false, inner: false }
+  const subscribes = FLAG.alive | FLAG.subscriber
+  it.each([
+    ['arrived', TRAIT.delivered, LOOK.delivered],
+    ['on-its-way', TRAIT['on-its-way'], LOOK.hollow],
+    ['kept', TRAIT.kept, LOOK.hollow],
+    ['missed', TRAIT.missed, LOOK.hollow],
+    ['out-of-reach', TRAIT['out-of-reach'], LOOK.hollow],
+    ['switched-off', TRAIT['out-of-reach'], LOOK.hollow],
+  ] as const)('if the server says %s', (state, trait, look) => {
+    const marked = { ...UNMARKED, states: new Map([[0, state]]) }
+    const traits = traitsOf(subscribes, 0, plain, marked)
+    expect([traits, lookOf(traits, plain)]).toEqual([TRAIT.subscriber | trait, look])
+    expect(traitsOf(subscribes, 0, { ...plain, delivered: true }, marked), 'a copy has just arrived').toBe(
+      TRAIT.subscriber | TRAIT.delivered,
+    )
+    expect(traitsOf(FLAG.alive, 0, plain, marked), 'it has unsubscribed').toBe(0)
+    expect(traitsOf(FLAG.subscriber, 0, plain, marked), 'it is switched off').toBe(TRAIT.failed)
   })
 })
 
@@ -126,22 +132,57 @@ describe('roots', () => {
   })
 })
 
-describe('the healing region', () => {
-  const wrong = (...nodes: number[]): number[] => {
-    const { scene, state } = line(60)
-    for (const v of nodes) state.flags[v]! |= FLAG.wrong(1)
-    absorbState(scene, state, new Paths(), noChanges())
-    return [...clustered(scene)].flatMap((inside, v) => (inside ? [v] : []))
-  }
-
-  it('is drawn only around connected groups of at least four wrong nodes', () => {
-    expect(wrong(10, 11, 12, 13, 30, 40, 41)).toEqual([10, 11, 12, 13])
-  })
-
-  it('is drawn around a single node if no other node is wrong', () => {
-    expect(wrong(30)).toEqual([30])
+describe('amber', () => {
+  it('marks only the working nodes that are wrong in the lowest wrong layer, and is paler if most are', () => {
+    const { scene, state } = line(6)
+    function absorb(): [Scene['wrong'], boolean] {
+      const changes = noChanges()
+      absorbState(scene, state, new Paths(), changes)
+      return [scene.wrong, changes.wrong]
+    }
+    state.flags.fill(FLAG.alive | FLAG.wrong(3))
+    state.flags[2]! |= FLAG.wrong(1)
+    state.flags[5] = FLAG.wrong(0)
+    expect(absorb()).toEqual([{ nodes: [2], isWidespread: false }, true])
+    state.flags[0] = FLAG.alive
+    expect(absorb()[1], 'a higher layer changes no mark').toBe(false)
+    state.flags[2]! &= ~FLAG.wrong(1)
+    expect(absorb()).toEqual([{ nodes: [1, 2, 3, 4], isWidespread: true }, true])
   })
 })
+
+describe('the label of a link', () => {
+  it.each([
+    [LINK.acceptedForth | LINK.acceptedBack, 'failed', 'node-0 and node-1 still use it'],
+    [LINK.acceptedForth, 'failed', 'node-1 still uses it'],
+    [0, 'failed', ''],
+    [LINK.forth, 'works one way', undefined],
+  ])('says what has failed, and who has not noticed (%i)', (bits, text, detail) => {
+    const { scene, state } = line(2)
+    state.link[0] = bits
+    absorbState(scene, state, new Paths(), noChanges())
+    expect(cutLabel(scene, 0)).toEqual({ text, detail, ink: 'ink' })
+  })
+
+  it.each([
+    [0.5, 0.5, 100, 'loses 50 % until 100 s'],
+    [0, 0.07, null, 'loses 7 % one way'],
+    [0.1, 0.9995, null, 'loses up to 99.95 %'],
+  ])('gives the current losses %d and %d', (loss, back, until_s, text) => {
+    const { scene, state } = line(2)
+    scene.marked = { ...UNMARKED, lossy: [{ a: 0, b: 1, loss, back, until_s }] }
+    state.link[0]! &= ~LINK.acceptedBack
+    const changes = noChanges()
+    absorbState(scene, state, new Paths(), changes)
+    expect(changes.links).toBe(true)
+    expect(lossyLabel(scene, scene.lossy[0]!)).toMatchObject({ text, detail: 'node-0 does not use it' })
+    state.link[0] = 0
+    absorbState(scene, state, new Paths(), changes)
+    expect(scene.lossy, 'a failed link shows only its failure').toEqual([])
+  })
+})
+
+const missing = (nodes: number[]) => new Map(nodes.map((v) => [v, 'missed' as const]))
 
 describe('labels on the map', () => {
   const focus = { node: -1, link: -1, hoveredNode: -1, hoveredLink: -1, publisher: -1 }
@@ -162,10 +203,10 @@ describe('labels on the map', () => {
 
   it('include the first subscribers that missed a publication, however large the network is', () => {
     const { scene, state } = line(200)
-    scene.marked = { ...scene.marked, missed: new Set([133, 7]) }
+    scene.marked = { ...scene.marked, states: missing([133, 7]) }
     absorbState(scene, state, new Paths(), noChanges())
     expect(namesToShow(scene, focus).map(({ node }) => node)).toEqual([133, 7])
-    scene.marked = { ...scene.marked, missed: new Set(scene.look.keys()) }
+    scene.marked = { ...scene.marked, states: missing([...scene.look.keys()]) }
     expect(namesToShow(scene, focus)).toHaveLength(12)
   })
 
@@ -209,12 +250,12 @@ describe('nodes with names', () => {
     Object.assign(scene, {
       r: 28,
       font: 12,
-      marked: { missed: new Set([3]), roles: new Map([[1, 'broker for news']]) },
+      marked: { ...UNMARKED, states: missing([3]), roles: new Map([[1, 'broker for news']]) },
     })
     state.flags[0]! |= FLAG.root | FLAG.subscriber | FLAG.wrong(0)
     for (const v of [2, 3]) state.flags[v]! |= FLAG.subscriber
     absorbState(scene, state, new Paths(), noChanges())
-    expect(scene.traits[0]).toBe(TRAIT.root | TRAIT.subscriber | TRAIT.wrong)
+    expect(scene.traits[0]).toBe(TRAIT.root | TRAIT.subscriber)
     expect(scene.traits[3]).toBe(TRAIT.subscriber | TRAIT.missed)
     expect(namesToShow(scene, focus).map(({ node, name, caption }) => [node, name, caption])).toEqual([
       [1, '', 'broker for news'],

@@ -2,13 +2,16 @@
  * Defines the scene of the map, which holds the state and the screen positions, and chooses each node's symbol and size.
  */
 import type { Box } from '../../util/box'
-import { FLAG, type State, type World } from '../../run/model'
+import type { State, World } from '../../run/model'
 import type { Camera } from '../camera'
+import type { Lossy } from '../failures'
 import { glyph } from '../glyphs'
 import { type Glyph } from '../../run/symbols'
 import type { Layout } from '../layout'
-import { emWidth, fontIn, haloRadius, SMALLEST_FONT, UNMARKED, type Marked, type Standing } from '../named'
+import { emWidth, fontIn, haloRadius, HOLLOW, SMALLEST_FONT, TRAIT, UNMARKED } from '../named'
+import type { Marked, Standing } from '../named'
 import type { Theme } from '../theme'
+import { NOBODY_WRONG, type Wrong } from '../wrong'
 
 export interface Scene {
   world: World
@@ -34,25 +37,27 @@ export interface Scene {
   kind: Uint8Array
   /** The router that each node is attached to. */
   home: Int32Array
-  /** 1: in the region that is healing. */
-  region: Uint8Array
+  wrong: Wrong
   /** Failed nodes, the latest first. */
   failed: number[]
   /** The links that have failed, or end at a failed node. */
   failedLinks: number[]
-  /** The directions that still work, as one digit for each failed link. */
+  /** How many of them join two working nodes. */
+  cutCount: number
+  lossy: Lossy[]
+  /** A key that changes with the signs and labels of failed and lossy links. */
   cuts: string
   /** The node that the user is moving, whose links a sketch draws. */
   lifted?: number | undefined
   /** The network has mobile nodes. */
   walks: boolean
-  /** Trails, deliveries and the healing wave are hidden. */
+  /** Trails, deliveries and wrong nodes are hidden. */
   quiet: boolean
   /** The losses of control messages are shown. */
   control: boolean
   /** 1 for each broker, if the network also has clients. */
   serves: Uint8Array
-  /** The badges of each mobile node and of the publisher: see `badgeOf`. */
+  /** The number of publications that each mobile node stores for others. */
   badge: Int32Array
 }
 
@@ -81,9 +86,11 @@ export function createScene(world: World, state: State, camera: Camera, layout: 
     subtree: new Int32Array(n),
     kind: new Uint8Array(m),
     home: state.home.slice(),
-    region: new Uint8Array(n),
+    wrong: NOBODY_WRONG,
     failed: [],
     failedLinks: [],
+    cutCount: 0,
+    lossy: [],
     cuts: '',
     walks: world.corners?.length === 4,
     quiet: false,
@@ -120,15 +127,16 @@ export function nodeSize(
   scale: number,
   enlarged = 1,
 ): Pick<Scene, 'r' | 'font'> {
-  const spacing = layout.spacing * scale
+  const [spacing, closest] = [layout.spacing * scale, layout.closest * scale]
   const symbols = { r: nodeRadius(spacing), font: 0 }
   // Mobile nodes come arbitrarily close to each other, and their names are easier to follow inside them.
   const r = world.corners?.length
     ? +showsAllNames(world.n, symbols.r) * Math.max(11, Math.min(15, 0.7 * spacing ** 0.59))
     : Math.min(
         24 * enlarged,
-        enlarged * Math.max(spacing, layout.closest * scale) ** 0.59,
-        0.38 * layout.closest * scale,
+        enlarged * Math.max(spacing, closest) ** 0.59,
+        // In a small network, one close pair may touch, so that it does not cost all nodes their names.
+        Math.max(0.38 * closest, world.n <= 40 ? Math.min(10.5, 0.57 * closest) : 0),
       )
   if (r < (world.n > 60 ? 12 : 9)) return symbols
   if (!widths.has(world))
@@ -152,7 +160,7 @@ export const isInSight = ({ sx, sy, camera }: Scene, v: number): boolean =>
 /** How far the mark of a node reaches from its centre, px, without its halos. */
 export const reachOf = ({ font, r, look }: Scene, v: number): number => (font ? r + 2 : reach(look[v]!, r))
 
-/** The radius of the halo around a node that is selected, missed or special, px. */
+/** The radius of the halo around a node that is selected or special, px. */
 export const haloOf = (scene: Scene, v: number): number =>
   scene.font ? haloRadius(scene.r) : Math.max(scene.r + 5, reachOf(scene, v) + 2.5)
 
@@ -163,14 +171,11 @@ const GLYPHS = {
   subscriber: 'subscriber',
   broker: 'broker',
   brokerSubscriber: 'broker-subscriber',
-  wrong: 'wrong',
-  wrongSubscriber: 'wrong-subscriber',
+  hollow: 'on-its-way',
   corrupted: 'corrupted',
   delivered: 'delivered',
-  wrongDelivered: 'wrong-delivered',
   root: 'root',
   rootSubscriber: 'root-subscriber',
-  wrongRoot: 'wrong-root',
   rootDelivered: 'root-delivered',
   rootPublisher: 'root-publisher',
   rootPublisherSubscriber: 'root-publisher-subscriber',
@@ -189,17 +194,20 @@ export const LOOK = Object.fromEntries(Object.keys(GLYPHS).map((name, i) => [nam
 export const isRoot = (look: number): boolean => look >= LOOK.root && look < LOOK.publisher
 
 /** Returns the symbol of a node as an index into LOOKS, by the node's most important property. */
-export function lookOf(flags: number, { root, publisher, delivered, inner, broker }: Standing): number {
-  if (!(flags & FLAG.alive)) return LOOK.failed
-  if (flags & FLAG.corrupted) return LOOK.corrupted
-  const wrong = (flags & FLAG.anyWrong) !== 0
-  if (root && wrong) return LOOK.wrongRoot
-  const subscribes = flags & FLAG.subscriber
+export function lookOf(traits: number, { inner, broker }: Pick<Standing, 'inner' | 'broker'>): number {
+  if (traits & TRAIT.failed) return LOOK.failed
+  if (traits & TRAIT.corrupted) return LOOK.corrupted
+  const [root, publisher, delivered] = [
+    traits & TRAIT.root,
+    traits & TRAIT.publisher,
+    traits & TRAIT.delivered,
+  ]
+  const subscribes = traits & TRAIT.subscriber && !(traits & HOLLOW)
   if (root && publisher) return subscribes ? LOOK.rootPublisherSubscriber : LOOK.rootPublisher
   if (root) return delivered ? LOOK.rootDelivered : subscribes ? LOOK.rootSubscriber : LOOK.root
   if (publisher) return subscribes ? LOOK.publisherSubscriber : LOOK.publisher
-  if (delivered) return wrong ? LOOK.wrongDelivered : LOOK.delivered
-  if (wrong) return subscribes ? LOOK.wrongSubscriber : LOOK.wrong
+  if (delivered) return LOOK.delivered
+  if (traits & HOLLOW) return LOOK.hollow
   if (subscribes) return broker ? LOOK.brokerSubscriber : LOOK.subscriber
   if (broker) return LOOK.broker
   return inner ? LOOK.inner : LOOK.leaf
@@ -227,7 +235,8 @@ export function reach(look: number, r: number): number {
   if (look === LOOK.failed) return Math.max(r * 2.7, Math.min(8, 3 + r * 2)) + 1.5
   if (isRoot(look)) return (r + 4) * 1.42
   if (look >= LOOK.corrupted) return size * 2.1 + 4
-  return size * (look >= LOOK.wrong ? 1.9 : look > LOOK.inner ? 1.35 : 1) + 2
+  if (look === LOOK.hollow) return Math.max(2.6, size * 1.35) + 2.5
+  return size * (look > LOOK.inner ? 1.35 : 1) + 2
 }
 
 /** Returns the size of a symbol as a share of the plain radius. Large leaves need room for their names. */

@@ -1,6 +1,6 @@
 /** Paints the trails of publications on the map, and collects the messages in flight. */
 import type { Flights, MessageKind } from '../../run/model'
-import { intactHops } from '../failures'
+import { intactHops, isBlocked, isCut, linkBetween } from '../failures'
 import { betweenRims, sizesBeside, type MessageSprites } from '../messageSprites'
 import { LOSSES } from '../../run/symbols'
 import { drawnAt, shareOf, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
@@ -19,9 +19,26 @@ export interface Copies {
 export const trailWidth = ({ font, r }: Scene): number =>
   3.2 * (font ? 0.6 + r / 30 : Math.min(1.4, Math.max(0.55, r / 3.9)))
 
-/** Mobile nodes have long been elsewhere, and between named nodes a thin path would only stripe the links. */
-export const olderPaths = ({ walks, font }: Scene, paths: Paths): Paths['older'] =>
-  walks || font ? [] : paths.older
+/**
+ * Mobile nodes have long been elsewhere, and between named nodes a thin path would only stripe the links. Beside a fault,
+ * an earlier path would be taken for a route that still works.
+ */
+export const olderPaths = ({ walks, font, failedLinks, lossy }: Scene, paths: Paths): Paths['older'] =>
+  walks || font || failedLinks.length || lossy.length ? [] : paths.older
+
+/** Returns the hops to draw. A copy that was lost on a cut link leads from the intact route to the link's sign. */
+function hopsAroundFailures(scene: Scene, hops: readonly Hop[]): (Hop & { most?: number })[] {
+  const intact = intactHops(scene, hops)
+  const reached = new Set([hops[0]?.from, ...intact.map(({ to }) => to)])
+  const stopped = hops.filter(
+    ({ from, to, lost }) =>
+      lost &&
+      reached.has(from) &&
+      isBlocked(scene, from, to) &&
+      isCut(scene, linkBetween(scene.world, from, to)),
+  )
+  return [...intact, ...stopped.map((hop) => ({ ...hop, most: 0.5 }))]
+}
 
 /** Paints the path of the current publication thick, older ones thin. */
 export function paintTrails(
@@ -62,9 +79,10 @@ function traceHops(
   /** Whether b is no longer the router of client a. */
   const hasLeft = (a: number, b: number): boolean => home[a] !== a && home[a] !== b
   ctx.beginPath()
-  for (const hop of anyFailure ? intactHops(scene, hops) : hops) {
+  const drawn: readonly (Hop & { most?: number })[] = anyFailure ? hopsAroundFailures(scene, hops) : hops
+  for (const hop of drawn) {
     if (hop.start > now || hasLeft(hop.from, hop.to) || hasLeft(hop.to, hop.from)) continue
-    let u = shareOf(hop, now, reducedMotion)
+    let u = Math.min(hop.most ?? 1, shareOf(hop, now, reducedMotion))
     if (u >= 1) {
       // Draw links only once, though paths may use them several times.
       const key = Math.min(hop.from, hop.to) * world.n + Math.max(hop.from, hop.to)

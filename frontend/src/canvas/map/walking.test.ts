@@ -28,7 +28,7 @@ function pair(): { scene: Scene; state: State; absorb: () => number[] } {
 }
 
 describe('a mobile node', () => {
-  it('keeps its symbol, and gets a badge when it is wrong or stores events', () => {
+  it('keeps its symbol, is amber when it is wrong, and gets a badge when it stores events', () => {
     const { scene, state, absorb } = pair()
     state.flags[1] = FLAG.alive | FLAG.subscriber
     absorb()
@@ -36,9 +36,9 @@ describe('a mobile node', () => {
     expect([...scene.badge]).toEqual([0, 0])
     state.flags[1] |= FLAG.wrong(0)
     state.kept[0] = 7
-    expect(absorb()).toEqual([0, 1])
+    expect([absorb(), scene.wrong.nodes]).toEqual([[0], [1]])
     expect([...scene.look]).toEqual([LOOK.broker, LOOK.subscriber])
-    expect([...scene.badge]).toEqual([14, 1])
+    expect([...scene.badge]).toEqual([7, 0])
   })
 })
 

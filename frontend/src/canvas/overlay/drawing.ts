@@ -90,7 +90,7 @@ export interface Drawing {
   remark?: string
   /** The room at each seat, px. */
   room: { width: number; height: number }
-  /** The ground shows which nodes are wrong. */
+  /** The ground has an amber band where nodes are wrong, so the seats need no discs. */
   showsWrong?: boolean
   /** The seats in the order of the arrow keys; default: whichever lies in that direction. */
   order?: readonly number[]

@@ -2,7 +2,8 @@
  * Combines the drawing of a structure with the failed nodes and links that the structure no longer contains. They stay in
  * the picture, so that they can be restored there.
  */
-import { hasFailed, isAlive, isCut, type DrawnLink } from '../failures'
+import type { LossyLink } from '../../wire/messages.gen'
+import { hasFailed, isAlive, isCut, workingLossy, type DrawnLink } from '../failures'
 import { nearest } from '../grid'
 import { LinkKind, linkKind } from '../tree'
 import type { Hit, Point, Via } from '../types'
@@ -29,7 +30,7 @@ export class Figure {
   readonly loose: SeatLink[]
   /** The radius of the sign on a failed link, px. */
   readonly sign: number
-  /** The band shows a publication's copies, so its route has no dotted steps, and unused shortcuts recede. */
+  /** The band shows a publication's copies, so its route has no steps between positions, and unused shortcuts recede. */
   hasArcs = false
   private readonly own = new Map<number, number[]>()
 
@@ -43,7 +44,7 @@ export class Figure {
     if (absent.length) drawing = overlay.draw({ ...scene, box: { ...box, bottom: box.bottom - ROW } })
     this.ends = overlay.ends
     this.drawing = drawing
-    this.sign = 5 * scaleOf(scene)
+    this.sign = 3 + 3 * scaleOf(scene)
     for (const way of drawing.links ?? []) (hasFailed(scene, way.link) ? this.failed : this.links).push(way)
     const listed = new Set(this.failed.map(({ link }) => link))
     const others = [...world.from.keys()].filter((k) => hasFailed(scene, k) && !listed.has(k))
@@ -102,6 +103,13 @@ export class Figure {
   /** Converts a link between two seats to the curve that is drawn for it. */
   drawn({ link, from, to }: SeatLink): DrawnLink {
     return { link, from: this.seats[from]!.node, curve: this.curve(from, to) }
+  }
+
+  /** Returns the lines that the picture has for these lossy links. */
+  lossyLines(lossy: readonly LossyLink[]): DrawnLink[] {
+    if (!lossy.length) return []
+    const links = new Set(workingLossy(this.scene, lossy).map(({ link }) => link))
+    return [...this.links, ...this.loose].filter(({ link }) => links.has(link)).map((way) => this.drawn(way))
   }
 
   /** The lines of a link: those of `waysOf`, and those among the `hops` of a route. */

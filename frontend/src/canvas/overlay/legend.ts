@@ -1,22 +1,15 @@
 /** Lists the symbols of a structure. */
-import { FLAG } from '../../run/model'
 import type { LegendEntry } from '../glyphs'
 import { entriesOf, linkSymbol } from '../legend'
-import { waits } from '../named'
+import type { Marked } from '../named'
 import type { Paths } from '../paths'
 import { linkKind } from '../tree'
 import type { Figure } from './figure'
 import { sheetOf } from './painter'
 import { routeOf, type Moment } from './traffic'
 
-/** A ring without names has amber bands where its nodes are wrong. */
-const BANDS: [LegendEntry, LegendEntry] = [
-  [[{ d: 'M-6 0H6', stroke: 'wrong', width: 7 }], 'wrong nodes'],
-  [[{ d: 'M-6 0H6', stroke: 'wrong-soft', width: 7 }], 'nodes wrong in an upper layer'],
-]
-
-export function legendOfFigure(figure: Figure, paths: Paths, moment: Moment): LegendEntry[] {
-  const { scene, drawing, links, loose, failed } = figure
+export function legendOfFigure(figure: Figure, paths: Paths, moment: Moment, marked: Marked): LegendEntry[] {
+  const { scene, links, loose, failed } = figure
   const { world, state } = scene
   const drawn = new Set<string>()
   const sketched = paths.sketch?.legend(sheetOf(figure, paths.sketch)) ?? []
@@ -27,11 +20,7 @@ export function legendOfFigure(figure: Figure, paths: Paths, moment: Moment): Le
   const { ways, steps } = routeOf(figure, paths, moment)
   if (ways.length) drawn.add('route')
   if (steps.length) drawn.add('step')
-  const wrong =
-    drawing.laps && drawing.showsWrong ? scene.nodes.filter((v) => state.flags[v]! & FLAG.anyWrong) : []
-  return [
-    ...entriesOf(drawn),
-    ...BANDS.filter((_, k) => wrong.some((v) => +waits(state, v) === k)),
-    ...sketched,
-  ]
+  if (figure.marks.wrong.nodes.some((v) => figure.seatsOf(v).length)) drawn.add('wrong')
+  if (figure.lossyLines(marked.lossy).length) drawn.add('lossy-link')
+  return [...entriesOf(drawn, marked, paths.sketch), ...sketched]
 }

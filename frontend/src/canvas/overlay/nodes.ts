@@ -1,20 +1,20 @@
 /** Paints the nodes of a structure: with their names where there is room, else with the symbols of the network. */
-import { FLAG } from '../../run/model'
 import { drawnRoots } from '../../run/roots'
 import type { Box } from '../../util/box'
 import { isAlive } from '../failures'
 import { addNode } from '../legend'
 import { LOOK, lookOf, partsOf, reach } from '../map/scene'
 import {
+  BADGED,
   emWidth,
   fontIn,
   haloRadius,
   outline,
-  paintHalos,
+  paintLack,
   paintNamed,
+  paintRole,
   TRAIT,
   traitsOf,
-  waits,
   type MarkSize,
 } from '../named'
 import { paint } from '../paint'
@@ -22,6 +22,7 @@ import { stroke, writeWithHalo } from '../pen'
 import { boxAround, isNearest, paintLeader } from '../room'
 import type { Ink } from '../theme'
 import type { Anchor, Point } from '../types'
+import { discRadius, paintDiscs, wrongOf, type Wrong } from '../wrong'
 import { apart } from './apart'
 import { lapOf, type Drawing, type Focus, type Label, type Scene, type Seat } from './drawing'
 
@@ -115,6 +116,7 @@ export class Marks {
   /** The nodes that stand aside are so few that they have labels, or so many that they are a crowd. */
   readonly namesAside: boolean
   private readonly isCrowded: boolean
+  readonly wrong: Wrong
   private roots: Set<number> | undefined
   /** The marks that are drawn, and the publication that they were chosen for. */
   private chosen: { key: string; marked: Focus['marked'] | null; marks: Mark[] } = {
@@ -131,6 +133,7 @@ export class Marks {
     private readonly seatsOf: (node: number) => readonly number[],
   ) {
     this.size = markSize(scene, drawing.room)
+    this.wrong = wrongOf(scene.state)
     this.r = Math.min(5, drawing.room.width / 5, drawing.room.height / 5)
     // In a small network, a symbol that stands out must not cover the next position.
     const most = drawing.laps && scene.world.n <= FEW_NODES ? drawing.room.width / 3.5 : Infinity
@@ -171,7 +174,7 @@ export class Marks {
     return this.size?.r ?? 0
   }
 
-  /** The radius of the halo around a node that is selected, missed or special, px. */
+  /** The radius of the halo around a node that is selected or special, px. */
   get halo(): number {
     return this.size ? haloRadius(this.size.r) : 2 * this.large + 3
   }
@@ -191,6 +194,17 @@ export class Marks {
       marks.filter(covers).toSorted((a, b) => this.distance(a.seat, at) - this.distance(b.seat, at))[0]?.at ??
       -1
     )
+  }
+
+  /** Paints the amber discs of wrong nodes. They belong to the ground. A crowded ring has a band instead. */
+  paintWrong(ctx: CanvasRenderingContext2D): void {
+    const { wrong, size, seats, drawing } = this
+    const r = size ? discRadius(size.r, wrong) + size.half - size.r : Math.max(2.5, 2 * this.r + 1)
+    const discs = wrong.nodes
+      .flatMap((node) => this.seatsOf(node))
+      .filter((at) => !drawing.showsWrong || (at >= drawing.seats.length && !this.isCrowded))
+      .map((at) => ({ x: seats[at]!.x, y: seats[at]!.y, r }))
+    paintDiscs(ctx, this.scene.theme, discs, wrong)
   }
 
   /** Paints a crowd of nodes that stand aside as small circles. They belong to the ground, which is painted less often. */
@@ -221,21 +235,14 @@ export class Marks {
     const { node } = seat
     const alive = isAlive(state, node)
     if (alive && !this.named && this.seatsOf(node)[0] !== at) return { at, seat, look: LOOK.inner, traits: 0 }
-    const shown = this.drawing.showsWrong ? 0 : this.named ? state.healing.place : FLAG.anyWrong
-    const flags = state.flags[node]! & (~FLAG.anyWrong | shown)
     const standing = {
       root: (this.roots ??= drawnRoots(this.scene)).has(node),
       publisher: node === publisher,
       delivered: delivered.has(node),
       inner: true,
     }
-    const waiting = alive && !this.drawing.showsWrong && waits(state, node) ? TRAIT.waits : 0
-    return {
-      at,
-      seat,
-      look: lookOf(flags, standing),
-      traits: traitsOf(flags, node, standing, marked) | waiting,
-    }
+    const traits = traitsOf(state.flags[node]!, node, standing, marked)
+    return { at, seat, look: lookOf(traits, standing), traits }
   }
 
   /**
@@ -250,7 +257,7 @@ export class Marks {
     this.seats.forEach((seat, at) => {
       const mark = seat && this.markOf(at, seat, focus)
       if (!mark) return
-      const standsOut = mark.look > LOOK.inner || mark.traits & (TRAIT.missed | TRAIT.special)
+      const standsOut = mark.look > LOOK.inner || mark.traits & TRAIT.special
       if (all || standsOut || this.hasRoom(at)) marks.push(mark)
     })
     this.chosen = { key, marked: focus.marked, marks: marks.sort((a, b) => a.look - b.look) }
@@ -319,11 +326,12 @@ export class Marks {
   private paintMark(ctx: CanvasRenderingContext2D, { at, seat, look, traits }: Mark): void {
     const { theme, world } = this.scene
     if (this.size) return paintNamed(ctx, theme, seat, this.size, world.names[seat.node]!, traits)
-    paintHalos(ctx, theme, seat, traits, this.halo)
+    if (traits & TRAIT.special) paintRole(ctx, theme, seat, this.halo)
     const standsOut = look > LOOK.inner || traits & TRAIT.special || this.hasRoom(at)
     const isSingle = look >= LOOK.publisher
     const r = standsOut && (isSingle || !this.hasMany) ? this.large : this.r
     if (r >= SMALL || standsOut) paint(ctx, partsOf(look, Math.max(SMALL, r)), theme, seat.x, seat.y)
+    if (traits & BADGED) paintLack(ctx, theme, seat, traits, r)
   }
 
   /** Returns a label above or below a seat, on the side of the picture's middle. */

@@ -1,6 +1,7 @@
 /** Paints a structure: its ground, which changes with the state, and above it the paths, nodes and highlights. */
 import type { Box } from '../../util/box'
-import { isAlive, paintBand, paintFailedLines, paintFailureSigns, type DrawnLink } from '../failures'
+import { isAlive, paintBand, paintFailedLines, paintFailureSigns, paintLossSigns } from '../failures'
+import type { DrawnLink } from '../failures'
 import type { Focus } from '../map/names'
 import { UNMARKED } from '../named'
 import type { Paths } from '../paths'
@@ -21,16 +22,19 @@ export function paintGround(ctx: CanvasRenderingContext2D, figure: Figure): void
   const failed = figure.failed.map((way) => figure.drawn(way))
   figure.drawing.paintGround(ctx, figure.hasArcs)
   paintFailedLines(ctx, figure.scene.theme, failed, thinLine(figure.scene))
+  figure.marks.paintWrong(ctx)
   figure.marks.paintCrowd(ctx)
 }
 
-/** Paints the links that are not part of the ring yet, in the colours of tree links and shortcuts. */
+/** Paints the links that are not part of the ring yet, faintly, in the colours of tree links and shortcuts. */
 function paintLoose(ctx: CanvasRenderingContext2D, figure: Figure): void {
   const { world, state, theme } = figure.scene
+  ctx.globalAlpha = 0.25
   for (const { link, from, to } of figure.loose) {
     const ink = linkKind(world, state, link) === LinkKind.tree ? 'ink' : 'chord'
     strokeCurves(ctx, [figure.curve(from, to)], theme.color[ink], thinLine(figure.scene))
   }
+  ctx.globalAlpha = 1
 }
 
 /**
@@ -75,6 +79,7 @@ export function paintLive(
   const taken = figure.marks.paint(ctx, shown)
   const failed = figure.failed.map((way) => figure.drawn(way))
   paintFailureSigns(ctx, figure.scene, failed, figure.sign, focus)
+  paintLossSigns(ctx, figure.scene.theme, figure.lossyLines(marked.lossy), figure.sign)
   for (const v of new Set([hoveredNode, ...pointed, node]))
     paintOutlines(ctx, figure, v, v === node ? 2.4 : 1.4, v === publisher)
   if (sketch)

@@ -21,7 +21,7 @@ import { withFailed } from './failedSeats'
 import { describeInside, gapInside, placeInside } from './inside'
 import { markSize, scaleOf } from './nodes'
 import { chordOf, ringOf, shortcuts, sizeOf, stepBetween } from './positions'
-import { paintRing, textsOf, type DrawnRing } from './ringGround'
+import { paintRing, positionText, textsOf, type DrawnRing } from './ringGround'
 import { cellsOf, circleIn, fontOf, roomOn } from './ringLayout'
 
 /** Without a band, each link outside the tree has one chord up to so many positions. Beyond, a sample of the links has. */
@@ -192,7 +192,7 @@ function pairsOf(owner: Int32Array, links: readonly SeatLink[]): SeatLink[] {
   )
 }
 
-/** Groups the positions that lie close together, so that they share one label, such as "160, 162". */
+/** Groups the positions that lie close together, so that they share one label, such as "p160, p162". */
 export function groupPositions(g: Circle, positions: readonly number[], least = 26): number[][] {
   const groups: number[][] = []
   for (const p of positions.toSorted((a, b) => a - b)) {
@@ -212,7 +212,9 @@ function labels(
 ): Label[] {
   return groupPositions(g, positions).map((group, i) => {
     const [first, last] = [group[0]!, group.at(-1)!]
-    const text = (i ? '' : `${name}: `) + (group.length > 4 ? `${first} … ${last}` : group.join(', '))
+    const listed =
+      group.length > 4 ? [first, last].map(positionText).join(' … ') : group.map(positionText).join(', ')
+    const text = (i ? '' : `${name}: `) + listed
     const middle = (first + last) / 2
     // Labels need more room beside the circle than below it.
     const flat = Math.abs(Math.cos(g.angle(middle)))

@@ -30,7 +30,7 @@ it.each([2, 12, 32, 98, 418, 1998])(
 
 it('numbers a large ring all around', () => {
   expect(textsOn(200, 418).map(({ text }) => text)).toEqual([
-    ...range(8).map((k) => String(50 * k)),
+    ...range(8).map((k) => `p${50 * k}`),
     '2 nodes',
   ])
 })

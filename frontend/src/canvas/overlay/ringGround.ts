@@ -1,10 +1,10 @@
 /** Paints what lies below the nodes of one virtual ring: its shortcuts, its circle and its numbers. */
-import { FLAG } from '../../run/model'
 import type { Box } from '../../util/box'
-import { emWidth, waits, type MarkSize } from '../named'
+import { emWidth, type MarkSize } from '../named'
 import { stroke, strokeCurves } from '../pen'
 import { boxAround, overlap } from '../room'
 import { LinkKind, linkKind } from '../tree'
+import { wrongOf } from '../wrong'
 import type { Band } from './band'
 import { FEW_POSITIONS, type Circle } from './circle'
 import { trace } from './curve'
@@ -30,6 +30,9 @@ export interface DrawnRing {
   chords: SeatLink[]
   all: SeatLink[]
 }
+
+/** Writes a position with a letter, so that it cannot be taken for a node's name. */
+export const positionText = (position: number): string => `p${position}`
 
 /** The width of the ring's line, px. */
 export const ringLine = (scene: Scene): number =>
@@ -74,19 +77,14 @@ function traceArcs(
   }
 }
 
-/** Paints an amber band on a ring without room for badges: strong where nodes are wrong, and pale where they only wait. */
+/** Paints an amber band along the wrong nodes of a ring that has no room for their discs. */
 function paintWrong(ctx: CanvasRenderingContext2D, { state, theme }: Scene, { g, owner }: DrawnRing): void {
-  ctx.strokeStyle = theme.color.wrong
-  ctx.lineWidth = Math.min(10, 3 + g.radius / 36)
-  for (const waiting of [true, false]) {
-    const passes = (p: number): boolean => {
-      const v = owner[p] ?? -1
-      return v >= 0 && (state.flags[v]! & FLAG.anyWrong) !== 0 && waits(state, v) === waiting
-    }
-    ctx.globalAlpha = waiting ? 0.3 : 1
-    traceArcs(ctx, g, passes, -0.5)
-    ctx.stroke()
-  }
+  const { nodes, isWidespread } = wrongOf(state)
+  const wrong = new Set(nodes)
+  ctx.globalAlpha = isWidespread ? 0.3 : 1
+  traceArcs(ctx, g, (p) => wrong.has(owner[p] ?? -1), -0.5)
+  stroke(ctx, theme.color.wrong, Math.min(10, 3 + g.radius / 36))
+  ctx.globalAlpha = 1
 }
 
 /** Paints the circle: solid where a working link joins successive positions, and dotted where no link joins them. */
@@ -131,8 +129,8 @@ export function textsOf(
     const numbers: Label[] = []
     for (let p = 0; p < end; p += step) {
       const flat = Math.abs(Math.cos(g.angle(p)))
-      const half = (font * (flat * emWidth(String(p)) + (1 - flat) * 0.8)) / 2
-      const label = { text: String(p), ...g.at(p, band ? inside - half : outside + half) }
+      const half = (font * (flat * emWidth(positionText(p)) + (1 - flat) * 0.8)) / 2
+      const label = { text: positionText(p), ...g.at(p, band ? inside - half : outside + half) }
       // The last number must not run into the 0.
       const isTooLate =
         p > 0 && g.length - p < step && (g.length - p < step * 0.4 || meet(label, numbers[0]!))

@@ -86,7 +86,7 @@ export function circleIn(
     return { g, band: { g, inner, outer } }
   }
   // Above and below the circle a number needs its height, and beside the circle its width.
-  const wide = 0.62 * font * String(length - 1).length
+  const wide = 0.62 * font * (String(length - 1).length + 1)
   const outer =
     scene.numbered || titled
       ? Math.min((right - left) / 2 - wide, (bottom - top) / 2 - font) - (font && 3)

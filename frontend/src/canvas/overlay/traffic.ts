@@ -209,9 +209,7 @@ export function paintRoute(ctx: CanvasRenderingContext2D, picture: Picture, { wa
   for (const way of ways) trace(ctx, way.curve, way.u < 1 ? headOf(picture, way) : 1)
   stroke(ctx, color.pub, width)
   ctx.lineCap = 'butt'
-  // Many dotted lines take long to paint, and look like thin solid lines anyway.
-  if (steps.length > 2 * FEW) strokeCurves(ctx, steps, color.path, 0.8)
-  else strokeCurves(ctx, steps, color.pub, 0.55 * width, [0.55 * width, 1.3 * width])
+  strokeCurves(ctx, steps, steps.length > 2 * FEW ? color.path : color.pub, steps.length > 2 * FEW ? 0.8 : 1)
   if (ways.length > FEW) return
   for (const { curve, u } of ways) {
     if (u !== 1 || apart(curve.a, curve.b) <= SHORT + 2 * namedRadius) continue

@@ -28,7 +28,6 @@ function draw({ state, nodes, theme, wrongMask, box }: Scene): Drawing {
   return {
     seats,
     room: { width: room('width'), height: room('height') },
-    showsWrong: true,
     paintGround(ctx) {
       for (const { x, y, width, height, peers } of zones) {
         const wrong = peers.some((v) => state.flags[v]! & wrongMask)

@@ -29,7 +29,9 @@ import type { Sheet } from './types'
 export interface Label {
   text: string
   ink: Ink
-  /** The text stands in an amber frame. */
+  /** A second line, in a plain font. */
+  detail?: string | undefined
+  /** The text stands in a frame. */
   framed?: boolean
   /** If there is no room beside its node, the label moves away instead of being left out. */
   isRequired?: boolean
@@ -112,21 +114,29 @@ export function writeLabel(
   ctx: CanvasRenderingContext2D,
   sheet: Sheet,
   at: Anchor,
-  { text, ink, framed, isRequired = false }: Label,
+  { text, ink, detail, framed, isRequired = false }: Label,
   taken: readonly Box[],
   lines: readonly Curve[],
 ): Box | undefined {
   const { theme, namedRadius } = sheet
   const font = (captionSize(namedRadius) - (framed ? 1 : 0)) * theme.scale
+  setFont(ctx, theme, 400, font)
+  const detailWidth = detail ? ctx.measureText(detail).width : 0
   setFont(ctx, theme, ink === 'ink-2' ? 400 : 650, font)
-  const width = ctx.measureText(text).width + (framed ? 1.5 * font : 4)
-  const height = (framed ? 1.84 : 1.4) * font
+  const textWidth = ctx.measureText(text).width
+  const width = Math.max(detailWidth, textWidth) + (framed ? 1.5 * font : 4)
+  const pitch = detail ? 1.25 * font : 0
+  const height = (framed ? 1.84 : 1.4) * font + pitch
   const place = placeLabel(sheet, at, { width, height }, isRequired, taken, lines)
   if (!place) return undefined
   const { box, from } = place
-  const { x, y } = middleOf(box)
+  const middle = middleOf(box)
+  // Two lines are aligned on the side that faces their anchor.
+  const side = Math.abs(middle.x - at.x) < width / 2 ? 0 : Math.sign(at.x - middle.x)
+  const xOf = (own: number): number => middle.x + (side * (Math.max(detailWidth, textWidth) - own)) / 2
+  const [x, y] = [xOf(textWidth), middle.y - pitch / 2]
   const { color } = theme
-  const ground = framed ? color['wrong-soft'] : color.paper
+  const ground = framed ? color[ink === 'wrong-ink' ? 'wrong-soft' : 'panel'] : color.paper
   // A line in the label's colour would look like a route or a lost copy.
   if (from) paintLeader(ctx, theme, from, box, color.ink)
   if (framed || from) {
@@ -138,5 +148,9 @@ export function writeLabel(
     ctx.fillStyle = color[ink]
     ctx.fillText(text, x, y + 0.5)
   } else writeWithHalo(ctx, text, x, y + 0.5, color[ink], ground)
+  if (detail) {
+    setFont(ctx, theme, 400, font)
+    writeWithHalo(ctx, detail, xOf(detailWidth), y + pitch + 0.5, color['ink-2'], ground)
+  }
   return box
 }

@@ -38,7 +38,7 @@ export function paintRoute(
   const { color } = theme
   const width = dashed ? 1.6 + namedRadius / 24 : 1.9 + namedRadius / 10
   ctx.lineCap = ctx.lineJoin = 'round'
-  strokeCurves(ctx, steps, color.pub, Math.min(1.8, 0.7 * width), steps.length > FEW ? undefined : [0.1, 5])
+  strokeCurves(ctx, steps, color.pub, 1)
   // Two dashed lines in opposite directions would fill each other's gaps.
   const lines = new Map(
     ways.map((way) => {

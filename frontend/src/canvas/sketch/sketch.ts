@@ -1,4 +1,5 @@
 /** Turns a route, marks on nodes and links, and their labels into a sketch that the map and every structure can draw. */
+import type { SubscriberState } from '../../run/subscribers'
 import type { Loss } from '../../run/symbols'
 import type { Box } from '../../util/box'
 import { lossShape, type LegendEntry, type Part } from '../glyphs'
@@ -18,6 +19,8 @@ type Painter = (ctx: CanvasRenderingContext2D, sheet: Sheet, at: Anchor) => void
 export interface NodeMark {
   node: number
   look: keyof typeof NODE_LOOKS
+  /** Why a subscriber with the look `misses` lacks the publication; default: it has missed it. */
+  state?: SubscriberState
   /** Only the map shows it. */
   label?: Label | undefined
 }
@@ -75,9 +78,8 @@ function paintLoss(ctx: CanvasRenderingContext2D, sheet: Sheet, hop: SketchHop):
 const NODE_LOOKS = {
   publishes: { below: (ctx, { theme }, at) => halo(ctx, at, pale(theme, 'pub')) },
   gets: { below: (ctx, { theme }, at) => halo(ctx, at, pale(theme, 'pub'), theme.color.pub) },
-  misses: {
-    below: (ctx, { theme: { color } }, at) => halo(ctx, at, color['wrong-soft'], color['wrong-ink']),
-  },
+  // The node's own symbol shows its state.
+  misses: {},
   fails: {
     below: (ctx, { theme }, at) => halo(ctx, at, pale(theme, 'sub'), theme.color.sub),
     above(ctx, sheet, { x, y, r }) {
@@ -88,7 +90,7 @@ const NODE_LOOKS = {
 } satisfies Record<string, Look>
 
 interface Look {
-  below: Painter
+  below?: Painter
   above?: Painter
 }
 
@@ -106,10 +108,7 @@ const ENTRIES: Record<NodeMark['look'], [real: LegendEntry | null, possible: Leg
     ['would-get', 'the chosen subscriber'],
     ['would-get', MEANINGS['would-get']],
   ],
-  misses: [
-    ['missed', 'subscriber, misses it'],
-    ['missed', 'subscriber, would miss it'],
-  ],
+  misses: [null, null],
   fails: [null, [FAILS, 'would fail']],
 }
 
@@ -133,7 +132,10 @@ export function sketchOf({ publisher, isHypothetical, hops, nodes, cut, onMap }:
     isHypothetical,
     onMap,
     delivered: onMap?.delivered,
-    haloed: new Set(nodes.filter(({ look }) => look === 'gets' || look === 'misses').map(({ node }) => node)),
+    states: new Map(
+      nodes.filter(({ look }) => look === 'misses').map((one) => [one.node, one.state ?? 'missed']),
+    ),
+    haloed: new Set(nodes.filter(({ look }) => look === 'gets').map(({ node }) => node)),
     marks: (node) => marked.has(node),
     legend(sheet) {
       const isRouted = !onMap || !sheet.isMap

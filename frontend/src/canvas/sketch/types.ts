@@ -2,6 +2,7 @@
  * Defines a sketch: a route with marks and labels, which a picture draws instead of the route of the real publication.
  * The pictures know only these types, so the code that paints a sketch can be in the later script.
  */
+import type { SubscriberState } from '../../run/subscribers'
 import type { Loss } from '../../run/symbols'
 import type { Box } from '../../util/box'
 import type { Intervals } from '../../wire/messages.gen'
@@ -61,6 +62,8 @@ export interface Sketch {
   mentions?: ReadonlySet<number> | undefined
   /** The nodes that are drawn as having got the publication. */
   delivered?: ReadonlySet<number> | undefined
+  /** The subscribers that lack the publication, each with its state. */
+  states?: ReadonlyMap<number, SubscriberState>
   /** The subscribers that have a halo with its own entry in the legend. */
   haloed?: ReadonlySet<number>
   /** The flood that the map draws instead of the hops. */

@@ -5,10 +5,12 @@ import { drawnLink, paintLinks, signSize } from '../map/links'
 import { paintNodes } from '../map/nodes'
 import type { Scene } from '../map/scene'
 import { collectMessages as collectOnMap, messageSizes as sizesOnMap } from '../map/traffic'
+import { paintWrongNodes } from '../map/wrongNodes'
 import { MessageSprites } from '../messageSprites'
 import type { OverlayView } from '../overlay'
 import { FEW_POSITIONS } from '../overlay/circle'
 import { trace } from '../overlay/curve'
+import { positionText } from '../overlay/ringGround'
 import { lapOf, seatAfter, type SeatLink } from '../overlay/drawing'
 import type { Figure } from '../overlay/figure'
 import { thinLine } from '../overlay/nodes'
@@ -122,6 +124,7 @@ function paintMap(ctx: CanvasRenderingContext2D, frame: Frame, { now, speed }: M
   }
   const bounds = { left: 0, top: 0, right: width, bottom: height }
   paintLinks(ctx, scene, bounds)
+  paintWrongNodes(ctx, scene)
   const failed = scene.failedLinks.map((k) => drawnLink(scene, k))
   paintFailureSigns(ctx, scene, failed, signSize(scene), { link: -1, hoveredLink: -1 })
   paintNodes(ctx, scene, bounds, null, false)
@@ -188,7 +191,7 @@ function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
     node: -1,
     publisher: ring.paths.publisher,
     delivered: ring.paths.delivered,
-    marked: ring.marked,
+    marked: ring.drawnMarks,
   }
   const size = markScale(frame)
   if (!marks.named) {
@@ -223,9 +226,9 @@ function paintPositions(ctx: CanvasRenderingContext2D, frame: Frame): void {
     const side = band ? -1 : 1
     const dx = mix(seat.x - shape.map.x[seat.node]!, side * (seat.x - centre.x), clamp(4 * shape.opened))
     const dy = mix(seat.y - shape.map.y[seat.node]!, side * (seat.y - centre.y), clamp(4 * shape.opened))
-    const out = (marks.halo * size + 6 * scene.theme.scale) / (Math.hypot(dx, dy) || 1)
+    const out = (marks.halo * size + 9 * scene.theme.scale) / (Math.hypot(dx, dy) || 1)
     ctx.globalAlpha = shape.split[at]!
-    ctx.fillText(String(at - start), seat.x + dx * out, seat.y + dy * out)
+    ctx.fillText(positionText(at - start), seat.x + dx * out, seat.y + dy * out)
   })
   ctx.globalAlpha = 1
 }

@@ -10,9 +10,9 @@
   import type { Picture } from '../../canvas/picture'
   import type { Sketch } from '../../canvas/sketch/types'
   import type { PictureOptions } from '../../canvas/types'
-  import { missedSubscribers } from '../../run/measures/misses'
   import { FLAG, hasFlag } from '../../run/model'
   import { countOf, stateOf, type SubscriberState } from '../../run/subscribers'
+  import { lossyLinksOf, statesOf } from '../../state/marks'
   import { describeNode } from '../../state/node'
   import { describePicture, paintRun, roleText } from '../../state/picture.svelte'
   import PaneFrame from '../../structure/PaneFrame.svelte'
@@ -160,14 +160,8 @@
     for (const id of Object.keys(publication.delivered))
       view?.paths.deliver(run.indexOf(id), publication.number)
   })
-  $effect(() => {
-    const missed = missedSubscribers(
-      publication ? [publication] : run.publications,
-      run.state?.t ?? 0,
-      Infinity,
-    )
-    view?.setMissed(missed.map(({ id }) => run.indexOf(id)))
-  })
+  $effect(() => view?.setStates(statesOf(run, publication ?? run.publications.at(-1))))
+  $effect(() => view?.setLossy(lossyLinksOf(run)))
   $effect(() => {
     const t = run.summary?.t ?? 0
     const faults = run.measures.marks.filter(
