@@ -2,22 +2,13 @@
 import { expect, it } from 'vitest'
 import { DeliveryRatio } from '../run/measures/deliveryRatio'
 import type { Mark } from '../run/model'
+import { publicationOf } from '../run/publicationFixture'
 import { eventMarks, spread } from './eventMarks'
-
-const arrived = { t: 0, hops: 1 } as never
 
 it('marks each publication once, also if two are simultaneous', () => {
   const ratio = new DeliveryRatio()
-  const note = (
-    number: number,
-    t: number,
-    delivered: Record<string, never>,
-    on_its_way: string[] = [],
-  ): void => ratio.note({ number, t, expected: ['a'], delivered, on_its_way, kept: [] })
-  note(7, 10, { a: arrived })
-  note(8, 20, { a: arrived })
-  note(9, 20, {})
-  note(10, 30, {}, ['a'])
+  for (const [k, t] of [10, 20, 20, 30].entries())
+    ratio.note(publicationOf({ arrived: ['a'] }, { number: 7 + k, t }))
   const commands: Mark[] = [
     { t: 10, symbol: 'pub', effect: 'none', label: 'd publishes', node: 3 },
     { t: 15, symbol: 'cross', effect: 'fault', label: 'e fails', node: 4 },

@@ -165,7 +165,7 @@
   }
   /* The columns do not depend on their content, so that the axis stands still and compared runs get the same scale. */
   .grid {
-    --name: 112px;
+    --name: 128px;
     --total: 78px;
     display: grid;
     grid-template-columns: var(--name) minmax(0, 1fr) var(--total);
@@ -173,11 +173,14 @@
     min-height: 124px;
   }
   .phrases .grid {
-    --name: 172px;
-    --total: 100px;
+    --name: 180px;
+    --total: 90px;
+  }
+  .wide:not(.phrases) .grid {
+    --total: 58px;
   }
   .wide .grid {
-    grid-template-columns: var(--name) minmax(0, 1fr) var(--total) 228px;
+    grid-template-columns: var(--name) minmax(0, 1fr) var(--total) 240px;
   }
   [role='table'],
   [role='row'] {
@@ -214,7 +217,8 @@
   .grid :global(.total) {
     grid-column: 3;
     gap: 0.28em;
-    padding-left: 12px;
+    padding-left: 10px;
+    overflow: hidden;
     font-size: var(--t0);
   }
   .grid .misses {

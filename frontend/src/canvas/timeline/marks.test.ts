@@ -1,7 +1,7 @@
 /** Tests how marks on the timeline avoid hiding each other. */
 import { expect, it } from 'vitest'
 import type { Mark } from '../../run/model'
-import { cluster, inPaintOrder } from './marks'
+import { cluster, inPaintOrder, stepAside } from './marks'
 
 it('paints a fault above a publication of the same moment', () => {
   const fault: Mark = { t: 5, symbol: 'cross', effect: 'fault', label: 'e fails', node: 0 }
@@ -11,4 +11,12 @@ it('paints a fault above a publication of the same moment', () => {
     [publication, fault],
   ])
     expect(inPaintOrder(cluster(marks, (t) => t, 100)).flatMap((c) => c.marks)).toEqual([publication, fault])
+})
+
+it('shows a fault and the first difference just after it side by side', () => {
+  const fault: Mark = { t: 50, symbol: 'cross', effect: 'fault', label: 'e fails', node: 0 }
+  const differs: Mark = { t: 51, symbol: 'differs', effect: 'none', label: 'first difference', node: 1 }
+  const clusters = cluster([fault, differs], (t) => t, 100)
+  stepAside(clusters)
+  expect(clusters.map(({ x }) => x)).toEqual([50, 65])
 })

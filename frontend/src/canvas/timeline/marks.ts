@@ -1,6 +1,6 @@
 /** Paints the lane of events: commands as symbols, with labels where there is room. */
 import type { Mark } from '../../run/model'
-import { ICON, glyph } from '../glyphs'
+import { ICON, faultSign, glyph } from '../glyphs'
 import { paint } from '../paint'
 import { strokeLine } from '../pen'
 import type { Theme } from '../theme'
@@ -26,6 +26,9 @@ const MANY: Record<Mark['effect'], string> = {
   change: 'events',
   none: 'publications',
 }
+
+/** These faults have the same sign as on the map. */
+const SIGNS: Partial<Record<Mark['symbol'], 'failed' | 'lossy'>> = { cross: 'failed', loss: 'lossy' }
 
 /** Symbols here are a little smaller than icons. */
 const SCALE = 0.95
@@ -55,6 +58,15 @@ export function cluster(marks: readonly EventMark[], toX: (t: number) => number,
     out.push(made)
   }
   return out
+}
+
+/** Moves the first difference of compared runs beside the fault just before it, which would otherwise hide it. */
+export function stepAside(clusters: readonly Cluster[]): void {
+  let before = -Infinity
+  for (const c of clusters) {
+    if (c.marks[0]?.symbol === 'differs' && c.x - before < APART) c.x = c.end = before + APART
+    else if (c.marks[0]?.effect === 'fault') before = c.end
+  }
 }
 
 /** Sorts faults and repairs last, so that a routine symbol at the same moment does not cover them. */
@@ -87,6 +99,7 @@ export function paintMarks(
   const now = Math.min(s.width, timeToX(s, s.now))
   for (const mark of marks) paintSpan(ctx, s, mark, y, now)
   const clusters = cluster(marks, (t) => timeToX(s, t), s.width)
+  stepAside(clusters)
   for (const c of inPaintOrder(clusters)) paintSymbol(ctx, s.theme, c, y)
   if (s.geometry.labelled) paintLabels(ctx, s, clusters, hovered)
   return clusters
@@ -147,7 +160,8 @@ function paintSymbol(ctx: CanvasRenderingContext2D, theme: Theme, c: Cluster, y:
   ctx.beginPath()
   ctx.roundRect(c.x - 7, y - 7, c.end - c.x + 14, 14, 7)
   ctx.fill()
-  const parts = glyph(name, (ICON[name] ?? 7) * SCALE)
+  const sign = SIGNS[name]
+  const parts = sign ? faultSign(sign, 7.5) : glyph(name, (ICON[name] ?? 7) * SCALE)
   paint(ctx, parts, theme, c.x, y)
   if (c.end > c.x + 2) paint(ctx, parts, theme, c.end, y)
   if (c.end - c.x < APART) return

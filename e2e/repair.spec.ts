@@ -1,0 +1,99 @@
+/** Tests the chart of a repair: its steps, its publications and its timers. */
+import type { Locator, Page } from '@playwright/test'
+import { checkInBothThemes } from './axe.ts'
+import { expect, test } from './fixtures.ts'
+import { newRun, openSession, setupPanel } from './page.ts'
+import { explanation } from './story.ts'
+
+/** After this cut, PSVR heals in 30.4 s, and PSVR 2 in 4.3 s. */
+const CUT = {
+  version: 1,
+  seed: 7,
+  topology: { kind: 'geometric', n: 18, mean_degree: 4 },
+  protocol: { name: 'psvr' },
+  duration_s: 120,
+  events: [
+    ...['8', '9', '12', '16', '10'].map((node) => ({ t: 0, do: 'subscribe', node, channel: 'news' })),
+    { t: 60, do: 'fail-link', link: ['3', '4'] },
+    ...[61, 65, 81].map((t) => ({ t, do: 'publish', node: '15', channel: 'news' })),
+  ],
+}
+
+const chart = (page: Page): Locator => page.getByTestId('repair')
+
+const shows = (page: Page, t: number): Promise<unknown> =>
+  page.waitForFunction((at) => Math.abs(window.ringcast.t - at) < 0.1 && !window.ringcast.replaying, t)
+
+/** Steps a paused run forward. It waits only after every tenth second, which saves painted frames. */
+async function advance(page: Page, from: number, to: number): Promise<void> {
+  for (let t = from + 1; t <= to; t++) {
+    await page.keyboard.press('Shift+L')
+    if (t % 10 === 0) await shows(page, t)
+  }
+}
+
+test('the chart shows where the healing time goes, and leads to Why? and to the timers @slow', async ({
+  page,
+}) => {
+  const tip = page.getByRole('tooltip')
+  const totals = chart(page).getByTestId('total')
+  const leases = chart(page).getByRole('button', { name: 'leases every 10 s, entries expire after 25 s' })
+  await openSession(page, CUT)
+  await advance(page, 0, 50)
+  await expect(chart(page)).toHaveCount(0)
+
+  await test.step('the steps add up to the healing time, and follow the time shown', async () => {
+    await advance(page, 50, 100)
+    await expect(totals).toHaveText(['3.6 s', '0.9 s', '3.1 s', '22.8 s'])
+    for (let i = 0; i < 3; i++) await page.keyboard.press('j')
+    await shows(page, 70)
+    await expect(totals).toHaveText(['3.6 s', '0.9 s', '3.1 s', '2.4 s so far'])
+    await expect(chart(page).getByRole('row', { name: /current step/ })).toContainText('Update the routes')
+    await expect(chart(page).getByTestId('misses')).toHaveText('9 deliveries missed')
+  })
+
+  await test.step('a publication explains itself, and the keyboard opens Why?', async () => {
+    await chart(page)
+      .getByRole('button', { name: /^Publication 1.0 s/ })
+      .focus()
+    await expect(tip).toContainText('4 of 5 reachable subscribers missed it')
+    await checkInBothThemes(page, 'the chart of a repair')
+    await page.keyboard.press('ArrowRight')
+    await expect(tip).toContainText('5.0 s after the fault')
+    await page.keyboard.press('Enter')
+    await expect(explanation(page).getByRole('heading')).toContainText('missed')
+    await page.keyboard.press('Escape')
+  })
+
+  await test.step('a phone names only the timers of the current step', async () => {
+    await page.setViewportSize({ width: 390, height: 844 })
+    await expect(chart(page).getByTestId('timers')).toHaveText([/^leases every/])
+    await page.setViewportSize({ width: 1440, height: 900 })
+    await expect(chart(page).getByTestId('timers')).toHaveCount(4)
+  })
+
+  await test.step('the timers open together, and a new run has their new values', async () => {
+    await leases.hover()
+    await expect(tip).toContainText(/Leases every 10 s: .+Entries expire after 25 s: ./)
+    await leases.click()
+    const fields = setupPanel(page)
+      .getByRole('group', { name: /Update the routes/ })
+      .getByRole('spinbutton')
+    await expect(fields).toHaveCount(2)
+    await expect(fields.first()).toBeFocused()
+    await expect(fields.last()).toBeInViewport()
+    await fields.first().fill('5')
+    await fields.last().fill('12.5')
+    await newRun(page, () => setupPanel(page).getByRole('button', { name: 'Start a new run' }).click())
+    await page.getByRole('combobox', { name: 'Speed' }).selectOption('50')
+    await expect(chart(page)).toContainText('leases every 5 s, entries expire after 12.5 s')
+  })
+
+  await test.step('compared runs share one time scale', async () => {
+    await newRun(page, () => openSession(page, { ...CUT, compare: [{ protocol: { name: 'psvr2' } }] }))
+    await page.getByRole('slider', { name: 'Moment shown' }).focus()
+    await advance(page, 0, 90)
+    await expect(chart(page).last().getByTestId('total').last()).toHaveText('0.0 s')
+    await expect(chart(page).locator('[data-span="40"]')).toHaveCount(2)
+  })
+})
