@@ -42,12 +42,12 @@ from engine.run._measure.link_losses import link_losses
 from engine.run._measure.link_measurement import is_measuring, measured_at, required_quality
 from engine.run._measure.outlook import outlook
 from engine.run._measure.recovery_reading import RecoveryReading, reading_of
-from engine.run._measure.repair_steps import lowest_wrong
 from engine.run._measure.warning_list import current_warnings
 from engine.run._records.deliveries import Publication
 from engine.run._records.untraced import why_untraced
 from engine.run._simulation.copies import Copies
 from engine.run._simulation.plugin_mistakes import mistake_of
+from engine.run._simulation.step_log import lowest_wrong
 from engine.run.run import Run
 
 RUN_STATE_S = 0.25

@@ -4,12 +4,14 @@ from dataclasses import replace
 
 import pytest
 
+from backend.live import trace_reader
 from backend.live.run_messages import recovery
 from engine.plugins.parts import digest_of
 from engine.registry import BUILT_IN
 from engine.run._measure import link_losses as losses_module
 from engine.run._measure.layer_timers import layer_steps, timer_names
 from engine.run._measure.link_losses import link_losses
+from engine.run.run import Run
 from tests.engine.support import document_of, play, scenario, walkers
 
 LINE = {"kind": "line", "n": 4}
@@ -92,3 +94,26 @@ def test_the_losses_follow_commands_and_bursts(monkeypatch):
     assert link_losses(run) == {"everywhere": 0.9, "until_s": 5, "links": [], "left_out": 0}
     run.advance(6)
     assert link_losses(run)["links"] == [lasting]
+
+
+def test_a_session_that_discards_its_samples_has_the_steps_of_a_plain_run(monkeypatch):
+    monkeypatch.setattr(trace_reader, "KEPT_SAMPLES", 20)
+    document = scenario(LINE, [{"t": 15, "do": "fail-node", "node": "3"}], 30)
+    run = play(document, 0)
+    reader = trace_reader.TraceReader(run)
+    for t in range(5, 31, 5):
+        run.advance(t)
+        reader.read()
+    assert len(run.samples) == 1
+    assert recovery(run).steps == recovery(play(document)).steps
+
+
+def test_an_old_snapshot_without_the_samples_of_its_fault_has_no_steps_until_the_next_fault():
+    events = [{"t": t, "do": "fail-node", "node": node} for t, node in ((15, "3"), (25, "0"))]
+    document = scenario(LINE, events, 30)
+    saved = play(document, 20).snapshot()
+    del saved["step_log"], saved["samples"][:-1]
+    run = Run.resume(saved)
+    assert recovery(run).steps is None
+    run.advance(30)
+    assert recovery(run).steps == recovery(play(document)).steps

@@ -9,6 +9,7 @@ import pytest
 from engine.registry import BUILT_IN
 from engine.run._measure import repair_steps
 from engine.run._measure.repair_steps import steps_of
+from engine.run._simulation import step_log
 from engine.run.report import run_report
 from engine.run.run import Run
 from tests.engine.support import document_of, play, scenario, subscribe
@@ -88,9 +89,8 @@ def test_the_steps_and_the_periods_without_errors_add_up_to_the_reported_healing
             for _ in range(random.choice([1, 1, 2])):
                 run.advance(run.now + random.uniform(0, 3))
                 run.command(random_fault(random, run))
-            for _ in range(6):  # as a session does, so that the samples are read piece by piece
-                run.advance(run.now + 4)
-                steps = steps_of(run)
+            run.advance(run.now + 24)
+            steps = steps_of(run)
             entry = run_report(run)["stabilisation"]["faults"][-1]
             healed_s = entry["layers"]["all"]["seconds"]
             check_periods(run, steps)
@@ -149,19 +149,31 @@ def test_a_step_has_returned_during_a_relapse():
 
 
 def test_only_the_latest_periods_are_listed_but_all_are_counted(monkeypatch):
-    run = lossy(100)
-    whole = steps_of(run)
+    whole = steps_of(lossy(100))
+    monkeypatch.setattr(step_log, "KEPT", 4)
     monkeypatch.setattr(repair_steps, "MOST_PERIODS", 3)
-    assert steps_of(run) == whole | {"periods": whole["periods"][-3:], "left_out": len(whole["periods"]) - 3}
+    assert steps_of(lossy(100)) == whole | {
+        "periods": whole["periods"][-3:],
+        "left_out": len(whole["periods"]) - 3,
+    }
 
 
-def test_a_resumed_run_has_the_steps_of_a_run_that_was_read_all_the_time():
-    run = play(scenario(LINE, [fail(15, "0", "1")], 30), 0)
-    while run.now < 20:
-        run.advance(run.now + 0.25)
-        steps = steps_of(run)
-    assert steps["failed"] is not None
-    assert steps_of(Run.resume(run.snapshot())) == steps
+@pytest.mark.parametrize("t", [10, 17, 35])
+def test_a_run_that_resumes_without_its_old_samples_has_the_same_steps(t):
+    document = scenario(LINE, [fail(15, "0", "1")], 40)
+    run = play(document, t)
+    del run.samples[:-1]  # as a session does
+    resumed = Run.resume(run.snapshot())
+    resumed.advance(40)
+    assert steps_of(resumed) == steps_of(play(document))
+    assert steps_of(resumed)["failed"] is not None
+
+
+@pytest.mark.parametrize("t", [10, 100])
+def test_a_snapshot_without_the_log_gets_its_steps_from_its_samples(t):
+    run = lossy(t)
+    saved = {key: value for key, value in run.snapshot().items() if key != "step_log"}
+    assert steps_of(Run.resume(saved)) == steps_of(run)
 
 
 def test_the_failed_link_or_node_is_judged_by_the_tree_before_the_fault():
