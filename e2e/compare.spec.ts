@@ -62,11 +62,12 @@ test('a link failure applies to both compared runs, and the comparison can be sh
 
   // One run heals sooner than the other, and the story line leads to that moment.
   await speed(page, 10)
-  await expect(sentence(page)).toContainText('The runs first differ', { timeout: 30_000 })
+  await expect(sentence(page)).toContainText(/You cut .*PSVR healed in [\d.]+ s, and Flooding in/s)
+  await expect(page.getByTestId('first-difference')).toContainText('was part of the tree of PSVR')
   await page.keyboard.press('Escape') // shows no longer the link
   await showView(page, 'Metrics')
   await expect(page.getByTestId('figures')).toContainText('Transmissions per publication')
-  await story(page).getByRole('button', { name: 'Go there' }).click()
+  await story(page).getByRole('button', { name: 'First difference' }).click()
   await until(page, () => window.ringcast.present !== null && !window.ringcast.replaying)
   await expect
     .poll(async () => (await report(page, '.1')).end_s)

@@ -184,7 +184,7 @@ test('a student finds the hidden fault in a shared run @slow', async ({ page, co
   await page.getByRole('button', { name: 'Hide a fault' }).click()
   await page.getByRole('button', { name: 'A node is silent' }).click()
   await expect(status(page)).toContainText('hidden until the fault is found')
-  await expect(story(page)).not.toContainText(/node G|Healing|isolated|partitions/i)
+  await expect(story(page)).not.toContainText(/node G|Heal|Step \d|isolated|partitions/i)
   await page.getByRole('button', { name: 'Share' }).click()
 
   const student = await context.newPage()

@@ -14,7 +14,7 @@ import {
   until,
 } from './page.ts'
 import { runCommand } from './palette.ts'
-import { expectHealed, sentence, status, story, undo } from './story.ts'
+import { expectHealed, sentence, status, step, undo } from './story.ts'
 import { pause, play } from './time.ts'
 
 test(
@@ -27,8 +27,8 @@ test(
     const victim = await clickable(page)
     await switchOff(page, victim)
     await until(page, () => window.ringcast.layers.some((layer) => layer.wrong > 0))
-    await expect(status(page)).toContainText('Healing')
-    await expect(sentence(page)).toContainText('You switched off')
+    await expect(step(page)).toContainText('Step 1 of 4')
+    await expect(sentence(page)).toContainText(/You switched off.*Not healed yet/s)
     await speed(page, 10)
     await play(page)
     await legitimate(page)
@@ -60,7 +60,7 @@ test('a fault is undone, corruption is survived, and partitions are judged separ
     await pause(page)
     await runCommand(page, 'Corrupt every variable')
     await until(page, () => window.ringcast.layers.every((layer) => layer.wrong > 0))
-    await expect(sentence(page)).toContainText('You corrupted every node.')
+    await expect(sentence(page)).toContainText('You corrupted every node')
     await speed(page, 20)
     await play(page)
     await legitimate(page)
@@ -70,7 +70,7 @@ test('a fault is undone, corruption is survived, and partitions are judged separ
     await pause(page)
     await runCommand(page, 'Partition the network')
     await expect(status(page)).toContainText(/The network has \d+ partitions/)
-    await story(page).getByRole('button', { name: 'More' }).click()
+    await step(page).getByRole('button', { name: 'More' }).click()
     const more = page.getByRole('dialog', { name: 'More about the run' })
     await expect(more).toContainText(/A partition of \d+ nodes has \d+ wrong node/)
     await page.keyboard.press('Escape')

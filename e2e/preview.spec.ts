@@ -118,7 +118,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
 
   await test.step('F cuts the previewed link, and the offered publication is missed as previewed', async () => {
     await page.keyboard.press('f')
-    await expect(sentence(page)).toHaveText('You cut e–c.')
+    await expect(sentence(page)).toHaveText(/^You cut e–c\b/)
     await page.mouse.move(5, 5)
     await expect(label).toContainText('From r: a misses it')
     // On a phone, the sentence stands below the pictures, where it covers no node.

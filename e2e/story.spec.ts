@@ -4,7 +4,17 @@ import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
 import { clickNode, cutLink, expect, live, openSession, switchOff, watcherOf } from './page.ts'
 import { runCommand } from './palette.ts'
-import { backToNow, missedMarks, sentence, status, story, undo, whyLink } from './story.ts'
+import {
+  backToNow,
+  latestPublication,
+  missedMarks,
+  sentence,
+  status,
+  step,
+  story,
+  undo,
+  whyLink,
+} from './story.ts'
 import { openTimeline, slider, stepTo } from './time.ts'
 import { expectUncovered } from './uncovered.ts'
 
@@ -12,7 +22,7 @@ const { scenario } = JSON.parse(
   readFileSync(new URL('../backend/examples/psvr-fig5.json', import.meta.url), 'utf8'),
 ) as { scenario: object }
 
-const CONSEQUENCE = 'so node a missed the publication from node r.'
+const CUT = /^You cut e–c \d\.\d s ago\.\s+Not healed yet\.$/
 
 test('the story line reports a cut link, the missed publication and the healing @slow @covers:views', async ({
   page,
@@ -20,7 +30,7 @@ test('the story line reports a cut link, the missed publication and the healing 
   await openSession(page, scenario)
   await expect(sentence(page)).toHaveText('The run is paused at its start.')
   const map = page.getByRole('application', { name: 'Network', exact: true })
-  const place = await map.boundingBox()
+  let place = await map.boundingBox()
 
   await test.step('a publication that reaches everybody is told, but not read aloud', async () => {
     await stepTo(page, 31)
@@ -32,14 +42,18 @@ test('the story line reports a cut link, the missed publication and the healing 
     await expect(page.getByTestId('story-aloud')).not.toContainText('reached')
   })
 
-  await test.step('the cut is named as the cause, whatever is selected', async () => {
+  await test.step('the cut, the step and the miss have their places, whatever is selected', async () => {
     await cutLink(page, ['e', 'c'])
     await expect(status(page)).toContainText('Nodes e and c have not noticed the cut yet.')
+    await expect(step(page)).toContainText('Step 1 of 4: Update the neighbours')
+    place = await map.boundingBox()
     await stepTo(page, 34)
-    await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
-    await expect(page.getByTestId('story-aloud')).toContainText('node a missed', { ignoreCase: true })
+    await expect(latestPublication(page)).toContainText('1 of 2 reachable subscribers missed the latest')
+    await expect(latestPublication(page)).toContainText(/Node a missed it\. .*\bc\b/)
+    await expect(sentence(page)).toHaveText(CUT)
+    await expect(page.getByTestId('story-aloud')).toContainText(/You cut e–c.*missed the latest/)
     await clickNode(page, 'b')
-    await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
+    await expect(sentence(page)).toHaveText(CUT)
     await page.keyboard.press('Escape')
     expect(await map.boundingBox(), 'the map stays in place').toEqual(place)
     await expect(missedMarks(page)).toHaveAccessibleName('Node a missed it · Why?')
@@ -53,22 +67,23 @@ test('the story line reports a cut link, the missed publication and the healing 
       /a missed the publication .*the link e–c failed.*You cut e–c/,
     )
     await page.keyboard.press('Escape')
-    await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
+    await expect(sentence(page)).toHaveText(CUT)
   })
 
   await test.step('only the owner is told "You cut", also after a reload', async () => {
     const watcher = await watcherOf(page)
-    await expect(sentence(watcher)).toHaveText(`The link e–c failed, ${CONSEQUENCE}`)
+    await expect(sentence(watcher)).toHaveText(/^The link e–c failed \d\.\d s ago/)
     await expect(story(watcher).getByRole('button', { name: 'Undo' })).toHaveCount(0)
     await watcher.close()
     await page.reload()
     await live(page)
-    await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
+    await expect(sentence(page)).toHaveText(CUT)
   })
 
   await test.step('before the miss, nobody is marked', async () => {
     await runCommand(page, '10 s back')
-    await expect(sentence(page)).toHaveText('You are 10 s in the past.')
+    await expect(page.getByTestId('moment')).toContainText('10.0 s in the past')
+    await expect(sentence(page)).not.toContainText('cut')
     await expect(missedMarks(page)).toHaveCount(0)
     await backToNow(page)
     await expect(missedMarks(page)).toHaveCount(1)
@@ -79,7 +94,7 @@ test('the story line reports a cut link, the missed publication and the healing 
     await page.keyboard.press('Shift+U')
     const notice = page.getByTestId('notice')
     await expect(notice).toContainText('Nothing was redone.')
-    await expect(sentence(page)).toHaveText(`You cut e–c, ${CONSEQUENCE}`)
+    await expect(sentence(page)).toHaveText(CUT)
     expect(await map.boundingBox(), 'the map stays in place').toEqual(place)
     await notice.getByRole('button', { name: 'Dismiss' }).click()
     await expect(status(page)).toBeVisible()
@@ -87,7 +102,9 @@ test('the story line reports a cut link, the missed publication and the healing 
 
   await test.step('the healing is told, and undo takes the whole story back', async () => {
     await stepTo(page, 59)
-    await expect(sentence(page)).toHaveText(/^The network healed 2\d\.\d s after you cut e–c\.$/)
+    await expect(sentence(page)).toHaveText(/^You cut e–c 2\d\.\d s ago\.\s+Healed in 2\d\.\d s\.$/)
+    await expect(latestPublication(page)).toContainText(/missed|last miss|Node a/)
+    expect(await map.boundingBox(), 'the map stays in place').toEqual(place)
     await expect(status(page)).toContainText('The tree now uses c–d.')
     await undo(page)
     await expect(sentence(page)).toContainText('reached both subscribers')
@@ -106,20 +123,20 @@ const LOSSY = {
 }
 
 test('a healing time becomes final and outlasts a relapse, also after rewinding @slow', async ({ page }) => {
-  const healed = 'The network healed 3.0 s after node 2 failed'
+  const healed = 'Healed in 3.0 s.'
   const lane = page.getByTestId('stabilised')
   await openSession(page, LOSSY)
   await stepTo(page, 25)
   await openTimeline(page)
-  await expect(sentence(page)).toHaveText(`${healed} (not final yet).`)
+  await expect(sentence(page)).toHaveText(`Node 2 failed 4.0 s ago. ${healed} (not final yet)`)
   await expect(lane).toHaveText('3.0 s, not final')
   await stepTo(page, 29)
-  await expect(sentence(page)).toHaveText(`${healed}.`)
+  await expect(sentence(page)).toHaveText(`Node 2 failed 8.0 s ago. ${healed}`)
   await stepTo(page, 33)
-  await expect(status(page)).toContainText('Relapse since 0:32.')
+  await expect(status(page)).toContainText('the 1st relapse since the repair, which took 3.0 s.')
   await expect(status(page)).toBeVisible()
   await expect(page.getByTestId('repair')).toContainText('1 relapse')
-  await expect(sentence(page)).toHaveText(`${healed}.`)
+  await expect(sentence(page)).toContainText('A relapse began')
   await stepTo(page, 37)
   await expect(story(page)).toHaveAttribute('data-phase', 'legitimate')
   await expect(lane).toHaveText('3.0 s, 3 rounds')
@@ -127,8 +144,8 @@ test('a healing time becomes final and outlasts a relapse, also after rewinding 
   const x = await page.evaluate(() => window.ringcast.timeX(33.7))
   const { y, height } = (await slider(page).boundingBox())!
   await page.mouse.click(x!, y + height / 2)
-  await expect(sentence(page)).toContainText('in the past')
-  await expect(status(page)).toContainText('Relapse since 0:32.')
+  await expect(page.getByTestId('moment')).toContainText('in the past')
+  await expect(sentence(page)).toContainText(/Node 2 failed 12\.\d s ago\.\s+A relapse began/)
 })
 
 test('after an undo and a reload, the story line still knows who gave each command @slow', async ({
@@ -139,11 +156,11 @@ test('after an undo and a reload, the story line still knows who gave each comma
     await switchOff(page, id)
     await page.keyboard.press('Escape')
   }
-  await expect(sentence(page)).toHaveText('You switched off 3 nodes.')
+  await expect(sentence(page)).toContainText('You switched off 3 nodes.')
   await undo(page)
   const told = 'You switched off nodes a and b.'
-  await expect(sentence(page)).toHaveText(told)
+  await expect(sentence(page)).toContainText(told)
   await page.reload()
   await live(page)
-  await expect(sentence(page)).toHaveText(told)
+  await expect(sentence(page)).toContainText(told)
 })

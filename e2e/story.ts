@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { expect } from './fixtures.ts'
 
-/** Both lines. `data-phase` is the phase of the stopwatch, and `data-topic` is the topic of the headline. */
+/** The whole story. `data-phase` is the phase of the stopwatch, and `data-topic` is the topic of the headline. */
 export const story = (page: Page): Locator => page.getByTestId('story')
 
 /** The main sentence, without its link. A short name reads "node a" in it. */
@@ -10,6 +10,10 @@ export const sentence = (page: Page): Locator => page.getByTestId('sentence')
 
 /** The state of the layers. It is hidden while a notice is shown, but keeps its text. */
 export const status = (page: Page): Locator => page.getByTestId('status')
+
+/** After a fault: the places of the current step and of the latest publication. */
+export const step = (page: Page): Locator => page.getByTestId('story-step')
+export const latestPublication = (page: Page): Locator => page.getByTestId('story-publication')
 
 const button = (page: Page, name: string): Locator => story(page).getByRole('button', { name, exact: true })
 
@@ -50,7 +54,7 @@ export async function expectHealed(page: Page): Promise<void> {
         text: document.querySelector('[data-testid=story]')?.textContent ?? '',
       }
     })
-    expect(text).toMatch(/nodes are correct|The tree now uses/)
+    expect(text).toMatch(/nodes are correct/)
     if (hasMissed) expect(text).toContain('missed')
     expect(/isolated|has \d+ partitions/.test(text), text).toBe(isSplit)
   }).toPass({ timeout: 30_000 })

@@ -45,9 +45,7 @@ test('stopping all mobile nodes lets the protocol become legitimate, and they ca
   await speed(page, 10)
   await play(page)
   await until(page, () => window.ringcast.phase === 'legitimate', 60_000)
-  await expect(sentence(page)).toHaveText(
-    /^All nodes were up to date .* after you stopped all mobile nodes( \(not final yet\))?\.$/,
-  )
+  await expect(sentence(page)).toHaveText(/^You stopped all mobile nodes .* ago\.\s+Up to date in [\d.]+ s\./)
   await speed(page, 1)
   const where = (await node(page, '3')).screen
   const t = await page.evaluate(() => window.ringcast.t)

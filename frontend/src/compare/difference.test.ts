@@ -30,14 +30,14 @@ describe('the first difference', () => {
     const runs = [observed('A', [9, 0], [14, 7]), observed('B', [9, 0], [14])]
     expect(firstDifference(runs)).toBeNull()
     expect(sameSoFar(runs)).toBe(
-      'The publication at 0:06 has not finished with B, so the comparison is not final.',
+      'The publication at 6.0 s has not finished with B, so the comparison is not final.',
     )
   })
 
   test('does not say "1 of 1" of a run that has cut off the other subscribers', () => {
     const cutOff = { ...observed('B', [9, 0]), publications: { t: [5], expected: [1], reached: [1] } }
     expect(firstDifference([observed('A', [9, 0], [14]), cutOff])?.text).toBe(
-      'The publication at 0:05 reached 14 subscribers with A and 1 subscriber with B.',
+      'The publication at 5.0 s reached 14 subscribers with A and 1 subscriber with B.',
     )
   })
 
@@ -45,7 +45,7 @@ describe('the first difference', () => {
     const runs = [observed('A', [9, 0, 0, 5, 5, 5, 0]), observed('B', [9, 0, 0, 2, 0, 0, 0])]
     expect(firstDifference(runs)).toEqual({
       t: 4,
-      text: 'At 0:04 every layer is correct with B, but not with A.',
+      text: 'At 4.0 s every layer is correct with B, but not with A.',
     })
   })
 
@@ -54,7 +54,7 @@ describe('the first difference', () => {
     later.curves.t = later.curves.t.map((t) => t + 0.25)
     expect(firstDifference([observed('A', [9, 0, 0, 5, 0, 0, 0]), later])).toEqual({
       t: 4,
-      text: 'At 0:04 every layer is correct with A, but not with B.',
+      text: 'At 4.0 s every layer is correct with A, but not with B.',
     })
   })
 
@@ -101,7 +101,7 @@ describe('the first difference', () => {
     const runs = [observed('A', [0, 0, 0], [14, 12]), observed('B', [0, 0, 0], [14, 14, 3])]
     expect(firstDifference(runs)?.t).toBe(6)
     expect(firstDifference(runs)?.text).toBe(
-      'The publication at 0:06 reached 12 of 14 with A and 14 of 14 with B.',
+      'The publication at 6.0 s reached 12 of 14 with A and 14 of 14 with B.',
     )
   })
 })

@@ -1,5 +1,6 @@
 /** Finds where compared runs first differ, either in how many subscribers got a publication or in correctness. */
-import { andList, momentText, plural } from '../util/format'
+import { andList, plural } from '../util/format'
+import { timeText } from '../util/timeText'
 import type { Cause } from '../run/measures/history'
 import type { Curves } from '../run/model'
 
@@ -45,7 +46,7 @@ export function sameSoFar(runs: readonly Observed[]): string {
   const ahead = runs.find(({ publications }) => publications.reached.length > ended)
   if (ahead) {
     const open = runs.flatMap((run) => (run.publications.reached.length === ended ? [run.title] : []))
-    const moment = momentText(ahead.publications.t[ended] ?? 0)
+    const moment = timeText(ahead.publications.t[ended] ?? 0)
     return `The publication at ${moment} has not finished with ${andList(open)}, so the comparison is not final.`
   }
   const what = [
@@ -72,7 +73,7 @@ function inDeliveries(runs: readonly Observed[]): Difference | null {
     const who = runs.map(({ title }, k) => `${counted(reached[k])} with ${title}`)
     const early = runs.some((run) => phases(run).findLast((phase) => phase.t <= t)?.is === 'spreading')
     const note = early ? ' A change of subscriptions was still spreading.' : ''
-    return { t, text: `The publication at ${momentText(t)} reached ${andList(who)}.${note}` }
+    return { t, text: `The publication at ${timeText(t)} reached ${andList(who)}.${note}` }
   }
   return null
 }
@@ -142,7 +143,7 @@ function inCorrectness(runs: readonly Observed[]): Difference | null {
       andList(runs.flatMap(({ title }, k) => (correct[k] === which ? [title] : [])))
     return {
       t,
-      text: `At ${momentText(t)} every layer is correct with ${titles(true)}, but not with ${titles(false)}.`,
+      text: `At ${timeText(t)} every layer is correct with ${titles(true)}, but not with ${titles(false)}.`,
     }
   }
   return null

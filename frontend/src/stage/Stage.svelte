@@ -59,6 +59,8 @@
       !introduction.chapter,
   )
   const layout = $derived(repairs ? repairLayout(width, stageHeight, ui.presenting) : null)
+  /** Below this width, the line about the steps of compared runs needs to wrap. */
+  const comparesRepairs = $derived(comparison.compares && comparison.runs.some(hasRepair) && width < 1300)
   /** On a narrow stage, *Why?* needs the room of the chart for its card. */
   const fitted = $derived(explains && layout?.chart !== 'beside' ? null : layout)
 
@@ -87,6 +89,7 @@
     hasSwitch && 'switches',
     explains && 'explains',
     !tells && !introduction.chapter && 'silent',
+    comparesRepairs && 'compares-repairs',
     fitted && ['repairs', fitted.chart],
   ]}
   style:--story={fitted && `${fitted.height}px`}
@@ -150,6 +153,9 @@
     --title: 22px;
     --title-size: 12px;
   }
+  .compares-repairs:not(.flat, .explains) {
+    --story: 98px;
+  }
   .explains.narrow {
     --story: 112px;
   }
@@ -188,6 +194,7 @@
   }
   .repairs .head {
     position: relative;
+    gap: 12px;
     border-bottom: 1px solid var(--line);
   }
   .chart {
@@ -205,6 +212,20 @@
     z-index: 5;
     top: calc(100% + 4px);
     right: var(--inset);
+  }
+  .repairs.switches:is(.beside, .stacked) .tracks {
+    --switch: 206px;
+  }
+  .repairs.switches.narrow:is(.beside, .stacked) .tracks {
+    --switch: 80px;
+  }
+  /* Only the picture at the upper right leaves room for the switch. */
+  .tracks :global(:is(.split:not(.upright) > .pane.map, .split.upright > .pane:not(.map))) {
+    --switch: 0px;
+  }
+  .presenting .chart {
+    --t0: 13px;
+    --t1: 14px;
   }
   .repairs.narrow .switch {
     top: calc(100% - 6px);

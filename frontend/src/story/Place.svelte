@@ -52,7 +52,9 @@
   }
   .place .actions {
     justify-content: end;
-    padding-left: 0.7em;
+  }
+  .place .actions > :global(:first-child) {
+    margin-left: 0.7em;
   }
   .place.publication {
     --lines: var(--publication-lines);
@@ -71,8 +73,19 @@
     overflow: hidden;
     color: var(--ink);
     font-weight: 620;
+    letter-spacing: -0.01em;
     white-space: nowrap;
     text-overflow: ellipsis;
+  }
+  @container story (min-width: 381px) and (max-width: 430px) {
+    b {
+      font-size: 12.5px;
+    }
+  }
+  @container story (max-width: 380px) {
+    b {
+      font-size: 11.5px;
+    }
   }
   /* A low story line has one line for each place. */
   @container story (max-height: 100px) {

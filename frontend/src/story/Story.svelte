@@ -4,11 +4,13 @@
   hints replace the text about the layers while they last, so they never change the height of the row.
 -->
 <script lang="ts">
+  import { faultSign, type Part } from '../canvas/glyphs'
   import type { Comparing } from '../compare/firstDifference.svelte'
   import { isCounterexample } from '../run/counterexample'
   import { missedBy } from '../run/measures/misses'
   import { run } from '../run/run.svelte'
   import { session } from '../run/session.svelte'
+  import type { Glyph } from '../run/symbols'
   import { bands } from '../state/bands.svelte'
   import { offerCaption } from '../state/captions.svelte'
   import { comparison } from '../state/comparison.svelte'
@@ -90,6 +92,10 @@
       Boolean(run.state?.stop?.form) || comparison.runs.some(({ state }) => state?.warnings.length)),
   )
 
+  /** A failure and a loss have the signs that they have on the map. */
+  const signOf = (symbol: Glyph = 'cross'): Glyph | Part[] =>
+    symbol === 'cross' || symbol === 'loss' ? faultSign(symbol === 'loss' ? 'lossy' : 'failed', 7.5) : symbol
+
   /** Lets the frozen story change again. */
   function release(): void {
     clearTimeout(timer)
@@ -162,7 +168,7 @@
   {#if story?.main.symbol}
     {const { symbol, words, verdict } = $derived(story.main)}
     <p class="main fixed" title={headlineText(story.main)}>
-      <span class="symbol"><GlyphIcon name={symbol ?? 'cross'} size={16} /></span>
+      <span class="symbol"><GlyphIcon name={signOf(symbol)} size={16} /></span>
       <span class="words" data-testid="sentence">
         <Sentence {words} />
         {#if verdict}<span class={verdict.tone}>{verdict.text}</span>{/if}
@@ -359,8 +365,8 @@
     margin-right: 10px;
   }
   .fixed .symbol :global(svg) {
-    width: 0.9em;
-    height: 0.9em;
+    width: 1.1em;
+    height: 1.1em;
   }
   .fixed .words {
     display: -webkit-box;
@@ -386,14 +392,26 @@
     font-weight: 450;
     letter-spacing: 0;
   }
-  .faulty:not(.places) .second {
-    padding-left: var(--indent);
+  @container story (min-width: 701px) {
+    .faulty:not(.places) .second {
+      padding-left: var(--indent);
+    }
+  }
+  @container story (min-width: 701px) and (max-width: 1000px) {
+    .faulty:not(.places, .large) {
+      --sentence: 19px;
+    }
+  }
+  @container story (min-height: 96px) {
+    .faulty:not(.places, .large) {
+      --lines: 2;
+    }
   }
   .story-line.places {
     --sentence: 21px;
     --apart: 5px;
     --step-lines: 1;
-    --publication-lines: 1;
+    --publication-lines: 2;
     padding-top: 0;
     font-size: 14px;
     line-height: 19px;
@@ -402,11 +420,15 @@
     .story-line.places {
       --sentence: 17px;
       --step-lines: 2;
-      --publication-lines: 2;
       --apart: 3px;
       padding-top: 4px;
       font-size: 13px;
       line-height: 17px;
+    }
+  }
+  @container story (max-width: 560px) and (min-height: 168px) {
+    .story-line.places:not(.large) {
+      --publication-lines: 3;
     }
   }
   @container story (max-width: 380px) {
@@ -420,7 +442,7 @@
     .story-line.places.large {
       --sentence: 25px;
       --step-lines: 2;
-      --publication-lines: 2;
+      padding-top: 5px;
       font-size: 17px;
       line-height: 22px;
     }

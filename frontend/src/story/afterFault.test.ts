@@ -182,9 +182,14 @@ describe('the third place', () => {
       text: 'Node a missed it.',
       link: { label: 'Why?', publication: 2 },
     })
-    const sentence = 'Node a missed the publication because the link e–c failed.'
-    const answers = new Map([[2, { cause: { subscriber: 'a', sentence } } as Why]])
-    expect(place(62, HEALING, { publications, answers })?.text).toBe(sentence)
+    const [sentence, text] = ['Node a missed the publication after the cut.', 'The copy to node c is lost.']
+    const told = (confirmed: boolean): string | undefined => {
+      const why = {
+        cause: { subscriber: 'a', sentence, confirmed, steps: [{ text }], deciding_step: 0 },
+      } as Why
+      return place(62, HEALING, { publications, answers: new Map([[2, why]]) })?.text
+    }
+    expect([told(true), told(false)]).toEqual([`Node a missed it. ${text}`, sentence])
   })
 
   it('says both if everybody receives before the network has healed', () =>

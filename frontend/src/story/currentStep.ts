@@ -36,7 +36,9 @@ function howWrong(scene: Scene, { steps, wrong }: Repair, fault: Fault, layer: n
     summary.stopwatch.phase === 'healing' &&
     !steps?.returned &&
     !commands.some((command) => LOSSES.has(command))
-  const builds = (overlay: string): boolean => layerOf(scene.protocol, overlay) === name
+  // An overlay names the state of its layer, which may have another name than the layer.
+  const builds = (overlay: string): boolean =>
+    overlay in scene.protocol.overlays && [overlay, layerOf(scene.protocol, overlay)].includes(name)
   if (builds('neighbourhood')) {
     const isCut = !summary.stopwatch.more && commands.join() === 'fail-link'
     return wereRight

@@ -5,11 +5,12 @@ import { outcomeOf, soFar } from '../run/measures/outcome'
 import { countOf, UNREACHABLE } from '../run/subscribers'
 import { andList, count, plural } from '../util/format'
 import { timeText } from '../util/timeText'
-import type { Publication } from '../wire/messages.gen'
+import type { Publication, WhyCause } from '../wire/messages.gen'
 import { agoText, faultTime } from './faultHeadline'
 import { publicationDetails } from './publication'
 import type { Link, Repair, Scene, Status } from './scene'
 import { are, joined } from './status'
+import { nodeWords, plainText, say, sentence, type Name } from './words'
 
 const MOST_NAMED = 4
 
@@ -51,6 +52,17 @@ function missesText({ facts }: Scene, { deliveries, steps }: Repair, briefly: bo
     : `1 delivery was missed, ${moment}.`
 }
 
+/** Words what decided a subscriber's miss. The server's own sentence would mostly repeat the fault of the headline. */
+function causeText(
+  { subscriber, confirmed, steps, deciding_step, sentence: whole }: WhyCause,
+  name: Name,
+): string {
+  const decision = confirmed && steps[deciding_step]?.text
+  return decision
+    ? `${plainText(sentence(say`${nodeWords(subscriber, name)} missed it`))} ${decision}`
+    : whole
+}
+
 /** Returns the third place. Its `lead` is its title. It is null if the protocol has no publications. */
 export function publicationOf(scene: Scene, repair: Repair): (Status & { about?: Publication }) | null {
   const { publications, facts, name } = scene
@@ -76,7 +88,7 @@ export function publicationOf(scene: Scene, repair: Repair): (Status & { about?:
   const who = missed.length > 1 ? 'Nodes' : 'Node'
   const ofMiss =
     cause && missed.includes(cause.subscriber)
-      ? cause.sentence
+      ? causeText(cause, name)
       : joined(
           missed.length <= MOST_NAMED && `${who} ${andList(missed.map(name))} missed it.`,
           repair.deliveries.total.missed > missed.length &&

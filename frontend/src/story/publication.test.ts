@@ -8,10 +8,12 @@ import { plainText } from './words'
 
 const nodes = (length: number): string[] => Array.from({ length }, (_, v) => `n${v}`)
 
+type Options = Partial<Publication & Record<'out_of_reach' | 'on_its_way' | 'kept', string[]>>
+
 describe('the text about a publication', () => {
   /** Of the nodes n0, n1 and so on, the first `got` have the publication, and the first `of` were in reach. */
-  const published = (got: number, of: number, more: Partial<Publication> = {}): Publication => {
-    const { out_of_reach = [], on_its_way = [], kept = [] } = more
+  const published = (got: number, of: number, options: Options = {}): Publication => {
+    const { out_of_reach = [], on_its_way = [], kept = [], ...more } = options
     const { delivered = Object.fromEntries(nodes(got).map((id) => [id, { t: 61, hops: 2 }])) } = more
     const isLeft = (id: string): boolean => !delivered[id] && ![...on_its_way, ...kept].includes(id)
     const subscribers = [...nodes(of), ...out_of_reach]

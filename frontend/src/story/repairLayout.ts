@@ -12,8 +12,10 @@ export interface RepairLayout {
 /** The chart has a column for the timers from this width on, px. */
 const WITH_TIMERS = 560
 const [NARROWEST_CHART, WIDEST_CHART, CHART_HEIGHT] = [340, 800, 146]
+/** Up to this width, the story needs more lines, px. */
+const NARROW_STORY = 560
 /** The insets of the row, and the gap between the story and the chart, px. */
-const MARGINS = 68
+const MARGINS = 60
 /** The least room that the pictures and their legend keep, px. */
 const PICTURES = 300
 
@@ -26,10 +28,10 @@ export function repairLayout(width: number, height: number, presenting: boolean)
   if (room >= leastStory + NARROWEST_CHART) {
     const share = Math.min(WIDEST_CHART, Math.max(WITH_TIMERS, 0.55 * room))
     const chartSize = Math.round(Math.min(share, room - leastStory))
-    const row = isLarge ? 204 : room - chartSize > 560 ? 144 : 156
+    const row = isLarge ? 204 : room - chartSize > NARROW_STORY ? 156 : 172
     if (fits(row)) return { chart: 'beside', chartSize, height: row }
   }
-  const story = width > 608 ? 138 : 152
+  const story = 152
   if (fits(story + CHART_HEIGHT))
     return { chart: 'stacked', chartSize: CHART_HEIGHT, height: story + CHART_HEIGHT }
   return { chart: null, chartSize: 0, height: fits(story) ? story + 1 : width > 640 ? 70 : 88 }

@@ -69,7 +69,7 @@ export interface Scene {
 export type Link =
   | { label: 'Why?' | 'Its route'; publication: number }
   | { label: 'Back to now' }
-  | { label: 'Go there'; t: number }
+  | { label: 'Go there' | 'First difference'; t: number }
   | { label: `Publish from ${string}`; run: () => void }
 
 /** Whether the network has healed. */

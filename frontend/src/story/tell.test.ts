@@ -47,13 +47,13 @@ const published = (
   t: number,
   node: string,
   got: string[],
-  more: Partial<Publication> = {},
+  { on_its_way = [], ...more }: Partial<Publication & { on_its_way: string[] }> = {},
 ): Publication =>
   publicationOf(
     {
       arrived: got,
-      'on-its-way': more.on_its_way ?? [],
-      missed: ['a', 'b'].filter((id) => !got.includes(id) && !more.on_its_way?.includes(id)),
+      'on-its-way': on_its_way,
+      missed: ['a', 'b'].filter((id) => !got.includes(id) && !on_its_way.includes(id)),
     },
     { number, t, node, messages: 3, ...more },
   )

@@ -113,7 +113,7 @@ function comparedAfterFault(scene: Scene, { t, text, life }: Comparing): Story {
   const { words, symbol, deeds } = faultOf(scene)
   const verdict = comparedVerdict(scene.compared)
   const steps = comparedSteps(scene.compared)
-  const link: Link | undefined = !steps && t !== null && scene.owner ? { label: 'Go there', t } : undefined
+  const link: Link | undefined = t !== null && scene.owner ? { label: 'First difference', t } : undefined
   const key = `compared fault ${deeds[0]?.from} ${verdict.text.replaceAll(/[\d.]+ s/g, '')}`
   const status = {
     ...noted('differs', text),

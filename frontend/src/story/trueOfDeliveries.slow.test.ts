@@ -13,10 +13,10 @@ import { publicationClause, publicationDetails } from './publication'
 import { faultsOfText } from './sceneFixture'
 import { plainText, sentence } from './words'
 
-type Reported = Pick<
-  Publication,
-  'id' | 't' | 'expected' | 'out_of_reach' | 'delivered' | 'duplicates' | 'messages'
->
+interface Reported extends Pick<Publication, 'id' | 't' | 'delivered' | 'duplicates' | 'messages'> {
+  expected: string[]
+  out_of_reach: string[]
+}
 interface Moment {
   t: number
   publications: Publication[]

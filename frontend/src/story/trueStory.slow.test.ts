@@ -12,7 +12,7 @@ interface Case extends Recorded {
   moments: Moment[]
   /** The times of the publications that some subscriber never got. */
   lost: number[]
-  report: Publication[]
+  report: (Omit<Publication, 'subscribers'> & { expected: string[] })[]
   answers: [number, Why][]
 }
 

@@ -68,6 +68,7 @@
     align-items: center;
     gap: 0.65em;
     height: var(--title);
+    margin-right: var(--switch, 0);
     padding: 0 var(--inset);
     overflow: hidden;
     font-size: var(--title-size, 14px);
@@ -117,7 +118,7 @@
     position: absolute;
     z-index: 5;
     top: max(0px, var(--title) / 2 - 13px);
-    right: 12px;
+    right: calc(12px + var(--switch, 0px));
     height: 26px;
     font-size: 13px;
   }
