@@ -769,6 +769,10 @@ class EventMessage(Outgoing):
     )
 
 
+_OlderList = Annotated[list[str], Field(json_schema_extra={"x-superseded": True})]
+"""A released list of subscribers, which the field `subscribers` replaces. The web UI's types leave it out."""
+
+
 class Delivered(Outgoing):
     """The time and hop count of one delivery."""
 
@@ -789,18 +793,18 @@ class Publication(Outgoing):
     subscribers: list[SubscriberGroup] = Field(
         description="each subscriber but the publisher in exactly one group, by its state"
     )
-    expected: list[str] = Field(description="the subscribers that were alive and reachable at that time")
-    out_of_reach: list[str] = Field(description="the other subscribers")
+    expected: _OlderList = Field(description="the subscribers that were alive and reachable at that time")
+    out_of_reach: _OlderList = Field(description="the other subscribers")
     delivered: dict[str, Delivered] = Field(description="the deliveries so far, by subscriber id")
     duplicates: int = Field(description="the number of duplicate deliveries")
     messages: int = Field(
         description="the number of messages sent, which is incomplete if the route of a delivery is unknown"
     )
     done: bool = Field(description="whether all expected receivers got it")
-    on_its_way: list[str] = Field(
+    on_its_way: _OlderList = Field(
         description="the ids of the subscribers that a copy in flight may still reach"
     )
-    kept: list[str] = Field(
+    kept: _OlderList = Field(
         description="the ids of the subscribers for which a node stores a copy. A subscriber that is not here, in"
         " `on_its_way` or in `delivered` has missed the publication"
     )
@@ -1145,16 +1149,16 @@ class PreviewOutcome(Outgoing):
         description="each subscriber but the publisher in exactly one group, by its state"
     )
     delivered: dict[str, Delivered] = Field(description="the subscribers that would get it")
-    missed: list[str] = Field(description="the reachable subscribers that would miss it")
-    kept: list[str] = Field(description="the subscribers for which a node would store a copy")
-    on_its_way: list[str] = Field(
+    missed: _OlderList = Field(description="the reachable subscribers that would miss it")
+    kept: _OlderList = Field(description="the subscribers for which a node would store a copy")
+    on_its_way: _OlderList = Field(
         description="the subscribers for which it still travels when the preview ends"
     )
-    out_of_reach: list[str] = Field(description="the other subscribers, which have failed or are cut off")
+    out_of_reach: _OlderList = Field(description="the other subscribers, which have failed or are cut off")
     switched_off: list[str] = Field(
         default_factory=list,
         description="the subscribers in `out_of_reach` that have failed",
-        json_schema_extra={"x-optional": True},
+        json_schema_extra={"x-optional": True, "x-superseded": True},
     )
     is_by_subscriber: bool = Field(
         default=False,

@@ -4,6 +4,7 @@
   import { WINDOW_S, windowText, type DeliveryCounts } from '../run/measures/deliveryRatio'
   import { run } from '../run/run.svelte'
   import { session, type Lane } from '../run/session.svelte'
+  import { countOf } from '../run/subscribers'
   import { runLabels } from './runLabels'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import { clock, count, durationText, percentOf, plural, secondsText } from '../util/format'
@@ -21,7 +22,7 @@
   )
   const someOutOfReach = $derived(
     run.publications.some(
-      (p) => p.out_of_reach.length && p.t > (run.summary?.t ?? 0) - WINDOW_S * run.timeScale,
+      (p) => countOf(p, { expected: false }) && p.t > (run.summary?.t ?? 0) - WINDOW_S * run.timeScale,
     ),
   )
   /** Returns the words that follow the delivery ratio, such as " so far". */

@@ -1,4 +1,4 @@
-/** Builds publications and the outcomes of previews for tests, with the fields that the server would send. */
+/** Builds publications and the outcomes of previews for tests. */
 import type { PreviewOutcome, Publication, SubscriberGroup } from '../wire/messages.gen'
 import { countOf, idsOf, PENDING, UNREACHABLE, UNSERVED, type SubscriberState } from './subscribers'
 
@@ -29,8 +29,6 @@ function shared(fates: Fates, t: number) {
     node: 'p',
     channel: 'alarm',
     delivered,
-    on_its_way: idsOf(p, 'on-its-way'),
-    kept: idsOf(p, 'kept'),
   }
 }
 
@@ -44,8 +42,6 @@ export function publicationOf(fates: Fates, rest: Partial<Publication> = {}): Pu
     number,
     t,
     data: null,
-    expected: idsOf(p, { expected: true }),
-    out_of_reach: idsOf(p, { expected: false }),
     duplicates: 0,
     messages: 0,
     done: !countOf(p, { state: UNSERVED, expected: true }),
@@ -58,9 +54,6 @@ export function previewOutcomeOf(fates: Fates, rest: Partial<PreviewOutcome> = {
   const p = shared(fates, 0.1)
   return {
     ...p,
-    missed: idsOf(p, 'missed'),
-    out_of_reach: idsOf(p, UNREACHABLE),
-    switched_off: idsOf(p, 'switched-off'),
     transmissions: 0,
     finished: !countOf(p, 'on-its-way'),
     hops: [],

@@ -1,8 +1,7 @@
 /**
  * Reads and counts the states that the server gives the subscribers of a publication or a preview.
  *
- * Each subscriber but the publisher has exactly one state (docs/wire.md). No other module reads the field `subscribers`,
- * or derives a state from the older lists of these messages.
+ * Each subscriber but the publisher has exactly one state (docs/wire.md). No other module reads the field `subscribers`.
  */
 import type { Publication, SubscriberGroup } from '../wire/messages.gen'
 
@@ -15,10 +14,8 @@ export type Deliveries = Pick<Publication, 'subscribers'>
 export const PENDING: readonly SubscriberState[] = ['on-its-way', 'kept']
 /** No delivery was expected, and no copy will arrive. */
 export const UNREACHABLE: readonly SubscriberState[] = ['out-of-reach', 'switched-off']
-/** No copy will arrive, whether one was expected or not. */
-export const LEFT_OUT: readonly SubscriberState[] = ['missed', ...UNREACHABLE]
 /** No copy has arrived so far. */
-export const UNSERVED: readonly SubscriberState[] = [...PENDING, ...LEFT_OUT]
+export const UNSERVED: readonly SubscriberState[] = [...PENDING, 'missed', ...UNREACHABLE]
 
 type States = SubscriberState | readonly SubscriberState[]
 

@@ -1905,16 +1905,6 @@ export interface PreviewOutcome {
   subscribers: SubscriberGroup[];
   /** the subscribers that would get it */
   delivered: Record<string, Delivered>;
-  /** the reachable subscribers that would miss it */
-  missed: string[];
-  /** the subscribers for which a node would store a copy */
-  kept: string[];
-  /** the subscribers for which it still travels when the preview ends */
-  on_its_way: string[];
-  /** the other subscribers, which have failed or are cut off */
-  out_of_reach: string[];
-  /** the subscribers in `out_of_reach` that have failed */
-  switched_off?: string[];
   /** whether the publisher itself subscribes to it */
   is_by_subscriber?: boolean;
   /** null: the route of a delivery is unknown */
@@ -2122,10 +2112,6 @@ export interface Publication {
   data: unknown;
   /** each subscriber but the publisher in exactly one group, by its state */
   subscribers: SubscriberGroup[];
-  /** the subscribers that were alive and reachable at that time */
-  expected: string[];
-  /** the other subscribers */
-  out_of_reach: string[];
   /** the deliveries so far, by subscriber id */
   delivered: Record<string, Delivered>;
   /** the number of duplicate deliveries */
@@ -2134,10 +2120,6 @@ export interface Publication {
   messages: number;
   /** whether all expected receivers got it */
   done: boolean;
-  /** the ids of the subscribers that a copy in flight may still reach */
-  on_its_way: string[];
-  /** the ids of the subscribers for which a node stores a copy. A subscriber that is not here, in `on_its_way` or in `delivered` has missed the publication */
-  kept: string[];
   /** whether no copy is left. If so, `delivered`, `duplicates` and `messages` will not change again */
   final: boolean;
   /** whether a node has broadcast it */

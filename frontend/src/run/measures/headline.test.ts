@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest'
 import type { Outlook, Publication, RunState } from '../../wire/messages.gen'
+import { publicationOf } from '../publicationFixture'
 import { DeliveryRatio } from './deliveryRatio'
 import { factsOf, type Facts } from './headline'
 import { headlineOf, headlineText } from './headlineWords'
@@ -197,18 +198,7 @@ it.each([
 )
 
 const publication = (number: number, t: number, more: Partial<Publication> = {}): Publication =>
-  ({
-    number,
-    t,
-    expected: ['s'],
-    delivered: { s: {} },
-    on_its_way: [],
-    kept: [],
-    duplicates: 0,
-    messages: 5,
-    final: true,
-    ...more,
-  }) as Publication
+  publicationOf({ arrived: ['s'] }, { number, t, messages: 5, ...more })
 
 function wordAt(t: number, publications: Publication[]): string {
   const deliveryRatio = new DeliveryRatio()
@@ -218,7 +208,7 @@ function wordAt(t: number, publications: Publication[]): string {
 }
 
 it('the headline reports a miss for a minute, and for as long as it is the latest publication', () => {
-  const [lost, later] = [publication(1, 10, { delivered: {} }), publication(2, 20)]
+  const [lost, later] = [publicationOf({ missed: ['s'] }, { t: 10 }), publication(2, 20)]
   expect([69.9, 70].map((t) => wordAt(t, [lost, later]))).toEqual(['Delivery missed', 'All correct'])
   expect(wordAt(500, [lost])).toBe('Delivery missed')
 })
