@@ -5,7 +5,7 @@ import { Camera } from './camera'
 import { intactHops } from './failures'
 import { Layout } from './layout'
 import { absorbState, noChanges } from './map/changes'
-import { drawnLink, paintLinkMarks, paintLinks } from './map/links'
+import { drawnLink, paintLinkBands, paintLinks, paintLinkSigns } from './map/links'
 import type { Focus } from './map/names'
 import { createScene } from './map/scene'
 import { paintTrails } from './map/traffic'
@@ -105,7 +105,8 @@ const map: Painter = (ctx, { world, state }, theme, paths, focus) => {
   scene.r = 10
   paintLinks(ctx, scene, { left: 0, top: 0, right: 900, bottom: 600 })
   paintTrails(ctx, scene, paths, 9, false)
-  paintLinkMarks(ctx, scene, focus)
+  paintLinkBands(ctx, scene, focus)
+  paintLinkSigns(ctx, scene, focus)
   return (link) => [drawnLink(scene, link).curve]
 }
 

@@ -50,13 +50,14 @@ export function paintDiscs(
 ): void {
   if (!discs.length) return
   const isOutlined = discs.length <= MOST_OUTLINED
+  const half = isWidespread ? 2 : 3
   ctx.save()
   ctx.fillStyle = ctx.strokeStyle = color.wrong
   ctx.globalAlpha = (isWidespread ? 0.26 : 0.5) * (dark ? 0.85 : 1)
   ctx.beginPath()
   for (const { x, y, r } of discs) {
     if (!isOutlined && r < ROUND) {
-      ctx.fillRect(Math.round(x) - 2, Math.round(y) - 2, 4, 4)
+      ctx.fillRect(Math.round(x) - half, Math.round(y) - half, 2 * half, 2 * half)
       continue
     }
     if (!isOutlined) ctx.beginPath()

@@ -4,10 +4,11 @@
   import type { LegendEntry } from '../canvas/glyphs'
   import { run } from '../run/run.svelte'
   import { onTick } from '../state/animationLoop'
-  import { isFleeting, isMinor, legendOf } from '../state/legend'
+  import { briefly, isFleeting, isMinor, legendOf } from '../state/legend'
   import { shownMaps } from '../state/picture.svelte'
   import GlyphIcon from '../ui/GlyphIcon.svelte'
   import Popover from '../ui/Popover.svelte'
+  import { media } from '../util/media.svelte'
 
   /** The pause between two readings of the pictures, ms. */
   const READ_MS = 120
@@ -42,7 +43,11 @@
   let fitting = $state(Infinity)
   /** After a fault, the row has only the entries that explain the repair, and the deliveries. */
   const hasFault = $derived(run.state?.recovery?.reading?.kind === 'fault')
-  const inRow = $derived(hasFault ? used.filter((entry) => !isMinor(entry)) : used)
+  const inRow = $derived(
+    hasFault
+      ? used.filter((entry) => !isMinor(entry)).map((entry) => (media.phone ? briefly(entry) : entry))
+      : used,
+  )
   const leftOut = $derived(used.length - Math.min(fitting, inRow.length))
 
   /** Counts the entries that fit into one line, because the row keeps its height. */
@@ -105,6 +110,11 @@
   .out {
     position: absolute;
     visibility: hidden;
+  }
+  @media (max-width: 640px) {
+    .key {
+      column-gap: 10px;
+    }
   }
   @media (max-height: 499px) {
     .key {

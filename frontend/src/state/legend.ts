@@ -34,6 +34,17 @@ const MINOR: unknown[] = [
 /** Whether the row leaves an entry to its list of all entries once a fault has happened. */
 export const isMinor = (entry: LegendEntry): boolean => MINOR.includes(entry[0]) || isFleeting(entry)
 
+const BRIEF = new Map<LegendEntry[0], string>([
+  ['wrong', 'wrong now'],
+  ['delivered', 'got it'],
+])
+
+/** Shortens an entry for the row of a phone. */
+export const briefly = ([symbol, text]: LegendEntry): LegendEntry => [
+  symbol,
+  BRIEF.get(symbol) ?? text.replace('subscriber, ', ''),
+]
+
 /** Returns the legend of these pictures as they were last painted, the most important entry first. */
 export function legendOf(drawn: Iterable<readonly [{ legend(): LegendEntry[] }, Run]>): LegendEntry[] {
   const all = [...drawn].flatMap(([picture, shown]) => [

@@ -7,6 +7,7 @@ import type { Paths } from '../paths'
 import { LinkKind, linkKind, subtreeSizes } from '../tree'
 import { NOBODY_WRONG, wrongOf } from '../wrong'
 import { badgeOf } from './badges'
+import { namesWrong } from './names'
 import { LOOK, lookOf, type Scene } from './scene'
 
 export interface Changes {
@@ -51,6 +52,8 @@ export function absorbState(scene: Scene, state: State, paths: Paths, changes: C
     before.isWidespread !== wrong.isWidespread ||
     before.nodes.length !== wrong.nodes.length ||
     before.nodes.some((v, k) => v !== wrong.nodes[k])
+  changes.names ||=
+    changes.wrong && [before, wrong].some((one) => namesWrong({ wrong: one, walks: scene.walks }))
   scene.wrong = wrong
   absorbLooks(scene, paths, changes)
 }

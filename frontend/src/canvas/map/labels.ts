@@ -7,8 +7,9 @@ import { BADGED, missedOf, TRAIT } from '../named'
 import { circle, stroke, writeWithHalo } from '../pen'
 import { boxAround, distanceTo, overlap } from '../room'
 import type { Canvas2D, Ink, Theme } from '../theme'
-import { SUBSCRIBER, type Name } from './names'
+import { namesWrong, SUBSCRIBER, type Name } from './names'
 import { haloOf, reachOf, widestReach, type Scene } from './scene'
+import { discOf } from './wrongNodes'
 
 /** Space (px) between a name and the edge of the picture. */
 const EDGE = 8
@@ -97,9 +98,12 @@ export class Labels {
     const x = sx[label.node]!
     const y = sy[label.node]!
     const haloed = scene.font > 0 || scene.traits[label.node]! & (BADGED | TRAIT.special)
-    const gap = haloed
-      ? haloOf(scene, label.node) + (scene.traits[label.node]! & (TRAIT.special | TRAIT.publisher) ? 8 : 3)
-      : reachOf(scene, label.node) + (label.size > 12 ? 8 : 4)
+    const disc = !scene.font && namesWrong(scene) && scene.wrong.nodes.includes(label.node)
+    const gap = disc
+      ? discOf(scene, label.node) + 3
+      : haloed
+        ? haloOf(scene, label.node) + (scene.traits[label.node]! & (TRAIT.special | TRAIT.publisher) ? 8 : 3)
+        : reachOf(scene, label.node) + (label.size > 12 ? 8 : 4)
     const { from, to } = scene.world
     const links = [...from.keys()]
       .filter((k) => from[k] === label.node || to[k] === label.node)

@@ -131,8 +131,8 @@ export function signSize({ r, font, cutCount, lossy }: Scene): number {
   return font ? 4 + 0.28 * r : Math.max(3, Math.min(11, 2 + r))
 }
 
-/** Paints the bands of the selected and the hovered link, and the signs of faults. They lie above the trails. */
-export function paintLinkMarks(ctx: CanvasRenderingContext2D, scene: Scene, focus: Focus): void {
+/** Paints the bands of the selected and the hovered link. They lie above the trails. */
+export function paintLinkBands(ctx: CanvasRenderingContext2D, scene: Scene, focus: Focus): void {
   const { world, r } = scene
   for (const k of new Set([focus.hoveredLink, focus.link])) {
     if (k < 0) continue
@@ -143,6 +143,10 @@ export function paintLinkMarks(ctx: CanvasRenderingContext2D, scene: Scene, focu
     const inner = straight(along(curve, share(link.from)), along(curve, 1 - share(world.to[k]!)))
     paintBand(ctx, scene, { ...link, curve: inner }, k === focus.link, scene.font ? r : 0)
   }
+}
+
+/** Paints the signs of failed and lossy links. They lie above the messages, so that nothing hides them. */
+export function paintLinkSigns(ctx: CanvasRenderingContext2D, scene: Scene, focus: Focus): void {
   const failed = scene.failedLinks.map((k) => drawnLink(scene, k))
   paintFailureSigns(ctx, scene, failed, signSize(scene), focus)
   const lossy = scene.lossy.map(({ link }) => drawnLink(scene, link))

@@ -93,6 +93,7 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
     if (link >= 0) for (const ends of [world.from, world.to]) add(ends[link]!)
   for (const v of failed.slice(0, 5)) add(v, 12, 700)
   if (marked.roles.size <= MOST_ROLES) for (const v of marked.roles.keys()) add(v, 13)
+  if (namesWrong(scene)) for (const v of scene.wrong.nodes) add(v, 12, 700)
   // An explanation always mentions the publisher.
   if (focus.sketch?.mentions) add(focus.publisher, 13, 650)
   if (camera.width >= NARROW || font) {
@@ -105,6 +106,12 @@ export function namesToShow(scene: Scene, focus: Focus): Name[] {
     for (let v = 0; v < world.n; v++) add(v, r > 8 ? 14 : 12, 500, namedInside(scene, v))
   return [...names.values()]
 }
+
+/** The story line names up to so many wrong nodes, so the map names them too. */
+const MOST_WRONG = 4
+
+export const namesWrong = ({ wrong, walks }: Pick<Scene, 'wrong' | 'walks'>): boolean =>
+  !walks && wrong.nodes.length > 0 && wrong.nodes.length <= MOST_WRONG
 
 /** The size of the captions beside named nodes of radius `r`, px. */
 export const captionSize = (r: number): number => (r > 20 ? 14 : r > 16 ? 13 : 12)

@@ -15,7 +15,7 @@ import type { Changes } from './changes'
 import { CrossFade } from './crossfade'
 import { paintFaultLabels } from './faultLabels'
 import { keptFree, Labels, paintRings } from './labels'
-import { paintLinkMarks, paintLinks } from './links'
+import { paintLinkBands, paintLinks, paintLinkSigns } from './links'
 import { namesToShow, type Focus } from './names'
 import { paintNodes, repaintNodes } from './nodes'
 import { paintScaleBar } from './scaleBar'
@@ -262,7 +262,7 @@ export class Painter {
   private drawTop(ctx: CanvasRenderingContext2D, m: Moment, choosePlaces = false, changed = false): void {
     const { scene, paths, focus } = m
     const { messageSprites } = this
-    paintLinkMarks(ctx, scene, focus)
+    paintLinkBands(ctx, scene, focus)
     const notes = [...paintScaleBar(ctx, scene), ...paintLinkNotes(ctx, scene, focus.notes)]
     this.faultBoxes = paintFaultLabels(ctx, scene, focus, () => [
       ...notes,
@@ -273,6 +273,7 @@ export class Painter {
     paintRings(ctx, scene, focus.hoveredNode, focus.node, m.focused)
     m.broadcasts?.paint(ctx, m)
     messageSprites.paint(ctx, scene.theme, ...messageSizes(scene))
+    paintLinkSigns(ctx, scene, focus)
     if (m.carried) paintCarried(ctx, scene, m.carried)
     notes.push(...(this.tint?.above?.(ctx, scene, notes) ?? []))
     if (paths.drawn)

@@ -1,12 +1,12 @@
 /** Paints a structure: its ground, which changes with the state, and above it the paths, nodes and highlights. */
 import type { Box } from '../../util/box'
-import { isAlive, paintBand, paintFailedLines, paintFailureSigns, paintLossSigns } from '../failures'
+import { isAlive, isCut, paintBand, paintFailedLines, paintFailureSigns, paintLossSigns } from '../failures'
 import type { DrawnLink } from '../failures'
 import type { Focus } from '../map/names'
 import { UNMARKED } from '../named'
 import type { Paths } from '../paths'
 import { strokeCurves } from '../pen'
-import { isClear, paintShortcutWord } from '../room'
+import { boxAround, isClear, paintShortcutWord } from '../room'
 import type { RingPosition, Sheet, Sketch } from '../sketch/types'
 import { LinkKind, linkKind } from '../tree'
 import { apart } from './apart'
@@ -80,6 +80,8 @@ export function paintLive(
   const failed = figure.failed.map((way) => figure.drawn(way))
   paintFailureSigns(ctx, figure.scene, failed, figure.sign, focus)
   paintLossSigns(ctx, figure.scene.theme, figure.lossyLines(marked.lossy), figure.sign)
+  for (const { link: k, curve } of failed)
+    if (isCut(figure.scene, k)) taken.push(boxAround(along(curve, 0.5), figure.sign))
   for (const v of new Set([hoveredNode, ...pointed, node]))
     paintOutlines(ctx, figure, v, v === node ? 2.4 : 1.4, v === publisher)
   if (sketch)
