@@ -2,8 +2,9 @@
 import type { Locator, Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { expect, test } from './fixtures.ts'
-import { newRun, openSession, setupPanel } from './page.ts'
+import { newRun, openSession, setupPanel, speed, until } from './page.ts'
 import { explanation } from './story.ts'
+import { pause, play, slider } from './time.ts'
 
 /** After this cut, PSVR heals in 30.4 s, and PSVR 2 in 4.3 s. */
 const CUT = {
@@ -11,7 +12,7 @@ const CUT = {
   seed: 7,
   topology: { kind: 'geometric', n: 18, mean_degree: 4 },
   protocol: { name: 'psvr' },
-  duration_s: 120,
+  duration_s: 600,
   events: [
     ...['8', '9', '12', '16', '10'].map((node) => ({ t: 0, do: 'subscribe', node, channel: 'news' })),
     { t: 60, do: 'fail-link', link: ['3', '4'] },
@@ -21,15 +22,19 @@ const CUT = {
 
 const chart = (page: Page): Locator => page.getByTestId('repair')
 
-const shows = (page: Page, t: number): Promise<unknown> =>
-  page.waitForFunction((at) => Math.abs(window.ringcast.t - at) < 0.1 && !window.ringcast.replaying, t)
+/** Simulates the run beyond its repair, and pauses it. */
+async function simulate(page: Page): Promise<void> {
+  await speed(page, 50)
+  await play(page)
+  await until(page, () => window.ringcast.t > 100)
+  await pause(page)
+}
 
-/** Steps a paused run forward. It waits only after every tenth second, which saves painted frames. */
-async function advance(page: Page, from: number, to: number): Promise<void> {
-  for (let t = from + 1; t <= to; t++) {
-    await page.keyboard.press('Shift+L')
-    if (t % 10 === 0) await shows(page, t)
-  }
+/** Goes back to a multiple of ten seconds. */
+async function rewindTo(page: Page, t: number): Promise<void> {
+  await slider(page).press('Home')
+  for (let k = 0; k < t / 10; k++) await page.keyboard.press('l')
+  await page.waitForFunction((at) => window.ringcast.t === at && !window.ringcast.replaying, t)
 }
 
 test('the chart shows where the healing time goes, and leads to Why? and to the timers @slow', async ({
@@ -39,14 +44,13 @@ test('the chart shows where the healing time goes, and leads to Why? and to the 
   const totals = chart(page).getByTestId('total')
   const leases = chart(page).getByRole('button', { name: 'leases every 10 s, entries expire after 25 s' })
   await openSession(page, CUT)
-  await advance(page, 0, 50)
-  await expect(chart(page)).toHaveCount(0)
+  await simulate(page)
 
   await test.step('the steps add up to the healing time, and follow the time shown', async () => {
-    await advance(page, 50, 100)
     await expect(totals).toHaveText(['3.6 s', '0.9 s', '3.1 s', '22.8 s'])
-    for (let i = 0; i < 3; i++) await page.keyboard.press('j')
-    await shows(page, 70)
+    await rewindTo(page, 50)
+    await expect(chart(page)).toHaveCount(0)
+    await rewindTo(page, 70)
     await expect(totals).toHaveText(['3.6 s', '0.9 s', '3.1 s', '2.4 s so far'])
     await expect(chart(page).getByRole('row', { name: /current step/ })).toContainText('Update the routes')
     await expect(chart(page).getByTestId('misses')).toHaveText('9 deliveries missed')
@@ -85,14 +89,13 @@ test('the chart shows where the healing time goes, and leads to Why? and to the 
     await fields.first().fill('5')
     await fields.last().fill('12.5')
     await newRun(page, () => setupPanel(page).getByRole('button', { name: 'Start a new run' }).click())
-    await page.getByRole('combobox', { name: 'Speed' }).selectOption('50')
+    await speed(page, 50)
     await expect(chart(page)).toContainText('leases every 5 s, entries expire after 12.5 s')
   })
 
   await test.step('compared runs share one time scale', async () => {
     await newRun(page, () => openSession(page, { ...CUT, compare: [{ protocol: { name: 'psvr2' } }] }))
-    await page.getByRole('slider', { name: 'Moment shown' }).focus()
-    await advance(page, 0, 90)
+    await simulate(page)
     await expect(chart(page).last().getByTestId('total').last()).toHaveText('0.0 s')
     await expect(chart(page).locator('[data-span="40"]')).toHaveCount(2)
   })

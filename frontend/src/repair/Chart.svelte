@@ -23,6 +23,7 @@
   const LETTER = 5.5
 
   const tip = new Tip()
+  let chart = $state.raw<HTMLElement>()
   let width = $state(0)
   let plotWidth = $state(0)
   const hasTimers = $derived(width >= TIMERS)
@@ -66,6 +67,7 @@
 <div
   class={['chart', hasTimers && 'wide', hasPhrases && 'phrases']}
   data-testid="repair"
+  bind:this={chart}
   bind:clientWidth={width}
 >
   {#if width && (rows.length || publishes)}
@@ -153,7 +155,7 @@
       </p>
     {/if}
   {/if}
-  {#if tip.shown}<TipBox {tip} shown={tip.shown} />{/if}
+  {#if tip.shown && chart}<TipBox {tip} {chart} shown={tip.shown} />{/if}
 </div>
 
 <style>

@@ -77,6 +77,9 @@
   .running {
     --colour: var(--wrong);
   }
+  i:is(.earlier, .subscription):not(.running) {
+    --colour: var(--ghost);
+  }
   i.earlier {
     background: repeating-linear-gradient(135deg, var(--colour) 0 2px, transparent 2px 4px);
     box-shadow: inset 0 0 0 1px var(--colour);

@@ -1,12 +1,13 @@
-<!-- Shows the explanation of a part of the chart below that part. Escape or a press elsewhere closes it. -->
+<!-- Shows the explanation of a part of the chart, below the chart so that it hides no bar. Escape or a press elsewhere closes it. -->
 <script lang="ts">
   import type { Tip } from './tip.svelte'
 
-  let { tip, shown }: { tip: Tip; shown: NonNullable<Tip['shown']> } = $props()
+  let { tip, shown, chart }: { tip: Tip; shown: NonNullable<Tip['shown']>; chart: HTMLElement } = $props()
 
   const WIDTH = 300
   const { lines, action } = $derived(shown.explain())
   const box = $derived(shown.anchor.getBoundingClientRect())
+  const top = $derived(chart.getBoundingClientRect().bottom + 4)
   const left = $derived(Math.max(8, Math.min(box.left - 12, innerWidth - WIDTH - 8)))
 </script>
 
@@ -22,13 +23,7 @@
   }}
 />
 
-<div
-  class="raised"
-  role="tooltip"
-  style:left="{left}px"
-  style:top="{box.bottom + 6}px"
-  style:max-width="{WIDTH}px"
->
+<div class="raised" role="tooltip" style:left="{left}px" style:top="{top}px" style:max-width="{WIDTH}px">
   {#each lines as line, k (k)}<p>{line}</p>{/each}
   {#if action}<p class="help">{shown.isTapped ? 'Tap again' : 'Click'} to {action.text}.</p>{/if}
 </div>

@@ -35,7 +35,7 @@ export function stretchesOf(steps: RepairSteps, isFault: boolean): Stretch[] {
       text: plural(relapses, 'relapse'),
       explanation:
         'In a relapse, random losses or moving nodes make a layer wrong again after it had recovered. ' +
-        `${time} does not get longer by that, but the sums beside the bars include the relapses.`,
+        'Relapses do not lengthen the healing time, but the sums beside the bars include them.',
       from_s: Math.max(listed_s, correct_since_s),
       to_s: periods.at(-1)?.to_s ?? correct_since_s,
     })
