@@ -2,7 +2,7 @@
 import { isWrong } from '../run/measures/headline'
 import { andList } from '../util/format'
 import { timeText } from '../util/timeText'
-import { canHeal, healedOf, type Healed } from './faultHeadline'
+import { canHeal, healedOf, willHeal, type Healed } from './faultHeadline'
 import { INSTANT_S } from './plot'
 import type { ComparedRun, Status, Verdict } from './scene'
 import { joined } from './status'
@@ -16,7 +16,7 @@ function outcomeOf({ facts, steps }: ComparedRun): [verb: string, rest: string] 
   if (facts.stopped) return ['has stopped', '']
   if (facts.summary.stopwatch.phase === 'unjudged') return ['is not checked', '']
   if (facts.summary.judgedUpTo) return [isWrong(facts) ? 'has errors' : 'is only partly checked', '']
-  if (!healed) return [`has not healed${facts.outlook?.state === 'unpromised' ? '' : ' yet'}`, '']
+  if (!healed) return [`has not healed${willHeal(facts) ? ' yet' : ''}`, '']
   if (healed.took_s < INSTANT_S) return ['had nothing to repair', '']
   return [canHeal(facts) ? 'healed' : 'recovered', `in ${healed.time}`]
 }

@@ -75,7 +75,7 @@ export function faultOf(scene: Scene): Fault {
     const hasEnded = event.do === 'loss-burst' && isAt(endOf(lasting))
     const where = event.link ? ` on the link ${linkText(event.link, scene.name, event.oneway)}` : ''
     const words = hasEnded
-      ? dated([`the loss burst${where} ended`], t - at, { own: false })
+      ? dated([`${lasting.own ? 'your' : 'the'} loss burst${where} ended`], t - at, { own: false })
       : dated(briefly(lasting, scene), t - lasting.t, lasting)
     return { words, symbol: COMMANDS[event.do].symbol, deeds: [lasting], isEarlier: !hasEnded }
   }
@@ -109,6 +109,10 @@ export function healedOf(facts: Facts, steps: RepairSteps | null): Healed | null
 /** Whether a recovery may be called a healing: all layers are judged, and the network is connected. */
 export const canHeal = ({ summary }: Facts): boolean => !summary.judgedUpTo && summary.parts.length < 2
 
+/** Whether the protocol promises to heal. The loss of a burst that still lasts does not cancel that promise. */
+export const willHeal = ({ outlook }: Facts, lasts = false): boolean =>
+  outlook?.state === 'promised' || (lasts && outlook?.state === 'lossy')
+
 /** Returns whether the network has healed from this fault, or null if that is not known. */
 export function verdictOf(scene: Scene, { deeds, isEarlier }: Fault): Verdict | null {
   const { facts } = scene
@@ -122,7 +126,7 @@ export function verdictOf(scene: Scene, { deeds, isEarlier }: Fault): Verdict | 
   if (!healed) {
     if (!isWrong(facts)) return null
     if (judgedUpTo) return { tone: 'wrong', text: 'Errors remain.' }
-    const yet = facts.outlook?.state === 'unpromised' ? '' : ' yet'
+    const yet = willHeal(facts, lastingDeed(scene) !== undefined) ? ' yet' : ''
     return { tone: 'wrong', text: `Not ${isChange ? 'up to date' : 'healed'}${yet}.` }
   }
   if (lastingDeed(scene)) return judgedUpTo ? null : { tone: 'plain', text: 'No errors at the moment.' }

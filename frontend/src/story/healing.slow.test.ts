@@ -39,12 +39,12 @@ const promising = seen.filter(
 describe('after each kind of fault', () => {
   it('the story is grammatical, and says "you" only of the viewer’s commands', () => {
     expect([...new Set(seen.flatMap(({ story }) => faultsOf(story)))]).toEqual([])
-    expect(seen.filter(({ own, main }) => own !== /\byou\b/i.test(main))).toEqual([])
+    expect(seen.filter(({ own, main }) => own !== /\byour?\b/i.test(main))).toEqual([])
   })
 
   it('the network is said to have healed only while the engine finds no wrong variable', () => {
     const healed = seen.filter(({ main }) =>
-      /Healed | up to date |Up to date|[Cc]orrect again|were correct|Nothing to repair/.test(main),
+      /Healed |were up to date|Up to date|[Cc]orrect again|were correct|Nothing to repair/.test(main),
     )
     expect(healed.length).toBeGreaterThan(100)
     expect(healed.filter(({ isCorrect }) => !isCorrect)).toEqual([])

@@ -129,7 +129,7 @@ export const statusText = ({ status }: Story): string =>
   [status.lead, status.text, ...status.details].filter(Boolean).join(' ')
 
 const VERB =
-  /\b(is|are|was|were|has|have|had|do|does|cut|set|let|hid|held|made|left|came|began|lies|lasts|loses|takes|uses|show|starts|differ|agree|fails|will|Switch|got|took|Nothing to|Up to date|Not up|Correct again|No errors|remain|lose|\w{2,}ed)\b/
+  /\b(is|are|was|were|has|have|had|do|does|cut|set|let|hid|held|made|left|came|began|lies|lasts|loses|takes|uses|show|starts|differ|agree|fails|will|Switch|got|took|became|Nothing to|Up to date|Not up|Correct again|No errors|remain|lose|\w{2,}ed)\b/
 const LEAD =
   /^((Starting|Healing|Updating|Damaged|Disturbed|Wrong)( for (?!0\.0)[\d.]+ (s|min|h))?|Still wrong( after (?!0\.0)[\d.]+ (s|min|h))?|(Healing|Updating|Damaged|Disturbed|Wrong|Still wrong|Relapse) since [\d.]+ s)\.$/
 const FAULTS: Record<string, RegExp> = {
