@@ -67,11 +67,17 @@
     comparison.runs.some(hasRepair) && !run.hunting && !media.phone && !media.flat && width >= CHART_WIDTH,
   )
   const sinceFault = $derived(hasChart && !life ? deliveriesOf(of) : null)
-  /** The chart and the story say how far the repair is, and the line of the title counts the misses. */
+  /**
+   * The story says how far the repair is, and the line of the title counts the misses. Subscribers that this run has cut
+   * off are no misses, so they remain news.
+   */
   const otherNews = $derived(
-    of.headline && !['wrong', 'missed'].includes(of.headline.topic)
-      ? newsOf(headlineOf(of.headline.facts), undefined, false, sameParts)
-      : '',
+    newsOf(
+      of.headline && !['wrong', 'missed'].includes(of.headline.topic) ? headlineOf(of.headline.facts) : null,
+      deliveries === publication ? undefined : deliveries,
+      false,
+      sameParts,
+    ),
   )
 
   const value = $derived(life?.value ?? (figure === undefined ? '–' : count(figure)))
@@ -119,8 +125,11 @@
     <p class="told">
       {#if problem}<span class="amber ellipsis" title={problem}>{problem}</span>
       {:else}
-        {const text = $derived(missesText(sinceFault, originOf(of)))}
-        {#if otherNews}<span class="amber" data-testid="news">{otherNews}.</span>{/if}
+        {const text = $derived(
+          otherNews && !sinceFault.lastMissed ? '' : missesText(sinceFault, originOf(of)),
+        )}
+        {#if otherNews}<span class="amber" data-testid="news">{otherNews}</span>{/if}
+        {#if otherNews && text}·{/if}
         <span class="ellipsis" title={text}>{text}</span>
       {/if}
       {#if sinceFault.lastMissed}<button class="link" onclick={askWhy}>Why?</button>{/if}
