@@ -18,6 +18,7 @@ from backend._catalogue.run_problems import Stop, details, stop_of
 from backend.live import event_log, messages, run_messages
 from backend.live._descriptions import DescriptionStream
 from backend.live._preview_limits import previewers
+from backend.live._latest_publications import latest_publications
 from backend.live._route_stream import RouteStream
 from backend.live.branches import Branches
 from backend.live.explanations import flooded, outlook_of
@@ -356,7 +357,7 @@ class Broadcast:
 
     def _latest_publications(self) -> list[messages.Publication]:
         """Return a WebSocket `publication` message for each of the shown run's latest publications."""
-        return run_messages.latest_publications(self.run, LATEST_PUBLICATIONS)
+        return latest_publications(self.run, LATEST_PUBLICATIONS)
 
     def catch_up(self, viewer: Viewer) -> None:
         """Send the history and a complete frame to a viewer that lagged. Post this when its queue has drained."""

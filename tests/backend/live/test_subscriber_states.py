@@ -1,6 +1,6 @@
 """Tests the state that the `publication` message gives each subscriber."""
 
-from backend.live import run_messages
+from backend.live import _latest_publications, run_messages
 from engine.run._measure.delivery_states import SubscriberGroup
 from tests.engine.support import document_of, play, publish, subscribe
 
@@ -56,7 +56,7 @@ def test_a_snapshot_that_lacks_the_reasons_calls_no_subscriber_switched_off():
 
 def test_the_latest_publications_are_limited_by_their_number_and_their_subscribers(monkeypatch):
     run = line("flooding", 35, publish("a", 20), publish("b", 25))
-    assert [p.number for p in run_messages.latest_publications(run, 200)] == [1, 2, 3]
-    assert [p.number for p in run_messages.latest_publications(run, 1)] == [3]
-    monkeypatch.setattr(run_messages, "MOST_SUBSCRIBERS", 11)
-    assert [p.number for p in run_messages.latest_publications(run, 200)] == [2, 3]
+    assert [p.number for p in _latest_publications.latest_publications(run, 200)] == [1, 2, 3]
+    assert [p.number for p in _latest_publications.latest_publications(run, 1)] == [3]
+    monkeypatch.setattr(_latest_publications, "MOST_SUBSCRIBERS", 11)
+    assert [p.number for p in _latest_publications.latest_publications(run, 200)] == [2, 3]
