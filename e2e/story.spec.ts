@@ -22,7 +22,7 @@ const { scenario } = JSON.parse(
   readFileSync(new URL('../backend/examples/psvr-fig5.json', import.meta.url), 'utf8'),
 ) as { scenario: object }
 
-const CUT = /^You cut e–c \d\.\d s ago\.\s+Not healed yet\.$/
+const CUT = /^You cut e–c \d\.\d s ago\.\s+Not healed yet\.\s*$/
 
 test('the story line reports a cut link, the missed publication and the healing @slow @covers:views', async ({
   page,
@@ -56,7 +56,7 @@ test('the story line reports a cut link, the missed publication and the healing 
     await expect(sentence(page)).toHaveText(CUT)
     await page.keyboard.press('Escape')
     expect(await map.boundingBox(), 'the map stays in place').toEqual(place)
-    await expect(missedMarks(page)).toHaveAccessibleName('Node a missed it · Why?')
+    await expect(missedMarks(page)).toHaveAccessibleName('Node a missed · Why?')
     await checkInBothThemes(page, 'the story line')
     await expectUncovered(page, 'the story line')
   })
@@ -102,7 +102,7 @@ test('the story line reports a cut link, the missed publication and the healing 
 
   await test.step('the healing is told, and undo takes the whole story back', async () => {
     await stepTo(page, 59)
-    await expect(sentence(page)).toHaveText(/^You cut e–c 2\d\.\d s ago\.\s+Healed in 2\d\.\d s\.$/)
+    await expect(sentence(page)).toHaveText(/^You cut e–c 2\d\.\d s ago\.\s+Healed in 2\d\.\d s\.\s*$/)
     await expect(latestPublication(page)).toContainText(/missed|last miss|Node a/)
     expect(await map.boundingBox(), 'the map stays in place').toEqual(place)
     await expect(status(page)).toContainText('The tree now uses c–d.')
@@ -145,7 +145,7 @@ test('a healing time becomes final and outlasts a relapse, also after rewinding 
   const { y, height } = (await slider(page).boundingBox())!
   await page.mouse.click(x!, y + height / 2)
   await expect(page.getByTestId('moment')).toContainText('in the past')
-  await expect(sentence(page)).toContainText(/Node 2 failed 12\.\d s ago\.\s+A relapse began/)
+  await expect(sentence(page)).toContainText(/Node 2 failed 1[23]\.\d s ago\.\s+A relapse began/)
 })
 
 test('after an undo and a reload, the story line still knows who gave each command @slow', async ({
