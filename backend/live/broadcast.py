@@ -17,8 +17,8 @@ from backend._catalogue.protocols import Protocol
 from backend._catalogue.run_problems import Stop, details, stop_of
 from backend.live import event_log, messages, run_messages
 from backend.live._descriptions import DescriptionStream
-from backend.live._preview_limits import previewers
 from backend.live._latest_publications import latest_publications
+from backend.live._preview_limits import previewers
 from backend.live._route_stream import RouteStream
 from backend.live.branches import Branches
 from backend.live.explanations import flooded, outlook_of
