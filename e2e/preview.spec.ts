@@ -43,10 +43,10 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
   await rested(page)
   let digest = await page.evaluate(() => window.ringcast.digest)
 
-  await test.step('the finished route has faded', async () => {
+  await test.step('the finished route has faded, and the subscribers keep their states', async () => {
     await expect.poll(() => routePixels(page)).toBe(0)
-    await expect(legend).not.toContainText('got the publication')
-    await expect(legend).toContainText('subscriber')
+    await expect(legend).not.toContainText('route')
+    await expect(legend).toContainText('subscriber, got the publication')
   })
 
   await test.step('a node shows the three transmissions of the paper', async () => {
@@ -129,7 +129,7 @@ test('pointing previews a publication or a failure, and a fault in a quiet run k
     await story(page).getByRole('button', { name: 'Publish from r' }).click()
     await expect(label).toHaveCount(0)
     await play(page)
-    await expect(missedMarks(page)).toHaveAccessibleName(/Node a missed it/)
+    await expect(missedMarks(page)).toHaveAccessibleName(/Node a missed/)
   })
 
   await test.step('the preview returns, and heals with the network', async () => {

@@ -39,7 +39,7 @@ export const discRadius = (r: number, { isWidespread }: Wrong): number =>
 /** More discs are filled one by one and have no rim, because a path of many circles takes long to paint. */
 const MOST_OUTLINED = 300
 /** Smaller discs of a crowd are squares, which look the same and are faster, px. */
-const ROUND = 4
+const ROUND = 6
 
 /** Paints translucent amber discs. The rim keeps them visible without colour. */
 export function paintDiscs(

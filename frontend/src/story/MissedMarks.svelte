@@ -147,7 +147,7 @@
     style:width="{sizeOf(mark).width}px"
     style:height="{sizeOf(mark).height}px"
     style:font-size="{sizeOf(mark).height / 2}px"
-    aria-label="Node {shown.name(mark.id)} missed it{mark.reason && `, ${mark.reason}`} · Why?"
+    aria-label="Node {shown.name(mark.id)} missed{mark.reason && `, ${mark.reason}`} · Why?"
     data-testid="missed"
     onclick={() => explain(mark)}
   >

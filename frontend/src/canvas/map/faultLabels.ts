@@ -14,6 +14,8 @@ import { sheetOf } from './sheet'
 const MOST_LABELS = 4
 /** A narrower map has no room for the second line of a label, px. */
 const NARROW = 420
+/** Among more nodes a label cannot avoid them, and searching for room in every frame would be slow. It gets a frame. */
+const CROWD = 300
 
 type Network = Pick<Scene, 'world' | 'state' | 'kind'>
 
@@ -65,13 +67,15 @@ export function paintFaultLabels(
     ...cut.map((link) => ({ link, label: cutLabel(scene, link) })),
     ...lossy.map((one) => ({ link: one.link, label: lossyLabel(scene, one) })),
   ]
-  const [sheet, others, r] = [sheetOf(scene), taken(), signSize(scene) + 1]
+  const [others, r, framed] = [taken(), signSize(scene) + 1, world.n > CROWD && !scene.font]
+  const { scene: _, ...withoutNodes } = sheetOf(scene)
+  const sheet = framed ? withoutNodes : sheetOf(scene)
   const hasDetail = control && scene.camera.width >= NARROW
   const boxes: Box[] = []
   for (const { link, label } of labels) {
     if (notes.some(({ at }) => at.includes(world.from[link]!) && at.includes(world.to[link]!))) continue
     const { curve } = drawnLink(scene, link)
-    const shown = { ...label, detail: hasDetail ? label.detail : '', isRequired: true }
+    const shown = { ...label, detail: hasDetail ? label.detail : '', framed, isRequired: true }
     const box = writeLabel(ctx, sheet, { ...along(curve, 0.5), r }, shown, [...others, ...boxes], [curve])
     if (box) boxes.push(box)
   }

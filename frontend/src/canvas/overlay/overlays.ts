@@ -29,7 +29,7 @@ export const OVERLAYS: Readonly<Record<string, Structure>> = {
     short: 'Ring',
     hint: 'A walk around the tree, with one position for each visit.',
     caption:
-      'A walk around the spanning tree gives a node one position for each visit. Links outside the tree are shortcuts across the ring. A dotted line is a step between two positions of one node.',
+      'A walk around the spanning tree gives a node one position for each visit. Links outside the tree are shortcuts across the ring. A thin pink curve is a step between two positions of one node.',
     partitioned:
       'Each partition has its own ring. The largest rings stand side by side, and a line below them lists the other partitions.',
     load: async () => RING,

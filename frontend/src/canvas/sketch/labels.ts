@@ -142,7 +142,7 @@ export function writeLabel(
   if (framed || from) {
     const padding = framed ? 0 : 2
     ctx.beginPath()
-    ctx.roundRect(box.left - padding, box.top, width + 2 * padding, height, framed ? height / 2 : 3)
+    ctx.roundRect(box.left - padding, box.top, width + 2 * padding, height, framed ? (height - pitch) / 2 : 3)
     fill(ctx, ground)
     stroke(ctx, color[framed ? ink : 'ink'], 1)
     ctx.fillStyle = color[ink]
