@@ -7,7 +7,6 @@ import type { LossyLink } from '../wire/messages.gen'
 import { faultSign } from './glyphs'
 import { along, type Curve } from './overlay/curve'
 import { paint } from './paint'
-import type { Hop } from './paths'
 import { circle, fill, stroke, strokeCurves } from './pen'
 import type { Theme } from './theme'
 import { LinkKind, linkKind } from './tree'
@@ -70,7 +69,7 @@ export function isBlocked({ world, state }: Network, from: number, to: number): 
  * The hops of a trail that are drawn. Hops over failed links are left out. If that would leave unconnected pieces, the
  * trail shows a route that no longer exists, and none of it is drawn.
  */
-export function intactHops<T extends Pick<Hop, 'from' | 'to' | 'lost'>>(
+export function intactHops<T extends { from: number; to: number; lost: boolean }>(
   network: Network,
   hops: readonly T[],
 ): T[] {

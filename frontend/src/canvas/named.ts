@@ -4,7 +4,6 @@ import type { SubscriberState } from '../run/subscribers'
 import type { LossyLink } from '../wire/messages.gen'
 import { cornerMark, lackBadge, type Lack } from './glyphs'
 import { paint } from './paint'
-import type { Paths } from './paths'
 import { setFont, stroke } from './pen'
 import { shape } from './shapes'
 import type { Theme } from './theme'
@@ -82,16 +81,6 @@ export function traitsOf(flags: number, v: number, standing: Standing, { states,
     (standing.root ? TRAIT.root : 0) |
     (standing.publisher ? TRAIT.publisher : 0)
   )
-}
-
-/**
- * Returns the marks that go with what a picture draws. A sketch has its own states. Only the misses of the real
- * publication stay beside them, and a moment of a flood that has its own deliveries has no other arrivals.
- */
-export function markedWith(marked: Marked, { sketch, drawn }: Pick<Paths, 'sketch' | 'drawn'>): Marked {
-  if (!sketch && !drawn?.delivered) return marked
-  const misses = [...marked.states].filter(([, state]) => state === 'missed')
-  return { ...marked, states: new Map([...misses, ...(sketch?.states ?? [])]) }
 }
 
 /** Returns the first `most` subscribers that have missed the publication. */

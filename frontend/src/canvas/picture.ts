@@ -9,7 +9,7 @@ import type { LegendEntry } from './glyphs'
 import type { Focus, Note } from './map/names'
 import type { Shade } from './map/painter'
 import type { DrawnMessage, MessageSprites } from './messageSprites'
-import { markedWith, UNMARKED, type Marked } from './named'
+import { UNMARKED, type Marked } from './named'
 import { along, apart, distanceToCurve, type Curve } from './overlay/curve'
 import { Paths } from './paths'
 import type { Sketch } from './sketch/types'
@@ -28,6 +28,16 @@ const ARROWS: Partial<Record<string, [Direction, dx: number, dy: number]>> = {
   ArrowDown: ['down', 0, -60],
 }
 const ZOOMS: Partial<Record<string, number>> = { '+': 1.4, '=': 1.4, '-': 1 / 1.4 }
+
+/**
+ * Returns the marks that go with what a picture draws. A sketch has its own states. Only the misses of the real
+ * publication stay beside them, and a moment of a flood that has its own deliveries has no other arrivals.
+ */
+function markedWith(marked: Marked, { sketch, drawn }: Paths): Marked {
+  if (!sketch && !drawn?.delivered) return marked
+  const misses = [...marked.states].filter(([, state]) => state === 'missed')
+  return { ...marked, states: new Map([...misses, ...(sketch?.states ?? [])]) }
+}
 
 export abstract class Picture<Options extends PictureOptions = PictureOptions> {
   protected readonly stage: Surface

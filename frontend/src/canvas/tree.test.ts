@@ -1,6 +1,6 @@
 /** Tests the sizes of subtrees, the kinds of links and the healing region. */
 import { describe, expect, it } from 'vitest'
-import { createState, FLAG, LINK } from '../run/model'
+import { createState, LINK } from '../run/model'
 import { LinkKind, linkKind, subtreeSizes } from './tree'
 import { worldOf } from '../run/worldFixture'
 

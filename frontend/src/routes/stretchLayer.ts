@@ -28,7 +28,7 @@ function styleOf({ color, dark }: Theme, look: Stretch['look']): ArcStyle & { te
 }
 
 export class StretchLayer implements BandLayer {
-  /** The dotted steps of an earlier publication would be mistaken for entries. */
+  /** The thin steps of an earlier publication would be mistaken for entries. */
   readonly joinsRoute = true
   private chosen: ChosenEntries | null = null
   private stretches: readonly Stretch[] = []

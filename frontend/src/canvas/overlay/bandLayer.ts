@@ -15,7 +15,7 @@ export interface BandLayer {
   paint(ctx: CanvasRenderingContext2D, figure: Figure): void
   /** Paints above the nodes, away from the boxes that are `taken`. Returns the boxes of its own texts. */
   above?(ctx: CanvasRenderingContext2D, figure: Figure, taken: readonly Box[]): Box[]
-  /** The layer shows how the hops of the route belong together, so the route needs no dotted steps. */
+  /** The layer shows how the hops of the route belong together, so the route needs no steps between positions. */
   readonly joinsRoute?: boolean
   /** Whether a point belongs to the layer, and so to no node or link. */
   has?(at: Point, via: Via): boolean
