@@ -76,7 +76,7 @@ test('a fault is undone, corruption is survived, and partitions are judged separ
     await page.keyboard.press('Escape')
     await expect(more).toBeHidden()
     await runCommand(page, 'Restore everything that failed')
-    await expect(sentence(page)).toContainText('you restored all links', { ignoreCase: true })
+    await expect(sentence(page)).toContainText('restored all links')
     await expect(status(page)).not.toContainText('partitions')
   })
 })
