@@ -82,9 +82,15 @@
       font-size: 12.5px;
     }
   }
-  @container story (max-width: 380px) {
-    b {
-      font-size: 11.5px;
+  /* On a phone, the title of the publication needs two lines. */
+  @container story (max-width: 380px) and (min-height: 101px) {
+    .place.publication {
+      grid-template-rows: auto auto;
+      height: calc((2 + var(--lines)) * 1lh);
+      align-content: start;
+    }
+    .publication b {
+      white-space: normal;
     }
   }
   /* A low story line has one line for each place. */

@@ -14,6 +14,8 @@ const WITH_TIMERS = 560
 const [NARROWEST_CHART, WIDEST_CHART, CHART_HEIGHT] = [340, 800, 146]
 /** Up to this width, the story needs more lines, px. */
 const NARROW_STORY = 560
+/** Up to this width of the stage, a title needs two lines, px. */
+const PHONE = 412
 /** The insets of the row, and the gap between the story and the chart, px. */
 const MARGINS = 60
 /** The least room that the pictures and their legend keep, px. */
@@ -31,7 +33,7 @@ export function repairLayout(width: number, height: number, presenting: boolean)
     const row = isLarge ? 204 : room - chartSize > NARROW_STORY ? 156 : 172
     if (fits(row)) return { chart: 'beside', chartSize, height: row }
   }
-  const story = 152
+  const story = width > PHONE ? 152 : 160
   if (fits(story + CHART_HEIGHT))
     return { chart: 'stacked', chartSize: CHART_HEIGHT, height: story + CHART_HEIGHT }
   return { chart: null, chartSize: 0, height: fits(story) ? story + 1 : width > 640 ? 70 : 88 }
