@@ -49,6 +49,9 @@
       : used,
   )
   const leftOut = $derived(used.length - Math.min(fitting, inRow.length))
+  /** Before any fault, a wide window has too many controls for a further button, so its row has a tooltip instead. */
+  const opens = $derived(hasFault || media.touch || media.compact)
+  const unlisted = $derived(opens ? [] : used.slice(fitting).map(([, label]) => label))
 
   /** Counts the entries that fit into one line, because the row keeps its height. */
   function fit(row: HTMLElement): void {
@@ -66,11 +69,18 @@
   }
 </script>
 
-<div class="key" data-testid="symbols" bind:clientWidth={width} {@attach fit}>
+<div
+  class="key"
+  data-testid="symbols"
+  data-more={unlisted.length || null}
+  title={unlisted.length ? `Also drawn: ${unlisted.join('; ')}. A saved picture lists all symbols.` : null}
+  bind:clientWidth={width}
+  {@attach fit}
+>
   {#each inRow as [glyph, label], k (label)}<span class={{ out: k >= fitting }}>
       <GlyphIcon name={glyph} size={16} />{label}
     </span>{/each}
-  {#if leftOut}
+  {#if opens && leftOut}
     <Popover label="Legend" floats buttonClass="link">
       {#snippet button()}+{leftOut} more{/snippet}
       <ul>
@@ -96,12 +106,16 @@
     color: var(--ink-2);
   }
   .key > span,
+  .key::after,
   .key :global(button) {
     display: inline-flex;
     align-items: center;
     gap: 6px;
     height: 32px;
     white-space: nowrap;
+  }
+  .key[data-more]::after {
+    content: '+' attr(data-more) ' more';
   }
   li + li {
     margin-top: 6px;
