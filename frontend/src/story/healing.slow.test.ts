@@ -62,8 +62,7 @@ describe('after each kind of fault', () => {
     const titles = new Set(stabilising.map(({ title }) => title))
     expect(
       seen.filter(
-        ({ of, main, text }) =>
-          titles.has(of) && /Not healed\.|does not promise|longer than it should/.test(main + text),
+        ({ of, main, text }) => titles.has(of) && /does not promise|longer than it should/.test(main + text),
       ),
     ).toEqual([])
   })

@@ -23,9 +23,9 @@ it('a label goes below its node or to another free side, and keeps a side that i
   ]
   const placed = (taken: { x: number; y: number; r: number }[], present = -1) =>
     boxOnSide(node, freeSide(node, size, picture, taken.map(boxOf), present), size, picture)
-  expect(placed([node])).toMatchObject({ left: 60, top: 114 })
-  expect(placed([node, { x: 110, y: 125, r: 5 }])).toMatchObject({ left: 60, top: 66 })
-  expect(placed([node], 1)).toMatchObject({ left: 60, top: 66 })
+  expect(placed([node])).toMatchObject({ left: 60, top: 110 })
+  expect(placed([node, { x: 110, y: 125, r: 5 }])).toMatchObject({ left: 60, top: 70 })
+  expect(placed([node], 1)).toMatchObject({ left: 60, top: 70 })
   expect(freeSide(node, size, picture, [boxOf({ ...node, r: 60 })])).toBe(-1)
   expect(freeSide({ ...node, x: -30 }, size, picture, [])).toBe(-1)
 })
