@@ -1,5 +1,6 @@
 """Tests that batches give the same rows on either engine and with any number of threads, and report errors in rows."""
 
+import json
 from threading import Event
 from typing import Any
 
@@ -59,7 +60,19 @@ def test_disabling_the_judges_changes_only_the_legitimacy_columns(engine: str) -
     left_out = {name.split(".")[0] for name in judged.keys() - unjudged.keys()}
     assert left_out == {"wrong", "legitimate_s", "stabilised_s", "stabilised_rounds"}
     differing = {name for name, value in unjudged.items() if value != judged[name]}
-    assert differing == {"healed_s", "connected_share", "worst_s", "worst_why"}
+    assert differing == {
+        "healed_s",
+        "connected_share",
+        "worst_s",
+        "worst_why",
+        "warnings",
+        "warnings_by_kind",
+    }
+    # Only the judges can tell that the fault comes before the end of the start-up.
+    assert (list(json.loads(judged["warnings_by_kind"])), unjudged["warnings"]) == (
+        ["healing-overlaps"],
+        None,
+    )
 
 
 @pytest.mark.slow

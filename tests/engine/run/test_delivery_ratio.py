@@ -233,7 +233,7 @@ def test_per_delivery_metrics_include_subscribers_that_were_unreachable_at_first
 def test_publish_and_subscribe_requests_to_a_failed_node_are_counted_as_ignored():
     failed = {"t": 5, "do": "fail-node", "node": "0"}
     with pytest.warns(UserWarning, match="Failed nodes ignored all requests to publish"):
-        report = ringcast.run(line("flooding", (0, 1), [failed, *publish(11, 12)], 13)).report
+        report = ringcast.run(line("flooding", (0, 1), [failed, *publish(11, 12)], 14)).report
     assert (report["ignored_requests"], report["delivery"]["publications"]) == (3, 0)
     assert "reach" not in report
 
