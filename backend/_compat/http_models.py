@@ -25,12 +25,12 @@ _NEW_FIELDS = {
     "RuleCall": ("values", "lines_without_values"),
     "ReportedCounts": _NEW_COUNTS,
     "ReportedFault": (*_NEW_COUNTS, "kind", "joined", "relapsed_s"),
-    "ReportedStabilisation": ("left_out", "relapses", "relapses_left_out"),
+    "ReportedStabilisation": ("left_out", "relapses", "relapses_left_out", "final"),
     **dict.fromkeys(("ReportedTotal", "ReportedBusiest", "ReportedRadios"), ("sleeping_s",)),
     "ReportedBudget": ("mean_radio_on_share", "most_awake"),
     "ReportedBudgets": ("radio_on_share", "channel_utilisation"),
     "Figures": ("metrics", "standing", "settled"),
-    "HealingFigures": ("named",),
+    "HealingFigures": ("named", "interrupted"),
     "Report": ("overflows", "delay_s", "ignored_requests", "radio_budget"),
 }
 """Required fields that version 2.2.0 lacked. In that version's data they are None, and a dump leaves them out."""

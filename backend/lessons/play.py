@@ -123,8 +123,8 @@ class Player:
             self._heals_strictly = True
             self._play_all(lesson)
             self.warnings.append(
-                f"{lesson.file}: The lesson's measure `healing` counts relapses and restarts at every move, so it can "
-                f"differ from the time in the story line. With the story line's time, the lesson fails: {error}"
+                f"{lesson.file}: The lesson's measure `healing` counts relapses and restarts at every move, as in "
+                f"Ringcast 2.6.0, and so can differ from the story line. Otherwise the lesson fails: {error}"
             )
 
     def _play_all(self, lesson: LessonFile) -> None:

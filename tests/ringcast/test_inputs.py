@@ -284,7 +284,7 @@ def test_movements_from_a_data_frame_give_the_same_run_as_from_a_file(start):
     assert ringcast.run(topology="pair.csv", mobility=walk, **PAIR).report == expected
 
 
-@pytest.mark.filterwarnings("ignore:The fault at 11.5 s hit the network before it had recovered")
+@pytest.mark.filterwarnings("ignore:The fault at 11.5 s came before the network had recovered")
 def test_events_may_be_a_data_frame_whose_empty_cells_are_omitted():
     base = traffic(2, 0)
     events = [*base.pop("events"), {"t": 11, "do": "fail-link", "link": (0, 1), "oneway": True}]

@@ -42,6 +42,9 @@ class HealingFigures(TypedDict):
     final: Annotated[
         bool, Field(description="the time to heal is final, or the next fault has ended the recovery")
     ]
+    interrupted: NotRequired[
+        Annotated[bool, Field(description="the next fault came before the time to heal was final")]
+    ]
     pending: Annotated[
         int, Field(description="publications in this period that are still in flight or stored")
     ]

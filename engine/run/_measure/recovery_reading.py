@@ -3,7 +3,7 @@
 Its times are those of the report's episodes. This module chooses only the phase, the episode and the cause.
 """
 
-from itertools import islice, takewhile
+from itertools import takewhile
 from typing import Annotated, Any, Literal, NamedTuple, TypeAlias
 
 from pydantic import Field, with_config
@@ -64,14 +64,13 @@ class Origin(NamedTuple):
     unsettled_s: float = 0.0
 
 
-def origin_of_latest(run: RunState) -> Origin:
-    """Return the commands that led to the latest episode. The start-up and a run without judges have none."""
-    last = run.recoveries.last
+def origin_of(run: RunState, last: Recovery) -> Origin:
+    """Return the commands that led to an episode. The start-up and a run without judges have none."""
     if not (last.t and run.layers):
         return Origin()
     # The errors of unfinished episodes carry over, so their faults are causes too.
     # Errors that returned after a correct period have no known cause.
-    earlier = islice(reversed(run.recoveries.all), 1, None)
+    earlier = (r for r in reversed(run.recoveries.all) if r.t < last.t)
     episodes = [last, *takewhile(lambda r: r.t and r.after is None and r.relapsed_s is None, earlier)]
     causes = [r for r in episodes if r.kind == "fault"] or episodes
     more = sum(sum(r.caused_by.values()) + sum(r.joined.values()) for r in causes) - 1
@@ -88,8 +87,9 @@ def reading_of(run: RunState) -> RecoveryReading:
     is_judged = bool(run.layers) and not _only_moves(run)
     # Until the links are measured, nodes are correct without them, so a subscription is a part of the start-up.
     is_starting = fault.kind == "start" and last.t < measured_at(run)
-    episode = fault if is_starting or not is_judged else last
-    origin = origin_of_latest(run) if episode is last and is_judged else Origin()
+    is_relapsing = fault.end is not None and run.recoveries.relapses.current is not None
+    episode = fault if is_starting or is_relapsing or not is_judged else last
+    origin = origin_of(run, episode) if is_judged else Origin()
     phase, wrong_since_s = _phase(run, episode, origin) if is_judged else ("unjudged", None)
     end = episode.end if phase in ("legitimate", "relapse") else None
     judged_layers = range(1, len(run.layers) + 1) if is_judged else ()

@@ -252,6 +252,12 @@ describe('the comparison table', () => {
     expect(row([psvr, flooding, plain], 'healed 80')).toEqual(['27 s', '3.5 s best', 'not promised'])
   })
 
+  test('does not rank a healing that the next fault interrupted', () => {
+    const healings = FIGURES.healings.map((h) => ({ ...h, seconds: 1, interrupted: true }))
+    const plain = { title: 'Plain', figures: { ...FIGURES, healings } }
+    expect(row([psvr, flooding, plain], 'healed 80')).toEqual(['27 s', '3.5 s best', 'at least 1.0 s'])
+  })
+
   test('says nothing about the healing of a protocol that is not judged', () => {
     const healings = FIGURES.healings.map((h) => ({ ...h, healed: null, final: false }))
     const plain = { title: 'Plain', figures: { ...FIGURES, healings } }

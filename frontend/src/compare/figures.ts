@@ -191,6 +191,7 @@ const missed = (healing: HealingFigures | undefined): number | null =>
  */
 function healingState(healing: HealingFigures | undefined, shortest: number): FigureState {
   if (!healing || healing.healed === null || healing.promised === false) return 'not comparable'
+  if (healing.healed && healing.interrupted) return 'not comparable'
   if (healing.healed) return healing.final ? 'final' : 'pending'
   if (healing.seconds >= shortest) return 'final'
   return healing.final ? 'not comparable' : 'pending'
@@ -202,7 +203,8 @@ function healingText(t: number, figures: Figures): string {
   if (healing === figures.healings.at(-1) && connectsNoNodes(standingIn(figures, 'healed_s')))
     return 'no links'
   if (healing?.promised === false) return 'not promised'
-  return `${healing?.healed ? '' : 'over '}${durationText(healing?.seconds ?? 0)}`
+  const bound = healing?.healed ? (healing.interrupted ? 'at least ' : '') : 'over '
+  return `${bound}${durationText(healing?.seconds ?? 0)}`
 }
 
 /** Builds the rows for the fault at time `t`: the time to heal, and the deliveries that were missed in the meantime. */

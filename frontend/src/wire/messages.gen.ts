@@ -992,6 +992,8 @@ export interface HealingFigures {
   seconds: number;
   /** the time to heal is final, or the next fault has ended the recovery */
   final: boolean;
+  /** the next fault came before the time to heal was final */
+  interrupted: boolean;
   /** publications in this period that are still in flight or stored */
   pending: number;
   /** expected receivers of the publications in this period */

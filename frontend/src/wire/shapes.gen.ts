@@ -164,7 +164,7 @@ export const SHAPES = {
 
   Goal: {"name": "string", "title": "string", "state": {"is": ["passed", "failed", "not checked"]}, "sentence": "string", "failure": {"any": ["FailingRun", "null"]}},
 
-  HealingFigures: {"t": "number", "cause": {"any": [{"map": "unknown"}, "null"]}, "named": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "healed": {"any": ["boolean", "null"]}, "promised": {"any": ["boolean", "null"]}, "seconds": "number", "final": "boolean", "pending": "number", "expected": "number", "delivered": "number"},
+  HealingFigures: {"t": "number", "cause": {"any": [{"map": "unknown"}, "null"]}, "named": {"any": [{"map": "unknown"}, "null"]}, "more": "number", "healed": {"any": ["boolean", "null"]}, "promised": {"any": ["boolean", "null"]}, "seconds": "number", "final": "boolean", "interrupted": "boolean", "pending": "number", "expected": "number", "delivered": "number"},
 
   Health: {"ok": {"is": [true]}, "version": "string", "sessions": "number", "viewers": "number", "uptime_s": "number", "lan_url": {"any": ["string", "null"]}, "page_file": "boolean", "docs": "boolean"},
 

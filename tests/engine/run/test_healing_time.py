@@ -8,6 +8,8 @@ import pytest
 
 from engine.core.trace import DROP, RECV, SEND
 from engine.registry import BUILT_IN
+from engine.run._measure.figures import figures
+from engine.run._measure.recovery_reading import reading_of
 from engine.run.batch import results
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -168,6 +170,51 @@ def test_a_move_is_a_fault_if_a_link_changes_or_the_protocol_reads_positions(pro
     move = {"t": 1, "do": "move-node", "node": "0", "x": x, "y": 0}
     run = play(document_of(protocol, {"kind": "explicit", "nodes": nodes, "range_m": 12}, [move], 2))
     assert run.recoveries.last_fault.t == is_fault
+
+
+HARMLESS = {"do": "set-loss", "loss": 1e-9}
+
+
+def test_a_fault_interrupts_a_recovery_whose_errors_are_still_hidden():
+    silent = {"t": 10, "do": "set-timer", "node": "1", "timer": "hello", "in_s": 10}
+    run = play(document_of("flooding", LINE, [silent, HARMLESS | {"t": 11}], 40))
+    assert kinds_of(results(run)) == {"healing-overlaps"}
+    found = [(x["t"], x["healed"], x["interrupted"]) for x in figures(run)["healings"]]
+    assert found == [(0, True, False), (10, True, True), (11, True, False)]
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_repair_at_the_same_moment_does_not_hide_an_overlap(order):
+    both = [{"t": 11, "do": "restore-node", "node": "2"}, fail("0", 11)][::order]
+    assert healing(document_of("flooding", LINE, [fail("2", 10), *both], 30))[1] == {"healing-overlaps"}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", [1, 4, 7])
+def test_a_run_warns_if_errors_of_chance_replace_the_time_of_a_fault(seed):
+    events = [subscribe("8"), fail("4", 40), {"t": 100, "do": "set-loss", "loss": 0.07 + 1e-9}]
+    document = document_of(
+        "psvr", GRID | {"rows": 3, "cols": 3}, events, 160, radio={"loss": 0.07}, seed=seed
+    )
+    seconds, kinds = healing(document)
+    assert seconds > 10
+    assert "harmless-fault" in kinds
+
+
+@pytest.mark.parametrize(("end_s", "is_final"), [(17, False), (18, True)])
+def test_the_report_says_whether_the_time_is_final(end_s, is_final):
+    """The neighbourhood is correct from 13.1 s on, and must stay so for 4.3 s."""
+    assert run_report(play(lossy_line(end_s)))["stabilisation"]["final"] is is_final
+
+
+def test_a_subscription_during_a_relapse_leaves_the_reading_with_the_fault():
+    run = play(lossy_line(300), 10)
+    while run.recoveries.relapses.current is None:
+        run.advance(run.now + 0.1)
+    run.command({"do": "subscribe", "node": "0", "channel": "c"})
+    reading = reading_of(run)
+    assert (reading["phase"], reading["kind"], reading["cause"]) == ("relapse", "fault", 0)
+    assert (reading["took_s"], reading["final"]) == (pytest.approx(3.1), True)
 
 
 # --- every protocol
