@@ -61,8 +61,11 @@ def _overlap(run: RunState, fault: Recovery) -> str:
         when = f"before the recovery from the fault at {earlier_s:g} s was final"
     else:
         return ""
+    start = (
+        "that fault" if fault is episodes[-1] else f"the end of a burst or another repair at {fault.t:g} s"
+    )
     return (
-        f"The fault at {episodes[-1].t:g} s came {when}, and the time to heal counts only from {fault.t:g} s. "
+        f"The fault at {episodes[-1].t:g} s came {when}, and the time to heal counts only from {start}. "
         "To measure that fault alone, let it happen later."
     )
 
