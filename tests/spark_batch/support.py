@@ -28,6 +28,10 @@ BASE: dict[str, Any] = {
         {"t": 25.0, "do": "publish", "node": "0", "channel": "news"},
     ],
 }
+ends_too_soon = pytest.mark.filterwarnings("ignore:.*the warning healing-not-final:UserWarning")
+"""Some runs of BASE end before their healing time is final."""
+rows_without_format = pytest.mark.filterwarnings("ignore:This sweep uses an old definition:UserWarning")
+"""Rows that a test writes without a format count as rows of the first format."""
 unequal_reach = pytest.mark.filterwarnings("ignore:.*look better than they are:UserWarning")
 """Marks a test whose compared values reach very different shares of the subscribers, which is not its subject."""
 

@@ -178,6 +178,7 @@ def test_the_ownership_check_fails_after_the_lock_file_is_deleted(tmp_path):
 
 @pytest.mark.slow
 @support.unequal_reach
+@support.ends_too_soon
 def test_a_completed_sweep_can_be_read_from_a_read_only_folder(session, tmp_path, monkeypatch):
     def read_only(path):
         raise OSError(errno.EROFS, os.strerror(errno.EROFS))

@@ -112,6 +112,7 @@ def test_an_s3_folder_with_unrelated_files_or_another_engine_version_is_refused(
 
 @pytest.mark.slow
 @support.unequal_reach
+@support.ends_too_soon
 def test_a_store_that_stops_answering_ends_the_sweep_which_can_be_resumed(session, remote, monkeypatch):
     sweep, working = support.sweep(repetitions=2), Store.open_output_stream
 
@@ -133,6 +134,7 @@ def test_a_store_that_stops_answering_ends_the_sweep_which_can_be_resumed(sessio
         assert read_rows(remote)[1].to_pylist() == support.plain_loop(sweep)
 
 
+@support.rows_without_format
 def test_rows_are_read_from_a_folder_in_the_order_of_their_runs(folder):
     with pytest.raises(ScenarioError, match="no such file or folder"):
         read_rows(folder)
@@ -341,6 +343,7 @@ def test_s3_requests_go_through_the_configured_proxy(set_proxies, closed_address
     assert SECRET not in str(raised.value)
 
 
+@support.rows_without_format
 def test_read_sweep_accepts_the_file_url_of_an_export(tmp_path):
     sweep, file = support.sweep(), tmp_path / "all runs.parquet"
     pq.write_table(pa.table({"run": [1, 0]}, metadata={"sweep": json.dumps(sweep.plain)}), file)
