@@ -15,7 +15,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from tests.engine.run import metric_cases
 from tests.engine.run.metric_cases import FAULT_S, QUIET_S, row_of
-from tests.engine.support import document_of, long_unless, play, scenario, subscribe
+from tests.engine.support import document_of, long_unless, play, scenario, slow_unless, subscribe
 
 LINE, GRID = {"kind": "line", "n": 3}, {"kind": "grid", "rows": 4, "cols": 4}
 SQUARE = {"kind": "grid", "rows": 2, "cols": 3}
@@ -170,6 +170,16 @@ def test_a_move_is_a_fault_if_a_link_changes_or_the_protocol_reads_positions(pro
     move = {"t": 1, "do": "move-node", "node": "0", "x": x, "y": 0}
     run = play(document_of(protocol, {"kind": "explicit", "nodes": nodes, "range_m": 12}, [move], 2))
     assert run.recoveries.last_fault.t == is_fault
+
+
+@pytest.mark.parametrize("engine", ["interpreted", slow_unless(False, "compiled")])
+@pytest.mark.parametrize(("x", "is_fault"), [(0.5, False), (-900, True)])
+def test_on_a_shared_medium_a_move_is_a_fault_if_a_good_link_changes(engine, x, is_fault):
+    nodes = [{"id": str(v), "x": 10 * v, "y": 0} for v in range(3)]
+    move = {"t": 9, "do": "move-node", "node": "0", "x": x, "y": 0}
+    topology = {"kind": "explicit", "nodes": nodes, "range_m": 12}
+    run = play(document_of("psvr", topology, [move], 10, radio={"kind": "log-distance"}), engine=engine)
+    assert run.recoveries.last_fault.t == 9 * is_fault
 
 
 HARMLESS = {"do": "set-loss", "loss": 1e-9}
