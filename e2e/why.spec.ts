@@ -130,7 +130,7 @@ test('Why? rewinds the stage to a wrong belief, and leaves the run as it was @sl
       /^b missed the publication .*the link e–c failed/,
     )
     await expect(clock(page)).toHaveText('32.8 s')
-    await expect(page.getByTestId('belief')).toHaveText(/d believed\s*b is at 1.*In truth\s*b belongs at 7/)
+    await expect(page.getByTestId('belief')).toHaveText(/d believed\s*b is at p1.*In truth\s*b belongs at p7/)
     await expect.poll(() => coveredNodes(page)).toEqual([])
     await checkInBothThemes(page, 'Why?')
   })

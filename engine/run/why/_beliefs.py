@@ -140,15 +140,15 @@ class _Words:
             had = "had no position on the ring" if about == NONE else f"knew no position of {whom}"
             clause = f"{self.name} {had}, instead of {_at(true)}"
         else:
-            instead = enumerated(true) if true else "having no position"
+            instead = _at(true) if true else "having no position"
             clause = f"{self.name} believed {whom} to be at {_at(believed)} instead of {instead}"
-        where = f"is at {enumerated(believed)}" if believed else "has no position"
+        where = f"is at {_at(believed)}" if believed else "has no position"
         return Belief(
             place,
             "positions on the ring",
             who,
             f"{name} {where}",
-            f"{name} belongs at {enumerated(true)}" if true else f"{name} has no position",
+            f"{name} belongs at {_at(true)}" if true else f"{name} has no position",
             clause,
             f"believes {'it' if who == self.v else name} {where}",
             f"learns of {_at(true)}" if true else f"learns that {name} has no position",
@@ -204,7 +204,7 @@ class _Words:
         return lambda words: f"behind {self.names[w]}" if words[0] == "there" else self.names[w]
 
     def _shown(self, field: Field, value: Any, *, is_position: bool) -> str:
-        """Return a value as the inspector shows it, with the names of channels and the word "position"."""
+        """Return a value as the inspector shows it, with the names of channels and positions."""
         if field.kind.hi == "channels":
             return views.cell(self.real, "channels", value, {}).replace("–", "none")
         if value == NONE and field.kind.lo == NONE:
@@ -212,7 +212,7 @@ class _Words:
         if field.kind.name in ("node", "slot"):
             nodes = self.real.sim.peers[self.v] if field.kind.name == "slot" else range(len(self.names))
             return self.names[nodes[value]] if 0 <= value < len(nodes) else "none"
-        return f"position {value}" if is_position else views._shown(self.real, field.kind, self.v, value)
+        return _at([value]) if is_position else views._shown(self.real, field.kind, self.v, value)
 
     # --- attributes of a class
 
@@ -237,5 +237,5 @@ class _Words:
 
 
 def _at(positions: Sequence[int]) -> str:
-    """Return "position 7" or "positions 2 and 6"."""
-    return f"position{'s' * (len(positions) > 1)} {enumerated(positions)}"
+    """Return "p7" or "p2 and p6", as the ring is labelled, because bare numbers would read as nodes."""
+    return enumerated([f"p{position}" for position in positions])

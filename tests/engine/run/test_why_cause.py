@@ -51,9 +51,9 @@ def test_the_cause_is_the_node_whose_correction_delivers_and_not_the_first_node_
     assert (belief["about"], belief["believed_positions"], belief["true_positions"]) == ("b", [1], [7])
     assert [(round(step["t"], 1), step["title"]) for step in cause["steps"]] == [
         (23.8, "The link e–c fails"),
-        (30.8, "d believes b is at 1"),
+        (30.8, "d believes b is at p1"),
         (32.8, "d sends no copy to b"),
-        (33.8, "d learns of position 7, 1 s too late"),
+        (33.8, "d learns of p7, 1 s too late"),
     ]
     # No step lies in the future of the run.
     earlier = cause_of(case("wrong-node", 33.7), run.network.ids.index("b"))

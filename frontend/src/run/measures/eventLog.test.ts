@@ -47,7 +47,7 @@ describe('a log line', () => {
       'PUB from Ada to Ben: too weak to be heard',
       'fading',
     ],
-    [{ ...at, kind: 'delivery', publication: 'p1' }, 'Ben gets p1', 'delivered'],
+    [{ ...at, kind: 'delivery', publication: 'p1' }, 'Ben gets publication p1', 'delivered'],
     [{ ...at, kind: 'layer', layer: 'tree', wrong: 2, seconds: null }, 'tree: some variables wrong', 'bad'],
     [{ ...at, kind: 'layer', layer: 'tree', wrong: 0, seconds: 1.25 }, 'tree: all correct after 1.3 s', 'ok'],
   ])('has the expected text and symbol: %j', (line, text, symbol) => {

@@ -55,7 +55,7 @@ export function textOf(line: LogLine, names: Names): string {
     case 'loss':
       return `${line.message} from ${node(line.sender)} to ${node(line.node)}: ${reasonOf(line, names)}`
     case 'delivery':
-      return `${node(line.node)} gets ${line.publication}`
+      return `${node(line.node)} gets publication ${line.publication}`
     case 'layer': {
       const title = names.protocol?.layers.find(({ name }) => name === line.layer)?.title ?? line.layer
       // The number of wrong variables depends on which samples were kept, so it would differ in a copy of the run.
@@ -117,10 +117,10 @@ const isLike = (a: LogLine | undefined, b: CommandLine): boolean =>
   b.event.channel !== undefined &&
   a.event.channel === b.event.channel
 
-/** Returns a publication's summary and cost, such as "p5 reached 12 of 14" and "38 transmissions". */
+/** Returns a publication's summary and cost, such as "Publication p5 reached 12 of 14" and "38 transmissions". */
 function outcome(p: Publication): Pick<Entry, 'text' | 'cost'> {
   return {
-    text: `${p.id} ${countOf(p, { expected: true }) ? `reached ${reachedText(p)}` : 'had nobody to reach'}`,
+    text: `Publication ${p.id} ${countOf(p, { expected: true }) ? `reached ${reachedText(p)}` : 'had nobody to reach'}`,
     cost: sendsText(p),
   }
 }
