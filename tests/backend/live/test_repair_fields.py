@@ -35,6 +35,8 @@ def test_a_hidden_fault_has_no_steps_until_it_is_found_also_in_the_past():
 def test_runs_without_judges_and_mobile_runs_without_a_fault_have_no_steps():
     mobile = walkers({"b0": [0, 0], "1": [5, 0]}, {"1": [[0, 5, 0], [50, 9, 0]]})
     assert recovery(play(mobile, 3)).steps is None
+    arrived = recovery(play(mobile, 55))
+    assert (arrived.reading["phase"], arrived.steps) == ("legitimate", None)
     unjudged = play(document_of("aodv", LINE, [], 1))
     assert (recovery(unjudged).steps, layer_steps(unjudged)) == (None, [])
 

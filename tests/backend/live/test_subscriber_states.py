@@ -54,6 +54,13 @@ def test_a_snapshot_that_lacks_the_reasons_calls_no_subscriber_switched_off():
     assert last == SubscriberGroup("out-of-reach", False, ["d", "e"])
 
 
+def test_a_subscriber_with_a_hidden_fault_is_not_called_switched_off():
+    run = line("flooding", 35, {"t": 29, "do": "plant", "fault": "silent-node", "where": ["d"]})
+    assert groups(run) == [("arrived", True, "bc"), ("out-of-reach", False, "de")]
+    run.command({"do": "guess", "where": ["d"]})
+    assert groups(run)[-1] == ("switched-off", False, "d")
+
+
 def test_the_latest_publications_are_limited_by_their_number_and_their_subscribers(monkeypatch):
     run = line("flooding", 35, publish("a", 20), publish("b", 25))
     assert [p.number for p in _latest_publications.latest_publications(run, 200)] == [1, 2, 3]
