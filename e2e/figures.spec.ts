@@ -27,6 +27,6 @@ test('a comparison shows its metrics, and offers a sweep of the same runs with o
   await expect(varied).toContainText('PSVR, Flooding')
   await expect(varied.getByRole('checkbox', { name: 'compare its values in pairs' })).toBeChecked()
   await expect(page.getByTestId('sweep-start')).toHaveText('Run 60 runs without traffic')
-  // The server accepts the sweep.
-  await expect(page.getByText(/^2 × 30 seeds, compiled/)).toBeVisible({ timeout: 60_000 })
+  // The server accepts the sweep. So small a sweep is compiled only if an earlier run has left the compiled code.
+  await expect(page.getByText(/^2 × 30 seeds, (compiled|interpreted), /)).toBeVisible({ timeout: 60_000 })
 })

@@ -7,8 +7,8 @@ import { test } from './fixtures.ts'
 import { card, clickNode, expect, live, newRun, openMesh, openNetworks, switchOff } from './page.ts'
 import { openScenario, openSession, until, watcherOf } from './page.ts'
 import { goTo, goToStep, measureBy, openLearn, openSweepPage } from './setup.ts'
-import { sentence, story, undo, whyLink } from './story.ts'
-import { clickMark, pause, play } from './time.ts'
+import { latestPublication, story, undo, whyLink } from './story.ts'
+import { clickMark, openTimeline, pause, play } from './time.ts'
 
 /** Returns a scenario with this name: five nodes in a line, whose link 2–3 fails before the publication. */
 const line = (name: string) => ({
@@ -72,7 +72,9 @@ test.describe('Back to Why? in another branch', () => {
     async function publishFrom(id: string): Promise<void> {
       await clickNode(page, id)
       await card(page).getByRole('menuitem', { name: 'Publish' }).click()
-      await expect(sentence(page)).toContainText(new RegExp(`publication from\\s*(node )?${id}`))
+      await expect(latestPublication(page)).toContainText('your publication')
+      await until(page, () => window.ringcast.publications.length === 1)
+      expect(await page.evaluate(() => window.ringcast.publications[0]?.node)).toBe(id)
     }
     for (const replacement of [null, '1']) {
       await publishFrom('0')
@@ -83,7 +85,7 @@ test.describe('Back to Why? in another branch', () => {
       await expect(why).toContainText('Node 0 publishes')
       await page.keyboard.press('Escape')
       await undo(page)
-      await expect(sentence(page)).not.toContainText('publication from')
+      await expect(latestPublication(page)).toContainText('Nothing has been published yet')
       if (replacement) await publishFrom(replacement)
       await go(page, -1)
       const notice = page
@@ -281,7 +283,8 @@ test.describe('a newcomer', () => {
     await openScenario(page, line('A line'))
     await until(page, () => window.ringcast.t > 3)
     const isAsLeft = await leaveWithFault(page, '1')
-    await expect(page).toHaveURL(/#s1\.[\w-]+&node=1$/)
+    await openTimeline(page)
+    await expect(page).toHaveURL(/#s1\.[\w-]+&node=1&timeline=open$/)
     await arrive(/^A line/, [], isAsLeft, true)
     const left = await page.evaluate(() => window.ringcast.t)
     await clickMark(page, 2)

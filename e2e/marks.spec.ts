@@ -6,6 +6,7 @@ import { openSession } from './page.ts'
 import { caughtUp, drawn } from './pictures.ts'
 import { lettersOf, savedSvg } from './saved.ts'
 import { missedMarks, sentence } from './story.ts'
+import { stepTo } from './time.ts'
 
 /** Node 4 sends the publication at 31 s over the failed link, so only subscriber 9 gets it. */
 const CUT = {
@@ -21,11 +22,8 @@ const CUT = {
   ],
 }
 
-async function advance(page: Page, from: number, to: number): Promise<void> {
-  for (let t = from + 1; t <= to; t++) {
-    await page.keyboard.press('Shift+L')
-    if (t % 10 === 0 || t === to) await page.waitForFunction((at) => window.ringcast.t > at - 0.1, t)
-  }
+async function advance(page: Page, to: number): Promise<void> {
+  await stepTo(page, to)
   await caughtUp(page)
 }
 
@@ -34,7 +32,7 @@ test('after a fault, the legend is short, and the arcs wait until they are asked
 }) => {
   const [legend, arcs] = [page.getByTestId('symbols'), page.getByTestId('arcs')]
   await openSession(page, CUT)
-  await advance(page, 0, 32)
+  await advance(page, 32)
 
   await test.step('the row explains the repair, and the keyboard opens the other entries', async () => {
     await expect(legend.locator('span')).toHaveText([
@@ -71,7 +69,7 @@ test('after a fault, the legend is short, and the arcs wait until they are asked
     await expect(arcs).toHaveCount(1)
     await page.keyboard.press('Escape')
     await expect(arcs).toHaveCount(0)
-    await advance(page, 32, 60)
+    await advance(page, 60)
     await expect(arcs).toHaveCount(1)
     await expect(missedMarks(page)).toHaveCount(0)
     await expect(legend).not.toContainText('wrong in the current step')

@@ -103,7 +103,7 @@ test('the story line reports a cut link, the missed publication and the healing 
   await test.step('the healing is told, and undo takes the whole story back', async () => {
     await stepTo(page, 59)
     await expect(sentence(page)).toHaveText(/^You cut e–c 2\d\.\d s ago\.\s+Healed in 2\d\.\d s\.\s*$/)
-    await expect(latestPublication(page)).toContainText(/missed|last miss|Node a/)
+    await expect(latestPublication(page)).toContainText(/deliver(y was|ies were) missed, .*s after the fault/)
     expect(await map.boundingBox(), 'the map stays in place').toEqual(place)
     await expect(status(page)).toContainText('The tree now uses c–d.')
     await undo(page)
@@ -136,7 +136,7 @@ test('a healing time becomes final and outlasts a relapse, also after rewinding 
   await expect(status(page)).toContainText('the 1st relapse since the repair, which took 3.0 s.')
   await expect(status(page)).toBeVisible()
   await expect(page.getByTestId('repair')).toContainText('1 relapse')
-  await expect(sentence(page)).toContainText('A relapse began')
+  await expect(sentence(page)).toContainText(/A relapse began (0\.\d|1\.0) s ago/)
   await stepTo(page, 37)
   await expect(story(page)).toHaveAttribute('data-phase', 'legitimate')
   await expect(lane).toHaveText('3.0 s, 3 rounds')
