@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test'
 import { checkInBothThemes } from './axe.ts'
 import { expect, test } from './fixtures.ts'
 import { newRun, openSession, setupPanel, speed, until } from './page.ts'
-import { explanation } from './story.ts'
+import { explanation, step } from './story.ts'
 import { pause, play, slider } from './time.ts'
 
 /** After this cut, PSVR heals in 30.4 s, and PSVR 2 in 4.3 s. */
@@ -74,6 +74,18 @@ test('the chart shows where the healing time goes, and leads to Why? and to the 
     await expect(chart(page).getByTestId('timers')).toHaveText([/^leases every/])
     await page.setViewportSize({ width: 1440, height: 900 })
     await expect(chart(page).getByTestId('timers')).toHaveCount(4)
+  })
+
+  await test.step('a low screen has the chart in a panel, which closes when its timers are opened', async () => {
+    await page.setViewportSize({ width: 844, height: 390 })
+    await expect(chart(page)).toHaveCount(0)
+    await step(page).getByRole('button', { name: 'More' }).click()
+    await expect(totals).toHaveCount(4)
+    await leases.click()
+    await expect(chart(page)).toHaveCount(0)
+    await expect(setupPanel(page)).toBeVisible()
+    await page.keyboard.press('Escape')
+    await page.setViewportSize({ width: 1440, height: 900 })
   })
 
   await test.step('the timers open together, and a new run has their new values', async () => {

@@ -71,12 +71,13 @@ class RepairSteps(TypedDict):
         float | None,
         Field(description="when all judged layers had recovered from that fault; null: not yet"),
     ]
+    final: Annotated[bool, Field(description="whether `correct_since_s` is final")]
     current: Annotated[int | None, Field(description="the lowest wrong layer now; null: no errors")]
     returned: Annotated[
         bool, Field(description="whether the current step, or a later step, has already had a period")
     ]
     relapses: Annotated[int, Field(description="how many relapses have begun since `correct_since_s`")]
-    was_wrong: Annotated[bool, Field(description="whether the fault hit a network that had not recovered")]
+    was_wrong: Annotated[bool, Field(description="whether earlier errors remained at the fault")]
     sample_s: Annotated[float, Field(description="the interval of the samples, which limits the resolution")]
     failed: Annotated[
         FailedPart | None,
@@ -101,10 +102,11 @@ def steps_of(run: RunState) -> RepairSteps:
         totals=_totals(log.sums_at(until_s)),
         healing=_totals(log.healing or log.sums_at(until_s)),
         correct_since_s=end,
+        final=run._is_final(fault),
         current=None if current == no_errors else current,
         returned=any(log.sums[current:-1]),
         relapses=0 if end is None else sum(r.t >= end for r in run.recoveries.relapses.after(fault.t)),
-        was_wrong=fault.overlaps_s is not None,
+        was_wrong=log.was_wrong and fault.overlaps_s is not None,
         sample_s=run.sample_s,
         failed=log.failed if fault.faults == 1 else None,
     )

@@ -35,6 +35,7 @@ class StepLog:
     healing: list[float] | None = None  # `sums` at the end of the healing time
     wrong: tuple[int, ...] = ()  # the latest sample
     still_wrong: list[int] = field(default_factory=list)  # the layers that were never correct since the fault
+    was_wrong: bool = False  # whether the last sample before the fault had errors
     failed: FailedPart | None = None
     from_s: float = 0.0
     has_gap: bool = False  # whether it was rebuilt from samples that do not reach back to the fault
@@ -47,7 +48,7 @@ class StepLog:
     def after_fault(self, t: float, failed: FailedPart | None) -> "StepLog":
         """Return the log for a fault at time t. The latest sample holds until the next sample."""
         log = StepLog.empty(len(self.sums) - 1)
-        log.from_s, log.failed = t, failed
+        log.from_s, log.failed, log.was_wrong = t, failed, any(self.wrong)
         log.still_wrong = [k for k, count in enumerate(self.wrong) if count]
         if self.wrong:
             log.note(t, self.wrong, has_healed=False)
@@ -91,7 +92,8 @@ class StepLog:
     def from_plain(cls, saved: dict[str, Any]) -> "StepLog":
         """Return the log that `as_plain` saved."""
         fields = {name: copy(value) for name, value in saved.items()}
-        return cls(**fields | {"wrong": tuple(saved["wrong"])})
+        fields["wrong"] = tuple(saved["wrong"])
+        return cls(**fields)
 
     @classmethod
     def from_samples(

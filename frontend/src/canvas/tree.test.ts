@@ -1,4 +1,4 @@
-/** Tests the sizes of subtrees, the kinds of links and the healing region. */
+/** Tests the sizes of subtrees and the kinds of links. */
 import { describe, expect, it } from 'vitest'
 import { createState, LINK } from '../run/model'
 import { LinkKind, linkKind, subtreeSizes } from './tree'

@@ -62,6 +62,8 @@
   const CHART_WIDTH = 300
   /** From this width on, the misses fit beside the title, px. */
   const ONE_LINE = 680
+  /** From this width on, the line of the misses has room for the time of the last miss, px. */
+  const LAST_MISS = 470
   let width = $state(0)
   const hasChart = $derived(
     comparison.runs.some(hasRepair) && !run.hunting && !media.phone && !media.flat && width >= CHART_WIDTH,
@@ -126,7 +128,7 @@
       {#if problem}<span class="amber ellipsis" title={problem}>{problem}</span>
       {:else}
         {const text = $derived(
-          otherNews && !sinceFault.lastMissed ? '' : missesText(sinceFault, originOf(of)),
+          otherNews && !sinceFault.lastMissed ? '' : missesText(sinceFault, originOf(of), width < LAST_MISS),
         )}
         {#if otherNews}<span class="amber" data-testid="news">{otherNews}</span>{/if}
         {#if otherNews && text}·{/if}

@@ -49,7 +49,8 @@
     const commands = withOwnLabels(run.measures.marks, ui.ownMarks)
     const all = session.difference ? [...commands, session.difference] : commands
     // After a fault, the chart has the publications. Their marks do not return while the user drags to an earlier time.
-    const isCharted = !geometry.open && (hasChart || commands.some(({ effect }) => effect === 'fault'))
+    const hasFault = !run.hunting && commands.some(({ effect }) => effect === 'fault')
+    const isCharted = !geometry.open && (hasChart || hasFault)
     const found = isCharted
       ? all.filter(({ symbol }) => symbol !== 'pub').toSorted((a, b) => a.t - b.t)
       : eventMarks(all, deliveryRatio, (number) => publishers.get(number))

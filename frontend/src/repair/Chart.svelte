@@ -168,7 +168,7 @@
   /* The columns do not depend on their content, so that the axis stands still and compared runs get the same scale. */
   .grid {
     --name: 128px;
-    --total: 78px;
+    --total: 86px;
     display: grid;
     grid-template-columns: var(--name) minmax(0, 1fr) var(--total);
     grid-template-rows: var(--axis) repeat(var(--rows), clamp(16px, 107px / var(--rows), 21px));

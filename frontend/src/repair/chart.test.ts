@@ -25,7 +25,15 @@ function stepsOf(lengths: Period[], more: Partial<RepairSteps> = {}): RepairStep
   const sum = (layer: number | null): number => lengths.reduce((s, p) => (p[1] === layer ? s + p[0] : s), 0)
   const totals = { layers_s: [0, 1, 2].map(sum), correct_s: sum(null) }
   const current = periods.at(-1)?.layer ?? null
-  const rest = { left_out: 0, returned: false, relapses: 0, was_wrong: false, sample_s: 0.1, failed: null }
+  const rest = {
+    left_out: 0,
+    final: true,
+    returned: false,
+    relapses: 0,
+    was_wrong: false,
+    sample_s: 0.1,
+    failed: null,
+  }
   return { from_s: 60, periods, totals, healing: totals, correct_since_s: null, current, ...rest, ...more }
 }
 

@@ -1,8 +1,19 @@
-/** Decides whether a run has a repair to show. */
+/** Decides whether a run has a repair to show, and from when. */
 import type { Run } from '../run/run.svelte'
+import type { RecoveryReading, RepairSteps } from '../wire/messages.gen'
+
+interface Known {
+  steps?: RepairSteps | null
+  reading?: Pick<RecoveryReading, 'kind' | 'counted_from_s'> | null
+}
+
+/** Returns the time of the latest fault, or 0. A run without judges has no steps, but its reading has that time too. */
+export const faultTimeOf = ({ steps, reading }: Known = {}): number =>
+  steps?.from_s ?? (reading?.kind === 'fault' ? reading.counted_from_s : 0)
 
 /** Whether the latest episode is a fault's, or has relapsed, at the time shown. A hidden fault must not be given away. */
 export function hasRepair({ state, hunting }: Pick<Run, 'state' | 'hunting'>): boolean {
   const { reading, steps } = state?.recovery ?? {}
-  return !hunting && (reading?.kind === 'fault' || reading?.phase === 'relapse' || Boolean(steps?.relapses))
+  const hasRelapsed = steps ? reading?.phase === 'relapse' || steps.relapses > 0 : false
+  return !hunting && (reading?.kind === 'fault' || hasRelapsed)
 }

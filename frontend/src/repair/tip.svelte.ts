@@ -40,7 +40,10 @@ export class Tip {
       onclick: (e) => {
         const { action } = explain()
         // The click of a key has no press before it.
-        if (!action || (this.onlyExplains && e.detail > 0)) return show(e.currentTarget)
+        if (!action || (this.onlyExplains && e.detail > 0)) {
+          e.preventDefault() // A panel that holds the chart stays open.
+          return show(e.currentTarget)
+        }
         this.hide()
         action.run()
       },

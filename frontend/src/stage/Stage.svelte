@@ -59,8 +59,8 @@
       !introduction.chapter,
   )
   const layout = $derived(repairs ? repairLayout(width, stageHeight, ui.presenting) : null)
-  /** Below this width, the line about the steps of compared runs needs to wrap. */
-  const comparesRepairs = $derived(comparison.compares && comparison.runs.some(hasRepair) && width < 1300)
+  /** The line about the steps of compared runs needs room to wrap. */
+  const comparesRepairs = $derived(comparison.compares && comparison.runs.some(hasRepair))
   /** On a narrow stage, *Why?* needs the room of the chart for its card. */
   const fitted = $derived(explains && layout?.chart !== 'beside' ? null : layout)
 
@@ -106,7 +106,7 @@
         class="story"
         hidden={!tells && !(ui.placing && !ui.placing.via)}
       >
-        <Story />
+        <Story holdsChart={layout?.chart === null} />
       </div>{/if}
     {#if fitted?.chart && !explains}<div class="chart"><RepairChart of={run} /></div>{/if}
     {#if hasSwitch}<div class="switch"><PaneSwitch brief={narrow} /></div>{/if}

@@ -17,6 +17,8 @@
     /** The children show more of themselves in the panel. */
     expands?: boolean
     children: Snippet
+    /** What only the panel shows, below the details. */
+    more?: Snippet | undefined
     actions?: Snippet
     ondismiss?: () => void
   }
@@ -25,6 +27,7 @@
     details = [],
     expands = false,
     children,
+    more,
     actions,
     ondismiss,
     ...rest
@@ -43,11 +46,12 @@
     </span>
   {/if}
   <div class="text" data-clamped={clamped || null} {@attach measure}>{@render children()}</div>
-  {#if clamped || expands || details.length || open}
+  {#if clamped || expands || details.length || more || open}
     <Panel label="More about the run" bind:open>
       {#snippet button()}More{/snippet}
       <div>{@render children()}</div>
       {#each details as detail, k (k)}<p>{detail}</p>{/each}
+      {@render more?.()}
     </Panel>
   {/if}
   {@render actions?.()}

@@ -104,4 +104,10 @@
       margin-right: 0.7em;
     }
   }
+  /* Beside the publication's title, only a letter or two of the text would fit. *More* has the text. */
+  @container story (max-height: 100px) and (max-width: 480px) {
+    .publication :global(.text) {
+      width: 0;
+    }
+  }
 </style>

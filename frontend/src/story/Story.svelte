@@ -6,6 +6,7 @@
 <script lang="ts">
   import { faultSign, type Part } from '../canvas/glyphs'
   import type { Comparing } from '../compare/firstDifference.svelte'
+  import RepairChart from '../repair/RepairChart.svelte'
   import { isCounterexample } from '../run/counterexample'
   import { missedBy } from '../run/measures/misses'
   import { run } from '../run/run.svelte'
@@ -39,6 +40,9 @@
   import SharedMoment from './SharedMoment.svelte'
   import { stopStory } from './stopStory'
   import { watchStory } from './watch.svelte'
+
+  /** `holdsChart`: the stage has no room for the chart of the repair, which is then behind the step's *More*. */
+  let { holdsChart = false }: { holdsChart?: boolean } = $props()
 
   /** How long the words stay as they are while the pointer rests on one of their buttons. */
   const AIM_MS = 2000
@@ -122,8 +126,12 @@
   }
 </script>
 
+<!-- A click on a timer or a publication opens another view, so the form closes the panel. -->
+{#snippet chart()}<form method="dialog" style:width="100%"><RepairChart of={run} /></form>{/snippet}
+
 {#snippet note({ glyph, lead, text, details, link }: Status, testid: string)}
-  <Note glyph={story?.places ? null : glyph} {details} data-testid={testid}>
+  {const more = $derived(holdsChart && testid === 'status' ? chart : undefined)}
+  <Note glyph={story?.places ? null : glyph} {details} {more} data-testid={testid}>
     {#if lead && !story?.places}<b class={{ amber: !comparison.compares }}>{lead}</b>{/if}
     {text}
     {#snippet actions()}
@@ -373,6 +381,8 @@
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 2;
     line-clamp: 2;
+    /* The lines are so close that descenders would be cut off. */
+    padding-bottom: 0.1em;
     overflow: hidden;
     font-variant-numeric: tabular-nums;
   }

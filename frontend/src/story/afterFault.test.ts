@@ -160,7 +160,9 @@ describe('the second place', () => {
     const reading = readingAfter(cause, null, { counted_from_s: 63, more: 1 })
     const story = tell(at(65, reading, { events, steps: { was_wrong: true } }))
     expect(mainText(story)).toBe('Node a failed 2.0 s ago. Not healed yet.')
-    expect(story.status.text).toContain('The network was already wrong at the fault.')
+    expect(story.status.text).toBe(
+      'Nodes e and c have a wrong list of neighbours. The network was already wrong at the fault.',
+    )
     expect(story.status.details).toEqual(['The link e–c failed, then node a failed.'])
   })
 })
@@ -267,6 +269,26 @@ describe('compared runs', () => {
     expect(lines(runOf('A', HEALING, { steps: { current: 3 } }), runOf('B', FAST))).toEqual([
       'The link e–c failed 35.5 s ago. A has not healed yet, and B healed in 4.3 s.',
       'A is at step 4 (Update the routes).',
+    ]))
+
+  it('compare no times while a burst lasts, and count those of a storm from its last fault', () => {
+    const told = (event: ScenarioEvent, reading: Reading): string => {
+      const compared = ['A', 'B'].map((title) => runOf(title, reading))
+      const scene = { compared, comparing: { t: 61, behind: '', text: 'They differ.' } }
+      return mainText(tell(at(95.5, reading, { events: [event], scene })))
+    }
+    expect(told({ ...CUT, do: 'loss-burst', loss: 0.5, duration_s: 40 }, FAST)).toContain(
+      'A has no errors at the moment, and B has no errors at the moment.',
+    )
+    expect(
+      told({ do: 'storm', t: 60, duration_s: 20 }, readingAfter(cause, 90, { counted_from_s: 77 })),
+    ).toContain('A healed 13.0 s after the last fault, and B 13.0 s after the last fault.')
+  })
+
+  it('compare no times if the command was a fault for only one run', () =>
+    expect(lines(SLOW, runOf('B', FAST, { steps: { from_s: 0 } }))).toEqual([
+      'The runs first differ at 61.0 s.',
+      'They differ.',
     ]))
 
   it('compare no times with a run that is not wholly judged', () => {

@@ -2,7 +2,7 @@
 import { isWrong } from '../run/measures/headline'
 import { andList } from '../util/format'
 import { timeText } from '../util/timeText'
-import { canHeal, healedOf, willHeal, type Healed } from './faultHeadline'
+import { canHeal, healedOf, willHeal, type Fault, type Healed } from './faultHeadline'
 import { INSTANT_S } from './plot'
 import type { ComparedRun, Status, Verdict } from './scene'
 import { joined } from './status'
@@ -10,15 +10,27 @@ import { joined } from './status'
 const commaList = (parts: readonly string[]): string =>
   parts.length > 1 ? `${parts.slice(0, -1).join(', ')}, and ${parts.at(-1)}` : parts.join('')
 
+/** The course of a fault that takes time, such as a loss burst or a fault storm. */
+interface Course extends Pick<Fault, 'isEarlier'> {
+  lasts: boolean
+}
+
 /** Returns the verb for a run's recovery and the rest of its clause. A run with unjudged layers never "heals". */
-function outcomeOf({ facts, steps }: ComparedRun): [verb: string, rest: string] {
+function outcomeOf(
+  { facts, steps }: ComparedRun,
+  { lasts, isEarlier }: Course,
+): [verb: string, rest: string] {
   const healed = healedOf(facts, steps)
   if (facts.stopped) return ['has stopped', '']
   if (facts.summary.stopwatch.phase === 'unjudged') return ['is not checked', '']
   if (facts.summary.judgedUpTo) return [isWrong(facts) ? 'has errors' : 'is only partly checked', '']
-  if (!healed) return [`has not healed${willHeal(facts) ? ' yet' : ''}`, '']
+  if (!healed) return [`has not healed${willHeal(facts, lasts) ? ' yet' : ''}`, '']
+  if (lasts) return ['has no errors at the moment', '']
   if (healed.took_s < INSTANT_S) return ['had nothing to repair', '']
-  return [canHeal(facts) ? 'healed' : 'recovered', `in ${healed.time}`]
+  return [
+    canHeal(facts) ? 'healed' : 'recovered',
+    isEarlier ? `${healed.time} after the last fault` : `in ${healed.time}`,
+  ]
 }
 
 /** Returns the healing time of a run that can be compared by it. */
@@ -26,12 +38,12 @@ const timeOf = ({ facts, steps }: ComparedRun): Healed | null =>
   facts.stopped || facts.summary.judgedUpTo ? null : healedOf(facts, steps)
 
 /** Returns the healing times of all runs, as in "PSVR healed in 30.4 s, and PSVR 2 in 4.3 s." */
-export function comparedVerdict(runs: readonly ComparedRun[]): Verdict {
-  const outcomes = runs.map(outcomeOf)
+export function comparedVerdict(runs: readonly ComparedRun[], course: Course): Verdict {
+  const outcomes = runs.map((run) => outcomeOf(run, course))
   const clauses = outcomes.map(([verb, rest], k) =>
     joined(runs[k]?.title ?? '', !(rest && outcomes[k - 1]?.[0] === verb) && verb, rest),
   )
-  const times = runs.map(timeOf)
+  const times = runs.map((run) => (course.lasts ? null : timeOf(run)))
   const isOpen = outcomes.every(([verb]) => verb === 'has not healed yet')
   return {
     text: isOpen ? `${runs.length > 2 ? 'No' : 'Neither'} run has healed yet.` : `${commaList(clauses)}.`,
@@ -102,9 +114,12 @@ const runningSteps = (runs: readonly ComparedRun[]): string =>
   )
 
 /** Returns the line below the headline, or null if the runs have no steps to compare. */
-export function comparedSteps(runs: readonly ComparedRun[]): Pick<Status, 'lead' | 'text'> | null {
+export function comparedSteps(
+  runs: readonly ComparedRun[],
+  lasts: boolean,
+): Pick<Status, 'lead' | 'text'> | null {
   const running = runningSteps(runs)
-  const [lead = '', difference = ''] = (!running && differenceOf(runs)) || []
+  const [lead = '', difference = ''] = (!running && !lasts && differenceOf(runs)) || []
   const relapsed = runs.filter(({ facts }) => facts.summary.stopwatch.phase === 'relapse')
   const text = joined(
     running,

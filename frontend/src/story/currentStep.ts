@@ -35,6 +35,7 @@ function howWrong(scene: Scene, { steps, wrong }: Repair, fault: Fault, layer: n
     outlook?.damage.join() === 'links' &&
     summary.stopwatch.phase === 'healing' &&
     !steps?.returned &&
+    !steps?.was_wrong &&
     !commands.some((command) => LOSSES.has(command))
   // An overlay names the state of its layer, which may have another name than the layer.
   const builds = (overlay: string): boolean =>
@@ -67,8 +68,8 @@ function whileWrong(scene: Scene, repair: Repair, fault: Fault): Status {
   const { steps, phrases } = repair
   const { text: doubt, details } = doubtOf(scene)
   const layer = steps?.current ?? null
-  if (!steps || layer === null)
-    return { glyph: 'unchecked', lead: 'The layers are being checked', text: '', details }
+  if (!steps) return { glyph: 'wrong', lead: 'Some nodes are wrong', text: doubt, details }
+  if (layer === null) return { glyph: 'unchecked', lead: 'The layers are being checked', text: '', details }
   const phrase = phrases[layer]?.phrase ?? scene.facts.summary.layers[layer]?.title ?? ''
   const isRelapse = scene.facts.summary.stopwatch.phase === 'relapse'
   const step = `${steps.returned ? 'Back at step' : 'Step'} ${layer + 1} of ${scene.facts.summary.layers.length}`

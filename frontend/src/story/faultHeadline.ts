@@ -1,4 +1,5 @@
 /** Words the first place of the story after a fault: what has happened, and whether the network has healed since. */
+import { faultTimeOf } from '../repair/hasRepair'
 import { COMMANDS } from '../run/commands'
 import { isWrong, type Facts } from '../run/measures/headline'
 import type { Glyph } from '../run/symbols'
@@ -20,9 +21,8 @@ export interface Fault {
   isEarlier: boolean
 }
 
-/** Returns the time of the latest fault, or 0. */
-export const faultTime = ({ summary: { stopwatch } }: Facts, steps: RepairSteps | null): number =>
-  steps?.from_s ?? (stopwatch.kind === 'fault' ? stopwatch.counted_from_s : 0)
+export const faultTime = ({ summary }: Facts, steps: RepairSteps | null): number =>
+  faultTimeOf({ steps, reading: summary.stopwatch })
 
 export const agoText = (age: number): string => (age < INSTANT_S ? 'just now' : `${timeText(age)} ago`)
 
@@ -100,7 +100,7 @@ export function healedOf(facts: Facts, steps: RepairSteps | null): Healed | null
   const isLater = stopwatch.kind === 'subscription'
   const end = steps?.correct_since_s ?? null
   const took_s = isLater ? (steps && end !== null ? end - steps.from_s : null) : stopwatch.took_s
-  const final = isLater || stopwatch.final
+  const final = isLater ? Boolean(steps?.final) : stopwatch.final
   // A frame shows new errors before the reading does. They may lengthen a time that is not final.
   if (took_s === null || (!final && wrong > 0 && stopwatch.phase === 'legitimate')) return null
   return { took_s, time: timeText(took_s, steps?.sample_s), final }
@@ -131,7 +131,8 @@ export function verdictOf(scene: Scene, { deeds, isEarlier }: Fault): Verdict | 
   }
   if (lastingDeed(scene)) return judgedUpTo ? null : { tone: 'plain', text: 'No errors at the moment.' }
   const caveat = healed.final ? undefined : '(not final yet)'
-  if (!faultTime(facts, steps)) return { tone: 'plain', text: `The start-up took ${healed.time}.`, caveat }
+  if (!faultTime(facts, steps))
+    return judgedUpTo ? null : { tone: 'plain', text: `The start-up took ${healed.time}.`, caveat }
   if (healed.took_s < INSTANT_S)
     return judgedUpTo ? null : { tone: 'correct', text: `Nothing to repair${healed.final ? '' : ' so far'}.` }
   const when = isEarlier ? `${healed.time} after its last fault` : `in ${healed.time}`

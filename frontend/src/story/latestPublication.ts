@@ -96,8 +96,8 @@ export function publicationOf(scene: Scene, repair: Repair): (Status & { about?:
         )
   const away = countOf(p, UNREACHABLE)
   const text = joined(
+    isOld && 'It was published before the fault.',
     missed.length > 0 && ofMiss,
-    isOld && !missed.length && 'It was published before the fault.',
     isDespite && 'It arrived although nodes are still wrong.',
     away > 0 && `${plural(away, 'subscriber was', 'subscribers were')} out of reach.`,
     !missed.length && missesText(scene, repair, isDespite),

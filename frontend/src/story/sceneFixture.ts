@@ -46,7 +46,7 @@ export const sceneWith = (facts: Facts, more: Partial<Scene> = {}): Scene => ({
 })
 
 /** Returns steps that agree with this reading. While there are errors, the lowest layer is wrong. */
-export function stepsOf({ counted_from_s, correct_since_s, phase }: Reading): RepairSteps {
+export function stepsOf({ counted_from_s, correct_since_s, final, phase }: Reading): RepairSteps {
   const totals = { layers_s: [], correct_s: 0 }
   return {
     from_s: counted_from_s,
@@ -55,6 +55,7 @@ export function stepsOf({ counted_from_s, correct_since_s, phase }: Reading): Re
     totals,
     healing: totals,
     correct_since_s,
+    final,
     current: phase === 'legitimate' ? null : 0,
     returned: false,
     relapses: 0,

@@ -235,7 +235,8 @@ it('the story reveals nothing about a hidden fault', () => {
   for (const watch of [HEALING, HEALED])
     for (const publications of [[], [MISSED]]) {
       const facts = factsAt(60, watch, { hunting: true }, { parts })
-      const story = tell(afterCut({ deeds, publications }, facts))
+      const repair = repairOf(stepsOf(watch), publications)
+      const story = tell(afterCut({ deeds, publications, repair }, facts))
       expect(`${mainText(story)} ${statusText(story)}`).not.toMatch(/\b[ec]\b|cut|partition|heal|, so/i)
       expect(story.main.asks).toBeUndefined()
     }

@@ -13,7 +13,7 @@ import { stepOf } from './currentStep'
 import { clauseOf } from './deeds'
 import { faultOf, faultTime, verdictOf } from './faultHeadline'
 import { publicationOf } from './latestPublication'
-import { INSTANT_S, lastPublished, latestDeed, plotOf } from './plot'
+import { INSTANT_S, lastingDeed, lastPublished, latestDeed, plotOf } from './plot'
 import type { Link, Repair, Scene, Status, Story, Told } from './scene'
 import { joined, statusOf } from './status'
 import { nodeWords, plainText, say, sentence } from './words'
@@ -92,7 +92,7 @@ function afterFault(scene: Scene, repair: Repair): Story {
 
 function ofMoment(scene: Scene): Story {
   const { repair, facts } = scene
-  if (repair && !facts.storm && facts.summary.alive) return afterFault(scene, repair)
+  if (repair && !facts.hunting && !facts.storm && facts.summary.alive) return afterFault(scene, repair)
   const main = mainOf(scene)
   return { main, status: statusOf(scene, main) }
 }
@@ -110,9 +110,10 @@ function inThePast({ owner, facts }: Scene, story: Story, present: number): Stor
 
 /** Returns the story of a comparison after a fault: the healing times, and the step in which they differ. */
 function comparedAfterFault(scene: Scene, { t, text, life }: Comparing): Story {
-  const { words, symbol, deeds } = faultOf(scene)
-  const verdict = comparedVerdict(scene.compared)
-  const steps = comparedSteps(scene.compared)
+  const { words, symbol, deeds, isEarlier } = faultOf(scene)
+  const lasts = lastingDeed(scene) !== undefined
+  const verdict = comparedVerdict(scene.compared, { lasts, isEarlier })
+  const steps = comparedSteps(scene.compared, lasts)
   const link: Link | undefined = t !== null && scene.owner ? { label: 'First difference', t } : undefined
   const key = `compared fault ${deeds[0]?.from} ${verdict.text.replaceAll(/[\d.]+ s/g, '')}`
   const status = {
@@ -127,8 +128,11 @@ function comparedAfterFault(scene: Scene, { t, text, life }: Comparing): Story {
 /** Returns the story of a comparison: the viewer's last action, and where the runs first differ. */
 function compared(scene: Scene, comparing: Comparing): Story {
   const { t, behind, text, known, life } = comparing
-  const isJudged = scene.compared.some(({ steps }) => steps?.from_s)
-  if (scene.repair && isJudged && !behind) return comparedAfterFault(scene, comparing)
+  // A command can be a fault for one protocol, and harmless for another protocol.
+  const at = faultTime(scene.facts, scene.repair?.steps ?? null)
+  const times = scene.compared.flatMap(({ steps }) => steps?.from_s ?? [])
+  const isSameFault = at > 0 && times.length > 0 && times.every((from_s) => from_s === at)
+  if (scene.repair && isSameFault && !behind) return comparedAfterFault(scene, comparing)
   const deed = latestDeed(scene)
   const mine = lastPublished(scene, deed)
   // The head of each run tells what has become of a publication there.

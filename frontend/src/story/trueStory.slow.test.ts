@@ -33,8 +33,8 @@ function pageAt(one: Case, moment: Moment) {
     story,
     main,
     showsMiss,
-    // After a fault, the tick belongs to the layers alone, and the misses have a place of their own.
-    ticked: story.places ? scene.topic === 'correct' : story.status.glyph === 'ok',
+    faultAt: scene.repair?.steps?.from_s ?? 0,
+    ticked: story.status.glyph === 'ok',
   }
 }
 
@@ -75,9 +75,13 @@ describe.each(cases)('$title', ({ title, lost, report }) => {
   })
 
   it('the story shows no tick for "correct" while a delivery is missed', () => {
-    for (const { t, topic, showsMiss, ticked } of seen.get(title)!) {
+    for (const { t, topic, showsMiss, ticked, story, main, faultAt } of seen.get(title)!) {
       const isMissed = showsMiss || lost.some((at) => t > at + 1 && t < at + 60)
-      expect([t, ticked, isMissed && topic === 'correct']).toEqual([t, topic === 'correct', false])
+      expect([t, isMissed && topic === 'correct']).toEqual([t, false])
+      // After a fault, the tick belongs to the layers alone, and the place below it must tell of the misses since.
+      if (!story.places) expect([t, ticked]).toEqual([t, topic === 'correct'])
+      else if (ticked && lost.some((at) => at >= faultAt && t > at + 1))
+        expect(main, `at ${t} s`).toMatch(/ missed|last miss/)
     }
   })
 })

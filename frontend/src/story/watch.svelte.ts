@@ -145,7 +145,7 @@ export function watchStory(comparing: () => Comparing | null): () => Story | nul
         : [],
     }
     const told = tell(scene)
-    return routeNews.retell?.(told, scene) ?? told
+    return { ...told, ...routeNews.retell?.(told, scene) }
   })
   return () => story
 }

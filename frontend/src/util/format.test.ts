@@ -1,26 +1,12 @@
 /** Tests the formatting of numbers and times. */
 
 import { expect, it } from 'vitest'
-import {
-  durationText,
-  clock,
-  plural,
-  secondsText,
-  nameList,
-  elapsedTime,
-  times,
-  percentOf,
-  ordinal,
-} from './format'
+import { durationText, clock, plural, secondsText, nameList, times, percentOf, ordinal } from './format'
 
 it('writes times without ever rounding up to 60', () => {
   expect(clock(84.62)).toBe('01:24.620')
   expect(clock(59.9996)).toBe('01:00.000')
   expect(clock(3725, 0)).toBe('1:02:05')
-  expect(elapsedTime(3.421)).toEqual({ value: '3.4', unit: 's' })
-  expect(elapsedTime(119.96)).toEqual({ value: '120', unit: 's' })
-  expect(elapsedTime(720)).toEqual({ value: '12', unit: 'min' })
-  expect(elapsedTime(-1).value).toBe('0.0')
   expect([durationText(3.44), durationText(85.4), durationText(720), durationText(10800)]).toEqual([
     '3.4 s',
     '85 s',

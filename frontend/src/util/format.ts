@@ -24,12 +24,6 @@ export function secondsText(t: number, decimals = 1): string {
 /** Formats a time in whole seconds, such as 1:24. */
 export const momentText = (t: number): string => clock(Math.floor(t), 0).replace(/^0/, '')
 
-/** Returns the value and unit for the stopwatch: 3.4 s, 84.6 s, 171 s, 12 min, 3.1 h. */
-export function elapsedTime(s: number): { value: string; unit: string } {
-  const [value = '', unit = 's'] = s < 99.95 ? [Math.max(0, s).toFixed(1)] : durationText(s).split(' ')
-  return { value, unit }
-}
-
 /** Formats a duration as 3.4 s, 85 s, 12 min or 3.1 h. */
 export function durationText(s: number): string {
   if (s < 10) return `${s.toFixed(1)} s`

@@ -2301,13 +2301,15 @@ export interface RepairSteps {
   healing: StepTotals;
   /** when all judged layers had recovered from that fault; null: not yet */
   correct_since_s: number | null;
+  /** whether `correct_since_s` is final */
+  final: boolean;
   /** the lowest wrong layer now; null: no errors */
   current: number | null;
   /** whether the current step, or a later step, has already had a period */
   returned: boolean;
   /** how many relapses have begun since `correct_since_s` */
   relapses: number;
-  /** whether the fault hit a network that had not recovered */
+  /** whether earlier errors remained at the fault */
   was_wrong: boolean;
   /** the interval of the samples, which limits the resolution */
   sample_s: number;

@@ -370,7 +370,7 @@ export const SHAPES = {
 
   Reordering: {"states": "number", "sentence": "string", "scenario": {"any": [{"map": "unknown"}, "null"]}},
 
-  RepairSteps: {"from_s": "number", "periods": {"list": "StepPeriod"}, "left_out": "number", "totals": "StepTotals", "healing": "StepTotals", "correct_since_s": {"any": ["number", "null"]}, "current": {"any": ["number", "null"]}, "returned": "boolean", "relapses": "number", "was_wrong": "boolean", "sample_s": "number", "failed": {"any": ["FailedPart", "null"]}},
+  RepairSteps: {"from_s": "number", "periods": {"list": "StepPeriod"}, "left_out": "number", "totals": "StepTotals", "healing": "StepTotals", "correct_since_s": {"any": ["number", "null"]}, "final": "boolean", "current": {"any": ["number", "null"]}, "returned": "boolean", "relapses": "number", "was_wrong": "boolean", "sample_s": "number", "failed": {"any": ["FailedPart", "null"]}},
 
   RepeatedValue: {"value": "string", "times": "number"},
 

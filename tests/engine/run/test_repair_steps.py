@@ -124,6 +124,20 @@ def test_a_layer_that_was_wrong_before_the_fault_is_marked_until_it_is_correct()
     assert all(before[period["layer"]] for period in steps["periods"] if period["kind"] == "earlier")
 
 
+def test_a_network_whose_time_is_not_final_yet_was_not_wrong_at_the_next_fault():
+    run = play(
+        scenario(RING, [fail(15, "0", "1"), {"t": 30, "do": "restore-link", "link": ["0", "1"]}], 90), 30
+    )
+    while steps_of(run)["correct_since_s"] is None:
+        run.advance(run.now + 0.5)
+    assert not steps_of(run)["final"]
+    run.command({"do": "fail-link", "link": ["2", "3"]})
+    assert run.recoveries.last_fault.overlaps_s == 30
+    assert not steps_of(run)["was_wrong"]
+    run.advance(90)
+    assert steps_of(run)["final"]
+
+
 def test_a_later_subscription_leaves_the_healing_time_alone():
     run = play(scenario(RING, [fail(15, "0", "1"), subscribe("2", t=40)], 50), 39)
     before = steps_of(run)

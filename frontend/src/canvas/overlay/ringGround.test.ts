@@ -29,8 +29,5 @@ it.each([2, 12, 32, 98, 418, 1998])(
 )
 
 it('numbers a large ring all around', () => {
-  expect(textsOn(200, 418).map(({ text }) => text)).toEqual([
-    ...range(8).map((k) => `p${50 * k}`),
-    '2 nodes',
-  ])
+  expect(textsOn(200, 418).map(({ text }) => text)).toEqual([...range(8).map((k) => `p${50 * k}`), '2 nodes'])
 })

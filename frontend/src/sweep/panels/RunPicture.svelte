@@ -63,20 +63,20 @@
     return range(run.world.n).filter((v) => hasFlag(run.model, v, FLAG.alive) && hasFlag(run.model, v, mask))
   }
 
-  /** Says which moment the map shows, and what its amber marks mean. */
+  /** Says which moment the map shows, and what its legend marks mean. */
   const shown = $derived.by(() => {
     if (structure || !moment || !replay.isAtOpening) return ''
     return shownText(moment, publication !== undefined, sketch && run.name(moment.node ?? ''))
   })
-  const amber = $derived.by(() => {
+  const legend = $derived.by(() => {
     if (structure) return ''
     const meanings = [
-      wrongNodes(FLAG.anyWrong).length && 'wrong state',
-      publication && countOf(publication, 'missed') && 'a miss',
-    ].filter(Boolean)
-    return meanings.length ? `Amber: ${meanings.join(' or ')}.` : ''
+      wrongNodes(FLAG.anyWrong).length && 'Amber marks wrong state.',
+      publication && countOf(publication, 'missed') && 'An exclamation mark shows a miss.',
+    ]
+    return meanings.filter(Boolean).join(' ')
   })
-  const hint = $derived(remark || [shown || `${size}${size && amber && '.'}`, amber].join(' ').trim())
+  const hint = $derived(remark || [shown || `${size}${size && legend && '.'}`, legend].join(' ').trim())
 
   /** Returns a label for the nodes that are still wrong just before the measured layers have healed. */
   function healingNotes(): Note[] {
@@ -181,7 +181,7 @@
   {title}
   count=""
   {hint}
-  brief={shown || amber}
+  brief={shown || legend}
   round={structure?.name === 'ring'}
   onfit={zoomed ? () => view?.fit() : null}
 >
