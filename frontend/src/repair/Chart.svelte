@@ -179,7 +179,7 @@
     --total: 90px;
   }
   .wide:not(.phrases) .grid {
-    --total: 68px;
+    --total: 78px;
   }
   .wide .grid {
     grid-template-columns: var(--name) minmax(0, 1fr) var(--total) 240px;

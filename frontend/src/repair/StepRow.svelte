@@ -21,7 +21,8 @@
 </script>
 
 <div role="rowheader" class={['name', state]}>
-  {#if state === 'correct'}<span class="sign"><GlyphIcon name="ok" /></span>
+  <!-- Without its phrase, only the number connects a step with the story. -->
+  {#if state === 'correct' && !isBrief}<span class="sign"><GlyphIcon name="ok" /></span>
   {:else if row.layer !== null}<span class="sign number">{row.layer + 1}</span>
   {:else}<span class="sign"></span>{/if}
   <span class="ellipsis">{title}</span>
@@ -56,6 +57,11 @@
     font-size: 10px;
     font-weight: 650;
     line-height: 1;
+  }
+  .correct .number {
+    border-color: var(--legit);
+    background: var(--legit);
+    color: var(--paper);
   }
   .current .number {
     border-color: var(--wrong);

@@ -89,7 +89,7 @@ describe('the rows', () => {
       'a current 5.0 s in all',
       'b waiting 1.0 s',
       'c waiting not begun',
-      'No errors 4.0 s',
+      'No errors 4.0 s in gaps',
     ])
   })
 

@@ -1,4 +1,5 @@
 /** Turns the server's steps of a repair into the rows of the chart. It words the server's times, and computes none. */
+import { plural } from '../util/format'
 import { timeText } from '../util/timeText'
 import type { LayerStep, LayerTimer, RepairSteps, StepPeriod } from '../wire/messages.gen'
 
@@ -11,7 +12,7 @@ export interface Row {
   periods: StepPeriod[]
   /** The sum of the periods, which is empty if the step has not begun, and the words after the sum. */
   total: string
-  remark: '' | 'so far' | 'in all' | 'not begun'
+  remark: '' | 'so far' | 'in all' | 'in gaps' | 'not begun'
   timers: readonly LayerTimer[]
 }
 
@@ -28,12 +29,14 @@ export function rowsOf(steps: RepairSteps, layers: readonly LayerStep[]): Row[] 
     if (state === 'waiting' && !total_s && steps.correct_since_s === null)
       return { ...row, total: '', remark: 'not begun' }
     const remark = isSum(periods, total_s) ? 'in all' : state === 'current' ? 'so far' : ''
-    return { ...row, total: timeText(total_s, sample_s), remark }
+    // A running step ends at the time shown, and not at a sample.
+    return { ...row, total: timeText(total_s, state === 'current' ? undefined : sample_s), remark }
   })
   if (!totals.correct_s) return rows
   const periods = periodsOf(null)
   const total = timeText(totals.correct_s, sample_s)
-  const remark = isSum(periods, totals.correct_s) ? 'in all' : ''
+  // The time since the last error is no gap, and is neither drawn nor counted.
+  const remark = 'in gaps'
   return [...rows, { layer: null, phrase: 'No errors', state: null, periods, total, remark, timers: [] }]
 }
 
@@ -59,7 +62,8 @@ export function periodsText(periods: readonly StepPeriod[], steps: RepairSteps, 
   const worded = periods
     .slice(-MOST_WORDED)
     .map((p) => `${since(p.from_s)} to ${since(p.to_s)}${KINDS[p.kind]}`)
-  const more = periods.length > MOST_WORDED ? `${periods.length - MOST_WORDED} earlier periods, then ` : ''
+  const more =
+    periods.length > MOST_WORDED ? `${plural(periods.length - MOST_WORDED, 'earlier period')}, then ` : ''
   return `After the ${origin}: ${more}${worded.join(', ')}.`
 }
 

@@ -209,6 +209,15 @@ describe('the third place', () => {
   it('does not take a publication from before the fault as a sign of health', () =>
     expect(place(62, HEALING, { publications: [BEFORE] })?.text).toBe('It was published before the fault.'))
 
+  it('dates a miss from before the fault, and a miss that the healing has outdated', () => {
+    expect(place(62, HEALING, { publications: [sent(1, 59, { missed: ['a'] })] })?.text).toBe(
+      'It was published before the fault. Node a missed it.',
+    )
+    expect(place(95, HEALED, { publications: [MISSED] })?.text).toBe(
+      'The last miss was 1.0 s after the fault. Node a missed it.',
+    )
+  })
+
   it('counts the subscribers that are out of reach separately', () =>
     expect(
       place(95, HEALED, { publications: [sent(1, 94, { arrived: ['a'], 'out-of-reach': ['b'] })] }),

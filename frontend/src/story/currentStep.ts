@@ -1,7 +1,7 @@
 /** Words the second place of the story after a fault: the step that is running and its nodes, or the longest step. */
 import { isWrong } from '../run/measures/headline'
 import { layerOf } from '../run/measures/healing'
-import { andList, count, ordinal, placeCalled, plural } from '../util/format'
+import { andList, capitalise, count, ordinal, placeCalled, plural } from '../util/format'
 import { timeText } from '../util/timeText'
 import type { RepairSteps } from '../wire/messages.gen'
 import { clauseOf, clausesOf } from './deeds'
@@ -88,9 +88,13 @@ function longestStep({ steps, phrases }: Repair): string {
   if (!steps || most < INSTANT_S || times.length < 2) return ''
   const [first = 0, second] = times.flatMap((s, k) => (most - s < INSTANT_S ? [k] : []))
   const time = timeText(most, steps.sample_s)
-  return second === undefined
-    ? `Step ${first + 1} (${phrases[first]?.phrase ?? 'its layer'}) took longest: ${time}.`
-    : `No step took longer than ${time}.`
+  // The sums in the chart include the relapses.
+  const scope = steps.relapses ? `in the ${steps.from_s ? 'repair' : 'start-up'}, ` : ''
+  return capitalise(
+    second === undefined
+      ? `${scope}step ${first + 1} (${phrases[first]?.phrase ?? 'its layer'}) took longest: ${time}.`
+      : `${scope}no step took longer than ${time}.`,
+  )
 }
 
 function whileCorrect(scene: Scene, repair: Repair): Status {

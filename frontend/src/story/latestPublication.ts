@@ -56,11 +56,11 @@ function missesText({ facts }: Scene, { deliveries, steps }: Repair, briefly: bo
 function causeText(
   { subscriber, confirmed, steps, deciding_step, sentence: whole }: WhyCause,
   name: Name,
+  isOnly: boolean,
 ): string {
   const decision = confirmed && steps[deciding_step]?.text
-  return decision
-    ? `${plainText(sentence(say`${nodeWords(subscriber, name)} missed it`))} ${decision}`
-    : whole
+  const who = say`${nodeWords(subscriber, name)} ${isOnly ? 'missed it' : 'is among them'}`
+  return decision ? `${plainText(sentence(who))} ${decision}` : whole
 }
 
 /** Returns the third place. Its `lead` is its title. It is null if the protocol has no publications. */
@@ -88,7 +88,7 @@ export function publicationOf(scene: Scene, repair: Repair): (Status & { about?:
   const who = missed.length > 1 ? 'Nodes' : 'Node'
   const ofMiss =
     cause && missed.includes(cause.subscriber)
-      ? causeText(cause, name)
+      ? causeText(cause, name, missed.length === 1)
       : joined(
           missed.length <= MOST_NAMED && `${who} ${andList(missed.map(name))} missed it.`,
           repair.deliveries.total.missed > missed.length &&
@@ -97,6 +97,8 @@ export function publicationOf(scene: Scene, repair: Repair): (Status & { about?:
   const away = countOf(p, UNREACHABLE)
   const text = joined(
     isOld && 'It was published before the fault.',
+    // Beside a healed network, the miss would otherwise seem to be new.
+    missed.length > 0 && !isOld && !isWrong(facts) && missesText(scene, repair, true),
     missed.length > 0 && ofMiss,
     isDespite && 'It arrived although nodes are still wrong.',
     away > 0 && `${plural(away, 'subscriber was', 'subscribers were')} out of reach.`,

@@ -6,9 +6,9 @@
  */
 export function timeText(seconds: number, sample_s = 0.1): string {
   const unit = sample_s > 0.1 && Number.isFinite(sample_s) ? sample_s : 0.1
+  const rounded = Math.round(Math.max(0, seconds) / unit + 1e-6) * unit
   // A repair that ends with the next sample has still taken time.
-  const least = unit > 0.1 && seconds >= 0.05 ? 1 : 0
-  const rounded = Math.max(least, Math.round(seconds / unit + 1e-6)) * unit
+  if (!rounded && seconds >= 0.05) return `under ${timeText(unit, unit)}`
   if (rounded < 599.95) return `${rounded.toFixed(Number.isInteger(unit) ? 0 : 1)} s`
   const whole = Math.round(rounded)
   if (whole < 7200) return `${Math.floor(whole / 60)} min ${whole % 60} s`

@@ -5,6 +5,7 @@ import { isCut, paintBand, paintFailedLines, paintFailureSigns, paintFaultLines 
 import { paintLossSigns, type DrawnLink } from '../failures'
 import { along, straight } from '../overlay/curve'
 import { stroke } from '../pen'
+import { boxAround } from '../room'
 import { LinkKind } from '../tree'
 import type { Focus } from './names'
 import { reachOf, type Scene } from './scene'
@@ -14,6 +15,11 @@ const DASHES = 4000
 
 /** More failed and lossy links get smaller signs and thinner lines, which leave the network visible. */
 const FEW_FAULTS = 8
+
+const faultyLinks = (scene: Scene): number[] => [
+  ...scene.failedLinks.filter((k) => isCut(scene, k)),
+  ...scene.lossy.map(({ link }) => link),
+]
 
 /** Width of the tree link above a subtree of `size` of `n` nodes, for plain nodes of radius `r`, px. */
 export function treeWidth(size: number, n: number, r = 4): number {
@@ -110,7 +116,7 @@ export function paintLinks(ctx: CanvasRenderingContext2D, scene: Scene, bounds: 
     list.forEach(line)
     stroke(ctx, bucket ? color.tree : color.twig, bucket ? bucket / 4 : fancy ? treeWidth(1, n, r) : pixel)
   }
-  const faulty = [...scene.failedLinks.filter((k) => isCut(scene, k)), ...scene.lossy.map(({ link }) => link)]
+  const faulty = faultyLinks(scene)
   const strong = scene.font ? 1.2 + r / 11 : 2
   paintFaultLines(
     ctx,
@@ -129,6 +135,12 @@ export function drawnLink({ world, sx, sy }: Scene, link: number): DrawnLink {
 export function signSize({ r, font, cutCount, lossy }: Scene): number {
   if (cutCount + lossy.length <= FEW_FAULTS) return font ? 7 + 0.42 * r : Math.max(7.5, Math.min(11, 4 + r))
   return font ? 4 + 0.28 * r : Math.max(3, Math.min(11, 2 + r))
+}
+
+/** Returns the boxes of the signs on failed and lossy links, which labels avoid. Many signs cannot be avoided. */
+export function signBoxes(scene: Scene): Box[] {
+  if (scene.cutCount + scene.lossy.length > FEW_FAULTS) return []
+  return faultyLinks(scene).map((k) => boxAround(along(drawnLink(scene, k).curve, 0.5), signSize(scene)))
 }
 
 /** Paints the bands of the selected and the hovered link. They lie above the trails. */

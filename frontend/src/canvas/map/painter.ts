@@ -15,7 +15,7 @@ import type { Changes } from './changes'
 import { CrossFade } from './crossfade'
 import { paintFaultLabels } from './faultLabels'
 import { keptFree, Labels, paintRings } from './labels'
-import { paintLinkBands, paintLinks, paintLinkSigns } from './links'
+import { paintLinkBands, paintLinks, paintLinkSigns, signBoxes } from './links'
 import { namesToShow, type Focus } from './names'
 import { paintNodes, repaintNodes } from './nodes'
 import { paintScaleBar } from './scaleBar'
@@ -269,7 +269,7 @@ export class Painter {
       ...keptFree(scene),
       ...nodeBoxes(scene),
     ])
-    notes.push(...this.faultBoxes)
+    notes.push(...this.faultBoxes, ...signBoxes(scene))
     paintRings(ctx, scene, focus.hoveredNode, focus.node, m.focused)
     m.broadcasts?.paint(ctx, m)
     messageSprites.paint(ctx, scene.theme, ...messageSizes(scene))

@@ -1,6 +1,6 @@
 /** Paints the trails of publications on the map, and collects the messages in flight. */
 import type { Flights, MessageKind } from '../../run/model'
-import { intactHops, isBlocked, isCut, linkBetween } from '../failures'
+import { intactHops, isBlocked } from '../failures'
 import { betweenRims, sizesBeside, type MessageSprites } from '../messageSprites'
 import { LOSSES } from '../../run/symbols'
 import { drawnAt, shareOf, visitFlights, visitLosses, type Hop, type Paths } from '../paths'
@@ -26,17 +26,11 @@ export const trailWidth = ({ font, r }: Scene): number =>
 export const olderPaths = ({ walks, font, failedLinks, lossy }: Scene, paths: Paths): Paths['older'] =>
   walks || font || failedLinks.length || lossy.length ? [] : paths.older
 
-/** Returns the hops to draw. A copy that was lost on a cut link leads from the intact route to the link's sign. */
+/** Returns the hops to draw. A copy that a failure has stopped leads from the intact route to the middle of its link. */
 function hopsAroundFailures(scene: Scene, hops: readonly Hop[]): (Hop & { most?: number })[] {
   const intact = intactHops(scene, hops)
   const reached = new Set([hops[0]?.from, ...intact.map(({ to }) => to)])
-  const stopped = hops.filter(
-    ({ from, to, lost }) =>
-      lost &&
-      reached.has(from) &&
-      isBlocked(scene, from, to) &&
-      isCut(scene, linkBetween(scene.world, from, to)),
-  )
+  const stopped = hops.filter(({ from, to, lost }) => lost && reached.has(from) && isBlocked(scene, from, to))
   return [...intact, ...stopped.map((hop) => ({ ...hop, most: 0.5 }))]
 }
 
