@@ -82,8 +82,11 @@ async function record(page: Page, url: string): Promise<void> {
   await ring.press('Escape')
   await ring.blur()
   command(FAIL)
-  do await film(5, 5)
-  while (await page.evaluate(() => window.ringcast.phase !== 'legitimate'))
+  do {
+    await film(1, 4)
+    command(PUBLISH)
+    await film(9, 4)
+  } while (await page.evaluate(() => window.ringcast.phase !== 'legitimate'))
   await film(10, 1)
   command(PUBLISH)
   await film(70, 0.17)
