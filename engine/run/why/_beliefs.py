@@ -183,7 +183,7 @@ class _Words:
             whom = "itself" if about == NONE else self.names[about]
             clause = f"{self.name} had {'wrongly' if values[0] else 'not'} marked {whom} as “{label}”"
         elif is_position and NONE not in values:
-            clause = f"{self.name} believed the {subject}{whose} to be at {believed} instead of {values[1]}"
+            clause = f"{self.name} believed the {subject}{whose} to be at {believed} instead of {true}"
         elif is_position and values[0] == NONE:
             clause = f"{self.name} knew of no {subject}{whose}, instead of the {subject} at {true}"
         elif is_position or kind.name in ("node", "slot", "hops") or kind.hi == "channels":

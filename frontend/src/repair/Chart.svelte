@@ -17,8 +17,8 @@
 
   let { of, among }: { of: Run; among: readonly Run[] } = $props()
 
-  /** The widths in px from which the timers have a column, and from which the steps have phrases with and without it. */
-  const [TIMERS, PHRASES_BESIDE_TIMERS, PHRASES] = [560, 660, 430]
+  /** The widths in px from which the timers have a column, and from which the steps have phrases. */
+  const [TIMERS, PHRASES] = [660, 430]
   /** A stretch of the axis needs about this width for each letter of its name, px. */
   const LETTER = 5.5
 
@@ -27,7 +27,7 @@
   let width = $state(0)
   let plotWidth = $state(0)
   const hasTimers = $derived(width >= TIMERS)
-  const hasPhrases = $derived(width >= (hasTimers ? PHRASES_BESIDE_TIMERS : PHRASES))
+  const hasPhrases = $derived(width >= PHRASES)
 
   const extentOf = (one: Run): Extent => ({
     from_s: originOf(one),
@@ -177,9 +177,6 @@
   .phrases .grid {
     --name: 180px;
     --total: 90px;
-  }
-  .wide:not(.phrases) .grid {
-    --total: 78px;
   }
   .wide .grid {
     grid-template-columns: var(--name) minmax(0, 1fr) var(--total) 240px;

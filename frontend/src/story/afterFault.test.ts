@@ -218,6 +218,19 @@ describe('the third place', () => {
     )
   })
 
+  it('says that everything counts from the latest fault of a storm', () => {
+    const events: ScenarioEvent[] = [{ do: 'storm', t: 50, duration_s: 20 }]
+    const told = (reading: Reading, publications: Publication[]): string => {
+      const story = tell(at(95, reading, { events, steps: { was_wrong: true }, scene: { publications } }))
+      return `${mainText(story)} ${story.status.text} ${story.places?.publication?.text}`
+    }
+    expect(told(readingAfter(cause, 60), [BEFORE])).toBe(
+      'A fault storm began 45.0 s ago. Nothing to repair after its last fault. ' +
+        'The network was already wrong at the latest fault. It was published before the latest fault.',
+    )
+    expect(told(HEALED, LATER)).toMatch(/fault\. The last miss was 13.0 s after the latest fault\.$/)
+  })
+
   it('counts the subscribers that are out of reach separately', () =>
     expect(
       place(95, HEALED, { publications: [sent(1, 94, { arrived: ['a'], 'out-of-reach': ['b'] })] }),
@@ -268,6 +281,15 @@ describe('compared runs', () => {
       'The link e–c failed 35.5 s ago. A healed in 30.4 s, and B in 4.3 s.',
       'Step 4 (Update the routes) makes most of the difference: 22.8 s in A against 0.0 s in B. The failed link was part of both trees.',
     ]))
+
+  it('credit no step with the difference if another step offsets it, or has another name', () => {
+    const close = runOf('B', readingAfter(cause, 87), { steps: took(3.6, 20.3, 3.1, 0) })
+    expect(lines(SLOW, close)[1]).toContain('Step 4 (Update the routes) differs most: 22.8 s in A against')
+    const phrases = [{ layer: 'paths', phrase: 'Update the paths', timers: [] }]
+    expect(lines(SLOW, { ...runOf('B', FAST, { steps: took(4.3) }), phrases })[1]).toContain(
+      'A and B have different steps. The step “Update the routes” takes 22.8 s in A.',
+    )
+  })
 
   it('say if the failed link was in only one tree', () =>
     expect(lines(SLOW, runOf('B', FAST, { steps: failed(false) }))[1]).toContain(

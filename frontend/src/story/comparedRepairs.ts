@@ -26,7 +26,7 @@ function outcomeOf(
   if (facts.summary.judgedUpTo) return [isWrong(facts) ? 'has errors' : 'is only partly checked', '']
   if (!healed) return [`has not healed${willHeal(facts, lasts) ? ' yet' : ''}`, '']
   if (lasts) return ['has no errors at the moment', '']
-  if (healed.took_s < INSTANT_S) return ['had nothing to repair', '']
+  if (healed.took_s < INSTANT_S) return ['had nothing to repair', isEarlier ? 'after the last fault' : '']
   return [
     canHeal(facts) ? 'healed' : 'recovered',
     isEarlier ? `${healed.time} after the last fault` : `in ${healed.time}`,
@@ -96,8 +96,14 @@ function differenceOf(runs: readonly ComparedRun[]): [lead: string, text: string
   const isShared = fast.phrases[k]?.phrase === phrase
   const step = isShared ? `Step ${k + 1} (${phrase})` : `The step “${phrase}”`
   const ofSlow = `${timeText(own, slow.steps.sample_s)} in ${slow.title}`
+  // A step of the faster run may do the same work under another name.
+  const hasOwnSteps = fast.phrases.some((one) => !slow.phrases.some((any) => any.phrase === one.phrase))
+  if (other === undefined && hasOwnSteps)
+    return [`${slow.title} and ${fast.title} have different steps.`, `${step} takes ${ofSlow}.`]
+  // A step that exceeds the difference by far is offset by other steps.
+  const explains = Math.abs(more - gap) < gap / 2
   return [
-    `${step} ${more > gap / 2 ? 'makes most of the difference' : 'differs most'}:`,
+    `${step} ${explains ? 'makes most of the difference' : 'differs most'}:`,
     other === undefined
       ? `${ofSlow}, while ${fast.title} has no such step.`
       : `${ofSlow} against ${timeText(other, fast.steps.sample_s)} in ${fast.title}.`,
@@ -116,7 +122,7 @@ const runningSteps = (runs: readonly ComparedRun[]): string =>
 /** Returns the line below the headline, or null if the runs have no steps to compare. */
 export function comparedSteps(
   runs: readonly ComparedRun[],
-  lasts: boolean,
+  { lasts, isEarlier }: Course,
 ): Pick<Status, 'lead' | 'text'> | null {
   const running = runningSteps(runs)
   const [lead = '', difference = ''] = (!running && !lasts && differenceOf(runs)) || []
@@ -124,9 +130,9 @@ export function comparedSteps(
   const text = joined(
     running,
     difference,
-    structureText(runs),
+    !isEarlier && structureText(runs),
     runs.some(({ steps }) => steps?.was_wrong) &&
-      `The fault hit ${andList(runs.filter(({ steps }) => steps?.was_wrong).map(({ title }) => title))} while errors remained.`,
+      `The ${isEarlier ? 'last ' : ''}fault hit ${andList(runs.filter(({ steps }) => steps?.was_wrong).map(({ title }) => title))} while errors remained.`,
     ...relapsed.map(({ title }) => `${title} has a relapse.`),
   )
   return lead || text ? { lead, text } : null

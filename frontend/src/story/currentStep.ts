@@ -53,6 +53,8 @@ function howWrong(scene: Scene, { steps, wrong }: Repair, fault: Fault, layer: n
   return `${who} wrong values in the layer ${title}.`
 }
 
+const wasWrong = ({ moment = 'the fault' }: Fault): string => `The network was already wrong at ${moment}.`
+
 /** Says which relapse this is, and that the healing time stands. */
 function relapseText({ facts }: Scene, steps: RepairSteps): string {
   const healed = steps.from_s > 0 && !facts.summary.judgedUpTo && healedOf(facts, steps)
@@ -76,7 +78,7 @@ function whileWrong(scene: Scene, repair: Repair, fault: Fault): Status {
   const text = joined(
     howWrong(scene, repair, fault, layer),
     isRelapse ? relapseText(scene, steps) : doubt,
-    steps.was_wrong && steps.correct_since_s === null && 'The network was already wrong at the fault.',
+    steps.was_wrong && steps.correct_since_s === null && wasWrong(fault),
   )
   return { glyph: 'wrong', lead: `${step}: ${phrase}`, text, details }
 }
@@ -97,7 +99,7 @@ function longestStep({ steps, phrases }: Repair): string {
   )
 }
 
-function whileCorrect(scene: Scene, repair: Repair): Status {
+function whileCorrect(scene: Scene, repair: Repair, fault: Fault): Status {
   const { summary, outlook } = scene.facts
   const { steps } = repair
   const { glyph, text: state } = allCorrect(scene)
@@ -116,7 +118,7 @@ function whileCorrect(scene: Scene, repair: Repair): Status {
       (summary.stopwatch.more
         ? 'This protocol does not promise to heal by itself.'
         : 'It has healed, although this protocol does not promise that.'),
-    Boolean(steps?.was_wrong) && 'The network was already wrong at the fault.',
+    Boolean(steps?.was_wrong) && wasWrong(fault),
     steps !== null &&
       steps.relapses > 0 &&
       `${plural(steps.relapses, 'relapse has', 'relapses have')} followed.`,
@@ -132,7 +134,7 @@ export function stepOf(scene: Scene, repair: Repair, fault: Fault): Status {
     ? { lead: 'The layers are not checked now', details: [], ...unchecked }
     : isWrong(scene.facts)
       ? whileWrong(scene, repair, fault)
-      : whileCorrect(scene, repair)
+      : whileCorrect(scene, repair, fault)
   if (!scene.facts.summary.layers.length) state.lead = 'This protocol has no checked layers'
   const at = faultTime(scene.facts, repair.steps)
   // A subscription, or a command without effect, is no fault, but the viewer expects to read of it.

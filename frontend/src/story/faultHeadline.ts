@@ -19,6 +19,8 @@ export interface Fault {
   deeds: Deed[]
   /** The healing time counts from a later moment than the words name, such as the last command of a storm. */
   isEarlier: boolean
+  /** Names the moment that times and misses count from, if "the fault" would be taken for an earlier moment. */
+  moment?: 'the latest fault' | 'the end of the burst'
 }
 
 export const faultTime = ({ summary }: Facts, steps: RepairSteps | null): number =>
@@ -77,7 +79,8 @@ export function faultOf(scene: Scene): Fault {
     const words = hasEnded
       ? dated([`${lasting.own ? 'your' : 'the'} loss burst${where} ended`], t - at, { own: false })
       : dated(briefly(lasting, scene), t - lasting.t, lasting)
-    return { words, symbol: COMMANDS[event.do].symbol, deeds: [lasting], isEarlier: !hasEnded }
+    const moment = hasEnded ? 'the end of the burst' : 'the latest fault'
+    return { words, symbol: COMMANDS[event.do].symbol, deeds: [lasting], isEarlier: !hasEnded, moment }
   }
   const { cause } = stopwatch
   const clause = cause && isAt(cause.t) ? `${cause.subject} ${cause.past}` : 'the network last changed'
@@ -133,8 +136,8 @@ export function verdictOf(scene: Scene, { deeds, isEarlier }: Fault): Verdict | 
   const caveat = healed.final ? undefined : '(not final yet)'
   if (!faultTime(facts, steps))
     return judgedUpTo ? null : { tone: 'plain', text: `The start-up took ${healed.time}.`, caveat }
-  if (healed.took_s < INSTANT_S)
-    return judgedUpTo ? null : { tone: 'correct', text: `Nothing to repair${healed.final ? '' : ' so far'}.` }
+  const nothing = `Nothing to repair${isEarlier ? ' after its last fault' : ''}${healed.final ? '' : ' so far'}.`
+  if (healed.took_s < INSTANT_S) return judgedUpTo ? null : { tone: 'correct', text: nothing }
   const when = isEarlier ? `${healed.time} after its last fault` : `in ${healed.time}`
   if (judgedUpTo) return { tone: 'plain', text: `The checked layers recovered ${when}.`, caveat }
   const outcome = isChange ? 'Up to date' : canHeal(facts) ? 'Healed' : 'Correct again'

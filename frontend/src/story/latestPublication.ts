@@ -6,7 +6,7 @@ import { countOf, UNREACHABLE } from '../run/subscribers'
 import { andList, count, plural } from '../util/format'
 import { timeText } from '../util/timeText'
 import type { Publication, WhyCause } from '../wire/messages.gen'
-import { agoText, faultTime } from './faultHeadline'
+import { agoText, faultTime, type Fault } from './faultHeadline'
 import { publicationDetails } from './publication'
 import type { Link, Repair, Scene, Status } from './scene'
 import { are, joined } from './status'
@@ -37,16 +37,24 @@ function outcomeTitle(p: Publication, it: string): Pick<Status, 'glyph' | 'lead'
 }
 
 /** Counts the deliveries that were missed since the fault, and says when the last was missed. `briefly` omits the count. */
-function missesText({ facts }: Scene, { deliveries, steps }: Repair, briefly: boolean): string {
+function missesText(
+  { facts }: Scene,
+  { deliveries, steps }: Repair,
+  { moment: origin }: Fault,
+  briefly: boolean,
+): string {
   const { total, lastMissed, isComplete, publications } = deliveries
   const at = faultTime(facts, steps)
   if (!lastMissed)
     return isComplete && total.expected > 0 && publications.length > 1
-      ? `No delivery has been missed${at ? ' since the fault' : ''}.`
+      ? `No delivery has been missed${at ? ` since ${origin ?? 'the fault'}` : ''}.`
       : ''
-  const when = at ? `${timeText(lastMissed.t - at)} after the fault` : agoText(facts.summary.t - lastMissed.t)
-  const moment = when.startsWith('0.0 s') ? 'at the time of the fault' : when
-  if (briefly || !isComplete) return `The last miss was ${moment}.`
+  const when = at
+    ? `${timeText(lastMissed.t - at)} after ${origin ?? 'the fault'}`
+    : agoText(facts.summary.t - lastMissed.t)
+  const moment = when.startsWith('0.0 s') ? `at the time of ${origin ?? 'the fault'}` : when
+  // The count lacks the misses during a storm or a burst, so it would understate their damage.
+  if (briefly || origin || !isComplete) return `The last miss was ${moment}.`
   return total.missed > 1
     ? `${count(total.missed)} deliveries were missed, the last ${moment}.`
     : `1 delivery was missed, ${moment}.`
@@ -64,7 +72,11 @@ function causeText(
 }
 
 /** Returns the third place. Its `lead` is its title. It is null if the protocol has no publications. */
-export function publicationOf(scene: Scene, repair: Repair): (Status & { about?: Publication }) | null {
+export function publicationOf(
+  scene: Scene,
+  repair: Repair,
+  fault: Fault,
+): (Status & { about?: Publication }) | null {
   const { publications, facts, name } = scene
   if (!scene.protocol.services.includes('publish')) return null
   const p = publications.find(({ number }) => number === scene.pictured) ?? publications.at(-1)
@@ -92,17 +104,17 @@ export function publicationOf(scene: Scene, repair: Repair): (Status & { about?:
       : joined(
           missed.length <= MOST_NAMED && `${who} ${andList(missed.map(name))} missed it.`,
           repair.deliveries.total.missed > missed.length &&
-            `${repair.deliveries.isComplete ? '' : 'At least '}${count(repair.deliveries.total.missed)} deliveries have been missed so far.`,
+            `${repair.deliveries.isComplete ? '' : 'At least '}${count(repair.deliveries.total.missed)} deliveries have been missed ${fault.moment ? `since ${fault.moment}` : 'so far'}.`,
         )
   const away = countOf(p, UNREACHABLE)
   const text = joined(
-    isOld && 'It was published before the fault.',
+    isOld && `It was published before ${fault.moment ?? 'the fault'}.`,
     // Beside a healed network, the miss would otherwise seem to be new.
-    missed.length > 0 && !isOld && !isWrong(facts) && missesText(scene, repair, true),
+    missed.length > 0 && !isOld && !isWrong(facts) && missesText(scene, repair, fault, true),
     missed.length > 0 && ofMiss,
     isDespite && 'It arrived although nodes are still wrong.',
     away > 0 && `${plural(away, 'subscriber was', 'subscribers were')} out of reach.`,
-    !missed.length && missesText(scene, repair, isDespite),
+    !missed.length && missesText(scene, repair, fault, isDespite),
     p.duplicates > 0 &&
       `${soFar(`It has caused ${plural(p.duplicates, 'duplicate delivery', 'duplicate deliveries')}`, p.final)}.`,
   )

@@ -10,7 +10,7 @@ export interface RepairLayout {
 }
 
 /** The chart has a column for the timers from this width on, px. */
-const WITH_TIMERS = 560
+const WITH_TIMERS = 660
 const [NARROWEST_CHART, WIDEST_CHART, CHART_HEIGHT] = [340, 800, 146]
 /** Up to this width, the story needs more lines, px. */
 const NARROW_STORY = 560
@@ -28,7 +28,8 @@ export function repairLayout(width: number, height: number, presenting: boolean)
   const leastStory = isLarge ? 540 : 390
   const fits = (row: number): boolean => height - row >= PICTURES
   if (room >= leastStory + NARROWEST_CHART) {
-    const share = Math.min(WIDEST_CHART, Math.max(WITH_TIMERS, 0.55 * room))
+    const least = room - leastStory >= WITH_TIMERS ? WITH_TIMERS : 0
+    const share = Math.min(WIDEST_CHART, Math.max(least, 0.55 * room))
     const chartSize = Math.round(Math.min(share, room - leastStory))
     const row = isLarge ? 204 : room - chartSize > NARROW_STORY ? 156 : 172
     if (fits(row)) return { chart: 'beside', chartSize, height: row }

@@ -72,7 +72,7 @@ function mainOf(scene: Scene): Told {
 function afterFault(scene: Scene, repair: Repair): Story {
   const fault = faultOf(scene)
   const verdict = verdictOf(scene, fault)
-  const publication = publicationOf(scene, repair)
+  const publication = publicationOf(scene, repair, fault)
   const about = publication?.about
   const at = faultTime(scene.facts, repair.steps)
   const main: Told = {
@@ -111,9 +111,9 @@ function inThePast({ owner, facts }: Scene, story: Story, present: number): Stor
 /** Returns the story of a comparison after a fault: the healing times, and the step in which they differ. */
 function comparedAfterFault(scene: Scene, { t, text, life }: Comparing): Story {
   const { words, symbol, deeds, isEarlier } = faultOf(scene)
-  const lasts = lastingDeed(scene) !== undefined
-  const verdict = comparedVerdict(scene.compared, { lasts, isEarlier })
-  const steps = comparedSteps(scene.compared, lasts)
+  const course = { lasts: lastingDeed(scene) !== undefined, isEarlier }
+  const verdict = comparedVerdict(scene.compared, course)
+  const steps = comparedSteps(scene.compared, course)
   const link: Link | undefined = t !== null && scene.owner ? { label: 'First difference', t } : undefined
   const key = `compared fault ${deeds[0]?.from} ${verdict.text.replaceAll(/[\d.]+ s/g, '')}`
   const status = {
