@@ -69,6 +69,7 @@ def test_each_partition_of_a_network_has_its_own_ring():
     assert set(play(graph, protocol="psvr").graph("ring").edges) == set(graph.to_directed().edges)
 
 
+@pytest.mark.filterwarnings("ignore:The fault at 5 s came before the network had recovered")
 def test_events_name_nodes_by_their_labels():
     graph = nx.grid_2d_graph(3, 3)
     events = [
@@ -86,6 +87,7 @@ def test_events_name_nodes_by_their_labels():
     assert [v for v, alive in links.nodes(data="alive") if not alive] == [(1, 1), (2, 2)]
 
 
+@pytest.mark.filterwarnings("ignore:The fault at 1 s came before the start-up had ended")
 def test_an_integer_in_the_nodes_field_of_an_event_means_a_number_of_nodes_and_not_a_node_label():
     links = play(nx.path_graph(6), [{"t": 1, "do": "fail-node", "nodes": 4}], duration_s=2).graph()
     assert sum(not alive for _, alive in links.nodes(data="alive")) == 4

@@ -167,6 +167,8 @@ def test_the_run_report_has_exactly_the_fields_that_the_reference_lists(own_regi
     ]
     late = {"topology": {"kind": "line", "n": 2}, "protocol": {"name": "psvr"}, "events": events}
     found |= set(reported(play({"version": 1, "duration_s": 50, **late})))
+    lossy = {"topology": {"kind": "line", "n": 2}, "protocol": {"name": "flooding"}, "radio": {"loss": 0.3}}
+    found |= set(reported(play({"version": 1, "duration_s": 200, **lossy})))  # for `relapses`
     found |= set(reported(play(one_percent(battery_mah=3000))))  # for `first_empty`
     brief = late | {"events": [{"t": 1, "do": "fail-node", "node": "1"}]}  # for `briefly_on`
     found |= set(reported(play({"version": 1, "duration_s": 50, **brief})))

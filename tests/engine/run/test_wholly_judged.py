@@ -1,12 +1,11 @@
 """Tests that only a protocol whose judges cover its top layer has a healing time."""
 
 from dataclasses import replace
-from types import SimpleNamespace
 
 import pytest
 
 import ringcast
-from backend.lessons.measures import _healing_s
+from backend.lessons.measures import Moment, _healing_s
 from engine.core.declare import Layer
 from engine.layers.neighbourhood import NEIGHBOURHOOD
 from engine.protocols.flooding import FLOOD, FLOODING
@@ -68,7 +67,7 @@ def test_a_protocol_with_only_a_lower_judge_has_the_time_of_that_layer_but_no_he
     # Without an end of the recovery, its counts cover both publications and the rest of the run.
     assert fault["expected"] == 2
     assert (figures(run)["healings"][-1]["healed"], figures(run)["healings"][-1]["seconds"]) == (None, 10)
-    assert _healing_s(SimpleNamespace(run=run)) == 10
+    assert _healing_s(Moment(run, 0.0, 0.0, run.counts)) == 10
     for metric in OF_ALL_LAYERS:
         assert (moment_of(Results(run), metric) or {}).get("from_s") is None
         assert not null_is_unhealed(metric, run.protocol)
