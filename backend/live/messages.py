@@ -791,7 +791,7 @@ class Publication(Outgoing):
     channel: str
     data: Any = None
     subscribers: list[SubscriberGroup] = Field(
-        description="each subscriber but the publisher in exactly one group, by its state"
+        default=[], description="each subscriber but the publisher in exactly one group, by its state"
     )
     expected: _OlderList = Field(description="the subscribers that were alive and reachable at that time")
     out_of_reach: _OlderList = Field(description="the other subscribers")
@@ -1146,7 +1146,7 @@ class PreviewOutcome(Outgoing):
     node: str = Field(description="the publisher")
     channel: str = Field(description="the channel, or the content in words")
     subscribers: list[SubscriberGroup] = Field(
-        description="each subscriber but the publisher in exactly one group, by its state"
+        default=[], description="each subscriber but the publisher in exactly one group, by its state"
     )
     delivered: dict[str, Delivered] = Field(description="the subscribers that would get it")
     missed: _OlderList = Field(description="the reachable subscribers that would miss it")

@@ -53,7 +53,7 @@ function howWrong(scene: Scene, { steps, wrong }: Repair, fault: Fault, layer: n
   return `${who} wrong values in the layer ${title}.`
 }
 
-const wasWrong = ({ moment = 'the fault' }: Fault): string => `The network was already wrong at ${moment}.`
+const wasWrong = ({ moment }: Fault): string => `The network was already wrong at ${moment ?? 'the fault'}.`
 
 /** Says which relapse this is, and that the healing time stands. */
 function relapseText({ facts }: Scene, steps: RepairSteps): string {
