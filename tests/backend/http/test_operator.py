@@ -35,6 +35,8 @@ def test_the_operator_ends_a_session_over_https(tmp_path: Path, monkeypatch: pyt
             assert server.stdout is not None
             (address,) = re.findall(r"https://(\S+)/", server.stdout.readline())
             trust = ssl.create_default_context(cafile=tmp_path / CERTIFICATE)
+            # Under load, the threaded client of websockets can hang in its handshake over TLS 1.3.
+            trust.maximum_version = ssl.TLSVersion.TLSv1_2
             with httpx2.Client(base_url=f"https://{address}", verify=trust, timeout=60) as http:
                 session = http.post("/api/sessions", json={"scenario": scenario()}).json()
                 with Viewer(f"wss://{address}{session['ws']}", ssl=trust) as viewer:
