@@ -14,11 +14,10 @@
   import Timers from './Timers.svelte'
   import { Tip } from './tip.svelte'
   import TipBox from './TipBox.svelte'
+  import { WITH_PHRASES, WITH_TIMERS } from './widths'
 
   let { of, among }: { of: Run; among: readonly Run[] } = $props()
 
-  /** The widths in px from which the timers have a column, and from which the steps have phrases. */
-  const [TIMERS, PHRASES] = [660, 430]
   /** A stretch of the axis needs about this width for each letter of its name, px. */
   const LETTER = 5.5
 
@@ -26,8 +25,8 @@
   let chart = $state.raw<HTMLElement>()
   let width = $state(0)
   let plotWidth = $state(0)
-  const hasTimers = $derived(width >= TIMERS)
-  const hasPhrases = $derived(width >= PHRASES)
+  const hasTimers = $derived(width >= WITH_TIMERS)
+  const hasPhrases = $derived(width >= WITH_PHRASES)
 
   const extentOf = (one: Run): Extent => ({
     from_s: originOf(one),

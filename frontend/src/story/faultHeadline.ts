@@ -7,7 +7,7 @@ import { plural } from '../util/format'
 import { timeText } from '../util/timeText'
 import type { RepairSteps } from '../wire/messages.gen'
 import { clauseOf, clausesOf, linkText, type Deed } from './deeds'
-import { endOf, INSTANT_S, lastingDeed } from './plot'
+import { endOf, hasNewErrors, INSTANT_S, lastingDeed } from './plot'
 import type { Scene, Verdict } from './scene'
 import { plainText, say, sentence, type Words } from './words'
 
@@ -97,15 +97,14 @@ export interface Healed {
 
 /** Returns the healing time as the engine reports it, or null if the run has not recovered. */
 export function healedOf(facts: Facts, steps: RepairSteps | null): Healed | null {
-  const { stopwatch, wrong } = facts.summary
+  const { stopwatch } = facts.summary
   if (facts.measuring && facts.summary.parts.length > 1) return null
   // A later subscription has an episode of its own, and leaves the time of the fault to the steps.
   const isLater = stopwatch.kind === 'subscription'
   const end = steps?.correct_since_s ?? null
   const took_s = isLater ? (steps && end !== null ? end - steps.from_s : null) : stopwatch.took_s
   const final = isLater ? Boolean(steps?.final) : stopwatch.final
-  // A frame shows new errors before the reading does. They may lengthen a time that is not final.
-  if (took_s === null || (!final && wrong > 0 && stopwatch.phase === 'legitimate')) return null
+  if (took_s === null || (!final && hasNewErrors(facts))) return null
   return { took_s, time: timeText(took_s, steps?.sample_s), final }
 }
 

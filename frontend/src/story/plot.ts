@@ -157,6 +157,10 @@ function ofMiss(scene: Scene, p: Publication, deed: Deed | undefined): Told {
   }
 }
 
+/** Whether a frame shows errors that the reading does not know yet. They may lengthen a time that is not final. */
+export const hasNewErrors = ({ summary }: Scene['facts']): boolean =>
+  summary.wrong > 0 && summary.stopwatch.phase === 'legitimate'
+
 /**
  * Returns when the layers became correct after the latest deed, and the sentence about that, or null. The stopwatch also
  * counts what the engine does by itself, such as the end of a burst. The sentence names only deeds.
@@ -165,8 +169,7 @@ function healing(scene: Scene, latest: Deed | undefined): { at: number; told: To
   const { summary, hunting, measuring } = scene.facts
   const { cause, unsettled_s, counted_from_s: from, correct_since_s: stop, took_s, final } = summary.stopwatch
   if (!cause || stop === null || took_s === null || stop < (latest?.t ?? 0)) return null
-  // A frame shows new errors before the reading does. They may lengthen a time that is not final.
-  if (!final && summary.wrong > 0 && summary.stopwatch.phase === 'legitimate') return null
+  if (!final && hasNewErrors(scene.facts)) return null
   if (hunting || measuring || lastingDeed(scene)) return null
   const deeds = deedsBetween(scene, unsettled_s, stop)
   const [first, last] = [deeds[0], deeds.at(-1)]

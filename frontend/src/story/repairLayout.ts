@@ -1,4 +1,5 @@
 /** Divides the row above the pictures between the story after a fault and the chart of the repair. */
+import { WITH_TIMERS } from '../repair/widths'
 
 export interface RepairLayout {
   /** Where the chart is; null: the pictures need its room. */
@@ -9,8 +10,6 @@ export interface RepairLayout {
   height: number
 }
 
-/** The chart has a column for the timers from this width on, px. */
-const WITH_TIMERS = 660
 const [NARROWEST_CHART, WIDEST_CHART, CHART_HEIGHT] = [340, 800, 146]
 /** Up to this width, the story needs more lines, px. */
 const NARROW_STORY = 560
