@@ -43,7 +43,7 @@ def farthest(row: Any, goal: int) -> int:
 def _allowed(g: Graph, length: int, row: Any, p: int, goal: int, subscriber: int, rule: int) -> int:
     """Step back from `goal` through the bit set `row`, to the farthest position that `rule` allows from position p.
 
-    `rule` is the index of `non-tree` or `on-path` among the choices of `shortcuts`. Position p + 1 is always allowed.
+    `rule` is NON_TREE or ON_PATH, as in `st.par.shortcuts`. Position p + 1 is always allowed.
     """
     v, parent = g.owner[p], g.parent
     while goal != (p + 1) % length:
@@ -61,7 +61,7 @@ def _allowed(g: Graph, length: int, row: Any, p: int, goal: int, subscriber: int
 def psvr(g: Graph, length: int, publisher: int, rows: Any, rule: int = ALL_LINKS) -> tuple[int, int]:
     """Route one publication with PSVR on a ring of `length` positions, and return its numbers of messages and duplicates.
 
-    `rows` has the ring positions to which each node can send, and `rule`, the index of a choice of `shortcuts`, restricts
+    `rows` has the ring positions to which each node can send, and `rule`, a value of `st.par.shortcuts`, restricts
     them further. Sets `g.hops[v]` to the fewest hops to subscriber v, or NONE.
     Each pending message on the stack is (ring position `cur`, end `ep` of the ring section that it serves, hops). A node
     splits that section among its own positions, and sends towards the next subscriber `ns` in each part.

@@ -24,6 +24,7 @@ from engine.kernels.bits import NO_BITS, put
 from engine.kernels.draw import Draw
 from engine.kernels.structure import Graph
 from engine.layers._shortcuts import ALL_LINKS as _UNRESTRICTED
+from engine.layers._shortcuts import choice_number
 from engine.layers.next_subscribers import find_next
 from engine.layers.on_ring import SHORTCUTS
 
@@ -112,7 +113,9 @@ def messages(
     graph.publishers[:] = publishers
     counts = np.zeros((len(publishers), len(COLUMNS)), np.int64)
     link_ends = np.array(links, np.int64).reshape(-1, 2)
-    if not kernel(_messages)(link_ends, root, _mask(ways), rules.index(shortcuts), graph, counts):
+    if not kernel(_messages)(
+        link_ends, root, _mask(ways), choice_number(SHORTCUTS, shortcuts), graph, counts
+    ):
         raise ScenarioError("links", len(links), "a connected network", "some nodes cannot be reached")
     return _columns(ways, counts)
 
@@ -170,7 +173,7 @@ def _gains(p: float, bases: Any, works: Any, mask: int, graph: Graph, links: Any
 def _messages(ends: Any, root: int, mask: int, rule: int, graph: Graph, found: Any) -> bool:
     """Count the messages of each publication in a row of `found`, and return whether the network is connected.
 
-    `ends` has the two nodes of each link, `mask` selects the delivery methods, and `rule` is the index of `shortcuts`.
+    `ends` has the two nodes of each link, `mask` selects the delivery methods, and `rule` is a value of `st.par.shortcuts`.
     """
     g: Any = by_reference(graph)
     for i in range(len(ends)):
