@@ -335,6 +335,6 @@ def test_the_manuals_pandas_recipe_ignores_stray_copies(out):
     shutil.copy(out.chunk(1), out.chunk(1).with_name("part (1).parquet"))
     for name in ("chunk=000001 copy", "chunk=000001 2", "chunk=1"):
         shutil.copytree(out.chunk(1).parent, out.rows / name)
-    manual = (Path(__file__).parents[2] / "docs/sweeps.md").read_text()
+    manual = (Path(__file__).parents[2] / "docs/sweep-reference.md").read_text()
     [pattern] = re.findall(r'pandas\.read_parquet\(glob\.glob\("results/(.*?)"\)\)', manual)
     assert sorted(pd.read_parquet(glob.glob(f"{out.path}/{pattern}"))["run"]) == list(range(12))

@@ -133,7 +133,7 @@ def test_spark_gives_the_tables_of_the_sweeps_rows_and_fails_an_action_only_for_
 def test_the_queries_in_the_manual_print_their_documented_output(session, tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("MPLBACKEND", "agg")
-    page = (ROOT / "docs/sweeps.md").read_text("utf-8")
+    page = (ROOT / "docs/spark.md").read_text("utf-8")
     examples = re.findall(r"```python\n(.*?)```\n\n```text\n(.*?)```", page, re.DOTALL)
     assert len(examples) == page.count("```python") > 0
     printed = []

@@ -34,7 +34,7 @@ def test_the_manual_names_every_column_of_the_tables_of_a_run():
     run = ringcast.run(topology={"kind": "line", "n": 2}, protocol="psvr", duration_s=1)
     assert missing(run.deliveries, page("python.md")) == []
     assert missing(run.radio_use, REFERENCE) == []
-    assert missing(run.over_time(), page("sweeps.md") + page("python.md")) == []
+    assert missing(run.over_time(), page("sweep-reference.md") + page("python.md")) == []
 
 
 def test_the_manual_names_every_column_of_the_tables_of_a_sweep():
@@ -43,7 +43,8 @@ def test_the_manual_names_every_column_of_the_tables_of_a_sweep():
     rows = pd.DataFrame({name: [0] for name in columns})
     summary = _statistics.summary(sweep, rows, ["delivery_ratio"], lambda *_: None)
     differences = _statistics.differences(sweep, rows, ["delivery_ratio"])
-    assert missing({*columns, *summary, *differences} - axes, page("sweeps.md") + page("python.md")) == []
+    manual = page("sweep-reference.md") + page("sweep-documents.md")
+    assert missing({*columns, *summary, *differences} - axes, manual) == []
 
 
 def test_the_manual_names_every_column_of_the_tables_of_deliveries_and_nodes():

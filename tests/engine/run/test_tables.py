@@ -45,7 +45,7 @@ def rows_of(table, run):
 
 
 def aggregated(deliveries, nodes):
-    """Compute a run's metrics from its rows, by the definitions in docs/sweeps.md."""
+    """Compute a run's metrics from its rows, by the definitions in docs/sweep-reference.md."""
 
     def over(rows, name, function):
         values = [row[name] for row in rows if row[name] is not None]
