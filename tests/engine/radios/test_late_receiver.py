@@ -1,4 +1,4 @@
-"""Tests a limit that docs/engine.md states: on most radios, only the end of a frame decides whether its receiver is on."""
+"""Tests a limit that docs/radios.md states: on most radios, only the end of a frame decides whether its receiver is on."""
 
 import pytest
 
