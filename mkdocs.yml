@@ -9,34 +9,36 @@ hooks: [docs_site/hooks.py]
 nav:
   - Start:
       - Overview: README.md
-      - tour.md
-      - pictures.md
-      - air-view.md
       - install.md
-      - Without a server: no-server.md
+      - tour.md
+      - faults.md
+      - pictures.md
+      - stabilisation.md
       - share.md
+      - Without a server: no-server.md
       - glossary.md
   - Teach:
       - lessons.md
-      - edit-a-protocol.md
       - in-class.md
       - write-a-lesson.md
+      - edit-a-protocol.md
       - hosting.md
   - Protocols:
       - Protocols and papers: systems/README.md
       - Comparison: comparison.md
       - Promises and the checker: checker.md
-  - Measure:
-      - trust.md
-      - figures/verdicts.md
-      - Side by side: side-by-side.md
-      - Stabilisation: stabilisation.md
-      - sleep.md
-      - sweeps.md
-      - Notebook: notebooks/a-sweep.md
       - From PSVR to PSVR 2: psvr2.md
       - on-path.md
-      - performance.md
+  - Measure:
+      - sweeps.md
+      - sweep-documents.md
+      - trust.md
+      - spark.md
+      - Notebook: notebooks/a-sweep.md
+      - Side by side: side-by-side.md
+      - sleep.md
+      - LoRa meshes: lora.md
+      - figures/verdicts.md
   - Reference:
       - python.md
       - command-line.md
@@ -45,19 +47,19 @@ nav:
       - tables.md
       - traces.md
       - traffic.md
-      - faults.md
+      - radios.md
       - class-reference.md
       - sweep-reference.md
       - node-reference.md
       - settings.md
       - api.md
       - WebSocket API: wire.md
+      - performance.md
       - compatibility.md
       - licences.md
   - Extend:
       - architecture.md
       - your-own-protocol.md
-      - LoRa meshes: lora.md
       - Declared protocols: declared-protocols.md
       - On a real network: real-network.md
       - Other extensions: extending.md
@@ -88,16 +90,22 @@ extra:
   # Old URL: new URL, both relative to docs/. A merged page passes on any anchor that has no line here.
   redirects:
     README.md#the-systems: systems/README.md#the-protocols-by-family
+    air-view.md: pictures.md#the-air-view
+    air-view.md#in-why: pictures.md#the-air-view-in-why
+    air-view.md#point-at-a-moment: pictures.md#point-at-a-moment
+    air-view.md#read-the-chart: pictures.md#read-the-air-view
+    air-view.md#sleeping-radios: pictures.md#sleeping-radios
+    air-view.md#the-air-view: pictures.md#the-air-view
     api.md#code: api.md#the-server-never-accepts-code
-    api.md#requests: api.md#endpoints
     api.md#folders-urls-and-access: settings.md
+    api.md#http-api-and-settings: api.md#http-api
     api.md#performance: settings.md
     api.md#request-limits: settings.md
+    api.md#requests: api.md#endpoints
     api.md#retention: settings.md
     api.md#session-limits: settings.md
     api.md#settings: settings.md
     api.md#sweep-limits: settings.md
-    api.md#http-api-and-settings: api.md#http-api
     api.md#the-verdict: api.md#source-files-and-debugging
     api.md#where-a-value-came-from: api.md#sessions-and-their-results
     architecture.md#from-a-scenario-to-an-event: architecture.md#the-main-classes-of-the-engine
@@ -106,8 +114,12 @@ extra:
     architecture.md#the-way-of-an-edit: architecture.md#from-edited-code-to-a-run
     architecture.md#what-the-page-may-say: architecture.md#where-statements-about-a-run-come-from
     checker.md#check-on-the-page: checker.md#check-in-the-web-ui
-    checker.md#promises-on-the-page: checker.md#promises-in-the-web-ui
+    checker.md#promises-in-the-web-ui: pictures.md#promises-in-the-web-ui
+    checker.md#promises-on-the-page: pictures.md#promises-in-the-web-ui
+    checker.md#the-headline: pictures.md#the-headline
+    checker.md#the-story-line: pictures.md#the-story-line
     checker.md#what-it-reports: checker.md#kinds-of-failure
+    checker.md#why: pictures.md#why
     comparison.md#all-systems-compared: comparison.md#all-protocols-compared
     comparison.md#clients-walk: comparison.md#mobile-clients
     comparison.md#everybody-walks: comparison.md#all-nodes-mobile
@@ -117,9 +129,14 @@ extra:
     data.md#which-readings-fit-a-table: tables.md#which-readings-fit-a-table
     embedding.md: share.md#embed-a-run
     embedding.md#a-run-in-your-slides-or-course-page: share.md#embed-a-run
+    engine.md#ieee-802154: radios.md#ieee-802154
+    engine.md#lora: radios.md#lora
     engine.md#moving-nodes: engine.md#mobile-nodes
+    engine.md#radios: radios.md#radio-models
     engine.md#what-ran-in-a-step: api.md#the-latest-step
     engine.md#why-somebody-missed-a-publication: engine.md#why-a-subscriber-missed-a-publication
+    extending.md#a-command: architecture.md#a-command
+    extending.md#a-metric: architecture.md#a-metric
     extending.md#a-panel-of-the-page: extending.md#a-panel-of-the-web-ui
     extending.md#a-picture-of-what-a-protocol-builds: extending.md#an-overlay-view
     glossary.md#runs-and-protocols: glossary.md#networks-and-protocols
@@ -135,8 +152,8 @@ extra:
     performance.md#a-realistic-radio: performance.md#comparison-with-ns-3
     performance.md#a-whole-protocol: performance.md#a-complete-protocol-on-a-realistic-radio
     performance.md#how-to-read-them: performance.md#how-to-read-the-tables
-    performance.md#moments-of-the-past: performance.md#10000-nodes-live
     performance.md#mobile-nodes: traffic.md
+    performance.md#moments-of-the-past: performance.md#10000-nodes-live
     performance.md#moving-nodes: traffic.md
     performance.md#python-in-the-browser: no-server.md
     performance.md#python-in-the-page: no-server.md
@@ -153,19 +170,50 @@ extra:
     psvr2.md#walking-nodes-many-channels-and-upkeep: psvr2.md#mobile-nodes-and-many-channels
     psvr2.md#what-psvr-loses-and-where: psvr2.md#why-psvr-loses-publications
     python.md#names-that-are-taken: python.md#reserved-module-names
+    python.md#read-a-sweep: sweep-documents.md#read-a-sweep
+    python.md#sweep-on-spark: sweep-documents.md#sweep-from-python
     real-network.md#conflicting-retained-values: node-reference.md#conflicting-retained-values
     reference.md#spelling: reference.md#accepted-spellings
     reference.md#which-nodes: reference.md#selecting-nodes
     side-by-side.md#compare-runs-side-by-side: side-by-side.md#compare-protocols-side-by-side
     side-by-side.md#figures-and-verdicts: side-by-side.md#the-table-of-metrics
     side-by-side.md#look-into-one-track: side-by-side.md#inspect-one-track
-    sources.md: systems/README.md#papers
-    sources.md#sources: systems/README.md#papers
     source/engine/check/exhaustive/__init__.py.html: source/engine/check/exhaustive/private__init__.py.html
     source/engine/run/inputs.py.html: source/engine/run/private_environment/inputs.py.html
     source/engine/run/link_selection.py.html: source/engine/run/private_setup/link_selection.py.html
     source/engine/run/outlook.py.html: source/engine/run/private_measure/outlook.py.html
+    sources.md: systems/README.md#papers
+    sources.md#sources: systems/README.md#papers
+    stabilisation.md#when-a-recovery-begins-and-ends: stabilisation.md#episodes
+    sweep-reference.md#special-cases-of-sweeps: sweep-reference.md#sweep-reference
+    sweeps.md#add-seeds: sweep-documents.md#add-seeds
+    sweeps.md#cost: sweep-reference.md#cost
+    sweeps.md#counts-and-warnings-in-every-row: sweep-reference.md#counts-and-warnings-in-every-row
+    sweeps.md#damaged-files: sweep-reference.md#repairs
+    sweeps.md#delivery: sweep-reference.md#delivery
+    sweeps.md#every-delivery-and-every-node: spark.md#every-delivery-and-every-node
+    sweeps.md#from-deliveries-to-a-figure: spark.md#from-deliveries-to-a-figure
+    sweeps.md#interruptions: sweep-documents.md#interruptions
+    sweeps.md#limits-of-the-tables: spark.md#limits-of-the-tables
+    sweeps.md#metrics: sweep-reference.md#metrics
+    sweeps.md#networks-from-files: sweep-documents.md#networks-from-files
+    sweeps.md#on-a-cluster: spark.md#on-a-cluster
+    sweeps.md#recovery-from-faults: sweep-reference.md#recovery-from-faults
+    sweeps.md#reproduce-a-row: sweep-documents.md#reproduce-a-row
+    sweeps.md#results-of-another-version: sweep-reference.md#results-of-another-version
+    sweeps.md#run-a-sweep: sweep-documents.md#run-a-sweep
+    sweeps.md#speed: spark.md#speed
+    sweeps.md#the-document: sweep-documents.md#the-document
+    sweeps.md#the-moment-of-a-metric: sweeps.md#the-result-page
+    sweeps.md#the-results: sweep-reference.md#the-results
+    sweeps.md#the-workers-python: spark.md#the-workers-python
+    sweeps.md#where-results-go: sweep-documents.md#where-results-go
+    sweeps.md#with-spark-submit: spark.md#with-spark-submit
+    sweeps.md#write-parquet-and-query-it: spark.md#a-complete-pipeline
     systems/README.md#moving-nodes: systems/README.md#mobile-nodes
+    tour.md#move-a-node: pictures.md#moving-a-node
+    tour.md#read-a-flood: pictures.md#floods
+    tour.md#read-the-routing-entries: pictures.md#routing-entries
     trust.md#how-far-to-trust-it: trust.md#how-far-to-trust-the-results
     wire.md#messages-of-the-browser: wire.md#messages-from-the-client
     wire.md#messages-of-the-server: wire.md#messages-from-the-server

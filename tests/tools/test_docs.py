@@ -136,6 +136,16 @@ def test_every_page_of_release_2_1_0_still_opens(site):
 
 
 @pytest.mark.slow
+def test_every_heading_of_the_guides_of_release_2_6_0_is_still_there_or_redirects(site):
+    lost = []
+    for line in (Path(__file__).parent / "headings-2.6.0.txt").read_text("utf-8").splitlines():
+        page, *anchors = line.split()
+        found = re.findall(r'(?:id="|data-moved="#)([\w-]+)"', (site / page).read_text("utf-8"))
+        lost += [f"{page}#{anchor}" for anchor in anchors if anchor not in found]
+    assert lost == []
+
+
+@pytest.mark.slow
 def test_the_built_manual_lists_every_route_and_every_setting(site, tmp_path):
     client = TestClient(create_app(Settings(data=tmp_path)), base_url="http://127.0.0.1")
     paths = client.get("/api/openapi.json").json()["paths"]

@@ -59,7 +59,7 @@
   const legend = $derived.by(() => {
     if (compares) return 'Amber counts the wrong variables of a run.'
     if (!layers) return 'No layer of this protocol is checked.'
-    return `Amber counts a layer’s wrong variables.${layers > 1 ? ' Each layer builds on the one above.' : ''}`
+    return `Amber counts a layer’s wrong variables.${layers > 1 ? ' Each layer builds on the layer in the row above.' : ''}`
   })
 </script>
 
