@@ -27,7 +27,7 @@ test('the pictures show which entries a subscription and a migration change @slo
     )
     await pause(page)
     await expect(page.getByTestId('stretches')).toContainText(
-      'At 5 to 9, the next subscriber is n10 at 10, instead of n16 at 16.',
+      'At 5 to 9, the next subscriber is n10 at p10, instead of n16 at p16.',
     )
     await expect(page.getByTestId('symbols')).toContainText('changed by the new subscriber')
   })
@@ -37,9 +37,9 @@ test('the pictures show which entries a subscription and a migration change @slo
     const rows = (await showDetails(page)).locator('tbody tr')
     await rows.nth(2).hover()
     const entry = page.getByTestId('entry')
-    await expect(entry).toHaveText('At position 7, node a stores n10 at 10 as the next subscriber.')
+    await expect(entry).toHaveText('At position 7, node a stores n10 at p10 as the next subscriber.')
     await rows.first().getByRole('button').focus()
-    await expect(entry).toHaveText('At position 1, node a stores n2 at 2 as the next subscriber.')
+    await expect(entry).toHaveText('At position 1, node a stores n2 at p2 as the next subscriber.')
     await checkInBothThemes(page, 'a row of the routing table')
   })
 

@@ -301,7 +301,7 @@ def _table(simulation: Simulation, v: int, channel: str | None) -> dict[str, Any
     used_rows = sum(row["in_use"] for row in rows)
     if last_publication is not None and used_rows:
         rows_text = "row" if used_rows == 1 else "rows"
-        remark += f" The last publication that this node sent, {last_publication.id}, used the highlighted {rows_text}."
+        remark += f" The last publication that this node sent (id {last_publication.id}) used the highlighted {rows_text}."
     return {
         "title": table["title"],
         "columns": [name for name, _ in table["columns"]],

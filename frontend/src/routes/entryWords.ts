@@ -11,13 +11,13 @@ import type { Entries, Stretch } from './stretches'
 const MOST_RANGES = 2
 const MOST_READ_ALOUD = 12
 
-/** Words a position of the ring of `node`, as in "n5 at 5". */
+/** Words a position of the ring of `node`, as in "n5 at p5". */
 export function positionText(world: Named, entries: Entries, node: number, position: number): string {
   const holder = entries.at(node, position)
   return position < 0
     ? 'none'
     : holder
-      ? `${called(world.names[holder.node] ?? '?')} at ${position}`
+      ? `${called(world.names[holder.node] ?? '?')} at p${position}`
       : `position ${position}`
 }
 
@@ -32,7 +32,7 @@ export function stretchLabels(
   const name = world.names[entries.at(node, position)?.node ?? -1]
   const texts = [
     positionText(world, entries, node, position),
-    ...(name ? [called(name), `at ${position}`] : []),
+    ...(name ? [called(name), `at p${position}`] : []),
   ]
   return texts.map((text) => `${word}: ${text}`)
 }

@@ -44,7 +44,7 @@ it('joins a stretch across position 0, and sets the changed entries apart', () =
     ['4501', 'right'],
   ])
   expect(stretchesText(world, entries, entries.stretches())).toBe(
-    'At 2 to 3, the next subscriber is n4 at 4, instead of none. At 4 to 1, the next subscriber is n2 at 2.',
+    'At 2 to 3, the next subscriber is n4 at p4, instead of none. At 4 to 1, the next subscriber is n2 at p2.',
   )
 })
 
@@ -66,7 +66,7 @@ it('words a wrong entry with its candidate, and names no node for a position tha
   expect(entryText(world, ringOf([wrong, entry(1, -1)]), wrong)).toEqual([
     'At position 0, n0 stores position 37 as the next subscriber.',
     'That is wrong.',
-    'Its candidate is n1 at 1.',
+    'Its candidate is n1 at p1.',
   ])
 })
 
@@ -74,9 +74,9 @@ it('tells a numbered node from a position', () => {
   const numbers = ['0', '1', '2', '3', '4']
   const entries = ringOf([entry(0, 2), entry(4, 0, { position: 2 })])
   expect(stretchLabels({ ids: numbers, names: numbers }, entries, 0, 'next', 2)).toEqual([
-    'next: node 4 at 2',
+    'next: node 4 at p2',
     'next: node 4',
-    'next: at 2',
+    'next: at p2',
   ])
 })
 
