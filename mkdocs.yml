@@ -12,8 +12,8 @@ nav:
       - install.md
       - tour.md
       - faults.md
-      - pictures.md
       - stabilisation.md
+      - pictures.md
       - share.md
       - Without a server: no-server.md
       - glossary.md
