@@ -104,6 +104,11 @@ describe('the first place', () => {
     )
   })
 
+  it('keeps the age apart from a duration at the end of the clause', () => {
+    const events: ScenarioEvent[] = [{ do: 'delay-message', t: 60, from: 'e', to: 'c', by_s: 2 }]
+    expect(headline(61.5, HEALING, { events })).toContain('was held for 2 s, 1.5 s ago.')
+  })
+
   it('says that the time of a storm counts from its last fault', () => {
     const events: ScenarioEvent[] = [{ do: 'storm', t: 60, duration_s: 20 }]
     expect(headline(100, readingAfter(cause, 90, { counted_from_s: 77 }), { events })).toBe(

@@ -28,9 +28,9 @@ export const faultTime = ({ summary }: Facts, steps: RepairSteps | null): number
 
 export const agoText = (age: number): string => (age < INSTANT_S ? 'just now' : `${timeText(age)} ago`)
 
-/** Adds how long ago something happened. A comma keeps that time apart from a number or a name that ends with a digit. */
+/** Adds how long ago something happened. A comma keeps that time apart from a number, a duration, or a name that ends with a digit. */
 function dated(clause: Words, age: number, { own }: Pick<Deed, 'own'>): Words {
-  const comma = age >= INSTANT_S && /[\d%]$/.test(plainText(clause)) ? ',' : ''
+  const comma = age >= INSTANT_S && /([\d%]|\d\sm?s)$/.test(plainText(clause)) ? ',' : ''
   return sentence(age < INSTANT_S && own ? clause : say`${clause}${comma} ${agoText(age)}`)
 }
 
