@@ -78,7 +78,7 @@ def test_the_run_equals_a_run_with_a_note_instead_of_the_command(do, network):
 def test_one_warning_counts_all_such_commands_and_a_guess_may_name_the_link():
     events = [{"t": 4, "do": do, **fields} for do, fields in commands("a", "c").items()]
     (warning,) = without_effect(play(document(*events, {"t": 5, "do": "guess", "where": ["a", "c"]})))
-    assert warning.startswith("events[2]: fail-link and 6 later commands had no effect")
+    assert warning.startswith(f"events[2]: fail-link and {len(events) - 1} later commands had no effect")
 
 
 def test_a_command_acts_once_a_move_has_created_the_link():
