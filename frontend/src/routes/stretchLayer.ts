@@ -60,7 +60,7 @@ export class StretchLayer implements BandLayer {
       })
       const textsOf = (word: string, p: number): string[] => stretchLabels(world, entries, node, word, p)
       const texts =
-        look === 'wrong' ? [...textsOf('wrong', next), 'wrong'] : [...textsOf('next', next), `at p${next}`]
+        look === 'wrong' ? [...textsOf('wrong', next), 'wrong'] : [...textsOf('next', next), `to p${next}`]
       writeAlong(ctx, lane, position, own.length, {
         texts,
         color: text,
