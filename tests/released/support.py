@@ -2,6 +2,8 @@
 
 `data` is the data folder of a server of that version. The other files list what is in it, and the version's interfaces.
 `interface.txt` lists its public Python names; see `interface.py`, which also writes it.
+In 2.7.0, each item named `default-…` relies on a default that later versions may correct. Its link, session, report
+and sweep row must keep their digest even then, whereas its hand-written scenario file only has to run.
 Python files end in `.py.txt`, so that no tool imports or reformats them; the fixture `files_of` restores their names.
 
 A case is marked as slow if it needs more than about 0.2 s of CPU time, but every stored format keeps a fast case.
@@ -21,6 +23,7 @@ from typing import Any
 import pytest
 from packaging.version import Version
 
+import ringcast
 from tests.backend.support import Serving, Viewer, wait_for
 
 HERE = Path(__file__).parent
@@ -31,7 +34,7 @@ SELECTS_LINKS = {"ieee-fragments": "2.1.0", "ieee-psvr": "2.1.0", "trace": "2.2.
 """The scenarios, with their versions, whose files keep their digests only with `link_selection` off."""
 RESEARCH_MODULES = "*backend.bench* *backend.figures* *backend.research*"
 """Patterns for the modules that take seconds to import."""
-SLOW_SERVERS = "2.1.0* 2.3.0* 2.4.0* 2.5.0* 2.6.0*"
+SLOW_SERVERS = "2.1.0* 2.3.0* 2.4.0* 2.5.0* 2.6.0* 2.7.0*"
 """Patterns for the cases whose server no fast test starts."""
 WRONG_RATIOS = dict.fromkeys(("1.0.0", "2.0.0", "2.0.1", "2.1.0"), "too low") | {"2.2.0": "too high"}
 """The versions whose sweeps define the delivery ratio differently, with the effect."""
@@ -57,16 +60,16 @@ def versions(file: str) -> list[str]:
     return found
 
 
+def _matches(id: str, patterns: str) -> bool:
+    return any(fnmatchcase(id, pattern) for pattern in patterns.split())
+
+
 def case(id: str, *values: Any, fast: str = "*", slow: str = "") -> Any:
     """A parameter case. It is slow if its id matches a pattern in `slow`, or no pattern in `fast`.
 
     The patterns are those of a shell, separated by spaces.
     """
-
-    def matches(patterns: str) -> bool:
-        return any(fnmatchcase(id, pattern) for pattern in patterns.split())
-
-    marks = [pytest.mark.slow] if matches(slow) or not matches(fast) else []
+    marks = [pytest.mark.slow] if _matches(id, slow) or not _matches(id, fast) else []
     return pytest.param(*values, id=id, marks=marks)
 
 
@@ -75,14 +78,21 @@ def _entries(content: Any) -> Iterable[tuple[str, Any]]:
     return content.items() if isinstance(content, dict) else [(entry["name"], entry) for entry in content]
 
 
-def each(file: str, having: str = "", **patterns: str) -> pytest.MarkDecorator:
-    """Run a test for every entry of this file, in every version. With `having`, only for entries with this key."""
+def each(
+    file: str, having: str = "", only: str = "*", omit: str = "", **patterns: str
+) -> pytest.MarkDecorator:
+    """Run a test for every entry of this file, in every version. With `having`, only for entries with this key.
+
+    `only` and `omit` select the cases by patterns for their ids.
+    """
     entries = [
         case(f"{version}-{name}", version, name, then, **patterns)
         for version in versions(file)
         for name, then in _entries(frozen(version, file))
         if not having or having in then
+        if _matches(f"{version}-{name}", only) and not _matches(f"{version}-{name}", omit)
     ]
+    assert entries, file
     return pytest.mark.parametrize(("version", "name", "then"), entries)
 
 
@@ -183,6 +193,12 @@ def plugin_files(folder: Path, name: str = "*") -> list[Path]:
 def plugin_flags(folder: Path, name: str = "*") -> list[str]:
     """The flags that load a version's plug-ins of this name."""
     return [f"--plugin={file}" for file in plugin_files(folder, name)]
+
+
+def register_plugins(folder: Path) -> None:
+    """Load all plug-ins of a version into this process."""
+    for file in plugin_files(folder):
+        ringcast.register(file)
 
 
 def protocol_of(version: str, name: str) -> str:

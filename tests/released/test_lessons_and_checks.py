@@ -45,6 +45,7 @@ def test_a_server_simulates_a_lesson_of_an_earlier_release(server_of, version, n
         pytest.param("2.5.0/lessons/01-sleep.md", marks=pytest.mark.slow),
         pytest.param("2.6.0/lessons/01-unused-links.md", marks=pytest.mark.slow),
         pytest.param("2.6.0/lessons/02-earlier-rule.md", marks=pytest.mark.slow),
+        pytest.param("2.7.0/lessons/01-on-the-path.md", marks=pytest.mark.slow),
     ],
 )
 def test_the_lesson_command_accepts_lesson_and_exercise_files_of_earlier_releases(ringcast, file):

@@ -33,7 +33,7 @@ def test_a_stored_sweep_has_the_stars_that_its_reach_implies(path):
 
 
 def test_the_stored_standings_of_recovery_bar_only_the_metrics_of_recovery(tmp_path):
-    path = shutil.copytree(SERVED[-1], tmp_path / "old")
+    path = shutil.copytree(HERE / "2.6.0/data/sweeps/641673700df7d57a", tmp_path / "old")
     summary = json.loads((path / "summary.json").read_text())
     point = summary["points"][0]
     axis, usual = next(iter(point["standings"].items()))

@@ -34,7 +34,13 @@ from tests.released.support import (
 pytestmark = pytest.mark.filterwarnings(f"ignore:.*{OF_REACH}:UserWarning")
 
 FOLDERS = sorted(path.parent for path in HERE.rglob("plan.json"))
-ONLY_PICKLED = ("2.3.0/declared-sweep", "2.3.0/modules-sweep", "2.4.0/script-sweep", "2.5.0/script-sweep")
+ONLY_PICKLED = (
+    "2.3.0/declared-sweep",
+    "2.3.0/modules-sweep",
+    "2.4.0/script-sweep",
+    "2.5.0/script-sweep",
+    "2.7.0/script-sweep",
+)
 """The sweeps whose protocol exists only as the stored pickle."""
 
 
@@ -109,7 +115,7 @@ def test_read_sweep_warns_about_the_delivery_ratio_of_an_old_sweep(path, tmp_pat
         assert {warning.filename for warning in caught} == {__file__}
 
 
-@each_version("sweep.json", slow=SLOW_SERVERS)
+@each_version("sweep-results.json", slow=SLOW_SERVERS)
 def test_the_server_warns_about_the_delivery_ratio_of_an_old_sweep(server_of, version):
     job = get(server_of(version), f"sweeps/{frozen(version, 'sweep-results.json')['id']}").json()
     if version in OLD_DEFINITIONS:

@@ -1,13 +1,18 @@
 """Tests that backend/originals has every text that a patch in a link can refer to, also after the source changes."""
 
 import gzip
+import sys
 import zlib
 
 import pytest
 
+import ringcast
 from backend import originals
 from engine.plugins import starting_point
-from tests.released.support import get
+from engine.run.report import run_report
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.released.support import each, frozen, get
 from tools import keep_originals
 
 
@@ -25,6 +30,26 @@ def test_the_editors_current_starting_code_is_archived_so_that_share_links_can_p
 def test_each_archived_source_file_has_the_crc32_that_its_name_states():
     found = {path.name: zlib.crc32(gzip.decompress(path.read_bytes())) for path in originals.kept().values()}
     assert found == {name: int(name.split(".")[-2], 16) for name in found}
+
+
+@each("original-runs.json", fast="*-hash.4379bc47 *-psvr2.2ea42274 *-template.plain.*")
+def test_an_original_keeps_its_digest_its_overflows_and_its_hash(tmp_path, version, name, then):
+    """The scenario `burst` overflows the small tables that `params` sets, and corrupts two nodes at 20 s.
+
+    Old texts lack the fields that count overflows, so these runs need the fields that the loader adds. The other
+    scenarios are for code that multiplies messages, has no publications, or cannot be corrupted.
+    """
+    file = tmp_path / "edited.py"
+    file.write_bytes(originals.read(then["origin"], then["checksum"]).encode())
+    spec = ringcast.register(file)[-1]
+    scenario = frozen(version, "original-scenarios.json")[then["scenario"]]
+    run = Run(load_scenario(scenario | {"protocol": {"name": spec.name, "params": then["params"]}}))
+    run.advance(19)  # after a memory fault, the report leaves out the overflows that it may have caused
+    assert run_report(run)["overflows"] == then["overflows"]
+    run.advance(scenario["duration_s"])
+    assert run.digest == then["digest"]
+    if sys.version_info[:2] == (3, 11):  # which recorded the hashes
+        assert spec.origin.digest == then["hash"]
 
 
 @pytest.mark.slow

@@ -53,6 +53,7 @@ RELAPSED_START_UPS = {("2.4.0", "battery"): 2.5, ("2.6.0", "migration"): 1.2}
 
 @each(
     "runs.json",
+    omit="2.7.0-default-* 2.7.0-faults",  # `faults` exists only as a link and a session
     fast="*.?-psvr 2.0.0-aodv 2.2.0-my-flood *-degrees *-reordered *-schedule *-trace 2.2.0-weak-links "
     "2.3.0-everything 2.4.0-long-fast 2.5.0-sleep 2.5.0-snr 2.6.0-device",
 )
@@ -124,7 +125,11 @@ def test_a_released_share_link_reproduces_its_digest_or_notes_the_version_that_m
         assert version in session["note"]
 
 
-@each("runs.json", fast="*.?-psvr 2.0.0-* *-compared *-counterexample *-my-flood *-schedule *-trace")
+@each(
+    "runs.json",
+    omit="2.7.0-faults",
+    fast="*.?-psvr 2.0.0-* *-compared *-counterexample *-my-flood *-schedule *-trace",
+)
 def test_unlink_decodes_the_scenario_of_a_released_share_link(ringcast, files_of, version, name, then):
     for file in plugin_files(files_of(version), protocol_of(version, name)):
         register(file)
@@ -172,7 +177,7 @@ def test_a_released_counterexample_session_still_reports_the_same_failure(server
     assert frozen(version, "debug.json")["verdict"].items() <= verdict.items()
 
 
-@each_version("sweep.json", slow=SLOW_SERVERS)
+@each_version("sweep-results.json", slow=SLOW_SERVERS)
 def test_a_stored_sweep_keeps_its_results(server_of, version):
     server, results = server_of(version), frozen(version, "sweep-results.json")
     sweep = f"sweeps/{results['id']}"
@@ -202,13 +207,14 @@ def test_a_stored_sweep_keeps_its_results(server_of, version):
         assert get(server, f"{sweep}/{part}").json()
 
 
-@each_version("sweep.json")
+@each_version("sweep-results.json")
 def test_a_sweep_of_an_earlier_release_is_recovered_from_its_folder_without_the_database(files_of, version):
-    (entry,) = folders.recover(files_of(version) / "data/sweeps", set())
-    assert (entry.id, entry.state) == (frozen(version, "sweep-results.json")["id"], "done")
+    states = {entry.id: entry.state for entry in folders.recover(files_of(version) / "data/sweeps", set())}
+    assert frozen(version, "sweep-results.json")["id"] in states
+    assert states == {folder.name: "done" for folder in (HERE / version).glob("data/sweeps/*")}
 
 
-@each_version("sweep.json", slow=f"{SLOW_SERVERS} 2.2.0")
+@each_version("sweep-results.json", slow=f"{SLOW_SERVERS} 2.2.0")
 def test_rerunning_a_stored_sweep_row_gives_its_digest(files_of, server_of, own_registry, version):
     for file in plugin_files(files_of(version)):
         register(file)

@@ -1,4 +1,4 @@
-"""Sweep folders of formats 4 to 7 keep their rows, and reproduce them with the plug-ins that they store."""
+"""Sweep folders of formats 4 to 8 keep their rows, and reproduce them with the plug-ins that they store."""
 
 import json
 import shutil
@@ -47,6 +47,7 @@ def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_re
         "2.5.0/data/sweeps/d97e5430dfc931b2",
         pytest.param("2.5.0/script-sweep", marks=NEEDS_3_11),
         "2.6.0/data/sweeps/641673700df7d57a",
+        "2.7.0/data/sweeps/b3895ff7a94316d6",
     ],
 )
 def test_the_stored_kinds_of_warning_keep_their_names_and_their_meaning(name):

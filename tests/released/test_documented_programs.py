@@ -1,0 +1,53 @@
+"""The programs in `2.7.0/programs` follow the manual of that version, and must run unchanged.
+
+Each program makes its own assertions. It runs in an empty folder, and gets the address of a server as its argument.
+"""
+
+import os
+import re
+import subprocess
+import sys
+import sysconfig
+
+import pytest
+
+from tests.backend.support import serving, settings_for
+from tests.released.support import HERE, case, frozen
+
+PROGRAMS = sorted(file.name.removesuffix(".py.txt") for file in HERE.glob("2.7.0/programs/*.py.txt"))
+COMMANDS = frozen("2.7.0", "programs/commands.json")
+
+
+@pytest.fixture(scope="module")
+def address(tmp_path_factory):
+    """The address of a server that offers the programs' lesson."""
+    course = HERE / "2.7.0/programs/my-course"
+    with serving(
+        settings_for(tmp_path_factory.mktemp("server"), lessons=course, master="local[1]")
+    ) as server:
+        yield f"http://127.0.0.1:{server.port}"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("name", PROGRAMS)
+def test_a_program_that_follows_the_manual_still_works(files_of, address, tmp_path, name):
+    env = os.environ | {
+        "PATH": os.pathsep.join([sysconfig.get_path("scripts"), os.environ["PATH"]]),  # for `ringcast`
+        "PYTHONOPTIMIZE": "",  # which would remove the assertions
+        "RINGCAST_DATA": str(tmp_path / "data"),
+        "RINGCAST_MASTER": "local[1]",
+        "no_proxy": "127.0.0.1",
+    }
+    command = [sys.executable, files_of("2.7.0") / f"programs/{name}.py", address]
+    done = subprocess.run(
+        command, cwd=tmp_path, env=env, input="", capture_output=True, text=True, check=False
+    )
+    assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.parametrize(
+    "command", [case(command or "ringcast", command, slow="bench sweep cluster") for command in COMMANDS]
+)
+def test_the_help_of_a_command_has_its_documented_flags_and_choices(printed, command):
+    words = re.findall(r"[\w-]+", printed(*command.split(), "--help"))
+    assert set(COMMANDS[command]) <= set(words)

@@ -1,0 +1,108 @@
+"""Whatever a version since 2.7.0 has stored of a run replays that run, even after a default has been corrected.
+
+No entry in `corrected` excuses these cases. Hand-written files store no run, so they only have to work.
+"""
+
+import hashlib
+import sys
+from contextlib import suppress
+
+import pandas as pd
+import pyarrow.parquet as pq
+import pytest
+
+import ringcast
+from tests.released.support import HERE, case, each, frozen, get, plugin_flags, register_plugins
+
+pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")  # many of these runs are badly configured
+
+
+def simulate(source, **fields):
+    return ringcast.run(source, engine="interpreted", **fields)
+
+
+def each_file(pattern, fast=""):
+    """Run a test for every file of 2.7.0 that matches the pattern."""
+    files = sorted((HERE / "2.7.0").glob(pattern))
+    assert files, pattern
+    return pytest.mark.parametrize("file", [case(file.stem, file, fast=fast) for file in files])
+
+
+@each("runs.json", only="2.7.0-*", fast="*-default-origin *-default-mac")
+def test_a_link_gives_its_digest_in_python(files_of, version, name, then):
+    register_plugins(files_of(version))
+    assert simulate(then["link"]).digest == then["digest"]
+
+
+@each("runs.json", only="2.7.0-*", fast="")
+def test_the_scenario_that_the_server_takes_out_of_a_link_gives_its_digest(
+    files_of, server_of, version, name, then
+):
+    register_plugins(files_of(version))
+    opened = server_of(version).http.post("/api/unlink", json={"fragment": then["link"]})
+    scenario = opened.raise_for_status().json()["scenario"]
+    assert simulate(scenario, duration_s=then["t"]).digest == then["digest"]
+
+
+@each("sessions.json", only="2.7.0-default-* 2.7.0-echo", fast="")
+def test_a_new_link_to_a_stored_session_gives_its_digest(files_of, server_of, version, name, then):
+    register_plugins(files_of(version))
+    server = server_of(version)
+    get(server, f"sessions/{then['id']}/report")  # waits for the replay
+    assert simulate(get(server, f"sessions/{then['id']}/link").json()["fragment"]).digest == then["digest"]
+
+
+@each_file("reports/*.json", fast="default-origin")
+def test_a_report_replays_its_run_as_its_scenario_or_as_a_whole_file(file):
+    report = frozen("2.7.0", f"reports/{file.name}")
+    digests = {simulate(report["scenario"]).digest}
+    if report["digest"] not in digests:
+        with suppress(ringcast.ScenarioError):
+            digests.add(simulate(file).digest)
+    assert report["digest"] in digests
+
+
+@each("sweep-rows.json", fast="*-exported-defaults.parquet")
+def test_a_sweep_keeps_every_stored_column_and_the_source_of_its_plug_ins(version, name, then):
+    path = HERE / version / name
+    files = [path] if path.is_file() else path.glob("rows/*/part.parquet")
+    stored = pd.DataFrame([row for file in files for row in pq.ParquetFile(file).read().to_pylist()])
+    results = ringcast.read_sweep(path)
+
+    def values(rows, column):
+        return [None if pd.isna(value) else value for value in rows.sort_values("run")[column]]
+
+    for column in stored:
+        assert values(results.rows, column) == values(stored, column), column
+    hashes = {key: hashlib.sha256(text.encode()).hexdigest()[:16] for key, text in results.plugins.items()}
+    assert hashes == then["plugins"]
+
+
+@each("sweep-rows.json", fast="*/ab3ef8f882e96968")
+def test_a_row_of_each_point_gives_its_digest_with_the_stored_plug_in(version, name, then):
+    if name == "script-sweep" and sys.version_info[:2] != (3, 11):
+        pytest.skip("the pickle contains bytecode of Python 3.11")
+    results = ringcast.read_sweep(HERE / version / name)
+    for run, digest in then["digests"].items():
+        assert results.reproduce(int(run), trust_plugins=True).digest == digest, run
+        if not results.plugins:
+            assert simulate(results.scenario(int(run))).digest == digest, run
+
+
+@each("sweep-rows.json", only="*-data/*", fast="")
+def test_the_server_opens_a_row_of_each_point_with_its_digest(server_of, version, name, then):
+    server = server_of(version)
+    for run, digest in then["digests"].items():
+        document = get(server, f"{name.removeprefix('data/')}/runs/{run}").json()["document"]
+        session = server.create({"scenario": document, "from_s": document["duration_s"], "play": False})
+        assert get(server, f"sessions/{session['id']}/report").json()["digest"] == digest, run
+
+
+@each_file("scenarios/default-*.json")
+def test_a_scenario_file_that_relies_on_defaults_runs(file):
+    assert simulate(file).report["end_s"] == frozen("2.7.0", f"scenarios/{file.name}")["duration_s"]
+
+
+@each_file("sweep-files/*.json")
+def test_a_sweep_file_gets_an_estimate_from_a_dry_run(ringcast, files_of, file):
+    assert ringcast("sweep", file, "--dry-run", *plugin_flags(files_of("2.7.0"))).strip()
