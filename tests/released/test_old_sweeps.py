@@ -91,6 +91,11 @@ def name_of(path):
     return path.relative_to(HERE).as_posix()
 
 
+def is_finished_by_another_engine(path):
+    """Only a folder that this engine cannot resume gets its statistics from its rows."""
+    return (path / "_done").exists() and path.relative_to(HERE).parts[0] != ENGINE_VERSION
+
+
 def fault_of(path):
     return WRONG_RATIOS.get(path.relative_to(HERE).parts[0])
 
@@ -143,7 +148,9 @@ def test_the_old_format_warning_names_only_affected_metrics():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("path", [path for path in FOLDERS if (path / "_done").exists()], ids=name_of)
+@pytest.mark.parametrize(
+    "path", [path for path in FOLDERS if is_finished_by_another_engine(path)], ids=name_of
+)
 def test_sweep_statistics_recomputed_from_stored_rows_equal_those_that_spark_computed(
     path, tmp_path, files_of, own_registry
 ):
@@ -152,7 +159,8 @@ def test_sweep_statistics_recomputed_from_stored_rows_equal_those_that_spark_com
     if name_of(path) in ONLY_PICKLED:
         if sys.version_info[:2] != (3, 11):
             pytest.skip("the pickle contains bytecode of Python 3.11")
-        unpack(*json.loads((path / "plugins.json").read_bytes()))
+        for plugin in json.loads((path / "plugins.json").read_bytes()):
+            unpack(plugin)
     folder = Folder(shutil.copytree(path, tmp_path / "id"))
     stored = json.loads(folders.read_summary(tmp_path, "id"))
     folder.remove("_done")

@@ -36,8 +36,9 @@ def test_each_archived_source_file_has_the_crc32_that_its_name_states():
 def test_an_original_keeps_its_digest_its_overflows_and_its_hash(tmp_path, version, name, then):
     """The scenario `burst` overflows the small tables that `params` sets, and corrupts two nodes at 20 s.
 
-    Old texts lack the fields that count overflows, so these runs need the fields that the loader adds. The other
-    scenarios are for code that multiplies messages, has no publications, or cannot be corrupted.
+    Old texts lack the fields that count overflows, so these runs need the fields that the loader adds. `injections`
+    does the same for the tables that only made-up messages can fill. The other scenarios
+    are for code that multiplies messages, has no publications, or cannot be corrupted.
     """
     file = tmp_path / "edited.py"
     file.write_bytes(originals.read(then["origin"], then["checksum"]).encode())

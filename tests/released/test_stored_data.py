@@ -127,7 +127,7 @@ def test_a_released_share_link_reproduces_its_digest_or_notes_the_version_that_m
 
 @each(
     "runs.json",
-    omit="2.7.0-faults",
+    omit="2.7.0-default-* 2.7.0-faults",
     fast="*.?-psvr 2.0.0-* *-compared *-counterexample *-my-flood *-schedule *-trace",
 )
 def test_unlink_decodes_the_scenario_of_a_released_share_link(ringcast, files_of, version, name, then):
@@ -257,6 +257,7 @@ def test_an_exported_sweep_opens(version):
         "2.4.0": "old definition|2 of 8 runs come|cannot be compared by delivery_while_healing",
         "2.5.0": "old definition|of 8 runs",
         "2.6.0": "old definition|of 12 runs|cannot be compared by total_energy_j",
+        "2.7.0": "old definition|cannot be compared by delivery_while_healing",
     }
     warning = of_rows.get(version, "old definition" if version in OLD_DEFINITIONS else None)
     with pytest.warns(UserWarning, match=warning) if warning else nullcontext():

@@ -30,11 +30,11 @@ NEEDS_3_11 = pytest.mark.skipif(
 @NEEDS_3_11
 @each_version("script-sweep")
 def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_registry, version):
-    warning = {"2.4.0": OF_REACH, "2.5.0": f"{OF_REACH}|of 4 runs"}.get(version)
+    warning = {"2.4.0": OF_REACH, "2.5.0": f"{OF_REACH}|of 4 runs", "2.7.0": "of 4 runs"}.get(version)
     with pytest.warns(UserWarning, match=warning) if warning else nullcontext():
         results = read_sweep(HERE / version / "script-sweep")
     with warnings.catch_warnings():
-        if version == "2.5.0":  # its runs have warnings, whose kinds the next test compares
+        if version in ("2.5.0", "2.7.0"):  # their runs have warnings, whose kinds the next test compares
             warnings.simplefilter("ignore", UserWarning)
         again = [results.reproduce(run, trust_plugins=True) for run in results.rows["run"].tolist()]
     assert [run.digest for run in again] == results.rows["digest"].tolist()
@@ -47,7 +47,7 @@ def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_re
         "2.5.0/data/sweeps/d97e5430dfc931b2",
         pytest.param("2.5.0/script-sweep", marks=NEEDS_3_11),
         "2.6.0/data/sweeps/641673700df7d57a",
-        "2.7.0/data/sweeps/b3895ff7a94316d6",
+        "2.7.0/data/sweeps/222a653d6ef5f1a4",
     ],
 )
 def test_the_stored_kinds_of_warning_keep_their_names_and_their_meaning(name):
