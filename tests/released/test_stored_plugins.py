@@ -30,7 +30,9 @@ NEEDS_3_11 = pytest.mark.skipif(
 @NEEDS_3_11
 @each_version("script-sweep")
 def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_registry, version):
-    warning = {"2.4.0": OF_REACH, "2.5.0": f"{OF_REACH}|of 4 runs", "2.7.0": "of 4 runs"}.get(version)
+    warning = {"2.4.0": OF_REACH, "2.5.0": f"{OF_REACH}|of 4 runs", "2.7.0": f"{OF_REACH}|of 4 runs"}.get(
+        version
+    )
     with pytest.warns(UserWarning, match=warning) if warning else nullcontext():
         results = read_sweep(HERE / version / "script-sweep")
     with warnings.catch_warnings():
