@@ -3,5 +3,3 @@
 `http`, `live` and `jobs` form the server. `cli` is the command line, `python` implements `import ringcast`, and
 `research` has the benchmarks, figures and studies. docs/architecture.md shows how they work together.
 """
-
-from backend._compat import MODULES as MODULES  # installs the forwards

@@ -1,3 +1,1 @@
 """Generates parts of the documentation. `make docs` builds the site, and MkDocs calls the functions in `hooks.py`."""
-
-from docs_site import _compat as _compat  # installs the forwards

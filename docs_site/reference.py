@@ -6,9 +6,9 @@ from inspect import cleandoc
 from types import NoneType
 from typing import get_args, get_origin
 
-from backend._compat.http_models import as_model
 from docs_site.field_table import Links, Model, default, fields, meaning, models
 from docs_site.markup import blocks, plain, table
+from docs_site.typed_dicts import as_model
 from engine.commands.node_command import NodesByRole
 from engine.radios._mac_choice import MacChoice
 from engine.radios._sites import NodeSettings

@@ -24,10 +24,7 @@ from engine.plain._own_modules import Use
 from engine.plugins import _pickles, load, loops
 from engine.plugins._loaded_source import source_of
 from engine.plugins._relative_paths import RelativePaths
-from engine.plugins.added_state import _with_holding
 from engine.plugins.parts import own_functions
-
-_cached = _pickles._cached  # the pickles of 2.3.0 refer to this name
 
 
 def packed(spec: ProtocolSpec, pickler: str, *, for_storage: bool = False) -> dict[str, Any]:
@@ -128,7 +125,7 @@ def unpack(plugin: Mapping[str, Any]) -> None:
     else:
         for path, text in plugin["sources"].items():
             load.remember_source(path, text)
-        specs = [_with_holding(_pickles.restored(base64.b64decode(plugin["pickle"]), plugin["digest"]))]
+        specs = [_pickles.restored(base64.b64decode(plugin["pickle"]), plugin["digest"])]
     registry.add(specs)
     if registry.digest_of(plugin["name"]) != plugin["digest"]:
         allowed = "the same versions of the packages that it imports, on all workers"

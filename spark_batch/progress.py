@@ -3,10 +3,9 @@
 import threading
 import time
 from collections import deque
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 
-from engine.core.deprecation import deprecated
 from engine.sweeps import Folder, Plan
 from spark_batch.chunks import count_failed
 from spark_batch.repair import Chunk, remove_unusable, survey
@@ -86,10 +85,6 @@ class ChunkCounter:
             self._history.append((now, self.done))
         while len(self._history) > 2 and now - self._history[0][0] > RATE_WINDOW_S:
             self._history.popleft()
-
-    def expect(self, chunks: Sequence[int]) -> None:
-        """Deprecated: it has no effect."""
-        deprecated("ChunkCounter.expect", "ChunkCounter.store")
 
     def update(self, ahead: int = 0) -> Progress:
         """Update the rate of finished runs, and return the progress.

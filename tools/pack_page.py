@@ -25,7 +25,6 @@ STDLIB = Path("/stdlib")
 LEFT_OUT = (
     "anyio/_backends/_trio", "anyio/pytest_plugin", "backend/cli/", "backend/real/", "backend/research/",
     "backend/_common/", "backend/_server/", "backend/python/",
-    "backend/_compat/cli", "backend/_compat/figures", "backend/_compat/real_records", "backend/_compat/streams",
     "backend/live/real_session", "engine/compiled/", "engine/kernels/",
     "engine/networks/data/bake", "idna", "numpy/__init__.cython", "numpy/_core/include/",
     "numpy/_core/lib/", "numpy/_pyinstaller/", "numpy/conftest", "numpy/ctypeslib/", "numpy/distutils/", "numpy/f2py/",
@@ -56,7 +55,7 @@ OURS = ("backend/", "engine/", "ringcast/")
 """Other modules lose their documentation."""
 _UNDOCUMENTED = (
     "backend/jobs/", "backend/live/", "engine/check/", "engine/mobility/formats/", "engine/networks/formats/",
-    "engine/run/", "engine/compat/", "engine/plugins/", "engine/sweeps/",
+    "engine/run/", "engine/plugins/", "engine/sweeps/",
 )  # fmt: skip
 """These modules lose their documentation too, because no schema or view shows it."""
 STDLIB_LEFT_OUT = (

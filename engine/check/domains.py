@@ -24,7 +24,7 @@ from engine.core.long_row import LongRow, LongRows
 from engine.core.simulator import Simulator
 from engine.core.source import names
 from engine.core.storage import widths
-from engine.plugins.added_state import STATISTICS
+from engine.plugins.bookkeeping import STATISTICS
 from engine.plugins.containers import container_named, instead_of
 from engine.plugins.parts import own_functions
 

@@ -26,7 +26,7 @@ def _ensure_index(st: MplState, v: int) -> None:
     s = st.mpl
     if s.indexed[v] > 0:
         return
-    s.indexed[v] += 1  # see `_with_mpl_index` in engine.plugins.added_state
+    s.indexed[v] += 1  # see `_with_mpl_index` in engine.plugins.earlier.added_state
     for seed in where_not(s.first_of_seed[v], NONE):
         s.first_of_seed[v][seed] = NONE
     for bucket in where_not(s.first_in_bucket[v], NONE):

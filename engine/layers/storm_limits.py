@@ -139,8 +139,6 @@ def is_repeated(handled: Column[int], publication: int) -> bool:
     The table `handled` is indexed by the number modulo its size. Injected messages all have the number 0 and cannot be told
     apart, so they are counted instead: the first size - 1 of them are new, and all later ones are repeats.
     """
-    if handled[0] < NONE:  # no timer resets this table: see `engine.plugins.added_state`
-        return False
     # Entry 0 holds a multiple of the size, so its remainder is free to count the PUBs with number 0.
     size = len(handled)
     k = publication % size

@@ -4,17 +4,19 @@ import ast
 import linecache
 import sys
 import warnings
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from hashlib import blake2b
 from importlib.machinery import PathFinder
 from importlib.util import decode_source
 from pathlib import Path
 from types import ModuleType
+from typing import Any
 
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.origin import Origin
 from engine.plain._own_modules import NOT_PLUGINS, PRIVATE, Importer, is_installed, paths_of
 from engine.plugins import loops, node_names
+from engine.plugins.earlier.names import stand_in
 
 
 def read(path: Path) -> str:
@@ -81,6 +83,18 @@ class Folder(Importer):
     def close(self) -> None:
         """Read no further files, because they would be neither hashed nor sent."""
         self._is_open = False
+
+    def __call__(
+        self,
+        name: str,
+        globals: Mapping[str, Any] | None = None,
+        locals: Mapping[str, Any] | None = None,
+        fromlist: Sequence[str] | None = (),
+        level: int = 0,
+    ) -> ModuleType:
+        """Import as `__import__` does. A stored text also finds the names that have moved since it was written."""
+        moved = None if level else stand_in(name, fromlist or ())
+        return moved or super().__call__(name, globals, locals, fromlist, level)
 
     def has(self, package: str) -> bool:
         return package in self.modules or self._file_of(package) is not None

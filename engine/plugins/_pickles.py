@@ -5,8 +5,7 @@ uses. The copies are private to the protocol, and pickling changes nothing in th
 class is only named, so a stored subclass runs on the base of the process that loads it.
 
 The data is a series of pickles that share their objects: the protocol, lists of the attributes of modules, and last the
-`Importer` of the copied functions. Release 2.3.0 wrote only the first pickle. Stored sweeps refer to the functions at the
-end of this module, and to `Importer`, by name.
+`Importer` of the copied functions. Stored sweeps refer to the functions at the end of this module by name.
 """
 
 import dataclasses
@@ -30,6 +29,7 @@ from engine.plain._own_modules import Importer, Use
 from engine.plugins import _loaded_source, load, loops, parts
 from engine.plugins._relative_paths import RelativePaths
 from engine.plugins.class_hash import _Annotations, _is_dispatcher
+from engine.plugins.earlier.pickles import Unpickler, present_form
 
 
 class Pickled:
@@ -221,30 +221,25 @@ def _members(classes: Any) -> Iterator[tuple[type, str, Any]]:
 
 def restored(data: bytes, digest: str) -> ProtocolSpec:
     """Rebuild a protocol from `Pickled.data`. `digest` is the hash of the original. Raises PluginError."""
-    unpickler, importer = pickle.Unpickler(io.BytesIO(data)), Importer()  # noqa: S301 (from the process that started the work)
-    sent, following = unpickler.load(), None
+    unpickler, importer = Unpickler(io.BytesIO(data)), Importer()
+    first, following = unpickler.load(), None
     with suppress(EOFError):
         while isinstance(following := unpickler.load(), list):
             for module, name, value in following:
                 importer.modules[module.__name__] = module
                 setattr(module, name, value)
         following |= importer.builtins
-    if isinstance(sent, ProtocolSpec):
+    if isinstance(sent := present_form(first), ProtocolSpec):
         return sent
-    cls, members, *later = sent
-    classes, base_digest = (*later, None, None)[:2]  # earlier releases wrote fewer items
-    for holder, name, member in members:
-        if parts._is_built_in_class(holder):  # release 2.4.0 also listed the members of a built-in base
-            continue
+    for holder, name, member in sent.members:
         if name in vars(holder):
             delattr(holder, name)
         setattr(holder, name, member)
-    spec = load.from_object(cls)
+    spec = load.from_object(sent.cls)
     assert spec.origin is not None
     # The copy has evaluated annotations, so its classes are found in another order. The hash needs the original order.
-    # A pickle of 2.3.0 lacks that order, and a pickle of 2.4.0 lacks the hash of a built-in base, so the stored hash stays.
-    if classes and (base_digest is not None or not any(map(parts._is_built_in_class, classes))):
-        digest = parts.digest_of(spec, "", classes=classes, base_digest=base_digest or "")
+    if sent.classes:
+        digest = parts.digest_of(spec, "", classes=sent.classes, base_digest=sent.base_digest)
     return dataclasses.replace(spec, origin=dataclasses.replace(spec.origin, digest=digest))
 
 

@@ -14,7 +14,7 @@ from engine.core.errors import PluginError, ProtocolBug
 from engine.core.origin import Origin
 from engine.core.promises import Assumption, Promises
 from engine.plugins import classes, places
-from engine.plugins.added_state import LIMITS
+from engine.plugins.bookkeeping import LIMITS
 from engine.plugins.containers import container_named, instead_of
 
 NAME = re.compile(r"[A-Za-z][A-Za-z0-9_-]{0,39}")

@@ -22,9 +22,9 @@ from engine.plugins._folder import Folder
 from engine.plugins._folder import decoded as decoded
 from engine.plugins._folder import read as read
 from engine.plugins._folder import remember_source as remember_source
-from engine.plugins.added_state import completed
 from engine.plugins.declaration import check_declaration
 from engine.plugins.determinism import check_determinism
+from engine.plugins.earlier.added_state import completed
 from engine.plugins.misuse import check_use, with_warning
 from engine.plugins.parts import digest_of, own_functions
 

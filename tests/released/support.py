@@ -1,7 +1,6 @@
 """Reads the files that released versions wrote, which have one folder per version and never change.
 
 `data` is the data folder of a server of that version. The other files list what is in it, and the version's interfaces.
-`interface.txt` lists its public Python names; see `interface.py`, which also writes it.
 In 2.7.0, each item named `default-…` relies on a default that later versions may correct. Its link, session, report
 and sweep row must keep their digest even then, whereas its hand-written scenario file only has to run.
 Python files end in `.py.txt`, so that no tool imports or reformats them; the fixture `files_of` restores their names.
@@ -32,8 +31,6 @@ CORRECTIONS = sorted(HERE.glob("corrected/*/*.txt"))
 CORRECTED = {path.stem: path.read_text("utf-8").strip() for path in CORRECTIONS}
 SELECTS_LINKS = {"ieee-fragments": "2.1.0", "ieee-psvr": "2.1.0", "trace": "2.2.0"}
 """The scenarios, with their versions, whose files keep their digests only with `link_selection` off."""
-RESEARCH_MODULES = "*backend.bench* *backend.figures* *backend.research*"
-"""Patterns for the modules that take seconds to import."""
 SLOW_SERVERS = "2.1.0* 2.3.0* 2.4.0* 2.5.0* 2.6.0* 2.7.0*"
 """Patterns for the cases whose server no fast test starts."""
 WRONG_RATIOS = dict.fromkeys(("1.0.0", "2.0.0", "2.0.1", "2.1.0"), "too low") | {"2.2.0": "too high"}

@@ -15,8 +15,6 @@ from ringcast import register
 from tests.backend.workbench.conftest import sandbox, workbench  # noqa: F401
 from tests.released.support import SLOW_SERVERS, each, frozen, get, keeps_digest, results_of, versions
 
-pytestmark = pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")
-
 
 @each("originals.json", slow=SLOW_SERVERS)
 def test_a_server_serves_the_original_code_of_every_release(server_of, version, name, then):

@@ -1,31 +1,26 @@
-"""A pickled protocol names only classes and functions that later releases must keep.
+"""Whatever a stored pickle may name is still found, through the door for stored code if it has moved.
 
-The comparison of names protects the public names. docs/compatibility.md lists the private names that are kept too.
+`pickled-names.txt` lists these names as the pickles spell them. A line is never changed or removed.
 """
 
 import base64
 import io
 import json
 import pickletools
-import re
 from dataclasses import replace
-from functools import cache
-from importlib import import_module
-from pkgutil import resolve_name
 
 import pytest
 
-from backend.settings import ROOT
+from engine.layers import on_ring
 from engine.plugin_transfer import packed
+from engine.plugins.earlier.names import present_name
+from engine.plugins.earlier.pickles import Unpickler
 from engine.registry import BUILT_IN, register
 from tests.engine.plugins import folders
 from tests.engine.plugins.test_class_idioms import IDIOMS
-from tests.released import interface
 from tests.released.support import HERE, frozen, versions
 
-_PAGE = (ROOT / "docs/compatibility.md").read_text("utf-8")
-_SECTION = _PAGE.partition("### Names in stored pickles")[2].partition("\n#")[0]
-KEPT = {tuple(x.rsplit(".", 1)) for x in re.findall(r"`(engine\.[\w.]+)`", _SECTION)}
+LISTED = {tuple(line.split(":")) for line in (HERE / "pickled-names.txt").read_text("utf-8").split()}
 FURTHER_IDIOMS = """
 from functools import singledispatch
 import ringcast
@@ -60,30 +55,34 @@ def names_in(plugin):
                 memo.append(pushed[-1])
             elif opcode.name != "FRAME":
                 pushed.append(memo[argument] if opcode.name.endswith("GET") else argument)
-    return {(module, name) for module, name in found if module.partition(".")[0] in interface.PACKAGES}
+    return {
+        (module, name)
+        for module, name in found
+        if module.partition(".")[0] in ("backend", "engine", "ringcast")
+    }
 
 
-@cache
-def public_names(module):
-    """Return the names of a module that the listing of the next release will have."""
-    entries = [] if "._" in module else interface.entries_of(import_module(module))
-    return {entry.partition("(")[0] for entry in entries}
+def test_every_listed_name_is_found():
+    for module, name in LISTED:
+        assert callable(Unpickler(io.BytesIO(f"\x80\x04c{module}\n{name}\n.".encode("latin-1"))).load())
 
 
-def test_the_names_in_released_pickles_are_documented_and_stay_in_their_modules():
+def test_a_reference_to_a_whole_module_finds_the_module_under_its_present_name():
+    stored = b"cnumba.cloudpickle.cloudpickle\nsubimport\n(Vengine.layers._shortcuts\ntR."
+    assert Unpickler(io.BytesIO(stored)).load().may_jump is on_ring.may_jump
+
+
+def test_the_names_in_released_pickles_are_listed():
     plugins = [x for file in HERE.rglob("plugins.json") for x in json.loads(file.read_bytes())]
     for version in versions("pickled-plugins.json"):
         plugins += [x["plugin"] for x in frozen(version, "pickled-plugins.json").values()]
     stored = set().union(*(names_in(x) for x in plugins if "pickle" in x))
-    assert {x for x in stored if "._" in ".".join(x)} <= KEPT
     assert ("engine.plain._node_numbers", "Site") in stored
-    homes = {(module, name): resolve_name(f"{module}:{name}").__module__ for module, name in stored | KEPT}
-    moved = {place for place, home in homes.items() if home != place[0]}
-    assert moved & KEPT == {("engine.plugin_transfer", "_cached")}, "stored sweeps need these names"
+    assert stored <= LISTED
 
 
 @pytest.mark.slow
-def test_a_new_pickle_names_only_what_is_kept(own_registry, tmp_path):
+def test_a_new_pickle_names_only_what_is_listed(own_registry, tmp_path):
     def names_of(protocol):
         return names_in(packed(register(protocol)[0], "numba.cloudpickle", for_storage=True))
 
@@ -96,11 +95,6 @@ def test_a_new_pickle_names_only_what_is_kept(own_registry, tmp_path):
     for file in files:
         with folders.imported(file) as cls:
             names |= names_of(cls)
-    assert ("engine.plugins._pickles", "_make_class") in names
-    unprotected = sorted(
-        f"{module}.{name}" for module, name in names - KEPT if name not in public_names(module)
-    )
-    assert not unprotected, (
-        "Stored sweeps would need these names for ever. Keep them out of the pickle, or list them under "
-        f'"Names in stored pickles" in docs/compatibility.md: {unprotected}'
-    )
+    assert present_name("engine.plugins._pickles", "_make_class") in names
+    unlisted = sorted(map(":".join, names - {present_name(*place) for place in LISTED}))
+    assert not unlisted, f"Stored sweeps will need these names. Add them to pickled-names.txt: {unlisted}"

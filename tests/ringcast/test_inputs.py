@@ -1,7 +1,6 @@
 """Tests that the Python API reads networks, movements and options from files and DataFrames as the command line does."""
 
 import json
-import sys
 import warnings
 from pathlib import Path
 
@@ -405,15 +404,3 @@ def test_flags_in_a_message_are_rewritten_as_keyword_arguments_with_their_values
         'columns="-,source,target", sheet="It\'s new", header=0, format="adjlist" or columns= names them'
     )
     assert with_keywords(advice) == expected
-
-
-def test_the_deprecated_network_loader_of_the_cli_still_works_and_warns():
-    sys.modules.pop("backend.cli.networks", None)
-    with pytest.deprecated_call():
-        from backend.cli.documents import column_names
-    with pytest.deprecated_call():
-        from backend.cli.networks import find_network
-    with pytest.deprecated_call():
-        from backend.cli.play import Source
-    topology, mobility, _ = find_network(*Source("neighbours.csv", columns=column_names("source,target,")))
-    assert (topology.links, mobility) == ((("a", "c"), ("c", "b")), None)

@@ -1,6 +1,5 @@
 """Tests that the driver's memory is bounded, and that a slow wave (a small Spark job) delays no other wave."""
 
-import json
 import sys
 import threading
 from zipimport import zipimporter
@@ -9,12 +8,12 @@ import pyarrow as pa
 import pytest
 
 from engine.sweeps import Plan
-from spark_batch import tasks, upload
+from spark_batch import upload
 from spark_batch.errors import reason
 from spark_batch.progress import ChunkCounter
 from spark_batch.session import borrow
 from spark_batch.waves import Waves, wave_shape
-from tests.spark_batch.support import folder, plain_loop, rows, sweep
+from tests.spark_batch.support import folder, sweep
 
 SWEEP = sweep(axes=[], compare=None, repetitions=7)
 
@@ -55,17 +54,6 @@ def test_upload_batches_read_their_source_tables_lazily(monkeypatch):
 
     found = [(batch["a"].to_pylist(), read[-1]) for batch in upload.batches(tables())]
     assert found == [([0, 1, 2, 3, 4], 14), ([5, 6, 7, 8, 9], 14), ([10, 11, 12, 13, 14], 17), ([15, 16], 17)]
-
-
-def test_the_deprecated_chunk_task_still_writes_its_chunks(session, tmp_path):
-    out = folder(tmp_path, SWEEP)
-    with pytest.warns(DeprecationWarning, match="rows_task"):
-        task = tasks.chunk_task(json.dumps(SWEEP.plain), str(tmp_path), ((0, 0, 7),), None)
-    with pytest.warns(DeprecationWarning, match="ROWS_SCHEMA"):
-        schema = tasks.TASK_SCHEMA
-    counts = session.spark.range(0, 1, 1, 1).mapInArrow(task, schema).collect()
-    assert [tuple(row) for row in counts] == [(0, 7, 0)]
-    assert rows(out) == plain_loop(SWEEP)
 
 
 @pytest.mark.parametrize("borrowed", [False, True])

@@ -148,7 +148,6 @@ def why(
         network=network,
         is_buffered=run.protocol.overlays.get("store", {}).keys() == {"publication"},
         counted=counted,
-        _replay=(start, publication, run.now),
         withheld=described.withheld,
         collided={key: miss.rivals[0].frame.sender for key, miss in described.misses.items() if miss.rivals},
     )

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from pkgutil import resolve_name
-from typing import Any
 
 from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
@@ -45,38 +43,6 @@ class Reason:
     entry: tuple[Look, int] | None = None
 
 
-@dataclass(frozen=True)
-class Unroutable:
-    """A message that a node could not send in this event, because no route led to `to`. The trace has no hop for it."""
-
-    event: int
-    node: int
-    to: int
-    message: Any
-    targets: tuple[int, ...]
-    is_off: bool
-    is_removed: bool = False
-
-
-class _OnDemand:
-    """A released field of `Case` that Ringcast does not read. Unless it is given, it is computed when it is first read."""
-
-    def __set_name__(self, owner: type, name: str) -> None:
-        self._name = name
-
-    def __set__(self, case: Case, value: Any) -> None:
-        if value is not self:  # the dataclass passes this object as the default
-            vars(case)[self._name] = value
-
-    def __get__(self, case: Case | None, owner: type) -> Any:
-        if case is None:
-            return self
-        if self._name not in vars(case):
-            for name, value in resolve_name("engine.compat._case_fields:computed")(case).items():
-                vars(case).setdefault(name, value)
-        return vars(case)[self._name]
-
-
 @dataclass
 class Case:
     """The evidence from the replays of one publication. Nodes are given by index.
@@ -92,31 +58,20 @@ class Case:
     `withheld`: the first reason that each node gave for not passing the publication on.
     `withheld_from`: the subscribers that get the publication if such a node does pass it on, each with that node.
     `collided`: the other sender of each collision, by the sequence number and the receiver of the lost copy.
-
-    `engine.compat._case_fields` describes the other fields, and computes them from `_replay`: the arguments `start` and
-    `publication` of `why`, and the time at which its replay ended.
     """
 
     story: Story
     publisher: int
     names: Sequence[str]
     looks: dict[tuple[int, int], Look]
-    told_by: Callable[[Look, int], int] = field(default_factory=lambda: lambda *_: NONE)
-    parents: _OnDemand = _OnDemand()
-    next_column: _OnDemand = _OnDemand()
-    branches: _OnDemand = _OnDemand()
     left: Departures = field(default_factory=Departures)
     rescued: dict[int, int] = field(default_factory=dict)
-    routed: _OnDemand = _OnDemand()
     waiting: Mapping[int, DeliveryState] = field(default_factory=dict)
     is_cut_short: bool = False
     only_for: Mapping[type, str] = field(default_factory=dict)
     network: NetworkMap | None = None
-    has_keys: _OnDemand = _OnDemand()
-    unroutable: _OnDemand = _OnDemand()
     is_buffered: bool = False
     counted: Mapping[tuple[int, int], Sequence[str]] = field(default_factory=dict)
-    _replay: tuple[Any, Any, float] | None = field(default=None, repr=False, compare=False)
     withheld: Mapping[int, Withheld] = field(default_factory=dict)
     withheld_from: dict[int, int] = field(default_factory=dict)
     collided: Mapping[tuple[int, int], int] = field(default_factory=dict)

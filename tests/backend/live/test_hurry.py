@@ -5,10 +5,10 @@ from typing import Any
 import pytest
 
 from backend.live.hurry import Hurry, hurrying_speed
-from engine.compat._unused import suited_params
 from engine.radios.registry import load_radio
 from engine.registry import BUILT_IN, protocol
 from engine.run._measure.link_measurement import measured_at
+from engine.run._setup.suited_timers import longer_timers
 from engine.run.run import Run
 from engine.scenario import share_link
 from engine.scenario.scenario import load_scenario
@@ -85,7 +85,7 @@ def test_every_protocol_shows_a_publication_within_five_seconds_of_wall_time(nam
 def test_the_start_up_fast_forward_on_a_shared_radio_medium_takes_under_2500_ms_of_wall_time(
     radio: dict[str, Any],
 ) -> None:
-    params = suited_params(protocol("psvr"), load_radio(radio).protocol_hints)
+    params = longer_timers(protocol("psvr"), load_radio(radio), {})
     run, wall = hurried(
         topology={"kind": "geometric", "n": 8, "mean_degree": 4},
         radio=radio,

@@ -227,11 +227,6 @@ def test_the_verdicts_on_the_overhead_and_density_claims_of_the_psvr_paper_follo
 
 
 def test_a_box_plot_result_has_the_quantiles_of_its_sample() -> None:
-    with pytest.deprecated_call():
-        from backend.research.figures.result import quantile
-    assert quantile([3.0, 1.0, 2.0], 0.5) == 2.0
-    assert quantile([0.0, 10.0], 0.05) == pytest.approx(0.5)
-    assert quantile([7.0], 0.95) == 7.0
     assert cell("x", {}, "m", [5.0, 1.0, 3.0, 2.0, 4.0], box=True).quantiles == pytest.approx(
         (1.2, 2, 3, 4, 4.8)
     )

@@ -5,7 +5,6 @@ from typing import Any, Literal
 import pytest
 
 from engine.commands.command import Command
-from engine.commands.losses import SetLoss
 from engine.core.errors import ScenarioError
 from engine.run import views
 from engine.run.report import run_report
@@ -336,24 +335,3 @@ def test_the_note_command_does_not_affect_the_run() -> None:
     plain, noted = (play(scenario(LINE, [subscribe("1", "a"), *more]), 20.0) for more in ([], [note]))
     assert noted.applied == [0, 1]
     assert (noted.events, noted.counts, noted.recoveries.last.t) == (plain.events, plain.counts, 0.0)
-
-
-def test_the_deprecated_loss_functions_give_the_same_run_as_set_loss():
-    document = {
-        "version": 1,
-        "topology": {"kind": "line", "n": 4},
-        "protocol": {"name": "psvr"},
-        "duration_s": 10,
-    }
-    own, ours = Run(load_scenario(document)), Run(load_scenario(document))
-    SetLoss.at(0, loss=0.4).apply(simulation=ours.simulation, index=0)
-    with pytest.deprecated_call(match="losses.base") as warned:
-        own.simulation.base_loss = 0.4
-    assert warned[0].filename == __file__
-    with pytest.deprecated_call():
-        from engine.commands.losses import link_loss, set_losses
-    set_losses(own.simulation)
-    for run in (own, ours):
-        run.advance(10)
-    with pytest.deprecated_call():
-        assert (own.simulation.digest(), link_loss(own.simulation, 0, 1)) == (ours.digest, 0.4)

@@ -27,7 +27,7 @@ from engine.core.declare import (
 from engine.core.errors import ProtocolBug
 from engine.layers.application import Publish
 from engine.layers.subscriptions import SUBSCRIPTIONS
-from engine.plugins.added_state import UNLIMITED, _extended
+from engine.plugins.earlier.added_state import _extended
 from engine.registry import PROTOCOLS
 from engine.run.run import Run
 from tests.engine.support import document_of, play, publish, subscribe
@@ -230,4 +230,6 @@ def test_an_out_of_range_default_of_a_message_field_is_not_refused():
 
 
 def test_a_state_class_keeps_its_defaults_when_the_plug_in_loader_adds_a_field():
-    assert fields(_extended(Kept, "nowhere", (("handled", UNLIMITED),)))[:-1] == fields(Kept)
+    assert fields(_extended(Kept, "nowhere", (("added", Annotated[Column[int], Flag()]),)))[:-1] == fields(
+        Kept
+    )

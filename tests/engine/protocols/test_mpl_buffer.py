@@ -29,8 +29,7 @@ pytestmark = pytest.mark.usefixtures("own_registry")
 def plug_in(text):
     """Register a source of MPL under the name `mine`, and return its protocol."""
     renamed = f"{text}\nfrom dataclasses import replace\nMINE = replace(MPL, name='mine')"
-    with pytest.deprecated_call():
-        return add(from_source("mine.py", renamed, BUILT_IN.values())[-1:])[0]
+    return add(from_source("mine.py", renamed, BUILT_IN.values())[-1:])[0]
 
 
 def faulty(seed):

@@ -1,9 +1,8 @@
-"""Keeps plug-ins working that declare their own state, but import rules or helpers from a built-in protocol.
+"""Completes the declaration of a plug-in whose text is older than the built-in layers that it imports.
 
-Version 2.2.0 gave some of these functions new variables and a new parameter. A plug-in that was written before cannot have
-declared them, so the loader adds the declarations that the imported functions need. Later versions added counts
-of overflows, the parameters of storm limits, the groups of the neighbourhood, and early renewal. These change no result by
-themselves, so they are added without a warning. The same holds for the index of MPL's buffer.
+A copy of a built-in protocol declares its own state. The layers have since gained counts of overflows, the parameters of
+storm limits, the groups of the neighbourhood, early renewal and the index of MPL's buffer, so the loader adds whatever the
+imported functions need. None of these changes a result by itself.
 """
 
 import sys
@@ -14,58 +13,15 @@ from functools import cache, partial
 from types import FunctionType, ModuleType
 from typing import Annotated, Any, NamedTuple, get_type_hints
 
-from engine.core.declare import CROWDED, LARGEST, Column, Derived, Input, Kind, Layer, ProtocolSpec, Table
+from engine.core.declare import CROWDED, Column, Derived, Layer, ProtocolSpec, Table
 from engine.core.declare import fields as fields_of
-from engine.core.deprecation import deprecated
-from engine.core.source import names, names_read, reachable
-from engine.layers import broker_filters, duplicates, event_store, fallback_flood, overflows, storm_limits
-from engine.layers.early_renewal import EARLY_RENEWALS, RENEWALS_LEFT, RING_CHECKSUM
+from engine.core.source import names, reachable
 from engine.layers.mpl_sets import RESENDING, Mpl
 from engine.layers.neighbourhood import NEIGHBOURHOOD, Hood
-from engine.layers.storm_limits import RECENT
+from engine.plugins.bookkeeping import LIMITS, STATISTICS
+from engine.plugins.earlier import mpl_scans
 from engine.plugins.parts import is_built_in
-from engine.protocols import brokers, flooding, mft, mpl, psvr, psvr2, rb, sb, shen, single_tree, spine
-from engine.protocols import hash as hashing
-
-ADDED: dict[ModuleType, tuple[Layer, tuple[str, ...]]] = {
-    brokers: (brokers.LEASED_FILTERS, ("handled",)),
-    flooding: (flooding.FLOOD, ("seen_at", "remember_s")),
-    hashing: (hashing.BROKER, ("served_at", "remember_s")),
-    mft: (mft.ROUTES, ("dead_end", "highest", "turned_after", "was_child")),
-    psvr: (psvr.PUBSUB, ("relayed", "unpaid")),
-    psvr2: (psvr2.PUBSUB, ("unpaid",)),
-    rb: (rb.RENDEZVOUS, ("served_at", "remember_s")),
-    shen: (shen.PUBSUB, ("handled", "relayed")),
-    single_tree: (single_tree.BRANCHES, ("handled",)),
-    spine: (spine.PATHS, ("served_at", "remember_s")),
-}
-"""For each module: its layer, and the fields and parameters that the layer has gained."""
-COUNTERS = ("handled", "relayed", "unpaid")
-"""A timer resets these counts of `storm_limits`. A plug-in with its own timer would reach the limits and stay there."""
-UNLIMITED = Annotated[
-    Table[int], str(RECENT), Input("a count that never reaches its limit", -LARGEST, LARGEST, -LARGEST)
-]
-STATISTICS: dict[str, dict[str, Kind]] = {
-    "seen": {"memory_overflows": overflows.FORGOTTEN, "memory_horizon": overflows.HORIZON},
-    "flooded": {"memory_overflows": fallback_flood.NOT_REMEMBERED},
-    "served": {"memory_overflows": duplicates.SERVED_AGAIN, "memory_horizon": overflows.HORIZON},
-    "handled": {"memory_overflows": storm_limits.FORWARDED_AGAIN},
-    "relayed": {"sub_overflows": storm_limits.SUBS_DROPPED},
-    "unpaid": {"copy_overflows": storm_limits.COPIES_DROPPED},
-    "owed": {"store_overflows": event_store.OVERWRITTEN},
-    "listed": {"list_overflows": mft.UNLISTED},
-    "ended_who": {"ending_overflows": sb.UNNOTED},
-    "owned": {"full": broker_filters.FULL},
-    "ns": {"ring_checksum": RING_CHECKSUM, "renewals_left": RENEWALS_LEFT},
-}
-"""For each table: the fields in which built-in functions count its overflows, or which only a new option needs."""
-LIMITS = (
-    storm_limits.RECENT_PARAM,
-    storm_limits.FREE_COPIES_PARAM,
-    storm_limits.spare_subs_param("")._replace(size=None),
-    EARLY_RENEWALS,
-)
-"""Parameters that were constants, or whose default turns a new option off."""
+from engine.protocols import mpl
 
 
 def completed(spec: ProtocolSpec) -> ProtocolSpec:
@@ -73,7 +29,7 @@ def completed(spec: ProtocolSpec) -> ProtocolSpec:
 
     A plug-in for an earlier version declares its own state, and lacks what these functions have started to use since.
     """
-    spec, functions = _with_mpl_index(_with_variables(spec)), _functions(spec.rules)
+    spec, functions = _with_mpl_index(spec), _functions(spec.rules)
     names_used = {name for f in functions if is_built_in(f) for name in names(f.__code__)}
     layers, declared = [], {p.name for p in spec.all_params()}
     for layer in spec.layers:
@@ -100,10 +56,10 @@ def completed(spec: ProtocolSpec) -> ProtocolSpec:
         layers.append(
             replace(layer, state=state, params=(*layer.params, *params)) if added_fields or params else layer
         )
-    return _with_holding(replace(spec, layers=tuple(layers)))
+    return with_holding(replace(spec, layers=tuple(layers)))
 
 
-def _with_holding(spec: ProtocolSpec) -> ProtocolSpec:
+def with_holding(spec: ProtocolSpec) -> ProtocolSpec:
     """Declare how a plug-in that is derived from a built-in protocol holds publications, so that it keeps its counts.
 
     Copies of MPL up to version 2.4.0 lack `resending`. Conversely, `replace` passes on declarations that may be untrue
@@ -117,44 +73,6 @@ def _with_holding(spec: ProtocolSpec) -> ProtocolSpec:
         return replace(layer, resending=RESENDING if is_copy else None)
 
     return replace(spec, layers=tuple(map(declared, spec.layers)), holds_only_to_send=False)
-
-
-def _with_variables(spec: ProtocolSpec) -> ProtocolSpec:
-    """Add the fields and parameters that built-in functions need since version 2.2.0 to a plug-in that imports them.
-
-    `ADDED` lists them for each built-in module. A DeprecationWarning names whatever the plug-in had not declared.
-    """
-    functions, timer_functions = _functions(spec.rules), _functions(spec.timer_rules)
-    own_names = {name for f in functions if not is_built_in(f) for name in names(f.__code__)}
-    for module, (built_in_layer, gained_names) in ADDED.items():
-        names_used = {name for f in functions if f.__module__ == module.__name__ for name in names_read(f)}
-        layer = next((x for x in spec.layers if x.key == built_in_layer.key), None)
-        if layer is None or names_used.isdisjoint(gained_names):
-            continue
-        # A counter that neither the plug-in nor an imported timer resets must never reach its limit.
-        maybe_reset = own_names.union(
-            *(names_read(timer) for timer in built_in_layer.every if timer in timer_functions)
-        )
-        needed, hints = [name for name in gained_names if name in names_used], _hints(built_in_layer.state)
-        # Add the needed fields that the layer lacks, and redeclare such counters as unlimited.
-        fields = {
-            name: UNLIMITED if is_unlimited else hints[name]
-            for name in needed
-            if (is_unlimited := name in COUNTERS and name not in maybe_reset)
-            or (name in hints and name not in _hints(layer.state))
-        }
-        declared = {p.name for p in spec.all_params()}
-        params = tuple(p for p in built_in_layer.params if p.name in needed and p.name not in declared)
-        if fields or params:
-            missing = ", ".join([*fields, *(p.name for p in params)])
-            deprecated(
-                f"Importing functions of {module.__name__} without {missing}", "them as that module does"
-            )
-            home = _home(layer, functions)
-            state = _extended(layer.state, home, tuple(fields.items())) if fields else layer.state
-            extended_layer = replace(layer, state=state, params=(*layer.params, *params))
-            spec = replace(spec, layers=tuple(extended_layer if x is layer else x for x in spec.layers))
-    return spec
 
 
 def _with_mpl_index(spec: ProtocolSpec) -> ProtocolSpec:
@@ -173,7 +91,7 @@ def _with_mpl_index(spec: ProtocolSpec) -> ProtocolSpec:
         for f in fields_of(Mpl)
         if isinstance(f.kind, Derived) and f.name not in hints
     }
-    others = (f for f in functions if not is_built_in(f) or f.__module__.startswith("engine.compat."))
+    others = (f for f in functions if not is_built_in(f) or f.__module__ == mpl_scans.__name__)
     own_names = {name for f in others for name in names(f.__code__)}
     # Messages have fields of these names too, so only code that also names the layer's state can write the buffer.
     may_write = layer.key in own_names and own_names & {"seed", "sequence", "buffered_at"}
@@ -223,7 +141,7 @@ def _hints(state: type) -> dict[str, Any]:
 def _extended(state: type, module: str, fields: tuple[tuple[str, Any], ...]) -> type:
     """Return the state class with further fields. They come last, so corruption draws the same values for the others."""
     # The name lists the added fields, so that different extensions of one class get different names.
-    name = "_".join([state.__name__, *(field + "_unlimited" * (hint is UNLIMITED) for field, hint in fields)])
+    name = "_".join([state.__name__, *(field for field, _ in fields)])
     make: Any = NamedTuple
     extended: type = make(name, list((_hints(state) | dict(fields)).items()))
     extended.__module__, extended.__doc__ = module, state.__doc__

@@ -1,7 +1,4 @@
-"""Derives pydantic models from the engine's typed dictionaries, for programs that import the models of version 2.2.0.
-
-`MODULES` forwards the modules that declared these models to this module.
-"""
+"""Derives a pydantic model from a typed dictionary, so that the reference describes both in the same way."""
 
 from functools import cache, reduce
 from keyword import iskeyword
@@ -13,27 +10,7 @@ from pydantic import BaseModel, Field, create_model
 from pydantic.fields import FieldInfo
 from typing_extensions import is_typeddict
 
-from engine.run._measure import figure_types, report_types
-from engine.run.code import _types as _code_types
-from engine.run.why import _types as _why_types
-
-Digest = report_types.Digest
-
-_NEW_COUNTS = ("on_its_way", "missed", "after_end", "out_of_reach")
-_NEW_FIELDS = {
-    "StateTable": ("files",),
-    "RuleCall": ("values", "lines_without_values"),
-    "ReportedCounts": _NEW_COUNTS,
-    "ReportedFault": (*_NEW_COUNTS, "kind", "joined", "relapsed_s"),
-    "ReportedStabilisation": ("left_out", "relapses", "relapses_left_out", "final"),
-    **dict.fromkeys(("ReportedTotal", "ReportedBusiest", "ReportedRadios"), ("sleeping_s",)),
-    "ReportedBudget": ("mean_radio_on_share", "most_awake"),
-    "ReportedBudgets": ("radio_on_share", "channel_utilisation"),
-    "Figures": ("metrics", "standing", "settled"),
-    "HealingFigures": ("named", "interrupted"),
-    "Report": ("overflows", "delay_s", "ignored_requests", "radio_budget"),
-}
-"""Required fields that version 2.2.0 lacked. In that version's data they are None, and a dump leaves them out."""
+from engine.run._measure.report_types import OMIT_NONE
 
 
 @cache
@@ -43,8 +20,8 @@ def as_model(declared: Any) -> type[BaseModel]:
     for key, annotation in declared.__annotations__.items():
         if iskeyword(key):  # the key `from` becomes the attribute `from_`
             fields[f"{key}_"] = Annotated[_with_models(annotation), Field(alias=key)]
-        elif key in _NEW_FIELDS.get(declared.__name__, ()) or _may_be_absent(annotation):
-            fields[key] = _or_none(_with_models(annotation)), report_types.OMIT_NONE
+        elif _may_be_absent(annotation):
+            fields[key] = _or_none(_with_models(annotation)), OMIT_NONE
         else:
             fields[key] = _with_models(annotation)
     base = declared.__orig_bases__[0]
@@ -82,7 +59,3 @@ def _with_models(annotation: Any) -> Any:
     if origin is UnionType:
         return reduce(or_, arguments)
     return annotation if origin is None else origin[arguments]
-
-
-for _module in (_code_types, figure_types, report_types, _why_types):
-    globals().update({name: as_model(x) for name, x in vars(_module).items() if is_typeddict(x)})

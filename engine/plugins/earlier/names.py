@@ -1,0 +1,42 @@
+"""Maps the names in stored code to the places where Ringcast has them now.
+
+Plug-in texts, pickles and the `Code:` lines of lessons all use this table. Renaming something that they may name costs a
+row here. Python's own import system does not read the table, so no other program can rely on an old name.
+"""
+
+from collections.abc import Sequence
+from importlib import import_module
+from types import ModuleType
+
+_MPL_SCANS = "bitmap clear_entry find_entry forget_if_expired lowest_entry make_room offers_news summarise"
+MOVED = {
+    **{f"engine.layers.mpl_sets:{x}": f"engine.plugins.earlier.mpl_scans:{x}" for x in _MPL_SCANS.split()},
+    "engine.plugin_transfer:_cached": "engine.plugins._pickles:_cached",
+}
+"""The present place of each stored MODULE:NAME, or of a whole MODULE."""
+
+
+def present_module(module: str) -> str:
+    """Return the present name of a module that stored code names."""
+    return MOVED.get(module, module)
+
+
+def present_name(module: str, name: str) -> tuple[str, str]:
+    """Return the present module and name of a function, class or constant that stored code names."""
+    if (place := MOVED.get(f"{module}:{name}")) is None:
+        return present_module(module), name
+    module, name = place.split(":")
+    return module, name
+
+
+def stand_in(module: str, names: Sequence[str]) -> ModuleType | None:
+    """Return a module from which `from MODULE import NAMES` can take these names, or None if none of them has moved."""
+    places = {name: present_name(module, name) for name in names}
+    if all(place == (module, name) for name, place in places.items()):
+        return None
+    found = ModuleType(module)
+    vars(found).update(vars(import_module(present_module(module))))
+    for name, (home, new) in places.items():
+        if new in (there := vars(import_module(home))):
+            setattr(found, name, there[new])
+    return found
