@@ -36,8 +36,8 @@ from engine.core.declare import (
     fields,
     has_list,
 )
+from engine.core.engine import JITTER
 from engine.core.errors import ProtocolBug
-from engine.core.simulator import JITTER
 from engine.run._environment.inputs import is_input
 
 IDS = 1 << 31

@@ -21,7 +21,7 @@ from numba.core.registry import cpu_target
 from numba.extending import overload
 
 from engine.compiled.slices import LOOPS
-from engine.core._author_code.packages import RINGCAST
+from engine.core.origin import RINGCAST
 from engine.core.source import global_names, names
 
 Options = Mapping[str, Any]

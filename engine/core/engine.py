@@ -13,6 +13,9 @@ from engine.core.message_copy import MessageCopy
 from engine.core.rng import Stream
 from engine.core.trace import Record
 
+JITTER = 0.1
+"""Each period of a timer is longer or shorter at random, by up to this share."""
+
 
 class Engine(Protocol):
     """One network running one protocol stack. Nodes are indices; a slot is an index into a node's `peers`."""

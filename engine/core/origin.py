@@ -1,7 +1,11 @@
-"""Records where a plug-in's protocol comes from."""
+"""Records where a plug-in's protocol comes from, and names the packages whose code never belongs to a plug-in."""
 
+import sys
 from dataclasses import dataclass
 from pathlib import PurePath
+
+RINGCAST = {"backend", "engine", "ringcast"}
+STANDARD_LIBRARY = sys.stdlib_module_names - {"__main__"}
 
 
 @dataclass(frozen=True)

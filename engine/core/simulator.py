@@ -39,6 +39,7 @@ from engine.core._numpy_rules import converting_rules
 from engine.core.checked_port import CheckedPort
 from engine.core.contents import Packed
 from engine.core.declare import NONE, Content, Env, ProtocolSpec, fields
+from engine.core.engine import JITTER
 from engine.core.event_queue import Event
 from engine.core.frames_in_flight import FramesInFlight
 from engine.core.loop_fusion import Fused, fuse
@@ -48,7 +49,6 @@ from engine.core.simulator_state import SimulatorState
 from engine.core.trace import CHUNK, DEAD_NODE, FILTERED
 from engine.core.underlay import access_slot, uses_etx
 
-JITTER = 0.1
 TIMER = -2  # the pseudo-slot of an event that is a timer of the node
 
 

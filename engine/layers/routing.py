@@ -17,8 +17,8 @@ from dataclasses import replace
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import Flag, Layer, Message, Net, NodeId, Param, ProtocolSpec
+from engine.core.engine import JITTER
 from engine.core.errors import ScenarioError
-from engine.core.simulator import JITTER
 from engine.core.underlay import ROUTE_METRIC
 
 SHORTEST_S = 0.1

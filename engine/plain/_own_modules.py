@@ -17,7 +17,7 @@ from pathlib import Path
 from types import FunctionType, ModuleType
 from typing import Any, cast
 
-from engine.core._author_code.packages import RINGCAST, STANDARD_LIBRARY
+from engine.core.origin import RINGCAST, STANDARD_LIBRARY
 from engine.core.source import _Import, _references
 
 PRIVATE = "ringcast_plugin_"

@@ -14,17 +14,16 @@ from dataclasses import fields, is_dataclass
 from datetime import timedelta
 from enum import Enum, Flag
 from functools import partial
-from inspect import formatannotation
+from inspect import formatannotation, get_annotations
 from itertools import islice
 from operator import attrgetter
 from types import NoneType, UnionType
-from typing import Any, Literal, NamedTuple, NoReturn, TypeVar, Union, get_args, get_origin
+from typing import Any, Literal, NamedTuple, NoReturn, TypeVar, Union, get_args, get_origin, get_type_hints
 
 from engine.core._author_code.numbers import python_type, python_value
 from engine.core.errors import ProtocolBug
 from engine.core.trace import UNTRACED
 from engine.plain._copies import new_dataclass
-from engine.plain._generics import field_types, filled_in
 from engine.plain._set_views import SetView
 from engine.plain._unrolled import DOUBLE, HALVES, IN_LINE, entries_writer, fields_writer, items_writer
 from engine.plain._unrolled import FIELD_BITS as FIELD_BITS
@@ -213,7 +212,7 @@ class Types:
             return _enumeration(kind)
         record_class: Any = kind
         names = record_class._fields if is_tuple else [field.name for field in fields(record_class)]
-        hints = field_types(hint)
+        hints = _field_types(hint)
         field_codecs = [self.declared(hints.get(name, Any)) for name in names]
         expected = {*names, "__orig_class__"}  # a call such as `Box[int](1)` adds this attribute
         values_of: Any = (
@@ -243,7 +242,7 @@ def _meaning(hint: Any) -> Any:
     if hasattr(hint, "__supertype__"):  # a NewType
         return hint.__supertype__
     if hasattr(hint, "__value__"):  # from a `type` statement
-        return filled_in(hint.__value__, hint)
+        return _filled_in(hint.__value__, hint)
     if isinstance(hint, TypeVar):  # no annotation has given it a type
         return Union[hint.__constraints__ or hint.__bound__ or Any]  # noqa: UP007
     origin = get_origin(hint) or hint
@@ -473,3 +472,32 @@ _SIMPLE: dict[Any, tuple[Form, ...]] = {
     timedelta: (_DURATION,),
     Publication: (Form((Publication,), _write_publication, _read_publication),),
 }
+
+
+def _field_types(hint: Any) -> dict[str, Any]:
+    """Return the annotations of a dataclass or named tuple by field, with the type arguments of `hint` filled in."""
+    kind = get_origin(hint) or hint
+    types = get_type_hints(kind, localns={kind.__name__: kind})
+    # An inherited field gets its type arguments from the list of bases, as in `class Counted(Box[int])`.
+    if inherited := [
+        name for name, x in types.items() if _type_variables(x) and name not in get_annotations(kind)
+    ]:
+        for base in reversed(vars(kind).get("__orig_bases__", kind.__bases__)):
+            if is_dataclass(get_origin(base) or base):
+                types |= {name: x for name, x in _field_types(base).items() if name in inherited}
+    return {name: _filled_in(x, hint) for name, x in types.items()}
+
+
+def _filled_in(part: Any, whole: Any) -> Any:
+    """Replace the type variables in the annotation `part` by the arguments of `whole`, such as `int` in `Box[int]`."""
+    given = dict(zip(getattr(get_origin(whole), "__parameters__", ()), get_args(whole), strict=False))
+    if not (arguments := tuple(given.get(x, x) for x in _type_variables(part))):
+        return part
+    return arguments[0] if isinstance(part, TypeVar) else part[arguments]
+
+
+def _type_variables(hint: Any) -> tuple[Any, ...]:
+    """Return the type variables that occur in an annotation. Those of a bare generic class are the class's own."""
+    if isinstance(hint, TypeVar):
+        return (hint,)
+    return getattr(hint, "__parameters__", ()) if get_origin(hint) else ()

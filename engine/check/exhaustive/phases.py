@@ -19,8 +19,8 @@ from engine.check.exhaustive.bench import Bench, Saved, sets_own_timers, top_tim
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.orders import X, subscribed
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
+from engine.core.engine import JITTER
 from engine.core.promises import Promise
-from engine.core.simulator import JITTER
 
 TITLE = "Timer phases"
 MOST_STATES = 20_000

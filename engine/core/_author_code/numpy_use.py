@@ -5,7 +5,7 @@ from collections.abc import Iterable
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
-from engine.core._author_code.packages import RINGCAST, STANDARD_LIBRARY
+from engine.core.origin import RINGCAST, STANDARD_LIBRARY
 from engine.core.source import _Import, _references, global_names
 
 

@@ -10,7 +10,7 @@ from engine.commands.change_links import ChangeLinks
 from engine.commands.request import Request
 from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.core._warning_text import titled
-from engine.core.simulator import JITTER
+from engine.core.engine import JITTER
 from engine.layers.neighbourhood import Hood
 from engine.layers.truth import structure
 from engine.run._measure.books import Books

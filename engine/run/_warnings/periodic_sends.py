@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from warnings import catch_warnings
 
 from engine.core._author_code.quiet import quiet
-from engine.core.simulator import JITTER
+from engine.core.engine import JITTER
 from engine.run._simulation.simulation import InterpretedSimulation, Simulation
 
 MOST_EVENTS = 10_000
