@@ -28,7 +28,6 @@ class Incoming:
     owed: int = 1 << 62  # the parts from this number on are known to be younger than the subscription
     complete: int = 0  # follows the last message that was taken or skipped
     sender: str = ""
-    is_of_2_2: bool = False  # the publisher runs Ringcast 2.2.0
     patience_s: float = GIVE_UP_S  # shorter if the publisher is stopping or has restarted
     needs_receipt: bool = False
     began_s: float = float("inf")  # the time of part 0, too late by the shortest transit
@@ -51,14 +50,11 @@ class Incoming:
         parts count as lost if they never arrive.
         """
         # `clock_s` is the age of the whole stream, `age_s` that of this part, and `subscribed_s` that of the subscription.
-        (clock_s, _, age_s), subscribed_s = part.ages_s, now - subscribed_at
-        first, before_first_s = part.older or (part.first, part.ages_s[1])
+        (clock_s, discarded_s, age_s), subscribed_s = part.ages_s, now - subscribed_at
         # Pairs of a part number and its age: part 0, the last discarded part, this part and the next part.
-        ages = (0, clock_s), (first - 1, before_first_s), (part.number, age_s), (part.number + 1, 0.0)
+        ages = (0, clock_s), (part.first - 1, discarded_s), (part.number, age_s), (part.number + 1, 0.0)
         self.owed = min(self.owed, *(number for number, age in ages if age <= subscribed_s))
         # Transit delays make the stream's start seem later, so the earliest estimate is kept, with an allowance for drift.
         self.began_s = min(now - clock_s, self.began_s + CLOCK_DRIFT * (now - self.heard_s))
         self.since_s = max(self.since_s, clock_s - subscribed_s)
         self.end, self.heard_s, self.latest_s = max(self.end, part.number + 1), now, clock_s
-        # Only a publisher that runs Ringcast 2.2.0 leaves this field out.
-        self.is_of_2_2 = part.confirmed is None

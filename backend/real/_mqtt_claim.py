@@ -31,7 +31,7 @@ class Claim(Struct):
     Only a node that stops cleanly sets `next_packet_id`. It is the first id that the node has not acknowledged, or 0
     if the node has seen no id. `retained_s` is `Exporter.retained_times`.
 
-    This is a stored format without a version, which nodes of other releases read. A new field needs a default, and
+    This is a stored format without a version, which a node of a later release reads. A new field needs a default, and
     existing fields keep their names and types, also in `Memory`.
     """
 

@@ -14,14 +14,10 @@ IDLE_PERIOD_S = 5.0
 """The time between the announcements of a stream that has had no message for `KEEP_S`."""
 POLL_AFTER_S = 15.0
 """The age of an unconfirmed part at which the publisher asks all subscribers for their positions."""
-POLL_EVERY_S = 600.0
-"""The longest time between two such polls, which also reveal the subscribers that run Ringcast 2.2.0."""
 DISCOVERY_S = 15.0
 """The time after its first neighbour by which a node has heard of the sessions that it can reach."""
 FORGET_SESSION_S = 86_400.0
 MOST_SUBSCRIBERS = 4096
-OLD_WINDOW = 16_384
-"""Ringcast 2.2.0 ignores parts that are far ahead of `Part.first`, so that field covers at most this many parts."""
 
 
 class Ticket(NamedTuple):
@@ -81,12 +77,10 @@ class Publisher:
 
     def _header(self, out: Outgoing, number: int) -> Part:
         """Return the `Part` record for part `number` of a stream, with the stored range and the ages but no data."""
-        now, first = self._context.time(), max(out.first, out.end - OLD_WINDOW)
+        now = self._context.time()
         # These are the ages of the stream, of the part before `first`, and of this part.
-        ages_s = now - out.began_s, now - out.published_s(first - 1), now - out.published_s(number)
-        # Ringcast 2.2.0 accepts only a range of `OLD_WINDOW` parts, so a longer range goes into a separate field.
-        older = (out.first, now - out.discarded_s) if out.first < first else None
-        return Part(self._origin, first, number, None, ages_s, confirmed=out.confirmed, older=older)
+        ages_s = now - out.began_s, now - out.discarded_s, now - out.published_s(number)
+        return Part(self._origin, out.first, number, None, ages_s, out.confirmed)
 
     def _send_part(self, channel: int, number: int) -> None:
         """Send a stored part of a channel's stream, and record when it was last sent."""
@@ -133,19 +127,14 @@ class Publisher:
     def _wants_answer(self, out: Outgoing) -> bool:
         """Return whether the stream's next announcement should ask all subscribers how far they have received it.
 
-        It does so when the node stops or a subscriber keeps the store full, and otherwise periodically: more often while
-        a confirmation is overdue.
+        It does so when the node stops or a subscriber keeps the store full, and periodically while a confirmation
+        is overdue.
         """
         if self._is_closing or (self.store.bytes >= _store.STORE_BYTES and self.store.is_awaited(out)):
             return True
         now = self._context.time()
         is_overdue = out.delivered < out.goal and now - out.published_s(out.delivered) > POLL_AFTER_S
-        return now - out.polled_s >= (IDLE_PERIOD_S if is_overdue else POLL_EVERY_S)
-
-    def channels_with_old_subscribers(self) -> list[int]:
-        """Return the channels on which a node of Ringcast 2.2.0 has answered one of the latest polls."""
-        recently = self._context.time() - 2.5 * POLL_EVERY_S
-        return [channel for channel, out in self._streams.items() if out.old_subscriber_s > recently]
+        return is_overdue and now - out.polled_s >= IDLE_PERIOD_S
 
     def _count_discarded(self, channel: int, out: Outgoing) -> None:
         """Count as lost the parts that the store has discarded before a subscribed bridge (a session) confirmed them.
@@ -167,16 +156,13 @@ class Publisher:
         """Answer a subscriber's retransmission request: tell it which old parts to skip, and resend the missing parts."""
         if ask.origin != self._origin or (stream := self._streams.get(ask.channel)) is None:
             return
-        # Only Ringcast 2.2.0 leaves this field out.
-        if ask.gap_end is None:
-            stream.old_subscriber_s = self._context.time()
         start = self._start_for(ask, stream)
         self._note_progress(ask, stream, start)
         skip_before = start if start > stream.first else 0  # discarded parts are lost, not skipped
         # The subscriber asks for parts from before its subscription, or reports a gap. `on_skip` then lets the retained
         # messages among those parts be repeated.
         if ask.first < skip_before or ask.gap_end:
-            self._send(ask.channel, Skip(self._origin, ask.asker, skip_before, ask.gap_end or 0))
+            self._send(ask.channel, Skip(self._origin, ask.asker, skip_before, ask.gap_end))
             self.on_skip(ask.channel, start)
         for number, lacks in enumerate(ask.lacks, ask.first):
             # A part sent after the subscriber's latest received record may still be in transit, so it is not resent.
@@ -228,16 +214,15 @@ class Publisher:
         elif self._closing:  # it has subscribed too late
             out.reached.pop(ask.asker, None)
 
-    def note_receipt(self, origin: int, receipt: Receipt) -> None:
+    def note_receipt(self, receipt: Receipt) -> None:
         """Record from a bridge's receipt which channels it subscribes to, and how far it has received this node's streams.
 
-        `origin` is the random id of the bridge's current process. Warn if the bridge has restarted with a broker that has
-        lost its session.
+        Warn if the bridge has restarted with a broker that has lost its session.
         """
-        session = self._session(receipt.session, origin, receipt.is_resumed)
+        session = self._session(receipt.session, receipt.origin, receipt.is_resumed)
         session.channels = set(receipt.channels)
-        if receipt.is_fresh and origin != session.first_origin:
-            session.first_origin = origin
+        if receipt.is_fresh and receipt.origin != session.first_origin:
+            session.first_origin = receipt.origin
             risk = "an unknown number of that broker's messages may be lost"
             text = f"node {receipt.session} has restarted, and its broker has lost its session, so {risk}"
             self._context.warn("sessions lost", printable(text))

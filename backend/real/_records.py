@@ -1,7 +1,6 @@
 """Defines the records that nodes exchange as the payloads of a protocol's publications.
 
-A record is a MessagePack array. A node ignores additional fields at its end, so a later version can append fields that
-have defaults. Ringcast 2.2.0 knows neither the fields marked "since 2.3.0" nor `Receipt`.
+A record is a MessagePack array. Any change to a record needs a new `MESSAGE_VERSION`.
 """
 
 import re
@@ -32,10 +31,10 @@ class Whole(Struct, array_like=True):
     qos: Annotated[int, Meta(ge=0, le=1)]
     version: Version
     is_repetition: bool
-    # Since 2.3.0. Both durations refer to the time at which the message was cut into parts.
-    properties: bytes = b""
-    lifetime_s: Seconds | None = None
-    age_s: Seconds | None = None  # of a retained message, if it is known
+    properties: bytes
+    # Both durations refer to the time at which the message was cut into parts.
+    lifetime_s: Seconds | None
+    age_s: Seconds = 0  # of a retained message; the integer 0 takes one byte, whereas a float takes nine
     replaces: Version = 0  # the retained message that the publisher knew, which has won if `version` is 0
 
 
@@ -58,11 +57,9 @@ class Part(Struct, tag=1, array_like=True):
     number: Number
     data: bytes | None
     ages_s: tuple[Seconds, Seconds, Seconds]
+    confirmed: Number  # the lowest position that a reachable session has confirmed
     sender: Name = ""
     wants_answer: bool = False
-    # Since 2.3.0.
-    confirmed: Number | None = None  # the lowest position that a reachable session has confirmed
-    older: tuple[Number, Seconds] | None = None  # replaces `first` and its age if more parts are stored
     is_last: bool = False  # the publisher is stopping
 
 
@@ -78,37 +75,32 @@ class Ask(Struct, tag=2, array_like=True):
     latest_s: Seconds  # the time of the latest record that has arrived, on the stream's clock
     is_progressing: bool
     taken: Number  # follows the last part that the asker has taken and not skipped
-    # Since 2.3.0.
-    gap_end: Number | None = None  # the asker has missed the parts before it, and their retained messages
-    session: Name = ""
-    is_resumed: bool = False
-
-
-class Receipt(Struct, array_like=True):
-    """A session's subscriptions, and its position in some streams as (origin, channel, number of the next part)."""
-
-    session: Name
+    gap_end: Number  # the asker has missed the parts before it, and their retained messages
+    session: Name  # empty unless the asker is a bridge
     is_resumed: bool
-    channels: list[Number]
-    positions: list[tuple[Origin, Number, Number]]
-    is_fresh: bool = False  # the node's broker had no session when the node started
 
 
 class Skip(Struct, tag=3, array_like=True):
-    """Tells `asker` that the parts before `number` are not meant for it.
-
-    A node also sends its `Receipt` in a Skip that is addressed to itself, because Ringcast 2.2.0 ignores such a record.
-    """
+    """Tells `asker` that the parts before `number` are not meant for it."""
 
     origin: Origin
     asker: Origin
     number: Number
-    # Since 2.3.0.
-    gap_end: Number = 0  # as in the request that this record answers
-    receipt: Receipt | None = None
+    gap_end: Number  # as in the request that this record answers
 
 
-Record: TypeAlias = Plain | Part | Ask | Skip
+class Receipt(Struct, tag=4, array_like=True):
+    """A session's subscriptions, and its position in some streams as (origin, channel, number of the next part)."""
+
+    origin: Origin
+    session: Name
+    is_resumed: bool
+    channels: list[Number]
+    positions: list[tuple[Origin, Number, Number]]
+    is_fresh: bool  # the node's broker had no session when the node started
+
+
+Record: TypeAlias = Plain | Part | Ask | Skip | Receipt
 decode_record = msgpack.Decoder(Record).decode
 decode_whole = msgpack.Decoder(Whole).decode
 

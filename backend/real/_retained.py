@@ -1,7 +1,7 @@
 """Decides which retained message of a topic is the latest, and keeps that message available in the network.
 
 1. A publication or deletion states its age, which each node converts to a time on its own monotonic clock. The later
-   message wins. Versions, which come from wall clocks, decide only between close times and for Ringcast 2.2.0.
+   message wins. Versions, which come from wall clocks, decide only between close times.
 2. A message that was only found in a broker's store has no known age, and loses against every publication or deletion.
    Of two such messages, an established message wins, and otherwise the higher version.
 3. Each message has a keeper, at first its publisher. The keeper sends the message again when a subscriber has skipped
@@ -78,7 +78,7 @@ class Value:
     @property
     def published_s(self) -> float:
         """The time of the publication, or the time at which a node found the message in a broker's store."""
-        return self.sent_s - (self.whole.age_s or 0.0)
+        return self.sent_s - self.whole.age_s
 
     def has_expired(self, now: float) -> bool:
         return self.whole.lifetime_s is not None and self.sent_s + self.whole.lifetime_s <= now
@@ -87,8 +87,7 @@ class Value:
         """Return the message as it is sent again at this time. An expired message loses its payload."""
         whole, passed_s = replace(self.whole, is_repetition=True), now - self.sent_s
         # The age and the remaining lifetime refer to the time of sending, so both move by the time that has passed.
-        if whole.age_s is not None:
-            whole.age_s += passed_s
+        whole.age_s += passed_s
         if whole.lifetime_s is not None:
             whole.lifetime_s = max(0.0, whole.lifetime_s - passed_s)
         return replace(whole, payload=b"", properties=b"") if self.has_expired(now) else whole
@@ -109,7 +108,7 @@ def replaces(new: Value, known: Value, now: float) -> bool:
             for value in (new, known)
         ]
         return ranks[0] > ranks[1]
-    is_undated = new.is_stored or known.is_stored or new_message.age_s is None or known_message.age_s is None
+    is_undated = new.is_stored or known.is_stored
     is_sequence = (
         new.publisher == known.publisher
         or new_message.replaces == known_message.version
@@ -304,7 +303,7 @@ class Retained:
         if self._wants(new.whole.topic):  # otherwise, the broker keeps its value
             if old.is_stored or old.is_backdated:
                 warn_of_conflict(self._context, new.whole.topic)
-            elif not new.whole.is_repetition and (new.whole.age_s or 0.0) > CLOSE_S:
+            elif not new.whole.is_repetition and new.whole.age_s > CLOSE_S:
                 self._warn_if_close(new, old)
         if old.origin == self._origin and new.is_stored == old.is_stored:
             self._volunteer(new.whole.topic)

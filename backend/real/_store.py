@@ -42,7 +42,6 @@ class Outgoing:
     reached: dict[int, int] = field(default_factory=dict)  # `Ask.taken` of each subscriber that has answered
     fastest: int = 0  # the highest `Ask.taken`
     awaited_s: float = NEVER  # when the fastest subscriber last asked for parts while it made progress
-    old_subscriber_s: float = NEVER  # when a node of Ringcast 2.2.0 last sent a request
     announced_s: float = NEVER
     polled_s: float = NEVER  # when an announcement last wanted an answer
 

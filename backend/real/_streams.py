@@ -17,7 +17,7 @@ publishing bridge acknowledges a message to its own broker only after these rece
 from collections.abc import Callable
 
 from backend.real._publisher import Publisher, Ticket
-from backend.real._records import Ask, Part, Record, Skip
+from backend.real._records import Ask, Part, Receipt, Record, Skip
 from backend.real._subscriber import Subscriber, Take
 from backend.real.context import Context
 from backend.real.link import Link
@@ -49,17 +49,16 @@ class Streams:
         context.later(max(PERIOD_S, len(self.publisher.sessions) / 10), self._send_receipts, context)
         self.subscriber.send_receipts()
 
-    def receive(self, channel: int, record: Part | Ask | Skip) -> None:
+    def receive(self, channel: int, record: Part | Ask | Skip | Receipt) -> None:
         """Pass a received record to the publisher (requests and receipts) or to the subscriber (parts and skips)."""
         if isinstance(record, Ask):
             self.publisher.answer(record)
         elif isinstance(record, Part):
             self.subscriber.receive_part(channel, record)
-        # What remains is a `Skip`, which also serves as the envelope of a receipt.
-        elif record.receipt is None:
+        elif isinstance(record, Skip):
             self.subscriber.skip(channel, record)
         else:
-            self.publisher.note_receipt(record.origin, record.receipt)
+            self.publisher.note_receipt(record)
 
     def is_settled(self, ticket: Ticket) -> bool:
         """Return whether a message is safely delivered, so that its broker may drop it. See `Publisher.is_settled`."""

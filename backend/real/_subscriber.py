@@ -51,9 +51,8 @@ class Subscriber:
         for key, stream in self._streams.items():
             if stream.channel == channel:
                 # A later subscription needs the retained messages, but not the same parts.
-                gap_end = 0 if stream.is_of_2_2 else stream.next
                 self._streams[key] = Incoming(
-                    *key, stream.next, taken=stream.taken, gap_end=gap_end, heard_s=stream.heard_s
+                    *key, stream.next, taken=stream.taken, gap_end=stream.next, heard_s=stream.heard_s
                 )
 
     def receive_part(self, channel: int, part: Part) -> None:
@@ -67,19 +66,16 @@ class Subscriber:
         stream = self._streams.get(key) or Incoming(*key)
         put_bounded(self._streams, key, stream, MOST_STREAMS)
         stream.note_times(part, self._context.time(), self._subscribed_at[channel])
-        oldest_stored = part.older[0] if part.older else part.first
         # Only an announcement names its sender.
         if part.sender:
             self._note_announcement(stream, part)
-        if part.data is not None and self._has_room_for(
-            stream, part.number - max(oldest_stored, stream.next)
-        ):
+        if part.data is not None and self._has_room_for(stream, part.number - max(part.first, stream.next)):
             # The part's time of publication on the stream's clock is the stream's age less the part's age.
             stream.early[part.number] = part.data, part.ages_s[0] - part.ages_s[2]
             self._early_parts += 1
-        if stream.next < oldest_stored:
-            stream.gap_end = 0 if stream.is_of_2_2 else oldest_stored
-            self._skip_to(stream, oldest_stored, *self._reason_for_gap())
+        if stream.next < part.first:
+            stream.gap_end = part.first
+            self._skip_to(stream, part.first, *self._reason_for_gap())
         self._take_in_order(stream)
         self._ask(stream, always=part.wants_answer)
 
@@ -89,7 +85,7 @@ class Subscriber:
             self._note_restart(part.sender, part.origin)
             stream.needs_receipt = True
         stream.sender, stream.patience_s = part.sender, KEEP_S if part.is_last else GIVE_UP_S
-        stream.needs_receipt |= part.confirmed is not None and part.confirmed < stream.settled
+        stream.needs_receipt |= part.confirmed < stream.settled
 
     def _note_restart(self, sender: str, origin: int) -> None:
         """Give up soon on the streams from before a publisher's restart, and warn if it did not stop cleanly.
@@ -97,8 +93,8 @@ class Subscriber:
         `origin` is the random id that the node named `sender` has drawn at its latest start.
         """
         earlier = [x for x in self._streams.values() if x.sender == sender and x.origin != origin]
-        # A publisher that stops cleanly announces it, which shortens `patience_s`. Ringcast 2.2.0 never announces it.
-        if any(x.patience_s == GIVE_UP_S and not x.is_of_2_2 for x in earlier):
+        # A publisher that stops cleanly announces it, which shortens `patience_s`.
+        if any(x.patience_s == GIVE_UP_S for x in earlier):
             risk = "its last messages with QoS 1 may be lost, unless its broker sends them again"
             text = f"node {sender} has restarted after it was killed or out of reach; {risk}"
             self._context.warn("publisher restarted", printable(text))
@@ -249,9 +245,8 @@ class Subscriber:
         # At least one receipt is sent, even without positions, because it also lists the channels.
         for start in range(0, max(1, len(positions)), POSITIONS_PER_RECEIPT):
             batch = positions[start : start + POSITIONS_PER_RECEIPT]
-            receipt = Receipt(self.session, self.is_resumed, channels, batch, self.is_fresh)
-            # The receipt travels in a `Skip` that is addressed to this node itself, which Ringcast 2.2.0 ignores.
-            self._send(EVERYBODY, Skip(self._origin, self._origin, 0, receipt=receipt))
+            receipt = Receipt(self._origin, self.session, self.is_resumed, channels, batch, self.is_fresh)
+            self._send(EVERYBODY, receipt)
 
     def close(self, ends_session: bool) -> None:
         """Report this node's final progress to all reachable publishers, and count the messages that it will never get.

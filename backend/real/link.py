@@ -20,11 +20,11 @@ from cryptography.exceptions import InvalidTag
 from msgspec import DecodeError, Raw, msgpack
 
 from backend.real._queue import BUSY_ITEMS, Backlogs, Queue
+from backend.real._versions import Settings, differences
 from backend.real.context import Context, log, printable, put_bounded
 from backend.real.frames import HEADER, OVERHEAD, Cipher, What, decode_body, encode
 
 Address: TypeAlias = tuple[Any, ...]
-Settings: TypeAlias = dict[str, str]
 
 ACK_WAITS_S = (0.05, 0.1, 0.2, 0.4)
 """The time that each try waits for its acknowledgement, unless the neighbour's round trip needs longer."""
@@ -394,7 +394,7 @@ class Link:
         name = printable(name)
         if settings != self._settings:
             stranger.refused_boot = cipher.boot
-            text = f"node {name} at {shown(address)} is ignored: {_differences(settings, self._settings)}"
+            text = f"node {name} at {shown(address)} is ignored: {differences(settings, self._settings)}"
             self._context.warn("other settings", printable(text))
         elif (neighbour := self.neighbours.get(sender)) is not None:  # it has restarted, or has a namesake
             if (
@@ -426,15 +426,3 @@ class Link:
 def shown(address: Address) -> str:
     """Return an address as HOST:PORT."""
     return f"[{address[0]}]:{address[1]}" if ":" in address[0] else f"{address[0]}:{address[1]}"
-
-
-def _differences(theirs: Settings, ours: Settings) -> str:
-    """Describe the settings in which two nodes differ."""
-    differing = [name for name in {**ours, **theirs} if theirs.get(name) != ours.get(name)]
-    # Different protocols have different parameters, so listing those would not help.
-    if "protocol" in differing:
-        differing = ["protocol"]
-    default = "its default"  # an introduction omits the newer parameters that have their default values
-    return "; ".join(
-        f"it has {x} = {theirs.get(x, default)}, and this node has {ours.get(x, default)}" for x in differing
-    )

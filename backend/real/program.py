@@ -4,10 +4,9 @@ from collections.abc import Mapping
 from hashlib import blake2b
 from typing import Any
 
-from backend.real._versions import introduction
+from backend.real._versions import MESSAGE_VERSION, VERSION_SETTING, Settings
 from backend.real.context import log
 from backend.real.host import IDS, Program, needs_small_ids
-from backend.real.link import Settings
 from engine import registry
 from engine.core import storage
 from engine.core.declare import ALL_NODES, NONE, Env, Param, ProtocolSpec, Role
@@ -112,4 +111,11 @@ def configure(spec: ProtocolSpec, params: Mapping[str, Any], nodes: int) -> tupl
     env = Env(
         nodes, node_id(spec, root, nodes) if root else NONE, channels, storage.crowded(spec, par, nodes - 1)
     )
-    return Program(spec, env, par, channels), introduction(spec, env, values)
+    settings = {
+        VERSION_SETTING: MESSAGE_VERSION,
+        "protocol": spec.name,
+        "source": registry.digest_of(spec.name) or "built-in",
+        "nodes": nodes,
+        **values,
+    }
+    return Program(spec, env, par, channels), {name: str(value) for name, value in settings.items()}

@@ -2,7 +2,7 @@
 
 The first level of a topic chooses its channel by a hash, and a filter with a wildcard there subscribes to all channels.
 The receiving node then matches the whole topic. A message is cut into parts that fit a frame. The parts of a message
-with QoS 1 travel in a stream (`streams`), and `_retained` orders and repeats the retained messages.
+with QoS 1 travel in a stream (`_streams`), and `_retained` orders and repeats the retained messages.
 """
 
 import zlib
@@ -30,8 +30,6 @@ from engine.documents import topic_filters
 MOST_SEEN = 16_384
 OBJECTION_S = CORRECT_S + 2.0
 """The time for which a bridge holds back a stored or repeated value, so that a later value can overtake it."""
-OLD_REPEAT_S = 10.0
-"""Ringcast 2.2.0 does not request retained messages, and expects their repetition with this period."""
 
 
 class Topics:
@@ -62,7 +60,6 @@ class Topics:
         self._publisher.on_skip = self._retained.repeat_before
         host.on_deliver, host.has_application_data = self._receive, has_application_data
         self._update_channels()
-        context.every(OLD_REPEAT_S, self._repeat_for_old_subscribers)
 
     # --- subscribing
 
@@ -212,11 +209,6 @@ class Topics:
         return self._publisher.publish(
             self._channel(whole.topic), self._split(whole), is_repetition=True
         ).first
-
-    def _repeat_for_old_subscribers(self) -> None:
-        """Resend all retained messages on channels with a subscriber of Ringcast 2.2.0, which cannot request them."""
-        for channel in self._publisher.channels_with_old_subscribers():
-            self._retained.repeat_before(channel, self._publisher.store.streams[channel].end)
 
     def _split(self, whole: Whole) -> list[bytes]:
         self._serial += 1

@@ -4,8 +4,6 @@ import pytest
 
 from backend.real import _inbox, _retained, _store
 from backend.real._inbox import Delivery, Inbox, Message
-from backend.real._records import decode_record
-from backend.real.frames import encode
 from tests.backend.real.test_topics import publish, settled
 from tests.backend.real.virtual import Mesh, line
 
@@ -135,15 +133,3 @@ def test_the_inbox_is_limited_in_bytes(monkeypatch):
     inbox, large = Inbox(), Delivery(Message("a", bytes(5000), "b"), bytes(5000))
     inbox.append(large)
     assert (inbox.has_room(), inbox.pop(), inbox.has_room(), inbox.pop()) == (False, large, True, None)
-
-
-@pytest.mark.covers("released")
-def test_retained_messages_are_repeated_periodically_for_a_subscriber_of_version_2_2():
-    mesh = settled(line(2), 1)
-    publish(mesh, 0, b"x", retain=True)
-    publisher = mesh.run(30)[0].topics.streams.publisher
-    ((channel, stream),) = publisher.store.streams.items()
-    assert stream.end == 1
-    publisher.answer(decode_record(encode([2, publisher._origin, channel, 7, 0.0, 1, b"", 0.0, True, 1])))
-    mesh.run(30)
-    assert (stream.end, mesh[1].payloads) == (4, [b"x"])

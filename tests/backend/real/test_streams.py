@@ -155,8 +155,7 @@ def test_a_slow_subscriber_counts_the_messages_it_loses_while_a_fast_subscriber_
 
 
 @pytest.mark.slow
-def test_a_backlog_larger_than_version_2_2s_retransmission_window_arrives_completely(monkeypatch):
-    monkeypatch.setattr("backend.real._publisher.OLD_WINDOW", 5)
+def test_a_backlog_from_a_link_outage_arrives_completely():
     mesh = settled(line(2), 1)
     mesh.cut_link(0, 1)
     sent = publish_at_rate(mesh, 2, 20, 1)

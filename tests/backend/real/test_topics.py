@@ -233,7 +233,7 @@ def test_a_retained_value_stored_on_a_broker_replaces_a_live_value_only_if_known
 def test_a_retained_message_with_an_extreme_version_number_does_not_block_later_messages(version, malformed):
     mesh = settled(line(2), 1)
     mesh[0].topics.subscribe("#")
-    whole = encode(Whole("news", b"odd", "host 0", 0, version, False))
+    whole = encode(Whole("news", b"odd", "host 0", 0, version, False, b"", None))
     mesh.run(3)[0].host.publish(0, 1, encode(Plain(1, b"\0\1\0\0" + whole)))
     publish(mesh.run(1), 1, b"next", retain=True)
     assert mesh.run(25)[0].payloads == [b"next"]
@@ -241,11 +241,18 @@ def test_a_retained_message_with_an_extreme_version_number_does_not_block_later_
 
 
 _NUMBERS = st.integers(0, 3) | st.integers(-(2**63), 2**64 - 1)
-_PARTS = st.binary(max_size=12) | st.binary(max_size=12).map(lambda data: b"\0\1\0\0\x96" + data)
+_PARTS = st.binary(max_size=12) | st.binary(max_size=12).map(lambda data: b"\0\1\0\0\x9a" + data)
+_SESSIONS = st.sampled_from(["", "cellar"])
 _RECORDS = st.one_of(
     st.tuples(st.just(0), _NUMBERS, _PARTS),
     st.tuples(
-        st.just(1), _NUMBERS, _NUMBERS, _NUMBERS, st.none() | _PARTS, st.tuples(*[st.floats(0, 9)] * 3)
+        st.just(1),
+        _NUMBERS,
+        _NUMBERS,
+        _NUMBERS,
+        st.none() | _PARTS,
+        st.tuples(*[st.floats(0, 9)] * 3),
+        _NUMBERS,
     ),
     st.tuples(
         st.just(2),
@@ -258,8 +265,20 @@ _RECORDS = st.one_of(
         st.floats(0, 9),
         st.booleans(),
         _NUMBERS,
+        _NUMBERS,
+        _SESSIONS,
+        st.booleans(),
     ),
-    st.tuples(st.just(3), _NUMBERS, st.just(7), _NUMBERS),
+    st.tuples(st.just(3), _NUMBERS, st.just(7), _NUMBERS, _NUMBERS),
+    st.tuples(
+        st.just(4),
+        _NUMBERS,
+        _SESSIONS,
+        st.booleans(),
+        st.lists(_NUMBERS, max_size=2),
+        st.lists(st.tuples(st.just(7), _NUMBERS, _NUMBERS), max_size=2),
+        st.booleans(),
+    ),
 )
 
 
