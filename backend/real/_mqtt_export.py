@@ -13,9 +13,9 @@ from backend.real._mqtt_claim import OLDEST_S
 from backend.real._mqtt_client import RECEIVE_MAXIMUM, Connection
 from backend.real._mqtt_packets import OVERHEAD_BYTES, Delivery, Publication
 from backend.real._publisher import Ticket
+from backend.real._topic_checks import check
 from backend.real.context import put_bounded
 from backend.real.node import Node
-from backend.real.topics import check
 from engine.core.errors import ScenarioError
 
 MOST_BYTES = 30_000 * OVERHEAD_BYTES

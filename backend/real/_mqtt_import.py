@@ -13,9 +13,9 @@ from backend.real._mqtt_client import Connection, Limits
 from backend.real._mqtt_packets import Publication
 from backend.real._mqtt_retained import RetainedCopies
 from backend.real._store import NEVER
+from backend.real._topic_checks import check
 from backend.real.context import printable
 from backend.real.node import Node
-from backend.real.topics import check
 from engine.core.errors import ScenarioError
 
 WINDOW = 64

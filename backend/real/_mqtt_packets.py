@@ -78,7 +78,7 @@ def read_publish(header: int, body: bytes, now_s: float) -> Delivery:
             expires_s = now_s + int.from_bytes(encoded[1:])
         elif encoded[0] == SUBSCRIPTION_IDENTIFIER:
             identifier = _read_integer(encoded, 1)[0]
-    topic = body[2:topic_end].decode(errors="surrogateescape")  # `topics.check` refuses invalid text
+    topic = body[2:topic_end].decode(errors="surrogateescape")  # `_topic_checks` refuses invalid text
     message = Publication(
         topic,
         body[properties_start + properties_length :],

@@ -261,7 +261,7 @@ class Mirror(Simulator):
                 self._count_if_empty(v, record[6], message)
             self._held.append(record)
         # The sent bytes follow from the numbers of messages, list entries and payloads for each kind of message.
-        totals = zip(report.sent, report.entries, report.payloads or [0] * len(report.sent), strict=True)
+        totals = zip(report.sent, report.entries, report.payloads, strict=True)
         for kind, (count, entries, payloads) in enumerate(totals):
             row, message_bytes, entry_bytes = self.sizes[kind]
             self.counts[kind] += count

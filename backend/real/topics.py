@@ -10,16 +10,12 @@ from collections.abc import Callable
 
 from msgspec import DecodeError
 
-from backend.real._inbox import Delivery, Position
-from backend.real._inbox import Message as Message
+from backend.real._inbox import Delivery, Message, Position
 from backend.real._parts import Assembler, ends_message, split
 from backend.real._publisher import Ticket
 from backend.real._records import EVERYBODY, Part, Plain, Record, Whole, decode_record, has_application_data
 from backend.real._retained import CORRECT_S, Retained, Value, warn_of_conflict
 from backend.real._streams import Streams
-from backend.real._topic_checks import LONGEST_TOPIC as LONGEST_TOPIC
-from backend.real._topic_checks import MOST_PAYLOAD as MOST_PAYLOAD
-from backend.real._topic_checks import check as check
 from backend.real._topic_checks import check_filter
 from backend.real.context import Context
 from backend.real.frames import encode
@@ -136,15 +132,14 @@ class Topics:
         retain: bool,
         *,
         stored: bool = False,
-        again: bool = False,
         properties: bytes = b"",
         lifetime_s: float | None = None,
         age_s: float = 0.0,
     ) -> Ticket | None:
         """Send a message that has passed `check`. Return its ticket if it was sent with QoS 1.
 
-        `stored` says that the message was only found in a broker's store, and `again` that it is nevertheless known
-        to be new. Otherwise, a retained message counts as published `age_s` ago.
+        `stored` says that the message was only found in a broker's store. Otherwise, a retained message counts as
+        published `age_s` ago.
         `properties` are opaque to the network, and `lifetime_s` is the time that remains until the message expires.
         """
         lifetime_s = None if lifetime_s is None else max(0.0, lifetime_s)
@@ -156,7 +151,7 @@ class Topics:
             return self._send_message(channel, whole)
         # A retained message competes with the known value of its topic; `value` is None if it loses.
         known = self._retained.get(topic)
-        value = self._retained.publish(whole, channel, None if stored and not again else age_s)
+        value = self._retained.publish(whole, channel, None if stored else age_s)
         if known:
             self._correct_source(known, whole, value, age_s)
             if value is None:

@@ -14,7 +14,6 @@ from contextlib import suppress
 from importlib import import_module
 from inspect import getmembers
 from multiprocessing.connection import Connection
-from types import MappingProxyType
 from typing import Any, NamedTuple
 
 from backend._system.lifeline import end_with_parent
@@ -51,8 +50,8 @@ class Briefing(NamedTuple):
     addresses: list[Address]
     key: bytes
     marks: int
-    names: Sequence[str] = ()  # of all nodes
-    position: tuple[float, float] | None = None
+    names: Sequence[str]  # of all nodes
+    position: tuple[float, float] | None
 
 
 class Report(NamedTuple):
@@ -63,8 +62,8 @@ class Report(NamedTuple):
     sent: list[int]  # messages, by kind
     entries: list[int]  # of their lists, or the fields of packed messages
     counters: dict[str, int]
-    payloads: Sequence[int] = ()  # of packed messages
-    own_counters: Mapping[str, float] = MappingProxyType({})  # of the protocol
+    payloads: list[int]  # of packed messages
+    own_counters: Mapping[str, float]  # of the protocol
 
 
 def plain(value: Any) -> bytes:

@@ -7,9 +7,10 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from backend.real import _store
+from backend.real._inbox import Message
 from backend.real._records import Plain, Whole
+from backend.real._topic_checks import check
 from backend.real.frames import encode
-from backend.real.topics import Message, check
 from engine.core.errors import ScenarioError
 from tests.backend.real.virtual import Mesh, line, ring
 
@@ -219,12 +220,12 @@ def test_after_a_restart_a_live_retained_value_replaces_the_old_one_but_a_stored
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("again", "winner"), [(False, b"live"), (True, b"stored")])
-def test_a_retained_value_stored_on_a_broker_replaces_a_live_value_only_if_known_to_be_newer(again, winner):
+@pytest.mark.parametrize(("stored", "winner"), [(True, b"live"), (False, b"stored")])
+def test_a_retained_value_stored_on_a_broker_replaces_a_live_value_only_if_known_to_be_newer(stored, winner):
     mesh = settled(line(3), 2)
     mesh[0].topics.subscribe("#")
     publish(mesh, 1, b"live", retain=True)
-    publish(mesh.run(5), 0, b"stored", retain=True, stored=True, again=again)
+    publish(mesh.run(5), 0, b"stored", retain=True, stored=stored)
     assert mesh.run(60)[2].payloads == list(dict.fromkeys([b"live", winner]))
 
 
