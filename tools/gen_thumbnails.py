@@ -17,9 +17,9 @@ from backend import examples, lessons
 from backend.demos.show import SHOW
 from backend.gallery import STORED
 from backend.gallery.thumbnail import Thumbnail, of_map, of_ring
-from backend.lessons._batteries import first_empty
 from backend.lessons.answers import Lesson, LessonStep
 from backend.lessons.exercise_file import ExerciseFile
+from backend.lessons.measures import first_empty
 from backend.live.roles import special_nodes
 from engine.run import views
 from engine.run._air.recorder import Recorder

@@ -1,4 +1,4 @@
-"""Reads an exercise: a lesson of format 3 or 4, as docs/write-a-lesson.md describes it. Its code stays text."""
+"""Reads an exercise: a lesson with a programming task, as docs/write-a-lesson.md describes it. Its code stays text."""
 
 import re
 from hashlib import sha256
@@ -7,6 +7,7 @@ from typing import Any
 from pydantic import ValidationError
 
 from backend.lessons.document import LessonFile, Text
+from backend.lessons.earlier import EXERCISE_FORMATS
 from backend.lessons.exercise_task import Exercise, ExerciseTask
 from engine.check.budget import window
 from engine.check.generate import NEED_CYCLES
@@ -30,14 +31,16 @@ KEYS = {
     "Memory": ("memory", "the most entries that a node may hold, 1 to 4096"),
 }
 """For each word: the field of the task, and what is allowed."""
-_KEYS_OF_FORMAT_4 = ("Leases", "Line", "Hop", "Memory")
+_LIMIT_KEYS = ("Leases", "Line", "Hop", "Memory")
 SECTIONS = ("task", "hint", "start", "solution")
-_FORMAT = re.compile(r"\s*\**format\**\s*:\**\s*([34])\s*$", re.IGNORECASE | re.MULTILINE)
+_FORMAT = re.compile(
+    rf"\s*\**format\**\s*:\**\s*({'|'.join(EXERCISE_FORMATS)})\s*$", re.IGNORECASE | re.MULTILINE
+)
 _SOLUTION = re.compile(r"^## Solution\n.*", re.DOTALL | re.MULTILINE)
 
 
 def read_lesson(file: str, data: bytes) -> LessonFile:
-    """Parse a Markdown file: as an exercise if it begins with `Format: 3` or 4, else as a lesson. Raises ScenarioError."""
+    """Parse a Markdown file: as an exercise if its `Format:` line says so, else as a lesson. Raises ScenarioError."""
     is_exercise = data.strip() and _FORMAT.match(decoded(data, file)[0])
     return ExerciseFile(file, data) if is_exercise else LessonFile(file, data)
 
@@ -96,7 +99,7 @@ class ExerciseFile(LessonFile):
         """Build the checker's task from the exercise's settings. Raises ScenarioError."""
         # `KEYS` maps each setting of the file to (field of `ExerciseTask`, description of the allowed values).
         values = {KEYS[key][0]: _value(key, line.text) for key, line in self._given.items()}
-        values["long_routes"] = self.format > 3
+        values["long_routes"] = self.format.checks_long_routes
         try:
             task = ExerciseTask(name=self.name, scenario=self.intro.scenario or {}, **values)
         except ValidationError as error:
@@ -114,11 +117,11 @@ class ExerciseFile(LessonFile):
         return task
 
     def _format(self, text: str) -> None:
-        """Read the line above the title, which must be `Format: 3` or `Format: 4`."""
+        """Read the line above the title, which must name a format of exercises."""
         match = _FORMAT.match(text)
         if match is None:
             raise self.error(self._at, "not the start of an exercise", "`Format: 4`, then `# Title`")
-        self.format = int(match[1])
+        self.format = EXERCISE_FORMATS[match[1]]
 
     def _heading(self, found: Text) -> None:
         """Begin a section, and raise ScenarioError unless its heading is Task, Hint, Start or Solution."""
@@ -143,12 +146,14 @@ class ExerciseFile(LessonFile):
         """Store a line `Key: value` of the introduction as a setting. In a later section, or as a sentence, it is text."""
         if len(self.steps) > 1:
             self._line_of_text(line)
-        elif key in KEYS and (self.format > 3 or key not in _KEYS_OF_FORMAT_4):
+        elif key in KEYS and (self.format.has_limits or key not in _LIMIT_KEYS):
             self._given[key] = value
         elif value.text.endswith((".", "!", "?")):
             self._line_of_text(line)
         elif key in KEYS:
-            raise self.error(value.line, f"format 3 has no setting {key}", "`Format: 4` above the title")
+            raise self.error(
+                value.line, f"{self.format.name} has no setting {key}", "`Format: 4` above the title"
+            )
         else:
             raise self.error(value.line, f"unknown word {key}", ", ".join(KEYS))
 

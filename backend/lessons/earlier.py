@@ -1,0 +1,102 @@
+"""Opens the lessons and exercises of earlier Ringcast versions. No other module knows how these versions differ.
+
+An earlier format cannot be converted into the present format, because the same lines mean other things in it, and
+because students' results are stored under a hash of those lines. So the `Format:` line selects a `FormatRules`, and the
+other modules follow its named rules. Two measures have changed without a new format. Their earlier definitions apply
+only to a lesson that fails with the present definitions.
+"""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any, Protocol
+
+from backend.lessons.format_rules import FormatRules
+from engine.core.errors import ScenarioError
+from engine.run.run import Run
+
+# These measures are newer than format 5, so in an existing lesson their names may mean a plug-in's parameters.
+_FORMAT_5 = FormatRules(
+    "format 5", yields_to_parameters=("mean_radio_on", "most_radio_on", "battery_days", "first_empty")
+)
+_FORMAT_4 = replace(
+    _FORMAT_5, name="format 4", has_screen_lines=False, selects_links=False, hides_closing_text=False
+)
+_FORMAT_3 = replace(_FORMAT_4, name="format 3", has_limits=False, checks_long_routes=False)
+_FORMAT_2 = replace(_FORMAT_3, name="format 2")
+_FORMAT_1 = replace(
+    _FORMAT_2,
+    name="format 1",
+    has_goals=False,
+    waits_for_publications=False,
+    rounds_seconds=False,
+    counts_leavers=True,
+)
+
+LESSON_FORMATS = {"1": _FORMAT_1, "2": _FORMAT_2, "5": _FORMAT_5}
+"""The rules of a lesson, by the value of its `Format:` line."""
+EXERCISE_FORMATS = {"3": _FORMAT_3, "4": _FORMAT_4}
+"""The rules of an exercise, by the value of its `Format:` line."""
+WITHOUT_FORMAT_LINE = _FORMAT_1
+
+_SAME_CHALLENGE = {"a2297664": "6c921ce5", "0b9e952e": "ae8e859b", "27ea5084": "c9ee7875"}
+"""The earlier hashes of lessons 3, 9 and 12, whose challenges have not changed, so that stored results still count."""
+
+
+def results_key(digest: str) -> str:
+    """Return the key under which students' results are stored for the challenge with this hash."""
+    return _SAME_CHALLENGE.get(digest, digest)
+
+
+def present_function(name: str, params: Mapping[str, Any]) -> tuple[str, str]:
+    """Return the module and the function that a line `Code: MODULE.FUNCTION` means today.
+
+    The work of `psvr.route` is done by the function of the routing rule that the protocol's `params` select.
+    """
+    if name == "psvr.route":
+        return "psvr", "handle_pub_as_printed" if params.get("rule") == "as-printed" else "handle_pub"
+    module, _, function = name.partition(".")
+    return module, function
+
+
+class Playable(Protocol):
+    """What `play_with_retries` needs of a lesson's player."""
+
+    runs: list[Run]
+    """The runs of the latest call of `play`, even if it has failed."""
+
+    def play(self, rules: FormatRules) -> None:
+        """Simulate the lesson from its beginning under these rules. Raises ScenarioError."""
+
+
+def play_with_retries(player: Playable, rules: FormatRules) -> str | None:
+    """Simulate a lesson, if necessary again with earlier measures. Return a warning if it has needed them.
+
+    Up to Ringcast 2.5.0, an unused good link was no error. A lesson that fails is therefore tried again with that rule.
+    Raises ScenarioError.
+    """
+    try:
+        return _play_with_either_healing(player, rules)
+    except ScenarioError as error:
+        if not any(run.simulation.by_use for run in player.runs):
+            raise
+        player.play(replace(rules, accepts_unused_links=True, counts_relapses=True))
+        return (
+            "The lesson's measures ignore good links that are still unused, although the map shows "
+            f"their nodes as wrong. If such links count, the lesson fails: {error}"
+        )
+
+
+def _play_with_either_healing(player: Playable, rules: FormatRules) -> str | None:
+    """Simulate a lesson. If it fails, try the measure `healing` of 2.6.0, which counted relapses and every move."""
+    try:
+        player.play(rules)
+    except ScenarioError as error:
+        has_moves = any(command.do == "move-node" for run in player.runs for command in run.disturbances())
+        if not (has_moves or any(run.recoveries.relapses.all for run in player.runs)):
+            raise
+        player.play(replace(rules, counts_relapses=True))
+        return (
+            "The lesson's measure `healing` counts relapses and restarts at every move, as in "
+            f"Ringcast 2.6.0, and so can differ from the story line. Otherwise the lesson fails: {error}"
+        )
+    return None

@@ -1,0 +1,116 @@
+"""Scores an attempt at a lesson's challenge: whether it has ended, whether it has reached the goal, and its result."""
+
+from dataclasses import replace
+from typing import NamedTuple
+
+from backend.lessons.answers import Result
+from backend.lessons.document import Text
+from backend.lessons.goal import first_unmet, in_figures
+from backend.lessons.measures import LOOK_S, Moment, as_shown, holds, is_pending, measure, quantity
+from backend.lessons.texts import Texts
+from engine.core.errors import ScenarioError
+from engine.scenario.scenario import Scenario
+
+LONGEST_S = 900.0
+"""A run of a challenge that took longer is not judged."""
+OTHER = Result(state="other run", value=0, text="", reason="")
+
+
+class Judged(NamedTuple):
+    """How far a run of the challenge has been judged. It is cached, because the web UI asks repeatedly during a run."""
+
+    scenario: Scenario
+    t: float
+    saved: bytes
+    reached: bool  # whether `Until` has been true
+
+    def leads_to(self, scenario: Scenario, end_s: float) -> bool:
+        """Return whether judging `scenario` until `end_s` can resume from this saved state.
+
+        It can if the scenario only adds commands after the time of the state, and `end_s` is not before that time.
+        """
+        known_events = len(self.scenario.events)
+        has_same_start = (
+            scenario.events[:known_events] == self.scenario.events
+            and scenario.protocol == self.scenario.protocol
+        )
+        return (
+            has_same_start
+            and self.t <= end_s
+            and all(event.t > self.t for event in scenario.events[known_events:])
+        )
+
+
+class Scorer:
+    """Scores the attempts at one challenge."""
+
+    def __init__(self, start: Moment, saved: bytes, end: str, score: str, texts: Texts) -> None:
+        """Each attempt begins at the moment `start`, of which `saved` is a snapshot, and ends with the condition `end`.
+
+        `score` is the measure that counts, and `texts` has the goal.
+        """
+        self._start, self._saved, self._end, self._score, self._texts = start, saved, end, score, texts
+        self._judged: Judged | None = None
+
+    @property
+    def final_measures(self) -> list[str]:
+        """The names of the measures that must be final before an attempt is judged; none without a goal."""
+        return [self._score, *(one.wanted.name for one in self._texts.goal)] if self._texts.goal else []
+
+    def _result_at(self, now: Moment, ended: bool) -> Result:
+        """Return the score of an attempt, and whether the attempt is open, solved or refused."""
+        value = measure(self._score, now)
+        if isinstance(value, str):
+            raise ScenarioError("Best", value, "a measure that is a number", "this is not a number")
+        if now.format.rounds_seconds:
+            value = as_shown(self._score, value)
+        text = quantity(self._score, value, now.words)
+        if not ended:
+            return Result(state="open", value=value, text=text, reason="")
+        unmet = first_unmet(self._texts.goal, now)
+        if unmet is None:
+            return Result(state="solved", value=value, text=text, reason="")
+        reason = self._texts.filled([Text(0, unmet.refusal)], now)[0] or in_figures(unmet.wanted, now)
+        return Result(state="refused", value=value, text=text, reason=reason)
+
+    def result(self, scenario: Scenario, end_s: float) -> Result:
+        """Score a student's attempt at the challenge: the `scenario` with the student's commands, up to the time `end_s`.
+
+        The attempt is simulated again in small steps, since the condition that ends it may hold for a moment only.
+        The result is `OTHER` if the scenario is not this lesson's challenge, or if the attempt is too long.
+        """
+        if not self._is_challenge(scenario) or end_s > self._start.begin + LONGEST_S:
+            return OTHER
+        # Resume from the snapshot of the previous call if this attempt continues it; else from the challenge's start.
+        previous, snapshot, reached = self._judged, self._saved, False
+        if previous and previous.leads_to(scenario, end_s):
+            snapshot, reached = previous.saved, previous.reached
+        run = self._start.format.new_run(scenario, snapshot)
+        now = replace(self._start, run=run)
+        while True:
+            # An attempt ends once its `Until:` condition has held, and no publication in transit can change the verdict.
+            reached = reached or holds(self._end, now)
+            ended = reached and not any(is_pending(name, now) for name in self.final_measures)
+            if ended or (t := round(run.now + LOOK_S, 2)) > end_s:
+                break
+            run.advance(t)
+        self._judged = Judged(scenario, run.now, run.kept(), reached)
+        if not ended and end_s >= run.now:
+            run.advance(end_s)  # the commands since the latest look count, too
+        return self._result_at(now, ended)
+
+    def _is_challenge(self, scenario: Scenario) -> bool:
+        """Return whether the scenario equals the lesson's own scenario until the challenge begins."""
+        original, start = self._start.run.scenario, self._start.begin
+        earlier_events, added_events = (
+            scenario.events[: len(original.events)],
+            scenario.events[len(original.events) :],
+        )
+        if earlier_events != original.events or any(event.t < start for event in added_events):
+            return False
+        params = {
+            **scenario.protocol.params,
+            **original.protocol.params,
+        }  # a live run may have written out a default
+        protocol = original.protocol.model_copy(update={"params": params})
+        return scenario == original.model_copy(update={"events": scenario.events, "protocol": protocol})

@@ -1,0 +1,133 @@
+"""Fills the measures of a run into a lesson's texts, questions and goals, and finds the right answer to a question."""
+
+import re
+from itertools import takewhile
+
+from backend.lessons.answers import Prediction
+from backend.lessons.document import LessonFile, Step, Text
+from backend.lessons.goal import Requirement, first_unmet, parts, requirements
+from backend.lessons.measures import MEASURES, Moment, Value, in_words, measure
+from engine.core.errors import ScenarioError
+
+_PLACEHOLDER = re.compile(r"\{(?:(\d{1,9}):)?([^{}]+)\}")
+_NUMBER = re.compile(r"\d[\d,]*(?:\.\d+)?")
+
+
+class Texts:
+    """Fills in the placeholders of one lesson, step by step. Raises ScenarioError with file, line and remedy."""
+
+    def __init__(self, file: LessonFile) -> None:
+        self.file = file
+        self.seen: list[dict[str, Value]] = []  # all measures at the end of each finished step
+        self.goal: list[Requirement] = []
+
+    def quoted_measures(self, step: Step) -> list[str]:
+        """Return the measures that are read at the end of the current step, and so must be final by then.
+
+        They are read by the question's answer, or by placeholders in this or a later step.
+        """
+        step_number = len(self.seen) + 1
+        later_steps, texts = self.file.steps[step_number:], step.read_after
+        # Until a later step simulates on or starts another run, its texts quote the state at the end of this step.
+        for other in takewhile(lambda other: other.scenario is None, later_steps):
+            texts += [*other.before, *other.labels, *other.goal]  # read before anything else runs
+            if other.until is not None:
+                break
+        # A placeholder is `{measure}` for the current value, or `{3: measure}` for the value at the end of step 3.
+        names = [
+            name for text in texts for quoted_step, name in _PLACEHOLDER.findall(text.text) if not quoted_step
+        ]
+        for text in (
+            text
+            for other in later_steps
+            for text in (*other.before, *other.labels, *other.goal, *other.read_after)
+        ):
+            names += [
+                name
+                for quoted_step, name in _PLACEHOLDER.findall(text.text)
+                if quoted_step and int(quoted_step) == step_number
+            ]
+        if step.question is not None and step.question.answer is not None:
+            names.append(step.question.answer.text)
+        return [name.strip() for name in names]
+
+    def filled(self, paragraphs: list[Text], now: Moment) -> list[str]:
+        """Return the paragraphs with each placeholder, such as `{messages}`, replaced by its value in the run."""
+
+        def fill(text: Text) -> str:
+            """Replace all placeholders in one paragraph."""
+
+            def value(found: re.Match[str]) -> str:
+                """Return the text for one placeholder: `{measure}`, `{goal measure}` or `{step number: measure}`."""
+                step, name = found.groups()
+                name = name.strip()
+                if step is None and name.startswith("goal "):
+                    return self._goal_of(name.removeprefix("goal "))
+                if step is None:
+                    return now.words(name, measure(name, now))
+                if not 0 < int(step) <= len(self.seen) or name not in MEASURES:
+                    allowed = f"{{STEP: MEASURE}} with an earlier step, and one of {', '.join(MEASURES)}"
+                    raise ScenarioError("text", found[0], allowed, "this is not known here")
+                return now.words(name, self.seen[int(step) - 1][name])
+
+            return _PLACEHOLDER.sub(value, text.text)
+
+        return [self.file.at_line(text, lambda text=text: fill(text)) for text in paragraphs]  # type: ignore[misc]
+
+    def prediction(self, step: Step, now: Moment) -> Prediction | None:
+        """Return the step's question with the option that the run has shown to be right, if there is a question."""
+        question = step.question
+        if question is None:
+            return None
+        assert question.answer is not None
+        answer_line = question.answer
+        answer = self.file.at_line(answer_line, lambda: measure(answer_line.text, now))
+        options = self.filled(question.options, now)
+        answer_text = now.words(answer_line.text, answer)
+        right = right_option(answer, options, answer_text)
+        if right is None:
+            remedy = f"an option that begins with {answer_text}, or options that begin with `about`"
+            raise self.file.error(answer_line.line, "no option is right", remedy, answer_text)
+        return Prediction(
+            question=self.filled([question.title], now)[0],
+            options=options,
+            right=right,
+        )
+
+    def add_goal(self, line: Text, now: Moment) -> None:
+        """Parse a line `Goal:`, and add its requirements to `goal`. Its numbers may be placeholders."""
+        condition, refusal = parts(line.text)
+        # A placeholder's value may contain thousands separators, which a condition must not have.
+        filled = self.filled([Text(line.line, condition)], now)[0].replace(",", "")
+        parsed = self.file.at_line(line, lambda: requirements(filled, refusal))
+        # Evaluating the requirements once reports an unknown measure at this line.
+        self.file.at_line(line, lambda: first_unmet(parsed, now))
+        self.goal += parsed
+
+    def _goal_of(self, name: str) -> str:
+        """Return, as text, the number with which a line `Goal:` compares the measure `name`. Raises ScenarioError."""
+        numbers = {requirement.wanted.name: requirement.wanted.number for requirement in reversed(self.goal)}
+        if name not in numbers:
+            raise ScenarioError(
+                "text", name, "a measure in a line `Goal:` of this step", "this is not a goal"
+            )
+        return in_words(numbers[name]) if numbers[name] % 1 == 0 else f"{numbers[name]:g}"
+
+
+def right_option(answer: Value, options: list[str], words: str = "") -> int | None:
+    """Return the index of the multiple-choice option that matches the measured `answer`, or None.
+
+    If options begin with "about" and a number, the nearest wins. Otherwise the option must begin with `words`, the
+    answer as text.
+    """
+    # For each option such as "about 20", list (distance from the answer, index of the option).
+    distances = [
+        (abs(float(found[0].replace(",", "")) - answer), k)
+        for k, option in enumerate(options)
+        if option.startswith("about ") and (found := _NUMBER.search(option)) and not isinstance(answer, str)
+    ]
+    if distances:
+        return min(distances)[1]
+    pattern = re.escape(words or in_words(answer))
+    # The lookahead keeps the answer "1" from matching an option that begins with "12" or "1.5".
+    return next((k for k, option in enumerate(options) if re.match(rf"{pattern}(?![\w.])", option)), None)
