@@ -43,7 +43,7 @@ from engine.run._measure.report_types import Report
 from engine.run._setup.suited_timers import longer_timers
 from engine.run.report import run_report
 from engine.run.run import Run
-from engine.scenario.expectation import NAME
+from engine.scenario.migrations import expectation_of
 from engine.scenario.proposal import proposed_scenario, proposed_topology
 from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
 
@@ -227,13 +227,10 @@ def _verdict(run: Run) -> list[str]:
 
     As in the web UI, a second simulation tests the expectation.
     """
-    # A scenario that is named like a counterexample of the checker may have an expectation without the field `expect`.
-    if run.scenario.expect is None and not run.scenario.name.startswith(NAME):
-        return []  # without loading the checker
-    from engine.check.verdict import MOST_NODES, expectation_of, verdict
-
     if (expect := expectation_of(run.scenario)) is None:
-        return []
+        return []  # without loading the checker
+    from engine.check.verdict import MOST_NODES, verdict
+
     if run.now < expect.by_s:
         return [f"expectation not tested: it is due at {expect.by_s:g} s, after the end of the run"]
     if len(run.network.ids) > MOST_NODES:

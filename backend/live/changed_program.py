@@ -1,13 +1,12 @@
 """Detects whether the engine or a plug-in has changed since a session was stored, and writes a note about that."""
 
-import re
-
 from backend.live.start import Start
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.core.origin import Origin
 from engine.registry import BUILT_IN, REPLACEABLE, lacks_plugin, protocols
 from engine.run.run import Run
+from engine.scenario.migrations import has_plugin_changed, meant_plugin
 
 
 def plugin_hashes(run: Run) -> dict[str, str]:
@@ -39,9 +38,9 @@ def note(start: Start, engine: str, run: Run, *, replayed: bool) -> str | None:
         )
     for name, origin in _origins(run).items():
         is_main = name == run.protocol.name
-        # Sessions of 2.1.0 have no hashes. Only a snapshot proves that their plug-in is the same.
-        stored_hash = start.plugins.get(name, "" if is_main and replayed else origin.digest)
-        if stored_hash != origin.digest:
+        if has_plugin_changed(
+            start.plugins.get(name), origin.digest, is_replayed_main_run=is_main and replayed
+        ):
             subject = "This run" if is_main else "A compared run"
             sentences.append(
                 f"{subject} was simulated again with the current version of the plug-in {origin.file}, "
@@ -58,15 +57,11 @@ def note(start: Start, engine: str, run: Run, *, replayed: bool) -> str | None:
 
 
 def _was_plugin(start: Start, engine: str, name: str) -> bool:
-    """Whether a name that now means a built-in protocol meant a plug-in when the session was stored.
-
-    It did if the session stored a plug-in hash for it, or if its `engine` version did not yet have that protocol.
-    """
+    """Whether a name that now means a built-in protocol meant a plug-in when the session was stored."""
     # Only the few built-in protocols in REPLACEABLE may share their name with a plug-in.
     if name not in REPLACEABLE or not lacks_plugin(name):
         return False
-    stored, added = ([int(x) for x in re.findall(r"\d+", v)] for v in (engine, BUILT_IN[name].built_in_since))
-    return name in map(str.lower, start.plugins) or (bool(stored) and stored < added)
+    return meant_plugin(engine, start.plugins, BUILT_IN[name])
 
 
 def _origins(run: Run) -> dict[str, Origin]:

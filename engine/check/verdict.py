@@ -11,7 +11,7 @@ from math import inf
 
 from engine.check._resuming import difference
 from engine.check.budget import cost_from
-from engine.check.failure import EXPECTED, Kind
+from engine.check.failure import Kind
 from engine.check.findings import CALM_S, wrongly
 from engine.check.memory import MemoryWatch
 from engine.check.play import Delivery, Observed, play
@@ -19,7 +19,8 @@ from engine.core.errors import ScenarioError
 from engine.documents.wording import called
 from engine.run._records.deliveries import Publication
 from engine.run.run import Run
-from engine.scenario.expectation import NAME, Expectation
+from engine.scenario.expectation import Expectation
+from engine.scenario.migrations import expectation_of
 from engine.scenario.scenario import Scenario, as_document
 
 MOST_NODES = 64  # a larger network is no counterexample, and would take long to test
@@ -48,17 +49,6 @@ class Verdict:
     node: str | None
     should: str
     happened: str
-
-
-def expectation_of(scenario: Scenario) -> Expectation | None:
-    """Return what the scenario expects, or None.
-
-    Counterexamples of version 2.1.0 have no `expect`, so their expectation follows from the kind of failure in their name.
-    """
-    kind = scenario.name.removeprefix(NAME)
-    if scenario.expect is None and scenario.name.startswith(NAME) and kind in EXPECTED:
-        return Expectation(what=EXPECTED[Kind(kind)], by_s=scenario.duration_s)
-    return scenario.expect
 
 
 def verdict(scenario: Scenario, check_time: Callable[[], None] = lambda: None) -> Verdict | None:

@@ -6,8 +6,8 @@ import pytest
 
 from backend.live import find as finding
 from engine import registry
-from engine.check.verdict import expectation_of
 from engine.plugins import load
+from engine.scenario.migrations import expectation_of
 from engine.scenario.share_link import decode
 from tests.backend.http.test_source import latest
 from tests.backend.live.test_past import ask, play_to

@@ -12,9 +12,10 @@ from engine.check.counterexample import Counterexample
 from engine.check.failure import EXPECTED, Failure, Kind
 from engine.check.play import GivenUp
 from engine.check.search import Checker
-from engine.check.verdict import expectation_of, verdict
+from engine.check.verdict import verdict
 from engine.core.promises import Assumption, Promise
 from engine.registry import BUILT_IN
+from engine.scenario.migrations import expectation_of
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import decode
 
