@@ -1,6 +1,6 @@
 """Defines the rules by which a lesson or an exercise is read, simulated and measured.
 
-The defaults are the rules of the present formats. `earlier.py` says which rules each `Format:` line selects.
+The defaults make no allowance for earlier versions. `earlier.py` says which rules each `Format:` line selects.
 """
 
 from dataclasses import dataclass

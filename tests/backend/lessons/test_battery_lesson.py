@@ -6,6 +6,7 @@ from types import SimpleNamespace
 import pytest
 
 from backend import lessons
+from backend.lessons.earlier import LESSON_FORMATS
 from backend.lessons.measures import Moment, measure
 from backend.lessons.play import merged
 from engine.run.batch import play_one
@@ -101,4 +102,5 @@ def test_the_battery_measures_have_values_without_a_battery_and_during_the_warm_
 
 def test_a_parameter_with_the_name_of_a_battery_measure_keeps_its_meaning():
     run = SimpleNamespace(params={"battery_days": 30})
-    assert measure("battery_days", Moment(run, 0, 0, {})) == 30
+    for rules in LESSON_FORMATS.values():
+        assert measure("battery_days", Moment(run, 0, 0, {}, rules)) == 30
