@@ -116,7 +116,7 @@ def _of_links(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[
         )
     try:
         own = scenario._own_mesh()
-    except ScenarioError:  # the run reports this error, whereas `document_warnings` raises none
+    except ScenarioError:  # the run reports this error, and listing the warnings must not raise it
         return
     if own and own.too_weak:
         yield _of_weak_links(topology, own)

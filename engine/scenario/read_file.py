@@ -132,11 +132,6 @@ def open_file(
     return _with_notes(opened, [*notes, *content.notes])
 
 
-def read_network_file(data: bytes, filename: str = "", max_size: int = MAX_DOCUMENT) -> NetworkFile:
-    """Return the network in a file, with its format and notes. Raises ScenarioError as `open_file` does."""
-    return open_file(data, filename, max_size).network
-
-
 def _settled(content: Content, chosen: FileFormat | None) -> tuple[OpenedFile, list[str]]:
     """Read the file as `settled` does. If several pairs of keys can be the ends of its links, each is a reading."""
     try:

@@ -11,7 +11,7 @@ from backend._catalogue.file_formats import RefusedFile
 from backend._common.inputs import without_offer
 from engine.networks.formats import range_offer
 from engine.networks.formats._notes import FORMS, NoteKind, kind_of
-from engine.scenario.read_file import read_network_file
+from engine.scenario.read_file import open_file
 from tests.backend.choices.uploads import uploaded
 
 # These are all values of Config.DeviceConfig.Role. The firmware's FloodingRouter says which roles never withdraw a
@@ -128,7 +128,7 @@ def test_a_note_has_its_kind_and_form_and_names_no_option(text, words, kind, for
     [note] = [note for note in file["file_notes"] if words in note["text"]]
     assert (note["kind"], note["form"]) == (kind, form)
     assert "--" not in note["text"]
-    assert file["notes"] == list(read_network_file(text.encode(), "nodes.csv").notes)
+    assert file["notes"] == list(open_file(text.encode(), "nodes.csv").network.notes)
 
 
 def test_every_kind_of_note_has_a_form_and_an_example():
@@ -137,7 +137,7 @@ def test_every_kind_of_note_has_a_form_and_an_example():
 
 def test_a_reworded_note_keeps_its_kind_also_in_a_copy(monkeypatch):
     monkeypatch.setattr(range_offer, "OFFER", "the file lists no links")
-    remark, offer = notes = deepcopy(read_network_file(POSITIONS.encode()).notes)
+    remark, offer = notes = deepcopy(open_file(POSITIONS.encode()).network.notes)
     assert offer.startswith("the file lists no links")
     assert (kind_of(offer), without_offer(notes)) == ("offered-range", (remark,))
 

@@ -9,7 +9,7 @@ from engine.mobility.formats.registry import FORMATS, read_movements
 from engine.mobility.places import Places
 from engine.networks.explicit import Explicit
 from engine.networks.formats.format import Content, UnclearFormat
-from engine.scenario.read_file import open_file, read_network_file
+from engine.scenario.read_file import open_file
 
 NS2 = """# nodes: 2
 $node_(0) set X_ 10.0
@@ -166,7 +166,7 @@ def test_an_ns2_node_turns_at_once_when_it_gets_a_new_destination() -> None:
 
 
 def test_cooja_motes_move_on_the_network_of_their_simulation() -> None:
-    network = read_network_file(CSC.encode(), "hall.csc")
+    network = open_file(CSC.encode(), "hall.csc").network
     built = network.topology.build()
     assert (network.format, built.ids, built.x, built.range_m) == ("cooja", ("7", "9"), (1.5, 40), 50)
     found = read_movements(b"0 0.0 1 0\n1 0.0 2 0\n0 0.25 1.5 0\n", "positions.dat", built.ids)
@@ -174,7 +174,7 @@ def test_cooja_motes_move_on_the_network_of_their_simulation() -> None:
 
 
 def test_a_cooja_simulation_without_a_radio_range_is_marked_as_needing_a_range() -> None:
-    found = read_network_file(CSC.replace("transmitting_range", "obstacles").encode())
+    found = open_file(CSC.replace("transmitting_range", "obstacles").encode()).network
     assert found.needs_range
 
 
@@ -215,7 +215,7 @@ def test_a_broken_movement_file_gives_an_error_with_line_and_remedy(
 
 def test_the_error_for_a_broken_cooja_simulation_names_the_mote() -> None:
     with pytest.raises(ScenarioError, match="not a number") as caught:
-        read_network_file(CSC.replace('y="2"', 'y="two"').encode(), "x")
+        open_file(CSC.replace('y="2"', 'y="two"').encode(), "x")
     assert caught.value.path == "x, mote 2, y"
 
 

@@ -6,7 +6,7 @@ import pytest
 
 from backend._common.inputs import Input, load_network
 from engine.networks.formats.registry import write_network
-from engine.scenario.read_file import read_network_file
+from engine.scenario.read_file import open_file
 
 POINTS = {"a": (-412.5, 88), "b": (35, -301.5)}
 
@@ -54,7 +54,7 @@ DRAWINGS = {
 
 
 def read(text):
-    return read_network_file(text.encode(), "x")
+    return open_file(text.encode(), "x").network
 
 
 def remarks(file):

@@ -9,11 +9,11 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.networks.explicit import NodeSpec
 from engine.networks.formats.draft import NetworkFile
-from engine.scenario.read_file import open_file, read_network_file
+from engine.scenario.read_file import open_file
 
 
 def read(text: str, name: str = "x") -> NetworkFile:
-    return read_network_file(text.encode(), name)
+    return open_file(text.encode(), name).network
 
 
 def placed(found: NetworkFile) -> list[tuple[str, float | None, float | None]]:
@@ -257,7 +257,7 @@ def test_the_error_for_an_unsupported_network_file_names_its_format(text: str, n
 @pytest.mark.slow
 def test_gzip_is_unpacked_unless_it_is_too_big_or_damaged() -> None:
     pack: Callable[[bytes], bytes] = gzip.compress
-    assert read_network_file(pack(b"a b\n"), "net.txt.gz").topology.links == (("a", "b"),)
+    assert open_file(pack(b"a b\n"), "net.txt.gz").network.topology.links == (("a", "b"),)
     for data, problem in (
         (pack(b"a b\n" * 10_000_000), "too big"),
         (pack(b"a b\n")[:-6], "cut off"),
@@ -266,4 +266,4 @@ def test_gzip_is_unpacked_unless_it_is_too_big_or_damaged() -> None:
         (pack(b"a b\n")[:10] + b"\xff" * 20, "damaged"),
     ):
         with pytest.raises(ScenarioError, match=problem):
-            read_network_file(data, "net.gz")
+            open_file(data, "net.gz")

@@ -13,7 +13,7 @@ from engine.core.errors import ScenarioError
 from engine.networks.builtin import Builtin
 from engine.networks.formats.registry import FORMATS, write_network
 from engine.networks.network import Network, sorted_links
-from engine.scenario.read_file import read_network_file
+from engine.scenario.read_file import open_file
 from tests.engine.support import document_of
 
 WRITTEN = [form.name for form in FORMATS if form.write is not None]
@@ -50,7 +50,7 @@ def networks(draw: st.DrawFn) -> Network:
 @given(networks(), st.sampled_from(WITH_LINKS))
 def test_a_random_network_round_trips_through_every_format(network: Network, form: str) -> None:
     text = write_network(network, form)
-    found = read_network_file(text.encode(), "net." + form)
+    found = open_file(text.encode(), "net." + form).network
     assert found.format == form
     back = found.topology.build()
     assert (back.ids, back.links) == (network.ids, network.links)
@@ -65,7 +65,7 @@ def test_a_random_network_round_trips_through_every_format(network: Network, for
 @pytest.mark.parametrize("form", WRITTEN)
 def test_a_testbed_round_trips_through_every_format_and_json_keeps_its_range(form: str) -> None:
     network = Builtin(kind="builtin", name="iotlab-lille", range_m=2).build()
-    found = read_network_file(write_network(network, form).encode())
+    found = open_file(write_network(network, form).encode()).network
     if form == "csv":
         assert found.needs_range
         found_again = found.topology.model_copy(update={"range_m": 2.0})
@@ -98,7 +98,7 @@ def test_networkx_and_ringcast_read_each_others_files(tmp_path: Any) -> None:
         path.write_text(write_network(network, form), "utf-8")
         assert nx.utils.graphs_equal(nx.Graph(read(path).edges), nx.Graph(graph.edges)), form
         write(graph, path)
-        theirs = read_network_file(path.read_bytes(), path.name)
+        theirs = open_file(path.read_bytes(), path.name).network
         assert theirs.format == form
         back = theirs.topology.build()
         assert set(back.ids) == set(network.ids)
@@ -116,14 +116,14 @@ def test_freifunk_maps_are_read_with_names_and_qualities() -> None:
             {"source": "ic-0", "target": "1", "type": "vpn"},
         ],
     }
-    found = read_network_file(json.dumps(data).encode(), "freifunk-x.json")
+    found = open_file(json.dumps(data).encode(), "freifunk-x.json").network
     assert (found.format, len(found.notes)) == ("freifunk", 2)
     network = found.topology.build()
     assert (network.ids, network.names) == (("0", "1", "2"), ("roof", "hall", "2"))
     assert (network.links, network.quality) == (((0, 1), (0, 2)), ((1.0, 0.5), (0.0, 0.0)))
     assert max(network.x) - min(network.x) > 50
     bare = {"nodes": [1, 2], "links": [{"source": 1, "target": 2, "source_tq": 1}]}
-    assert read_network_file(json.dumps(bare).encode()).format == "freifunk"
+    assert open_file(json.dumps(bare).encode()).network.format == "freifunk"
 
 
 def test_freifunk_links_refer_to_nodes_by_node_id_or_by_index() -> None:
@@ -132,27 +132,27 @@ def test_freifunk_links_refer_to_nodes_by_node_id_or_by_index() -> None:
         "nodes": [{"node_id": "5cc2", "hostname": "roof"}, {"node_id": "34d5"}],
         "links": [{"type": "wifi", "source": "34d5", "target": "5cc2", "source_tq": 0.9, "target_tq": 1}],
     }
-    found = read_network_file(json.dumps(viewer).encode()).topology
+    found = open_file(json.dumps(viewer).encode()).network.topology
     assert [(node.id, node.name) for node in found.nodes] == [("5cc2", "roof"), ("34d5", None)]
     assert (found.links, found.quality) == ((("34d5", "5cc2"),), ((0.9, 1.0),))
     nodes = [{"id": "da:ff"}, {"id": "c0:4a"}, {"id": "60:e3"}]
     graph = {"version": 1, "batadv": {"nodes": nodes, "links": [{"source": 2, "target": 0, "tq": 1.3}]}}
-    assert read_network_file(json.dumps(graph).encode()).topology.links == (("60:e3", "da:ff"),)
+    assert open_file(json.dumps(graph).encode()).network.topology.links == (("60:e3", "da:ff"),)
 
 
 def test_self_loops_unlisted_nodes_and_long_labels_are_tolerated() -> None:
-    found = read_network_file(b"a b\nb b\n")
+    found = open_file(b"a b\nb b\n").network
     assert (found.topology.links, found.notes) == (
         (("a", "b"),),
         ("links from a node to itself left out: 1",),
     )
     data = {"nodes": ["a"], "links": [{"source": "a", "target": "b"}]}
-    found = read_network_file(json.dumps(data).encode())
+    found = open_file(json.dumps(data).encode()).network
     assert [node.id for node in found.topology.nodes] == ["a", "b"]
     assert found.notes == ("nodes added that only links name: 1",)
     long = "Martinique, Guadeloupe, Guyane, La Reunion, Nouvelle Caledonie, Tahiti"
     gml = f'graph [ node [ id 0 label "{long}" ] node [ id 1 label "Paris" ] edge [ source 0 target 1 ] ]'
-    (island, _) = read_network_file(gml.encode()).topology.nodes
+    (island, _) = open_file(gml.encode()).network.topology.nodes
     assert (island.id, island.name) == ("0", long)
 
 
@@ -167,7 +167,7 @@ def test_pajek_vertices_arcs_and_edge_lists_are_read() -> None:
 *Edgeslist
 3 1 2
 """
-    found = read_network_file(text, "dolphins.net")
+    found = open_file(text, "dolphins.net").network
     assert found.format == "pajek"
     assert [(node.id, node.name, node.x, node.y) for node in found.topology.nodes] == [
         ("1", "Beak", 0.1, 0.2),
@@ -187,7 +187,7 @@ def test_directed_netjson_graphml_and_gml_files_are_read_with_their_labels() -> 
             {"source": "10.0.0.2", "target": "10.0.0.1", "cost": 1.2},
         ],
     }
-    found = read_network_file(json.dumps(netjson).encode())
+    found = open_file(json.dumps(netjson).encode()).network
     assert (found.format, found.notes) == (
         "netjson",
         (
@@ -203,36 +203,36 @@ def test_directed_netjson_graphml_and_gml_files_are_read_with_their_labels() -> 
         <graphml xmlns="http://graphml.graphdrawing.org/xmlns"><key attr.name="Label" id="d0" for="node"/>
         <graph edgedefault="directed"><edge source="n0" target="n1"/><node id="n0"><data key="d0">Caf\xe9</data></node>
         <node id="n1"/></graph></graphml>"""
-    topology = read_network_file(graphml, "x.graphml").topology
+    topology = open_file(graphml, "x.graphml").network.topology
     assert [(node.id, node.name) for node in topology.nodes] == [("n0", "Café"), ("n1", None)]
     assert topology.links == (("n0", "n1"),)
     gml = b"""Creator "x"
         graph [ directed 1
           node [ id 5 label "M&#252;hle" graphics [ x 1.5 y -2 ] ] node [ id 6 label "b" ]
           edge [ source 5 target 6 value 3.0e0 ] ]"""
-    topology = read_network_file(gml).topology
+    topology = open_file(gml).network.topology
     assert [(node.id, node.x, node.y) for node in topology.nodes] == [("Mühle", 1.5, -2), ("b", None, None)]
 
 
 def test_edge_lists_may_have_comments_weights_quotes_and_isolated_nodes() -> None:
     text = b"# a comment\na b 0.5\n\"b x\";c # another\n\nlonely\nd\te {'weight': 2}\n"
-    found = read_network_file(text)
+    found = open_file(text).network
     assert [node.id for node in found.topology.nodes] == ["a", "b", "b x", "c", "lonely", "d", "e"]
     assert found.topology.links == (("a", "b"), ("b x", "c"), ("d", "e"))
     assert found.notes == ("columns left out: column 3",)
-    headed = read_network_file(b"source,target\n1,2\n2,3\n", "edges.csv").topology
+    headed = open_file(b"source,target\n1,2\n2,3\n", "edges.csv").network.topology
     assert [node.id for node in headed.nodes] == ["1", "2", "3"]
 
 
 @pytest.mark.parametrize("encoding", ["latin-1", "utf-16", "utf-8-sig"])
 def test_an_edge_list_is_read_in_the_encodings_of_windows(encoding: str) -> None:
-    found = read_network_file("a ä\r\nä ö\r\n".encode(encoding))
+    found = open_file("a ä\r\nä ö\r\n".encode(encoding)).network
     assert found.topology.links == (("a", "ä"), ("ä", "ö"))
 
 
 def test_a_table_of_positions_gets_a_suggested_range_that_connects_all_nodes() -> None:
     rows = [f"m{k};{k * 4.0};{(k % 2) * 3.0}" for k in range(9)]
-    found = read_network_file("\n".join(["id;x_m;y_m", *rows]).encode(), "motes.csv")
+    found = open_file("\n".join(["id;x_m;y_m", *rows]).encode(), "motes.csv").network
     assert (found.format, found.needs_range) == ("csv", True)
     assert found.topology.range_m is not None
     assert 5 * 1.2 <= found.topology.range_m <= 5 * 1.2 * 1.1
@@ -247,7 +247,7 @@ def test_a_note_warns_if_the_radio_range_needed_to_connect_all_nodes_would_give_
     heap = [(k % 5, k // 500 * 10**6) for k in range(1000)]
     for spots in (heap, [(k // 100 * 0.001, k // 500 * 10**6) for k in range(1000)]):
         text = b"id,x,y\n" + b"".join(b"%d,%g,%g\n" % (k, *spot) for k, spot in enumerate(spots))
-        found = read_network_file(text)
+        found = open_file(text).network
         assert "too many links" in found.notes[0]
         assert found.topology.range_m is not None
         assert 0 < found.topology.range_m < 10**6
@@ -257,9 +257,9 @@ def test_a_note_warns_if_the_radio_range_needed_to_connect_all_nodes_would_give_
 def test_a_scenario_opened_as_a_network_file_gives_its_initial_network() -> None:
     scenario = document_of("psvr", {"kind": "ring", "n": 5}, [], 9)
     data = json.dumps(scenario).encode()
-    found = read_network_file(data)
+    found = open_file(data).network
     assert (found.format, len(found.topology.links)) == ("scenario", 5)
-    assert len(read_network_file(b'{"kind": "grid", "n": 9}').topology.links) == 12
+    assert len(open_file(b'{"kind": "grid", "n": 9}').network.topology.links) == 12
 
 
 XML = b'<?xml version="1.0"?>'
@@ -337,7 +337,7 @@ def test_a_hostile_or_broken_file_gives_an_error_with_location_and_remedy(
     data: bytes, place: str, remedy: str
 ) -> None:
     with pytest.raises(ScenarioError) as caught:
-        read_network_file(data, "/some/where/x")
+        open_file(data, "/some/where/x")
     assert caught.value.path == place
     assert remedy in caught.value.allowed
     assert caught.value.problem
@@ -363,7 +363,7 @@ def test_a_damaged_network_file_is_read_or_refused_but_never_crashes_the_reader(
             st.binary(max_size=4) | st.just(b'"[{<,]>}')
         )
     try:
-        back = read_network_file(bytes(raw)).topology.build()
+        back = open_file(bytes(raw)).network.topology.build()
     except ScenarioError as refused:
         told(refused.as_dict())
         return

@@ -11,11 +11,11 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_COORDINATE, MAX_DEPTH
 from engine.networks.formats.geography import flat, place_in
 from engine.networks.formats.yaml_reader import parse_yaml
-from engine.scenario.read_file import read_network_file
+from engine.scenario.read_file import open_file
 
 
 def read(text, name="x"):
-    return read_network_file((text if isinstance(text, str) else json.dumps(text)).encode(), name)
+    return open_file((text if isinstance(text, str) else json.dumps(text)).encode(), name).network
 
 
 def shape(found):
@@ -294,7 +294,7 @@ def test_graph6_without_networkx_gives_an_error_that_suggests_graphml(monkeypatc
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "cp1252"])
 def test_xml_is_read_even_if_its_encoding_differs_from_its_declaration(encoding):
     text = '<?xml version="1.0" encoding="UTF-8"?><graphml><graph><node id="Küche"/></graph></graphml>'
-    assert shape(read_network_file(text.encode(encoding))) == ("Küche", "")
+    assert shape(open_file(text.encode(encoding)).network) == ("Küche", "")
 
 
 def test_the_projection_keeps_distances_across_the_date_line_and_a_pole():

@@ -7,7 +7,7 @@ import networkx as nx
 import numpy as np
 import pytest
 
-from engine.scenario.read_file import read_network_file
+from engine.scenario.read_file import open_file
 
 SEEDS = range(25)
 NAMINGS = {
@@ -90,7 +90,7 @@ WRITERS = {
 
 
 def read(text, name="x"):
-    return read_network_file(text.encode(), name)
+    return open_file(text.encode(), name).network
 
 
 def assert_equal(found, graph, called=lambda node: node.id):
@@ -147,5 +147,5 @@ def test_json_neighbour_dictionaries_are_read_unchanged(convert):
 def test_graph6_and_sparse6_written_by_networkx_are_read_unchanged(write, name):
     for count in (*range(1, 34), *range(58, 66)):
         graph = nx.gnp_random_graph(count, 0.2, seed=count)
-        assert_equal(read_network_file(write(graph), "x"), graph)
-        assert_equal(read_network_file(write(graph, header=False), name), graph)
+        assert_equal(open_file(write(graph), "x").network, graph)
+        assert_equal(open_file(write(graph, header=False), name).network, graph)

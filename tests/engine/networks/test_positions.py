@@ -19,7 +19,7 @@ from engine.networks.explicit import to_explicit
 from engine.networks.formats.registry import write_network
 from engine.networks.topology import load_topology
 from engine.run.run import Run
-from engine.scenario.read_file import open_file, read_network_file
+from engine.scenario.read_file import open_file
 from engine.scenario.scenario import as_document, canonical, load_scenario
 
 TRAFFIC = [
@@ -125,7 +125,7 @@ def test_a_network_and_movements_in_degrees_are_projected_onto_the_same_map(nort
 
     sites = {"west": place(0, 0), "mid": place(0.001, 0.002), "east": place(0, 0.004), "van": place(0.002, 0)}
     track = [place(0, 0.0001), place(-0.003, 0.005)]
-    topology = read_network_file(sites_file(sites, form).encode()).topology
+    topology = open_file(sites_file(sites, form).encode()).network.topology
     topology = load_topology(json.loads(write_network(topology.build(), "json")))
     text = "time,id,lat,lon\n" + "".join(f"{t},van,{lat},{lon}\n" for t, (lat, lon) in enumerate(track))
     path = read_movements(text.encode(), "t.csv", list(sites), origin=topology.origin).mobility.paths["van"]
@@ -142,7 +142,7 @@ def test_movements_that_cannot_share_the_networks_map_give_a_note_or_an_error():
     assert (origin.latitude, origin.longitude) == pytest.approx((48.1005, 11.5))
     in_metres = read_movements(b"time,id,x,y\n0,a,0,0\n9,a,5,5\n", "", ["a"], origin=origin)
     assert any("east and south of latitude 48.100500" in note for note in in_metres.notes)
-    world = read_network_file(b"id,lat,lon\na,48.1,11.5\nb,40.7,-74\n").topology
+    world = open_file(b"id,lat,lon\na,48.1,11.5\nb,40.7,-74\n").network.topology
     with pytest.raises(ScenarioError, match="on a globe"):
         read_movements(track, "", ["a", "b"], origin=world.origin)
 
@@ -194,7 +194,7 @@ def test_an_invalid_or_inapplicable_position_unit_or_geographic_origin_is_refuse
 @pytest.mark.parametrize("unit", [None, "m", "km"])
 def test_an_exported_network_keeps_the_unit_of_its_positions(form, unit):
     text = write_network(load_topology(linked(unit, 3)).build(), form)
-    found = read_network_file(text.encode())
+    found = open_file(text.encode()).network
     assert (found.topology.unit, found.notes) == (unit, ())
 
 
@@ -212,14 +212,14 @@ def test_an_exported_network_keeps_the_unit_of_its_positions(form, unit):
 def test_a_graph_file_with_positions_but_no_links_gets_a_suggested_radio_range(write):
     graph = nx.Graph()
     graph.add_nodes_from((node, {"x": 20.0 * k, "y": 0.0}) for k, node in enumerate("abc"))
-    found = read_network_file("\n".join(write(graph)).encode())
+    found = open_file("\n".join(write(graph)).encode()).network
     assert (found.needs_range, found.topology.range_m) == (True, 24)
     assert found.topology.build().links == ((0, 1), (1, 2))
 
 
 def test_the_graphviz_reader_flips_the_y_axis_and_decodes_labels_and_assumes_no_unit():
     text = 'digraph { r [pos="27,90", label="A &amp; B &#228;&copy"]; "x&lt;y" [pos="27,0"]; r -> "x&lt;y" }'
-    topology = read_network_file(text.encode()).topology
+    topology = open_file(text.encode()).network.topology
     assert [(v.id, v.name, v.y) for v in topology.nodes] == [("r", "A & B ä&copy", -90), ("x&lt;y", "x<y", 0)]
     assert topology.unit is None
 
@@ -231,9 +231,9 @@ def test_graphml_default_values_apply_to_nodes_and_edges_that_omit_the_attribute
         for name, tag, value in (("tq", "edge", 0.5), ("tq_back", "edge", 0.25), ("y", "node", 7))
     )
     nodes = "".join(f'<node id="{k}"><data key="x">{k}</data></node>' for k in range(2))
-    found = read_network_file(
+    found = open_file(
         f'<graphml>{keys}<graph>{nodes}<edge source="0" target="1"/></graph></graphml>'.encode()
-    )
+    ).network
     network = found.topology.build()
     assert (network.quality, network.y, found.notes) == (((0.5, 0.25),), (7, 7), ())
 
@@ -245,14 +245,14 @@ def test_nan_and_infinity_in_a_network_file_matter_only_in_fields_that_are_used(
     as_json = json.dumps(nx.node_link_data(graph, edges="edges"))
     gml = "\n".join(nx.generate_gml(graph))
     for text in (as_json, f"// comment\n{as_json}", gml, gml.replace("INF", "Inf")):
-        assert read_network_file(text.encode()).topology.links == (("1", "2"),)
+        assert open_file(text.encode()).network.topology.links == (("1", "2"),)
     for wrong in (
         {"nodes": [{"id": value}], "links": []},
         {"nodes": [{"id": 1, "x": math.inf, "y": value}, {"id": 2, "x": -math.inf, "y": 0}], "links": []},
         {"kind": "explicit", "nodes": [{"id": "a", "x": value, "y": value}]},
     ):
         with pytest.raises(ScenarioError):
-            read_network_file(json.dumps(wrong).encode())
+            open_file(json.dumps(wrong).encode())
 
 
 def test_a_strict_open_xml_workbook_is_read_like_an_ordinary_one():
@@ -269,4 +269,4 @@ def test_a_strict_open_xml_workbook_is_read_like_an_ordinary_one():
                 )
             out.writestr(name, xml.replace(b"<workbook ", b'<workbook conformance="strict" '))
     assert b"purl.oclc.org/ooxml/spreadsheetml/main" in strict.getvalue()
-    assert read_network_file(strict.getvalue(), "links.xlsx").topology.links == (("a", "b"), ("b", "3"))
+    assert open_file(strict.getvalue(), "links.xlsx").network.topology.links == (("a", "b"), ("b", "3"))

@@ -22,7 +22,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why._nearest import Frontier
 from engine.run.why.answer import why
-from engine.scenario.read_file import read_network_file
+from engine.scenario.read_file import open_file
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import Shared, decode, encode
 from engine.sweeps.document import load_sweep
@@ -32,7 +32,7 @@ from tests.engine.support import document_of, play, publish, subscribe
 
 FOLDER = Path(__file__).with_name("mesh")
 LINKS, MASTS = (
-    read_network_file((FOLDER / name).read_bytes(), name).topology.model_dump(mode="json", exclude_none=True)
+    open_file((FOLDER / name).read_bytes(), name).network.topology.model_dump(mode="json", exclude_none=True)
     for name in ("links.csv", "masts.csv")
 )
 MOBILE = {"mobility": {"kind": "waypoint", "speed_m_per_s": 1, "width_m": 900, "height_m": 900}}

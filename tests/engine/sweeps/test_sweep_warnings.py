@@ -9,9 +9,6 @@ import pytest
 
 from backend.jobs.estimate import estimate
 from engine.core.errors import ScenarioError
-from engine.registry import protocol
-from engine.scenario.scenario import load_scenario
-from engine.scenario.warnings import document_warnings
 from engine.sweeps import checks, load_sweep
 from engine.sweeps.problems import Problems, _sweep_warnings
 from spark_batch import sweep as sweep_command
@@ -105,9 +102,7 @@ def test_only_a_dry_run_builds_runs_and_only_up_to_a_number_of_nodes(dry_run, ex
 
 def test_released_functions_return_only_the_warnings_of_their_subject():
     base = document_of("aodv", {"kind": "line", "n": 3}, [], 1, params={"subscribers": "*"})
-    assert (
-        document_warnings(load_scenario(base), protocol("aodv")) == checks.warnings(sweep_of(base=base)) == []
-    )
+    assert checks.warnings(sweep_of(base=base)) == []
     (note,) = checks.link_warnings(
         sweep_of(base=LATE | {"radio": {"loss": 0.3}, "events": [subscribe("1") | {"t": 9}]})
     )
