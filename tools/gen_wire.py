@@ -38,7 +38,6 @@ from engine.scenario.proposal import _SLEEPING_RATE_PER_S, proposed_workload
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
 
 OPTIONAL = "x-optional"  # in the schema of a field that the server may leave out
-SUPERSEDED = "x-superseded"  # in the schema of a field that is sent only for older clients
 HEAD = """\
 // Written by tools/gen_wire.py from {source}. Do not edit.
 /* eslint-disable */
@@ -121,8 +120,6 @@ def interface(name: str, schema: dict[str, Any], asked: bool) -> str:
     out = _doc(schema.get("description", "")) + f"export interface {name} {{\n"
     required = set(schema.get("required", ()))
     for field, inner in schema.get("properties", {}).items():
-        if SUPERSEDED in inner:
-            continue
         optional = "?" if (asked and field not in required) or OPTIONAL in inner else ""
         out += _doc(inner.get("description", ""), "  ") + f"  {field}{optional}: {ts_type(inner)};\n"
     return out + "}\n\n"

@@ -285,7 +285,6 @@ class Broadcast:
             jumps=self.jumps,
             saved=main.saved,
             recovery=recovery,
-            repair=recovery,
             outlook=outlook_of(run, self.present),
             flooded=flooded(run),
             special=listed_nodes(run) + special_nodes(run),

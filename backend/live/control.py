@@ -32,7 +32,6 @@ from backend.live.messages import (
     Redo,
     Rename,
     ReopenPoll,
-    Reset,
     Seek,
     Select,
     Show,
@@ -49,9 +48,9 @@ from backend.live.viewer import Viewer
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import load_event, load_variants
 
-ABOUT_MOMENT = (Command, Find, Fork, Link, Redo, Reset, Step, Switch, Undo, Until)
+ABOUT_MOMENT = (Command, Find, Fork, Link, Redo, Step, Switch, Undo, Until)
 """These requests refer to the moment shown, so they wait until a replay has reached that moment."""
-TAKE_OVER = (Command, Find, Fork, Pause, Play, Redo, Reset, Seek, Speed, Step, Switch, Undo, Until)
+TAKE_OVER = (Command, Find, Fork, Pause, Play, Redo, Seek, Speed, Step, Switch, Undo, Until)
 """With these requests the owner takes over, so the run stops hurrying through its start-up."""
 
 
@@ -127,11 +126,6 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                 # Skip this seek if a later seek is already queued.
                 if session.latest_seek in (None, message):
                     await time_controls.seek(session, t)
-            case Reset():
-                was_playing = session.playback.playing
-                await time_controls.seek(session, 0.0)
-                if was_playing:
-                    time_controls.play(session)
             case Step(what=what, back=back):
                 await time_controls.step(session, what, back)
             case Find() if session.latest_find and session.latest_find is not message:

@@ -86,12 +86,6 @@ class Seek(Strict):
     )
 
 
-class Reset(Strict):
-    """Deprecated: `seek` to 0, and then `play` unless the run was paused."""
-
-    type: Literal["reset"]
-
-
 class Until(Strict):
     """Run until this next happens, then pause."""
 
@@ -398,7 +392,6 @@ ClientMessage: TypeAlias = Annotated[
     | Play
     | Pause
     | Seek
-    | Reset
     | Until
     | Speed
     | Step
@@ -649,7 +642,6 @@ class RunState(Outgoing):
         description="false if the server cannot write to its disk, in which case a restart would lose the run",
     )
     recovery: Recovery
-    repair: Recovery = Field(description="deprecated: the same as `recovery`")
     outlook: Outlook | None = Field(
         None, description="whether the protocol promises to recover; null if no layer has a judge"
     )
@@ -769,10 +761,6 @@ class EventMessage(Outgoing):
     )
 
 
-_OlderList = Annotated[list[str], Field(json_schema_extra={"x-superseded": True})]
-"""A released list of subscribers, which the field `subscribers` replaces. The web UI's types leave it out."""
-
-
 class Delivered(Outgoing):
     """The time and hop count of one delivery."""
 
@@ -793,21 +781,12 @@ class Publication(Outgoing):
     subscribers: list[SubscriberGroup] = Field(
         default=[], description="each subscriber but the publisher in exactly one group, by its state"
     )
-    expected: _OlderList = Field(description="the subscribers that were alive and reachable at that time")
-    out_of_reach: _OlderList = Field(description="the other subscribers")
     delivered: dict[str, Delivered] = Field(description="the deliveries so far, by subscriber id")
     duplicates: int = Field(description="the number of duplicate deliveries")
     messages: int = Field(
         description="the number of messages sent, which is incomplete if the route of a delivery is unknown"
     )
     done: bool = Field(description="whether all expected receivers got it")
-    on_its_way: _OlderList = Field(
-        description="the ids of the subscribers that a copy in flight may still reach"
-    )
-    kept: _OlderList = Field(
-        description="the ids of the subscribers for which a node stores a copy. A subscriber that is not here, in"
-        " `on_its_way` or in `delivered` has missed the publication"
-    )
     final: bool = Field(
         description="whether no copy is left. If so, `delivered`, `duplicates` and `messages` will not change "
         "again"
@@ -817,8 +796,8 @@ class Publication(Outgoing):
     )
     is_by_subscriber: bool = Field(
         default=False,
-        description="whether the publisher itself subscribed to it at that time. `expected` and `out_of_reach` "
-        "never include the publisher",
+        description="whether the publisher itself subscribed to it at that time. `subscribers` never includes "
+        "the publisher",
         json_schema_extra={"x-optional": True},
     )
 
@@ -1141,7 +1120,7 @@ class PreviewHop(Outgoing):
 
 
 class PreviewOutcome(Outgoing):
-    """What would become of one publication. Nodes are ids, and each subscriber but the publisher is in one list."""
+    """What would become of one publication. Nodes are ids, and each subscriber but the publisher is in one group."""
 
     node: str = Field(description="the publisher")
     channel: str = Field(description="the channel, or the content in words")
@@ -1149,17 +1128,6 @@ class PreviewOutcome(Outgoing):
         default=[], description="each subscriber but the publisher in exactly one group, by its state"
     )
     delivered: dict[str, Delivered] = Field(description="the subscribers that would get it")
-    missed: _OlderList = Field(description="the reachable subscribers that would miss it")
-    kept: _OlderList = Field(description="the subscribers for which a node would store a copy")
-    on_its_way: _OlderList = Field(
-        description="the subscribers for which it still travels when the preview ends"
-    )
-    out_of_reach: _OlderList = Field(description="the other subscribers, which have failed or are cut off")
-    switched_off: list[str] = Field(
-        default_factory=list,
-        description="the subscribers in `out_of_reach` that have failed",
-        json_schema_extra={"x-optional": True, "x-superseded": True},
-    )
     is_by_subscriber: bool = Field(
         default=False,
         description="whether the publisher itself subscribes to it",

@@ -189,6 +189,11 @@ class Viewer:
         self.close()
 
 
+def subscribers_in(message: Any, *states: str) -> list[str]:
+    """Return the subscribers that are in these states, from a `publication` message or the outcome of a preview."""
+    return [node for group in message["subscribers"] if group["state"] in states for node in group["ids"]]
+
+
 def kind(message: Any) -> str:
     """Return "frame" for a state frame, or the type of a JSON message."""
     return "frame" if isinstance(message, Frame) else str(message["type"])

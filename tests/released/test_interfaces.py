@@ -24,6 +24,7 @@ from tests.released.support import (
     versions,
     viewer_of,
 )
+from tests.released.withdrawn import with_withdrawn_lists, without_withdrawn
 
 
 @each("flags.json", slow="*-bench* *-sweep *-cluster")
@@ -71,7 +72,7 @@ def test_released_websocket_messages_and_their_fields_still_exist(version):
         for side, union in (("client", messages.ClientMessage), ("server", messages.ServerMessage))
         for model in get_args(get_args(union)[0])
     }
-    assert gone(now, frozen(version, "wire.json")) == []
+    assert gone(now, without_withdrawn(frozen(version, "wire.json"))) == []
 
 
 @each_version("report.json", slow="2.1.0")
@@ -132,6 +133,9 @@ def test_the_previews_of_a_stored_session_keep_their_answers_and_leave_its_run_u
         for ref, request in enumerate(requests):
             viewer.send(type="preview", ref=ref, **request)
             answers.append(viewer.until(lambda m: kind(m) in ("previewed", "error")))
+    for answer in answers:
+        if kind(answer) == "previewed":
+            answer["outcomes"] = list(map(with_withdrawn_lists, answer["outcomes"]))
     assert_kept(version, answers, recorded)
     assert get(server, f"sessions/{then['id']}/report").json()["digest"] == then["digest"]
 

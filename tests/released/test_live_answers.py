@@ -7,6 +7,7 @@ from contextlib import contextmanager
 
 from tests.backend.support import Viewer, kind
 from tests.released.support import HERE, SLOW_SERVERS, assert_kept, by_kind, each, frozen, without
+from tests.released.withdrawn import with_withdrawn_lists
 
 
 class Client:
@@ -61,7 +62,7 @@ class Client:
             play_to(viewer, t)
             viewer.command(1, do="fail-node", node="8")
             viewer.send(type="preview", ref=2, node="2", channel="news", holds=True)
-            outcome = viewer.until("previewed")["outcomes"][0]
+            outcome = with_withdrawn_lists(viewer.until("previewed")["outcomes"][0])
             viewer.send(type="preview", ref=3, node="2", fail=["nobody"])
             refusal = viewer.until("previewed")["none"]
         return {"outcome": outcome, "refused": [refusal["reason"], bool(refusal["brief"])]}

@@ -5,8 +5,7 @@ import re
 import pytest
 
 from backend.settings import Settings
-from tests.backend.support import LINE, kind, serving, settings_for, wait_for
-from tests.released.support import get
+from tests.backend.support import LINE, serving, settings_for, wait_for
 
 
 @pytest.mark.parametrize("processes", [False, pytest.param(True, marks=pytest.mark.slow)])
@@ -30,21 +29,6 @@ def test_the_uptime_in_the_health_route_increases(server_of):
 def test_the_formats_route_says_whether_each_network_file_format_is_writable(server_of):
     writable = {form["name"]: form["writable"] for form in server_of("1.0.0").http.get("/api/formats").json()}
     assert (writable["graphml"], writable["cooja"]) == (True, False)
-
-
-@pytest.mark.parametrize("playing", [False, True])
-def test_reset_returns_to_the_start_and_keeps_the_session_running_or_paused(server_of, playing):
-    server = server_of("1.0.0")
-    session = server.create({"scenario": LINE, "from_s": 50, "play": playing})
-    get(server, f"sessions/{session['id']}/report")  # waits for the replay
-    with server.viewer(session) as viewer:
-        viewer.send(type="reset")
-        run = viewer.until(lambda m: kind(m) == "run" and m["t"] < 50 and m["replaying"] is None)
-        assert run["repair"] == run["recovery"]
-        if playing:
-            viewer.until(lambda m: kind(m) == "run" and 0 < m["t"] < 50 and m["playing"])
-        else:
-            assert (run["t"], run["playing"]) == (0, False)
 
 
 def settings(folder, **env):

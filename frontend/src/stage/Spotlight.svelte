@@ -32,8 +32,7 @@
 
   /** Returns where the light is in this picture. A structure has no place for the empty space of the map. */
   function screenAt(point: Spotlight): Point | null {
-    // An older client names no node, but sends a node's exact position.
-    const isMeant = (spot: Spot) => run.world.ids[spot.node] === point.node || !apart(onMap(spot), point)
+    const isMeant = (spot: Spot) => run.world.ids[spot.node] === point.node
     if (!(view instanceof TopologyView)) return nearest(view.spots().filter(isMeant)) ?? null
     const [origin, other] = [view.worldAt(0, 0), view.worldAt(100, 100)]
     return {

@@ -1899,7 +1899,7 @@ export interface PreviewMove {
   y: number;
 }
 
-/** What would become of one publication. Nodes are ids, and each subscriber but the publisher is in one list. */
+/** What would become of one publication. Nodes are ids, and each subscriber but the publisher is in one group. */
 export interface PreviewOutcome {
   /** the publisher */
   node: string;
@@ -2128,7 +2128,7 @@ export interface Publication {
   final: boolean;
   /** whether a node has broadcast it */
   is_broadcast?: boolean;
-  /** whether the publisher itself subscribed to it at that time. `expected` and `out_of_reach` never include the publisher */
+  /** whether the publisher itself subscribed to it at that time. `subscribers` never includes the publisher */
   is_by_subscriber?: boolean;
 }
 
@@ -2325,11 +2325,6 @@ export interface RepeatedValue {
   times: number;
 }
 
-/** Deprecated: `seek` to 0, and then `play` unless the run was paused. */
-export interface Reset {
-  type: 'reset';
-}
-
 /** Another run for an existing session. */
 export interface RestartAsked {
   scenario: Record<string, unknown> | null;
@@ -2520,8 +2515,6 @@ export interface RunState {
   /** false if the server cannot write to its disk, in which case a restart would lose the run */
   saved: boolean;
   recovery: Recovery;
-  /** deprecated: the same as `recovery` */
-  repair: Recovery;
   /** whether the protocol promises to recover; null if no layer has a judge */
   outlook: Outlook | null;
   /** if the protocol fell back on flooding for the latest publication, the number of that `publication` and the `reason`; otherwise null */
@@ -3604,7 +3597,6 @@ export type ClientMessage =
   | Play
   | Pause
   | Seek
-  | Reset
   | Until
   | Speed
   | Step

@@ -318,7 +318,7 @@ export const SHAPES = {
 
   PreviewMove: {"node": "string", "x": "number", "y": "number"},
 
-  PreviewOutcome: {"node": "string", "channel": "string", "subscribers": {"list": "SubscriberGroup"}, "delivered": {"map": "Delivered"}, "missed": {"list": "string"}, "kept": {"list": "string"}, "on_its_way": {"list": "string"}, "out_of_reach": {"list": "string"}, "switched_off": {"any": ["undefined", {"list": "string"}]}, "is_by_subscriber": {"any": ["undefined", "boolean"]}, "transmissions": {"any": ["number", "null"]}, "finished": "boolean", "hops": {"list": "PreviewHop"}, "left_out": "number", "air": {"any": ["Air", "null"]}, "intervals": {"any": ["undefined", {"any": ["Intervals", "null"]}]}},
+  PreviewOutcome: {"node": "string", "channel": "string", "subscribers": {"list": "SubscriberGroup"}, "delivered": {"map": "Delivered"}, "is_by_subscriber": {"any": ["undefined", "boolean"]}, "transmissions": {"any": ["number", "null"]}, "finished": "boolean", "hops": {"list": "PreviewHop"}, "left_out": "number", "air": {"any": ["Air", "null"]}, "intervals": {"any": ["undefined", {"any": ["Intervals", "null"]}]}},
 
   Previewed: {"type": {"is": ["previewed"]}, "ref": "number", "t": "number", "outcomes": {"list": "PreviewOutcome"}, "by_chance": "boolean", "none": {"any": ["NoPreview", "null"]}, "moved": {"any": ["PreviewedMove", "null"]}},
 
@@ -344,7 +344,7 @@ export const SHAPES = {
 
   ProtocolSource: {"files": {"list": "SourceFile"}, "note": "string", "start": {"any": ["CodePlace", "null"]}},
 
-  Publication: {"type": {"is": ["publication"]}, "id": "string", "number": "number", "t": "number", "node": "string", "channel": "string", "data": "unknown", "subscribers": {"list": "SubscriberGroup"}, "expected": {"list": "string"}, "out_of_reach": {"list": "string"}, "delivered": {"map": "Delivered"}, "duplicates": "number", "messages": "number", "done": "boolean", "on_its_way": {"list": "string"}, "kept": {"list": "string"}, "final": "boolean", "is_broadcast": {"any": ["undefined", "boolean"]}, "is_by_subscriber": {"any": ["undefined", "boolean"]}},
+  Publication: {"type": {"is": ["publication"]}, "id": "string", "number": "number", "t": "number", "node": "string", "channel": "string", "data": "unknown", "subscribers": {"list": "SubscriberGroup"}, "delivered": {"map": "Delivered"}, "duplicates": "number", "messages": "number", "done": "boolean", "final": "boolean", "is_broadcast": {"any": ["undefined", "boolean"]}, "is_by_subscriber": {"any": ["undefined", "boolean"]}},
 
   PublicationLine: {"t": "number", "node": "number", "kind": {"is": ["publication"]}, "publication": "string", "channel": "string", "expected": "number"},
 
@@ -374,8 +374,6 @@ export const SHAPES = {
 
   RepeatedValue: {"value": "string", "times": "number"},
 
-  Reset: {"type": {"is": ["reset"]}},
-
   RestartAsked: {"scenario": {"any": [{"map": "unknown"}, "null"]}, "link": {"any": ["string", "null"]}, "example": {"any": ["string", "null"]}, "play": {"any": ["boolean", "null"]}, "hurry": "boolean", "from_s": {"any": ["number", "null"]}, "digest": {"any": ["string", "null"]}, "token": "string"},
 
   Result: {"state": {"is": ["open", "solved", "refused", "other run"]}, "value": "number", "text": "string", "reason": "string"},
@@ -394,7 +392,7 @@ export const SHAPES = {
 
   RuleOutput: {"how": {"is": ["broadcast", "unicast", "send", "forward", "after", "timer", "deliver"]}, "to": {"any": ["string", "null"]}, "message": "MessageValue", "place": {"any": ["CodePlace", "null"]}},
 
-  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "hurrying": {"any": ["number", "null"]}, "achieved": "number", "held": "boolean", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "at_breakpoint": "boolean", "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "repair": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "special": {"list": "SpecialNode"}, "waiting": {"list": "string"}, "previews_for": {"is": ["all", "owner", "nobody"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "stop": {"any": ["Stop", "null"]}, "hunt": {"any": ["Hunt", "null"]}, "losses": {"any": ["undefined", {"any": ["LinkLosses", "null"]}]}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}},
+  RunState: {"type": {"is": ["run"]}, "t": "number", "present": {"any": ["number", "null"]}, "jumps": "number", "playing": "boolean", "speed": "number", "hurrying": {"any": ["number", "null"]}, "achieved": "number", "held": "boolean", "digest": "string", "events": "number", "viewers": "number", "followers": "number", "counts": {"map": "number"}, "travel": {"map": "Travel"}, "dropped": {"map": "number"}, "ended": "boolean", "until": {"any": ["Until", "null"]}, "at_breakpoint": "boolean", "replaying": {"any": ["number", "null"]}, "verified": {"any": ["boolean", "null"]}, "changed": "boolean", "undoable": "number", "redoable": "number", "saved": "boolean", "recovery": "Recovery", "outlook": {"any": ["Outlook", "null"]}, "flooded": {"any": ["Flooded", "null"]}, "special": {"list": "SpecialNode"}, "waiting": {"list": "string"}, "previews_for": {"is": ["all", "owner", "nobody"]}, "measuring": "boolean", "by_quality": "boolean", "measured_at": "number", "stopped": "string", "stop": {"any": ["Stop", "null"]}, "hunt": {"any": ["Hunt", "null"]}, "losses": {"any": ["undefined", {"any": ["LinkLosses", "null"]}]}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}},
 
   ScenarioAsked: {"scenario": {"map": "unknown"}},
 

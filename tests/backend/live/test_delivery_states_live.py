@@ -6,7 +6,7 @@ from backend.live.messages import Until
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.live.test_past import play_to
-from tests.backend.support import Serving
+from tests.backend.support import Serving, subscribers_in
 from tests.engine.support import document_of, play
 
 SLOW = {
@@ -46,7 +46,8 @@ def test_a_missed_delivery_is_reported_even_if_no_further_message_is_sent(server
             play_to(viewer, t)
             first = [p for p in viewer.all("publication") if p["number"] == 1][-1]
             (row,) = server.http.get(f"/api/sessions/{session['id']}/publications/1/why").json()["rows"]
-            return first["on_its_way"], first["final"], first["messages"], row["state"], row["kind"]
+            travelling = subscribers_in(first, "on-its-way")
+            return travelling, first["final"], first["messages"], row["state"], row["kind"]
 
         play_to(viewer, 31)
         assert told(37.5) == (["4"], False, 4, "on-its-way", "on-its-way")

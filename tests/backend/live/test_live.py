@@ -193,7 +193,9 @@ def test_frames_and_log_show_the_publication_route_of_figure_5_of_the_psvr_paper
         viewer.send(type="speed", value=50)
         viewer.send(type="play")
         done = viewer.until(lambda m: kind(m) == "publication" and m["id"] == "p1" and m["done"])
-        assert sorted(done["expected"]) == ["a", "b"]
+        assert [
+            (group["state"], group["expected"], sorted(group["ids"])) for group in done["subscribers"]
+        ] == [("arrived", True, ["a", "b"])]
         assert {node: d["hops"] for node, d in done["delivered"].items()} == {"b": 1, "a": 2}
         assert (done["messages"], done["duplicates"]) == (3, 0)
         flown = [s for f in viewer.frames() for s in f.sends if s[7] == pub and s[6] == done["number"]]

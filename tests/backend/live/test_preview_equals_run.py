@@ -18,6 +18,7 @@ from engine.registry import protocols
 from engine.run._air.losses import LossFilter
 from engine.run._interactive.preview import Trial, failure, publish_commands
 from engine.run._measure.delivery_states import states
+from tests.backend.support import subscribers_in
 from tests.engine import random_scenarios
 from tests.engine.plain.test_tools import LINE, loaded
 from tests.engine.support import document_of, long_unless, play, publish, slow_unless, subscribe
@@ -38,6 +39,10 @@ def previewed(run, commands):
     for _ in trial.simulate(commands):
         pass
     return answer(run.now, [trial]).outcomes[0], trial.run.now
+
+
+def ids_in(outcome, *states):
+    return subscribers_in(outcome.model_dump(include={"subscribers"}), *states)
 
 
 def hops_of(records, kinds, number):
@@ -71,20 +76,21 @@ def check(run, commands, *, later_s=0.0):
     p, ids = run.publications[-1], run.network.ids
     run.advance(end_s)
     assert outcome.subscribers == run_messages.publication(run, p).subscribers
-    lists = {"missed": outcome.missed + outcome.out_of_reach, "kept": outcome.kept}
-    lists |= {"on-its-way": outcome.on_its_way, "arrived": outcome.delivered}
+    unexpected = ids_in(outcome, "out-of-reach", "switched-off")
+    lists = {"missed": ids_in(outcome, "missed") + unexpected, "kept": ids_in(outcome, "kept")}
+    lists |= {"on-its-way": ids_in(outcome, "on-its-way"), "arrived": outcome.delivered}
     told = sorted((node, state) for state, nodes in lists.items() for node in nodes)
     assert told == sorted((ids[v], state.value) for v, state in states(run, p).items())
     assert all(p.delivered[ids.index(node)] == (d.t, d.hops) for node, d in outcome.delivered.items())
-    assert set(outcome.out_of_reach) <= {ids[v] for v in p.out_of_reach}
+    assert set(unexpected) <= {ids[v] for v in p.out_of_reach}
     assert outcome.transmissions == p.messages
     drawn = Counter((hop.t, hop.sender, hop.receiver, hop.lost) for hop in outcome.hops)
     real_hops = hops_of(LossFilter(run)(run.drain()), run.simulation.deliveries.kinds, p.number)
     assert outcome.left_out or (drawn == real_hops if outcome.finished else drawn >= real_hops)
     if later_s:
         run.advance(end_s + later_s)
-        assert not {ids[v] for v in p.delivered} & {*outcome.missed, *outcome.out_of_reach}
-        assert p.messages == outcome.transmissions or not outcome.finished or outcome.kept or run.copies
+        assert not {ids[v] for v in p.delivered} & set(lists["missed"])
+        assert p.messages == outcome.transmissions or not outcome.finished or lists["kept"] or run.copies
     return outcome
 
 
@@ -135,7 +141,8 @@ def test_a_class_that_holds_copies_back_does_what_its_preview_said(t, where):
     loaded()
     run = play(LINE, t)
     outcome = check(run, [*failure(where), *publish_commands(run, "a", {}, where)], later_s=60)
-    assert (list(outcome.delivered), outcome.out_of_reach) == (([], ["c"]) if where else (["c"], []))
+    cut_off = ids_in(outcome, "out-of-reach")
+    assert (list(outcome.delivered), cut_off) == (([], ["c"]) if where else (["c"], []))
 
 
 def test_the_routes_of_figure_5_have_their_ring_positions():

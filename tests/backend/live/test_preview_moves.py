@@ -12,6 +12,7 @@ from backend.live._preview_moves import move_commands, moved
 from backend.live.messages import PreviewMove
 from tests.backend.live.test_preview_equals_run import check
 from tests.backend.live.test_previews import paused_at, preview
+from tests.backend.support import subscribers_in
 from tests.engine.mobility.test_moving import line
 from tests.engine.support import document_of, play, publish, slow_unless, subscribe
 
@@ -131,7 +132,7 @@ def test_the_socket_answers_with_the_links_even_without_a_publication(server, mo
         answer = preview(viewer, 2, move=move)
         assert (answer["moved"], list(answer["outcomes"][0]["delivered"])) == (expected, ["c"])
         answer = preview(viewer, 3, node="a")
-        assert (answer["moved"], answer["outcomes"][0]["out_of_reach"]) == (None, ["c"])
+        assert (answer["moved"], subscribers_in(answer["outcomes"][0], "out-of-reach")) == (None, ["c"])
         for ref, wrong in enumerate([{"node": "nobody"}, {"x": 1e300}], 4):
             answer = preview(viewer, ref, move=move | wrong)
             assert (answer["moved"], answer["none"]["reason"]) == (None, "refused")

@@ -12,7 +12,7 @@ from engine.run._interactive import preview as _preview
 from engine.run._interactive.preview import Trial
 from tests.backend.live.test_past import ask, play_to, shown
 from tests.backend.live.test_tracks import watch
-from tests.backend.support import PATIENCE_S, kind, scenario
+from tests.backend.support import PATIENCE_S, kind, scenario, subscribers_in
 from tests.engine.plain.test_tools import LINE, loaded
 from tests.engine.support import publish, subscribe
 
@@ -33,6 +33,14 @@ def preview(viewer, ref=1, **fields):
     """Request a preview, and return the answer."""
     viewer.send(type="preview", ref=ref, **fields)
     return viewer.until(lambda m: kind(m) in ("previewed", "error") and m["ref"] == ref)
+
+
+def missed(outcome):
+    return subscribers_in(outcome, "missed")
+
+
+def unreachable(outcome):
+    return subscribers_in(outcome, "out-of-reach", "switched-off")
 
 
 def reason(viewer, **fields):
@@ -82,14 +90,14 @@ def test_a_link_is_tried_with_the_publishers_of_the_scenario_and_the_run_stays_u
         answer = preview(owner, fail=["e", "c"])
         assert (answer["t"], answer["by_chance"]) == (23.5, False)
         assert [
-            (o["node"], {v: d["hops"] for v, d in o["delivered"].items()}, o["missed"], o["transmissions"])
+            (o["node"], {v: d["hops"] for v, d in o["delivered"].items()}, missed(o), o["transmissions"])
             for o in answer["outcomes"]
         ] == [("r", {"b": 3}, ["a"], 4), ("d", {"a": 2, "b": 1}, [], 3)]
         (outcome,) = preview(owner, fail=["d"])["outcomes"]
-        assert (outcome["node"], list(outcome["delivered"]), outcome["out_of_reach"]) == ("r", ["a"], ["b"])
-        assert (outcome["switched_off"], outcome["is_by_subscriber"]) == ([], False)
+        assert (outcome["node"], list(outcome["delivered"]), unreachable(outcome)) == ("r", ["a"], ["b"])
+        assert (subscribers_in(outcome, "switched-off"), outcome["is_by_subscriber"]) == ([], False)
         (outcome,) = preview(owner, node="a", fail=["b"])["outcomes"]
-        assert (outcome["switched_off"], outcome["is_by_subscriber"]) == (["b"], True)
+        assert (subscribers_in(outcome, "switched-off"), outcome["is_by_subscriber"]) == (["b"], True)
         assert server.http.get(f"/api/sessions/{session['id']}/report").json() == report
 
 
@@ -113,7 +121,7 @@ def test_each_track_previews_the_past_and_a_branch_as_the_command_then_acts(serv
         play_to(owner, 20.1)
         owner.command(1, do="fail-node", node="3")  # it would meet the publication of 20 s
         play_to(owner, 25)
-        assert preview(owner, node="0")["outcomes"][0]["out_of_reach"] == ["4"]
+        assert unreachable(preview(owner, node="0")["outcomes"][0]) == ["4"]
         owner.send(type="seek", t=20)
         answers = [preview(owner, node="0"), preview(compared, node="0")]
         shown_outcomes = [answer["outcomes"][0] for answer in answers]
@@ -127,7 +135,7 @@ def test_each_track_previews_the_past_and_a_branch_as_the_command_then_acts(serv
             assert list(real["delivered"]) == ["4"]
         assert shown_outcomes[0]["transmissions"] != shown_outcomes[1]["transmissions"]
         ask(owner, "switch", 3, branch=owner.all("branches")[-1]["others"][0]["id"])
-        assert preview(compared, node="0")["outcomes"][0]["out_of_reach"] == ["4"]
+        assert unreachable(preview(compared, node="0")["outcomes"][0]) == ["4"]
         owner.send(type="seek", t=3)
         shown(owner, 3)
         assert preview(owner, node="0")["t"] == 3
@@ -148,7 +156,7 @@ def test_the_latest_request_wins_and_a_paused_run_needs_one_snapshot(server, cop
         assert [m["ref"] for m in owner.all("previewed")] == [4, 5]
         assert (copies.snapshots, copies.made) == (1, 2)
         owner.command(6, do="fail-link", link=["3", "4"])
-        assert preview(owner, 7, node="3")["outcomes"][0]["out_of_reach"] == ["4"]
+        assert unreachable(preview(owner, 7, node="3")["outcomes"][0]) == ["4"]
 
 
 def test_a_repeated_request_does_not_abandon_the_unfinished_preview(server, copies):
@@ -259,7 +267,7 @@ def test_without_a_publisher_a_node_at_the_failure_publishes(server):
     with server.viewer(paused_at(server, 2)) as owner:
         # The scenario has no publisher, so an end of the link publishes on the subscribed channel.
         (outcome,) = preview(owner, fail=["1", "2"])["outcomes"]
-        assert (outcome["node"], outcome["channel"], outcome["out_of_reach"]) == ("1", "c", ["4"])
+        assert (outcome["node"], outcome["channel"], unreachable(outcome)) == ("1", "c", ["4"])
 
 
 def test_no_preview_reveals_a_hidden_fault(server):

@@ -1,0 +1,32 @@
+"""Lists what version 3.0.0 has withdrawn from the WebSocket API. The released files still record it."""
+
+from tests.backend.support import subscribers_in
+
+WITHDRAWN = {
+    "client reset": ("type",),
+    "server run": ("repair",),
+    "server publication": ("expected", "out_of_reach", "on_its_way", "kept"),
+}
+"""The withdrawn fields of each message. A message that has lost its `type` is withdrawn as a whole."""
+PREVIEW_LISTS = {
+    "missed": ("missed",),
+    "kept": ("kept",),
+    "on_its_way": ("on-its-way",),
+    "out_of_reach": ("out-of-reach", "switched-off"),
+    "switched_off": ("switched-off",),
+}
+"""The withdrawn lists of a preview's outcome, each with the states in `subscribers` that replace it."""
+
+
+def without_withdrawn(messages):
+    """Return the fields of each released message, without the withdrawn messages and fields."""
+    return {
+        name: [field for field in fields if field not in WITHDRAWN.get(name, ())]
+        for name, fields in messages.items()
+        if "type" not in WITHDRAWN.get(name, ())
+    }
+
+
+def with_withdrawn_lists(outcome):
+    """Add the withdrawn lists to a preview's outcome, so that the released values are compared with `subscribers`."""
+    return outcome | {name: subscribers_in(outcome, *states) for name, states in PREVIEW_LISTS.items()}
