@@ -1,4 +1,4 @@
-"""Generates the reference of the WebSocket messages from the models in `backend.live.messages`."""
+"""Generates the reference of the WebSocket messages from the models in `backend.live.wire`."""
 
 from collections.abc import Iterable
 from types import NoneType
@@ -6,30 +6,29 @@ from typing import get_args
 
 from pydantic.fields import FieldInfo
 
-from backend.live import messages
+from backend.live.wire.base import Strict
+from backend.live.wire.unions import CLIENT, ServerMessage
 from docs_site import field_table
 from docs_site.field_table import Model
 from docs_site.markup import blocks, plain, table
 
-SERVER: tuple[Model, ...] = get_args(get_args(messages.ServerMessage)[0])
+SERVER: tuple[Model, ...] = get_args(get_args(ServerMessage)[0])
 
 
 def reference(part: str) -> str:
     """Return a section for each message of the `client` or the `server`, or for each of the `objects` inside them."""
-    objects = _nested([*messages.CLIENT, *SERVER])
-    links = {
-        model: f"[{_title(model)}](#{_anchor(model)})" for model in [*messages.CLIENT, *SERVER, *objects]
-    }
-    parts: dict[str, Iterable[Model]] = {"client": messages.CLIENT, "server": SERVER, "objects": objects}
+    objects = _nested([*CLIENT, *SERVER])
+    links = {model: f"[{_title(model)}](#{_anchor(model)})" for model in [*CLIENT, *SERVER, *objects]}
+    parts: dict[str, Iterable[Model]] = {"client": CLIENT, "server": SERVER, "objects": objects}
     return blocks(*(_section(model, links) for model in parts[part]))
 
 
 def _nested(outer: Iterable[Model]) -> list[Model]:
-    """Return the models of the messages' module that occur inside these models, and are not messages themselves."""
+    """Return the models of `backend.live.wire` that occur inside these models, and are not messages themselves."""
     found: list[Model] = []
     for model in outer:
         inner = [x for field in model.model_fields.values() for x in field_table.models(field)]
-        own = [x for x in inner if x.__module__ == messages.__name__ and not _type(x)]
+        own = [x for x in inner if x.__module__.startswith("backend.live.wire.") and not _type(x)]
         found += own + _nested(own)
     return list(dict.fromkeys(found))
 
@@ -62,7 +61,7 @@ def _meaning(model: Model, field: FieldInfo, links: field_table.Links) -> str:
         return text
     if NoneType in get_args(field.annotation):
         text += "<small>, or `null`</small>"
-    if issubclass(model, messages.Strict):
+    if issubclass(model, Strict):
         default = "`null`" if field.default is None else field_table.default(field)
         text += f"<small>; default: {default}</small>"
     return text

@@ -23,7 +23,12 @@ from backend.http import bodies, check_bodies
 from backend.jobs import schemas
 from backend.lessons import answers as lessons
 from backend.lessons import exercise_task
-from backend.live import binary_frames, messages
+from backend.live import binary_frames
+from backend.live.wire.connection import VERSION, Close
+from backend.live.wire.controls import MAX_SPEED, MIN_SPEED
+from backend.live.wire.log_lines import Line
+from backend.live.wire.publications import KEPT_AIRS
+from backend.live.wire.unions import ClientMessage, ServerMessage
 from backend.workbench import answers as workbench
 from engine.commands.registry import COMMANDS
 from engine.core.trace import REASONS
@@ -47,8 +52,8 @@ HEAD = """\
 
 def models() -> list[type]:
     """Everything that crosses the wire, in a stable order."""
-    client = get_args(get_args(messages.ClientMessage)[0])
-    server = get_args(get_args(messages.ServerMessage)[0])
+    client = get_args(get_args(ClientMessage)[0])
+    server = get_args(get_args(ServerMessage)[0])
     api = [
         m
         for module in (
@@ -127,7 +132,7 @@ def interface(name: str, schema: dict[str, Any], asked: bool) -> str:
 
 def definitions() -> tuple[dict[str, Any], set[str]]:
     """The JSON schema of each model, and the names of those that a browser sends."""
-    asked = {m.__name__ for m in get_args(get_args(messages.ClientMessage)[0])}
+    asked = {m.__name__ for m in get_args(get_args(ClientMessage)[0])}
     asked |= {m.__name__ for m in bodies.Asked.__subclasses__()}
     _, schema = TypeAdapter.json_schemas(
         [(m, "validation" if m.__name__ in asked else "serialization", TypeAdapter(m)) for m in models()]
@@ -169,24 +174,25 @@ def messages_ts() -> str:
     out = HEAD.format(source="the models in backend/")
     for name, definition in by_name.items():
         out += interface(name, definition, name in asked)
-    for union in ("ClientMessage", "ServerMessage", "Line"):
-        names = [m.__name__ for m in get_args(get_args(getattr(messages, union))[0])]
-        out += f"export type {union} =\n  | " + "\n  | ".join(names) + ";\n\n"
+    unions = {"ClientMessage": ClientMessage, "ServerMessage": ServerMessage, "Line": Line}
+    for name, union in unions.items():
+        names = [m.__name__ for m in get_args(get_args(union)[0])]
+        out += f"export type {name} =\n  | " + "\n  | ".join(names) + ";\n\n"
     sections = {
         name: value
         for name, value in vars(binary_frames).items()
         if name.isupper() and isinstance(value, int) and name not in ("VERSION", "FULL", "DELTA")
     }
-    closes = {k: v for k, v in vars(messages.Close).items() if k.isupper()}
-    out += f"export const WIRE_VERSION = {messages.VERSION};\n"
+    closes = {k: v for k, v in vars(Close).items() if k.isupper()}
+    out += f"export const WIRE_VERSION = {VERSION};\n"
     out += f"export const HEADER_BYTES = {binary_frames.HEADER.size};\n"
     out += f"export const SECTION_HEADER_BYTES = {binary_frames.SECTION.size};\n"
     out += _const("FRAME", {"FULL": binary_frames.FULL, "DELTA": binary_frames.DELTA})
     out += _const("SECTION", sections)
     out += _const("CLOSE", closes)
     out += "export const DROP_REASONS = [" + ", ".join(f"'{r}'" for r in REASONS) + "] as const;\n"
-    out += f"export const KEPT_AIRS = {messages.KEPT_AIRS};\n"
-    out += f"export const MIN_SPEED = {messages.MIN_SPEED:g};\nexport const MAX_SPEED = {messages.MAX_SPEED:g};\n"
+    out += f"export const KEPT_AIRS = {KEPT_AIRS};\n"
+    out += f"export const MIN_SPEED = {MIN_SPEED:g};\nexport const MAX_SPEED = {MAX_SPEED:g};\n"
     return out
 
 

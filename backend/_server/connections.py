@@ -7,7 +7,7 @@ from typing import ClassVar
 from uvicorn.protocols.http.h11_impl import H11Protocol
 from uvicorn.protocols.websockets.websockets_sansio_impl import WebSocketsSansIOProtocol
 
-from backend.live.messages import MAX_COMPARED
+from backend.live.wire.controls import MAX_COMPARED
 
 HEADER_S = 10.0
 """A request's line and headers must arrive within this time."""

@@ -12,7 +12,7 @@ from starlette.websockets import WebSocket, WebSocketDisconnect
 from backend.errors import Problem
 from backend.http.errors import answer
 from backend.http.rate_limits import networks_of
-from backend.live.messages import Bye, Close
+from backend.live.wire.connection import Bye, Close
 
 RETRY_S = 5
 SESSION_SOCKET = re.compile(r"/ws/[^/]+$")

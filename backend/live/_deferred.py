@@ -10,7 +10,7 @@ from collections.abc import Callable, Hashable
 
 from pydantic import BaseModel
 
-from backend.live.messages import Deferred
+from backend.live.wire.connection import Deferred
 
 PATIENCE_S = 2.0
 """A client that has never sent `more` may not know that message, so it gets the next description after this time."""

@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
-from backend.live.messages import KEPT_AIRS, AirNews, IntervalNews
 from backend.live.viewer import Viewer
+from backend.live.wire.publications import KEPT_AIRS, AirNews, IntervalNews
 from engine.core.trace import Record
 from engine.run._air.recorder import Recorder
 from engine.run._intervals.watch import IntervalWatch

@@ -1,7 +1,7 @@
 """Chooses the publications that a viewer gets when it joins, and after a jump in time."""
 
-from backend.live.messages import Publication
 from backend.live.run_messages import publication
+from backend.live.wire.publications import Publication
 from engine.run.run import Run
 
 MOST_SUBSCRIBERS = 200_000

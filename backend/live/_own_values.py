@@ -2,7 +2,7 @@
 
 from math import log10
 
-from backend.live.messages import OwnValues
+from backend.live.wire.world import OwnValues
 from engine.radios.propagation import Propagation
 from engine.run.run import Run
 

@@ -1,6 +1,6 @@
 """Says who may preview a run of a given size. The `run` message announces this, and each request is checked against it."""
 
-from backend.live.messages import Previewers
+from backend.live.wire.status import Previewers
 from engine.run._interactive.preview import copy_size
 from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run.run import Run

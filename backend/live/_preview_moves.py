@@ -1,7 +1,7 @@
 """Answers the part of a `preview` request that asks for the links of a moved node."""
 
 from backend.live._preview_answers import Refused
-from backend.live.messages import PreviewedLink, PreviewedMove, PreviewMove
+from backend.live.wire.previews import PreviewedLink, PreviewedMove, PreviewMove
 from engine.core.errors import ScenarioError
 from engine.run._interactive.move_preview import effect_of_move
 from engine.run._interactive.preview import Document

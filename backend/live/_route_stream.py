@@ -2,8 +2,8 @@
 
 from collections.abc import Sequence
 
-from backend.live.messages import Routes
 from backend.live.viewer import Viewer
+from backend.live.wire.publications import Routes
 from engine.core.declare import NONE
 from engine.run._routes.migrations import MigrationWatch, has_next_hops
 from engine.run._routes.subscriptions import SubscriptionWatch, table_layer

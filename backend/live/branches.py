@@ -16,7 +16,7 @@ from dataclasses import dataclass, field, replace
 from itertools import count
 
 from backend.live.history import Curves
-from backend.live.messages import Line
+from backend.live.wire.log_lines import Line
 from engine.commands.command import Command
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import Scenario

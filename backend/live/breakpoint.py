@@ -1,6 +1,6 @@
 """Detects when a run must pause: a layer breaks, a node receives or misses a publication, or a time is reached."""
 
-from backend.live.messages import Until
+from backend.live.wire.controls import Until
 from engine.core.errors import ScenarioError
 from engine.run._measure.delivery_states import missed
 from engine.run.run import Run

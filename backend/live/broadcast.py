@@ -15,7 +15,7 @@ from pydantic import BaseModel
 
 from backend._catalogue.protocols import Protocol
 from backend._catalogue.run_problems import Stop, details, stop_of
-from backend.live import event_log, messages, run_messages
+from backend.live import event_log, run_messages
 from backend.live._descriptions import DescriptionStream
 from backend.live._latest_publications import latest_publications
 from backend.live._preview_limits import previewers
@@ -24,13 +24,18 @@ from backend.live.branches import Branches
 from backend.live.explanations import flooded, outlook_of
 from backend.live.frames import EVERY_LOSS, Frames, Shown
 from backend.live.history import Curves, history, thinned
-from backend.live.messages import MAX_HISTORY, MAX_LINES, MAX_LOG, By, EventMessage, Log, RunState, Welcome
 from backend.live.radio_meter import RadioMeter
 from backend.live.roles import listed_nodes, special_nodes, waiting_nodes, workload_nodes
 from backend.live.start import ExpectedDigest
 from backend.live.state_machine import Playback, State
 from backend.live.trace_reader import TraceBatch, TraceReader
 from backend.live.viewer import Viewer
+from backend.live.wire import publications
+from backend.live.wire.connection import VERSION, Close
+from backend.live.wire.log_lines import MAX_LINES, MAX_LOG, Log
+from backend.live.wire.status import RunState, Travel
+from backend.live.wire.timeline import MAX_HISTORY, By, Document, EventMessage, History
+from backend.live.wire.welcome import Welcome
 from engine import ENGINE_VERSION
 from engine.core._warning_kinds import RunWarning, texts
 from engine.core.errors import ScenarioError
@@ -145,7 +150,7 @@ class Broadcast:
         # A connection that has died silently would count as a viewer until its keep-alive ping times out.
         for earlier in self.viewers:
             if viewer.client and earlier.client == viewer.client:
-                earlier.dismiss("another connection has replaced this connection", messages.Close.GOING_AWAY)
+                earlier.dismiss("another connection has replaced this connection", Close.GOING_AWAY)
         # Bring the existing viewers up to date first, so that the same delta frames suit them and the new viewer.
         if not self.viewers or self._emitted != (run.now, run.events):  # one frame serves many joins
             self.emit(self._run_state_due)
@@ -157,7 +162,7 @@ class Broadcast:
         )  # the owner is served first
         viewer.send(
             Welcome(
-                v=messages.VERSION,
+                v=VERSION,
                 role=viewer.role,
                 engine=ENGINE_VERSION,
                 first_command=self.first_command,
@@ -272,7 +277,7 @@ class Broadcast:
             viewers=playback.viewers,
             followers=sum(viewer.follows for viewer in main.viewers),
             counts=run.counts,
-            travel={name: messages.Travel(**parts) for name, parts in travel.items()},
+            travel={name: Travel(**parts) for name, parts in travel.items()},
             dropped=views.dropped(run.simulation),
             ended=playback.state is State.ENDED,
             until=None if playback.breakpoint is None else playback.breakpoint.until,
@@ -341,7 +346,7 @@ class Broadcast:
         found = current_warnings(self.run, untraced, self.meter._limited_budget(), self._warnings)
         return self.meter._lasting(found)
 
-    def _history(self) -> messages.History:
+    def _history(self) -> History:
         """Return the `history` message of the present run, with a complete event log."""
         self._complete_log()
         return history(self.present, self.branches.current.curves, self.branches.current.log)
@@ -354,7 +359,7 @@ class Broadcast:
             del branch.log[:-MAX_LOG]
             self._logged_until = run.now
 
-    def _latest_publications(self) -> list[messages.Publication]:
+    def _latest_publications(self) -> list[publications.Publication]:
         """Return a WebSocket `publication` message for each of the shown run's latest publications."""
         return latest_publications(self.run, LATEST_PUBLICATIONS)
 
@@ -403,7 +408,7 @@ class Broadcast:
             event.model_dump(mode="json", by_alias=True, exclude_none=True)
             for event in self.present.scenario.events[common:]
         ]
-        self.send(messages.Document(common=common, events=events))
+        self.send(Document(common=common, events=events))
         self.send_branches()
 
     def send_branches(self) -> None:

@@ -7,31 +7,24 @@ from backend.live._previews import Previews
 from backend.live.find import find
 from backend.live.line_breakpoints import LineBreakpoints
 from backend.live.links import link_to_current_moment
-from backend.live.messages import (
-    WATCHERS_MAY,
-    Ask,
+from backend.live.session import Session
+from backend.live.track import Track
+from backend.live.viewer import Viewer
+from backend.live.wire.classroom import Ask, ClosePoll, Follow, Lead, Look, Point, ReopenPoll, Vote
+from backend.live.wire.connection import Done, ErrorMessage, More
+from backend.live.wire.controls import (
     Breakpoints,
-    ClosePoll,
     Command,
     Compare,
     Delete,
-    Done,
-    ErrorMessage,
     Find,
-    Follow,
     Fork,
-    Lead,
     Link,
     Linked,
-    Look,
-    More,
     Pause,
     Play,
-    Point,
-    Preview,
     Redo,
     Rename,
-    ReopenPoll,
     Seek,
     Select,
     Show,
@@ -40,11 +33,9 @@ from backend.live.messages import (
     Switch,
     Undo,
     Until,
-    Vote,
 )
-from backend.live.session import Session
-from backend.live.track import Track
-from backend.live.viewer import Viewer
+from backend.live.wire.previews import Preview
+from backend.live.wire.unions import WATCHERS_MAY
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import load_event, load_variants
 

@@ -9,10 +9,10 @@ from collections.abc import Callable, Sequence
 from typing import Any
 
 from backend.live.branches import Branch
-from backend.live.messages import Close
 from backend.live.session import Session
 from backend.live.snapshots import scenario_so_far
 from backend.live.state_machine import Trigger
+from backend.live.wire.connection import Close
 from engine.core.errors import ScenarioError
 from engine.run._interactive.in_flight import aimed
 from engine.run._simulation.plugin_mistakes import has_stopped

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Sequence
 
-from backend.live.messages import (
+from backend.live.wire.log_lines import (
     MAX_LOG,
     CompletionLine,
     DeliveryLine,

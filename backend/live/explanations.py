@@ -1,6 +1,6 @@
 """Tells the web UI whether a run's protocol promises to recover, and whether it has fallen back on flooding."""
 
-from backend.live.messages import Flooded, Outlook
+from backend.live.wire.status import Flooded, Outlook
 from engine.run._interactive.hunt import hunt_of
 from engine.run._measure.outlook import damage, outlook
 from engine.run.run import Run

@@ -7,11 +7,11 @@ from math import inf, nextafter
 from backend.errors import _DetailedError
 from backend.live import time_controls
 from backend.live.clock import cpu_time
-from backend.live.messages import Breakpoints, Find
 from backend.live.session import Session
 from backend.live.state_machine import State, Trigger
 from backend.live.track import EVENTS_AT_ONCE, Track
 from backend.live.why import ANSWERING, Past, shown_files
+from backend.live.wire.controls import Breakpoints, Find
 from engine.core.errors import ScenarioError
 from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run.code.search import Outcome, Position, Search, Target

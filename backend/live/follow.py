@@ -11,7 +11,7 @@ from itertools import zip_longest
 from typing import NamedTuple
 
 from backend._catalogue.run_problems import Stop, stop_for, stop_of
-from backend.live import limits, messages
+from backend.live import limits
 from backend.live.adapted_document import AdaptedDocument
 from backend.live.branches import common_events
 from backend.live.prepared import key_of
@@ -19,6 +19,8 @@ from backend.live.snapshots import LAST_S
 from backend.live.start import Start, TrackNumbers
 from backend.live.state_machine import State
 from backend.live.track import Track
+from backend.live.wire.controls import MAX_COMPARED
+from backend.live.wire.welcome import Compared, ComparedInfo
 from engine.core.errors import ScenarioError
 from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.scenario.scenario import Scenario, Variant
@@ -206,10 +208,10 @@ class Comparison:
             for run in self._unavailable.values()
         ]
 
-    def infos(self) -> list[messages.ComparedInfo]:
+    def infos(self) -> list[ComparedInfo]:
         """Return the descriptions of the compared runs for the viewers of the main track."""
         return [
-            messages.ComparedInfo(
+            ComparedInfo(
                 id=follower.track.id,
                 variant=follower.document.variant.model_dump(mode="json", exclude_none=True),
                 problem=follower.problem,
@@ -220,7 +222,7 @@ class Comparison:
 
     def announce(self) -> None:
         """Send the current list of compared runs to the viewers of the main track."""
-        self.main.broadcast.send(messages.Compared(runs=self.infos()), "compared")
+        self.main.broadcast.send(Compared(runs=self.infos()), "compared")
 
     # --- which tracks
 
@@ -247,7 +249,7 @@ class Comparison:
         """
         unavailable = [run.variant for run in self._unavailable.values()]
         variants = [variant for variant in variants if variant not in unavailable]
-        if len(variants) > (free_slots := messages.MAX_COMPARED - len(self._unavailable)):
+        if len(variants) > (free_slots := MAX_COMPARED - len(self._unavailable)):
             allowed = f"at most {free_slots} here; or a server that can simulate all runs of this session"
             problem = (
                 "too many runs to compare, including the runs that the session keeps but cannot simulate now"

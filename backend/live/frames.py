@@ -5,8 +5,9 @@ from typing import Any
 
 from backend.live import binary_frames, run_messages
 from backend.live.binary_frames import Drop, Send, State
-from backend.live.messages import MAX_SENDS, World
 from backend.live.trace_reader import TRAFFIC, TraceBatch
+from backend.live.wire.base import MAX_SENDS
+from backend.live.wire.world import World
 from engine.core.contents import publications_in
 from engine.core.scheduling import all_copies
 from engine.core.trace import AIRBORNE, BUSY, COLLISION, DROP, FADING, LOSS, SEND, TOO_LONG, Record

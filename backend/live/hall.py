@@ -13,8 +13,19 @@ from weakref import WeakKeyDictionary
 from pydantic import BaseModel
 
 from backend.live.broadcast import Broadcast
-from backend.live.messages import Ask, Led, Looked, Pointed, Poll, Polled, ReopenPoll, Tally, Vote, Voted
 from backend.live.viewer import Viewer
+from backend.live.wire.classroom import (
+    Ask,
+    Led,
+    Looked,
+    Pointed,
+    Poll,
+    Polled,
+    ReopenPoll,
+    Tally,
+    Vote,
+    Voted,
+)
 from engine.core.errors import ScenarioError
 
 MOST_VOTES = 5_000

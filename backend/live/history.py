@@ -5,7 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
 
-from backend.live.messages import MAX_HISTORY, Attached, History, Line, Reached
+from backend.live.wire.log_lines import Line
+from backend.live.wire.timeline import MAX_HISTORY, Attached, History, Reached
 from engine.run._measure.delivery_states import DeliveryState, awaited
 from engine.run.run import Run
 

@@ -15,13 +15,13 @@ from math import inf, nextafter
 
 from backend.live.clock import MAX_LAG_S, cpu_time
 from backend.live.find import go_to_step, target_of, track_of
-from backend.live.messages import Breakpoints
 from backend.live.session import Session
 from backend.live.snapshots import Snapshots
 from backend.live.state_machine import State, Trigger
 from backend.live.track import EVENTS_AT_ONCE
 from backend.live.viewer import Viewer
 from backend.live.why import ANSWERING, shown_files
+from backend.live.wire.controls import Breakpoints
 from engine.core.errors import ScenarioError
 from engine.run.code.search import Position, Search
 from engine.scenario.scenario import Scenario

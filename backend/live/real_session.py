@@ -4,10 +4,12 @@ import secrets
 from math import inf
 from typing import Any
 
-from backend.live import messages
 from backend.live.clock import Pace
 from backend.live.session import Session
 from backend.live.start import Start
+from backend.live.wire.classroom import Ask, ClosePoll, Look, Point, ReopenPoll
+from backend.live.wire.controls import Command, Play
+from backend.live.wire.unions import WATCHERS_MAY
 from backend.real import testbed
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
@@ -16,14 +18,14 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_event
 
 IN_REAL_TIME = (
-    *messages.WATCHERS_MAY,
-    messages.Play,
-    messages.Command,
-    messages.Point,
-    messages.Look,
-    messages.Ask,
-    messages.ReopenPoll,
-    messages.ClosePoll,
+    *WATCHERS_MAY,
+    Play,
+    Command,
+    Point,
+    Look,
+    Ask,
+    ReopenPoll,
+    ClosePoll,
 )
 
 
@@ -55,5 +57,5 @@ class RealSession(Session):
         if not isinstance(message, IN_REAL_TIME):
             problem = "a testbed runs in real time, so it cannot be paused or replayed"
             raise ScenarioError(message.type, "a testbed", "a simulated run", problem)
-        if isinstance(message, messages.Command):
+        if isinstance(message, Command):
             testbed.check_command(load_event({**message.event, "t": 0.0}), "event")

@@ -9,7 +9,7 @@ from bisect import bisect_left
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
-from backend.live.messages import SpecialNode
+from backend.live.wire.status import SpecialNode
 from engine.core.contents import Given, given_as
 from engine.core.declare import NONE, Layer
 from engine.layers.chord import id_of

@@ -19,7 +19,6 @@ from typing import Any, Protocol
 
 from backend._catalogue.run_problems import stop_of
 from backend.errors import Refusal
-from backend.live import messages
 from backend.live.actor import Action, Actor, T
 from backend.live.clock import MAX_LAG_S, Load
 from backend.live.follow import Comparison
@@ -31,6 +30,9 @@ from backend.live.start import Start
 from backend.live.state_machine import Playback, State, Trigger
 from backend.live.track import Shared, Track
 from backend.live.viewer import Viewer
+from backend.live.wire.connection import Close, ErrorMessage
+from backend.live.wire.controls import Find, Seek
+from backend.live.wire.previews import Preview
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.registry import plugin_mistake
@@ -69,7 +71,7 @@ class BreakpointGuard(Protocol):
 class _PreviewQueue(Protocol):
     """Answers `preview` requests. `backend.live._previews` implements it."""
 
-    def request(self, track: Track, viewer: Viewer, message: messages.Preview) -> None:
+    def request(self, track: Track, viewer: Viewer, message: Preview) -> None:
         """Replace the viewer's request."""
         ...
 
@@ -122,8 +124,8 @@ class Session(Actor):
         self.hall = Hall(self.main.broadcast, start.led)
         self.record = Record(token, start, self.main, self.hall, lambda: self.post(self.send_state))
         self.set_back: float | None = None  # the time at which the run was recovered after a crash
-        self.latest_seek: messages.Seek | None = None
-        self.latest_find: messages.Find | None = None
+        self.latest_seek: Seek | None = None
+        self.latest_find: Find | None = None
         self.breakpoints: BreakpointGuard | None = None
         self.previews: _PreviewQueue | None = None  # from the first request on
         self._next_frame = 0.0
@@ -200,14 +202,14 @@ class Session(Actor):
         # After either kind of failure, clearing `sound` keeps the stored copy from being overwritten.
         except MemoryError:
             self.record.sound = False
-            self._dismiss("this run needs more memory than a session may have", messages.Close.MISTAKE)
+            self._dismiss("this run needs more memory than a session may have", Close.MISTAKE)
             raise
         except Exception as error:  # an internal error ends this session, but not the server
             self.record.sound = False
             error_id = secrets.token_hex(4)
             log.error("error %s in %s", error_id, self.name, exc_info=error)
             text = str(plugin_mistake(error) or f"internal server error; its number in the log is {error_id}")
-            self._dismiss(text, messages.Close.MISTAKE)
+            self._dismiss(text, Close.MISTAKE)
         finally:
             self._slices.busy(False)
 
@@ -370,7 +372,7 @@ class Session(Actor):
             self.arrive()
         else:
             self.emit(at_once=True)
-        self.main.broadcast.send(messages.ErrorMessage(ref=None, **error.as_dict()))
+        self.main.broadcast.send(ErrorMessage(ref=None, **error.as_dict()))
 
     def arrive(self) -> None:
         """Finish a replay: send the complete state to the viewers, and call the replay's `on_arrival`."""
@@ -426,7 +428,7 @@ class Session(Actor):
             track.join(viewer, [])
         else:
             # The compared track was removed after the viewer had connected to it.
-            viewer.dismiss("the comparison has ended", messages.Close.UNKNOWN_SESSION)
+            viewer.dismiss("the comparison has ended", Close.UNKNOWN_SESSION)
         # A running session with very many viewers leaves the update to its next regular `run` message.
         if (track is self.main or len(self.viewers) != viewers_before) and not self.plays_for_crowd:
             self.send_state()

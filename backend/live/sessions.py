@@ -21,12 +21,12 @@ from backend.live._question_queue import busy, current_asker
 from backend.live.actor import Stopped
 from backend.live.clock import Load
 from backend.live.host import SessionHost, unknown
-from backend.live.messages import Close
 from backend.live.prepared import Prepared, key_of
 from backend.live.session import Session
 from backend.live.start import Start, from_stored, usual_speed
 from backend.live.track import Track
 from backend.live.why import Answers
+from backend.live.wire.connection import Close
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.run.run import Run

@@ -6,8 +6,8 @@ from typing import Any
 from pydantic import TypeAdapter
 
 from backend.live.history import Curves
-from backend.live.messages import Led
 from backend.live.stored_branches import StoredBranches
+from backend.live.wire.classroom import Led
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario
 

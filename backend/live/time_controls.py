@@ -4,9 +4,9 @@ Each function raises ScenarioError if its action is not possible, and then chang
 """
 
 from backend.live.breakpoint import Breakpoint
-from backend.live.messages import Until
 from backend.live.session import Session
 from backend.live.state_machine import Trigger
+from backend.live.wire.controls import Until
 
 SEEK_S = 1.0
 """A replay to a moment of the past sends intermediate frames only if it takes longer than this."""

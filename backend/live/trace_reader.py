@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 
 from backend.live import event_log
 from backend.live.binary_frames import Delivery
-from backend.live.messages import MAX_LINES, Line
+from backend.live.wire.log_lines import MAX_LINES, Line
 from engine.core.trace import (
     AIRBORNE,
     COMMAND,

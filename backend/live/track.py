@@ -16,12 +16,12 @@ from backend.live import stored_branches
 from backend.live.branches import Branch, Branches
 from backend.live.broadcast import Broadcast
 from backend.live.clock import Load, Slices, cpu_time
-from backend.live.messages import ComparedInfo
 from backend.live.prepared import Prepared, PreparedRun, key_of
 from backend.live.snapshots import LAST_S, Snapshots, is_fast_forwarding
 from backend.live.start import Start
 from backend.live.state_machine import Playback
 from backend.live.viewer import Viewer
+from backend.live.wire.welcome import ComparedInfo
 from backend.settings import Settings
 from engine.run._measure.delivery_states import is_final
 from engine.run.run import Run

@@ -17,7 +17,8 @@ from pydantic import BaseModel
 from starlette.websockets import WebSocketDisconnect
 
 from backend.live._deferred import DeferredQueue
-from backend.live.messages import Bye, Close, Pieces, Tint
+from backend.live.wire.connection import Bye, Close, Pieces
+from backend.live.wire.radio_use import Tint
 
 MAX_FRAMES = 12
 MAX_FRAME_BYTES = 2_000_000

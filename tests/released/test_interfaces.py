@@ -7,7 +7,7 @@ from typing import get_args
 
 import pytest
 
-from backend.live import messages
+from backend.live.wire.unions import ClientMessage, ServerMessage
 from backend.settings import ROOT, Settings
 from engine.registry import BUILT_IN, protocol
 from tests.backend.support import Viewer, kind
@@ -69,7 +69,7 @@ def test_released_routes_and_their_fields_still_exist(answer_of, version):
 def test_released_websocket_messages_and_their_fields_still_exist(version):
     now = {
         f"{side} {get_args(model.model_fields['type'].annotation)[0]}": model.model_fields
-        for side, union in (("client", messages.ClientMessage), ("server", messages.ServerMessage))
+        for side, union in (("client", ClientMessage), ("server", ServerMessage))
         for model in get_args(get_args(union)[0])
     }
     assert gone(now, without_withdrawn(frozen(version, "wire.json"))) == []

@@ -18,7 +18,7 @@ from backend.http.players.process import Ended, PlayerProcess, TookTooLong, say_
 from backend.http.policy import Where
 from backend.live._copies import is_copy
 from backend.live.host import SessionHost, unknown
-from backend.live.messages import Close
+from backend.live.wire.connection import Close
 from backend.settings import Settings
 
 MOST_FAULTS = 2

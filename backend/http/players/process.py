@@ -23,8 +23,8 @@ from backend.http.players.fork_server import start_player
 from backend.http.players.pipe import EXIT_NO_MEMORY, Pipe
 from backend.live._copies import PATIENCE
 from backend.live._question_queue import busy
-from backend.live.messages import Bye, Close
 from backend.live.viewer import close_reason
+from backend.live.wire.connection import Bye, Close
 from backend.settings import Settings
 
 log = logging.getLogger("ringcast")

@@ -14,11 +14,12 @@ from backend.http.errors import first_problem
 from backend.http.policy import Cost, Router, Where
 from backend.http.rate_limits import Bucket
 from backend.http.services import Server
-from backend.live import control, messages
-from backend.live.messages import Close, ErrorMessage, Hello
+from backend.live import control
 from backend.live.session import Session
 from backend.live.track import Track
 from backend.live.viewer import Viewer, close_reason
+from backend.live.wire.connection import VERSION, Bye, Close, ErrorMessage, Hello, Ping, Pong
+from backend.live.wire.unions import CLIENT, ClientMessage, parse_client
 from backend.settings import Settings
 from engine.core.errors import ScenarioError, shown
 
@@ -26,7 +27,7 @@ router = Router()
 
 MAX_REFUSED = 50
 """Refused messages in a row before the connection is closed."""
-TYPES = ", ".join(sorted(str(m.model_fields["type"].annotation.__args__[0]) for m in messages.CLIENT))  # type: ignore[union-attr]
+TYPES = ", ".join(sorted(str(m.model_fields["type"].annotation.__args__[0]) for m in CLIENT))  # type: ignore[union-attr]
 
 
 class Closing(Exception):
@@ -68,7 +69,7 @@ async def socket(server: Server, websocket: WebSocket, id: str) -> None:
     except Closing as closing:
         # Tell the client why the connection ends, unless it has disconnected already.
         with contextlib.suppress(RuntimeError, WebSocketDisconnect):
-            bye = messages.Bye(message=closing.message, code=closing.code)
+            bye = Bye(message=closing.message, code=closing.code)
             await websocket.send_text(bye.model_dump_json())
             await websocket.close(closing.code, close_reason(closing.message))
     except WebSocketDisconnect:
@@ -96,12 +97,14 @@ async def _hello(websocket: WebSocket, settings: Settings) -> Hello:
         raise Closing(f"no hello within {settings.hello_s:g} s; {allowed}", Close.NO_HELLO) from None
     # Check the version before validating, because the hello of another version may have other fields.
     version = _field(text, "v")
-    if _field(text, "type") == "hello" and version not in (None, messages.VERSION):
+    if _field(text, "type") == "hello" and version not in (None, VERSION):
         ui_version = shown(version, 20)
-        problem = f"this server uses protocol version {messages.VERSION}, but the web UI uses {ui_version}; reload the page"
+        problem = (
+            f"this server uses protocol version {VERSION}, but the web UI uses {ui_version}; reload the page"
+        )
         raise Closing(problem, Close.VERSION)
     with contextlib.suppress(ValidationError):
-        message = messages.parse_client.validate_json(text)
+        message = parse_client.validate_json(text)
         if isinstance(message, Hello):
             return message
     raise Closing(allowed, Close.NO_HELLO)
@@ -170,8 +173,8 @@ async def _listen(websocket: WebSocket, viewer: Viewer, session: Session, track:
     while True:
         message = _parse(await _text(websocket, settings))
         # A ping is answered here, even over the rate limit, and never reaches the session.
-        if isinstance(message, messages.Ping):
-            viewer.send(messages.Pong(ref=message.ref))
+        if isinstance(message, Ping):
+            viewer.send(Pong(ref=message.ref))
         # `_parse` returns an ErrorMessage for invalid input. A valid message over the rate limit becomes an error too.
         if not isinstance(message, ErrorMessage) and not bucket.take():
             allowed = f"{settings.command_rate:g} a second on average, {settings.command_burst} at once"
@@ -184,14 +187,14 @@ async def _listen(websocket: WebSocket, viewer: Viewer, session: Session, track:
             viewer.send(message)
             continue
         refused_in_a_row = 0
-        if not isinstance(message, messages.Ping):
+        if not isinstance(message, Ping):
             control.post(session, track, viewer, message)
 
 
-def _parse(text: str) -> messages.ClientMessage | ErrorMessage:
+def _parse(text: str) -> ClientMessage | ErrorMessage:
     """Parse a client's message, or return the error message to send if it is invalid."""
     try:
-        message = messages.parse_client.validate_json(text)
+        message = parse_client.validate_json(text)
     except ValidationError as error:
         problems = error.errors(include_url=False, include_context=True)
         # Pydantic reports these errors if the field `type` is unknown or missing.

@@ -35,8 +35,8 @@ from backend.jobs.schemas import (
     SweepValues,
 )
 from backend.jobs.values import try_values
-from backend.live.messages import Close
 from backend.live.viewer import close_reason
+from backend.live.wire.connection import Close
 from engine.sweeps import Folder
 
 router = Router(prefix="/api/sweeps", tags=["sweeps"])

@@ -12,13 +12,14 @@ from math import isqrt
 from typing import Any
 
 from backend._system.terminal import clear_progress, count, show_progress
-from backend.live import control, messages
+from backend.live import control
 from backend.live.limits import build
 from backend.live.session import Session
 from backend.live.start import Start
 from backend.live.state_machine import Trigger
 from backend.live.viewer import Viewer
 from backend.live.why import Answers, Question, who_set
+from backend.live.wire.controls import Command, Pause, Play, Seek, Select, Speed, Undo
 from backend.research.bench._harness import add_write_option, machine_and_table
 from backend.research.bench.report import peak_mb, publish
 from backend.research.bench.steps import Sink, without_waiting
@@ -87,12 +88,10 @@ class Visit:
         await self._watch("at 1×, from power-on", 1.0)
         await self._time_replays({"do": "fail-node", "node": ids[1]})
         await self._watch("at full speed", 100.0, 4 * WATCH_S)
-        await self._time("select a node", self._ask(messages.Select(type="select", node=node, channel=None)))
+        await self._time("select a node", self._ask(Select(type="select", node=node, channel=None)))
         await self._watch("at 1×, with the inspector", 1.0)
         for event in ({"do": "fail-node", "node": ids[1]}, {"do": "add-link", "link": [ids[0], ids[-1]]}):
-            await self._time(
-                f"`{event['do']}`", self._ask(messages.Command(type="command", ref=0, event=event))
-            )
+            await self._time(f"`{event['do']}`", self._ask(Command(type="command", ref=0, event=event)))
         await self._watch("at 1×, healing", 1.0)
         self.rows.append(("peak memory so far", f"{peak_mb():,.0f} MB"))
         answers, run = Answers(session.load), session.main.present
@@ -120,12 +119,10 @@ class Visit:
         snapshots.add(self.session.run)
         most_bytes, snapshots.most_bytes = snapshots.most_bytes, 0  # no further snapshots
         await self._simulate_until(_SNAPSHOT_S + _REPLAY_S)
-        await self._ask(messages.Command(type="command", ref=0, event=event))
-        await self._time(
-            "seek back, replaying 0.1 s", self._ask(messages.Seek(type="seek", t=_SNAPSHOT_S + 0.1))
-        )
-        await self._ask(messages.Seek(type="seek", t=None))
-        await self._time(f"undo, replaying {_REPLAY_S:g} s", self._ask(messages.Undo(type="undo", ref=0)))
+        await self._ask(Command(type="command", ref=0, event=event))
+        await self._time("seek back, replaying 0.1 s", self._ask(Seek(type="seek", t=_SNAPSHOT_S + 0.1)))
+        await self._ask(Seek(type="seek", t=None))
+        await self._time(f"undo, replaying {_REPLAY_S:g} s", self._ask(Undo(type="undo", ref=0)))
         snapshots.most_bytes = most_bytes
 
     async def _simulate_until(self, t: float) -> None:
@@ -152,8 +149,8 @@ class Visit:
         """Run the session at this speed for a while, and add a row with the speed reached, frame rate and CPU load."""
         show_progress(what)
         session, frames = self.session, self.session.main.broadcast.frames
-        await self._ask(messages.Speed(type="speed", value=speed))
-        await self._ask(messages.Play(type="play"))
+        await self._ask(Speed(type="speed", value=speed))
+        await self._ask(Play(type="play"))
         begin, cpu_before, virtual_before, frames_before = (
             session.clock(),
             time.process_time(),
@@ -161,7 +158,7 @@ class Visit:
             frames.number,
         )
         await asyncio.sleep(seconds)
-        await self._ask(messages.Pause(type="pause"))
+        await self._ask(Pause(type="pause"))
         elapsed_s = session.clock() - begin
         reached_speed, cpu_load = (
             (session.run.now - virtual_before) / elapsed_s,

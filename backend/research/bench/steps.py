@@ -16,11 +16,12 @@ from collections.abc import Callable, Coroutine
 from typing import Any, TypeVar, TypeVarTuple
 
 from backend._system.terminal import clear_progress, count, show_progress
-from backend.live import control, messages
+from backend.live import control
 from backend.live.limits import build
 from backend.live.session import Session
 from backend.live.start import Start
 from backend.live.viewer import Viewer
+from backend.live.wire.controls import Command, Select, Undo
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
@@ -199,11 +200,11 @@ async def _play(document: dict[str, Any], clock: Callable[[], float]) -> dict[st
         await session.call(lambda: None)
         await asyncio.sleep(PLAY_S)
 
-    await ask("inspect", messages.Select(type="select", node=run.network.ids[0], channel=None))
+    await ask("inspect", Select(type="select", node=run.network.ids[0], channel=None))
     for ref, event in enumerate(commands(run)):
         show_progress(event["do"])
-        await ask(event["do"], messages.Command(type="command", ref=ref, event=event))
-    await ask("undo", messages.Undo(type="undo", ref=0))
+        await ask(event["do"], Command(type="command", ref=ref, event=event))
+    await ask("undo", Undo(type="undo", ref=0))
     timer.label = "stop"
     session.task.cancel()
     await asyncio.wait([session.task])

@@ -26,7 +26,7 @@ class Signal(NamedTuple):
 
 
 class MoveEffect(NamedTuple):
-    """A node's neighbours before and after a move. `backend.live.messages.PreviewedMove` explains the numbers."""
+    """A node's neighbours before and after a move. `backend.live.wire.previews.PreviewedMove` explains the numbers."""
 
     before: list[int]
     after: dict[int, Signal | None]

@@ -9,7 +9,7 @@ import pytest
 from websockets.exceptions import InvalidStatus
 
 from backend.http.routes.socket import MAX_REFUSED
-from backend.live.messages import Close
+from backend.live.wire.connection import Close
 from tests.backend.decode import Frame
 from tests.backend.support import Serving, Viewer, kind, wait_for
 

@@ -14,7 +14,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 from backend.http._inside import ABNORMAL, MessageServer, ReplyKind
 from backend.http.app import create_app
 from backend.live import snapshots
-from backend.live.messages import Close
+from backend.live.wire.connection import Close
 from tests.backend.support import settings_for
 
 WAIT_S = 20.0

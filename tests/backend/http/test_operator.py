@@ -13,7 +13,7 @@ import pytest
 
 from backend._server import certificate
 from backend._server.data_folder import CERTIFICATE
-from backend.live.messages import Close
+from backend.live.wire.connection import Close
 from tests.backend.support import Serving, Viewer, kind, scenario
 
 pytestmark = pytest.mark.hosts("local", "processes")

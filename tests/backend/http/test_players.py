@@ -17,7 +17,7 @@ import pytest
 from backend._storage.store import Store
 from backend.errors import Refusal
 from backend.http.players.division import Players
-from backend.live.messages import Close
+from backend.live.wire.connection import Close
 from tests.backend.decode import Frame
 from tests.backend.support import Serving, Viewer, kind, scenario, serving, settings_for, wait_for
 

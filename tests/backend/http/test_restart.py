@@ -2,7 +2,7 @@
 
 import pytest
 
-from backend.live.messages import Close
+from backend.live.wire.connection import Close
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import scenario, wait_for

@@ -13,9 +13,10 @@ import pytest
 from backend.http.app import ROUTERS
 from backend.http.players.process import PlayerProcess
 from backend.http.policy import Where
-from backend.live import messages, verdicts
+from backend.live import verdicts
 from backend.live._question_queue import QuestionQueue, busy
 from backend.live.why import Question
+from backend.live.wire.unions import WATCHERS_MAY
 from engine.check.play import GivenUp
 from engine.core._checkpoints import CHECK
 from engine.scenario.scenario import load_scenario
@@ -57,7 +58,7 @@ def test_every_route_and_message_that_reaches_a_session_is_listed_here():
     ]
     listed = [f"/api/sessions/{{id}}{path}" for path in (*COMPUTED, *READ, *NEED_TOKEN)]
     assert sorted(declared) == sorted([*listed, "/ws/{id}"])
-    types = {message.model_fields["type"].annotation.__args__[0] for message in messages.WATCHERS_MAY}
+    types = {message.model_fields["type"].annotation.__args__[0] for message in WATCHERS_MAY}
     assert types == CHEAP_MESSAGES | QUEUED_MESSAGES
 
 

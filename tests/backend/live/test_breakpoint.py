@@ -1,7 +1,7 @@
 """Tests when a run that plays until a layer breaks is paused."""
 
 from backend.live.breakpoint import Breakpoint
-from backend.live.messages import Until
+from backend.live.wire.controls import Until
 from tests.engine.support import play, scenario
 
 

@@ -2,7 +2,7 @@
 
 from backend.live import broadcast, run_messages
 from backend.live.breakpoint import Breakpoint
-from backend.live.messages import Until
+from backend.live.wire.controls import Until
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.live.test_past import play_to

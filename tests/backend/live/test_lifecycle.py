@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 
 from backend.http.precompile import Precompiler
-from backend.live.messages import Close
+from backend.live.wire.connection import Close
 from tests.backend.decode import Frame
 from tests.backend.support import PATIENCE_S, Serving, Viewer, kind, scenario, serving, settings_for, wait_for
 

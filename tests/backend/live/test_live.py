@@ -6,7 +6,9 @@ from typing import Any
 import pytest
 
 from backend import examples
-from backend.live import messages
+from backend.live.wire.connection import VERSION
+from backend.live.wire.inspection import Inspect
+from backend.live.wire.welcome import Welcome
 from tests.backend.decode import Frame
 from tests.backend.support import Serving, kind, scenario
 
@@ -21,7 +23,7 @@ def test_the_websocket_welcome_message_describes_the_session_and_the_state_of_it
     session = server.create()
     with server.viewer(session) as viewer:
         welcome = viewer.all("welcome")[0]
-        assert welcome["v"] == messages.VERSION
+        assert welcome["v"] == VERSION
         assert welcome["session"] == session["id"]
         assert welcome["role"] == "owner"
         assert welcome["scenario"]["name"] == "a line of five"
@@ -31,7 +33,7 @@ def test_the_websocket_welcome_message_describes_the_session_and_the_state_of_it
         assert welcome["world"]["links"] == [0, 1, 1, 2, 2, 3, 3, 4]
         assert welcome["world"]["components"] == [5]
         assert welcome["run"]["playing"] is False
-        messages.Welcome.model_validate(welcome)
+        Welcome.model_validate(welcome)
         first = viewer.frames()[0]
         assert (first.n, first.m, first.epoch) == (5, 4, welcome["world"]["epoch"])
 
@@ -265,7 +267,7 @@ def test_selecting_a_node_streams_the_state_and_the_messages_of_that_node_to_the
         viewer.until(lambda m: kind(m) == "publication" and m["done"])
         viewer.send(type="select", node="d", channel="news")
         inspect = viewer.until("inspect")
-        messages.Inspect.model_validate(inspect)
+        Inspect.model_validate(inspect)
         assert (inspect["node"], inspect["name"]) == ("d", "d")
         assert [layer["name"] for layer in inspect["layers"]] == ["neighbourhood", "tree", "ring", "pubsub"]
         table = inspect["table"]

@@ -9,7 +9,7 @@ import psutil
 import pytest
 
 from backend.http.browser_cookies import COOKIE
-from backend.live.messages import Close
+from backend.live.wire.connection import Close
 from tests.backend.support import PATIENCE_S, Viewer, scenario, wait_for
 
 pytestmark = pytest.mark.hosts("local", "processes")

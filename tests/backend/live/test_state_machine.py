@@ -8,12 +8,27 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from backend.live import messages
 from backend.live.control import handle, post
 from backend.live.session import Session
 from backend.live.start import Start
 from backend.live.state_machine import REPLAYS, TRANSITIONS, WITH_GOAL, Playback, State, Trigger
 from backend.live.viewer import Viewer
+from backend.live.wire.connection import Close
+from backend.live.wire.controls import (
+    Command,
+    Delete,
+    Fork,
+    Pause,
+    Play,
+    Redo,
+    Seek,
+    Select,
+    Show,
+    Speed,
+    Step,
+    Switch,
+    Undo,
+)
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import as_document, load_scenario
@@ -242,25 +257,25 @@ def test_random_triggers_keep_the_invariants_of_the_state_machine(
 
 MESSAGES = st.sampled_from(
     [
-        messages.Play(type="play"),
-        messages.Pause(type="pause"),
-        messages.Speed(type="speed", value=100.0),
-        messages.Step(type="step", what="event"),
-        messages.Step(type="step", what="round"),
-        messages.Command(type="command", ref=1, event={"do": "fail-node", "node": "1"}),
-        messages.Command(type="command", ref=2, event={"do": "publish", "node": "2", "channel": "c"}),
-        messages.Command(type="command", ref=3, event={"do": "fail-node", "node": "nobody"}),
-        messages.Undo(type="undo", ref=4),
-        messages.Seek(type="seek", t=1.0),
-        messages.Seek(type="seek", t=None),
-        messages.Step(type="step", what="event", back=True),
-        messages.Step(type="step", what="second", back=True),
-        messages.Fork(type="fork", ref=5),
-        messages.Redo(type="redo", ref=6),
-        messages.Switch(type="switch", ref=7, branch=1),
-        messages.Delete(type="delete", branch=2),
-        messages.Select(type="select", node="2", channel=None),
-        messages.Show(type="show", messages=["BEACON"], losses=True),
+        Play(type="play"),
+        Pause(type="pause"),
+        Speed(type="speed", value=100.0),
+        Step(type="step", what="event"),
+        Step(type="step", what="round"),
+        Command(type="command", ref=1, event={"do": "fail-node", "node": "1"}),
+        Command(type="command", ref=2, event={"do": "publish", "node": "2", "channel": "c"}),
+        Command(type="command", ref=3, event={"do": "fail-node", "node": "nobody"}),
+        Undo(type="undo", ref=4),
+        Seek(type="seek", t=1.0),
+        Seek(type="seek", t=None),
+        Step(type="step", what="event", back=True),
+        Step(type="step", what="second", back=True),
+        Fork(type="fork", ref=5),
+        Redo(type="redo", ref=6),
+        Switch(type="switch", ref=7, branch=1),
+        Delete(type="delete", branch=2),
+        Select(type="select", node="2", channel=None),
+        Show(type="show", messages=["BEACON"], losses=True),
     ]
 )
 
@@ -294,7 +309,7 @@ def test_random_viewer_requests_never_crash_a_session(
             assert sound(session.playback)
             assert state in REPLAYS or t <= 20.0
         assert not session.failed
-        await session.stop("the story is over", messages.Close.GOING_AWAY)
+        await session.stop("the story is over", Close.GOING_AWAY)
         await pump
 
     asyncio.run(story())
@@ -327,6 +342,6 @@ def test_after_random_requests_a_side_by_side_run_equals_a_separate_run_of_its_s
             alone.advance(t)
             assert shown == t
             assert digest == alone.digest or t == 0.0  # the events at time 0 may not have run yet
-        await session.stop("the story is over", messages.Close.GOING_AWAY)
+        await session.stop("the story is over", Close.GOING_AWAY)
 
     asyncio.run(story())

@@ -7,8 +7,8 @@ from typing import Any
 
 from backend.http.rate_limits import Bucket
 from backend.live import viewer as module
-from backend.live.messages import Close, Pong
 from backend.live.viewer import Viewer, close_reason
+from backend.live.wire.connection import Close, Pong
 
 
 class Wire:

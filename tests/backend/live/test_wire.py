@@ -7,12 +7,14 @@ import pytest
 from pydantic import BaseModel
 
 from backend._catalogue.protocols import Protocol
-from backend.live import binary_frames, messages
+from backend.live import binary_frames
+from backend.live.wire.connection import Close
+from backend.live.wire.unions import CLIENT, ServerMessage
 from docs_site import wire
 from engine.registry import describe, protocols
 from tools import gen_wire
 
-SERVER = get_args(get_args(messages.ServerMessage)[0])
+SERVER = get_args(get_args(ServerMessage)[0])
 PAGE = (gen_wire.WIRE.parents[2] / "docs" / "wire.md").read_text("utf-8")
 DOC = re.sub(r"<!-- generated: wire (\w+) -->", lambda marker: wire.reference(marker[1]), PAGE)
 SECTIONS: dict[str, str] = dict(re.findall(r"^##+ (.*)\n((?:(?!#).*\n)*)", DOC, re.MULTILINE))
@@ -23,7 +25,7 @@ def test_the_generated_typescript_types_are_up_to_date() -> None:
         assert path.read_text("utf-8") == text, "run python -m tools.gen_wire"
 
 
-@pytest.mark.parametrize("model", [*messages.CLIENT, *SERVER], ids=lambda m: m.__name__)
+@pytest.mark.parametrize("model", [*CLIENT, *SERVER], ids=lambda m: m.__name__)
 def test_the_wire_documentation_mentions_every_message_and_field(model: type[BaseModel]) -> None:
     name = get_args(model.model_fields["type"].annotation)[0]
     text = SECTIONS.get(f"`{name}` {{#{name}}}")
@@ -44,7 +46,7 @@ def test_the_wire_documentation_lists_every_frame_section() -> None:
 
 
 def test_the_wire_documentation_lists_every_close_code() -> None:
-    for name, code in vars(messages.Close).items():
+    for name, code in vars(Close).items():
         if name.isupper():
             assert re.search(rf"^\| {code} ", DOC, re.MULTILINE), name
 

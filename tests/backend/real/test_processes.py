@@ -17,7 +17,7 @@ from websockets.sync.client import connect
 
 import ringcast
 from backend.cli import main
-from backend.live.messages import VERSION
+from backend.live.wire.connection import VERSION
 from backend.real import testbed
 from backend.real.udp import loopback_address
 from engine.core.errors import ScenarioError
