@@ -7,7 +7,7 @@ import json
 import sys
 from typing import Any
 
-from backend.live.run_messages import world
+from backend.live.world_message import world_message
 from engine.core.contents import publications_in
 from engine.core.trace import AIRBORNE, DROP, FILTERED, RECV, SEND
 from engine.registry import register
@@ -92,7 +92,7 @@ def main() -> None:
                 {
                     "protocol": protocol,
                     "radio": radio,
-                    "world": world(run, 1).model_dump(),
+                    "world": world_message(run, 1).model_dump(),
                     "airs": airs,
                     "expected": expected_of(play(document)),
                 }

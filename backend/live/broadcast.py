@@ -7,7 +7,6 @@ first after it lagged. Such a frame has the state and the messages still in flig
 While a moment of the past is shown, the history stays that of the present, and nothing is added to it.
 """
 
-from collections.abc import Iterable
 from dataclasses import replace
 from typing import Any
 
@@ -15,43 +14,39 @@ from pydantic import BaseModel
 
 from backend._catalogue.protocols import Protocol
 from backend._catalogue.run_problems import Stop, details, stop_of
-from backend.live import event_log, run_messages
 from backend.live._descriptions import DescriptionStream
-from backend.live._latest_publications import latest_publications
 from backend.live._preview_limits import previewers
 from backend.live._route_stream import RouteStream
 from backend.live.branches import Branches
-from backend.live.explanations import flooded, outlook_of
+from backend.live.branches_message import branches_message
+from backend.live.explanations import flooded, hunt, outlook_of, recovery
 from backend.live.frames import EVERY_LOSS, Frames, Shown
 from backend.live.history import Curves, history, thinned
+from backend.live.inspector import Inspector
+from backend.live.log_stream import LogStream
+from backend.live.publication_stream import PublicationStream
 from backend.live.radio_meter import RadioMeter
 from backend.live.roles import listed_nodes, special_nodes, waiting_nodes, workload_nodes
 from backend.live.start import ExpectedDigest
 from backend.live.state_machine import Playback, State
 from backend.live.trace_reader import TraceBatch, TraceReader
 from backend.live.viewer import Viewer
-from backend.live.wire import publications
+from backend.live.warning_cache import WarningCache
 from backend.live.wire.connection import VERSION, Close
-from backend.live.wire.log_lines import MAX_LINES, MAX_LOG, Log
 from backend.live.wire.status import RunState, Travel
-from backend.live.wire.timeline import MAX_HISTORY, By, Document, EventMessage, History
+from backend.live.wire.timeline import By, Document, EventMessage, History
 from backend.live.wire.welcome import Welcome
 from engine import ENGINE_VERSION
-from engine.core._warning_kinds import RunWarning, texts
+from engine.core._warning_kinds import texts
 from engine.core.errors import ScenarioError
 from engine.registry import describe
 from engine.run import views
 from engine.run._interactive.hunt import hunt_of
-from engine.run._measure.delivery_states import copies_of, is_at_rest
 from engine.run._measure.layer_timers import layer_steps
 from engine.run._measure.link_losses import link_losses
 from engine.run._measure.link_measurement import is_measuring, measured_at, required_quality
 from engine.run._measure.outlook import outlook
 from engine.run._measure.recovery_reading import RecoveryReading, reading_of
-from engine.run._measure.warning_list import current_warnings
-from engine.run._records.deliveries import Publication
-from engine.run._records.untraced import why_untraced
-from engine.run._simulation.copies import Copies
 from engine.run._simulation.plugin_mistakes import mistake_of
 from engine.run._simulation.step_log import lowest_wrong
 from engine.run.run import Run
@@ -59,16 +54,10 @@ from engine.run.run import Run
 RUN_STATE_S = 0.25
 EPISODE_S = 0.1
 """The least time between two `run` messages that are sent early because the recovery's reading or step has changed."""
-INSPECT_S = 0.25
-BIG_PUBLICATION_S = 0.25
-LATEST_PUBLICATIONS = 200
 MAX_EVENTS = 200
 MAX_SAMPLES = 500
 TRACE_ALL = 500
 """Up to this number of nodes, every message is traced, so that a node's last messages are there when it is selected."""
-
-Progress = tuple[bool, bool, Copies, int, int, int]
-"""Whether all subscribers got a publication, whether it is final, and its copies, deliveries, duplicates and messages."""
 
 
 class Broadcast:
@@ -107,9 +96,7 @@ class Broadcast:
         branch.curves = (
             branch.curves.until(run.now) if run.now else Curves()
         )  # a run at time 0 takes its first sample again
-        branch.log = [entry for entry in branch.log if entry.t <= run.now]
-        # The value -1 lies before time 0, so an empty log is rebuilt from the start of the run.
-        self._logged_until = run.now if branch.log else -1.0
+        self._log = LogStream(run, self.branches)
         self.show_run(run)
 
     def show_run(self, run: Run) -> None:
@@ -122,14 +109,14 @@ class Broadcast:
         self._descriptions = self._present_descriptions if run is self.present else DescriptionStream(run)
         self._routes = self._present_routes if run is self.present else RouteStream(run)
         self.meter = RadioMeter(run)
+        self._inspector = Inspector(run, self.reader, self.meter)
         self.frames.replace_run(run, self.present)
         self._run_state_due = self._reading_due = 0.0
         self._reading = _reading_and_step(run)  # at the latest throttled `run` message
         self._emitted: tuple[float, int] | None = None  # the run's time and events at the latest frame
         self._outlook = outlook(run).state  # at the latest command
-        self._warned_of: tuple[object, ...] | None = None
-        self._warnings: list[RunWarning] = []
-        self._note_progress()
+        self._warnings = WarningCache(run, self.meter)
+        self._publications = PublicationStream(run, self.send)
         self.trace()
 
     @property
@@ -178,8 +165,8 @@ class Broadcast:
                 world=self.frames.world,
                 run=self.run_state(),
                 history=self._history(),
-                branches=run_messages.branches(self.branches, self.present),
-                publications=self._latest_publications(),
+                branches=branches_message(self.branches, self.present),
+                publications=self._publications.latest(),
                 expected_digest=None if self.expected is None else self.expected.digest,
                 **about,
             )
@@ -209,7 +196,7 @@ class Broadcast:
         viewer.inspected = 0.0
         self.trace()
         if viewer.selected is not None:
-            viewer.send(self._inspect(viewer.selected, channel), "inspect")
+            viewer.send(self._inspector.message(viewer.selected, channel), "inspect")
 
     def show(self, viewer: Viewer, names: list[str], losses: bool) -> None:
         """Choose the further kinds of message that the viewer sees in flight, and whether it sees every radio loss.
@@ -249,11 +236,22 @@ class Broadcast:
 
     # --- everything, for one viewer or all
 
-    def send(self, message: BaseModel, key: str | None = None) -> None:
-        """Queue a message for every viewer. It replaces an unsent message with the same `key`."""
+    def send(
+        self,
+        message: BaseModel,
+        key: str | None = None,
+        *,
+        role: str | None = None,
+        but: Viewer | None = None,
+    ) -> None:
+        """Queue a message for the viewers with this role (None means all), except the viewer `but`.
+
+        The message replaces an unsent message with the same `key`.
+        """
         text = message.model_dump_json()
         for viewer in self.viewers:
-            viewer.send(text, key)
+            if role in (None, viewer.role) and viewer is not but:
+                viewer.send(text, key)
 
     def run_state(self) -> RunState:
         """Return the `run` message with the current status of the run: its time, playback state, counters and warnings.
@@ -261,9 +259,11 @@ class Broadcast:
         Values that concern the whole session, such as the undo count, come from the main track's broadcast (`main`).
         """
         run, playback, main = self.run, self.playback, self.main
-        recovery, losses = run_messages.recovery(run, self.present), link_losses(run)
+        losses = link_losses(run)
         travel = run.travel if run.protocol.has_far_messages else {}
-        stop, warnings = self._stop(), self._latest_warnings()
+        # A session may continue beyond the scenario's duration, and then reaches events that were scheduled too late.
+        horizon_s = max(run.scenario.duration_s, self.present.now, playback.goal or 0.0, self.goal or 0.0)
+        stop, warnings = self._stop(), self._warnings.current(horizon_s)
         return RunState(
             t=run.now,
             present=None if playback.present is None else playback.present.t,
@@ -289,7 +289,7 @@ class Broadcast:
             redoable=len(main.branches.undone),
             jumps=self.jumps,
             saved=main.saved,
-            recovery=recovery,
+            recovery=recovery(run, self.present),
             outlook=outlook_of(run, self.present),
             flooded=flooded(run),
             special=listed_nodes(run) + special_nodes(run),
@@ -300,7 +300,7 @@ class Broadcast:
             measured_at=measured_at(run),
             stopped=stop.reason if stop else "",
             stop=stop,
-            hunt=run_messages.hunt(self.present),
+            hunt=hunt(self.present),
             losses=losses if losses["everywhere"] or losses["links"] else None,
             warnings=texts(warnings),
             warning_details=details(warnings, run.protocol),
@@ -313,55 +313,10 @@ class Broadcast:
         mistake = mistake_of(self.run)
         return self.playback.stop or (stop_of(mistake) if mistake else None)
 
-    def _latest_warnings(self) -> list[RunWarning]:
-        """Return the run's `current_warnings`.
-
-        Those of its state are cached, and recomputed only when its network, scenario, scheduling or overflows change,
-        and at growing intervals on a shared medium.
-        """
-        simulation = self.run.simulation
-        # This sum changes when a command on a message in flight has had no effect, or has reordered messages.
-        scheduling_count = len(simulation.interventions.without_effect) + simulation.has_reordered()
-        scenario = self.run.scenario
-        # A session may continue beyond the scenario's duration, and then reaches events that were scheduled too late.
-        horizon_s = max(scenario.duration_s, self.present.now, self.playback.goal or 0.0, self.goal or 0.0)
-        events_reached = (
-            sum(event.t <= horizon_s for event in scenario.events) if horizon_s > scenario.duration_s else 0
-        )
-        # The key sums up everything on which the warnings depend.
-        cache_key = (
-            simulation.changes,
-            len(scenario.events),
-            scheduling_count,
-            len(self.run.schedule._notes),
-            events_reached,
-            self.run.overflows(),
-            len(self.run._code_warnings),
-            # The load of a shared medium is estimated again whenever the run's time has doubled.
-            scenario.radio.shares_medium and int(self.run.now).bit_length(),
-        )
-        if cache_key != self._warned_of:
-            self._warned_of, self._warnings = cache_key, self.run._warnings(horizon_s, is_live=True)
-        untraced = why_untraced(self.run.protocol, self.run.publications[-LATEST_PUBLICATIONS:])
-        found = current_warnings(self.run, untraced, self.meter._limited_budget(), self._warnings)
-        return self.meter._lasting(found)
-
     def _history(self) -> History:
         """Return the `history` message of the present run, with a complete event log."""
-        self._complete_log()
+        self._log.complete()
         return history(self.present, self.branches.current.curves, self.branches.current.log)
-
-    def _complete_log(self) -> None:
-        """Add the log lines for the period that was simulated without viewers, or replayed."""
-        run, branch = self.present, self.branches.current
-        if self._logged_until < run.now:
-            branch.log += event_log.of_past(run, branch.curves.rows, self._logged_until)
-            del branch.log[:-MAX_LOG]
-            self._logged_until = run.now
-
-    def _latest_publications(self) -> list[publications.Publication]:
-        """Return a WebSocket `publication` message for each of the shown run's latest publications."""
-        return latest_publications(self.run, LATEST_PUBLICATIONS)
 
     def catch_up(self, viewer: Viewer) -> None:
         """Send the history and a complete frame to a viewer that lagged. Post this when its queue has drained."""
@@ -389,16 +344,16 @@ class Broadcast:
         for viewer in self.viewers:
             viewer.deferred.waiting.clear()
         self._descriptions.emit(again=True)
-        for publication in self._latest_publications():
+        for publication in self._publications.latest():
             self.send(publication)
         for viewer in self.viewers:
             viewer.wants_full = True
             # A lagging viewer gets its complete frame when its queue has drained.
             if not viewer.lagging:
                 viewer.send_frame(self.frames.for_newcomers(), full=True)
-        self._note_progress()
+        self._publications.mark_sent()
         self.meter.emit(self.viewers, now, at_once=True)
-        self._inspections(now, at_once=True)
+        self._inspector.emit(self.viewers, now, at_once=True)
         self._routes.forget()
         self._emit_routes()
 
@@ -413,7 +368,7 @@ class Broadcast:
 
     def send_branches(self) -> None:
         """Send the list of branches to every viewer, after a branch was added, deleted or renamed."""
-        self.send(run_messages.branches(self.branches, self.present), "branches")
+        self.send(branches_message(self.branches, self.present), "branches")
 
     # --- what is new
 
@@ -427,25 +382,25 @@ class Broadcast:
         if not self.viewers:
             self.frames.forget()
             self.meter.forget()
-            self._note_progress()
+            self._publications.mark_sent()
             return
         # While the past is shown, commands and log lines are not sent, because they are already in the history.
         if self.looks_back:
             if self.replaying:
                 self.send(self.run_state())  # first, or viewers would take this frame for the present
             self._frames(batch)
-            self._publications(batch, now, at_once)
+            self._publications.emit(batch, now, at_once)
         elif self.replaying:
             self._events(batch)
             # A full-speed replay shows no messages or deliveries, and only a limited number of samples.
             batch = replace(batch, traffic=[], deliveries=[], samples=thinned(batch.samples, MAX_SAMPLES))
             self._frames(batch)
-            self._note_progress()
+            self._publications.mark_sent()
         else:
             self._events(batch)
             self._frames(batch)
-            self._publications(batch, now, at_once)
-            self._log(batch)
+            self._publications.emit(batch, now, at_once)
+            self._log.emit(self.viewers, self.reader, batch)
         # The web UI takes the state of the recovery from the `run` message, so that must not lag behind the frames.
         if now >= self._reading_due and _reading_and_step(self.run) != self._reading:
             self._run_state_due, self._reading_due = now, now + EPISODE_S
@@ -457,14 +412,14 @@ class Broadcast:
             self.send(state, "run")
             self._run_state_due = now + RUN_STATE_S
         self.meter.emit(self.viewers, now, at_once)
-        self._inspections(now, at_once)
+        self._inspector.emit(self.viewers, now, at_once)
         self._emit_routes(None if at_once else now)
 
     def _emit_routes(self, now: float | None = None) -> None:
         """Send viewers their `routes` message if it has changed. With the wall time `now`, it is throttled."""
         if not self.replaying:
-            hunt = hunt_of(self.present)
-            self._routes.emit(now, is_hidden=hunt is not None and hunt.state == "open")
+            current_hunt = hunt_of(self.present)
+            self._routes.emit(now, is_hidden=current_hunt is not None and current_hunt.state == "open")
 
     def take_in(self) -> None:
         """Read the run's new trace records and update the history curves, without sending anything."""
@@ -524,101 +479,8 @@ class Broadcast:
             elif not viewer.lagging:
                 viewer.send_frame(self.frames.for_newcomers(), full=True)
 
-    def _note_progress(self) -> None:
-        """Mark the current progress of the publications as sent, so that only later changes are sent."""
-        self._progress = {p.number: (_progress(self.run, p), 0.0) for p in self._followed(self.run.copies)}
-
-    def _followed(self, open_numbers: Iterable[int]) -> list[Publication]:
-        """Return the publications about which viewers get updates: the latest, and older ones that may still change.
-
-        `open_numbers` are the numbers of those that may still change. Only the last MAX_HISTORY are considered.
-        """
-        published = self.run.publications
-        # The older publications have numbers in the range (first, last]. Numbers start at 1.
-        first, last = max(0, len(published) - MAX_HISTORY), len(published) - LATEST_PUBLICATIONS
-        older = [published[number - 1] for number in sorted(open_numbers) if first < number <= last]
-        return older + published[-LATEST_PUBLICATIONS:]
-
-    def _publications(self, batch: TraceBatch, now: float, at_once: bool) -> None:
-        """Send viewers each publication that is new or has progressed, and add log lines about it to the batch.
-
-        Updates of an unfinished publication with over 100 deliveries are throttled by the wall time `now`, unless
-        `at_once` is set.
-        """
-        previous, self._progress = self._progress, {}
-        # `previous` maps a publication's number to (progress last sent, wall time until which updates are throttled).
-        for p in self._followed(number for number, ((_, final, *_), _) in previous.items() if not final):
-            # A publication that has not been sent yet has no entry.
-            last_sent, throttled_until = previous.get(p.number, (None, 0.0))
-            # `done`: all expected subscribers have received it. `final`: its counts can no longer change.
-            progress = done, final, *_ = _progress(self.run, p)
-            is_throttled = len(p.delivered) > 100 and now < throttled_until and not (at_once or done or final)
-            if last_sent is not None and (progress == last_sent or is_throttled):
-                self._progress[p.number] = last_sent, throttled_until
-                continue
-            self._progress[p.number] = progress, now + BIG_PUBLICATION_S
-            if last_sent is None:
-                batch.lines.append(event_log.of_publication(p, self.run.channels[p.channel]))
-            # Log the completion only once. The first field of the progress last sent is its `done`.
-            if done and p.expected and not (last_sent and last_sent[0]):
-                batch.lines.append(event_log.of_completion(p, final))
-            self.send(run_messages.publication(self.run, p), p.id)
-
-    def _log(self, batch: TraceBatch) -> None:
-        """Store the batch's log lines and send them to all viewers, then send each the lines of its selected node."""
-        common_lines = sorted(batch.lines, key=lambda line: line.t)[: 2 * MAX_LINES]
-        common_json = Log(lines=common_lines).model_dump_json() if common_lines else ""
-        log = self.branches.current.log
-        log += common_lines
-        del log[:-MAX_LOG]
-        self._logged_until = self.run.now
-        # The encoded log lines about each selected node, so that viewers of one node share the work.
-        json_by_node: dict[int, str] = {}
-        for viewer in self.viewers:
-            if common_json:
-                viewer.send_log(common_json)
-            node = viewer.selected
-            if node is not None:
-                if node not in json_by_node:
-                    node_lines = self.reader.structure_lines(batch, node)
-                    json_by_node[node] = Log(lines=node_lines).model_dump_json() if node_lines else ""
-                if json_by_node[node]:
-                    viewer.send_log(json_by_node[node])
-
-    def _inspections(self, now: float, at_once: bool) -> None:
-        """Send each viewer the internal state of its selected node, if the update interval has passed or `at_once` is set.
-
-        `now` is the wall time. The interval grows when more than 16 viewers have selected a node.
-        """
-        inspecting_viewers = [viewer for viewer in self.viewers if viewer.selected is not None]
-        interval_s = 0.0 if at_once else INSPECT_S * max(1.0, len(inspecting_viewers) / 16)
-        # Viewers who have selected the same node and channel share one encoded message.
-        json_by_request: dict[tuple[int, str | None], str] = {}
-        for viewer in inspecting_viewers:
-            if viewer.selected is not None and now >= viewer.inspected + interval_s:
-                request = viewer.selected, viewer.channel
-                if request not in json_by_request:
-                    json_by_request[request] = self._inspect(*request)
-                viewer.inspected = now
-                viewer.send(json_by_request[request], "inspect")
-
-    def _inspect(self, v: int, channel: str | None) -> str:
-        """Return the `inspect` message about node v as JSON."""
-        lines, usage = self.reader.node_lines(v), self.meter.of(v)
-        return (
-            run_messages.inspect(self.run, v, channel, lines, usage, self.meter.budget_of(v))
-            .model_copy(update={"sleep": self.meter._sleep()})
-            .model_dump_json()
-        )
-
 
 def _reading_and_step(run: Run) -> tuple[RecoveryReading, int]:
     """Return the facts about the recovery whose change makes it necessary to send the `run` message early."""
     reading = reading_of(run)
     return reading, lowest_wrong(run.samples[-1][1] if run.samples and reading["phase"] != "unjudged" else ())
-
-
-def _progress(run: Run, p: Publication) -> Progress:
-    """Return the values of a publication whose change makes it necessary to send the publication again."""
-    done = p.expected <= p.delivered.keys()
-    return done, is_at_rest(run, p), copies_of(run, p), len(p.delivered), p.duplicates, p.messages

@@ -156,28 +156,28 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
             case More():
                 viewer.deferred.ask()
             case Point(x=x, y=y, node=node):
-                session.hall.point(viewer, x, y, node)
+                session.audience.point(viewer, x, y, node)
             case Link():
                 first_command, present_s = track.shared.first_command, session.main.present.now
                 viewer.send(Linked(fragment=link_to_current_moment(session.run, first_command, present_s)))
             case Look(box=box, pane=pane, selected=selected, lesson=lesson):
-                session.hall.look(viewer, box, pane=pane, selected=selected, lesson=lesson)
+                session.audience.look(viewer, box, pane=pane, selected=selected, lesson=lesson)
             case Follow(value=follows):
-                session.hall.follow(viewer, follows)
+                session.audience.follow(viewer, follows)
             case Lead(session=other):
                 # A request that was delayed until after the owner's return would send the watchers round in a cycle.
-                if ref is None or viewer is session.hall.latest_owner:
-                    session.hall.lead(other)
+                if ref is None or viewer is session.audience.latest_owner:
+                    session.audience.lead(other)
                 if ref is not None:
                     done(len(session.main.present.scenario.events))
             case Ask():
-                session.hall.ask(message)
+                session.audience.polls.ask(message)
             case ReopenPoll():
-                session.hall.reopen(message)
+                session.audience.polls.reopen(message)
             case Vote():
-                session.hall.vote(viewer, message)
+                session.audience.polls.vote(viewer, message)
             case ClosePoll(forget=forget):
-                session.hall.close_poll(forget)
+                session.audience.polls.close(forget)
     except ScenarioError as error:
         viewer.send(ErrorMessage(ref=ref, **error.as_dict()))
 

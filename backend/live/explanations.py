@@ -1,9 +1,52 @@
-"""Tells the web UI whether a run's protocol promises to recover, and whether it has fallen back on flooding."""
+"""Builds the parts of the `run` message that explain a run: its recovery, outlook, flooding and hidden fault."""
 
-from backend.live.wire.status import Flooded, Outlook
+from backend.live.wire.status import Flooded, Hunt, Outlook, Recovery
 from engine.run._interactive.hunt import hunt_of
 from engine.run._measure.outlook import damage, outlook
+from engine.run._measure.recovery_reading import origin_of, reading_of
+from engine.run._measure.repair_steps import steps_of
+from engine.run._records.recoveries import rounds
 from engine.run.run import Run
+
+
+def recovery(run: Run, present: Run | None = None) -> Recovery:
+    """Return the latest episode, how long each layer took to recover in it, its causes, and the reading for the views.
+
+    `present` is the session's latest state, if `run` shows its past. It decides whether a fault is still hidden.
+    """
+    last, origin, reading = run.recoveries.last, origin_of(run, run.recoveries.last), reading_of(run)
+    seconds, current_hunt = last.seconds(), hunt_of(present or run)
+    is_hidden = current_hunt is not None and current_hunt._is_hidden(run)
+    # Errors are the normal state of a mobile network, so only a fault makes their steps worth telling.
+    only_moves = run.simulation.movement is not None and run.recoveries.last_fault.kind == "start"
+    has_steps = not (is_hidden or only_moves or reading["phase"] == "unjudged" or run._step_log.has_gap)
+    return Recovery(
+        t=last.t,
+        caused_by=last.caused_by,
+        seconds=seconds,
+        rounds=[rounds(s, run.round_s) for s in seconds],
+        relapsed_s=last.relapsed_s,
+        unsettled_s=origin.unsettled_s or None,
+        cause=origin.cause,
+        more=origin.more,
+        reading=reading,
+        steps=steps_of(run) if has_steps else None,
+    )
+
+
+def hunt(run: Run) -> Hunt | None:
+    """Return the status of the hunt for a hidden fault, or None if no fault was hidden."""
+    current_hunt = hunt_of(run)
+    if current_hunt is None:
+        return None
+    guesses = [list(where) for where in current_hunt.guesses]
+    return Hunt(
+        t=current_hunt.plant.t,
+        state=current_hunt.state,
+        guesses=len(guesses),
+        latest=guesses[-1] if guesses else [],
+        close=current_hunt.is_close,
+    )
 
 
 def outlook_of(run: Run, present: Run) -> Outlook | None:

@@ -3,11 +3,12 @@
 from collections import Counter, deque
 from typing import Any
 
-from backend.live import binary_frames, run_messages
+from backend.live import binary_frames
 from backend.live.binary_frames import Drop, Send, State
 from backend.live.trace_reader import TRAFFIC, TraceBatch
 from backend.live.wire.base import MAX_SENDS
 from backend.live.wire.world import World
+from backend.live.world_message import world_message
 from engine.core.contents import publications_in
 from engine.core.scheduling import all_copies
 from engine.core.trace import AIRBORNE, BUSY, COLLISION, DROP, FADING, LOSS, SEND, TOO_LONG, Record
@@ -82,7 +83,7 @@ class Frames:
             return False
         self._network, epoch = network_key, 0 if previous_world is None else previous_world.epoch
         # Build the description with the previous epoch number, so that only the contents are compared.
-        world = run_messages.world(self.run, epoch)
+        world = world_message(self.run, epoch)
         if world == previous_world:
             return False
         self._world = world.model_copy(update={"epoch": epoch + 1})

@@ -17,7 +17,7 @@ from functools import partial
 from backend._storage.store import Parked, Progress, Store, pack
 from backend.errors import Refusal
 from backend.live import changed_program, stored_branches
-from backend.live.hall import Hall
+from backend.live.hall import Audience
 from backend.live.start import Start, to_stored
 from backend.live.state_machine import State
 from backend.live.track import Track
@@ -31,9 +31,9 @@ class Record:
     """Collects the data that is stored for a session. `on_saved` is called when saving fails or works again."""
 
     def __init__(
-        self, token: str, start: Start, main: Track, hall: Hall, on_saved: Callable[[], None]
+        self, token: str, start: Start, main: Track, audience: Audience, on_saved: Callable[[], None]
     ) -> None:
-        self.token, self.main, self.hall, self._on_saved = token, main, hall, on_saved
+        self.token, self.main, self.audience, self._on_saved = token, main, audience, on_saved
         self.note, self.moment, self.tracks = start.note, start.moment, start.tracks
         self._plugins, self._unknown = start.plugins, start.unknown
         self.saving: Saving | None = None  # None: it is not kept on disk
@@ -80,7 +80,7 @@ class Record:
             expected_digest=main.broadcast.expected,
             moment=self.moment,
             first_command=main.shared.first_command,
-            led=self.hall.led,
+            led=self.audience.led,
             curves=main.current_branch().curves,
             branches=stored_branches.store(main.branches),
             tracks=self.tracks,

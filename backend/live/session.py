@@ -22,7 +22,7 @@ from backend.errors import Refusal
 from backend.live.actor import Action, Actor, T
 from backend.live.clock import MAX_LAG_S, Load
 from backend.live.follow import Comparison
-from backend.live.hall import Hall
+from backend.live.hall import Audience
 from backend.live.hurry import Hurry, hurrying_speed
 from backend.live.prepared import Prepared
 from backend.live.saving import Record
@@ -121,8 +121,8 @@ class Session(Actor):
         self.main = Track(id, run, shared, start)
         self.snapshots, self._slices = self.main.snapshots, self.main.slices
         self.comparison = Comparison(self.main, start.tracks)
-        self.hall = Hall(self.main.broadcast, start.led)
-        self.record = Record(token, start, self.main, self.hall, lambda: self.post(self.send_state))
+        self.audience = Audience(self.main.broadcast, start.led)
+        self.record = Record(token, start, self.main, self.audience, lambda: self.post(self.send_state))
         self.set_back: float | None = None  # the time at which the run was recovered after a crash
         self.latest_seek: Seek | None = None
         self.latest_find: Find | None = None
@@ -421,9 +421,9 @@ class Session(Actor):
         if track is self.main:
             moment = None if record.moment is None else asdict(record.moment)
             welcome_fields = {"note": self.note, "moment": moment, "set_back": self.set_back}
-            welcome_fields |= self.hall.welcome_fields()
+            welcome_fields |= self.audience.polls.welcome_fields()
             track.join(viewer, self.comparison.infos(), real_commands=self.real_commands, **welcome_fields)
-            self.hall.join(viewer)
+            self.audience.join(viewer)
         elif track in self.tracks:
             track.join(viewer, [])
         else:
@@ -440,7 +440,7 @@ class Session(Actor):
         self.playback.hold(viewer, False)
         track.broadcast.leave(viewer)
         if track is self.main:
-            self.hall.recount()
+            self.audience.polls.recount()
         # A running session with very many viewers leaves the update to its next regular `run` message.
         if (track is self.main or self.playback.viewers != viewers_before) and not self.plays_for_crowd:
             self.send_state()

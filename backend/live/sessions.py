@@ -1,39 +1,31 @@
-"""Hosts sessions in the server's own process.
-
-Building a run takes seconds for a big network, so that happens in worker threads, two at a time.
-"""
+"""Hosts sessions in the server's own process."""
 
 import asyncio
-import logging
 import secrets
 import time
 from collections.abc import Awaitable, Callable
-from dataclasses import replace
 from functools import partial
 from typing import TypeVar
 
 from backend import examples
-from backend._storage.store import Parked, Store, unpack
+from backend._storage.store import Parked, Store
 from backend._system import awake
 from backend.errors import Refusal
-from backend.live import _copies, changed_program, limits
+from backend.live import _copies
 from backend.live._question_queue import busy, current_asker
 from backend.live.actor import Stopped
 from backend.live.clock import Load
 from backend.live.host import SessionHost, unknown
-from backend.live.prepared import Prepared, key_of
+from backend.live.prepared import Prepared
 from backend.live.session import Session
-from backend.live.start import Start, from_stored, usual_speed
+from backend.live.session_builder import SessionBuilder
+from backend.live.start import Start
 from backend.live.track import Track
 from backend.live.why import Answers
 from backend.live.wire.connection import Close
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
-from engine.run.run import Run
-from engine.scenario.migrations import as_simulated_by
 from engine.scenario.scenario import Scenario, load_scenario
-
-log = logging.getLogger("ringcast")
 
 T = TypeVar("T")
 
@@ -52,6 +44,7 @@ class Sessions(SessionHost[Session]):
         self.out_of_memory = False  # a session needed too much
         self.load = Load()
         self.prepared = Prepared(settings.data / "prepared", int(settings.prepared_mb * 1e6))
+        self.builder = SessionBuilder(settings, self.load, self.prepared, clock)
         self.answers = Answers(self.load, self._is_running)
         self._saved_at = clock()
         self._testbed: str | None = None  # the id of the testbed's session, if there is one
@@ -62,7 +55,7 @@ class Sessions(SessionHost[Session]):
         if self.settings.compile_ahead:  # so that the first visitor need not wait
             first = examples.ORDER[0]
             scenario, start = load_scenario(examples.scenario(first)), Start(goal=examples.from_s(first))
-            self._preparing = asyncio.create_task(self._begin(scenario, start, first))
+            self._preparing = asyncio.create_task(self.builder.begin(scenario, start, first))
 
     def viewers_by_session(self) -> dict[str, int]:
         return {id: len(session.viewers) for id, session in self.live.items()}
@@ -93,7 +86,7 @@ class Sessions(SessionHost[Session]):
             )  # the web UI then opens this session
         id = (_copies.PREFIX if copy else "") + secrets.token_hex(8)
         async with self._place(copy):
-            session = await self._build(id, secrets.token_urlsafe(24), scenario, start, example)
+            session = await self.builder.build(id, secrets.token_urlsafe(24), scenario, start, example)
             await self.saving.everything(session.record)
             return self._admit(session)
 
@@ -105,61 +98,16 @@ class Sessions(SessionHost[Session]):
         async with self._lock(id):
             if (old := self.live.get(id)) is None or old.real_commands:
                 raise unknown(id)
-            session = self._admit(await self._build(id, old.token, scenario, start, example))
+            session = self._admit(await self.builder.build(id, old.token, scenario, start, example))
             old.record.sound = False  # a late write of the old run must not replace the new run
             await old.stop("the session has started another run", Close.GOING_AWAY)
             await self.saving.everything(session.record)
             return session
 
-    async def _build(
-        self, id: str, token: str, scenario: Scenario, start: Start, example: str | None
-    ) -> Session:
-        """Build a session with a new run, without starting it. Raises ScenarioError."""
-        if start.speed == Start.speed:
-            start = replace(start, speed=usual_speed(scenario))
-        run, start, key = await self._begin(scenario, start, example)
-        return Session(
-            id,
-            token,
-            run,
-            self.settings,
-            start,
-            self.load,
-            self.clock,
-            prepared=self.prepared,
-            replay_key=key,
-        )
-
     def add_testbed(self, session: Session) -> None:
         """Run a testbed's session until the server stops, and refuse new sessions. Only the command line calls this."""
         self._testbed = session.id
         self._admit(session).record.saving = None
-
-    async def _begin(
-        self, scenario: Scenario, start: Start, example: str | None
-    ) -> tuple[Run, Start, str | None]:
-        """Build the run of a new session, from a cached snapshot of its starting moment if possible.
-
-        Return the run, the adjusted `Start`, and the cache key under which to store the replay's result, or None.
-        """
-        build = partial(limits.build, scenario, self.settings)
-        # `goal` is the virtual time at which the session begins. A session that begins at time 0 needs no snapshot.
-        if not start.goal:
-            return await self.load.build(build), start, None
-        if example is not None:
-            prepare = partial(self.prepared.example, example, start.goal, build)
-            run, curves = await self.load.build(prepare)
-            return run, replace(start, goal=None, curves=curves), None
-        if (
-            not self.prepared.most_bytes
-        ):  # nothing is kept, so waiting for another session's replay is of no use
-            return await self.load.build(build), start, None
-        # A shared run resumes from the cache if it is there. Otherwise the session replays it, and caches the result.
-        key = await self.load.build(partial(key_of, scenario, start.goal))
-        if (cached := self.prepared.shared(key)) is None:
-            return await self.load.build(build), start, key
-        run, curves = await self.load.build(cached.resume)
-        return run, replace(start, curves=curves), None
 
     async def _wake(self, id: str) -> Session:
         """Load a stored session into a free slot and start it. Raises Refusal if it is unknown or the server is full."""
@@ -169,7 +117,7 @@ class Sessions(SessionHost[Session]):
         copy = _copies.is_copy(id)
         async with self._place(copy, returning=True):
             with self.answers.queue.watchdog(self.settings.answer_s * (_copies.PATIENCE if copy else 1)):
-                return self._admit(await self._revive(parked))
+                return self._admit(await self.builder.revive(parked))
 
     async def look(self, id: str) -> Track | Parked:
         """Return the track with this id, or the stored session if it is on disk. Raises Refusal.
@@ -258,48 +206,6 @@ class Sessions(SessionHost[Session]):
         session.record.saving = self.saving
         session.start().add_done_callback(forget)
         return session
-
-    async def _revive(self, parked: Parked) -> Session:
-        """Rebuild a parked session from its snapshot, or else set it up to replay to its stored time."""
-        start = from_stored(parked.extra)
-        run = await self._resume(parked)
-        replayed = run is None
-        if run is None:
-            # Build the run at time 0, with the scenario adapted to the engine version that stored it.
-            run = await self.load.build(
-                lambda: Run(
-                    as_simulated_by(parked.engine, load_scenario(parked.scenario)),
-                    trace="none",
-                    engine="live",
-                )
-            )
-            start.goal = parked.t
-        # Tell the viewers if the engine or a plug-in has changed since the session was stored.
-        start.note = changed_program.note(start, parked.engine, run, replayed=replayed)
-        session = Session(parked.id, parked.token, run, self.settings, start, self.load, self.clock)
-        # After a crash, viewers are told the time to which the run was set back.
-        session.set_back = parked.t if parked.interrupted else None
-        return session
-
-    async def _resume(self, parked: Parked) -> Run | None:
-        """Return the run from the stored snapshot, or None if that is missing, unusable or of another moment."""
-        packed = parked.snapshot
-        if packed is None:
-            return None
-        try:
-            snapshot = await asyncio.to_thread(unpack, packed)
-            if not Run.can_resume(snapshot):
-                return None
-            run = await self.load.build(lambda: Run.resume(snapshot, trace="none"))
-        except Exception:  # a damaged file can be damaged in any way; the document is still there
-            log.warning(
-                "the snapshot of session %s is damaged: it will be replayed", parked.id, exc_info=True
-            )
-            return None
-        if run.digest != parked.digest or run.now != parked.t:
-            log.warning("the snapshot of session %s is of another moment: it will be replayed", parked.id)
-            return None
-        return run
 
     # --- from memory to disk
 

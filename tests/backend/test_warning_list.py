@@ -9,7 +9,7 @@ import ringcast
 from backend.choices import links
 from backend.cli import main
 from backend.jobs import folders, results
-from backend.live import broadcast
+from backend.live import warning_cache
 from engine.core._warning_kinds import WarningKind as Kind
 from engine.run._measure import warning_list
 from engine.run._measure.figures import figures
@@ -260,8 +260,8 @@ def test_every_front_end_gives_the_same_warnings(kind, server, tmp_path, capsys)
 
 
 def test_a_session_and_its_report_read_the_same_current_warnings(server, monkeypatch):
-    assert broadcast.current_warnings is warning_list.current_warnings
-    for module in (broadcast, warning_list):
+    assert warning_cache.current_warnings is warning_list.current_warnings
+    for module in (warning_cache, warning_list):
         monkeypatch.setattr(module, "current_warnings", lambda *_: Kind.CODE.of("A new warning"))
     session = server.create({"scenario": CLEAN, "play": False})
     with server.viewer(session) as viewer:

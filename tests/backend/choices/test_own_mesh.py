@@ -6,7 +6,7 @@ from backend.choices.proposal import propose
 from backend.choices.unavailable import unavailable
 from backend.live.adapted_document import AdaptedDocument
 from backend.live.radio_meter import RadioMeter
-from backend.live.run_messages import world
+from backend.live.world_message import world_message
 from backend.settings import Settings
 from engine.scenario.scenario import load_scenario, load_variants
 from tests.engine.support import document_of, play, publish
@@ -51,16 +51,16 @@ def test_signals_without_positions_allow_the_radios_with_powers():
 
 
 def test_the_world_has_each_direction_in_the_order_of_its_links():
-    described = world(play(mesh(LINKS)), 1)
+    described = world_message(play(mesh(LINKS)), 1)
     assert (described.links, described.own.snr_db) == ([0, 1, 1, 2], [4.75, 1.5, -14, -14])
     assert (described.range_m, described.z, described.own.has_signals) == (None, None, True)
-    ideal = world(play(mesh(LINKS, "ideal")), 1).own
+    ideal = world_message(play(mesh(LINKS, "ideal")), 1).own
     assert (ideal.roles, ideal.snr_db, ideal.tx_dbm) == (["router", None, None], [], [])
 
 
 def test_a_node_has_its_own_values_and_its_utilisation():
     run = play(mesh(MASTS, events=[publish("a", 1)], shadowing_db=0))
-    described = world(run, 1)
+    described = world_message(run, 1)
     own = described.own
     assert (described.range_m, own.tx_dbm, own.antenna_height_m) == (None, [27, 22], [30, 1])
     assert [snr + own.noise_dbm for snr in own.snr_db] == pytest.approx([27 - 144.24, 22 - 144.24], abs=0.02)
@@ -69,7 +69,7 @@ def test_a_node_has_its_own_values_and_its_utilisation():
 
 def test_a_list_of_equal_nodes_with_roles_has_signals_and_keeps_its_range():
     nodes = [{"id": "a", "x": 0, "y": 0, "role": "client"}, {"id": "b", "x": 1000, "y": 0}]
-    described = world(play(mesh(MASTS | {"nodes": nodes}, shadowing_db=0)), 1)
+    described = world_message(play(mesh(MASTS | {"nodes": nodes}, shadowing_db=0)), 1)
     assert described.own.snr_db == pytest.approx([22 - 13.15 - 3 * 44.9 + 114.02] * 2, abs=0.02)
     assert described.range_m == pytest.approx(1340, abs=10)
 
@@ -89,7 +89,7 @@ def test_the_server_runs_clients_from_the_positions_and_refuses_a_live_node_besi
     proposal = propose(with_clients, "radio", Settings())
     assert proposal.problem is None
     assert any("ignores snr, because clients" in warning for warning in proposal.warnings)
-    assert not world(play(with_clients, 0), 1).own.has_signals
+    assert not world_message(play(with_clients, 0), 1).own.has_signals
     for document, answer in ((with_clients, "done"), (mesh(PLACED), "error")):
         with server.viewer(server.create({"scenario": document, "play": False})) as viewer:
             reply = viewer.command(1, **JOIN)

@@ -187,14 +187,14 @@ def test_the_owner_reads_the_status_and_the_scenario_while_watchers_are_refused(
 def test_a_hang_while_a_question_wakes_a_session_is_reported(server, monkeypatch):
     session, host = server.create(), server.sessions
     asyncio.run_coroutine_threadsafe(host.park(session["id"]), host._janitor.get_loop()).result(PATIENCE_S)
-    revive, queue = host._revive, host.answers.queue
+    revive, queue = host.builder.revive, host.answers.queue
 
     async def hang_until_reported(parked):
         await asyncio.to_thread(wait_for, lambda: queue.hangs, "the report")
         return await revive(parked)
 
     monkeypatch.setattr(queue, "hangs", False)
-    monkeypatch.setattr(host, "_revive", hang_until_reported)
+    monkeypatch.setattr(host.builder, "revive", hang_until_reported)
     monkeypatch.setattr(host, "settings", host.settings.model_copy(update={"answer_s": 0.01}))
     server.http.get(f"/api/sessions/{session['id']}/figures")
     assert queue.hangs

@@ -9,7 +9,8 @@ import sys
 
 from pydantic import TypeAdapter
 
-from backend.live import event_log, history, run_messages
+from backend.live import event_log, history
+from backend.live.publication_stream import publication
 from engine.run._measure.delivery_states import pending
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -49,7 +50,7 @@ def case(protocol, seed):
         told.append(
             {
                 "t": t,
-                "publications": [run_messages.publication(run, p).model_dump() for p in run.publications],
+                "publications": [publication(run, p).model_dump() for p in run.publications],
                 "reached": history.reached(run).model_dump(),
                 "completions": [line.model_dump() for line in lines],
                 "answers": [WHY.dump_python(answer, exclude={"hops"}) for answer in answers],

@@ -7,8 +7,7 @@ import json
 import random
 import sys
 
-from backend.live import run_messages
-from backend.live.explanations import outlook_of
+from backend.live.explanations import outlook_of, recovery
 from engine.registry import BUILT_IN, describe
 from engine.run import views
 from engine.run.run import Run
@@ -87,7 +86,7 @@ def moment(run):
         "columns": views.node_columns(run.simulation),
         "state": {
             "outlook": outlook and outlook.model_dump(),
-            "recovery": run_messages.recovery(run).model_dump(),
+            "recovery": recovery(run).model_dump(),
         },
     }
 

@@ -8,8 +8,9 @@ import sys
 
 from backend import examples
 from backend.demos.counterexamples import stored
-from backend.live import history, run_messages
-from backend.live.explanations import outlook_of
+from backend.live import history
+from backend.live.explanations import outlook_of, recovery
+from backend.live.publication_stream import publication
 from engine.core.promises import Promise
 from engine.registry import BUILT_IN, describe
 from engine.run import views
@@ -97,12 +98,12 @@ def case(title, document, seconds):
                 "columns": views.node_columns(run.simulation),
                 "state": {
                     "outlook": outlook and outlook.model_dump(),
-                    "recovery": run_messages.recovery(run).model_dump(),
+                    "recovery": recovery(run).model_dump(),
                     "measuring": is_measuring(run),
                     "by_quality": required_quality(run) > 0,
                     "measured_at": measured_at(run),
                 },
-                "publications": [run_messages.publication(run, p).model_dump() for p in run.publications],
+                "publications": [publication(run, p).model_dump() for p in run.publications],
                 "reached": history.reached(run).model_dump(),
             }
         )

@@ -1,7 +1,8 @@
 """Tests that viewers, explanations and the "until a miss" breakpoint get the right state of a delivery."""
 
-from backend.live import broadcast, run_messages
+from backend.live import publication_stream
 from backend.live.breakpoint import Breakpoint
+from backend.live.publication_stream import publication
 from backend.live.wire.controls import Until
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -36,7 +37,7 @@ def test_a_breakpoint_on_missed_deliveries_fires_once_for_a_lost_message_and_not
 
 def test_a_missed_delivery_is_reported_even_if_no_further_message_is_sent(server: Serving, monkeypatch):
     """This must also hold after newer publications have pushed it out of the latest publications."""
-    monkeypatch.setattr(broadcast, "LATEST_PUBLICATIONS", 1)
+    monkeypatch.setattr(publication_stream, "LATEST_PUBLICATIONS", 1)
     events = [WANTED, published(30), published(36.5), CUT]
     session = server.create({"scenario": {**SLOW, "events": events}, "play": False})
     with server.viewer(session) as viewer:
@@ -65,5 +66,5 @@ def test_a_publication_says_whether_its_publisher_subscribed_to_it_at_that_time(
     ]
     run = play(document_of("flooding", {"kind": "line", "n": 2}, events, 6))
     for shown in (run, Run.resume(run.snapshot())):
-        sent = [run_messages.publication(shown, p) for p in shown.publications]
+        sent = [publication(shown, p) for p in shown.publications]
         assert [p.is_by_subscriber for p in sent] == [False, True, False]

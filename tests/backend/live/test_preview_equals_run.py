@@ -9,8 +9,8 @@ from random import Random
 import pytest
 
 from backend import examples
-from backend.live import run_messages
 from backend.live._preview_answers import answer
+from backend.live.publication_stream import publication
 from engine.core.contents import publications_in
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP, FILTERED, REASONS, RECV, SEND
@@ -75,7 +75,7 @@ def check(run, commands, *, later_s=0.0):
         run.command(command)
     p, ids = run.publications[-1], run.network.ids
     run.advance(end_s)
-    assert outcome.subscribers == run_messages.publication(run, p).subscribers
+    assert outcome.subscribers == publication(run, p).subscribers
     unexpected = ids_in(outcome, "out-of-reach", "switched-off")
     lists = {"missed": ids_in(outcome, "missed") + unexpected, "kept": ids_in(outcome, "kept")}
     lists |= {"on-its-way": ids_in(outcome, "on-its-way"), "arrived": outcome.delivered}

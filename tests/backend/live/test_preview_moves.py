@@ -7,8 +7,7 @@ import networkx as nx
 import pytest
 
 from backend.live import _preview_limits
-from backend.live._preview_answers import Withheld
-from backend.live._preview_moves import move_commands, moved
+from backend.live._preview_answers import Withheld, move_commands, moved
 from backend.live.wire.previews import PreviewMove
 from tests.backend.live.test_preview_equals_run import check
 from tests.backend.live.test_previews import paused_at, preview

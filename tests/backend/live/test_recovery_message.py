@@ -6,7 +6,7 @@ from types import SimpleNamespace
 
 from backend.live import broadcast
 from backend.live.branches import Branch, Branches
-from backend.live.run_messages import recovery
+from backend.live.explanations import recovery
 from backend.live.state_machine import Playback
 from backend.live.viewer import Viewer
 from engine.run.report import run_report

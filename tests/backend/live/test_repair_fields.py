@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from backend.live import trace_reader
-from backend.live.run_messages import recovery
+from backend.live.explanations import recovery
 from engine.plugins.parts import digest_of
 from engine.registry import BUILT_IN
 from engine.run._measure import link_losses as losses_module

@@ -1,6 +1,7 @@
 """Tests the state that the `publication` message gives each subscriber."""
 
-from backend.live import _latest_publications, run_messages
+from backend.live import publication_stream
+from backend.live.publication_stream import publication
 from engine.run._measure.delivery_states import SubscriberGroup
 from tests.engine.support import document_of, play, publish, subscribe
 
@@ -15,7 +16,7 @@ def line(protocol, until, *events):
 
 def groups(run):
     """Return the groups of the run's only publication as (state, expected, joined ids)."""
-    message = run_messages.publication(run, run.publications[0])
+    message = publication(run, run.publications[0])
     return [(group.state, group.expected, "".join(group.ids)) for group in message.subscribers]
 
 
@@ -50,7 +51,7 @@ def test_a_subscriber_that_was_out_of_reach_has_only_the_state_of_its_delivery()
 def test_a_snapshot_that_lacks_the_reasons_calls_no_subscriber_switched_off():
     run = line("flooding", 35, {"t": 29, "do": "fail-node", "node": "d"})
     run.publications[0].cut_off = None
-    last = run_messages.publication(run, run.publications[0]).subscribers[-1]
+    last = publication(run, run.publications[0]).subscribers[-1]
     assert last == SubscriberGroup("out-of-reach", False, ["d", "e"])
 
 
@@ -63,7 +64,7 @@ def test_a_subscriber_with_a_hidden_fault_is_not_called_switched_off():
 
 def test_the_latest_publications_are_limited_by_their_number_and_their_subscribers(monkeypatch):
     run = line("flooding", 35, publish("a", 20), publish("b", 25))
-    assert [p.number for p in _latest_publications.latest_publications(run, 200)] == [1, 2, 3]
-    assert [p.number for p in _latest_publications.latest_publications(run, 1)] == [3]
-    monkeypatch.setattr(_latest_publications, "MOST_SUBSCRIBERS", 11)
-    assert [p.number for p in _latest_publications.latest_publications(run, 200)] == [2, 3]
+    assert [p.number for p in publication_stream.latest_publications(run, 200)] == [1, 2, 3]
+    assert [p.number for p in publication_stream.latest_publications(run, 1)] == [3]
+    monkeypatch.setattr(publication_stream, "MOST_SUBSCRIBERS", 11)
+    assert [p.number for p in publication_stream.latest_publications(run, 200)] == [2, 3]
