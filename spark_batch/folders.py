@@ -7,7 +7,7 @@ from contextlib import contextmanager, suppress
 from engine.core.errors import ScenarioError
 from engine.documents.locations import LOCAL, local_path
 from engine.sweeps import Folder, Sweep
-from engine.sweeps.folder import VERSIONS
+from engine.sweeps.versions import VERSIONS
 from spark_batch import s3_address
 from spark_batch.ownership import owned
 from spark_batch.s3 import connect

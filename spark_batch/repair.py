@@ -9,7 +9,6 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from typing import NamedTuple
 
-from engine import ENGINE_VERSION
 from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import chunk_name, span_of
@@ -38,7 +37,7 @@ def survey(folder: Folder, poll: Callable[[], None] = lambda: None) -> Survey:
     numbers = list(folder.chunks())
     chunks: dict[int, Chunk | None] = dict.fromkeys(numbers)
     # Other engine versions may have other columns.
-    schema = arrow_schema(folder.sweep()) if numbers and folder.engine == ENGINE_VERSION else None
+    schema = arrow_schema(folder.sweep()) if numbers and not folder.outdated else None
     any_foreign = False
     for number, data in zip(numbers, folder.read_chunks(numbers), strict=True):
         poll()

@@ -7,15 +7,14 @@ from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
-from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.text import decoded
 from engine.sweeps import Folder, Sweep, checks, load_sweep
 from engine.sweeps._extension import extends, sweep_to_claim
-from engine.sweeps.folder import other_engine
 from engine.sweeps.problems import Problems, _sweep_warnings
 from engine.sweeps.rows import disk_bytes, row_columns
+from engine.sweeps.versions import other_engine
 from spark_batch import repair
 from spark_batch import session as sessions
 from spark_batch.calibration import calibrate
@@ -83,7 +82,7 @@ def _print_foreseen(sweep: Sweep, *, dry_run: bool) -> None:
 def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
     """Start Spark, run, resume or extend the sweep in the claimed folder, print the outcome, and return the exit code."""
     # Results of another engine version cannot be continued, but a complete sweep can still be reported.
-    if args.resume and folder.engine != ENGINE_VERSION and _is_complete(folder, sweep):
+    if args.resume and folder.outdated and _is_complete(folder, sweep):
         advice = "To run it with this engine, give --out a new folder."
         sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")
         _print_outcome(sweep, folder)

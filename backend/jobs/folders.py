@@ -10,13 +10,12 @@ from functools import lru_cache
 from pathlib import Path
 
 from backend.errors import Refusal
-from backend.jobs.old_summaries import current_summary, is_abandoned
+from backend.jobs.earlier import current_summary, has_old_summary, is_abandoned
 from backend.jobs.table import Entry
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, _extension
 from engine.sweeps.damage import DamagedFile, checksum
-from engine.sweeps.folder import FORMAT
 
 log = logging.getLogger("ringcast")
 
@@ -174,7 +173,7 @@ def read_summary(root: Path, id: str) -> bytes | None:
         data = folder.read_summary_file("summary.json")
     except FileNotFoundError:
         return None
-    if folder.versions().format < FORMAT:
+    if has_old_summary(folder):
         return _converted_summary(folder.path, checksum(data))
     _check_summary(folder.path, checksum(data))
     return data

@@ -10,6 +10,7 @@ from backend.jobs.table import Entry
 from backend.jobs.worker_process import Progress
 from engine import ENGINE_VERSION
 from engine.sweeps import Sweep
+from engine.sweeps.versions import is_other_engine
 
 ENDED = ("done", "failed", "cancelled")
 
@@ -47,7 +48,7 @@ class SweepJob:
     @property
     def outdated(self) -> bool:
         """Whether its results are those of another engine version, so that no runs may be added."""
-        return self.engine != ENGINE_VERSION
+        return is_other_engine(self.engine)
 
     @property
     def ended(self) -> bool:

@@ -28,7 +28,7 @@ from backend.settings import Settings
 from engine.documents.field_types import as_printable
 from engine.sweeps import Sweep, sweep_id
 from engine.sweeps.damage import DamagedFile
-from engine.sweeps.folder import other_engine
+from engine.sweeps.versions import other_engine
 
 log = logging.getLogger("ringcast")
 

@@ -1,11 +1,11 @@
-"""Reads and exports finished chunks, the Parquet files with a sweep's rows. No other module of the server uses Parquet.
+"""Reads and exports finished chunks, the Parquet files with a sweep's rows.
 
-Loading pyarrow takes half a second, so functions in worker threads import this module when they need it.
+Loading pyarrow takes half a second, so functions in worker threads import this module when they need it. The columns of a
+chunk depend on its format, so read them with `backend.jobs.earlier`.
 """
 
 import io
-import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import Any, TypeAlias
@@ -17,11 +17,9 @@ import pyarrow.parquet as pq
 
 from backend.jobs.csv_cells import FORMULA
 from engine.sweeps import Folder, Plan
-from engine.sweeps._columns import AXIS_PREFIX
-from engine.sweeps._total_energy import PARTS, TOTAL
 from engine.sweeps.axes import RowType
 from engine.sweeps.damage import DamagedFile, matches_checksum
-from engine.sweeps.folder import UNRECORDED_ENGINE, chunk_name
+from engine.sweeps.folder import chunk_name
 
 TYPES = {"int64": pa.int64(), "double": pa.float64(), "bool": pa.bool_(), "string": pa.string()}
 GROUP_ROWS = 100_000
@@ -60,42 +58,6 @@ def _earlier(folder: Folder, name: str, data: bytes) -> pa.BufferReader:
     return pa.BufferReader(data)
 
 
-def _current_names(stored: Sequence[str], columns: Iterable[str]) -> dict[str, str]:
-    """Map the `stored` column names to their names among `columns`. Before format 5, no axis had a prefix."""
-    renamed = {
-        re.sub(f"^({re.escape(AXIS_PREFIX)})+", "", name): name for name in columns if name not in stored
-    }
-    return {name: renamed.get(name, name) for name in stored}
-
-
-def _with_total_energy(table: pa.Table) -> pa.Table:
-    """Return the rows with the total energy, if they have only its parts."""
-    if TOTAL in table.column_names or not {*PARTS} <= {*table.column_names}:
-        return table
-    return table.append_column(TOTAL, pc.add(*(table[part] for part in PARTS)))
-
-
-def _table(path: Source, columns: Sequence[str]) -> pa.Table:
-    """Read these columns of a chunk, filling in the columns and default metrics that an old chunk lacks."""
-    file = pq.ParquetFile(path)
-    names = _current_names(file.schema_arrow.names, columns)
-    needed = {*columns, *(PARTS if TOTAL in columns else ())}
-    table = file.read(columns=[stored for stored, name in names.items() if name in needed])
-    table = _with_total_energy(table.rename_columns([names[stored] for stored in table.column_names]))
-    for name in set(columns) - set(table.column_names):
-        value = UNRECORDED_ENGINE if name == "engine" else None
-        table = table.append_column(name, pa.repeat(value, table.num_rows))
-    return table.select(list(columns))
-
-
-def read(path: Source, columns: Sequence[str], indices: Sequence[int] | None = None) -> dict[str, list[Any]]:
-    """Read these columns of a chunk as lists; with `indices`, only those rows. Raises OSError."""
-    table = _table(path, columns)
-    if indices is not None:
-        table = table.take(list(indices))
-    return {name: table.column(name).to_pylist() for name in columns}
-
-
 def rows(path: Source) -> Iterator[dict[str, Any]]:
     """All rows of a file."""
     for batch in pq.ParquetFile(path).iter_batches():
@@ -121,11 +83,11 @@ def may_have_values(path: Source, column: str) -> bool:
     return False
 
 
-def _row_groups(paths: Sequence[Path], schema: pa.Schema) -> Iterator[pa.Table]:
+def _row_groups(chunks: Iterable[pa.Table], schema: pa.Schema) -> Iterator[pa.Table]:
     """The rows of all chunks in order, in tables of about GROUP_ROWS."""
     tables: list[pa.Table] = []
-    for path in paths:
-        tables.append(_table(path, schema.names).cast(schema))
+    for chunk in chunks:
+        tables.append(chunk.cast(schema))
         if sum(table.num_rows for table in tables) >= GROUP_ROWS:
             yield pa.concat_tables(tables)
             tables = []
@@ -138,16 +100,22 @@ def _schema(columns: dict[str, RowType]) -> pa.Schema:
 
 
 def as_csv(
-    paths: Sequence[Path], columns: dict[str, RowType], warning: str | None = None, into: str = "warnings"
+    chunks: Iterable[pa.Table],
+    columns: dict[str, RowType],
+    warning: str | None = None,
+    into: str = "warnings",
 ) -> Iterator[bytes]:
     """Stream the rows of these chunks as CSV with a header. `warning` is added to the column `into` of every row."""
-    schema = _schema(columns | {into: "string"} if warning else columns)
+    if warning and into not in columns:
+        chunks = (chunk.append_column(into, pa.nulls(chunk.num_rows)) for chunk in chunks)
+        columns = columns | {into: "string"}
+    schema = _schema(columns)
     out = io.BytesIO()
     # A writer that gets no rows writes only the header.
     with pa_csv.CSVWriter(out, schema):
         pass
     yield out.getvalue()
-    for table in _row_groups(paths, schema):
+    for table in _row_groups(chunks, schema):
         out, escaped = io.BytesIO(), _without_formulas(table)
         if warning:
             texts = pc.coalesce(pc.binary_join_element_wise(escaped[into], warning, " "), warning)
@@ -186,14 +154,14 @@ class _Buffer(io.RawIOBase):
 
 
 def as_parquet(
-    paths: Sequence[Path], columns: dict[str, RowType], document: bytes, plugins: bytes = b""
+    chunks: Iterable[pa.Table], columns: dict[str, RowType], document: bytes, plugins: bytes = b""
 ) -> Iterator[bytes]:
     """Stream the rows of these chunks as one Parquet file, with the metadata `sweep` (the document) and `plugins`."""
     schema = _schema(columns).with_metadata({"sweep": document} | ({"plugins": plugins} if plugins else {}))
     buffer = _Buffer()
     # Each row group is sent as soon as it is written. Closing the writer adds the file's footer, which is sent last.
     with pq.ParquetWriter(buffer, schema) as writer:
-        for table in _row_groups(paths, schema):
+        for table in _row_groups(chunks, schema):
             writer.write_table(table)
             yield buffer.take()
     yield buffer.take()

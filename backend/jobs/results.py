@@ -11,7 +11,14 @@ from typing import Any
 from backend.errors import Refusal
 from backend.jobs import folders
 from backend.jobs.csv_cells import csv_line
-from backend.jobs.old_summaries import all_points, corrections, current_summary, is_abandoned
+from backend.jobs.earlier import (
+    all_points,
+    corrected,
+    current_summary,
+    is_abandoned,
+    read_columns,
+    read_table,
+)
 from backend.jobs.schemas import SweepDots, SweepFailure, SweepRun
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
@@ -127,7 +134,7 @@ def _add_dots(
     """Append the rows at `indices` of a chunk to `answer`, except those without a value for the metric."""
     from backend.jobs import parquet
 
-    columns = parquet.read(parquet.chunk(folder, plan, number), ["run", "point", "seed", metric], indices)
+    columns = read_columns(parquet.chunk(folder, plan, number), ["run", "point", "seed", metric], indices)
     for run, point, seed, value in zip(*columns.values(), strict=True):
         if value is not None:
             answer.run.append(run)
@@ -159,7 +166,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
             DamagedFile(str(folder), chunk_name(chunk), "it is missing") if done else not_simulated_error
         ) from None
     # Read the run's single row, whose index is its distance from the first run of the chunk.
-    columns = parquet.read(source, list(row_columns(sweep)), [number - plan.chunk(chunk)[0]])
+    columns = read_columns(source, list(row_columns(sweep)), [number - plan.chunk(chunk)[0]])
     row = {name: column[0] for name, column in columns.items()}
     # The web UI opens this document, in which the name of a plug-in could now mean a built-in protocol.
     document = sweep.document(number)
@@ -195,7 +202,7 @@ def failures(root: Path, id: str, limit: int) -> list[SweepFailure]:
         source = parquet.chunk(folder, plan, number)
         if not parquet.may_have_values(source, "error"):
             continue
-        columns = parquet.read(source, ["run", "point", "seed", "error"])
+        columns = read_columns(source, ["run", "point", "seed", "error"])
         failed += [
             SweepFailure(run=run, point=point, seed=seed, error=error)
             for run, point, seed, error in zip(*columns.values(), strict=True)
@@ -217,12 +224,11 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
     plan, numbers = finished_chunks(folder)
     for number in numbers:  # an error during the download could only cut the file short
         parquet.chunk(folder, plan, number)
-    paths = [folder.chunk(number) for number in numbers]
+    columns = row_columns(sweep)
+    tables = (read_table(folder.chunk(number), list(columns)) for number in numbers)
     if form == "csv":
-        # The rows of format 5 were released with their own warnings only, so a later warning gets another column.
-        into = "warnings" if folder.versions().format < 5 else "format_warning"
-        return parquet.as_csv(paths, row_columns(sweep), folder.format_warning(), into)
-    return parquet.as_parquet(paths, row_columns(sweep), dump(sweep.plain), _sources.read(folder))
+        return parquet.as_csv(tables, columns, folder.format_warning(), folder.format.warning_column)
+    return parquet.as_parquet(tables, columns, dump(sweep.plain), _sources.read(folder))
 
 
 def export_summary(root: Path, id: str) -> Iterator[bytes]:
@@ -234,14 +240,11 @@ def export_summary(root: Path, id: str) -> Iterator[bytes]:
 def _summary_lines(folder: Folder, axes: list[str], rows: Iterable[dict[str, Any]]) -> Iterator[bytes]:
     """Yield the CSV header, and a line for each row of statistics."""
     names = ("point", *axes, "metric", *STATISTICS)
-    folder_format, engine = folder.versions()
+    engine = folder.versions().engine
     # Results that cannot be compared with current results get an extra column that says why.
     warning = {"warnings": text} if (text := folder.format_warning()) else {}
     yield csv_line([*names, *(f"p{k}" for k in PERCENTILES), *RUNS, "unhealed", "engine", *warning, "reach"])
-    for row in rows:
-        # Format 1 lacks the counts of unhealed runs and has some wrong worst runs, so these are computed again.
-        if folder_format == 1:
-            row.update(corrections(folder.path).of(row["point"], row["metric"]))
+    for row in corrected(folder, rows):
         # `q` lists the percentiles 0 to 100, or is None if the point has too few values.
         percentiles = [None if row["q"] is None else row["q"][k] for k in PERCENTILES]
         yield csv_line(

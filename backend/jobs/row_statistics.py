@@ -1,11 +1,11 @@
 """Builds the summary of a sweep from its stored rows, for sweeps that no batch process will summarise."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property
 from itertools import chain, groupby
 from math import inf
 from operator import itemgetter
-from typing import Any, TypeAlias
+from typing import TYPE_CHECKING, Any, TypeAlias
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
@@ -15,17 +15,22 @@ from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.metrics import declaration, null_is_unhealed
 from engine.sweeps.problems import Problems
 
+if TYPE_CHECKING:
+    from backend.jobs.parquet import Source
+
 Columns: TypeAlias = dict[str, tuple[Any, ...]]
-UNJUDGED_IN_FORMAT_1 = ("aodv",)
-"""The protocols that had no judge in format 1, so that their runs have no healing time."""
+Read: TypeAlias = Callable[["Source", Sequence[str]], dict[str, list[Any]]]
 
 
 class StoredRows:
-    """The rows in a folder, read one point at a time. With `plan`, each chunk must hold the runs of the plan."""
+    """The rows in a folder, read one point at a time. With `plan`, each chunk must hold the runs of the plan.
 
-    def __init__(self, folder: Folder, plan: Plan | None) -> None:
+    `read` returns columns of a Parquet file. The runs of the protocols `unjudged` have no healing time.
+    """
+
+    def __init__(self, folder: Folder, plan: Plan | None, read: Read, unjudged: Sequence[str]) -> None:
         self._folder, self._plan, self._sweep = folder, plan, folder.sweep()
-        self._unjudged = UNJUDGED_IN_FORMAT_1 if folder.versions().format == 1 else ()
+        self._read, self._unjudged = read, unjudged
 
     def by_point(self, metrics: Sequence[str]) -> Iterator[tuple[int, Columns]]:
         """Yield each point (parameter combination) that has rows, in order, with its columns. Raises DamagedFile."""
@@ -34,7 +39,7 @@ class StoredRows:
         names = ["point", "run", "error", "warnings", "warnings_by_kind", *metrics]
         chunks = (parquet.chunk(self._folder, self._plan, number) for number in sorted(self._folder.chunks()))
         rows: Iterable[tuple[Any, ...]] = (
-            row for chunk in chunks for row in zip(*parquet.read(chunk, names).values(), strict=True)
+            row for chunk in chunks for row in zip(*self._read(chunk, names).values(), strict=True)
         )
         # After an interrupted extension, a run may be in a chunk, among the earlier rows, or in both places.
         if _extension.earlier_files(self._folder):
@@ -50,7 +55,7 @@ class StoredRows:
 
         sweep = self._sweep
         for name, data in _extension.read_earlier(self._folder, sweep):
-            columns = parquet.read(parquet._earlier(self._folder, name, data), ["point", "seed", *names])
+            columns = self._read(parquet._earlier(self._folder, name, data), ["point", "seed", *names])
             for point, seed, *values in zip(*columns.values(), strict=True):
                 yield point, point * sweep.repetitions + seed - sweep.first_seed, *values
 

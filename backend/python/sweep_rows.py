@@ -8,37 +8,26 @@ import numpy as np
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from backend.jobs.parquet import _current_names, _with_total_energy, opened
+from backend.jobs.earlier import current_rows, definitions_warning
+from backend.jobs.parquet import opened
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, _extension, _sources, load_sweep
-from engine.sweeps._columns import axis_columns
-from engine.sweeps._old_defaults import with_old_defaults
 from engine.sweeps._reach import REACH_COLUMNS, Reaches
-from engine.sweeps._total_energy import with_total_energy
 from engine.sweeps.damage import REPAIR, DamagedFile, matches_checksum
-from engine.sweeps.folder import FORMAT, UNRECORDED_ENGINE, chunk_name
-from engine.sweeps.problems import _COLUMNS, OF_DELIVERIES, Problems, _sweep_warnings, format_warning
+from engine.sweeps.folder import chunk_name
+from engine.sweeps.problems import _COLUMNS, Problems, _sweep_warnings
 
 ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, All runs, Parquet)"
-_FORMATS = {"2.0.": 1, "2.1.": 2, "2.2.": 3, "2.3.": 4, "2.4.": 5, "2.5.": 6, "2.6.": 7}
-"""The folder format that each earlier release wrote, by the beginning of its version."""
 
 
 def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     """Return the sweep and its finished rows, in the order of their runs. `folder` may also name an exported file.
 
     Each run has one row at most. Warns if the folder has a run twice or lacks runs,
-    and about everything in `engine.sweeps.problems`. Raises: ScenarioError
+    about old definitions of its metrics, and about everything in `engine.sweeps.problems`. Raises: ScenarioError
     """
     is_export = folder.local and folder.path.is_file()
-    sweep, table = _read_export(folder.path) if is_export else _read_folder(folder)
-    table = table.rename_columns(
-        list(_current_names(table.column_names, axis_columns(sweep).values()).values())
-    )
-    if "all_transmissions" not in table.column_names:
-        sweep = with_old_defaults(sweep)
-    if _format_of(table) <= 6:
-        sweep, table = with_total_energy(sweep), _with_total_energy(table)
+    sweep, table = current_rows(*(_read_export(folder.path) if is_export else _read_folder(folder)))
     columns = table.select(
         [name for name in (*_COLUMNS, *REACH_COLUMNS) if name in table.column_names]
     ).to_pydict()
@@ -47,9 +36,7 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     summary = Problems.of_rows(columns)._as_summary(sweep, table.num_rows) | {
         "reach_warning": reaches.warning()
     }
-    # A healing time can be wrong even if it is null in every row.
-    metrics = [name for name in sweep.metrics if name not in OF_DELIVERIES or _has_values(table, name)]
-    for warning in _sweep_warnings(sweep, summary, format_warning(_format_of(table), metrics, sweep)):
+    for warning in _sweep_warnings(sweep, summary, definitions_warning(sweep, table)):
         warnings.warn(warning, stacklevel=4)
     return sweep, table
 
@@ -59,16 +46,6 @@ def _read_sources(folder: Folder) -> bytes:
     if folder.local and folder.path.is_file():
         return bytes(pq.read_schema(folder.path).metadata.get(b"plugins", b""))
     return _sources.read(folder)
-
-
-def _has_values(table: pa.Table, column: str) -> bool:
-    return column in table.column_names and table[column].null_count < table.num_rows
-
-
-def _format_of(table: pa.Table) -> int:
-    """Return the format of the rows, inferred from their engine version, because an exported file does not state it."""
-    engine = table["engine"][0].as_py() if _has_values(table, "engine") else UNRECORDED_ENGINE
-    return _FORMATS.get(str(engine)[:4], FORMAT)
 
 
 def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:

@@ -1,6 +1,6 @@
 """Finds the reach of each point of a sweep from its rows, and ranks it by the rule of `engine.run._measure.reach`.
 
-Rows of format 6 have the counts `received` and `subscribed`. Older rows give the reach as far as their columns allow.
+The reach follows from the counts `received` and `subscribed`. Rows without them give it as far as their columns allow.
 """
 
 from array import array

@@ -53,7 +53,7 @@ def _as_tuple(values: Sequence[Any]) -> str:
 
 
 def in_rows(columns: Mapping[str, Sequence[Any]]) -> dict[str, Affected]:
-    """Return the affected runs by kind, from rows in the order of their runs. Rows before format 6 name no kinds."""
+    """Return the affected runs by kind, from rows in the order of their runs. The column of kinds is optional."""
     return merged(
         (
             kind,

@@ -9,19 +9,11 @@
     summary.json, summary.parquet/          statistics by point
     _done                                   exists when all chunks and their summary are complete; it holds the
                                             checksums of the summary files and the origin, or is empty
-                                            (2.1.0 and earlier)
 
 A file is complete or absent. Temporary names and locks begin with a dot. `spark_batch.ownership` admits one writer.
 
-A folder holds the results of one engine version. Other versions read it and never add to it. Format 1 has no
-versions.json, no column `engine` and no count of unhealed runs. Formats 1 and 2 have no columns `unfinished` and `kept`.
-Formats 1 to 3 have no columns `out_of_reach`, `overflows` and `warnings`, and other definitions of the delivery ratio.
-Formats 1 to 4 have other definitions of the healing times and the control overhead, and name the column of every axis
-after its path. `engine.sweeps.problems` describes the old definitions.
-Formats 1 to 5 have no column `warnings_by_kind`, and their rows lack some kinds of warning.
-Formats 1 to 6 have other definitions of the channel utilisation of sleeping radios, and of the radio time of clients.
-They also count a neighbourhood as correct while good links are unused, and have no column `connected_share`.
-Formats 1 to 7 count relapses towards the healing times, and every move of a node as a fault.
+A folder holds the results of one engine version. Other versions read it and never add to it. `engine.sweeps.earlier`
+knows how earlier formats differ.
 """
 
 import json
@@ -31,40 +23,33 @@ from contextlib import contextmanager, suppress
 from dataclasses import asdict, replace
 from itertools import islice
 from pathlib import Path
-from typing import Any, NamedTuple, NoReturn
+from typing import Any, NoReturn
 
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.documents.locations import local_path
 from engine.scenario.scenario import dump
-from engine.sweeps._old_defaults import with_old_defaults
-from engine.sweeps._total_energy import with_total_energy
 from engine.sweeps.damage import DamagedFile, checksum, matches_checksum
 from engine.sweeps.document import Sweep, load_sweep, sweep_id
+from engine.sweeps.earlier.definitions import format_warning
+from engine.sweeps.earlier.detection import detect_versions
+from engine.sweeps.earlier.formats import Format, format_numbered
+from engine.sweeps.earlier.old_defaults import with_old_defaults
+from engine.sweeps.earlier.total_energy import with_total_energy
 from engine.sweeps.files import Files, LocalFiles
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
 from engine.sweeps.plan import Plan
-from engine.sweeps.problems import format_warning
+from engine.sweeps.versions import FORMAT, VERSIONS, Versions, is_other_engine, other_engine
 
 PART = "part.parquet"
 CHUNK = re.compile(rf"rows/chunk=([0-9]+)/{re.escape(PART)}")
 SUMMARY_FILE = re.compile(r"summary\.json|summary\.parquet/part-[0-9]+\.parquet")
-FORMAT = 8
 MAX_POINTS = 2_000
 """The largest number of points in summary.json. summary.parquet has all points."""
 MIN_FOR_QUANTILES = 5
 """Quantiles of fewer values mean little."""
-VERSIONS = "versions.json"
-UNRECORDED_ENGINE = "2.0.1 or older"
 _SOURCES, _EARLIER = "plugins.json", "earlier-rows"
 _RESULTS = ("plan.json", _SOURCES, "rows", "summary.json", "summary.parquet", ".summary.parquet", "_done")
-
-
-class Versions(NamedTuple):
-    """The format of a folder, and the engine version of its results."""
-
-    format: int
-    engine: str
 
 
 class Folder:
@@ -230,28 +215,22 @@ class Folder:
 
         Raises: ScenarioError if they are unreadable, or the format is newer than FORMAT.
         """
-        match self._json(VERSIONS):
-            case {"format": int(number)} if number > FORMAT:
-                allowed = f"up to {FORMAT}; this folder needs a newer Ringcast"
-                raise ScenarioError(VERSIONS, number, allowed, "a newer folder format")
-            case {"format": int(number), "engine": str(engine)}:
-                return _versions(number, engine)
-        # Without a usable versions.json, fall back on the summary.
-        match self._json("summary.json"):  # it names the engine since format 2, and the format since format 3
-            case {"format": int(number), "engine": str(engine)}:
-                return _versions(number, engine)
-            case {"engine": str(engine)}:
-                return _versions(2, engine)
-        # Only 2.0.1 and older wrote no versions.json, and their chunks have no origin.
-        if not self.exists(VERSIONS) and not any(
-            map(stored_origin, self.read_chunks(islice(self.chunks(), 1)))
-        ):
-            return Versions(1, UNRECORDED_ENGINE)
+        if (versions := detect_versions(self._json, self._has_marks)) is not None:
+            return versions
         allowed = (
             f'a {VERSIONS} with {{"format": {FORMAT}, "engine": "VERSION"}}, where VERSION is the value in the '
             "column engine of the rows; or a new folder, to run the sweep again"
         )
         raise DamagedFile(str(self), VERSIONS, allowed=allowed)
+
+    def _has_marks(self) -> bool:
+        """Whether the folder has a versions.json, even a damaged one, or a sample chunk has an origin."""
+        return self.exists(VERSIONS) or any(map(stored_origin, self.read_chunks(islice(self.chunks(), 1))))
+
+    @property
+    def format(self) -> Format:
+        """The record of what the folder's format lacks. Raises: ScenarioError"""
+        return format_numbered(self.versions().format)
 
     def _json(self, name: str) -> Any:
         """The content of a JSON file. None if it is missing or unreadable."""
@@ -267,18 +246,23 @@ class Folder:
         has_results = self.exists("summary.json") or next(self.chunks(), None) is not None
         return recorded if has_results or any(self.names(_EARLIER)) else ENGINE_VERSION
 
+    @property
+    def outdated(self) -> bool:
+        """Whether the results are those of another engine version, so that no runs may be added. Raises: ScenarioError"""
+        return is_other_engine(self.engine)
+
     def format_warning(self) -> str | None:
         """Return a warning if the results use outdated metric definitions, and None otherwise. Raises: ScenarioError"""
-        if self.engine == ENGINE_VERSION:
+        if not self.outdated:
             return None
         sweep = self.sweep()
-        return format_warning(self.versions().format, sweep.metrics, sweep)
+        return format_warning(self.format, sweep.metrics, sweep)
 
     def check_engine(self) -> None:
         """Raise ScenarioError if another engine version produced the results."""
-        if (engine := self.engine) != ENGINE_VERSION:
+        if self.outdated:
             allowed = "a new folder, to simulate all runs with this engine; the old results stay readable"
-            raise ScenarioError("out", str(self), allowed, other_engine(engine))
+            raise ScenarioError("out", str(self), allowed, other_engine(self.engine))
 
     def begin(self) -> None:
         """Record in versions.json that this engine version simulates the runs.
@@ -308,11 +292,11 @@ class Folder:
         sweep = load_sweep(self._read_document(), "sweep.json", checked=True)
         # For the results of another engine version, take the list of metrics from the stored summary.
         with suppress(DamagedFile):  # the rows stay readable
-            if self.engine != ENGINE_VERSION and (points := (self.read_summary() or {}).get("points")):
+            if self.outdated and (points := (self.read_summary() or {}).get("points")):
                 sweep = replace(sweep, metrics=tuple(points[0]["metrics"]))  # the defaults may have changed
-                return with_total_energy(sweep)
+                return with_total_energy(sweep) if self.format.exports_total_energy else sweep
         with suppress(ScenarioError):  # the document stays readable beside a damaged versions.json
-            if self.exists("plan.json") and self.versions().format <= 7:
+            if self.exists("plan.json") and self.format.lacks_all_transmissions:
                 return with_old_defaults(sweep)
         return sweep
 
@@ -472,16 +456,6 @@ class Folder:
         return self.exists("_done")
 
 
-def _versions(number: int, engine: str) -> Versions:
-    """Return the folder format `number` and the engine version as Versions.
-
-    An outdated format that names the running engine version was written before its release. It is marked as a
-    pre-release, so that its results are not mixed with new results.
-    """
-    is_early = number < FORMAT and engine == ENGINE_VERSION
-    return Versions(number, f"{engine} (pre-release)" if is_early else engine)
-
-
 def _is_point(point: Any) -> bool:
     """Return whether JSON data has the structure of a point in summary.json."""
     match point:
@@ -501,8 +475,3 @@ def span_of(runs: Sequence[int]) -> tuple[int, int] | None:
 def chunk_name(number: int) -> str:
     """The name of a chunk's file in its folder."""
     return f"rows/chunk={number:06d}/{PART}"
-
-
-def other_engine(engine: str) -> str:
-    """Return the message that a sweep cannot be resumed because the engine version `engine` simulated its runs."""
-    return f"its runs were simulated by engine {engine}, and engine {ENGINE_VERSION} may give other results"

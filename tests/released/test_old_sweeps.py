@@ -15,8 +15,9 @@ from backend.jobs import folders, results, row_statistics
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.plugin_transfer import unpack
-from engine.sweeps import Folder
-from engine.sweeps.problems import format_warning
+from engine.sweeps import Folder, load_sweep
+from engine.sweeps.earlier.definitions import format_warning
+from engine.sweeps.earlier.formats import format_numbered
 from ringcast import read_sweep, register
 from tests.released.support import (
     HERE,
@@ -42,6 +43,8 @@ ONLY_PICKLED = (
     "2.7.0/script-sweep",
 )
 """The sweeps whose protocol exists only as the stored pickle."""
+QUIET = {"version": 1, "topology": {"kind": "line", "n": 3}, "protocol": {"name": "psvr"}, "duration_s": 9}
+"""A scenario that none of the definitions affects that depend on the document."""
 
 
 def test_the_reach_of_a_stored_sweep_comes_from_all_its_rows_or_else_from_its_means(tmp_path):
@@ -142,9 +145,12 @@ def test_csv_exports_warn_about_the_delivery_ratio_of_an_old_sweep(path):
 
 def test_the_old_format_warning_names_only_affected_metrics():
     others = ["messages", "bytes", "healed_s", "stabilised_s.ring", "publications"]
-    assert [format_warning(number, others) for number in (1, 2, 3)] == [None] * 3
-    assert format_warning(3, [*others, "delay_s", "hops"]).endswith(": delay_s, hops.")
-    assert format_warning(4, ["delivery_ratio"]) is None
+    sweep = load_sweep({"version": 1, "base": QUIET})
+    assert [format_warning(format_numbered(number), others, sweep) for number in (1, 2, 3)] == [None] * 3
+    assert format_warning(format_numbered(3), [*others, "delay_s", "hops"], sweep).endswith(
+        ": delay_s, hops."
+    )
+    assert format_warning(format_numbered(4), ["delivery_ratio"], sweep) is None
 
 
 @pytest.mark.slow

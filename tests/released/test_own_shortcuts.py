@@ -10,7 +10,8 @@ from engine.layers.on_ring import SHORTCUTS
 from engine.plugins.parts import digest_of
 from engine.registry import BUILT_IN, as_tuple, parameters
 from engine.sweeps import load_sweep
-from engine.sweeps.problems import format_warning
+from engine.sweeps.earlier.definitions import format_warning
+from engine.sweeps.earlier.formats import format_numbered
 
 MINE = ("mine", "a rule of my own")
 
@@ -50,8 +51,8 @@ def test_only_a_stored_sweep_that_gave_ringps_the_counts_of_psvr_warns(name, sho
     }
     sweep = load_sweep({"version": 1, "base": base, "method": method})
     metrics = ["delivery_ratio", "transmissions"]
-    warning = format_warning(7, metrics, sweep) or ""
+    warning = format_warning(format_numbered(7), metrics, sweep) or ""
     assert warning.endswith(": transmissions.") == (
         (name, shortcuts, method) == ("ringps", "non-tree", "routes")
     )
-    assert format_warning(8, metrics, sweep) is None
+    assert format_warning(format_numbered(8), metrics, sweep) is None

@@ -8,8 +8,7 @@ import pytest
 
 import ringcast
 from backend.jobs import results
-from backend.jobs.old_summaries import _with_reach
-from backend.jobs.row_statistics import StoredRows
+from backend.jobs.earlier import _with_reach, stored_rows
 from engine.sweeps import Folder, _extension, load_sweep
 from tests.released.test_old_sweeps import FOLDERS, name_of
 from tests.spark_batch.test_extension import DOCUMENT
@@ -133,7 +132,7 @@ def test_axes_with_the_names_of_other_columns_run_and_all_readers_agree_with_spa
     assert summary["points"][1]["values"] == dict(zip(paths, ["fault", 2, 3], strict=True))
     run = results.run(tmp_path, "out", 5)
     assert (run.values, run.metrics["events"]) == (summary["points"][1]["values"], rows[5]["events"])
-    local = _with_reach(folder, StoredRows(folder, folder.plan()).summary())
+    local = _with_reach(folder, stored_rows(folder, folder.plan()).summary())
     approximate = json.loads(json.dumps(summary), parse_float=lambda text: pytest.approx(float(text)))
     assert local == {name: approximate[name] for name in local}
     (tmp_path / "rows.parquet").write_bytes(b"".join(results.export_rows(tmp_path, "out", "parquet")))

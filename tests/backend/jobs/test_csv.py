@@ -1,9 +1,6 @@
 """Tests that CSV exports escape text that a spreadsheet would run as a formula, and leave numbers unchanged."""
 
-from pathlib import Path
-
 import pyarrow as pa
-import pyarrow.parquet as pq
 
 from backend.jobs import parquet
 from backend.jobs.csv_cells import csv_line
@@ -16,10 +13,9 @@ def test_csv_line_escapes_spreadsheet_formulas() -> None:
     assert csv_line([*TEXTS, -1.5]).decode().strip().split(",") == [*QUOTED, "-1.5"]
 
 
-def test_the_csv_export_of_rows_escapes_spreadsheet_formulas(tmp_path: Path) -> None:
+def test_the_csv_export_of_rows_escapes_spreadsheet_formulas() -> None:
     table = pa.table({"name": TEXTS, "value": [-1.5] * len(TEXTS)})
-    pq.write_table(table, tmp_path / "rows.parquet")
-    text = b"".join(parquet.as_csv([tmp_path / "rows.parquet"], {"name": "string", "value": "double"}))
+    text = b"".join(parquet.as_csv([table], {"name": "string", "value": "double"}))
     lines = [line.split(",") for line in text.decode().splitlines()[1:]]
     assert [name.strip('"') for name, _ in lines] == QUOTED
     assert {value for _, value in lines} == {"-1.5"}

@@ -4,7 +4,6 @@ from pathlib import Path
 from typing import Any
 
 import pyarrow as pa
-import pyarrow.parquet as pq
 import pytest
 
 from backend.jobs.parquet import as_parquet
@@ -54,8 +53,7 @@ def test_an_exported_sweep_with_any_axes_yields_its_statistics_and_can_reproduce
     sweep = load_sweep({"version": 1, "base": BASE, "axes": axes, "repetitions": 2, **more})
     of = Rows(sweep).of
     rows = [of(run, play_one(sweep.base, sweep.run(run), "interpreted")) for run in range(sweep.runs)]
-    chunk, exported = tmp_path / "chunk.parquet", tmp_path / "rows.parquet"
-    pq.write_table(pa.Table.from_pylist(rows), chunk)
+    chunk, exported = pa.Table.from_pylist(rows), tmp_path / "rows.parquet"
     exported.write_bytes(b"".join(as_parquet([chunk], row_columns(sweep), dump(sweep.plain))))
     found, metric = read_sweep(exported), sweep.metrics[0]
     assert found.reproduce(1).digest == rows[1]["digest"]

@@ -11,7 +11,7 @@ from backend.jobs.folders import read_summary
 from engine import ENGINE_VERSION
 from engine.sweeps import Folder
 from engine.sweeps.damage import DamagedFile
-from engine.sweeps.folder import FORMAT
+from engine.sweeps.versions import FORMAT
 
 
 @pytest.mark.parametrize(

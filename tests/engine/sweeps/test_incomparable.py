@@ -8,7 +8,7 @@ import pyarrow.parquet as pq
 import pytest
 
 from backend.jobs import folders, results
-from backend.jobs.row_statistics import StoredRows
+from backend.jobs.earlier import stored_rows
 from backend.python.sweep_rows import read_rows
 from engine.run._measure.columns import declaration
 from engine.run._measure.figures import compared_figures
@@ -261,7 +261,7 @@ def test_a_sweep_of_format_6_gets_the_rule_and_the_total_energy(tmp_path):
     folder.write("versions.json", b'{"format": 6, "engine": "2.5.0"}')
     folder.write_plan(Plan(runs=2, size=2, small=2, regions=1))
     folder.write(chunk_name(0), file.getvalue().to_pybytes())
-    folder.write("summary.json", json.dumps(StoredRows(folder, None).summary()).encode())
+    folder.write("summary.json", json.dumps(stored_rows(folder).summary()).encode())
     folder.finish()
 
     summary = json.loads(folders.read_summary(tmp_path, "old"))

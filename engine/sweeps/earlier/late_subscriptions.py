@@ -16,7 +16,7 @@ from engine.commands.partition import Partition, RestoreAll
 from engine.commands.reschedule import Reschedule
 from engine.commands.storm import Storm
 from engine.commands.subscribe import Subscribe, Unsubscribe
-from engine.sweeps._timelines import Timeline, timelines
+from engine.sweeps.earlier.timelines import Timeline, timelines
 from engine.sweeps.grid import Sweep
 
 _CHANGES_TIMELINE = re.compile(

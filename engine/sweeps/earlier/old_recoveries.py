@@ -11,7 +11,7 @@ from contextlib import suppress
 from typing import Any
 
 from engine.core.errors import ScenarioError
-from engine.sweeps._timelines import documents
+from engine.sweeps.earlier.timelines import documents
 from engine.sweeps.grid import Sweep
 
 _OF_RECOVERY = re.compile(r"healed_s|delivery_while_healing|stabilised_(s|rounds)(\..*)?")

@@ -17,9 +17,10 @@ from engine.protocols.flooding import FLOODING
 from engine.protocols.psvr import PSVR
 from engine.registry import PROTOCOLS
 from engine.sweeps import Folder, Plan, load_sweep
-from engine.sweeps.folder import FORMAT
-from engine.sweeps.problems import format_warning
+from engine.sweeps.earlier.definitions import format_warning
+from engine.sweeps.earlier.formats import format_numbered
 from engine.sweeps.rows import row_columns
+from engine.sweeps.versions import FORMAT
 from ringcast import read_sweep
 from tests.engine.run.test_wholly_judged import UNDECLARED
 
@@ -87,28 +88,32 @@ FAULT = at(20, "fail-node")
 def test_an_old_sweep_warns_only_if_a_subscription_can_change_after_its_last_fault(base, axes, warns):
     sweep = stored(base, *axes)
     named = "metrics: healed_s, stabilised_s.tree, stabilised_rounds.tree."
-    found = [named in (format_warning(number, METRICS, sweep) or "") for number in range(1, 6)]
+    found = [
+        named in (format_warning(format_numbered(number), METRICS, sweep) or "") for number in range(1, 6)
+    ]
     assert found == [warns] * 4 + [False]
-    assert format_warning(4, METRICS[3:], sweep) is None
+    assert format_warning(format_numbered(4), METRICS[3:], sweep) is None
 
 
 def test_old_sweeps_that_may_have_frames_without_a_publication_warn_about_their_control_overhead():
     for sweep in (stored({}, plugins={"mine": "0"}), stored({"protocol": {"name": "token-ring"}})):
         for number in range(1, 5):
-            assert format_warning(number, METRICS[1:], sweep).endswith("metrics: bytes_for.upkeep.")
-        assert format_warning(5, METRICS[1:], sweep) is None
+            assert format_warning(format_numbered(number), METRICS[1:], sweep).endswith(
+                "metrics: bytes_for.upkeep."
+            )
+        assert format_warning(format_numbered(5), METRICS[1:], sweep) is None
 
 
 def named_in_format_5(metrics, sweep):
     """Return the metrics that the warning about a sweep of format 5 names. The present format never warns."""
-    assert format_warning(FORMAT, metrics, sweep) is None
-    warning = format_warning(5, metrics, sweep)
+    assert format_warning(format_numbered(FORMAT), metrics, sweep) is None
+    warning = format_warning(format_numbered(5), metrics, sweep)
     return warning.rpartition("metrics: ")[2][:-1].split(", ") if warning else []
 
 
 def named_for(subject, folder_format, metrics, sweep):
     """Return the metrics that the warning about the old definition of one subject names."""
-    warning = format_warning(folder_format, metrics, sweep) or ""
+    warning = format_warning(format_numbered(folder_format), metrics, sweep) or ""
     found = re.search(rf"old definition of {subject}\. .*? metrics: (.*?)\.( |$)", warning)
     return found[1].split(", ") if found else []
 
@@ -198,9 +203,9 @@ BUSY, ENERGY = "most_channel_utilisation", "energy_j"
 )
 def test_an_old_sweep_warns_about_sleeping_channels_and_the_radio_time_of_clients(base, axes, expected):
     sweep, metrics = stored(base, *axes), ["bytes", BUSY, ENERGY]
-    warning = format_warning(6, metrics, sweep) or ""
+    warning = format_warning(format_numbered(6), metrics, sweep) or ""
     assert [name for name in metrics if name in warning] == expected
-    assert format_warning(7, metrics, sweep) is None
+    assert format_warning(format_numbered(7), metrics, sweep) is None
 
 
 @pytest.mark.slow
@@ -269,7 +274,9 @@ def test_a_sweep_over_the_noise_warns_if_it_took_that_noise_for_the_noise_of_its
         "duration_s": 10,
     }
     sweep = load_sweep({"version": 1, "base": base, "axes": [{"path": "radio.noise_dbm", "values": [-110]}]})
-    assert ("less noise" in (format_warning(folder_format, ["delay_s"], sweep) or "")) == is_affected
+    assert (
+        "less noise" in (format_warning(format_numbered(folder_format), ["delay_s"], sweep) or "")
+    ) == is_affected
 
 
 OF_RECOVERY = ["healed_s", "delivery_while_healing", "stabilised_s.tree", "stabilised_rounds.tree"]
@@ -303,6 +310,6 @@ def test_an_old_sweep_warns_about_its_recoveries_only_with_chance_or_moves(base,
     for subject in ("a recovery", "a fault"):
         expected = OF_RECOVERY if subject in subjects else []
         assert [named_for(subject, number, metrics, sweep) for number in (1, 7)] == [expected] * 2
-    assert (format_warning(7, metrics, sweep) is None) == (not subjects)
-    assert format_warning(7, metrics[len(OF_RECOVERY) :], sweep) is None
-    assert format_warning(8, metrics, sweep) is None
+    assert (format_warning(format_numbered(7), metrics, sweep) is None) == (not subjects)
+    assert format_warning(format_numbered(7), metrics[len(OF_RECOVERY) :], sweep) is None
+    assert format_warning(format_numbered(8), metrics, sweep) is None

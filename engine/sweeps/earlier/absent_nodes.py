@@ -22,7 +22,7 @@ from engine.commands.subscribe import Subscribe
 from engine.layers.leaving import LEAVE_S
 from engine.networks.node_choice import REST, is_pattern
 from engine.run._measure.radio_budget import least_on_s
-from engine.sweeps._timelines import Timeline, timelines
+from engine.sweeps.earlier.timelines import Timeline, timelines
 from engine.sweeps.grid import Sweep
 
 _OVER_TIME = {

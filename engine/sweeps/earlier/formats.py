@@ -1,0 +1,88 @@
+"""Records what each earlier format of a sweep folder lacks.
+
+Columns that were only added need no entry, because readers fill a missing column with nulls. Format 1 has no column
+`engine`. Formats 1 and 2 have no `unfinished` and `kept`, formats 1 to 3 no `out_of_reach`, `overflows` and `warnings`,
+formats 1 to 5 no `warnings_by_kind`, and formats 1 to 6 no `connected_share`.
+"""
+
+from dataclasses import dataclass, replace
+
+UNRECORDED_ENGINE = "2.0.1 or older"
+"""Stands for the engine version in format 1, which did not record it."""
+
+
+@dataclass(frozen=True)
+class Format:
+    """How a format differs from the current format, which the defaults describe."""
+
+    # What the summary lacks. The rows or the document can give it.
+    lacks_unhealed: bool = False  # its summary also names no engine version, and some wrong worst runs
+    lacks_reach: bool = False
+    lacks_total_energy: bool = False
+    lacks_metric_standings: bool = False  # its list of incomparable points is also missing or incomplete
+
+    # How the rows are read and exported.
+    lacks_all_transmissions: bool = False  # among the default metrics
+    exports_total_energy: bool = False  # as the sum of its parts, although the document does not list it
+    unjudged_protocols: tuple[str, ...] = ()  # they had no judge then, so their runs have no healing time
+    warning_column: str = "format_warning"  # where the CSV export of rows warns about old definitions
+
+    # The old definitions, which `definitions` explains. Only simulating the sweep again corrects them.
+    counts_unfinished_as_lost: bool = False
+    leaves_out_unfinished: bool = False
+    heals_from_subscriptions: bool = False
+    counts_overhead_by_message_type: bool = False
+    heals_with_lower_layers: bool = False
+    counts_absent_nodes: bool = False
+    undercounts_radio_time: bool = False
+    accepts_unused_links: bool = False
+    takes_noise_for_snr: bool = False
+    counts_relapses: bool = False
+    counts_every_move: bool = False
+    routes_ringps_as_psvr: bool = False
+
+
+CURRENT = Format()
+# Each format is described by its differences from the next format.
+_8 = CURRENT  # only the module names in its pickled plug-ins differ, and loading a plug-in translates them
+_7 = replace(
+    _8,
+    lacks_metric_standings=True,
+    lacks_all_transmissions=True,
+    exports_total_energy=True,
+    counts_relapses=True,
+    counts_every_move=True,
+    routes_ringps_as_psvr=True,
+)
+_6 = replace(
+    _7,
+    lacks_total_energy=True,
+    undercounts_radio_time=True,
+    accepts_unused_links=True,
+    takes_noise_for_snr=True,
+)
+_5 = replace(
+    _6, lacks_reach=True, heals_with_lower_layers=True, counts_absent_nodes=True, takes_noise_for_snr=False
+)
+_4 = replace(
+    _5, warning_column="warnings", heals_from_subscriptions=True, counts_overhead_by_message_type=True
+)
+_3 = replace(_4, leaves_out_unfinished=True)
+_2 = replace(_3, leaves_out_unfinished=False, counts_unfinished_as_lost=True)
+_1 = replace(_2, lacks_unhealed=True, unjudged_protocols=("aodv",))
+
+EARLIER = {1: _1, 2: _2, 3: _3, 4: _4, 5: _5, 6: _6, 7: _7, 8: _8}
+"""The record of each earlier format, by its number."""
+_FORMATS = {"2.0.": 1, "2.1.": 2, "2.2.": 3, "2.3.": 4, "2.4.": 5, "2.5.": 6, "2.6.": 7, "2.7.": 8}
+"""The format that each earlier release wrote, by the beginning of its version."""
+
+
+def format_numbered(number: int) -> Format:
+    """Return the record of the format with this number."""
+    return EARLIER.get(number, CURRENT)
+
+
+def format_written_by(engine: str) -> Format:
+    """Return the record of the format that this engine version wrote, because an exported file states no format."""
+    number = _FORMATS.get(engine[:4])
+    return CURRENT if number is None else EARLIER[number]
