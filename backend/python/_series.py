@@ -62,11 +62,11 @@ def _starts(end_s: float, interval_s: float) -> list[float]:
 
 
 def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:
-    """Return the requested metrics, by default all that are quick to compute. Raises: ScenarioError"""
+    """Return the requested metrics, by default all offered ones that are quick to compute. Raises: ScenarioError"""
     # Metrics that cover only a whole run have no value for an interval.
     offered = [name for name in metrics_of([run.protocol]) if declaration(name).covers != "run"]
     if names is None:
-        return [name for name in offered if not declaration(name).on_request]
+        return [name for name in offered if declaration(name).is_offered and not declaration(name).on_request]
     names = [names] if isinstance(names, str) else list(names)
     for k, name in enumerate(names):
         if str(name).startswith("delay_s."):

@@ -53,7 +53,8 @@ def test_a_released_program_that_uses_the_whole_public_api_gets_the_same_results
             part.pop("sweep", None)
     assert (now["always"], now["engine"]) == (then["always"], then["engine"])
     for name, entries in then["names"].items():
-        assert set(entries) <= set(now["names"][name]), name
+        removed = {"messages_per_publication"} if name == "over_time" else set()  # no default since 3.0.0
+        assert set(entries) - removed <= set(now["names"][name]), name
 
 
 @pytest.mark.slow
