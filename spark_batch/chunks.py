@@ -3,9 +3,7 @@
 A file is either complete or absent.
 """
 
-import sys
 from collections.abc import Iterable, Iterator, Mapping
-from pathlib import Path
 from typing import Any
 
 import pyarrow as pa
@@ -13,7 +11,6 @@ import pyarrow.parquet as pq
 
 from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps.damage import CHECKSUM_KEY, PLACEHOLDER, matches_checksum, with_checksum
-from engine.sweeps.files import LocalFiles
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.origin import ORIGIN_KEY
 from engine.sweeps.rows import row_columns
@@ -92,21 +89,3 @@ def count_failed(data: bytes) -> int | None:
         return int(pq.read_metadata(pa.BufferReader(data)).metadata[FAILED])
     except (OSError, KeyError, TypeError, ValueError):
         return None
-
-
-def failed_runs(path: Path) -> int | None:
-    """Return the number of failed runs in a chunk's file, or None if it is missing or damaged. Delete a damaged file."""
-    try:
-        failed = count_failed(path.read_bytes())
-    except FileNotFoundError:
-        return None
-    if failed is None:
-        sys.stderr.write(f"{path} is damaged and will be simulated again\n")
-        path.unlink(missing_ok=True)
-    return failed
-
-
-def write(table: pa.Table, path: Path) -> None:
-    """Write a table to a local Parquet file atomically, unless the file exists already."""
-    path.parent.mkdir(parents=True, exist_ok=True)
-    LocalFiles(path.parent).write_once(path.name, to_parquet(table))

@@ -23,8 +23,9 @@ from engine.sweeps.folder import chunk_name
 from engine.sweeps.problems import _sweep_warnings
 from spark_batch._user_session import start_for_user
 from spark_batch.chunks import read_runs
+from spark_batch.errors import reason
 from spark_batch.folders import claimed, open_folder
-from spark_batch.job import Job, _extend_folder, reason
+from spark_batch.job import Job, _extend_folder
 from spark_batch.masters import is_local
 from spark_batch.plugins import _check_transfer
 from spark_batch.progress_bar import ProgressBar

@@ -18,8 +18,9 @@ from engine.sweeps.versions import other_engine
 from spark_batch import repair
 from spark_batch import session as sessions
 from spark_batch.calibration import calibrate
+from spark_batch.errors import reason
 from spark_batch.folders import claimed, open_folder
-from spark_batch.job import Job, _extend_folder, check_disk, reason
+from spark_batch.job import Job, _extend_folder, check_disk
 from spark_batch.plugins import _check_transfer
 from spark_batch.progress import Progress
 from spark_batch.progress_bar import ProgressBar, duration

@@ -21,6 +21,7 @@ from typing import TYPE_CHECKING, Any
 
 from backend.jobs.row_statistics import StoredRows
 from engine.core.errors import ScenarioError
+from engine.run._measure.columns import declaration
 from engine.sweeps import Folder, Plan, Sweep, _extension
 from engine.sweeps._columns import AXIS_PREFIX, axis_columns
 from engine.sweeps._incomparable import incomparable_points
@@ -30,7 +31,6 @@ from engine.sweeps.earlier.formats import UNRECORDED_ENGINE, Format, format_writ
 from engine.sweeps.earlier.old_defaults import with_old_defaults
 from engine.sweeps.earlier.total_energy import PARTS, TOTAL, with_total_energy
 from engine.sweeps.folder import MAX_POINTS
-from engine.sweeps.metrics import declaration
 from engine.sweeps.problems import Problems
 
 if TYPE_CHECKING:

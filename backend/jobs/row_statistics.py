@@ -9,10 +9,11 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
+from engine.run._measure.columns import declaration
 from engine.sweeps import Folder, Plan, _extension
 from engine.sweeps._statistics import Pairs, distribution
 from engine.sweeps.folder import MAX_POINTS
-from engine.sweeps.metrics import declaration, null_is_unhealed
+from engine.sweeps.metrics import null_is_unhealed
 from engine.sweeps.problems import Problems
 
 if TYPE_CHECKING:

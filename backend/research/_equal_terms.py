@@ -9,8 +9,8 @@ from backend.research import system_sweeps as sweeps
 from backend.research.figures.result import Cell, cell, write_cells
 from backend.research.tuning import REPORTED_SEEDS, SCENARIO, candidates
 from backend.settings import ROOT
+from engine.run._measure.columns import with_ratios
 from engine.run.batch import play_one, varied
-from engine.sweeps.metrics import with_ratios
 
 DATA = ROOT / "docs" / "figures" / "systems-equal-terms.csv"
 SAME_TREE, NO_FALLBACK = "PSVR, same tree, lease 2.5 s", "PSVR 2 without fallback flooding"

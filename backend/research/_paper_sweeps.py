@@ -14,10 +14,10 @@ from backend.research.figures.result import Cell, cell, write_cells
 from backend.research.figures.systems_runs import sweep
 from backend.research.tuning import QUIET_TREE, quiet_tree
 from backend.settings import ROOT
+from engine.run._measure.columns import with_ratios
 from engine.run.batch import play_one
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep
-from engine.sweeps.metrics import with_ratios
 from engine.sweeps.static_runs import play_routes
 
 FIG_7, FIG_8, CHANGES = FILES = ("psvr-fig7", "psvr-fig8", "subscription-changes")

@@ -30,9 +30,9 @@ from engine.networks.network import components
 from engine.networks.weak_links import NEVER
 from engine.radios.log_distance import LogDistance
 from engine.registry import PROTOCOLS
+from engine.run._measure.columns import with_ratios
 from engine.run.batch import play_one
 from engine.scenario.scenario import load_scenario
-from engine.sweeps.metrics import with_ratios
 
 Ratios: TypeAlias = NDArray[np.float64]
 """Delivery ratios by round, sender and receiver."""

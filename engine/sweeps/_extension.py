@@ -17,8 +17,8 @@ from dataclasses import replace
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import dump
 from engine.sweeps.damage import checksum
-from engine.sweeps.document import Sweep
 from engine.sweeps.folder import _EARLIER, Folder
+from engine.sweeps.grid import Sweep
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
 
 _FILE = re.compile(rf"{_EARLIER}/([0-9]+)-[0-9a-f]{{32}}\.parquet")

@@ -13,8 +13,8 @@ from typing import Any
 
 from engine import plugin_transfer, registry
 from engine.core.errors import ScenarioError
-from engine.sweeps.document import Sweep
 from engine.sweeps.folder import _SOURCES, Folder
+from engine.sweeps.grid import Sweep
 
 _PYTHON = f"{sys.version_info.major}.{sys.version_info.minor}"
 

@@ -5,14 +5,14 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from engine.core._warning_kinds import RunWarning, WarningKind, texts
+from engine.core._warning_kinds import RunWarning
 from engine.core.declare import Role
 from engine.core.errors import ProtocolBug, ScenarioError
 from engine.networks._node_count import node_count
 from engine.registry import parameters, protocol
 from engine.run._setup.checks import checked
 from engine.run._setup.setup import Setup
-from engine.run._warnings.weak_links import early_warnings, of_links, selection_note, threshold_warnings
+from engine.run._warnings.weak_links import early_warnings, of_links, selection_note
 from engine.run.batch import varied
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
@@ -126,27 +126,6 @@ def _try(sweep: Sweep, values: Mapping[str, Any], networks: Networks) -> None:
         if not values:
             raise ScenarioError(f"base.{error.path}", error.value, error.allowed, error.problem) from None
         raise
-
-
-def warnings(sweep: Sweep) -> list[str]:
-    """Return up to MAX_WARNINGS distinct warnings about probable errors in the scenario documents of the sweep."""
-    found = (x.text for x in _of_documents(sweep) if x.kind is not WarningKind.REMOVED_PARAMETER)
-    return list(dict.fromkeys(found))[:MAX_WARNINGS]
-
-
-def link_warnings(sweep: Sweep) -> list[str]:
-    """Return the notes and warnings about weak links for a few evenly spaced points, including the first and the last."""
-    found = []
-    for document in _sampled_documents(sweep):
-        with suppress(ScenarioError):  # Such a point becomes rows with the error.
-            if (scenario := load_checked(document)).may_have_weak_links:
-                setup = Setup(scenario, None, drawn=False, judged=False)
-                found += [
-                    selection_note(setup),
-                    *threshold_warnings(setup),
-                    *texts(early_warnings(setup, scenario)),
-                ]
-    return list(dict.fromkeys(filter(None, found)))[:MAX_WARNINGS]
 
 
 def _notice(foreseen: Iterable[RunWarning]) -> str:

@@ -21,8 +21,7 @@ from engine.scenario.scenario import canonical_tree, dump, load_scenario
 from engine.scenario.spelling import respelt
 from engine.sweeps import checks, metrics
 from engine.sweeps.axes import _PARAMETERS, MAX_RUNS, Path, Steps, Zip, build_axes
-from engine.sweeps.grid import PROTOCOL_PATHS as PROTOCOL_PATHS
-from engine.sweeps.grid import Sweep as Sweep
+from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
 from engine.sweeps.metrics import LONGEST_NAME, MOST_METRICS
 
 

@@ -30,13 +30,14 @@ from engine.core.errors import ScenarioError
 from engine.documents.locations import local_path
 from engine.scenario.scenario import dump
 from engine.sweeps.damage import DamagedFile, checksum, matches_checksum
-from engine.sweeps.document import Sweep, load_sweep, sweep_id
+from engine.sweeps.document import load_sweep, sweep_id
 from engine.sweeps.earlier.definitions import format_warning
 from engine.sweeps.earlier.detection import detect_versions
 from engine.sweeps.earlier.formats import Format, format_numbered
 from engine.sweeps.earlier.old_defaults import with_old_defaults
 from engine.sweeps.earlier.total_energy import with_total_energy
 from engine.sweeps.files import Files, LocalFiles
+from engine.sweeps.grid import Sweep
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
 from engine.sweeps.plan import Plan
 from engine.sweeps.versions import FORMAT, VERSIONS, Versions, is_other_engine, other_engine
@@ -55,7 +56,7 @@ _RESULTS = ("plan.json", _SOURCES, "rows", "summary.json", "summary.parquet", ".
 class Folder:
     """The result folder of one sweep. `str` gives its path or address.
 
-    Only a local folder has paths: `path`, `rows`, `summary`, `summary_table` and `chunk`.
+    Only a local folder has paths: `path`, `rows`, `summary` and `chunk`.
     """
 
     def __init__(self, path: Path | str | Files) -> None:
@@ -86,11 +87,6 @@ class Folder:
     def summary(self) -> Path:
         """The path of summary.json, which holds the statistics of the first MAX_POINTS points."""
         return self.path / "summary.json"
-
-    @property
-    def summary_table(self) -> Path:
-        """The path of summary.parquet, a folder that holds the statistics of all points."""
-        return self.path / "summary.parquet"
 
     def chunk(self, number: int) -> Path:
         """Return the path of a chunk's Parquet file."""

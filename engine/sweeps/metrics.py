@@ -4,10 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.run._measure.columns import RATIOS as RATIOS
-from engine.run._measure.columns import alternatives
-from engine.run._measure.columns import declaration as declaration
-from engine.run._measure.columns import with_ratios as with_ratios
+from engine.run._measure.columns import RATIOS, alternatives, declaration
 from engine.run._measure.metrics import METRICS
 from engine.run._measure.percentiles import USUAL, check_percentile
 

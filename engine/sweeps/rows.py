@@ -4,11 +4,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from engine import ENGINE_VERSION
-from engine.sweeps._columns import COUNTS as COUNTS
+from engine.run._measure.columns import with_ratios
 from engine.sweeps._columns import NUMBERING, axis_columns, result_columns
 from engine.sweeps.axes import RowType
-from engine.sweeps.document import Sweep
-from engine.sweeps.metrics import with_ratios
+from engine.sweeps.grid import Sweep
 
 
 def row_columns(sweep: Sweep) -> dict[str, RowType]:

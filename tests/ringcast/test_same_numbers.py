@@ -5,10 +5,11 @@ import re
 import pytest
 
 import ringcast
+from engine.run._measure.columns import declaration
 from engine.run._measure.figures import figures
 from engine.run.batch import play_one
 from engine.sweeps import load_sweep
-from engine.sweeps.metrics import declaration, metrics_of
+from engine.sweeps.metrics import metrics_of
 from engine.sweeps.rows import Rows
 from tests.engine.run.metric_cases import CASES, END_S, FAULT_S, document
 from tests.engine.support import play, subscribe

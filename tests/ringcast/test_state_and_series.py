@@ -8,8 +8,8 @@ import pytest
 import ringcast
 from backend.python import _series
 from engine.core.trace import SEND
+from engine.run._measure.columns import with_ratios
 from engine.run.batch import play_one
-from engine.sweeps.metrics import with_ratios
 from tests.engine.run.test_energy import size
 from tests.engine.run.test_warmup import ENGINES, PLAIN, WARM, WARMUP_S, records, traced
 from tests.engine.support import play

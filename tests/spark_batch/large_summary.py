@@ -61,7 +61,7 @@ def summarise(session, sweep, values, path, tag="large"):
     for number in range(plan.chunks):
         out.write_chunk(number, to_parquet(table[slice(*plan.chunk(number))], out.origin))
     Summaries(session, sweep, out, plan, tag).write_final(sweep.runs, 0)
-    return pq.read_table(out.summary_table).to_pylist(), json.loads(out.read("summary.json"))
+    return pq.read_table(out.path / "summary.parquet").to_pylist(), json.loads(out.read("summary.json"))
 
 
 def roughly(expected):

@@ -144,6 +144,6 @@ def check_summary(out: Folder, loop: list[dict[str, Any]]) -> None:
     assert (d["n"], d["mean"]) == (6, pytest.approx(statistics.fmean(off)))
     wide = t95(5) * statistics.stdev(off) / math.sqrt(6)
     assert d["ci95_high"] - d["mean"] == pytest.approx(wide, rel=1e-6)
-    table = pq.read_table(out.summary_table).to_pylist()
+    table = pq.read_table(out.path / "summary.parquet").to_pylist()
     assert len(table) == sum(len(p["metrics"]) for p in summary["points"])
     assert {"point", "topology.n", "metric", "n", "mean", "sd", "q", "worst_run"} <= table[0].keys()

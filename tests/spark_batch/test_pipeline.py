@@ -7,11 +7,13 @@ from typing import Any
 
 import pytest
 
-from engine.sweeps import load_sweep
-from engine.sweeps.rows import COUNTS, row_columns
+from engine.sweeps import Folder, load_sweep
+from engine.sweeps._columns import COUNTS
+from engine.sweeps.rows import row_columns
 from spark_batch import summary, upload
-from spark_batch.chunks import failed_runs, to_table, write
-from spark_batch.job import Job, _PartialSummaries, reason
+from spark_batch.chunks import count_failed, to_parquet, to_table
+from spark_batch.errors import reason
+from spark_batch.job import Job, _PartialSummaries
 from spark_batch.play import Player
 from spark_batch.progress import Progress
 from spark_batch.session import Session
@@ -83,16 +85,17 @@ def test_a_folder_that_cannot_be_written_ends_the_job_with_the_reason(
 
 
 def test_writing_a_chunk_does_not_overwrite_an_existing_file(tmp_path: Path) -> None:
-    of, path = sweep(), tmp_path / "chunk" / "rows.parquet"
+    of, out = sweep(), Folder(tmp_path)
+    path = out.chunk(0)
     failed = to_table(
         of, [{**dict.fromkeys(row_columns(of)), "run": 0, "point": 0, "seed": 1, "error": "oh"}]
     )
-    write(failed, path)
+    out.write_chunk(0, to_parquet(failed))
     before = path.stat()
-    write(failed, path)
+    out.write_chunk(0, to_parquet(failed))
     assert (path.stat().st_ino, path.stat().st_mtime_ns) == (before.st_ino, before.st_mtime_ns)
     assert list(path.parent.iterdir()) == [path]
-    assert failed_runs(path) == 1
+    assert count_failed(out.read_chunk(0)) == 1
 
 
 @pytest.mark.slow

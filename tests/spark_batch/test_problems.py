@@ -94,7 +94,7 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
         True,
         False,
     ]
-    assert pq.read_table(out.summary_table)["reach"].to_pylist() == [1, 1 / 3, None]
+    assert pq.read_table(out.path / "summary.parquet")["reach"].to_pylist() == [1, 1 / 3, None]
     with pytest.warns(UserWarning, match="2 of 6 runs|cut reaches"):
         read = ringcast.read_sweep(out.path)
     assert read.summary["reach"].fillna(-1).tolist() == [1, 1 / 3, -1]

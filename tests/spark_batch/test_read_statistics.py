@@ -136,7 +136,7 @@ def test_axes_with_the_names_of_other_columns_run_and_all_readers_agree_with_spa
     approximate = json.loads(json.dumps(summary), parse_float=lambda text: pytest.approx(float(text)))
     assert local == {name: approximate[name] for name in local}
     (tmp_path / "rows.parquet").write_bytes(b"".join(results.export_rows(tmp_path, "out", "parquet")))
-    table = pd.read_parquet(folder.summary_table).to_dict("records")
+    table = pd.read_parquet(folder.path / "summary.parquet").to_dict("records")
     exported = pd.read_csv(io.BytesIO(b"".join(results.export_summary(tmp_path, "out"))))
     assert_same(exported, table, [*names, "metric", *INTERVAL])
     for name in ("out", "rows.parquet"):

@@ -9,7 +9,7 @@ from engine import ENGINE_VERSION
 from engine.sweeps import Plan
 from spark_batch import summary as summaries
 from spark_batch import upload
-from spark_batch.chunks import to_table, write
+from spark_batch.chunks import to_parquet, to_table
 from spark_batch.statistics import by_point
 from spark_batch.summary import Summaries
 from tests.known_rows import NAMES, ROWS, SWEEP, expected
@@ -18,9 +18,9 @@ from tests.spark_batch.support import folder, sweep
 
 def test_the_summary_has_each_metrics_worst_run_and_count_of_runs_that_never_recovered(session, tmp_path):
     out = folder(tmp_path, SWEEP)
-    write(to_table(SWEEP, ROWS), out.chunk(0))
+    out.write_chunk(0, to_parquet(to_table(SWEEP, ROWS)))
     Summaries(session, SWEEP, out, Plan.of(20, 20, 20, 1), "known").write_final(20, 4)
-    table, summary = pq.read_table(out.summary_table).to_pylist(), out.read_summary()
+    table, summary = pq.read_table(out.path / "summary.parquet").to_pylist(), out.read_summary()
     assert len(table) == 4 * len(NAMES)
     for row in table:
         point, metric = row["point"], row["metric"]
@@ -36,7 +36,7 @@ def test_a_multi_part_summary_is_correct_even_if_spark_loses_the_uploaded_rows_o
 ):
     out, plan = folder(tmp_path, SWEEP), Plan.of(20, 8, 8, 1)
     for number in range(plan.chunks):  # the second one has runs of both parts
-        write(to_table(SWEEP, ROWS[slice(*plan.chunk(number))]), out.chunk(number))
+        out.write_chunk(number, to_parquet(to_table(SWEEP, ROWS[slice(*plan.chunk(number))])))
     out.write("summary.parquet/of-an-earlier-job.parquet", b"")
     monkeypatch.setattr(summaries, "MAX_POINTS", 3)
     monkeypatch.setattr(upload, "BATCH_VALUES", 9 * len(NAMES))
@@ -52,7 +52,7 @@ def test_a_multi_part_summary_is_correct_even_if_spark_loses_the_uploaded_rows_o
     monkeypatch.setattr(summaries, "upload", lose_the_first)
     Summaries(session, SWEEP, out, plan, "parts").write_final(20, 4)
     assert len(uploads) == 3
-    table, summary = pq.read_table(out.summary_table).to_pylist(), out.read_summary()
+    table, summary = pq.read_table(out.path / "summary.parquet").to_pylist(), out.read_summary()
     found = [(r["point"], r["metric"], r["n"], r["mean"], r["worst_run"], r["unhealed"]) for r in table]
     assert found == [(point, name, 3, 3.0, *expected(point, name)) for point in range(4) for name in NAMES]
     assert ([point["point"] for point in summary["points"]], summary["truncated"]) == ([0, 1, 2], True)

@@ -19,8 +19,8 @@ from backend import examples
 from backend.research.figures.parallel import play_runs
 from backend.research.figures.radio_runs import THREADS
 from backend.research.figures.result import Cell, cell
+from engine.run._measure.columns import with_ratios
 from engine.sweeps import Sweep, load_sweep
-from engine.sweeps.metrics import with_ratios
 
 SYSTEMS = {"mft": "MFT-PubSub", "aodv": "AODV"}
 """By series: the name in sweep and reference data."""

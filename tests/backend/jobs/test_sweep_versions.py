@@ -16,8 +16,8 @@ from backend.jobs.table import Entry, Table
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
-from engine.sweeps.rows import COUNTS
-from spark_batch.chunks import to_table, write
+from engine.sweeps._columns import COUNTS
+from spark_batch.chunks import to_parquet, to_table
 from spark_batch.job import Job
 from tests import known_rows
 from tests.backend.jobs.test_sweeps import SCRIPT, job, until
@@ -207,7 +207,7 @@ def test_an_old_sweep_summary_is_served_with_counts_of_runs_that_never_recovered
 
 def test_an_old_sweep_summary_is_served_with_the_worst_run_per_metric_recomputed(tmp_path):
     folder = Folder(tmp_path / "known")
-    write(to_table(known_rows.SWEEP, known_rows.ROWS).drop_columns("engine"), folder.chunk(0))
+    folder.write_chunk(0, to_parquet(to_table(known_rows.SWEEP, known_rows.ROWS).drop_columns("engine")))
     folder.write("sweep.json", json.dumps(known_rows.DOCUMENT).encode())
     wrong = dict.fromkeys((*results.STATISTICS, "q", "median_run"), None) | {"worst_run": known_rows.HIGHEST}
     metrics = dict.fromkeys(("delivery_of_published", "delivery_of_routed", "received", "healed_s"), wrong)

@@ -253,8 +253,10 @@ def test_the_csv_summary_is_read_from_parquet_if_summary_json_is_truncated(tmp_p
     }
     spread |= {"q": [float(k) for k in range(101)], "median_run": 7, "worst_run": 8}
     row = {"point": 2, "radio.loss": 0.1, "topology": "five", "metric": "messages", **spread}
-    folder.summary_table.mkdir()
-    pq.write_table(pa.Table.from_pylist([row, {**row, "q": None}]), folder.summary_table / "part-0.parquet")
+    (folder.path / "summary.parquet").mkdir()
+    pq.write_table(
+        pa.Table.from_pylist([row, {**row, "q": None}]), folder.path / "summary.parquet/part-0.parquet"
+    )
     unfinished = b"".join(results.export_summary(tmp_path, "many")).decode()
     assert not list(csv.DictReader(io.StringIO(unfinished)))  # more parts may follow
     folder.write("_done", b"")

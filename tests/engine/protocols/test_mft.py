@@ -10,10 +10,10 @@ from engine.core.errors import ScenarioError
 from engine.layers.undelivered import Rep, rep_back
 from engine.protocols.mft import Bmig, on_bmig
 from engine.run import views
+from engine.run._measure.columns import with_ratios
 from engine.run.batch import results
 from engine.run.report import run_report
 from engine.run.run import Run
-from engine.sweeps.metrics import with_ratios
 from tests.engine.support import (
     FakeNet,
     Path,

@@ -4,10 +4,10 @@ from typing import Any
 
 import pytest
 
+from engine.run._measure.columns import with_ratios
 from engine.run.batch import play_one
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from engine.sweeps.metrics import with_ratios
 
 N, END_S = 8, 20.0
 

@@ -11,10 +11,10 @@ import pytest
 from engine.radios.registry import Models
 from engine.registry import protocol
 from engine.run._measure import tables
+from engine.run._measure.columns import with_ratios
 from engine.run.batch import results
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from engine.sweeps.metrics import with_ratios
 from tests.engine.run import test_recount as recount
 from tests.engine.support import document_of, long_unless, publish, subscribe, subscriber_away
 

@@ -6,11 +6,11 @@ import pytest
 from pydantic import TypeAdapter
 
 import ringcast
+from engine.run._measure.columns import with_ratios
 from engine.run._measure.figures import figures
 from engine.run._measure.report_types import Report
 from engine.run._measure.tables import TABLES
 from engine.run.batch import results
-from engine.sweeps.metrics import with_ratios
 from ringcast.declare import (
     NONE,
     SUBSCRIPTIONS,

@@ -100,16 +100,6 @@ def test_only_a_dry_run_builds_runs_and_only_up_to_a_number_of_nodes(dry_run, ex
     assert ("1 of 3 sampled runs were checked only" in printed) == dry_run
 
 
-def test_released_functions_return_only_the_warnings_of_their_subject():
-    base = document_of("aodv", {"kind": "line", "n": 3}, [], 1, params={"subscribers": "*"})
-    assert checks.warnings(sweep_of(base=base)) == []
-    (note,) = checks.link_warnings(
-        sweep_of(base=LATE | {"radio": {"loss": 0.3}, "events": [subscribe("1") | {"t": 9}]})
-    )
-    assert note.startswith("Some links are weak")
-    assert len(checks.warnings(sweep_of({"path": "events.1.t", "values": [8, 9]}, base=LATE))) == 2
-
-
 def test_the_kinds_are_no_field_of_problems_but_survive_a_copy():
     sweep = sweep_of(base=LATE)
     problems = Problems.of_rows({name: [value] for name, value in Player(sweep).row(0).items()})
