@@ -70,6 +70,14 @@ def test_a_time_series_with_one_interval_equals_the_metrics_of_the_whole_run():
 
 
 @pytest.mark.slow
+def test_a_time_series_has_the_old_name_of_a_metric_only_on_request():
+    run, old, new = ringcast.run(PLAIN), "messages_per_publication", "all_messages_per_publication"
+    series = run.over_time(100)
+    assert old not in series
+    assert run.over_time(100, [old])[old].tolist() == series[new].tolist()
+
+
+@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:The fault at 8 s came before the start-up had ended")
 @pytest.mark.filterwarnings("ignore:The recovery time of 3.9 s is not final")
 def test_time_series_of_deliveries_and_incorrect_state_do_not_rerun_the_simulation(monkeypatch):
