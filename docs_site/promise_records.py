@@ -3,7 +3,6 @@
 `python -m docs_site.promises [PROTOCOL …]` stores both in backend/demos, one protocol at a time.
 """
 
-import argparse
 import sys
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
@@ -13,6 +12,7 @@ from backend._common.check_pool import Pool
 from backend.demos import counterexamples, passed_searches
 from backend.demos.counterexamples import Limit
 from backend.demos.passed_searches import PassedCheck, PassedSearch
+from engine.argument_parser import Parser
 from engine.check import exhaustive
 from engine.check.case import InvalidCase
 from engine.check.counterexample import Counterexample
@@ -134,7 +134,7 @@ def _record_bounds(spec: ProtocolSpec, nodes: int | None) -> Iterator[str]:
 
 def main() -> int:
     """Record the protocols that the command line names. The exit code is 1 if a record could not be made."""
-    parser = argparse.ArgumentParser(prog="python -m docs_site.promises", description=__doc__)
+    parser = Parser(prog="python -m docs_site.promises", description=__doc__)
     parser.add_argument("protocols", nargs="*", metavar="PROTOCOL", help="default: all built-in protocols")
     parser.add_argument("--only", choices=("runs", "bounds"), help="record only the runs, or only the bounds")
     parser.add_argument(

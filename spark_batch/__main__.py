@@ -5,6 +5,7 @@ import os
 import sys
 from argparse import ArgumentParser
 
+from engine.argument_parser import Parser
 from engine.core.errors import ScenarioError
 from engine.plugins import option as plugin_option
 from engine.registry import register
@@ -14,7 +15,7 @@ from spark_batch.session import add_options, conf
 
 def parser() -> ArgumentParser:
     """The parser of all commands."""
-    top = ArgumentParser(prog="ringcast", description="Sweeps on Spark.")
+    top = Parser(prog="ringcast", description="Sweeps on Spark.")
     commands = top.add_subparsers(dest="command", required=True, metavar="COMMAND")
     text = "simulate a scenario with many parameter values and seeds, and write the results to a folder"
     command = commands.add_parser("sweep", help=text, description=text)

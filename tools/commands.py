@@ -12,6 +12,7 @@ from subprocess import DEVNULL
 
 from backend._server.address import add_address
 from backend._system.lifeline import end_with_stdin
+from engine.argument_parser import Parser
 from tools import docs, install, locks, runner, static_page, suites, wheel
 from tools.console import ROOT, Stop, say, show
 from tools.steps import PYTHON, environment
@@ -47,31 +48,31 @@ def main(argv: Sequence[str]) -> int:  # noqa: C901
             case ["test", *rest]:
                 return _test(rest)
             case ["setup", *rest]:
-                argparse.ArgumentParser(prog="make setup", description=SETUP).parse_args(rest)
+                Parser(prog="make setup", description=SETUP).parse_args(rest)
                 install.install(tools=True)
                 install.build()
                 return 0
             case ["page", *rest]:
-                parser = argparse.ArgumentParser(prog="make page", description=PAGE)
+                parser = Parser(prog="make page", description=PAGE)
                 parser.add_argument("--address", default="", help="where the folder will be published")
                 static_page.make(parser.parse_args(rest).address)
                 return 0
             case ["docs", *rest]:
-                argparse.ArgumentParser(prog="make docs", description=DOCS).parse_args(rest)
+                Parser(prog="make docs", description=DOCS).parse_args(rest)
                 install.install(tools=True, spark=False)
                 docs.build()
                 static_page.build()
                 say("build/docs/index.html opens with a double click; ./run serves it at /docs/")
                 return 0
             case ["wheel", *rest]:
-                argparse.ArgumentParser(prog="make wheel", description=WHEEL).parse_args(rest)
+                Parser(prog="make wheel", description=WHEEL).parse_args(rest)
                 wheel.make()
                 return 0
             case ["background"]:
                 end_with_stdin()
                 return _background()
             case ["lock", *rest]:
-                parser = argparse.ArgumentParser(prog="tools/lock", description=LOCK)
+                parser = Parser(prog="tools/lock", description=LOCK)
                 parser.add_argument(
                     "--upgrade", action="store_true", help="use the newest versions that are allowed"
                 )
@@ -96,7 +97,7 @@ def main(argv: Sequence[str]) -> int:  # noqa: C901
 
 def _run(rest: Sequence[str]) -> int:
     """Install and build what is missing, and then replace this process with the server."""
-    parser = argparse.ArgumentParser(prog="./run", description=RUN)
+    parser = Parser(prog="./run", description=RUN)
     add_address(parser)
     args = parser.parse_args(rest)
     _check_port(args.host, args.port)  # before anything that takes long
@@ -174,7 +175,7 @@ def _check_port(host: str, port: int) -> None:
 def _test(rest: Sequence[str]) -> int:
     """Install what is missing, run the selected test suites, and return the exit code."""
     listing = "\n".join(f"  {name:8} {suite.about}" for name, suite in suites.SUITES.items())
-    parser = argparse.ArgumentParser(
+    parser = Parser(
         prog="./test",
         description=TEST.format(suites=listing),
         formatter_class=argparse.RawDescriptionHelpFormatter,

@@ -7,7 +7,6 @@ A shared set-up is charged to the first test that needs it. CI has to pay for th
 so CI's selection is measured first, and without any compiled code.
 """
 
-import argparse
 import ctypes
 import os
 import re
@@ -24,6 +23,7 @@ from subprocess import DEVNULL, PIPE, STDOUT, Popen
 
 import psutil
 
+from engine.argument_parser import Parser
 from tools import docs, install, selection, static_page
 from tools.checks import Check, environment_of
 from tools.ci_budget import cost, slow_tests
@@ -141,7 +141,7 @@ def _only(check: Check, functions: Set[str]) -> Check | None:
 def main(argv: Sequence[str]) -> int:
     """Measure the named suites, or all suites, and replace their recorded times."""
     checks = {s.name: s.split for s in SUITES.values() if s.split and s.split.ci[0].report}
-    parser = argparse.ArgumentParser(prog="python -m tools.measure_tests", description=main.__doc__)
+    parser = Parser(prog="python -m tools.measure_tests", description=main.__doc__)
     parser.add_argument("suite", nargs="*", help=", ".join(checks))
     parser.add_argument("--new", action="store_true", help="add only the tests that have no recorded time")
     args = parser.parse_args(argv)

@@ -18,23 +18,16 @@ from importlib import import_module
 from typing import NoReturn
 
 from backend._system.platforms import spark_problem, use_utf8_output
-from backend.cli._abbreviations import expanded
 from backend.cli._help import overview
 from backend.cli._printable import for_stream
 from backend.cli.commands import COMMANDS
 from engine import ENGINE_VERSION
+from engine.argument_parser import Parser
 from engine.core.errors import OutsideSubset, PluginError, ScenarioError
 
 WITH_PLUGINS = ("serve", "run", "link", "check", "protocols", "compile", "node", "testbed")
 """The commands that take --plugin. `sweep` does too, but spark_batch parses its arguments."""
 SPARK_COMMANDS = {name: COMMANDS[name].help for name in ("sweep", "cluster")}
-
-
-class Parser(argparse.ArgumentParser):
-    """An argument parser that prints a usage error in one line."""
-
-    def error(self, message: str) -> NoReturn:
-        self.exit(2, f"{self.prog}: {message}; see {self.prog} --help\n")
 
 
 def parser(names: Collection[str] | None = None) -> argparse.ArgumentParser:
@@ -101,7 +94,7 @@ def main(argv: Sequence[str] | None = None) -> int:
     argv = list(argv)
     use_utf8_output()
     try:
-        return _run(expanded(argv))
+        return _run(argv)
     except KeyboardInterrupt:
         _say("stopped")
         # Shells report a process that Ctrl-C has ended as 128 + SIGINT.

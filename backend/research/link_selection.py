@@ -5,7 +5,6 @@ python -m backend.research.link_selection --table restarts
 python -m backend.research.link_selection --table mobility
 """
 
-import argparse
 import sys
 from collections.abc import Mapping, Sequence
 from pathlib import Path
@@ -14,6 +13,7 @@ from typing import Any
 from backend.research.bench.report import table
 from backend.research.figures.result import cell
 from backend.research.measured_links import BUSY, QUIET, read_trace, topologies
+from engine.argument_parser import Parser
 from engine.core.errors import ScenarioError
 from engine.networks.formats.format import Content
 from engine.run.batch import play_one
@@ -151,7 +151,7 @@ def delivered(
 
 def main() -> None:
     """Measure PSVR's delivery ratio without and with automatic link selection and early renewal."""
-    parser = argparse.ArgumentParser(description=main.__doc__)
+    parser = Parser(description=main.__doc__)
     parser.add_argument("trace", type=Path, nargs="?", help="the Grenoble trace, for two more rows")
     parser.add_argument("--table", choices=SMALL_TABLES, help="print this table of small networks instead")
     arguments = parser.parse_args()

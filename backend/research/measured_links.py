@@ -6,7 +6,6 @@
 The trace must be measured in rounds with pauses between them, in which each node in turn sends 100 frames.
 """
 
-import argparse
 import sys
 from collections.abc import Iterator, Sequence
 from itertools import combinations
@@ -22,6 +21,7 @@ from backend.research.figures.result import cell
 from backend.research.figures.systems_runs import COLUMNS, Point, points, sweep
 from backend.research.system_sweeps import DEFAULT, FILTERED, SEEDS, SETTINGS, WEAK
 from backend.research.tuning import SYSTEMS
+from engine.argument_parser import Parser
 from engine.core.errors import ScenarioError
 from engine.networks.builtin import Builtin
 from engine.networks.formats.format import Content
@@ -253,7 +253,7 @@ def protocol_tables(content: Content, systems: Sequence[str]) -> Iterator[str]:
 
 def main() -> None:
     """Compare Ringcast's links, or the protocols' results on them, with a K7 trace."""
-    parser = argparse.ArgumentParser(description=main.__doc__)
+    parser = Parser(description=main.__doc__)
     parser.add_argument("what", choices=("links", "protocols"))
     parser.add_argument("trace", type=Path, help=f"a K7 trace with the channels {BUSY} and {QUIET}")
     parser.add_argument(

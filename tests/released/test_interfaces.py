@@ -26,12 +26,18 @@ from tests.released.support import (
 )
 from tests.released.withdrawn import with_withdrawn_lists, without_withdrawn
 
+WITHDRAWN_FLAGS = dict.fromkeys(
+    ("bench", "bench interpreted"), frozenset({"--memory-nodes", "--nodes", "--repeat"})
+)
+"""Version 3.0.0 removed the benchmark `interpreted`, whose flags the plain `bench` also took."""
+
 
 @each("flags.json", slow="*-bench* *-sweep *-cluster")
 def test_released_flags_and_choices_are_still_in_the_help(printed, version, name, then):
     listed = "\n".join(re.findall(r"^  (\S.*?)(?:  |$)", printed(*name.split(), "--help"), re.MULTILINE))
     choices = [word for group in re.findall(r"\{(\S+?)\}", listed) for word in group.split(",")]
-    assert set(then) <= {*re.findall(r"--[a-z][\w-]*", listed), *choices}
+    missing = set(then) - {*re.findall(r"--[a-z][\w-]*", listed), *choices}
+    assert missing == set(then) & WITHDRAWN_FLAGS.get(name, set())
 
 
 @each("parameters.json", slow=SLOW_SERVERS)

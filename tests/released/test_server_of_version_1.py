@@ -1,7 +1,5 @@
 """The routes, messages, settings and commands of 1.0.0 do what its documentation said."""
 
-import re
-
 import pytest
 
 from backend.settings import Settings
@@ -62,12 +60,3 @@ def test_a_server_with_too_short_a_stop_timeout_stores_no_snapshot(tmp_path, sec
         id = server.create()["id"]
     with serving(settings(tmp_path)) as server:
         assert (server.server.state.store.load(id).snapshot is not None) == has_snapshot
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("command", "memory"), [("bench", 0), ("bench interpreted", 20)])
-def test_the_bench_command_still_measures_the_interpreted_engine(ringcast, command, memory):
-    text = ringcast(*command.split(), "--nodes", 30, "--repeat", 1, "--memory-nodes", memory)
-    assert text.startswith("30 nodes")
-    assert re.search(r"SimPy, lean +[\d.]+ +1\.00 ", text)
-    assert ("on 20 nodes: peak memory" in text) == bool(memory)

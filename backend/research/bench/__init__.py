@@ -8,11 +8,12 @@ import argparse
 from importlib import import_module
 from types import ModuleType
 
+from engine.argument_parser import Parser
+
 PARTS = (
     "engine",
     "classroom",
     "growth",
-    "interpreted",
     "kernels",
     "live",
     "moving",
@@ -29,8 +30,6 @@ PARTS = (
     "waits",
 )
 """The names of the benchmarks. The first is the default."""
-FORMER_DEFAULT = "backend.research.bench.interpreted"
-"""The default of version 1.0.0. Its options still choose it."""
 _PRIVATE_MODULES = {"summary": "_summary", "tables": "_tables"}
 
 
@@ -44,29 +43,19 @@ def parser(part: str | None) -> argparse.ArgumentParser:
     """Return the argument parser of the benchmark `part`, or of the default benchmark for None."""
     module = _module(part)
     others = ", ".join(f"ringcast bench {other}" for other in PARTS[1:])
-    options = argparse.ArgumentParser(
+    options = Parser(
         prog=f"ringcast bench {part}" if part else "ringcast bench",
         # The description is the text after the colon in the first line of the module's docstring.
         description=(module.__doc__ or "").splitlines()[0].partition(": ")[2],
         epilog="" if part else f"Other benchmarks, each with its own --help: {others}.",
     )
     module.add_options(options)
-    # The help of the plain `ringcast bench` also lists the options of the deprecated benchmark `interpreted`.
-    if part is None:
-        import_module(FORMER_DEFAULT).add_options(options)
     return options
 
 
 def main(argv: list[str]) -> int:
     """Run the benchmark that the first argument names, or else the default benchmark, and return its exit code."""
-    # An option of the deprecated benchmark `interpreted`, such as --nodes=100 or its abbreviation, selects that benchmark.
-    first = argv[0].partition("=")[0] if argv else ""
-    if first.strip("-") and any(flag.startswith(first) for flag in import_module(FORMER_DEFAULT).FLAGS):
-        argv = ["interpreted", *argv]
     part = argv[0] if argv and argv[0] in PARTS else None
-    # Without a name, `part` stays None only for --help, which then describes all benchmarks.
-    if part is None and not {"-h", "--help"} & set(argv):
-        part, argv = PARTS[0], [PARTS[0], *argv]  # which refuses the options of the former default
     args = parser(part).parse_args(argv[1:] if part else argv)
     code: int = _module(part).measure(args)
     return code

@@ -121,8 +121,7 @@ async def _measure(options: argparse.Namespace, tls: ssl.SSLContext) -> Rows:
             questions = await Questions.about(presenter, session)
             tracks = [session["id"], *await _compare(socket, COMPARED[: options.tracks - 1])]
             viewers = [new_browser() for _ in range(options.watchers)]
-            # A script may pass the options of an earlier version, which lack `asking`.
-            askers = viewers[: max(0, getattr(options, "asking", 0))]
+            askers = viewers[: max(0, options.asking)]
             await asyncio.gather(*(asker.load_page() for asker in askers))  # for their cookies
             click = partial(_click, socket, node_ids, options.seconds)
             rows = await _lecture(viewers, tracks, click, questions.asked_by(presenter, askers))

@@ -5,7 +5,6 @@ The runs are those of the shipped sweeps `protocols*.json`. `measure` runs them.
 are in RESULTS and named like the documents.
 """
 
-import argparse
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
@@ -16,6 +15,7 @@ from backend.research.figures.result import Cell, FigureResult, cell
 from backend.research.figures.systems_runs import REACH, Point, Runs, points, sweep
 from backend.research.system_sweeps import DEFAULT, DENSE, FILTERED, FIRST, LARGE, RATES, SETTINGS, WEAK
 from backend.research.tuning import SYSTEMS
+from engine.argument_parser import Parser
 from engine.core.errors import ScenarioError
 from engine.run.batch import play_one
 from engine.sweeps import Folder
@@ -89,7 +89,7 @@ def _break_even(runs: Runs) -> Iterator[Cell]:
 
 def main() -> None:
     """Write the figure from the results of the sweeps."""
-    parser = argparse.ArgumentParser(description=main.__doc__)
+    parser = Parser(description=main.__doc__)
     parser.add_argument("results", type=Path, help=f"a folder with the folders {', '.join(SETTINGS)}")
     parser.add_argument("out", type=output_folder, help="folder for the files")
     args, runs = parser.parse_args(), Runs()

@@ -512,7 +512,6 @@ def test_help_and_version_import_neither_a_command_module_nor_the_engine(words):
     done = subprocess.run([sys.executable, "-c", script, *words], capture_output=True, text=True, check=False)
     loaded = set(done.stdout.splitlines()[-1].split())
     assert {name for name in loaded if name.startswith("backend.cli.")} == {
-        "backend.cli._abbreviations",
         "backend.cli._help",
         "backend.cli._printable",
         "backend.cli.commands",
