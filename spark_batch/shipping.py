@@ -65,7 +65,7 @@ def program_for(document: str) -> Program:
 
     For an empty `document`, pack only the sources.
     """
-    from engine.compiled.cache import home
+    from engine.compiled.location import home
     from spark_batch.plugins import _cause, pack
 
     sources = pack_sources()

@@ -13,10 +13,11 @@ from engine.core.errors import ScenarioError
 from engine.documents._device_info import may_have_secrets
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.networks.explicit import OWN_KEYS, SIGNALS
+from engine.networks.formats._ratio_columns import with_measures
 from engine.networks.formats.choice import Question
 from engine.networks.formats.format import COLUMNS as ROLES
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
-from engine.networks.formats.ratios import with_measures, without_odd_ratios
+from engine.networks.formats.ratios import without_odd_ratios
 from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.traces.k7 import channels_in

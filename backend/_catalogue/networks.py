@@ -13,7 +13,6 @@ from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.mobility.formats.registry import FORMATS as MOVEMENT_FORMATS
 from engine.mobility.formats.registry import read_movements
-from engine.networks._node_count import node_count as node_count
 from engine.networks.builtin import Builtin, catalogue
 from engine.networks.explicit import Explicit, to_explicit
 from engine.networks.formats._notes import FORMS, NoteForm, NoteKind, kind_of

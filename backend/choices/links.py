@@ -9,7 +9,6 @@ from engine.run._setup.setup import Setup
 from engine.run._warnings import weak_links
 from engine.run._warnings.link_limit import likely_parts, must_cut
 from engine.run._warnings.radio_fit import counted_partitions
-from engine.run._warnings.weak_links import LUCK as LUCK
 from engine.run._warnings.weak_links import longer_wait, usable, waiting_s
 
 NOTICEABLE_S = 10.0

@@ -13,7 +13,6 @@ from engine.radios.radio import Radio
 from engine.radios.unit_disk import UnitDisk
 from engine.registry import protocol
 from engine.run._setup.suited_timers import longer_timers
-from engine.scenario.proposal import MARGIN as MARGIN
 from engine.scenario.proposal import (
     MEAN_DEGREE,
     NODES,

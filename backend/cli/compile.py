@@ -6,7 +6,6 @@ import time
 from typing import Any
 
 from backend._system.lifeline import STDIN_IS_LIFELINE, end_with_stdin
-from backend._system.priority import LOWEST_PRIORITY as LOWEST_PRIORITY  # a released name
 from backend._system.priority import lower_priority
 from backend.cli.commands import add_command
 from engine.registry import protocol, protocols

@@ -18,8 +18,6 @@ from backend._common.files import open_output, read_file
 from backend._common.input_options import FileFlag, Given, add_options, by_file, lists_formats
 from backend._common.inputs import Input, load_movements, load_network, without_offer
 from backend._common.switching import EVENTS_PER_SLICE, play_to_end
-from backend._common.unwatched import CompilationNotice as CompilationNotice
-from backend._common.unwatched import needs_layout as needs_layout
 from backend._common.unwatched import start_run
 from backend._system.memory import available_bytes
 from backend._system.outputs import FILE, is_stream, output_file

@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from typing import TYPE_CHECKING
 
-from backend._catalogue.networks import node_count
 from backend.settings import Settings
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.storage import columns
+from engine.networks._node_count import node_count
 from engine.networks.network import Network
 from engine.registry import protocol
 from engine.run._setup.checks import check_channels

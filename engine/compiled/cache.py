@@ -23,7 +23,7 @@ import numba
 from engine.compiled import inlining, machine_code
 from engine.compiled._snapshot import Snapshot, compilable
 from engine.compiled.fingerprint import fingerprint
-from engine.compiled.location import home as home
+from engine.compiled.location import home
 from engine.core.errors import OutsideSubset
 
 MAX_FOLDERS = 200  # of about 1 MB; the least recently used are removed

@@ -18,9 +18,7 @@ from typing import Any
 import numpy as np
 from numba.core.dispatcher import Dispatcher
 
-from engine.compiled._snapshot import GENERATORS as GENERATORS
-from engine.compiled._snapshot import LIBRARIES as LIBRARIES
-from engine.compiled._snapshot import Snapshot, is_fixed
+from engine.compiled._snapshot import GENERATORS, Snapshot, is_fixed
 from engine.compiled._toolchain import numba_settings, versions
 
 _TEXTS = {

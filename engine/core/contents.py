@@ -9,7 +9,6 @@ from collections.abc import Callable, Sequence
 from enum import Enum, auto
 from typing import Any
 
-from engine.core._author_code.nodes import Call as Call
 from engine.core._author_code.nodes import DeclaredNodes
 
 

@@ -7,9 +7,9 @@ from typing import Annotated, NamedTuple
 from pydantic import AfterValidator, Field
 
 from engine.core.errors import ScenarioError
-from engine.documents.field_types import Id, invalid
+from engine.documents.field_types import Id, invalid, optional
 from engine.documents.wording import one_of
-from engine.networks.explicit import Explicit, OwnRadio, optional
+from engine.networks.explicit import Explicit, OwnRadio
 from engine.networks.network import Network
 from engine.networks.node_choice import _is_vacant, is_pattern, is_role, matches, with_role
 from engine.networks.source import Source

@@ -9,7 +9,6 @@ from engine.radios.ideal import IdealRadio
 from engine.radios.log_distance import LogDistance
 from engine.radios.lora import LoRa
 from engine.radios.measured import Measured
-from engine.radios.radio import Radio as Radio
 from engine.radios.unit_disk import UnitDisk
 
 Models: TypeAlias = IdealRadio | Measured | UnitDisk | LogDistance | LoRa

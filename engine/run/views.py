@@ -4,9 +4,9 @@ from collections.abc import Iterator
 from math import inf
 from typing import Any
 
+from engine.core._author_code.nodes import Call
 from engine.core._warning_kinds import RunWarning, WarningKind, texts
 from engine.core._warning_text import parameter
-from engine.core.contents import Call
 from engine.core.declare import NONE, Kind, Layer, Role, fields
 from engine.core.trace import BY_COMMAND, REASONS
 from engine.layers._shown import Shown

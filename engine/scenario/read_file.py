@@ -20,9 +20,10 @@ from engine.mobility.formats.format import Format as MovementFormat
 from engine.mobility.formats.table import table_readings
 from engine.mobility.trace import Trace
 from engine.networks.explicit import Explicit, to_explicit
+from engine.networks.formats._attempt import Fit, Reading
 from engine.networks.formats._guessed_roles import offering_columns
 from engine.networks.formats._link_ends import SeveralEnds
-from engine.networks.formats.choice import Fit, Reading, by_extension, chosen_readings, settled
+from engine.networks.formats.choice import by_extension, chosen_readings, settled
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format, UnclearFormat, shown_name
 from engine.networks.formats.left_out import with_rivals_of_links

@@ -8,7 +8,7 @@ import pytest
 from backend.cli import parser
 from backend.research import bench
 from backend.settings import Settings
-from engine.compiled import cache
+from engine.compiled import location
 from engine.core.errors import ScenarioError
 from engine.documents.locations import local_name, local_path
 from engine.sweeps import Folder
@@ -92,5 +92,5 @@ def test_the_cache_of_compiled_code_refuses_a_remote_url(monkeypatch, tmp_path):
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("RINGCAST_CACHE", "s3://b/x")
     with pytest.raises(ScenarioError, match="RINGCAST_CACHE"):
-        cache.home()
+        location.home()
     assert not list(tmp_path.iterdir())

@@ -76,7 +76,7 @@ def succeeded(result):
 
 def test_python_under_wine_uses_the_windows_encoding_and_folders(wine, folder):
     code = (
-        "import locale, sys; from backend.settings import default_data; from engine.compiled.cache import home\n"
+        "import locale, sys; from backend.settings import default_data; from engine.compiled.location import home\n"
         "print(sys.platform, locale.getpreferredencoding(), *default_data().parts[-3:], *home().parts[-3:])"
     )
     said = succeeded(wine.run("-c", code, cwd=folder)).split()

@@ -7,9 +7,7 @@ legitimate at the end gets more time, LONG_S, before it counts as failed.
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from backend.research.studies._corruption import CORRUPT_S as CORRUPT_S
-from backend.research.studies._corruption import Healed as Healed
-from backend.research.studies._corruption import corruption_events, healing_times
+from backend.research.studies._corruption import Healed, corruption_events, healing_times
 from backend.research.studies.common import (
     CASES_PER_BATCH,
     Document,

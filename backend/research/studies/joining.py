@@ -10,12 +10,11 @@ Source: PSVR §4, dynamic joining of nodes.
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 
-from backend.research.studies._joins import AFTER_S as AFTER_S
-from backend.research.studies._joins import DEGREE as DEGREE
-from backend.research.studies._joins import INTERVAL_S as INTERVAL_S
-from backend.research.studies._joins import JOIN_S as JOIN_S
-from backend.research.studies._joins import MAX_ROUNDS as MAX_ROUNDS
-from backend.research.studies._joins import join_case, run_join
+from backend.research.studies._joins import (
+    MAX_ROUNDS,
+    join_case,
+    run_join,
+)
 from backend.research.studies.common import Document, OnProgress, Outcome, select_protocols
 from engine.core.declare import ProtocolSpec
 from engine.core.rng import Stream

@@ -3,8 +3,8 @@
 import re
 from itertools import product
 
+from engine.networks.formats._attempt import Fit
 from engine.networks.formats.cells import are_alike, number_in
-from engine.networks.formats.choice import Fit
 from engine.networks.formats.parsed_table import Table
 from engine.networks.formats.times import time_column
 from engine.networks.formats.titles import is_id, is_time, meaning_of

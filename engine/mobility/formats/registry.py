@@ -14,8 +14,9 @@ from engine.mobility.formats.draft import Draft, MovementFile
 from engine.mobility.formats.format import Format
 from engine.mobility.formats.ns2 import NS2
 from engine.mobility.formats.table import TABLE, table_readings
+from engine.networks.formats._attempt import Fit, Reading
 from engine.networks.formats._guessed_roles import offering_columns
-from engine.networks.formats.choice import Fit, Reading, by_extension, chosen_readings, settled
+from engine.networks.formats.choice import by_extension, chosen_readings, settled
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
 from engine.networks.geo_origin import GeoOrigin
 

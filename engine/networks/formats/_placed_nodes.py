@@ -11,7 +11,8 @@ from engine.networks._device import Device
 from engine.networks._mesh import Mesh
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
-from engine.networks.formats.geography import Place, place_in
+from engine.networks.formats.geography import place_in
+from engine.networks.geo_origin import Place
 
 ALTITUDES = "altitudes left out, because they are above sea level and not above the ground"
 

@@ -3,9 +3,9 @@
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 
+from engine.networks.formats._ratio_columns import has_shares, roles_of_share
 from engine.networks.formats.cells import FAILURE, FLAGS, MISSING, STATES
 from engine.networks.formats.parsed_table import Table, cells_of, level_in
-from engine.networks.formats.ratios import has_shares, roles_of_share
 from engine.networks.formats.scales import shares_in
 from engine.networks.formats.titles import is_count_of, is_delivery_ratio, is_loss
 

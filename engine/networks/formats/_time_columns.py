@@ -3,9 +3,9 @@
 from collections.abc import Iterator
 from itertools import pairwise
 
+from engine.networks.formats._ratio_columns import Columns
 from engine.networks.formats._switch_columns import Pairs, repeated_links, repeated_rows
 from engine.networks.formats.parsed_table import Table, are_intervals, series_in
-from engine.networks.formats.ratios import Columns
 from engine.networks.formats.titles import is_time
 
 _Series = dict[int, list[float]]

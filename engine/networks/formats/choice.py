@@ -15,11 +15,7 @@ from typing import NamedTuple
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
 from engine.networks.explicit import Explicit
-from engine.networks.formats._attempt import Attempt
-from engine.networks.formats._attempt import Fit as Fit
-from engine.networks.formats._attempt import Reading as Reading
-from engine.networks.formats._attempt import Result as Result
-from engine.networks.formats._attempt import T as T
+from engine.networks.formats._attempt import Attempt, Fit, Reading, T
 from engine.networks.formats.format import Content, UnclearFormat
 
 MOST_READINGS = 6

@@ -7,10 +7,10 @@ from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import MISSING, degrees_in, metres_in, number_in
-from engine.networks.formats.geography import Place
 from engine.networks.formats.parsed_table import Row, Table, cells_of, once
 from engine.networks.formats.scales import caption_of
 from engine.networks.formats.unit_names import ANGLES, LENGTHS, unit_of_axis
+from engine.networks.geo_origin import Place
 
 AXES = ("x", "y", "z")
 DEGREES = {"latitude": (-90, 90), "longitude": (-180, 360)}  # maps of the Pacific count to 360

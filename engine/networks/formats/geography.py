@@ -8,8 +8,7 @@ from typing import Any
 
 from engine.documents.limits import MAX_COORDINATE
 from engine.networks.formats._distortion import true_latitude
-from engine.networks.geo_origin import DEGREE_M, EARTH_M, GeoOrigin
-from engine.networks.geo_origin import Place as Place
+from engine.networks.geo_origin import DEGREE_M, EARTH_M, GeoOrigin, Place
 
 LATITUDE = ("latitude", "lat")
 LONGITUDE = ("longitude", "lon", "lng", "long")

@@ -8,9 +8,7 @@ from math import inf
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats._notes import Note
-from engine.networks.formats.cells import number_in
-from engine.networks.formats.parsed_table import Table, cells_of, level_in, roles_at
-from engine.networks.formats.ratios import (
+from engine.networks.formats._ratio_columns import (
     MEASURES,
     MOST_COLUMNS,
     Columns,
@@ -18,10 +16,11 @@ from engine.networks.formats.ratios import (
     free_titles,
     has_shares,
     levels_in,
-    ratios_in,
     roles_of_share,
-    uncounted_lines,
 )
+from engine.networks.formats.cells import number_in
+from engine.networks.formats.parsed_table import Table, cells_of, level_in, roles_at
+from engine.networks.formats.ratios import ratios_in, uncounted_lines
 from engine.networks.formats.scales import caption_of, first_percentage, has_percentages, shares_in
 from engine.networks.formats.titles import (
     is_delivery_ratio,

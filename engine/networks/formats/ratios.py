@@ -8,18 +8,18 @@ from statistics import fmean
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats._notes import Note
-from engine.networks.formats._ratio_columns import COUNTS as COUNTS
-from engine.networks.formats._ratio_columns import MEASURES as MEASURES
-from engine.networks.formats._ratio_columns import MOST_COLUMNS as MOST_COLUMNS
-from engine.networks.formats._ratio_columns import Columns as Columns
-from engine.networks.formats._ratio_columns import counted_shares, has_time
-from engine.networks.formats._ratio_columns import counts_in as counts_in
-from engine.networks.formats._ratio_columns import free_titles as free_titles
-from engine.networks.formats._ratio_columns import has_shares as has_shares
-from engine.networks.formats._ratio_columns import levels_in as levels_in
-from engine.networks.formats._ratio_columns import measures_in as measures_in
-from engine.networks.formats._ratio_columns import roles_of_share as roles_of_share
-from engine.networks.formats._ratio_columns import with_measures as with_measures
+from engine.networks.formats._ratio_columns import (
+    COUNTS,
+    MEASURES,
+    MOST_COLUMNS,
+    Columns,
+    counted_shares,
+    free_titles,
+    has_shares,
+    has_time,
+    levels_in,
+    measures_in,
+)
 from engine.networks.formats.cells import MISSING, number_in
 from engine.networks.formats.draft import Draft
 from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, once

@@ -8,12 +8,11 @@ from engine.core._warning_kinds import NO_FORM, PROTOCOL, Advice, RunWarning, Wa
 from engine.core._warning_text import either, in_report, parameter, titled
 from engine.core.declare import Role
 from engine.core.underlay import ROUTE_METRIC
-from engine.layers._good_links import USABLE as USABLE
+from engine.layers._good_links import USABLE
 from engine.layers.neighbourhood import STEP
 from engine.networks.network import Network
 from engine.run._setup.link_selection import STEPS, select_links
-from engine.run._setup.link_survey import HOPELESS, radio_partitions
-from engine.run._setup.link_survey import LUCK as LUCK
+from engine.run._setup.link_survey import HOPELESS, LUCK, radio_partitions
 from engine.run._setup.setup import Setup
 from engine.run._warnings.radio_fit import counted_partitions
 from engine.scenario.scenario import Scenario

@@ -4,8 +4,7 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from engine.core._author_code.nodes import DeclaredNodes
-from engine.core.contents import Call
+from engine.core._author_code.nodes import Call, DeclaredNodes
 from engine.core.value_text import attributes_of, text_of
 from engine.run import views
 from engine.run._simulation.simulation import Simulation

@@ -13,7 +13,7 @@ from math import inf, nextafter
 from types import FrameType
 from typing import Any, NamedTuple
 
-from engine.core.contents import Call
+from engine.core._author_code.nodes import Call
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.run.code import words

@@ -5,7 +5,8 @@ from functools import partial
 from numbers import Integral
 from typing import Any
 
-from engine.core.contents import Call, Packed
+from engine.core._author_code.nodes import Call
+from engine.core.contents import Packed
 from engine.core.declare import NONE, Field, Kind, fields
 from engine.core.value_text import text_of
 from engine.run import views

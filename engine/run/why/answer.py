@@ -18,6 +18,7 @@ from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import Record
+from engine.documents.wording import in_sentences
 from engine.run._air.recorder import Recorder
 from engine.run._air.types import Air
 from engine.run._intervals.types import Intervals
@@ -36,7 +37,6 @@ from engine.run.why._replays import CAN_BE_SAVED, Repeated, Replays, Saved, TooL
 from engine.run.why.case import Case, Reason, decided_by
 from engine.run.why.departures import Departures
 from engine.run.why.network_map import NetworkMap
-from engine.run.why.node_names import in_sentences
 from engine.run.why.origin import Start
 from engine.run.why.reasons import reason
 from engine.run.why.story import Story, read

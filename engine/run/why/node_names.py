@@ -2,8 +2,6 @@
 
 import re
 
-from engine.documents.wording import in_sentences as in_sentences
-
 
 def capitalised(text: str) -> str:
     """Writes "Node 51" where that begins a sentence. Other names keep their case."""

@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from engine.compiled import cache
+from engine.compiled import cache, location
 
 ROOT = Path(__file__).parents[3]
 
@@ -142,10 +142,10 @@ def test_compile_cache_avoids_a_temporary_folder_that_other_users_can_write_to(
     blocked.write_text("")
     monkeypatch.setenv("RINGCAST_CACHE", str(blocked / "cache"))
     monkeypatch.setattr(tempfile, "tempdir", str(tmp_path))
-    usual = cache.home()
+    usual = location.home()
     assert usual == tmp_path / f"ringcast-{os.getuid()}"
     usual.chmod(0o777)
-    assert cache.home() not in (usual, blocked / "cache")
+    assert location.home() not in (usual, blocked / "cache")
 
 
 @pytest.mark.slow

@@ -1,6 +1,7 @@
 """Tests how the sentences of Why? name nodes."""
 
-from engine.run.why.node_names import capitalised, in_sentences
+from engine.documents.wording import in_sentences
+from engine.run.why.node_names import capitalised
 
 
 def test_explanations_prefix_the_word_node_to_numeric_names_and_to_the_name_i():

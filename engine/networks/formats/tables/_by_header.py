@@ -2,8 +2,8 @@
 
 from itertools import chain
 
+from engine.networks.formats._attempt import Fit, Reading
 from engine.networks.formats.cells import are_alike
-from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.parsed_table import Table, are_intervals, series_in
 from engine.networks.formats.tables._ends import Ends
 from engine.networks.formats.tables._link_readings import (

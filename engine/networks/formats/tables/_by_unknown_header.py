@@ -2,7 +2,7 @@
 
 from itertools import pairwise
 
-from engine.networks.formats.choice import Fit, Reading
+from engine.networks.formats._attempt import Fit, Reading
 from engine.networks.formats.parsed_table import Table, has_neighbours, notes_on_ends, roles_at
 from engine.networks.formats.tables._ends import Ends
 from engine.networks.formats.tables._link_readings import (

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats.choice import Fit, Reading
+from engine.networks.formats._attempt import Fit, Reading
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import Table
 from engine.networks.formats.tables._delimiters import BLANK

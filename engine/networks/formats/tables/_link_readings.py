@@ -3,8 +3,8 @@
 from itertools import combinations
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats._attempt import Fit, Reading
 from engine.networks.formats.cells import SEPARATOR, is_bracketed, listed_in
-from engine.networks.formats.choice import Fit, Reading
 from engine.networks.formats.parsed_table import Table, roles_at
 from engine.networks.formats.ratios import may_be_directed
 from engine.networks.formats.tables._ends import Ends

@@ -7,11 +7,8 @@ from collections.abc import Iterable
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import FAILED, MOMENT, is_name, number_in, quantity_in
 from engine.networks.formats.parsed_table import DATA, Table
-from engine.networks.formats.tables._ends import Ends as Ends
-from engine.networks.formats.tables._positions_or_links import places_or_links as places_or_links
-from engine.networks.formats.tables._preambles import begins_with_counts as begins_with_counts
-from engine.networks.formats.tables._preambles import two_tables as two_tables
-from engine.networks.formats.tables.rows import BLANK
+from engine.networks.formats.tables._delimiters import BLANK
+from engine.networks.formats.tables._ends import Ends
 
 LINK_EXTENSIONS = (".edgelist", ".edges", ".el", ".ncol")
 LIST_EXTENSIONS = (".adjlist",)

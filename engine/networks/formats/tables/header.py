@@ -9,15 +9,13 @@ from engine.networks.formats.cells import (
     number_in,
 )
 from engine.networks.formats.parsed_table import PAIRS, Row, counts_rows
-from engine.networks.formats.tables._column_names import are_known_titles as are_known_titles
-from engine.networks.formats.tables._column_names import are_other_titles as are_other_titles
-from engine.networks.formats.tables._column_names import has_number
-from engine.networks.formats.tables._column_names import is_caption as is_caption
-from engine.networks.formats.tables._first_row import counts_columns as counts_columns
-from engine.networks.formats.tables._first_row import may_be_header as may_be_header
-from engine.networks.formats.tables._header_levels import joined as joined
-from engine.networks.formats.tables._header_levels import levels_of as levels_of
-from engine.networks.formats.tables.rows import BLANK
+from engine.networks.formats.tables._column_names import (
+    are_known_titles,
+    are_other_titles,
+    has_number,
+    is_caption,
+)
+from engine.networks.formats.tables._delimiters import BLANK
 from engine.networks.formats.titles import (
     are_paired,
     columns_of,

@@ -7,8 +7,8 @@ from itertools import chain
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
+from engine.networks.formats._attempt import Fit
 from engine.networks.formats.cells import NO_ENTRY, NO_VALUE, entry_in, is_name, names_total, number_in
-from engine.networks.formats.choice import Fit
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import Table

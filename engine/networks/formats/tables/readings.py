@@ -5,7 +5,7 @@ Nothing is chosen here. `engine.networks.formats.choice` compares the readings, 
 
 import re
 
-from engine.networks.formats.choice import Fit, Reading
+from engine.networks.formats._attempt import Fit, Reading
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import (
     DATA,
@@ -16,7 +16,6 @@ from engine.networks.formats.ratio_notes import doubt_of_losses
 from engine.networks.formats.tables._by_header import by_header
 from engine.networks.formats.tables._by_unknown_header import by_unknown_header
 from engine.networks.formats.tables._by_values import by_values
-from engine.networks.formats.tables._link_readings import MOST_COLUMNS as MOST_COLUMNS
 from engine.networks.formats.tables.adjacency import blocks_in, lists_in
 from engine.networks.formats.tables.evidence import LINK_EXTENSIONS, LIST_EXTENSIONS
 from engine.networks.formats.tables.matrix import MATRICES, Matrix, mark_in, matrix_in

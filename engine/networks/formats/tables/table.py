@@ -9,7 +9,6 @@ from engine.networks.formats.cells import number_in
 from engine.networks.formats.choice import SeveralTables
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import Row, Table, alone, filled_down
-from engine.networks.formats.tables._extra_rows import MOST_FOOTERS as MOST_FOOTERS
 from engine.networks.formats.tables._extra_rows import (
     cut_footers,
     cut_rows,
@@ -17,7 +16,8 @@ from engine.networks.formats.tables._extra_rows import (
     cut_trailing_comments,
     sort_out_comments,
 )
-from engine.networks.formats.tables.header import first_header, header_in, joined, later_headers, levels_of
+from engine.networks.formats.tables._header_levels import joined, levels_of
+from engine.networks.formats.tables.header import first_header, header_in, later_headers
 from engine.networks.formats.tables.rows import OUR_EDGE_LIST, rows_in
 from engine.networks.formats.titles import columns_of
 

@@ -3,11 +3,10 @@
 from itertools import chain, pairwise
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats._ratio_columns import with_measures
+from engine.networks.formats._ratio_columns import Columns, with_measures
 from engine.networks.formats.cells import FLAGS, STATES, is_name, number_in
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import Table, cells_of, series_in
-from engine.networks.formats.ratios import Columns
 from engine.networks.formats.tables.evidence import first_end
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.times import date_column, time_column

@@ -12,15 +12,15 @@ from statistics import fmean
 
 from engine.core.errors import ScenarioError
 from engine.networks.explicit import SIGNALS
+from engine.networks.formats._attempt import Fit, Reading
 from engine.networks.formats._notes import Note
-from engine.networks.formats.choice import Fit, Reading
+from engine.networks.formats._ratio_columns import MEASURES
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.left_out import other_ratios, with_rivals
 from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, notes_on_ends, series_in
 from engine.networks.formats.ratio_notes import notes_on_measures
 from engine.networks.formats.ratios import (
-    MEASURES,
     channel_columns,
     not_a_ratio,
     on_channel,
@@ -33,7 +33,6 @@ from engine.networks.formats.titles import (
     meaning_of,
     word_and_unit,
 )
-from engine.networks.formats.traces import k7
 from engine.networks.formats.traces._contact_columns import (
     INTERVAL,
     SIGHTING,
@@ -41,6 +40,7 @@ from engine.networks.formats.traces._contact_columns import (
     fitting_formats,
     with_states,
 )
+from engine.networks.formats.traces._k7_bursts import Measurement, record
 from engine.networks.formats.traces.recording import Contact, Recording
 from engine.networks.formats.unit_names import SECONDS, unit_in
 
@@ -186,10 +186,8 @@ def _as_k7_trace(rows: _Rows, changes: list[_Change]) -> NetworkFile:
     """Return the network of a K7 trace that a spreadsheet has saved in another dialect."""
     columns = channel_columns(rows.table)
     channels = rows.table.column(columns[0]) if columns else [""] * len(changes)
-    measurements = (
-        k7.Measurement(*row, None, bool(cell)) for row, cell in zip(changes, channels, strict=True)
-    )
-    k7.record(sorted(measurements), rows.recording)
+    measurements = (Measurement(*row, None, bool(cell)) for row, cell in zip(changes, channels, strict=True))
+    record(sorted(measurements), rows.recording)
     return rows.finish("contacts", "the rows of a K7 trace")
 
 

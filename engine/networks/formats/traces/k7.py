@@ -25,10 +25,7 @@ from engine.networks.formats.cells import is_number
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.times import date_in
-from engine.networks.formats.traces._k7_bursts import BURST_S as BURST_S
-from engine.networks.formats.traces._k7_bursts import DEAF_ROUNDS as DEAF_ROUNDS
-from engine.networks.formats.traces._k7_bursts import Measurement as Measurement
-from engine.networks.formats.traces._k7_bursts import record as record
+from engine.networks.formats.traces._k7_bursts import Measurement, record
 from engine.networks.formats.traces.recording import Recording
 
 MOST_LINES, MOST_FIELDS, MOST_ROWS = 1_000_000, 10_000_000, 300_000
