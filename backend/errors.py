@@ -5,7 +5,7 @@ from typing import Any, Literal, TypeAlias
 from pydantic import BaseModel, Field
 
 from engine.core.errors import ScenarioError, shown
-from engine.documents._response_fields import if_set
+from engine.documents.field_types import if_set
 
 _Kind: TypeAlias = Literal["plug-in", "no-such-publication"]
 

@@ -15,12 +15,11 @@ from uuid import uuid4
 from engine.core.errors import ScenarioError
 from engine.sweeps import Sweep
 from spark_batch import tasks
-from spark_batch._names import spark_name
 from spark_batch._run_order import in_run_order
 from spark_batch._table_rows import arrow_schema
 from spark_batch.data_frame import _session
 from spark_batch.plugins import _check_transfer
-from spark_batch.session import WAITING, Session
+from spark_batch.session import WAITING, Session, spark_name
 from spark_batch.worker_check import check_workers
 
 if TYPE_CHECKING:

@@ -327,3 +327,11 @@ def connect(
     cause = spark_message(errors[0]) if errors else f"no answer within {START_TIMEOUT_S:g} s"
     allowed = "a master that answers and takes these settings, such as local[*]"
     raise ScenarioError("master", without_tokens(master), allowed, f"Spark did not start: {cause}")
+
+
+def spark_name(activity: str, sweep_name: str) -> str:
+    """Return a name for a job or query plan, like `Ringcast: statistics of "density"`, on one line and without markup."""
+    name = "".join(character if character.isprintable() else " " for character in sweep_name)
+    # Spark's UI renders links in a job's description. A space after the bracket turns a tag into text.
+    name = re.sub(r"<(?=[A-Za-z/!?])", "< ", name)
+    return f'Ringcast: {activity} of "{name}"' if name else f"Ringcast: {activity}"

@@ -16,10 +16,9 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 
 from engine.core.errors import ScenarioError
-from spark_batch._names import spark_name
 from spark_batch.errors import Cancelled
 from spark_batch.masters import check_master
-from spark_batch.session import WAITING, Session
+from spark_batch.session import WAITING, Session, spark_name
 
 PACKAGES = {
     "defusedxml": ("defusedxml", "0.7.1"),

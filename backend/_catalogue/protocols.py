@@ -4,7 +4,7 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from engine.documents._response_fields import if_set
+from engine.documents.field_types import if_set
 
 
 class Declared(BaseModel):

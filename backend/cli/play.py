@@ -6,7 +6,9 @@ import argparse
 import json
 import os
 import sys
+import textwrap
 import time
+from argparse import RawDescriptionHelpFormatter
 from collections.abc import Callable, Iterable
 from contextlib import ExitStack, redirect_stdout
 from io import StringIO
@@ -22,7 +24,6 @@ from backend._common.unwatched import start_run
 from backend._system.memory import available_bytes
 from backend._system.outputs import FILE, is_stream, output_file
 from backend._system.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
-from backend.cli._examples import FILE_HELP, LIST, LIST_IN_HELP, is_example, refuse_unknown
 from backend.cli._summary import labelled, print_rows, results
 from backend.cli._terminal_run import next_steps, wants_summary
 from backend.cli.commands import add_command
@@ -34,6 +35,8 @@ from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT, by_memory
 from engine.documents.text import decoded
 from engine.documents.validation import load_part
+from engine.documents.wording import one_of
+from engine.networks.builtin import catalogue
 from engine.radios.ideal import IdealRadio
 from engine.radios.registry import load_radio
 from engine.run._measure.radio_budget import percent
@@ -47,12 +50,19 @@ from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
 
 SILENT_S = 1.0
 """Shorter runs show no progress."""
+_FILE_HELP = "a scenario document (- for standard input), or the name of an example"
+_EXAMPLES = f"The examples are {', '.join(examples.ORDER)}."
+_EXAMPLES_IN_HELP = {
+    "epilog": textwrap.fill(_EXAMPLES, 78, break_on_hyphens=False),
+    "formatter_class": RawDescriptionHelpFormatter,
+}
+"""The options of a parser whose help lists the examples. argparse itself would break their names at hyphens."""
 
 
 def add_to(commands: Any) -> None:
     """Add the commands `run` and `link` to the subparsers."""
-    run = add_command(commands, "run", **LIST_IN_HELP)
-    run.add_argument("file", nargs="?", help=FILE_HELP)
+    run = add_command(commands, "run", **_EXAMPLES_IN_HELP)
+    run.add_argument("file", nargs="?", help=_FILE_HELP)
     run.add_argument(
         "--topology",
         action=FileFlag,
@@ -115,8 +125,8 @@ def add_to(commands: Any) -> None:
     )
     run.set_defaults(run=_run)
 
-    link = add_command(commands, "link", **LIST_IN_HELP)
-    link.add_argument("file", help=FILE_HELP)
+    link = add_command(commands, "link", **_EXAMPLES_IN_HELP)
+    link.add_argument("file", help=_FILE_HELP)
     link.add_argument(
         "--until", type=seconds, help="virtual seconds to simulate (default: the document's duration_s)"
     )
@@ -273,7 +283,7 @@ def read_scenario(
         field: Input(files[field], file_options) for field, file_options in by_file(options, files).items()
     }
     if name is None and topology is None and protocol is None and radio is None:
-        allowed = f"a scenario document, an example, or --topology NAME_OR_FILE. {LIST}"
+        allowed = f"a scenario document, an example, or --topology NAME_OR_FILE. {_EXAMPLES}"
         raise ScenarioError("file", "nothing", allowed, "nothing to simulate")
     scenario = None if name is None else _read_document(name)
     model = None if radio is None else load_radio(_settings(radio, "--radio", "kind"))
@@ -319,9 +329,9 @@ def _with_longer_timers(scenario: Scenario) -> Scenario:
 
 def _read_document(name: str) -> Scenario:
     """Read the scenario in the file of this name, on standard input, or in the example of this name."""
-    if is_example(name):
+    if _is_example(name):
         return load_scenario(examples.scenario(name), name)
-    refuse_unknown(name)
+    _refuse_unknown(name)
     source_name = "standard input" if name == "-" else name
     text, note = decoded(read_file(name, MAX_DOCUMENT), source_name, MAX_DOCUMENT)
     print_notes([note] if note else [])
@@ -357,3 +367,24 @@ def _play(
     write_trace(run, run.drain())
     clear_progress()
     return run
+
+
+def _is_example(name: str) -> bool:
+    """Return whether the name means an example. A file of that name takes precedence, but a folder does not."""
+    return name in examples.ORDER and (not os.path.lexists(name) or os.path.isdir(name))
+
+
+def _refuse_unknown(name: str) -> None:
+    """Raise ScenarioError with suggestions if no file has this name, and the user may have meant an example."""
+    stem = name.removesuffix(".json")
+    is_path = any(sign in stem for sign in "./\\\0") or (stem != name and stem not in examples.ORDER)
+    if name == "-" or is_path or os.path.lexists(name):
+        return
+    if name in examples.SWEEPS:
+        allowed = f"ringcast sweep {examples.SWEEPS_FOLDER / name}.json --out DIR"
+        raise ScenarioError("file", name, allowed, "no such file, and this example is a sweep")
+    if any(entry.name == name for entry in catalogue()):
+        allowed = f"ringcast run --topology {name}"
+        raise ScenarioError("file", name, allowed, "no such file, and this is a built-in network")
+    allowed = f"a scenario file or an example; {one_of(name, examples.ORDER, len(examples.ORDER))}"
+    raise ScenarioError("file", name, allowed, "no such file or example")

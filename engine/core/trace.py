@@ -32,6 +32,9 @@ Record: TypeAlias = tuple[Any, ...]
 SEND, RECV, DROP, DELIVER, COMMAND, AIRBORNE, ROUTE, RESCHEDULE, _RECEIVERS = range(9)
 LOSS, DEAD_LINK, DEAD_NODE, FILTERED, FADING, COLLISION, BUSY, BY_COMMAND, TOO_LONG = range(9)
 REASONS = ("loss", "dead-link", "dead-node", "filtered", "fading", "collision", "busy", "command", "too-long")
+BY_CHANCE = ("loss", "fading", "collision", "busy")
+"""The reasons for which a frame is lost at random, as opposed to a failure or a command."""
+CHANCE_CODES = tuple(map(REASONS.index, BY_CHANCE))
 
 UNTRACED = 1 << 30
 """Hop counts start here at a node that has a publication although no message with its number has reached the node."""

@@ -1,5 +1,6 @@
 """Formats the common phrases of error messages: spelling suggestions, shortened lists, and paths in a document."""
 
+import re
 from collections.abc import Iterable, Sequence
 from difflib import get_close_matches
 
@@ -76,3 +77,8 @@ def all_called(names: Sequence[str]) -> str:
 def in_sentences(names: Sequence[str]) -> list[str]:
     """Return what the nodes with these names are `called`."""
     return list(map(called, names))
+
+
+def capitalised(text: str) -> str:
+    """Writes "Node 51" where that begins a sentence. Other names keep their case."""
+    return re.sub(r"(^|\. )node (?=\d|I\b)", r"\1Node ", text)

@@ -6,7 +6,7 @@ import warnings
 import pytest
 
 import ringcast
-from backend._common import _read_once
+from backend._common import inputs
 from backend._common.inputs import Input, load_network
 from backend.python.inputs import Inputs
 from backend.python.labels import Labels
@@ -72,7 +72,7 @@ def test_movements_are_parsed_once_for_the_same_nodes_and_documents_share_no_dat
 
 def test_only_the_latest_results_are_kept():
     calls = []
-    read = _read_once.read_once(calls.append)
+    read = inputs.read_once(calls.append)
     for data in (b"1", b"2", b"3", b"4", b"1", b"5", b"2"):
         read(data)
     assert calls == [b"1", b"2", b"3", b"4", b"5", b"2"]

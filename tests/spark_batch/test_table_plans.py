@@ -10,8 +10,8 @@ import pytest
 import ringcast
 from engine.sweeps import load_sweep
 from spark_batch import _table_frame, tasks
-from spark_batch._names import spark_name
 from spark_batch._run_order import in_run_order, run_order
+from spark_batch.session import spark_name
 from tests.spark_batch import joins
 
 RING = {"topology": {"kind": "ring", "n": 4}, "workload": joins.TRAFFIC | {"subscribers": 4}}

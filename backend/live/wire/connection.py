@@ -6,7 +6,7 @@ from pydantic import Field
 
 from backend.errors import Searched, _Kind
 from backend.live.wire.base import Outgoing, Ref, Short, Strict
-from engine.documents._response_fields import if_set
+from engine.documents.field_types import if_set
 
 VERSION = 1
 

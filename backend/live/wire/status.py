@@ -7,7 +7,7 @@ from pydantic import Field
 from backend._catalogue.run_problems import Stop, WarningDetail
 from backend.live.wire.base import Outgoing
 from backend.live.wire.controls import Until
-from engine.documents._response_fields import if_set
+from engine.documents.field_types import if_set
 from engine.run._measure import outlook as outlooks
 from engine.run._measure.link_losses import LinkLosses
 from engine.run._measure.recovery_reading import RecoveryReading

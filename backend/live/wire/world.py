@@ -5,7 +5,7 @@ from typing import Literal
 from pydantic import Field
 
 from backend.live.wire.base import Outgoing
-from engine.documents._response_fields import if_set
+from engine.documents.field_types import if_set
 from engine.run._warnings.direct_links import DirectLinks
 
 

@@ -4,6 +4,7 @@ A reader does not know the radio, and most radios need none of these values. An 
 here. It is recorded in the topology's `unusable`, so that a run which uses its column can warn.
 """
 
+import re
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from statistics import fmean
@@ -13,12 +14,22 @@ from pydantic import ValidationError
 from pydantic_core import PydanticCustomError
 
 from engine.documents.field_types import Number, as_printable
+from engine.networks._device import SNR
 from engine.networks.explicit import OWN_KEYS, SIGNALS, NodeSpec
-from engine.networks.formats._markers import UNKNOWN_SNR, doubtful_units, unknown_hops
 from engine.networks.formats.cells import MISSING, number_in
 
 _UNITS = {"snr": "db", "rssi": "dbm", "tx_dbm": "dbm", "gain_dbi": "dbi", "antenna_height_m": "m"}
 _RANGES = {"snr": Number(-200, 200, "dB"), "rssi": Number(-200, 0, "dBm")}
+
+# Meshtastic's traceroutes are the usual source of signals. The firmware's `TraceRouteModule` stores an SNR as a signed
+# byte in quarters of a dB, with `INT8_MIN` for an unknown value, and gives an unknown hop the broadcast address. The
+# Python client prints that hop as "Unknown".
+_UNKNOWN_SNR = (int(4 * SNR.low), int(SNR.low))
+"""The marker as it is stored, and after the division by 4. LoRa cannot receive a frame at either SNR."""
+_UNKNOWN_HOP, _AS_NUMBER = "!ffffffff", "4294967295"
+_OTHER_SPELLINGS = ("ffffffff", "0xffffffff", "^all")
+_PRINTED_HOP = "Unknown"
+_MESHTASTIC_ID = re.compile("![0-9a-f]{8}", re.IGNORECASE)
 
 
 class _Unusable(NamedTuple):
@@ -56,7 +67,7 @@ class RadioValues:
 
         If no link or no signal would remain, the hops stay, because a radio would refuse the network.
         """
-        hops = set(unknown_hops({end for link in links for end in link}, "snr" in self.signals))
+        hops = set(_unknown_hops({end for link in links for end in link}, "snr" in self.signals))
         if not hops:
             return hops
         names, count = ", ".join(sorted(hops)), sum(not hops.isdisjoint(link) for link in links)
@@ -99,13 +110,13 @@ class RadioValues:
     def _leave_out_unknown_snr(self, notes: list[str]) -> None:
         """Treat the markers like empty cells. If they are the only signals, they stay, and give LoRa no link either."""
         heard = self.signals.get("snr", {})
-        if not (count := sum(x in UNKNOWN_SNR for values in heard.values() for x in values)):
+        if not (count := sum(x in _UNKNOWN_SNR for values in heard.values() for x in values)):
             return
-        markers = " and ".join(map(str, UNKNOWN_SNR))
+        markers = " and ".join(map(str, _UNKNOWN_SNR))
         known = {
             ends: kept
             for ends, values in heard.items()
-            if (kept := [x for x in values if x not in UNKNOWN_SNR])
+            if (kept := [x for x in values if x not in _UNKNOWN_SNR])
         }
         if known:
             self.signals["snr"] = known
@@ -130,7 +141,9 @@ class RadioValues:
             f"links without {key} in either direction": gaps.count(2),
         }
         if key == "snr":
-            counts |= doubtful_units([x for values in heard.values() for x in values if x not in UNKNOWN_SNR])
+            counts |= _doubtful_units(
+                [x for values in heard.values() for x in values if x not in _UNKNOWN_SNR]
+            )
         notes += [f"{what}: {count:,}" for what, count in counts.items() if count]
         return pairs
 
@@ -158,3 +171,26 @@ def _checked(key: str, value: object) -> object:
     if key in SIGNALS:
         return _RANGES[key].check(value)
     return getattr(NodeSpec.model_validate({"id": "node", key: value}), key)
+
+
+def _unknown_hops(nodes: Collection[str], has_snr: bool) -> list[str]:
+    """Return the ids that stand for all unknown hops. In a graph without SNRs, only Meshtastic's own spelling counts.
+
+    A real node may be called "Unknown", so the rarer spellings count only beside Meshtastic's ids.
+    """
+    hops = [node for node in nodes if node.lower() == _UNKNOWN_HOP or (has_snr and node == _AS_NUMBER)]
+    if has_snr and any(map(_MESHTASTIC_ID.fullmatch, nodes)):
+        hops += [node for node in nodes if node.lower() in _OTHER_SPELLINGS or node == _PRINTED_HOP]
+    return hops
+
+
+def _doubtful_units(values: Collection[float]) -> dict[str, int]:
+    """Return the number of SNRs that suggest another unit than dB, by the text of their note."""
+    best = max(values, default=0)
+    too_low, too_high = sum(x < SNR.low for x in values), sum(x > SNR.high for x in values)
+    quarters = (
+        f"values of snr outside LoRa's {SNR.low:g} to {SNR.high:g} dB (if LoRa measured them, they may be quarters "
+        "of a dB, as in Meshtastic's traceroutes; then divide all values by 4)"
+    )
+    dbm = f"values of snr below {SNR.low:g} dB (if they are in dBm, rename snr to rssi)"
+    return {quarters: too_low + too_high if best > SNR.low else 0, dbm: too_low if best <= 0 else 0}

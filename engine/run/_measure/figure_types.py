@@ -5,7 +5,7 @@ from typing import Annotated, Any, Literal, NotRequired
 from pydantic import Field
 from typing_extensions import TypedDict
 
-from engine.documents._response_fields import if_set
+from engine.documents.field_types import if_set
 from engine.run._measure.comparability import Incomparable
 from engine.run._measure.reach import Standing
 

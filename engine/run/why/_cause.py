@@ -6,7 +6,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 
 from engine.core.declare import NONE
-from engine.documents.wording import all_called, enumerated
+from engine.documents.wording import all_called, capitalised, enumerated
 from engine.run.code.words import BRIEF_LETTERS
 from engine.run.run import Run
 from engine.run.why._beliefs import Belief
@@ -26,7 +26,6 @@ from engine.run.why._search import Search
 from engine.run.why._told import NEEDS_NO_EVENT, Describer, Period, Told
 from engine.run.why._types import WhyBelief, WhyCause, WhyCorrection, WhyStep
 from engine.run.why.case import Case, Reason, how_lost
-from engine.run.why.node_names import capitalised
 
 MOST_EVENTS = 1_500_000
 """The budget of all replays that search for one subscriber's cause."""

@@ -7,11 +7,11 @@ from typing import Any, NamedTuple
 from engine.core.contents import Given, Packed, arguments_of, given_as
 from engine.core.declare import NONE
 from engine.core.simulator import Simulator
+from engine.documents.wording import capitalised
 from engine.run._simulation.simulation import Simulation
 from engine.run.code.words import brief
 from engine.run.why._nearest import Frontier
 from engine.run.why.case import Case, how_lost, withheld_by
-from engine.run.why.node_names import capitalised
 from engine.run.why.story import Hop
 
 

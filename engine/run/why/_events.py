@@ -19,8 +19,7 @@ from typing import NamedTuple
 from engine.commands.add_node import AddNode
 from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
-from engine.core._chance import BY_CHANCE
-from engine.core.trace import REASONS
+from engine.core.trace import BY_CHANCE, REASONS
 from engine.documents.wording import enumerated
 from engine.run.run import Run
 from engine.run.why._command_words import CommandWords, span

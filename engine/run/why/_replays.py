@@ -11,13 +11,12 @@ from typing import Any, TypeAlias
 from engine.commands.add_link import AddLink
 from engine.commands.command import Command
 from engine.commands.subscribe import Subscribe, Unsubscribe
-from engine.core._chance import BY_CHANCE
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.errors import PluginError, ProtocolBug, ScenarioError
 from engine.core.port import LOCAL
 from engine.core.simulator import Simulator
-from engine.core.trace import REASONS, RECV
+from engine.core.trace import BY_CHANCE, REASONS, RECV
 from engine.run._measure.delivery_states import pending
 from engine.run._records.deliveries import Publication
 from engine.run.run import Run

@@ -16,8 +16,8 @@ from typing import TypeVar
 from engine.commands.change_links import ChangeLinks
 from engine.commands.command import Command
 from engine.commands.subscribe import Subscribe
-from engine.core._chance import BY_CHANCE
 from engine.core.declare import NONE
+from engine.core.trace import BY_CHANCE
 from engine.run.run import Run
 from engine.run.why._references import Reference, in_periods, references
 from engine.run.why._replays import (

@@ -8,9 +8,10 @@ from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
 from engine.commands.command import Command
-from engine.core._chance import BY_CHANCE
 from engine.core.declare import NONE
 from engine.core.errors import PluginError
+from engine.core.trace import BY_CHANCE
+from engine.documents.wording import capitalised
 from engine.run._simulation.simulation import Simulation
 from engine.run.run import Run
 from engine.run.why._beliefs import Belief, beliefs
@@ -30,7 +31,6 @@ from engine.run.why._types import WhyStep
 from engine.run.why._variables import as_text, value_at
 from engine.run.why.case import how_lost, withheld_by
 from engine.run.why.change_watch import ChangeWatch
-from engine.run.why.node_names import capitalised
 
 WORDING_EVENTS = 600_000
 """The budget of the replays that find out since when and until when the deciding node was wrong."""

@@ -16,12 +16,11 @@ from typing import Any
 
 from engine.core.declare import NONE, Layer
 from engine.core.errors import ScenarioError
-from engine.documents.wording import in_sentences
+from engine.documents.wording import capitalised, in_sentences
 from engine.run import views
 from engine.run._simulation.simulation import Simulation
 from engine.run.run import Run
 from engine.run.why.change_watch import Beginning, Carried, ChangeWatch, Read, Shown
-from engine.run.why.node_names import capitalised
 
 FIRST_S, FURTHER = 1.0, 4.0
 """The age of the first snapshot, and the factor by which each further snapshot is older."""

@@ -8,10 +8,10 @@ from collections.abc import Callable
 from dataclasses import replace
 
 from engine.core.declare import NONE
+from engine.documents.wording import capitalised
 from engine.run._measure.delivery_states import DeliveryState
 from engine.run.why.case import Case, Reason, addressee, lost, withheld_by
 from engine.run.why.departures import Departure
-from engine.run.why.node_names import capitalised
 from engine.run.why.story import PASSED_ON, Hop
 
 Rule = Callable[[Case, int], Reason | None]

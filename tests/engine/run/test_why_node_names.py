@@ -1,7 +1,6 @@
 """Tests how the sentences of Why? name nodes."""
 
-from engine.documents.wording import in_sentences
-from engine.run.why.node_names import capitalised
+from engine.documents.wording import capitalised, in_sentences
 
 
 def test_explanations_prefix_the_word_node_to_numeric_names_and_to_the_name_i():
