@@ -206,7 +206,7 @@ test('edited code is run, restored by Back, fixed, compared, downloaded and shar
     ).toBeVisible()
     newer = 'pass\n'
     await page.reload()
-    await expect(page.getByText('Ask for a link with the whole file')).toBeVisible()
+    await expect(page.getByText('Open the link in a newer Ringcast')).toBeVisible()
     await expect(page.locator('.cm-changedLine')).toContainText('if v == 11')
     await expect(button(page, 'Run this code')).toBeHidden()
     await page.goto(link.replace(/.{5}(?=&then=)/, ''))

@@ -252,7 +252,7 @@ def test_a_movement_table_refers_to_nodes_by_id_or_by_index():
     assert set(read_movements(data, "x", ["2", "1", "0"]).mobility.paths) == {"0", "1"}
     found = read_movements(data, "x", ["a", "b"])
     assert found.mobility.paths == {"a": ((0, 7, 7),), "b": ((0, 5, 5), (9, 6, 6))}
-    assert found.notes[0] == "ids such as 1.0 were read as 1, unlike in Ringcast 2.0.1"
+    assert found.notes[0] == "ids such as 1.0 were read as 1"
     assert found.notes[2:] == ("rows without a position left out: 1", "columns left out: speed")
     with pytest.raises(ScenarioError, match=r"line 3: unknown node.*did you mean 'barn'"):
         read_movements(b"time,id,x,y\n0,barn,1,1\n5,barm,2,2\n", "x", ["barn", "well"])

@@ -458,9 +458,9 @@ def test_counter_columns_beside_positions_are_not_read_as_links(rivals):
 @pytest.mark.parametrize(
     ("text", "note", "expected"),
     [
-        ("source,target\na,b\n#b,c\nb,d\n", "2.0.1 skipped all rows that begin with #", "a~b b~d"),
-        ("source,target\n#a,#b\n#b,c\n", "2.1.0 read them all", "#a~#b #b~c"),
-        ("source,target\n1.0,2.0\n2.0,3.0\n", "1.0 were read as 1, unlike in Ringcast 2.0.1", "1~2 2~3"),
+        ("source,target\na,b\n#b,c\nb,d\n", "comments that look like rows left out: line 3", "a~b b~d"),
+        ("source,target\n#a,#b\n#b,c\n", "begin with # read as data, not as comments: line 2", "#a~#b #b~c"),
+        ("source,target\n1.0,2.0\n2.0,3.0\n", "1.0 were read as 1", "1~2 2~3"),
         ("src,dst,pdr\n1,2,0.98\n1,3,0\n3,1,0\n3,2,0.92\n", "pdr is 0 give no link: 2", "1~2 2~3"),
         ("src,dst,weight\n1,2,1\n1,3,0\n", "weight is 0 are links nevertheless: 1", "1~2 1~3"),
         (

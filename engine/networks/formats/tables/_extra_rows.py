@@ -27,12 +27,10 @@ def sort_out_comments(table: Table, comments: list[Row]) -> None:
         "comments that look like rows left out",
         [row for row in row_like_comments if row.line not in data_rows],
     )
-    # Releases differ in how they read such rows of a text file, so the user is told about them.
+    # In a text file, such a row may also have been commented out on purpose.
     if not table.sheet:
-        rows_with_hash = [row for row in candidates if row.cells[0][0] == "#"]
-        table.note(
-            "Ringcast 2.0.1 skipped all rows that begin with #, and 2.1.0 read them all", rows_with_hash
-        )
+        rows_with_hash = [row for row in data_rows.values() if row.cells[0][0] == "#"]
+        table.note("rows that begin with # read as data, not as comments", rows_with_hash)
     table.rows = sorted([*table.rows, *data_rows.values()], key=lambda row: row.line)
 
 

@@ -29,12 +29,11 @@
 
   const view = sharedView()
 
-  let wholeFile = $state(false)
   let way = $state<string | null>(null)
   let isOpen = true
   onDestroy(() => (isOpen = false))
 
-  /** Builds two links to the current moment: `short` may contain a patch, and `whole` contains the whole file. */
+  /** Builds the link to the current moment. It contains either a patch or the whole file. */
   async function prepare() {
     if (!sandbox.code) throw new Error('the code has been stopped. Run it again')
     const code = { ...sandbox.code, origin: trial.code?.origin ?? draft.origin }
@@ -44,8 +43,8 @@
       () => isOpen,
     )
     const moment = await sandbox.request<SharedLink>('/api/moments', post({ fragment, question: '' }))
-    const short = await encodeChange(code, await patchBase(code.origin), moment.fragment)
-    return { code, address, moment, short, whole: await encodeChange(code, null, moment.fragment) }
+    const change = await encodeChange(code, await patchBase(code.origin), moment.fragment)
+    return { code, address, moment, change }
   }
   const prepared = prepare()
 </script>
@@ -53,8 +52,8 @@
 <div class="stack">
   {#await prepared}
     <p class="mute">Preparing the link…</p>
-  {:then { code, address, moment, short, whole }}
-    {const url = $derived(withView(`${address}#${wholeFile ? whole : short}`, view))}
+  {:then { code, address, moment, change }}
+    {const url = $derived(withView(`${address}#${change}`, view))}
     <h2 class="heading">Share this moment and your code, {momentText(moment.end_s)}</h2>
     <CopyField {url} label="Link with the change" testid="share-url" atOnce primary />
     <Unreachable {address} />
@@ -67,16 +66,6 @@
       Recipients see your changes and decide whether to run them. The code is not sent to any server.
       {#if url.length > LONG_LINK}Some apps cut off links this long.{/if}
     </p>
-    {#if short !== whole}
-      <label class="check">
-        <input type="checkbox" bind:checked={wholeFile} />
-        <span>
-          Include the whole file <span class="help">
-            The link is longer, but also opens in earlier versions of Ringcast.
-          </span>
-        </span>
-      </label>
-    {/if}
     <div class="ways">
       {#if !whyUnreachable(address, inPage)}
         <button class="ghost" onclick={() => (ui.code = { url, title: 'Open this change' })}>QR code</button>

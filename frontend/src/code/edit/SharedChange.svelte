@@ -99,7 +99,7 @@
       <Warning
         text="The change was made for another version of the original. {shared.fits
           ? 'It applies to this version too, but the run may differ.'
-          : 'Ask for a link with the whole file.'}"
+          : 'Open the link in a newer Ringcast.'}"
       />
     {:else if shared.before !== shared.original}
       <p data-testid="earlier-original">

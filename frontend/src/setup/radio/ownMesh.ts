@@ -31,7 +31,7 @@ export function paramsForRoles(
   { roles }: MeshProposal,
   nodes: readonly { role?: string }[],
 ): Record<string, string[]> {
-  // A role that no node has would only clutter the form, and 2.5.0 refuses a link with such a role.
+  // A role that no node has would only clutter the form.
   const present = new Set(nodes.map(({ role }) => role?.toLowerCase()))
   return Object.fromEntries(
     Object.entries(roles).flatMap(([name, all]) => {
