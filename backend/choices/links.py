@@ -1,12 +1,11 @@
-"""Warns of partitions, weak routes and long start-ups that follow from the chosen radio and protocol."""
+"""Warns of partitions and long start-ups that follow from the chosen radio and protocol."""
 
-from engine.core._warning_kinds import Advice, RunWarning, WarningKind, texts
+from engine.core._warning_kinds import Advice, RunWarning, WarningKind
 from engine.core.declare import Role
 from engine.layers.neighbourhood import Hood
 from engine.networks.network import Network
 from engine.run._setup.link_survey import radio_partitions
 from engine.run._setup.setup import Setup
-from engine.run._warnings import weak_links
 from engine.run._warnings.link_limit import likely_parts, must_cut
 from engine.run._warnings.radio_fit import counted_partitions
 from engine.run._warnings.weak_links import longer_wait, usable, waiting_s
@@ -14,26 +13,11 @@ from engine.run._warnings.weak_links import longer_wait, usable, waiting_s
 NOTICEABLE_S = 10.0
 
 
-def warnings(made: Setup, own: Network) -> list[str]:
+def _of_partitions(made: Setup, own: Network) -> list[RunWarning]:
     """Return warnings if unusable links or the protocol's limit of neighbours partition the network.
 
     `made` is the set-up of the run. `own` is the network with the links of its topology, before the radio replaces them.
     """
-    return texts(_of_partitions(made, own))
-
-
-def weak_routes(made: Setup) -> list[str]:
-    """Return a warning if the protocol routes along shortest paths and the radio has weak links."""
-    return texts(weak_links.weak_routes(made))
-
-
-def of_range(own: Network) -> list[str]:
-    """Return a warning if the range that the user has chosen does not connect the nodes."""
-    return texts(_of_range(own))
-
-
-def _of_partitions(made: Setup, own: Network) -> list[RunWarning]:
-    """Return the `warnings` with their kinds."""
     network = usable(made)
     messages, partition_sizes = [], _sizes(network.components(), own.n)
     if len(partition_sizes) > len(own.components()):
@@ -53,7 +37,7 @@ def _of_partitions(made: Setup, own: Network) -> list[RunWarning]:
 
 
 def _of_range(own: Network) -> list[RunWarning]:
-    """Return the warning of `of_range` with its kind."""
+    """Return a warning if the range that the user has chosen does not connect the nodes."""
     sizes = _sizes(own.components(), own.n)
     if own.range_m is None or len(sizes) == 1:
         return []

@@ -6,11 +6,9 @@ from urllib.parse import urlsplit
 
 from backend._export.static_page import docs, publish
 from backend._system.outputs import output_folder
-from backend.cli.commands import COMMANDS, add_command
+from backend.cli.commands import add_command
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
-
-HELP = COMMANDS["page"].help
 
 
 def add_to(commands: Any) -> None:

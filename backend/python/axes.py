@@ -37,7 +37,7 @@ def base_and_axes(base: Mapping[str, Any], axes: Sequence[Any]) -> tuple[dict[st
     if not varied:
         converted = converter.scenario(base)
     else:
-        converted = converter.scenario(_own_fields(base, varied))
+        converted = converter.scenario(_own_fields(base))
         _read_inputs(base, converted, varied, converter)
     # The values of all other axes are converted independently.
     for part in (part for axis in axes for part in _parts(axis) if _is_listed(part)):
@@ -70,7 +70,7 @@ def _is_listed(part: Any) -> bool:
     return isinstance(part.get("values"), list) and bool(part["values"])
 
 
-def _own_fields(base: Mapping[str, Any], varied: Mapping[str, Any]) -> dict[str, Any]:
+def _own_fields(base: Mapping[str, Any]) -> dict[str, Any]:
     """Return the fields of a sweep's base scenario that can be converted without knowing the values of the axes.
 
     A movement file is left out, because it is read for each network. So are the file options and their topology.

@@ -16,11 +16,6 @@ LONG_SERIES = 60
 many is the overflow of a table, and trying each publication by itself would take minutes."""
 
 
-def shrink(case: Case, still_fails: Callable[[Case], bool], settle_s: float) -> Case:
-    """Return the smallest version of the case that was found for which `still_fails` is true."""
-    return [case, *shrinking(case, still_fails, settle_s)][-1]
-
-
 def shrinking(case: Case, still_fails: Callable[[Case], bool], settle_s: float) -> Iterator[Case]:
     """Shrink a case step by step, and yield the smallest version so far after each call of `still_fails`."""
     tried = {repr(case)}

@@ -333,21 +333,21 @@ def _time_access_frame(net: Any, v: int, j: int, kind: int, size: int) -> None:
 
 
 @not_inlined
-def queue_frame(net: Any, f: int, numbers: int, carries: int) -> None:
+def queue_frame(net: Any, f: int, numbers: int) -> None:
     """Put the frame in row f into its sender's transmit queue, or schedule a separately delayed copy for each receiver.
 
     The copies are made if the radio sets an order of messages other than FIFO. `numbers` is the number of the message's
-    integer fields. `carries` is no longer used.
+    integer fields.
     """
     row, t = net.frame[f], net.clock[NOW]
     v, j = row[F_NODE], row[F_SLOT]
     if net.mac[ORDER] == FIFO:
         prefetch_signals(net, v)
-        net.enqueue(new_flight(net, row, j, numbers, carries), t)
+        net.enqueue(new_flight(net, row, j, numbers), t)
         return
     for e in range(net.offset[v], net.offset[v + 1]):
         if is_addressed(net, e, v, j):
-            x = new_flight(net, row, e - net.offset[v], numbers, carries)
+            x = new_flight(net, row, e - net.offset[v], numbers)
             net.frames[x][M_STATE] = DELAYED
             arrival = t + scheduler_delay_s(net, v, e, t)
             trace_airborne(net, x, arrival)
@@ -378,10 +378,10 @@ def trace_airborne(net: Any, x: int, until: float) -> None:
 
 
 @not_inlined
-def new_flight(net: Any, row: Any, j: int, numbers: int, carries: int) -> Any:
+def new_flight(net: Any, row: Any, j: int, numbers: int) -> Any:
     """Allocate a frame for neighbour slot j on the shared medium, copy the message in `row` into it, and return its number.
 
-    `numbers` is the number of the message's integer fields. `carries` is not used.
+    `numbers` is the number of the message's integer fields.
     """
     k = net.k
     # Take a free entry of the event queue. `local` gets the message, and `frame` gets the state of the MAC.

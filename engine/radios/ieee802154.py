@@ -94,8 +94,3 @@ def slow_hop_s(backoffs: int, overhead_bits: int, payload_bits: int) -> float:
     return (
         fragments * TURNAROUND_S + (fragments * (waiting_bits + overhead_bits) + payload_bits) / BITRATE_BPS
     )
-
-
-def schema_of_settings() -> dict[str, dict[str, Any]]:
-    """Return the JSON Schema constraints and defaults that the standard changes, by setting."""
-    return _SETTINGS.schemas()

@@ -5,7 +5,7 @@ from math import inf
 from typing import Any
 
 from engine.core._author_code.nodes import Call
-from engine.core._warning_kinds import RunWarning, WarningKind, texts
+from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.core._warning_text import parameter
 from engine.core.declare import NONE, Kind, Layer, Role, fields
 from engine.core.trace import BY_COMMAND, REASONS
@@ -330,16 +330,11 @@ def cell(simulation: Simulation, kind: str, value: Any, owner: dict[int, int]) -
     return _as_text(value)
 
 
-def warnings(simulation: Simulation, *, fixed_depth: bool = True) -> list[str]:
+def _of_limits(simulation: Simulation, fixed_depth: bool) -> list[RunWarning]:
     """Return warnings if the limits on a node's links or on the tree's depth cut nodes off in the current network.
 
     `fixed_depth` says that the depth limit does not rise automatically.
     """
-    return texts(_of_limits(simulation, fixed_depth))
-
-
-def _of_limits(simulation: Simulation, fixed_depth: bool) -> list[RunWarning]:
-    """Return the `warnings` with their kinds."""
     sim, depth = simulation.sim, simulation.spec.name_of(Role.MAX_DEPTH)
     deepest = getattr(simulation.par, depth, sim.n)
     messages = link_limit.of_link_limit(simulation)

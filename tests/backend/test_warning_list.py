@@ -6,13 +6,13 @@ import warnings
 import pytest
 
 import ringcast
-from backend.choices import links
 from backend.cli import main
 from backend.jobs import folders, results
 from backend.live import warning_cache
 from engine.core._warning_kinds import WarningKind as Kind
 from engine.run._measure import warning_list
 from engine.run._measure.figures import figures
+from engine.run._warnings.weak_links import weak_routes
 from engine.run.batch import results as row_of
 from engine.sweeps import Plan, load_sweep
 from ringcast import Protocol, Publication, message
@@ -309,5 +309,5 @@ def test_a_protocol_without_a_recovery_time_is_not_warned_that_it_is_not_final()
 def test_the_form_and_the_run_agree_about_routes_over_weak_links(metric, count):
     document = line("hash", topology=GRID, radio={"kind": "log-distance"}, params={"route_metric": metric})
     run = play(document)
-    assert links.weak_routes(run._setup) == run.warnings()
+    assert [x.text for x in weak_routes(run._setup)] == run.warnings()
     assert len(run.warnings()) == count

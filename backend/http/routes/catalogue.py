@@ -35,7 +35,6 @@ from backend.http.services import Server
 from backend.live.limits import build
 from backend.workbench.answers import Code
 from engine import ENGINE_VERSION
-from engine.core._warning_kinds import names_in
 from engine.core.declare import ProtocolSpec
 from engine.documents.limits import MAX_COORDINATE
 from engine.documents.wording import one_of
@@ -247,11 +246,6 @@ async def example(name: Name) -> Document:
 async def schema(name: Name) -> dict[str, Any]:
     """The JSON schema of a document: scenario, topology, event, sweep, run-report or protocols."""
     return json_schemas.schema(name)
-
-
-def named(text: str, names: list[str]) -> list[str]:
-    """Return the names that occur as words in the text, in their order of appearance."""
-    return names_in(text, names)
 
 
 @router.post("/scenarios/check", Where.SHARED, Cost.COUNTED, responses=refusals(413))

@@ -59,11 +59,6 @@ def cell(
     return Cell(series, axes, metric, found["n"], found["mean"], sd, quantiles)
 
 
-def overlap(a: Cell, b: Cell) -> bool:
-    """Whether the confidence intervals of two means overlap."""
-    return abs(a.mean - b.mean) <= a.half + b.half
-
-
 def standings_by_delivery(delivered: Mapping[_Rival, float]) -> dict[_Rival, Standing]:
     """Return the standing of each rival from its reach in per cent, or its mean delivery ratio if no reach is stored.
 

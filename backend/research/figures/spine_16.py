@@ -27,12 +27,10 @@ HELLOS_S = (0.5, 1.0, 2.0)
 SUBSCRIBERS, CHANGES = 66, 8
 SETTLED_S, BURST_S = 60.0, 10.0
 PAPER, CRASHES, OURS = "the paper's, peers leave", "the paper's, peers crash", "ours, peers crash"
-WITH_LEASES = "the paper's with leases"  # a released variant, which the figure no longer measures
 AS_PUBLISHED = {"zones": "joined", "takeover": "can", "renewal": "never"}
 VARIANTS: dict[str, dict[str, Any]] = {
     PAPER: AS_PUBLISHED,
     CRASHES: AS_PUBLISHED,
-    WITH_LEASES: {"zones": "joined", "renewal": "leases"},
     OURS: {"zones": "places", "renewal": "leases"},
 }
 SCOPE = "The claim covers only this hello period. With a longer period, crashes are noticed later."

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Sequence
 from dataclasses import replace
-from itertools import pairwise
 
 from matplotlib.axes import Axes
 
@@ -89,11 +88,6 @@ def _beside_authors(verdict: Verdict, test: Callable[..., Outcome], *theirs: Seq
 def in_words(cells: Sequence[Cell]) -> str:
     """Format the means of these data points as comma-separated text."""
     return ", ".join(f"{c.mean:,.0f}" if c.mean >= 100 else f"{c.mean:.2g}" for c in cells)
-
-
-def is_falling(cells: Sequence[Cell]) -> bool:
-    """Whether every mean of a line is below the one before."""
-    return all(after.mean < before.mean for before, after in pairwise(cells))
 
 
 def draw_line(axes: Axes, ours: Sequence[Cell], theirs: Sequence[Cell], colour: str, label: str) -> None:

@@ -9,7 +9,7 @@ defaults for both, and the variant `FITTED` uses the values that the authors' da
 """
 
 import csv
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import cache
 from math import nan
 from pathlib import Path
@@ -183,16 +183,6 @@ class Part(NamedTuple):
     metrics: Sequence[str]
     points: Sequence[tuple[str, float]]
     series: Sequence[str] = tuple(SYSTEMS)
-
-
-def cells(
-    metrics: Iterable[str],
-    points: Sequence[tuple[str, float]],
-    count: int,
-    on_progress: Callable[[float], None],
-) -> list[Cell]:
-    """Simulate MFT-PubSub and AODV `count` times at each (size, speed), and return the data points of these metrics."""
-    return cells_of([Part(tuple(metrics), points)], count, on_progress)
 
 
 def cells_of(parts: Sequence[Part], runs: int, on_progress: Callable[[float], None]) -> list[Cell]:

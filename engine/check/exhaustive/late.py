@@ -12,10 +12,11 @@ from typing import NamedTuple
 from engine.check.case import Case, Event
 from engine.check.exhaustive.bench import Bench, Saved, sets_own_timers
 from engine.check.exhaustive.job import Part, Scope
-from engine.check.exhaustive.orders import LINE, NO_TIMERS, TRIANGLE, X, assumes_fifo, subscribed
+from engine.check.exhaustive.orders import LINE, TRIANGLE, X, assumes_fifo, subscribed
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
 from engine.commands.set_timer import timer_names
 from engine.core import scheduling
+from engine.core._author_code.wording import DECLARED
 from engine.core.message_copy import MessageCopy
 from engine.core.promises import Promise
 
@@ -36,7 +37,7 @@ def obstacle(setting: Setting) -> str:
     """Return the reason why this search does not apply to the protocol, or "" if it applies."""
     if setting.is_fifo:
         return assumes_fifo(setting)
-    return "" if timer_names(setting.spec) or sets_own_timers(setting) else NO_TIMERS
+    return "" if timer_names(setting.spec) or sets_own_timers(setting) else DECLARED.no_timers
 
 
 def plan(setting: Setting, nodes: int, *, short: bool) -> list[Part]:

@@ -9,12 +9,10 @@ from engine.check.exhaustive.bench import Bench, top_timers
 from engine.check.exhaustive.interleavings import CHANNELS, Interleavings, Script
 from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
-from engine.core._author_code.wording import DECLARED
 from engine.core.promises import Promise
 
 MOST_CASES = 600
 BACK_OFF_S = 0.1  # the longest timer whose messages are reordered
-NO_TIMERS = DECLARED.no_timers
 PAIR, LINE, TRIANGLE = ("AB",), ("AB", "BC"), ("AB", "AC", "BC")
 X = CHANNELS[:1]
 FILTERS: tuple[Event, ...] = ({"temp": [10, 30]}, {"temp": [20, 25]})  # the first covers the second

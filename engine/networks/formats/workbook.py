@@ -24,7 +24,6 @@ if TYPE_CHECKING:
 MOST_SHEETS = 20
 MOST_ROWS_ABOVE = 50
 
-NO_VALUE = cell_texts.UNCOMPUTED
 ERRORS = frozenset(cell_texts.ERRORS)
 
 
@@ -105,7 +104,7 @@ def _texts(book: Workbook, name: str, max_size: int) -> Sheets:
             continue
         out = io.StringIO()
         writer = csv.writer(out, delimiter="\t", lineterminator="\n")
-        sheet_cells = book.cells(sheet, NO_VALUE)
+        sheet_cells = book.cells(sheet, cell_texts.UNCOMPUTED)
         last_row = max(0, max(sheet_cells.rows, default=0))
         # The size is checked before the rows are allocated, because a tiny file can name a huge row number.
         # An empty row counts as one character.
@@ -122,7 +121,7 @@ def _texts(book: Workbook, name: str, max_size: int) -> Sheets:
             if any(cells):
                 rows[row_number - 1] = [*cells, ""]  # a tab in every row: spaces then divide nothing
         where = f"{name}, sheet {_title(sheet)}"
-        if error := _unusable_cell(rows, where, frozenset([NO_VALUE])):
+        if error := _unusable_cell(rows, where, frozenset([cell_texts.UNCOMPUTED])):
             raise error
         if error := _unusable_cell(rows, where, ERRORS):
             texts.failed[_title(sheet)] = error
@@ -182,6 +181,6 @@ def _unusable_cell(
                     )
                 else:
                     allowed = f"the workbook opened and saved in a spreadsheet program, which stores values; or {WAY_OUT}"
-                    problem = f"a {NO_VALUE[1:]}"
+                    problem = f"a {cell_texts.UNCOMPUTED[1:]}"
                 return ScenarioError(f"{where}, row {number}", f"column {column + 1}", allowed, problem)
     return None

@@ -26,7 +26,7 @@ from engine.commands.request import Request
 from engine.commands.reschedule import DelayMessage
 from engine.commands.storm import Storm
 from engine.commands.subscribe import Subscribe, Unsubscribe
-from engine.core._warning_kinds import NO_FORM, PROTOCOL, RunWarning, WarningKind, texts
+from engine.core._warning_kinds import NO_FORM, PROTOCOL, RunWarning, WarningKind
 from engine.core._warning_text import parameter, with_parameters
 from engine.core.declare import Overflows, Param, ProtocolSpec, Role, TooSmall
 from engine.core.demand import Size
@@ -248,14 +248,6 @@ class Sizes:
             return False
         needs = (size.needed(self.demand) for p, size in self._declared if p.name == kind.parameter)
         return all(self._values[kind.parameter] >= needed for needed in needs)
-
-    def overflow_warning(self, kind: Overflows, count: int) -> str:
-        """Return the text of `_of_overflow`."""
-        return self._of_overflow(kind, count).text
-
-    def warnings(self) -> list[str]:
-        """Return the texts of `_of_small_tables`."""
-        return texts(self._of_small_tables())
 
     def _of_overflow(self, kind: Overflows, count: int) -> RunWarning:
         """Return the warning that a table or a rate limit has overflowed `count` times, with the remedy."""

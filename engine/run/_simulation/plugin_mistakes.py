@@ -20,12 +20,6 @@ def has_stopped(run: object) -> bool:
     return mistake_of(run) is not None
 
 
-def problem_of(run: object) -> str:
-    """Return the message of the error that stopped the run, or "" if there is none."""
-    mistake = mistake_of(run)
-    return str(mistake.problem or mistake) if mistake else ""
-
-
 def blames_plugin(method: Method) -> Method:
     """Decorate a method of `Run` so that an exception in a plug-in raises PluginError, with the exception as its cause.
 

@@ -5,7 +5,7 @@ Deciding that in general is NP-hard, so some cases depend on the links that the 
 
 from collections.abc import Sequence
 
-from engine.core._warning_kinds import RunWarning, WarningKind, texts
+from engine.core._warning_kinds import RunWarning, WarningKind
 from engine.core._warning_text import parameter
 from engine.core.declare import NONE, Role
 from engine.layers.groups import is_settled
@@ -52,11 +52,6 @@ def likely_parts(near: Rows, most: int) -> list[list[int]]:
     alive, works = [1] * len(near), [[1] * len(row) for row in near]
     chosen = completed(near, works, alive, [[0] * len(row) for row in near], most)
     return parts(structure(near, chosen, alive, root=NONE, most=most))
-
-
-def warnings(simulation: Simulation) -> list[str]:
-    """Return the texts of `of_link_limit`."""
-    return texts(of_link_limit(simulation))
 
 
 def of_link_limit(simulation: Simulation) -> list[RunWarning]:

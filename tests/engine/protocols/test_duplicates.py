@@ -89,7 +89,9 @@ def test_flooding_still_suppresses_duplicates_that_arrive_late_over_slow_links(r
 def test_a_duplicate_cache_lifetime_too_short_for_the_network_causes_a_warning():
     radio = {"kind": "ideal", "delay_s": 2}
     run = play(document_of("flooding", LINE, [], 1, radio=radio, params={"remember_s": 3.0}))
-    assert any("remember_s = 3.0 is less than the 10" in warning for warning in run.sizes.warnings())
+    assert any(
+        "remember_s = 3.0 is less than the 10" in warning.text for warning in run.sizes._of_small_tables()
+    )
 
 
 def test_flooding_still_suppresses_a_duplicate_that_delay_message_holds_back():

@@ -5,7 +5,8 @@ from collections import Counter
 import pytest
 
 from engine.core.trace import AIRBORNE, SEND
-from engine.run._simulation.energy import radio_use, send_ma
+from engine.radios._currents import CC2420
+from engine.run._simulation.energy import radio_use
 from engine.run.batch import play_one
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -59,7 +60,7 @@ def test_a_broadcast_costs_the_bytes_of_one_frame_even_under_the_unfair_schedule
     ("dbm", "ma"), [(0, 17.4), (-25, 8.5), (-10, 11.2), (-24, 8.64), (-2, 15.85), (-40, 8.5), (10, 17.4)]
 )
 def test_the_transmit_current_is_interpolated_from_the_transmit_power(dbm, ma):
-    assert send_ma(dbm) == pytest.approx(ma)
+    assert CC2420.send_ma(dbm) == pytest.approx(ma)
 
 
 def test_a_node_uses_no_radio_time_or_energy_while_it_is_off():

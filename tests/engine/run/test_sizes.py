@@ -54,7 +54,7 @@ def test_an_automatic_table_size_lies_between_the_default_and_the_maximum():
     assert apart.params["memory"] == 16
     at_once = play(document("flooding", GRID, [publish("0", 5)] * 1100), 0)
     assert at_once.params["memory"] == 1024
-    assert at_once.sizes.overflow_warning(FORGOTTEN, 1).endswith("so reduce the load")
+    assert at_once.sizes._of_overflow(FORGOTTEN, 1).text.endswith("so reduce the load")
     assert at_once.sizes._of_overflow(FORGOTTEN, 1).advice.form is None
 
 

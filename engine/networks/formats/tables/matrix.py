@@ -2,9 +2,8 @@
 
 import math
 from collections.abc import Collection, Iterator
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from itertools import chain
-from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats._attempt import Fit
@@ -17,18 +16,18 @@ from engine.networks.formats.tables.table import table_of
 MATRICES = ("matrix", "marked-matrix")
 
 
-class _Square(NamedTuple):
-    names: list[str]
-    entries: list[list[float]]
-
-
-class Matrix(_Square):
+@dataclass
+class Matrix:
     """A square of numbers, with the evidence that it is an adjacency matrix. `names` is empty if the file has none.
 
     `totals` are the names of the rows and columns that were left out. If it `is_certain`, no other reading is tried.
     """
 
-    def __init__(self, names: list[str], entries: list[list[float]]) -> None:
+    names: list[str]
+    entries: list[list[float]]
+
+    def __post_init__(self) -> None:
+        entries = self.entries
         self.totals = list[str]()
         self.is_symmetric = entries == [list(column) for column in zip(*entries, strict=True)]
         self.is_binary = all(value in (0, 1) for row in entries for value in row)
