@@ -79,10 +79,10 @@ def parse_json(
     return tree
 
 
-def plain_tree(data: object, what: str = "scenario", max_size: int = MAX_DOCUMENT) -> Any:
+def plain_tree(data: object, what: str = "scenario") -> Any:
     """Return checked JSON data from bytes, text or already parsed data. Raises ScenarioError like `parse_json`."""
     if isinstance(data, bytes | str):
-        return parse_json(data, what, max_size)
+        return parse_json(data, what)
     check_tree(data, what)
     return data
 

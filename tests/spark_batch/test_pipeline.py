@@ -95,7 +95,7 @@ def test_writing_a_chunk_does_not_overwrite_an_existing_file(tmp_path: Path) -> 
     out.write_chunk(0, to_parquet(failed))
     assert (path.stat().st_ino, path.stat().st_mtime_ns) == (before.st_ino, before.st_mtime_ns)
     assert list(path.parent.iterdir()) == [path]
-    assert count_failed(out.read_chunk(0)) == 1
+    assert count_failed(path.read_bytes()) == 1
 
 
 @pytest.mark.slow

@@ -103,7 +103,7 @@ class Mac(NamedTuple):
 
 # Columns of `mac`, in the order of Mac.
 (CSMA, BACKOFFS, ACKS, RETRIES, QUEUE_SIZE, ORDER) = range(6)
-(OVERHEAD_BITS, FIELD_BITS, PAYLOAD_BITS, ACK_BITS, STANDARD, SLEEPS, PHASE_LOCK) = range(6, 13)
+(OVERHEAD_BITS, _, _, ACK_BITS, STANDARD, SLEEPS, PHASE_LOCK) = range(6, 13)
 
 
 class Medium(NamedTuple):

@@ -207,7 +207,7 @@ def test_an_old_sweep_summary_is_served_with_counts_of_runs_that_never_recovered
 
 def test_an_old_sweep_summary_is_served_with_the_worst_run_per_metric_recomputed(tmp_path):
     folder = Folder(tmp_path / "known")
-    folder.files.create()
+    (tmp_path / "known").mkdir()
     folder.write_chunk(0, to_parquet(to_table(known_rows.SWEEP, known_rows.ROWS).drop_columns("engine")))
     folder.write("sweep.json", json.dumps(known_rows.DOCUMENT).encode())
     wrong = dict.fromkeys((*results.STATISTICS, "q", "median_run"), None) | {"worst_run": known_rows.HIGHEST}
