@@ -12,6 +12,7 @@ from typing import Any, Protocol
 
 from backend.lessons.format_rules import FormatRules
 from engine.core.errors import ScenarioError
+from engine.plugins.earlier.names import present_name
 from engine.run.run import Run
 
 # These measures are newer than format 5, so in an existing lesson their names may mean a plug-in's parameters.
@@ -47,15 +48,20 @@ def results_key(digest: str) -> str:
     return _SAME_CHALLENGE.get(digest, digest)
 
 
-def present_function(name: str, params: Mapping[str, Any]) -> tuple[str, str]:
-    """Return the module and the function that a line `Code: MODULE.FUNCTION` means today.
+def present_places(name: str, params: Mapping[str, Any]) -> list[tuple[str, str]]:
+    """Return each module and function that a line `Code: MODULE.FUNCTION` may mean today, among protocols and layers.
 
-    The work of `psvr.route` is done by the function of the routing rule that the protocol's `params` select.
+    Where a function no longer exists, the line means the function that does its work. For `psvr.route`, that depends on
+    the routing rule which the protocol's `params` select.
     """
-    if name == "psvr.route":
-        return "psvr", "handle_pub_as_printed" if params.get("rule") == "as-printed" else "handle_pub"
-    module, _, function = name.partition(".")
-    return module, function
+    successors = {
+        "neighbourhood.narrow": "neighbourhood.hello",
+        "psvr.route": "psvr.handle_pub_as_printed"
+        if params.get("rule") == "as-printed"
+        else "psvr.handle_pub",
+    }
+    module, _, function = successors.get(name, name).partition(".")
+    return [present_name(f"engine.{package}.{module}", function) for package in ("protocols", "layers")]
 
 
 class Playable(Protocol):

@@ -38,7 +38,8 @@ def present_form(first: Any) -> ProtocolSpec | PickledClass:
         return with_holding(first)
     # Version 2.3.0 wrote neither the order of the classes nor the hash of a built-in base. Version 2.4.0 wrote the order,
     # but listed such a base and its members among the author's.
-    cls, members, classes, base_digest = (*first, None, None)[:4]
+    cls, members, *later = first
+    classes, base_digest = (*later, None, None)[:2]
     if classes and base_digest is None and any(map(_is_built_in_class, classes)):
         classes = None
     return PickledClass(cls, [x for x in members if not _is_built_in_class(x[0])], classes, base_digest or "")
