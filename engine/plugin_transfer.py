@@ -22,6 +22,7 @@ from engine.core.errors import ScenarioError
 from engine.core.source import global_names
 from engine.plain._own_modules import Use
 from engine.plugins import _pickles, load, loops
+from engine.plugins._folder import remember_source
 from engine.plugins._loaded_source import source_of
 from engine.plugins._relative_paths import RelativePaths
 from engine.plugins.parts import own_functions
@@ -124,7 +125,7 @@ def unpack(plugin: Mapping[str, Any]) -> None:
         specs = [spec for spec in specs if spec.name == plugin["name"]][-1:]
     else:
         for path, text in plugin["sources"].items():
-            load.remember_source(path, text)
+            remember_source(path, text)
         specs = [_pickles.restored(base64.b64decode(plugin["pickle"]), plugin["digest"])]
     registry.add(specs)
     if registry.digest_of(plugin["name"]) != plugin["digest"]:

@@ -22,6 +22,7 @@ from engine.check.report import CheckProgress, CheckReport, Outcome, check, fini
 from engine.check.task import Task
 from engine.core.errors import ScenarioError
 from engine.plugins import load
+from engine.plugins._folder import read_source
 from engine.registry import BUILT_IN, add, plugin_mistake
 
 GRACE_S = 2.0
@@ -32,7 +33,7 @@ _MESSAGE: TypeAdapter[CheckProgress | CheckReport] = TypeAdapter(CheckProgress |
 def chosen(name: str | None, plugins: Sequence[Path]) -> str:
     """Load the plug-ins, and return the protocol to check: `name`, or else the last one defined. Raises ScenarioError."""
     defined = [
-        add(load.load_answer(str(file.resolve()), load.read(file), BUILT_IN.values())) for file in plugins
+        add(load.load_answer(str(file.resolve()), read_source(file), BUILT_IN.values())) for file in plugins
     ]
     return name or defined[-1][-1].name
 
@@ -53,7 +54,7 @@ def check_apart(
     plugin_source = ""
     # Even a report without a verdict identifies the last plug-in by a hash of its source.
     with suppress(ScenarioError):  # the process reports it
-        plugin_source = load.read(plugins[-1]) if plugins else ""
+        plugin_source = read_source(plugins[-1]) if plugins else ""
 
     def without_result(outcome: Outcome, sentence: str) -> CheckReport:
         """Return the report of a check that ended without a verdict, with `sentence` as the reason."""

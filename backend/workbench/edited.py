@@ -17,6 +17,7 @@ from engine.core.errors import PluginError
 from engine.core.loop_fusion import fuse
 from engine.core.storage import slotted
 from engine.plugins import load
+from engine.plugins._folder import decoded
 from engine.plugins.editor_advice import for_editor
 from engine.registry import BUILT_IN
 from engine.run.run import Run
@@ -38,7 +39,7 @@ class Edited:
         # A path of its own: a version that fails must not replace the source of the running version.
         self._path = f"/edited/{next(_versions)}/{code.file}"
         try:
-            text = load.decoded(code.text.encode(errors="surrogatepass"), code.file)
+            text = decoded(code.text.encode(errors="surrogatepass"), code.file)
             spec = load.load_answer(self._path, text, BUILT_IN.values(), {"print": self._print})[-1]
             assert spec.origin is not None
             self.spec = replace(spec, origin=replace(spec.origin, in_editor=True))

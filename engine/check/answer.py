@@ -10,6 +10,7 @@ from engine import registry
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.plugins import load
+from engine.plugins._folder import read_source
 from engine.plugins.classes import is_protocol_class
 
 
@@ -26,7 +27,7 @@ def under_check(protocol: object) -> Iterator[str]:
         protocol = registry.register(untyped)[0].name
     if isinstance(protocol, PathLike) or (isinstance(protocol, str) and protocol.endswith(".py")):
         file = Path(protocol)
-        path, text = str(file.resolve()), load.read(file)
+        path, text = str(file.resolve()), read_source(file)
         loop_limited = load.load_answer(path, text, built_in)[-1]
         (spec,) = registry.add(load.from_source(path, text, built_in)[-1:])
     elif isinstance(protocol, str | ProtocolSpec):

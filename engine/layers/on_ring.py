@@ -7,7 +7,6 @@ from engine.core.profile import Profile
 from engine.core.promises import Assumption, undeclared
 from engine.layers import on_tree
 from engine.layers._shortcuts import ALL_LINKS, ON_PATH_CHOICE, may_jump
-from engine.layers._shortcuts import NON_TREE as NON_TREE
 from engine.layers.neighbourhood import slots, up
 from engine.layers.virtual_ring import VIRTUAL_RING, RingState
 

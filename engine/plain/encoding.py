@@ -25,9 +25,15 @@ from engine.core.errors import ProtocolBug
 from engine.core.trace import UNTRACED
 from engine.plain._copies import new_dataclass
 from engine.plain._set_views import SetView
-from engine.plain._unrolled import DOUBLE, HALVES, IN_LINE, entries_writer, fields_writer, items_writer
-from engine.plain._unrolled import FIELD_BITS as FIELD_BITS
-from engine.plain._unrolled import SMALL as SMALL
+from engine.plain._unrolled import (
+    DOUBLE,
+    FIELD_BITS,
+    HALVES,
+    IN_LINE,
+    entries_writer,
+    fields_writer,
+    items_writer,
+)
 from engine.plain.sets import GivenSet, SortedFrozenSet, SortedSet, in_order
 from engine.plain.values import NodeId, Publication, copy_after, node_id
 

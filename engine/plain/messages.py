@@ -14,7 +14,6 @@ from engine.core.declare import NONE, Env, Ints, Message
 from engine.core.errors import ProtocolBug
 from engine.core.rng import Stream
 from engine.core.trace import UNTRACED
-from engine.plain._refusals import SENDABLE as SENDABLE
 from engine.plain._refusals import wrong_argument
 from engine.plain._unrolled import fields_writer
 from engine.plain.encoding import Declared, Reader, Types, Unfit, Writer

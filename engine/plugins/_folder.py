@@ -19,7 +19,7 @@ from engine.plugins import loops, node_names
 from engine.plugins.earlier.names import stand_in
 
 
-def read(path: Path) -> str:
+def read_source(path: Path) -> str:
     """Read a plug-in's source from a file, with line endings as on Linux. Raises ScenarioError."""
     try:
         return decoded(path.read_bytes(), path.name)
@@ -151,7 +151,7 @@ class Folder(Importer):
         if "." not in name and (library := _library(name)):
             self._warn_of(file, name, library)
             return None
-        self._texts[file] = read(self._folder / file)
+        self._texts[file] = read_source(self._folder / file)
         return file
 
     def _warn_of(self, file: str, name: str, library: str) -> None:

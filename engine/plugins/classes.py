@@ -16,10 +16,10 @@ from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ProtocolBug
 from engine.core.promises import Promise, Promises, undeclared
 from engine.plain._readings import Readings, prefer_later_bases
-from engine.plain._refusals import replacement
+from engine.plain._refusals import SENDABLE, replacement
 from engine.plain.encoding import CannotSend
 from engine.plain.layer import Objects, layers_of
-from engine.plain.messages import SENDABLE, Signature
+from engine.plain.messages import Signature
 from engine.plain.own_code import OwnCode
 from engine.plain.parameters import Parameters
 from engine.plain.protocol import Protocol

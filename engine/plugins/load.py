@@ -19,9 +19,6 @@ from engine.plain._own_modules import PRIVATE
 from engine.plain.protocol import Protocol
 from engine.plugins import blame, classes, places
 from engine.plugins._folder import Folder
-from engine.plugins._folder import decoded as decoded
-from engine.plugins._folder import read as read
-from engine.plugins._folder import remember_source as remember_source
 from engine.plugins.declaration import check_declaration
 from engine.plugins.determinism import check_determinism
 from engine.plugins.earlier.added_state import completed

@@ -11,7 +11,7 @@ from engine.core.source import names, reachable
 from engine.layers._shortcuts import without_on_path
 from engine.layers.application import CHANNELS
 from engine.plain import _own_modules
-from engine.plain._own_modules import NOT_PLUGINS as NOT_PLUGINS
+from engine.plain._own_modules import NOT_PLUGINS
 from engine.plain.parameters import Parameters
 from engine.plain.protocol import Protocol
 from engine.plugins._loaded_source import source_of

@@ -101,7 +101,6 @@ class Close:
 
     GOING_AWAY = 1001
     UNSUPPORTED = 1003
-    POLICY = 1008
     TOO_BIG = 1009
     MISTAKE = 1011
     RESTARTING = 1012

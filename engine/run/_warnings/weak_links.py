@@ -4,7 +4,7 @@ from math import ceil, log
 from typing import Any
 
 from engine.commands.publish import Publish
-from engine.core._warning_kinds import NO_FORM, PROTOCOL, Advice, RunWarning, WarningKind, texts
+from engine.core._warning_kinds import NO_FORM, PROTOCOL, Advice, RunWarning, WarningKind
 from engine.core._warning_text import either, in_report, parameter, titled
 from engine.core.declare import Role
 from engine.core.underlay import ROUTE_METRIC
@@ -155,13 +155,8 @@ def of_links(made: Setup) -> list[RunWarning]:
     return [*_of_threshold(made), *WarningKind.NO_LINK_SELECTION.of(not_selected), *weak_routes(made)]
 
 
-def threshold_warnings(made: Setup) -> list[str]:
-    """Warnings if weak links, or the threshold that excludes them, make nodes unreachable."""
-    return texts(_of_threshold(made))
-
-
 def _of_threshold(made: Setup) -> list[RunWarning]:
-    """Return the `threshold_warnings` with their kinds."""
+    """Return warnings if weak links, or the threshold that excludes them, make nodes unreachable."""
     name = made.protocol.name_of(Role.QUALITY_IN)
     if name in made.selected:
         return _left_out(made, name)
