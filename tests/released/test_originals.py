@@ -32,7 +32,6 @@ def test_each_archived_source_file_has_the_crc32_that_its_name_states():
     assert found == {name: int(name.split(".")[-2], 16) for name in found}
 
 
-@pytest.mark.filterwarnings("ignore:.* is deprecated; use :DeprecationWarning")  # three old texts of MPL
 @each("original-runs.json", fast="*-hash.4379bc47 *-psvr2.2ea42274 *-template.plain.*")
 def test_an_original_keeps_its_digest_its_overflows_and_its_hash(tmp_path, version, name, then):
     """The scenario `burst` overflows the small tables that `params` sets, and corrupts two nodes at 20 s.

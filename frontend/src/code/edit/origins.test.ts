@@ -30,7 +30,7 @@ const kept = (origin: string, crc: number): string =>
 type Code = { text: string } | { sha256: string }
 type Link = { link: string; origin: string; file: string; run: string } & Code
 const LINKS: [string, string, Link][] = [
-  ...released<Link>(['2.1.0', '2.2.0'], 'code-links.json'),
+  ...released<Link>(['2.1.0', '2.2.0', '2.7.0'], 'code-links.json'),
   ...released<Link>(['2.3.0', '2.4.0'], 'addresses.json', 'code'),
   ['code', '2.5.0', (json('2.5.0', 'browser.json') as { code: Link }).code],
 ]
@@ -41,7 +41,7 @@ interface Original {
 const ORIGINALS = [
   ...released<Original>(['2.1.0', '2.2.0', '2.3.0', '2.4.0'], 'originals.json'),
   // These files are lists, because they have two originals of one protocol.
-  ...['2.5.0', '2.6.0'].flatMap((version) =>
+  ...['2.5.0', '2.6.0', '2.7.0'].flatMap((version) =>
     (json(version, 'originals.json') as (Original & { name: string })[]).map(
       (then): [string, string, Original] => [then.name, version, then],
     ),
