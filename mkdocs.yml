@@ -179,9 +179,12 @@ extra:
     side-by-side.md#figures-and-verdicts: side-by-side.md#the-table-of-metrics
     side-by-side.md#look-into-one-track: side-by-side.md#inspect-one-track
     source/engine/check/exhaustive/__init__.py.html: source/engine/check/exhaustive/private__init__.py.html
-    source/engine/run/inputs.py.html: source/engine/run/private_environment/inputs.py.html
-    source/engine/run/link_selection.py.html: source/engine/run/private_setup/link_selection.py.html
-    source/engine/run/outlook.py.html: source/engine/run/private_measure/outlook.py.html
+    source/engine/run/inputs.py.html: source/engine/run/environment/inputs.py.html
+    source/engine/run/private_environment/inputs.py.html: source/engine/run/environment/inputs.py.html
+    source/engine/run/link_selection.py.html: source/engine/run/setup/link_selection.py.html
+    source/engine/run/private_setup/link_selection.py.html: source/engine/run/setup/link_selection.py.html
+    source/engine/run/outlook.py.html: source/engine/run/measure/outlook.py.html
+    source/engine/run/private_measure/outlook.py.html: source/engine/run/measure/outlook.py.html
     sources.md: systems/README.md#papers
     sources.md#sources: systems/README.md#papers
     stabilisation.md#when-a-recovery-begins-and-ends: stabilisation.md#episodes

@@ -4,7 +4,7 @@ import argparse
 from argparse import Action, ArgumentParser
 
 from backend import cli
-from backend.cli._help import GROUPS
+from backend.cli.help import GROUPS
 from backend.research import bench
 from docs_site.markup import blocks, plain, sentence, table
 from spark_batch.__main__ import parser as spark_parser

@@ -3,8 +3,8 @@
 import csv
 from collections.abc import Sequence
 
-from backend.research import _battery_comparison as battery
-from backend.research import _lora_comparison as lora
+from backend.research import battery_comparison as battery
+from backend.research import lora_comparison as lora
 from backend.research.figures.systems_runs import (
     COLUMNS,
     Point,

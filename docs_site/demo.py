@@ -7,7 +7,7 @@ from backend import examples
 from docs_site import picture
 from docs_site.markup import PROGRAM
 from engine import ENGINE_VERSION
-from engine.run._records.deliveries import Publication
+from engine.run.records.deliveries import Publication
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import Shared, encode

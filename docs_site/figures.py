@@ -3,13 +3,13 @@
 import re
 
 from backend.research.figures import FIGURES
-from docs_site import _verdicts
-from docs_site._psvr_summary import first_screen
-from docs_site._verdicts import Claim, claims_in, label
+from docs_site import verdicts
 from docs_site.markup import WRITTEN_BY, blocks, plain, sentence
+from docs_site.psvr_summary import first_screen
+from docs_site.verdicts import Claim, claims_in, label
 from engine.registry import BUILT_IN
 
-PAPERS = _verdicts.PAPERS | {"systems": "the comparison of all protocols", "tuning": "the parameter tuning"}
+PAPERS = verdicts.PAPERS | {"systems": "the comparison of all protocols", "tuning": "the parameter tuning"}
 """By how the names of their figures begin."""
 NOTES = {
     "psvr-7": "This figure counts how many more messages PSVR needs than a separate tree for each publisher (T_D), and"

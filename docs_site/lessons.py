@@ -4,9 +4,9 @@ from itertools import takewhile
 from pathlib import Path
 
 from backend.lessons import FOLDER, exercise_titles
-from backend.lessons._subjects import SUBJECTS
 from backend.lessons.document import LessonFile
 from backend.lessons.play import Player
+from backend.lessons.subjects import SUBJECTS
 from docs_site import picture
 from docs_site.markup import PROGRAM, card, cards, plain, table
 

@@ -1,7 +1,7 @@
 """Draws runs as inline SVG for the manual. The style sheet colours the pictures, so they follow the theme."""
 
-from backend._export.picture import HEIGHT, WIDTH, fitted, node, scale_bar, shapes
-from engine.run._records.deliveries import Publication
+from backend.export.picture import HEIGHT, WIDTH, fitted, node, scale_bar, shapes
+from engine.run.records.deliveries import Publication
 from engine.run.run import Run
 
 

@@ -8,7 +8,7 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from dataclasses import replace
 
-from backend._common.check_pool import Pool
+from backend.common.check_pool import Pool
 from backend.demos import counterexamples, passed_searches
 from backend.demos.counterexamples import Limit
 from backend.demos.passed_searches import PassedCheck, PassedSearch

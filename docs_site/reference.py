@@ -10,9 +10,9 @@ from docs_site.field_table import Links, Model, default, fields, meaning, models
 from docs_site.markup import blocks, plain, table
 from docs_site.typed_dicts import as_model
 from engine.commands.node_command import NodesByRole
-from engine.radios._mac_choice import MacChoice
-from engine.radios._sites import NodeSettings
-from engine.run._measure.report_types import Report
+from engine.radios.mac_choice import MacChoice
+from engine.radios.sites import NodeSettings
+from engine.run.measure.report_types import Report
 from engine.scenario.scenario import Scenario
 
 TAGS = ("kind", "do")

@@ -10,7 +10,7 @@ from html import escape
 from types import ModuleType
 
 from backend import demos, examples
-from docs_site import _algorithms, demo, docstring, figures, references
+from docs_site import algorithms, demo, docstring, figures, references
 from docs_site.families import FROM_S, NOTES, document, heading
 from docs_site.markup import SITE, WRITTEN_BY, blocks, card, cards, plain, section, table
 from engine.core.contents import argument_names
@@ -83,7 +83,7 @@ def page(spec: ProtocolSpec) -> str:
         f"<!-- generated: protocol-demo {spec.name} -->",
         "\n".join(f"- **{term}:** {value}" for term, value in facts.items()),
         section("## How it works", plain(profile.how), stack, *description.algorithm),
-        section("## From the paper to the code", _algorithms.steps(spec.name)),
+        section("## From the paper to the code", algorithms.steps(spec.name)),
         section("## What it assumes", "\n".join(f"- {plain(sentence)}" for sentence in assumes)),
         section("## Errata and deviations", *description.deviations),
         section("## Weaknesses", *description.weaknesses),

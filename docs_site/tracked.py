@@ -8,7 +8,7 @@ import json
 from pathlib import Path
 
 from backend.settings import ROOT
-from docs_site import _verdicts, figures, references, systems
+from docs_site import figures, references, systems, verdicts
 from docs_site.markup import WRITTEN_BY, blocks
 
 DOCS = ROOT / "docs"
@@ -19,7 +19,7 @@ def generate() -> dict[Path, str]:
     """Return the text of each file."""
     overview, citation = DOCS / "systems" / "README.md", ROOT / "CITATION.cff"
     texts = {DOCS / name: text for name, text in (systems.pages() | figures.pages()).items()}
-    texts[DOCS / _verdicts.PAGE] = _verdicts.page()
+    texts[DOCS / verdicts.PAGE] = verdicts.page()
     texts[overview] = blocks(_up_to(WRITTEN_BY, overview), references.short_names(), systems.sources())
     texts[citation] = f"{_up_to(f'# {_NOTICE}', citation)}\n{references.cff()}"
     texts[ROOT / "frontend" / "src" / "palette" / "citation.gen.ts"] = (

@@ -10,7 +10,7 @@ from pydantic import BaseModel, Field, create_model
 from pydantic.fields import FieldInfo
 from typing_extensions import is_typeddict
 
-from engine.run._measure.report_types import OMIT_NONE
+from engine.run.measure.report_types import OMIT_NONE
 
 
 @cache

@@ -1,7 +1,7 @@
 """Sends a registered plug-in to another process, which needs neither the plug-in's file nor its package.
 
 A plug-in file is sent as source code, with its other modules. A protocol that Python code has registered, as in a
-notebook, is pickled by value (`engine.plugins._pickles`).
+notebook, is pickled by value (`engine.plugins.pickles`).
 """
 
 import ast
@@ -20,12 +20,12 @@ from engine import registry
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.source import global_names
-from engine.plain._own_modules import Use
-from engine.plugins import _pickles, load, loops
-from engine.plugins._folder import remember_source
-from engine.plugins._loaded_source import source_of
-from engine.plugins._relative_paths import RelativePaths
+from engine.plain.own_modules import Use
+from engine.plugins import load, loops, pickles
+from engine.plugins.folder import remember_source
+from engine.plugins.loaded_source import source_of
 from engine.plugins.parts import own_functions
+from engine.plugins.relative_paths import RelativePaths
 
 
 def packed(spec: ProtocolSpec, pickler: str, *, for_storage: bool = False) -> dict[str, Any]:
@@ -46,7 +46,7 @@ def packed(spec: ProtocolSpec, pickler: str, *, for_storage: bool = False) -> di
         return identity | {"path": path, "text": origin.text, "is_answer": is_answer} | modules
     # Any other plug-in is pickled, and is sent with the source files of its functions and classes.
     relative = RelativePaths() if for_storage else None
-    pickled = _pickles.Pickled(spec, import_module(pickler), relative)
+    pickled = pickles.Pickled(spec, import_module(pickler), relative)
     functions = [*filter(pickled.is_authors, own_functions(spec)), *pickled.functions]
     homes = [sys.modules.get(x.__module__) for x in pickled.classes]
     homes += [module for module, _ in pickled.uses if for_storage]
@@ -126,7 +126,7 @@ def unpack(plugin: Mapping[str, Any]) -> None:
     else:
         for path, text in plugin["sources"].items():
             remember_source(path, text)
-        specs = [_pickles.restored(base64.b64decode(plugin["pickle"]), plugin["digest"])]
+        specs = [pickles.restored(base64.b64decode(plugin["pickle"]), plugin["digest"])]
     registry.add(specs)
     if registry.digest_of(plugin["name"]) != plugin["digest"]:
         allowed = "the same versions of the packages that it imports, on all workers"

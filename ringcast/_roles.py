@@ -2,7 +2,7 @@
 
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
-from engine.networks._mesh import ANY_FIRMWARE, FIRMWARES
+from engine.networks.mesh import ANY_FIRMWARE, FIRMWARES
 from engine.networks.node_choice import ROLE
 
 

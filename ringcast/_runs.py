@@ -11,9 +11,9 @@ from backend.python import graphs, notebook_picture
 from backend.python.documents import Source, read_scenario
 from backend.python.messages import warn
 from backend.python.played import DELIVERY_COLUMNS, Played
-from engine.run._measure.warning_list import all_warnings
-from engine.run._measure.window import after_warmup
-from engine.run._records.deliveries import delays_s
+from engine.run.measure.warning_list import all_warnings
+from engine.run.measure.window import after_warmup
+from engine.run.records.deliveries import delays_s
 
 if TYPE_CHECKING:
     import networkx as nx

@@ -11,9 +11,9 @@ from typing import Any
 import pandas as pd
 
 from engine.sweeps import Sweep
-from engine.sweeps._columns import axis_columns
-from engine.sweeps._reach import REACH_COLUMNS, Reaches
-from engine.sweeps._statistics import Pairs, spread
+from engine.sweeps.columns import axis_columns
+from engine.sweeps.reach import REACH_COLUMNS, Reaches
+from engine.sweeps.statistics import Pairs, spread
 
 INTERVAL = {"n": "int64"} | dict.fromkeys(("mean", "sd", "ci95_low", "ci95_high"), "float64")
 

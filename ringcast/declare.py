@@ -4,7 +4,6 @@ from collections.abc import Mapping
 from dataclasses import replace
 from typing import Annotated, NamedTuple
 
-from engine.core._own_metrics import observe
 from engine.core.declare import (
     NONE,
     Column,
@@ -37,6 +36,7 @@ from engine.core.declare import (
     TooSmall,
     Voids,
 )
+from engine.core.own_metrics import observe
 from engine.core.profile import Family, Profile
 from engine.core.promises import Assumption, Promise, Promises
 from engine.core.search import where, where_not

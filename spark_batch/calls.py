@@ -11,9 +11,9 @@ from functools import cache, partial
 from typing import Any
 
 from spark_batch import tasks
-from spark_batch._json_lines import reserve_stdout, write_line
 from spark_batch.broadcast import broadcast
 from spark_batch.errors import reason
+from spark_batch.json_lines import reserve_stdout, write_line
 from spark_batch.session import Session, connect
 from spark_batch.worker_check import check_workers
 

@@ -21,7 +21,7 @@ from pyspark.daemon import manager  # noqa: E402
 
 # Preloaded, like pyspark.worker:
 import engine.kernels.studies  # noqa: E402
-import engine.run._simulation.compiled_simulation  # noqa: E402, F401
+import engine.run.simulation.compiled_simulation  # noqa: E402, F401
 import spark_batch.play  # noqa: E402
 import spark_batch.worker_state  # noqa: E402, F401
 

@@ -18,10 +18,9 @@ from uuid import uuid4
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
-from engine.sweeps._extension import sweep_to_claim
+from engine.sweeps.extension import sweep_to_claim
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.problems import _sweep_warnings
-from spark_batch._user_session import start_for_user
 from spark_batch.chunks import read_runs
 from spark_batch.errors import reason
 from spark_batch.folders import claimed, open_folder
@@ -32,6 +31,7 @@ from spark_batch.progress_bar import ProgressBar
 from spark_batch.session import Session, borrow, check_version
 from spark_batch.summary import is_readable, read_rows
 from spark_batch.upload import upload
+from spark_batch.user_session import start_for_user
 
 if TYPE_CHECKING:
     from pyspark.sql import DataFrame, SparkSession

@@ -1,7 +1,7 @@
 """Starts Spark in a new Java process, in the Java process of `spark-submit`, or as a client of Spark Connect.
 
 Settings in order of precedence: our --conf, the options of `spark-submit`, spark-defaults.conf, our defaults.
-The defaults suit the small queries of the command line and the server. A user's program gets `_user_session` instead.
+The defaults suit the small queries of the command line and the server. A user's program gets `user_session` instead.
 """
 
 from __future__ import annotations

@@ -14,7 +14,7 @@ from collections.abc import Iterable, Sequence
 from itertools import product
 from typing import TYPE_CHECKING
 
-from engine.run._measure.metrics import METRICS
+from engine.run.measure.metrics import METRICS
 from engine.sweeps import Sweep
 from engine.sweeps.folder import MIN_FOR_QUANTILES
 from engine.sweeps.metrics import null_is_unhealed

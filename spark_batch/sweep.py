@@ -11,7 +11,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.text import decoded
 from engine.sweeps import Folder, Sweep, checks, load_sweep
-from engine.sweeps._extension import extends, sweep_to_claim
+from engine.sweeps.extension import extends, sweep_to_claim
 from engine.sweeps.problems import Problems, _sweep_warnings
 from engine.sweeps.rows import disk_bytes, row_columns
 from engine.sweeps.versions import other_engine

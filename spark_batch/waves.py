@@ -16,8 +16,8 @@ from typing import Self
 from engine.sweeps import Plan, Sweep
 from engine.sweeps.rows import run_bytes
 from spark_batch import tasks
-from spark_batch._earlier_rows import EarlierRows
 from spark_batch.broadcast import broadcast
+from spark_batch.earlier_rows import EarlierRows
 from spark_batch.session import Session, spark_name
 from spark_batch.shipping import Program
 

@@ -31,9 +31,9 @@ from typing import IO, Any
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
-from spark_batch._json_lines import reserve_stdout, write_line
 from spark_batch.errors import Cancelled, reason, without_tokens
 from spark_batch.job import Job
+from spark_batch.json_lines import reserve_stdout, write_line
 from spark_batch.progress import Progress
 from spark_batch.session import Session, connect
 from spark_batch.summary import rehearse

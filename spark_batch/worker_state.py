@@ -8,7 +8,7 @@ from engine.core.errors import OutsideSubset, ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep, load_sweep
-from engine.sweeps._engine_choice import code_name, compiling_pays, uses_compiled_code
+from engine.sweeps.engine_choice import code_name, compiling_pays, uses_compiled_code
 from engine.sweeps.static_runs import play_routes
 
 KERNELS = "static kernels"

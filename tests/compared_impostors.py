@@ -8,8 +8,8 @@ import sys
 from typing import Any
 
 from engine.registry import register
-from engine.run._measure.figure_types import Figures
-from engine.run._measure.figures import compared_figures
+from engine.run.measure.figure_types import Figures
+from engine.run.measure.figures import compared_figures
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from ringcast import Protocol, Publication

@@ -1,6 +1,6 @@
 """Provides sweep results with every metric, for which the worst run and the runs that never recovered are known."""
 
-from engine.run._measure.metrics import METRICS
+from engine.run.measure.metrics import METRICS
 from engine.sweeps import load_sweep
 from engine.sweeps.rows import row_columns
 

@@ -10,8 +10,8 @@ import sys
 from collections.abc import Sequence
 from subprocess import DEVNULL
 
-from backend._server.address import add_address
-from backend._system.lifeline import end_with_stdin
+from backend.server.address import add_address
+from backend.system.lifeline import end_with_stdin
 from engine.argument_parser import Parser
 from tools import docs, install, locks, runner, static_page, suites, wheel
 from tools.console import ROOT, Stop, say, show

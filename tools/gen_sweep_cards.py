@@ -13,9 +13,9 @@ import json
 from string import Formatter
 
 from backend import examples
-from backend.research import _lora_comparison as lora
-from backend.research import _wake_interval as wake
+from backend.research import lora_comparison as lora
 from backend.research import system_sweeps as sweeps
+from backend.research import wake_interval as wake
 from backend.research.figures.systems_runs import Point, standings_in
 from backend.settings import ROOT
 from tools import card_parts as parts

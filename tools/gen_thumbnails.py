@@ -22,9 +22,9 @@ from backend.lessons.exercise_file import ExerciseFile
 from backend.lessons.measures import first_empty
 from backend.live.roles import special_nodes
 from engine.run import views
-from engine.run._air.recorder import Recorder
-from engine.run._intervals.types import Intervals
-from engine.run._intervals.watch import IntervalWatch
+from engine.run.air.recorder import Recorder
+from engine.run.intervals.types import Intervals
+from engine.run.intervals.watch import IntervalWatch
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

@@ -17,7 +17,8 @@ from pydantic import BaseModel, TypeAdapter
 from typing_extensions import is_typeddict
 
 from backend import demos, errors, examples, gallery
-from backend._catalogue import _field_titles, file_formats, networks, protocols
+from backend.catalogue import field_titles as field_titles_module
+from backend.catalogue import file_formats, networks, protocols
 from backend.choices import answers as choices
 from backend.http import bodies, check_bodies
 from backend.jobs import schemas
@@ -34,10 +35,10 @@ from engine.commands.registry import COMMANDS
 from engine.core.trace import REASONS
 from engine.networks.builtin import CatalogueEntry
 from engine.radios.registry import Models
-from engine.run._measure import figure_types
-from engine.run._measure.metrics import METRICS
-from engine.run.code import _types as code_types
-from engine.run.why import _types as why_types
+from engine.run.code import types as code_types
+from engine.run.measure import figure_types
+from engine.run.measure.metrics import METRICS
+from engine.run.why import types as why_types
 from engine.scenario.proposal import _SLEEPING_RATE_PER_S, proposed_workload
 
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
@@ -230,7 +231,7 @@ def radio_facts() -> list[dict[str, Any]]:
 
 def field_titles() -> dict[str, Any]:
     """Return the tables from which the forms title their fields."""
-    words = _field_titles
+    words = field_titles_module
     return {"units": words.UNITS, "spelled": words.SPELLED, "named": words.NAMED, "labels": words.LABELS}
 
 
@@ -242,10 +243,10 @@ def generate() -> dict[Path, str]:
         WIRE / "messages.gen.ts": messages_ts(),
         WIRE / "shapes.gen.ts": shapes_ts(),
         WIRE / "commands.gen.ts": declarations_ts("engine/commands", "COMMANDS", commands),
-        WIRE / "metrics.gen.ts": declarations_ts("engine/run/_measure/metrics.py", "METRICS", metrics),
+        WIRE / "metrics.gen.ts": declarations_ts("engine/run/measure/metrics.py", "METRICS", metrics),
         WIRE / "radios.gen.ts": declarations_ts("engine/radios", "RADIOS", radio_facts()),
         WIRE / "titles.gen.ts": declarations_ts(
-            "backend/_catalogue/_field_titles.py", "TITLES", field_titles()
+            "backend/catalogue/field_titles.py", "TITLES", field_titles()
         ),
         WIRE / "traffic.gen.ts": declarations_ts("engine/scenario/proposal.py", "TRAFFIC", sample_traffic()),
     }

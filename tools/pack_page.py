@@ -24,7 +24,7 @@ SERVER = Path("/server")
 STDLIB = Path("/stdlib")
 LEFT_OUT = (
     "anyio/_backends/_trio", "anyio/pytest_plugin", "backend/cli/", "backend/real/", "backend/research/",
-    "backend/_common/", "backend/_server/", "backend/python/",
+    "backend/common/", "backend/server/", "backend/python/",
     "backend/live/real_session", "engine/compiled/", "engine/kernels/",
     "engine/networks/data/bake", "idna", "numpy/__init__.cython", "numpy/_core/include/",
     "numpy/_core/lib/", "numpy/_pyinstaller/", "numpy/conftest", "numpy/ctypeslib/", "numpy/distutils/", "numpy/f2py/",

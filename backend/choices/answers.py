@@ -4,9 +4,9 @@ from typing import Any, Literal, TypeAlias
 
 from pydantic import BaseModel, Field
 
-from backend._catalogue.run_problems import WarningDetail
+from backend.catalogue.run_problems import WarningDetail
 from backend.errors import Problem
-from engine.run._warnings.direct_links import DirectLinks
+from engine.run.warnings.direct_links import DirectLinks
 
 Chosen: TypeAlias = Literal["network", "radio", "protocol", "other"]
 """The part of a scenario that the user has just chosen. A remedy changes the other parts if it can."""

@@ -1,14 +1,14 @@
 """Warns of partitions and long start-ups that follow from the chosen radio and protocol."""
 
-from engine.core._warning_kinds import Advice, RunWarning, WarningKind
 from engine.core.declare import Role
+from engine.core.warning_kinds import Advice, RunWarning, WarningKind
 from engine.layers.neighbourhood import Hood
 from engine.networks.network import Network
-from engine.run._setup.link_survey import radio_partitions
-from engine.run._setup.setup import Setup
-from engine.run._warnings.link_limit import likely_parts, must_cut
-from engine.run._warnings.radio_fit import counted_partitions
-from engine.run._warnings.weak_links import longer_wait, usable, waiting_s
+from engine.run.setup.link_survey import radio_partitions
+from engine.run.setup.setup import Setup
+from engine.run.warnings.link_limit import likely_parts, must_cut
+from engine.run.warnings.radio_fit import counted_partitions
+from engine.run.warnings.weak_links import longer_wait, usable, waiting_s
 
 NOTICEABLE_S = 10.0
 

@@ -9,9 +9,9 @@ from dataclasses import replace
 from math import inf
 from typing import Any, NamedTuple
 
-from backend._catalogue._mesh import AT_ONCE
-from backend._catalogue.run_problems import details
-from backend.choices import _slow_radio, links
+from backend.catalogue.mesh import AT_ONCE
+from backend.catalogue.run_problems import details
+from backend.choices import links, slow_radio
 from backend.choices.answers import Chosen, Proposal, WayOut
 from backend.choices.power import suitable_power
 from backend.choices.remedies import (
@@ -25,19 +25,19 @@ from backend.choices.remedies import (
 from backend.errors import Problem
 from backend.live import limits
 from backend.settings import Settings
-from engine.core._warning_kinds import texts
 from engine.core.errors import ScenarioError
+from engine.core.warning_kinds import texts
 from engine.documents.limits import radio_within
 from engine.networks.builtin import Builtin
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network
 from engine.radios.propagation import Propagation
 from engine.registry import protocol
-from engine.run._setup.setup import Setup
-from engine.run._warnings.direct_links import direct_links
-from engine.run._warnings.overload import expected_overload
-from engine.run._warnings.weak_links import accepting_s, traffic_start_s, weak_routes
-from engine.scenario._ignored import given_up_warnings
+from engine.run.setup.setup import Setup
+from engine.run.warnings.direct_links import direct_links
+from engine.run.warnings.overload import expected_overload
+from engine.run.warnings.weak_links import accepting_s, traffic_start_s, weak_routes
+from engine.scenario.ignored import given_up_warnings
 from engine.scenario.proposal import START_S
 from engine.scenario.scenario import Scenario, load_scenario
 
@@ -66,7 +66,7 @@ def propose(
         scenario = load_scenario(document)
     except ScenarioError as error:
         return Proposal(problem=Problem(**error.as_dict()))
-    change, notes = _slow_radio.adapted(document, scenario) if chosen in ("network", "radio") else ({}, [])
+    change, notes = slow_radio.adapted(document, scenario) if chosen in ("network", "radio") else ({}, [])
     if change:
         scenario = load_scenario(document := document | change)
     proposal = _proposal(document, scenario, chosen, settings, fit_power=fit_power)
@@ -110,11 +110,11 @@ def _proposal(
     if route_warnings := weak_routes(setup):
         warnings += route_warnings
         proposal.way_out = _way_out(document, _for_weak_links(scenario.radio), chosen, settings)
-    proposal.notes += _slow_radio.single_hop(setup) + links._measurement_note(setup)
+    proposal.notes += slow_radio.single_hop(setup) + links._measurement_note(setup)
     if overload := expected_overload(setup):
         warnings += overload
         proposal.way_out = _way_out(document, _for_overload(scenario), chosen, settings)
-    if narrower := _slow_radio.narrower(document, setup):
+    if narrower := slow_radio.narrower(document, setup):
         # A narrower network is denser, so even a protocol that has just been chosen may have to be replaced.
         proposal.way_out = _way_out(document, narrower, "radio", settings)
     # The preview of a file and the drawing editor show the partitions of an explicit network themselves.

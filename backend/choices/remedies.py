@@ -7,12 +7,12 @@ from backend.choices.answers import Chosen, WayOut
 from engine.core.errors import ScenarioError
 from engine.networks.network import Network
 from engine.networks.random_networks import Geometric
-from engine.radios._mac_choice import SIMPLE
 from engine.radios.ideal import IdealRadio
+from engine.radios.mac_choice import SIMPLE
 from engine.radios.radio import Radio
 from engine.radios.unit_disk import UnitDisk
 from engine.registry import protocol
-from engine.run._setup.suited_timers import longer_timers
+from engine.run.setup.suited_timers import longer_timers
 from engine.scenario.proposal import (
     MEAN_DEGREE,
     NODES,

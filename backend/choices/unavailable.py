@@ -18,10 +18,10 @@ from engine.mobility.static import Static
 from engine.networks.builtin import Builtin, catalogue
 from engine.networks.explicit import SIGNALS
 from engine.networks.network import Network
-from engine.radios._own_mesh import used_fields
+from engine.radios.own_mesh import used_fields
 from engine.radios.registry import Models
 from engine.registry import protocol, protocols
-from engine.run._setup.checks import check_workload
+from engine.run.setup.checks import check_workload
 from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
 
 Check = Callable[[], None]
@@ -89,7 +89,7 @@ def _check_radio(scenario: Scenario, network: Network) -> None:
 def _check_mobile_clients(scenario: Scenario, network: Network, spec: ProtocolSpec) -> None:
     """Raise ScenarioError if the scenario moves client nodes in a way that this protocol cannot support."""
     if scenario.mobility.moves and network.home is not None and not spec.has_far_messages:
-        from engine.run._environment.movement import check_clients  # and numpy, only where nodes move
+        from engine.run.environment.movement import check_clients  # and numpy, only where nodes move
 
         check_clients(scenario.mobility.ways(network, scenario.seed), network, "brokers" in spec.overlays)
 

@@ -17,10 +17,10 @@ from contextlib import redirect_stdout
 from importlib import import_module
 from typing import NoReturn
 
-from backend._system.platforms import spark_problem, use_utf8_output
-from backend.cli._help import overview
-from backend.cli._printable import for_stream
 from backend.cli.commands import COMMANDS
+from backend.cli.help import overview
+from backend.cli.printable import for_stream
+from backend.system.platforms import spark_problem, use_utf8_output
 from engine import ENGINE_VERSION
 from engine.argument_parser import Parser
 from engine.core.errors import OutsideSubset, PluginError, ScenarioError
@@ -62,7 +62,7 @@ def parser(names: Collection[str] | None = None) -> argparse.ArgumentParser:
 
 def _start_spark_command(argv: Sequence[str]) -> NoReturn:
     """Replace this process by `python -m spark_batch`. Raises MissingExtra if Spark is not available."""
-    from backend._system.extras import MissingExtra, require
+    from backend.system.extras import MissingExtra, require
 
     if problem := spark_problem():
         raise MissingExtra(f"{argv[0]} {problem}")
@@ -108,7 +108,7 @@ def main(argv: Sequence[str] | None = None) -> int:
 def _run(argv: list[str]) -> int:
     """Parse the arguments, load the plug-ins, run the command, and return its exit code."""
     if argv[:1] == ["bench"]:
-        from backend._system.extras import require
+        from backend.system.extras import require
 
         require("research", "bench")
         from backend.research.bench import main as bench
@@ -142,8 +142,8 @@ def _as_mistake(error: Exception) -> str | None:
         return None if isinstance(error, PluginError) else str(error)
     if isinstance(error, OutsideSubset):  # in a command that needs the compiled engine
         return str(error)
-    from backend._system.extras import MissingExtra
     from backend.errors import Refusal
+    from backend.system.extras import MissingExtra
 
     if isinstance(error, Refusal):
         e = error.error
@@ -153,7 +153,7 @@ def _as_mistake(error: Exception) -> str | None:
 
 def _say(line: str) -> None:
     """Clear the progress line, and print a line on standard error."""
-    if terminal := sys.modules.get("backend._system.terminal"):  # without it, there is no progress line
+    if terminal := sys.modules.get("backend.system.terminal"):  # without it, there is no progress line
         terminal.clear_progress()
     print(for_stream(line, sys.stderr), file=sys.stderr)
 

@@ -10,11 +10,11 @@ from pathlib import Path
 from textwrap import fill
 from typing import TYPE_CHECKING, Any
 
-from backend._common import PAGE
-from backend._common.files import open_output, read_file
-from backend._system.outputs import output_file, output_folder
-from backend._system.terminal import clear_progress, count, seconds, seed, show_progress, show_share
 from backend.cli.commands import add_command
+from backend.common import PAGE
+from backend.common.files import open_output, read_file
+from backend.system.outputs import output_file, output_folder
+from backend.system.terminal import clear_progress, count, seconds, seed, show_progress, show_share
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.documents.limits import MAX_DOCUMENT
@@ -153,8 +153,8 @@ def _task(args: argparse.Namespace) -> Task:
 def _check(args: argparse.Namespace) -> int:
     """Run `ringcast check`. Return 0 if the protocol passes, 1 for a failure or a timeout, and 2 for an error."""
     # No other command needs to load these.
-    from backend._common.check_pool import Pool
     from backend.cli.checking_process import check_apart, chosen
+    from backend.common.check_pool import Pool
     from engine.check.report import check, finished
 
     if args.protocol is None and not args.plugin:

@@ -16,13 +16,13 @@ from typing import Any
 import psutil
 from pydantic import TypeAdapter
 
-from backend._system.lifeline import end_with_parent
+from backend.system.lifeline import end_with_parent
 from engine.check.jobs import Runner, in_this_process
 from engine.check.report import CheckProgress, CheckReport, Outcome, check, finished, unchecked
 from engine.check.task import Task
 from engine.core.errors import ScenarioError
 from engine.plugins import load
-from engine.plugins._folder import read_source
+from engine.plugins.folder import read_source
 from engine.registry import BUILT_IN, add, plugin_mistake
 
 GRACE_S = 2.0

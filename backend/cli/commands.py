@@ -54,7 +54,7 @@ COMMANDS = {
     ),
     "cluster": Command("", "start or stop a small Spark cluster on this machine, for tests"),
 }
-"""The commands of one module are adjacent. `_help.GROUPS` has their order in `ringcast --help`."""
+"""The commands of one module are adjacent. `help.GROUPS` has their order in `ringcast --help`."""
 
 
 def add_command(commands: Any, name: str, **options: Any) -> ArgumentParser:

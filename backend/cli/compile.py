@@ -5,9 +5,9 @@ import os
 import time
 from typing import Any
 
-from backend._system.lifeline import STDIN_IS_LIFELINE, end_with_stdin
-from backend._system.priority import lower_priority
 from backend.cli.commands import add_command
+from backend.system.lifeline import STDIN_IS_LIFELINE, end_with_stdin
+from backend.system.priority import lower_priority
 from engine.registry import protocol, protocols
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

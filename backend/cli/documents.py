@@ -7,10 +7,10 @@ import sys
 from collections.abc import Iterable
 from typing import Any
 
-from backend._common.files import read_file
-from backend._common.input_options import add_options, by_file, lists_formats
-from backend.cli._printable import for_stream
 from backend.cli.commands import add_command
+from backend.cli.printable import for_stream
+from backend.common.files import read_file
+from backend.common.input_options import add_options, by_file, lists_formats
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import text_of
 from engine.documents.limits import MAX_DOCUMENT
@@ -57,8 +57,8 @@ def _dump(document: Any) -> None:
 
 def _topology(args: argparse.Namespace) -> int:
     """Run `ringcast topology`: print a network's size and shape, or convert it to the format of --to."""
-    from backend._catalogue import networks
-    from backend._common.inputs import Input, load_network
+    from backend.catalogue import networks
+    from backend.common.inputs import Input, load_network
     from engine.networks.formats.registry import write_network
 
     if args.to == "list" or lists_formats(args.options):
@@ -109,7 +109,7 @@ def print_reading(name: str, read_as: str) -> None:
 
 def list_formats() -> None:
     """Print the name of each format, whether it can be written, and its title."""
-    from backend._catalogue import file_formats
+    from backend.catalogue import file_formats
 
     formats = file_formats.listed()
     width = max(len(form.name) for form in formats)

@@ -5,11 +5,11 @@ import json
 from contextlib import nullcontext
 from typing import Any
 
-from backend._system.extras import require
-from backend._system.outputs import output_folder
-from backend._system.terminal import clear_progress, show_share
 from backend.cli.commands import add_command
 from backend.research.figures import FIGURES, SCALES, make
+from backend.system.extras import require
+from backend.system.outputs import output_folder
+from backend.system.terminal import clear_progress, show_share
 
 
 def add_to(commands: Any) -> None:

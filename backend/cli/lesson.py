@@ -8,8 +8,8 @@ import textwrap
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from backend._common.files import read_file
 from backend.cli.commands import add_command
+from backend.common.files import read_file
 from engine.documents.limits import MAX_DOCUMENT
 
 if TYPE_CHECKING:

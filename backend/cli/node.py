@@ -13,10 +13,10 @@ from contextlib import redirect_stdout, suppress
 from typing import Any, TypeVar
 
 from backend.cli.commands import add_command
-from backend.real._topic_checks import MOST_PAYLOAD, check
 from backend.real.context import log, printable
 from backend.real.frames import write_key
 from backend.real.node import LINGER_S, Node
+from backend.real.topic_checks import MOST_PAYLOAD, check
 from backend.real.udp import PORT, loopback_address
 
 T = TypeVar("T")

@@ -8,8 +8,8 @@ from contextlib import closing
 from typing import Any
 from urllib.parse import quote, urlsplit
 
-from backend._server.data_folder import CERTIFICATE, noted
 from backend.cli.commands import add_command
+from backend.server.data_folder import CERTIFICATE, noted
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 

@@ -4,10 +4,10 @@ import argparse
 from typing import Any
 from urllib.parse import urlsplit
 
-from backend._export.static_page import docs, publish
-from backend._system.outputs import output_folder
 from backend.cli.commands import add_command
+from backend.export.static_page import docs, publish
 from backend.settings import Settings
+from backend.system.outputs import output_folder
 from engine.core.errors import ScenarioError
 
 

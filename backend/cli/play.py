@@ -16,18 +16,18 @@ from pathlib import Path
 from typing import Any
 
 from backend import examples
-from backend._common.files import open_output, read_file
-from backend._common.input_options import FileFlag, Given, add_options, by_file, lists_formats
-from backend._common.inputs import Input, load_movements, load_network, without_offer
-from backend._common.switching import EVENTS_PER_SLICE, play_to_end
-from backend._common.unwatched import start_run
-from backend._system.memory import available_bytes
-from backend._system.outputs import FILE, is_stream, output_file
-from backend._system.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
-from backend.cli._summary import labelled, print_rows, results
-from backend.cli._terminal_run import next_steps, wants_summary
 from backend.cli.commands import add_command
 from backend.cli.documents import list_formats, print_notes, print_reading
+from backend.cli.summary import labelled, print_rows, results
+from backend.cli.terminal_run import next_steps, wants_summary
+from backend.common.files import open_output, read_file
+from backend.common.input_options import FileFlag, Given, add_options, by_file, lists_formats
+from backend.common.inputs import Input, load_movements, load_network, without_offer
+from backend.common.switching import EVENTS_PER_SLICE, play_to_end
+from backend.common.unwatched import start_run
+from backend.system.memory import available_bytes
+from backend.system.outputs import FILE, is_stream, output_file
+from backend.system.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
 from engine import registry
 from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
@@ -39,11 +39,11 @@ from engine.documents.wording import one_of
 from engine.networks.builtin import catalogue
 from engine.radios.ideal import IdealRadio
 from engine.radios.registry import load_radio
-from engine.run._measure.radio_budget import percent
-from engine.run._measure.report_types import Report
-from engine.run._setup.suited_timers import longer_timers
+from engine.run.measure.radio_budget import percent
+from engine.run.measure.report_types import Report
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.run.setup.suited_timers import longer_timers
 from engine.scenario.migrations import expectation_of
 from engine.scenario.proposal import proposed_scenario, proposed_topology
 from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario

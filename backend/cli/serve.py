@@ -5,8 +5,8 @@ import os
 from contextlib import suppress
 
 from backend import lessons
-from backend._server.data_folder import claimed
-from backend._server.server import listening, make_server, own_url
+from backend.server.data_folder import claimed
+from backend.server.server import listening, make_server, own_url
 from backend.settings import PREFIX, Settings
 
 

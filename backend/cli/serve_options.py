@@ -4,9 +4,9 @@ import argparse
 import os
 from typing import Any
 
-from backend._server.address import add_address
 from backend.cli.commands import add_command
 from backend.http.players import fork_server
+from backend.server.address import add_address
 
 
 def add_to(commands: Any) -> None:

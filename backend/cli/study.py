@@ -6,11 +6,11 @@ import os
 import sys
 from typing import Any
 
-from backend._system.outputs import output_folder
-from backend._system.terminal import clear_progress, count, seed, show_share
 from backend.cli.commands import add_command
 from backend.research.studies import CASES, STUDIES
 from backend.research.studies.common import Document
+from backend.system.outputs import output_folder
+from backend.system.terminal import clear_progress, count, seed, show_share
 
 MAX_PRINTED = 3  # scenarios of failed cases, without --out
 

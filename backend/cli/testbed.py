@@ -8,17 +8,17 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
 
-from backend._common.files import open_output
-from backend._common.switching import EVENTS_PER_SLICE
-from backend._common.unwatched import needs_layout, start_run
-from backend._server.address import add_host_and_port
-from backend._system.outputs import output_file
-from backend._system.terminal import clear_progress, seconds, show_progress
 from backend.cli.commands import add_command
 from backend.cli.documents import print_notes
 from backend.cli.interruption import Interruption, stop_as_with_ctrl_c
 from backend.cli.node import survive_closed_pipes
 from backend.cli.play import read_scenario
+from backend.common.files import open_output
+from backend.common.switching import EVENTS_PER_SLICE
+from backend.common.unwatched import needs_layout, start_run
+from backend.server.address import add_host_and_port
+from backend.system.outputs import output_file
+from backend.system.terminal import clear_progress, seconds, show_progress
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario
@@ -120,10 +120,10 @@ def _run(scenario: Scenario, end: float, interruption: Interruption) -> tuple[Ru
 
 def _serve(scenario: Scenario, args: argparse.Namespace, interruption: Interruption) -> Run:
     """Show the real processes in the web UI until the server is stopped, and return their run."""
-    from backend._server.server import listening, make_server
     from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host
     from backend.live.real_session import RealSession
     from backend.real.testbed import real_run
+    from backend.server.server import listening, make_server
     from backend.settings import Settings
 
     with (

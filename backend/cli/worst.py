@@ -6,10 +6,10 @@ import os
 import sys
 from typing import Any
 
-from backend._common.files import open_output, read_file
-from backend._system.outputs import output_file
-from backend._system.terminal import clear_progress, count, seed, show_share
 from backend.cli.commands import add_command
+from backend.common.files import open_output, read_file
+from backend.system.outputs import output_file
+from backend.system.terminal import clear_progress, count, seed, show_share
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.run.worst_start import worst

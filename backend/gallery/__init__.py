@@ -15,10 +15,10 @@ from backend import examples, lessons
 from backend.demos.show import SHOW
 from backend.errors import Refusal
 from backend.gallery.thumbnail import Thumbnail, of_scenario
-from backend.lessons._subjects import subject_of
 from backend.lessons.answers import LessonTitle
 from backend.lessons.exercise_task import Exercise, ExerciseTitle
 from backend.lessons.play import merged
+from backend.lessons.subjects import subject_of
 from engine.core.errors import ScenarioError
 from engine.registry import is_built_in, protocol
 from engine.scenario.scenario import load_scenario

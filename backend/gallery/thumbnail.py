@@ -6,12 +6,12 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from backend._export.picture import marks_of, role_of
+from backend.export.picture import marks_of, role_of
 from engine.core.declare import NONE
 from engine.run import views
-from engine.run._air.types import Air
-from engine.run._intervals.types import Intervals
-from engine.run._records.deliveries import Publication
+from engine.run.air.types import Air
+from engine.run.intervals.types import Intervals
+from engine.run.records.deliveries import Publication
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario
 

@@ -7,10 +7,9 @@ from contextlib import asynccontextmanager
 from fastapi import FastAPI
 from starlette.types import ASGIApp
 
-from backend._storage.store import Store
 from backend.http import errors
-from backend.http._escaped_links import EscapedLinks
 from backend.http.browser_cookies import BrowserCookies
+from backend.http.escaped_links import EscapedLinks
 from backend.http.guard import WASM, Guard, policy
 from backend.http.policy import Dispatcher, Router
 from backend.http.precompile import Precompiler
@@ -21,6 +20,7 @@ from backend.http.sweep_key import GUESS_BURST, GUESS_RATE
 from backend.jobs.jobs import Jobs
 from backend.live.sessions import Sessions
 from backend.settings import Settings
+from backend.storage.store import Store
 from engine import ENGINE_VERSION
 
 ABOUT = (

@@ -6,7 +6,7 @@ from typing import Annotated, Any, Literal
 
 from pydantic import Base64Bytes, BaseModel, ConfigDict, Field, model_validator
 
-from backend._catalogue.run_problems import WarningDetail
+from backend.catalogue.run_problems import WarningDetail
 from backend.choices.answers import Chosen
 from engine.documents.limits import MAX_NODES
 from engine.networks.geo_origin import GeoOrigin

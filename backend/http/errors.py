@@ -9,7 +9,7 @@ from fastapi.exceptions import RequestValidationError
 from fastapi.responses import JSONResponse
 from starlette.exceptions import HTTPException
 
-from backend._catalogue.file_formats import RefusedFile
+from backend.catalogue.file_formats import RefusedFile
 from backend.errors import ErrorBody, Problem, Refusal
 from engine.core.errors import ScenarioError, shown
 from engine.documents import code

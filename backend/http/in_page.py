@@ -2,8 +2,8 @@
 
 from pathlib import Path
 
-from backend.http._inside import MessageServer, Reply
 from backend.http.app import create_app, state_of
+from backend.http.inside import MessageServer, Reply
 from backend.http.policy import Router
 from backend.http.services import State
 from backend.settings import Settings

@@ -6,10 +6,10 @@ from typing import Any
 
 from pydantic import TypeAdapter
 
-from backend._catalogue.protocols import Protocol
+from backend.catalogue.protocols import Protocol
 from backend.errors import Refusal
 from engine.documents.wording import one_of
-from engine.run._measure.report_types import Report
+from engine.run.measure.report_types import Report
 from engine.scenario import schemas as world
 from engine.sweeps import schema as sweep
 

@@ -16,11 +16,11 @@ import time
 from collections import Counter
 from typing import Any, NoReturn
 
-from backend._system.priority import lower_priority
-from backend.http._inside import MessageServer
 from backend.http.app import create_app, state_of
+from backend.http.inside import MessageServer
 from backend.http.players.pipe import EXIT_NO_MEMORY, Pipe
 from backend.settings import Settings
+from backend.system.priority import lower_priority
 
 if sys.platform == "linux":
     import resource

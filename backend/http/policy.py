@@ -12,7 +12,7 @@ from starlette.routing import BaseRoute, Match
 from starlette.types import ASGIApp, Message, Receive, Scope, Send
 
 from backend.errors import ErrorBody, Refusal
-from backend.http._asking import asking
+from backend.http.asking import asking
 from backend.http.errors import answer, refusals
 from backend.http.rate_limits import BROWSER, Rates, networks_of
 from backend.http.turns import Turns

@@ -12,7 +12,7 @@ from asyncio.subprocess import DEVNULL, PIPE
 from collections.abc import Sequence
 from contextlib import suppress
 
-from backend._system.lifeline import STDIN_IS_LIFELINE
+from backend.system.lifeline import STDIN_IS_LIFELINE
 
 log = logging.getLogger("ringcast")
 

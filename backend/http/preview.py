@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from html import escape
 from typing import Any, NamedTuple, TypeVar
 
-from backend._export.picture import fit
+from backend.export.picture import fit
 from backend.jobs.networks import network_of
 from backend.jobs.schemas import SweepPicture
 from engine.core.errors import ScenarioError

@@ -9,8 +9,7 @@ from typing import Annotated, Any
 from fastapi import Depends
 from starlette.requests import HTTPConnection
 
-from backend._catalogue.networks import BuiltinNetwork
-from backend._storage.store import Store
+from backend.catalogue.networks import BuiltinNetwork
 from backend.http.preview import Card
 from backend.http.rate_limits import Rates
 from backend.http.static_files import StaticFiles
@@ -18,6 +17,7 @@ from backend.jobs.jobs import Jobs
 from backend.live.host import SessionHost
 from backend.live.sessions import Sessions
 from backend.settings import Settings
+from backend.storage.store import Store
 
 
 @dataclass

@@ -21,17 +21,17 @@ from typing import TYPE_CHECKING, Any
 
 from backend.jobs.row_statistics import StoredRows
 from engine.core.errors import ScenarioError
-from engine.run._measure.columns import declaration
-from engine.sweeps import Folder, Plan, Sweep, _extension
-from engine.sweeps._columns import AXIS_PREFIX, axis_columns
-from engine.sweeps._incomparable import incomparable_points
-from engine.sweeps._reach import REACH_COLUMNS, Reaches, with_metric_standings
+from engine.run.measure.columns import declaration
+from engine.sweeps import Folder, Plan, Sweep, extension
+from engine.sweeps.columns import AXIS_PREFIX, axis_columns
 from engine.sweeps.earlier.definitions import OF_DELIVERIES, format_warning
 from engine.sweeps.earlier.formats import UNRECORDED_ENGINE, Format, format_written_by
 from engine.sweeps.earlier.old_defaults import with_old_defaults
 from engine.sweeps.earlier.total_energy import PARTS, TOTAL, with_total_energy
 from engine.sweeps.folder import MAX_POINTS
+from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.problems import Problems
+from engine.sweeps.reach import REACH_COLUMNS, Reaches, with_metric_standings
 
 if TYPE_CHECKING:
     import pyarrow as pa
@@ -180,7 +180,7 @@ def is_abandoned(folder: Folder) -> bool:
 
 def _planned_rows(folder: Folder) -> StoredRows:
     # An interrupted extension may have left the plan of the shorter sweep.
-    plan = None if _extension.earlier_files(folder) else folder.plan(folder.sweep().runs)
+    plan = None if extension.earlier_files(folder) else folder.plan(folder.sweep().runs)
     return stored_rows(folder, plan)
 
 

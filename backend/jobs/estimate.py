@@ -12,15 +12,15 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from typing import Any
 
-from backend._catalogue.run_problems import details
-from backend._system.platforms import cores
+from backend.catalogue.run_problems import details
 from backend.jobs.schemas import SweepEstimate
-from engine.core._warning_kinds import RunWarning
+from backend.system.platforms import cores
 from engine.core.errors import OutsideSubset, ProtocolBug, ScenarioError
+from engine.core.warning_kinds import RunWarning
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep, checks
-from engine.sweeps._engine_choice import uses_compiled_code
+from engine.sweeps.engine_choice import uses_compiled_code
 from engine.sweeps.metrics import ROUTE_METRICS, metrics_of
 from engine.sweeps.rows import disk_bytes
 

@@ -14,7 +14,7 @@ from backend.jobs.earlier import current_summary, has_old_summary, is_abandoned
 from backend.jobs.table import Entry
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
-from engine.sweeps import Folder, Sweep, _extension
+from engine.sweeps import Folder, Sweep, extension
 from engine.sweeps.damage import DamagedFile, checksum
 
 log = logging.getLogger("ringcast")
@@ -37,7 +37,7 @@ def _first_extended(root: Path, ids: list[str], sweep: Sweep) -> str | None:
     """Return the first of these ids whose sweep differs from `sweep` only by having fewer repetitions."""
     for id in ids:
         with suppress(OSError, ScenarioError):
-            if _extension.extends(sweep, sweep_of(root, id)):
+            if extension.extends(sweep, sweep_of(root, id)):
                 return id
     return None
 
@@ -45,7 +45,7 @@ def _first_extended(root: Path, ids: list[str], sweep: Sweep) -> str | None:
 def _copy_rows(root: Path, source: str, target: str) -> None:
     """Give a sweep the finished runs of the sweep that it extends. Runs that cannot be copied are simulated again."""
     try:
-        _extension.copy_rows(Folder(root / source), Folder(root / target))
+        extension.copy_rows(Folder(root / source), Folder(root / target))
     except (OSError, ScenarioError) as error:
         log.warning("sweep %s cannot reuse all runs of sweep %s: %s", target, source, error)
 

@@ -16,7 +16,6 @@ from datetime import UTC, datetime
 from importlib import import_module
 from typing import Any, TypeVar
 
-from backend._storage.store import Store
 from backend.errors import Refusal
 from backend.jobs import folders
 from backend.jobs.job import SweepJob
@@ -25,6 +24,7 @@ from backend.jobs.scheduler import Scheduler
 from backend.jobs.schemas import Job
 from backend.jobs.table import Entry, Table
 from backend.settings import Settings
+from backend.storage.store import Store
 from engine.documents.field_types import as_printable
 from engine.sweeps import Sweep, sweep_id
 from engine.sweeps.damage import DamagedFile

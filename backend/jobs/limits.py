@@ -5,12 +5,12 @@ from collections.abc import Mapping
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
-from backend._system.extras import missing
-from backend._system.platforms import spark_problem
 from backend.errors import Refusal
 from backend.settings import Settings
+from backend.system.extras import missing
+from backend.system.platforms import spark_problem
 from engine.core.errors import ScenarioError
-from engine.networks._node_count import node_count
+from engine.networks.node_count import node_count
 from engine.sweeps import Sweep, load_sweep
 
 CHECK_TIMEOUT_S = 10.0

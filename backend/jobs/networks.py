@@ -4,9 +4,9 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from backend._catalogue.networks import facts
+from backend.catalogue.networks import facts
 from backend.jobs import folders
-from backend.jobs._roles import roles_of
+from backend.jobs.roles import roles_of
 from backend.jobs.schemas import SweepNetwork, SweepPicture
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError

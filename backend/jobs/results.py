@@ -25,12 +25,12 @@ from engine.documents.wording import one_of
 from engine.registry import REPLACEABLE
 from engine.scenario.migrations import document_of_row
 from engine.scenario.scenario import dump
-from engine.sweeps import Folder, Plan, _sources
-from engine.sweeps._columns import axis_columns
-from engine.sweeps._reach import reach_of_row
+from engine.sweeps import Folder, Plan, sources
+from engine.sweeps.columns import axis_columns
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.metrics import CAVEATS
+from engine.sweeps.reach import reach_of_row
 from engine.sweeps.rows import row_columns
 
 STATISTICS = ("n", "mean", "sd", "ci95_low", "ci95_high", "min", "max")
@@ -228,7 +228,7 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
     tables = (read_table(folder.chunk(number), list(columns)) for number in numbers)
     if form == "csv":
         return parquet.as_csv(tables, columns, folder.format_warning(), folder.format.warning_column)
-    return parquet.as_parquet(tables, columns, dump(sweep.plain), _sources.read(folder))
+    return parquet.as_parquet(tables, columns, dump(sweep.plain), sources.read(folder))
 
 
 def export_summary(root: Path, id: str) -> Iterator[bytes]:

@@ -9,12 +9,12 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.run._measure.columns import declaration
-from engine.sweeps import Folder, Plan, _extension
-from engine.sweeps._statistics import Pairs, distribution
+from engine.run.measure.columns import declaration
+from engine.sweeps import Folder, Plan, extension
 from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.metrics import null_is_unhealed
 from engine.sweeps.problems import Problems
+from engine.sweeps.statistics import Pairs, distribution
 
 if TYPE_CHECKING:
     from backend.jobs.parquet import Source
@@ -43,7 +43,7 @@ class StoredRows:
             row for chunk in chunks for row in zip(*self._read(chunk, names).values(), strict=True)
         )
         # After an interrupted extension, a run may be in a chunk, among the earlier rows, or in both places.
-        if _extension.earlier_files(self._folder):
+        if extension.earlier_files(self._folder):
             by_run = {row[1]: row for row in chain(self._earlier_rows(names[2:]), rows)}
             rows = (by_run[run] for run in sorted(by_run))
         # The rows are stored in order of their point, which is their first field. Each group is transposed into columns.
@@ -55,7 +55,7 @@ class StoredRows:
         from backend.jobs import parquet
 
         sweep = self._sweep
-        for name, data in _extension.read_earlier(self._folder, sweep):
+        for name, data in extension.read_earlier(self._folder, sweep):
             columns = self._read(parquet._earlier(self._folder, name, data), ["point", "seed", *names])
             for point, seed, *values in zip(*columns.values(), strict=True):
                 yield point, point * sweep.repetitions + seed - sweep.first_seed, *values

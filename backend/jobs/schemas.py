@@ -4,10 +4,10 @@ from typing import Annotated, Any, Literal, TypeAlias
 
 from pydantic import BaseModel, Field
 
-from backend._catalogue.networks import NetworkFacts
-from backend._catalogue.run_problems import WarningDetail
+from backend.catalogue.networks import NetworkFacts
+from backend.catalogue.run_problems import WarningDetail
 from engine import ENGINE_VERSION
-from engine.run._measure.reach import Standing
+from engine.run.measure.reach import Standing
 
 SweepDocument = Annotated[
     dict[str, Any], Field(description="a sweep document; GET /api/schemas/sweep describes it")

@@ -5,8 +5,8 @@ Each sweep's folder has its document and results, which is enough to restore a l
 
 from dataclasses import astuple, dataclass, fields
 
-from backend._storage.store import Store
 from backend.jobs.schemas import SweepState
+from backend.storage.store import Store
 
 TABLE = """
 CREATE TABLE IF NOT EXISTS sweeps (

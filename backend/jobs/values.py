@@ -10,7 +10,7 @@ from backend.jobs.limits import check_nodes
 from backend.jobs.schemas import SweepValues
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
-from engine.run._setup.checks import checked
+from engine.run.setup.checks import checked
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep, load_sweep
 

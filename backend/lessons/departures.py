@@ -8,7 +8,7 @@ from engine.commands.publish import Publish
 from engine.commands.remove_node import RemoveNode
 from engine.commands.subscribe import Unsubscribe
 from engine.documents.content import matches
-from engine.run._records.deliveries import Publication
+from engine.run.records.deliveries import Publication
 from engine.run.run import Run
 
 

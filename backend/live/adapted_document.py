@@ -8,7 +8,7 @@ from collections.abc import Callable
 from engine.commands.note import Note
 from engine.commands.registry import AnyCommand
 from engine.core.errors import ScenarioError
-from engine.radios._own_mesh import CANNOT_GROW
+from engine.radios.own_mesh import CANNOT_GROW
 from engine.registry import protocol
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, Variant

@@ -2,7 +2,7 @@
 
 from backend.live.wire.controls import Until
 from engine.core.errors import ScenarioError
-from engine.run._measure.delivery_states import missed
+from engine.run.measure.delivery_states import missed
 from engine.run.run import Run
 
 LOOK_S = 0.01

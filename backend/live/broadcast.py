@@ -12,21 +12,21 @@ from typing import Any
 
 from pydantic import BaseModel
 
-from backend._catalogue.protocols import Protocol
-from backend._catalogue.run_problems import Stop, details, stop_of
-from backend.live._descriptions import DescriptionStream
-from backend.live._preview_limits import previewers
-from backend.live._route_stream import RouteStream
+from backend.catalogue.protocols import Protocol
+from backend.catalogue.run_problems import Stop, details, stop_of
 from backend.live.branches import Branches
 from backend.live.branches_message import branches_message
+from backend.live.descriptions import DescriptionStream
 from backend.live.explanations import flooded, hunt, outlook_of, recovery
 from backend.live.frames import EVERY_LOSS, Frames, Shown
 from backend.live.history import Curves, history, thinned
 from backend.live.inspector import Inspector
 from backend.live.log_stream import LogStream
+from backend.live.preview_limits import previewers
 from backend.live.publication_stream import PublicationStream
 from backend.live.radio_meter import RadioMeter
 from backend.live.roles import listed_nodes, special_nodes, waiting_nodes, workload_nodes
+from backend.live.route_stream import RouteStream
 from backend.live.start import ExpectedDigest
 from backend.live.state_machine import Playback, State
 from backend.live.trace_reader import TraceBatch, TraceReader
@@ -37,19 +37,19 @@ from backend.live.wire.status import RunState, Travel
 from backend.live.wire.timeline import By, Document, EventMessage, History
 from backend.live.wire.welcome import Welcome
 from engine import ENGINE_VERSION
-from engine.core._warning_kinds import texts
 from engine.core.errors import ScenarioError
+from engine.core.warning_kinds import texts
 from engine.registry import describe
 from engine.run import views
-from engine.run._interactive.hunt import hunt_of
-from engine.run._measure.layer_timers import layer_steps
-from engine.run._measure.link_losses import link_losses
-from engine.run._measure.link_measurement import is_measuring, measured_at, required_quality
-from engine.run._measure.outlook import outlook
-from engine.run._measure.recovery_reading import RecoveryReading, reading_of
-from engine.run._simulation.plugin_mistakes import mistake_of
-from engine.run._simulation.step_log import lowest_wrong
+from engine.run.interactive.hunt import hunt_of
+from engine.run.measure.layer_timers import layer_steps
+from engine.run.measure.link_losses import link_losses
+from engine.run.measure.link_measurement import is_measuring, measured_at, required_quality
+from engine.run.measure.outlook import outlook
+from engine.run.measure.recovery_reading import RecoveryReading, reading_of
 from engine.run.run import Run
+from engine.run.simulation.plugin_mistakes import mistake_of
+from engine.run.simulation.step_log import lowest_wrong
 
 RUN_STATE_S = 0.25
 EPISODE_S = 0.1

@@ -3,10 +3,10 @@
 from typing import Any
 
 from backend.live import edits, limits, time_controls
-from backend.live._previews import Previews
 from backend.live.find import find
 from backend.live.line_breakpoints import LineBreakpoints
 from backend.live.links import link_to_current_moment
+from backend.live.previews import Previews
 from backend.live.session import Session
 from backend.live.track import Track
 from backend.live.viewer import Viewer

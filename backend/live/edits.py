@@ -14,9 +14,9 @@ from backend.live.snapshots import scenario_so_far
 from backend.live.state_machine import Trigger
 from backend.live.wire.connection import Close
 from engine.core.errors import ScenarioError
-from engine.run._interactive.in_flight import aimed
-from engine.run._simulation.plugin_mistakes import has_stopped
+from engine.run.interactive.in_flight import aimed
 from engine.run.run import Run
+from engine.run.simulation.plugin_mistakes import has_stopped
 from engine.scenario.scenario import Variant
 
 

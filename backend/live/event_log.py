@@ -15,11 +15,11 @@ from backend.live.wire.log_lines import (
 )
 from engine.core.declare import Message
 from engine.core.trace import DELIVER, DROP, RECV, SEND, Record
-from engine.run._measure.delivery_states import is_at_rest
-from engine.run._records.deliveries import Publication
-from engine.run._simulation.simulation import Simulation
 from engine.run.code import words
+from engine.run.measure.delivery_states import is_at_rest
+from engine.run.records.deliveries import Publication
 from engine.run.run import Run
+from engine.run.simulation.simulation import Simulation
 
 LONGEST_S = 60.0
 """The log assumes that a publication reaches its subscribers within this time, if at all."""

@@ -1,11 +1,11 @@
 """Builds the parts of the `run` message that explain a run: its recovery, outlook, flooding and hidden fault."""
 
 from backend.live.wire.status import Flooded, Hunt, Outlook, Recovery
-from engine.run._interactive.hunt import hunt_of
-from engine.run._measure.outlook import damage, outlook
-from engine.run._measure.recovery_reading import origin_of, reading_of
-from engine.run._measure.repair_steps import steps_of
-from engine.run._records.recoveries import rounds
+from engine.run.interactive.hunt import hunt_of
+from engine.run.measure.outlook import damage, outlook
+from engine.run.measure.recovery_reading import origin_of, reading_of
+from engine.run.measure.repair_steps import steps_of
+from engine.run.records.recoveries import rounds
 from engine.run.run import Run
 
 

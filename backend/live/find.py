@@ -13,8 +13,8 @@ from backend.live.track import EVENTS_AT_ONCE, Track
 from backend.live.why import ANSWERING, Past, shown_files
 from backend.live.wire.controls import Breakpoints, Find
 from engine.core.errors import ScenarioError
-from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run.code.search import Outcome, Position, Search, Target
+from engine.run.simulation.plugin_mistakes import has_stopped
 
 AHEAD_S = 300.0
 """The virtual time that a forward search covers at most."""

@@ -10,7 +10,7 @@ from collections.abc import Callable, Sequence
 from itertools import zip_longest
 from typing import NamedTuple
 
-from backend._catalogue.run_problems import Stop, stop_for, stop_of
+from backend.catalogue.run_problems import Stop, stop_for, stop_of
 from backend.live import limits
 from backend.live.adapted_document import AdaptedDocument
 from backend.live.branches import common_events
@@ -22,7 +22,7 @@ from backend.live.track import Track
 from backend.live.wire.controls import MAX_COMPARED
 from backend.live.wire.welcome import Compared, ComparedInfo
 from engine.core.errors import ScenarioError
-from engine.run._simulation.plugin_mistakes import has_stopped
+from engine.run.simulation.plugin_mistakes import has_stopped
 from engine.scenario.scenario import Scenario, Variant
 
 

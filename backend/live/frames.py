@@ -14,7 +14,7 @@ from engine.core.scheduling import all_copies
 from engine.core.trace import AIRBORNE, BUSY, COLLISION, DROP, FADING, LOSS, SEND, TOO_LONG, Record
 from engine.core.underlay import access_slot
 from engine.run import views
-from engine.run._interactive.hunt import hunt_of
+from engine.run.interactive.hunt import hunt_of
 from engine.run.run import Run
 
 Shown = frozenset[int]

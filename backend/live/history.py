@@ -7,7 +7,7 @@ from dataclasses import dataclass, field, replace
 
 from backend.live.wire.log_lines import Line
 from backend.live.wire.timeline import MAX_HISTORY, Attached, History, Reached
-from engine.run._measure.delivery_states import DeliveryState, awaited
+from engine.run.measure.delivery_states import DeliveryState, awaited
 from engine.run.run import Run
 
 Sample = tuple[float, tuple[int, ...]]

@@ -13,12 +13,12 @@ from contextlib import asynccontextmanager
 from typing import Generic, TypeVar
 from weakref import WeakKeyDictionary, WeakValueDictionary
 
-from backend._storage.store import Store
 from backend.errors import Refusal
-from backend.live._copies import LAST_SLOTS, is_copy, most_slots
+from backend.live.copies import LAST_SLOTS, is_copy, most_slots
 from backend.live.places import VISITOR, Shares, Visitor
 from backend.live.saving import Saving
 from backend.settings import Settings
+from backend.storage.store import Store
 
 log = logging.getLogger("ringcast")
 
@@ -174,7 +174,7 @@ class SessionHost(ABC, Generic[Live]):
     async def _place(self, copy: bool = False, *, returning: bool = False) -> AsyncIterator[None]:
         """Reserve a slot for one more session, parking other sessions if necessary. Raises Refusal if that fails.
 
-        A `copy` gets only a spare slot: see `backend.live._copies`. If it is `returning` from disk and its visitor has no
+        A `copy` gets only a spare slot: see `backend.live.copies`. If it is `returning` from disk and its visitor has no
         other copy in memory, it may also take one of the slots that new copies leave free.
         """
         self._check_open()

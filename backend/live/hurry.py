@@ -10,8 +10,8 @@ With sleeping radios, all waits and speeds are stretched, and the start-up inclu
 from engine.commands.change_links import ChangeLinks
 from engine.commands.publish import Publish
 from engine.commands.subscribe import Subscribe, Unsubscribe
-from engine.radios._sleep import START_UP_S, TIME_SCALE
-from engine.run._measure.link_measurement import measured_at, required_quality
+from engine.radios.sleep import START_UP_S, TIME_SCALE
+from engine.run.measure.link_measurement import measured_at, required_quality
 from engine.run.run import Run
 
 SETTLE_S = 60.0

@@ -7,9 +7,9 @@ from weakref import WeakKeyDictionary
 from backend.errors import Refusal
 from backend.live.state_machine import State
 from backend.live.track import Track
-from engine.run._interactive.in_flight import Flight, flights
 from engine.run.code import words
-from engine.run.code._types import InFlight, MessageInFlight
+from engine.run.code.types import InFlight, MessageInFlight
+from engine.run.interactive.in_flight import Flight, flights
 from engine.run.run import Progress, Run
 
 PAGE = 50

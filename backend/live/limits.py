@@ -8,16 +8,16 @@ from backend.settings import Settings
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.storage import columns
-from engine.networks._node_count import node_count
 from engine.networks.network import Network
+from engine.networks.node_count import node_count
 from engine.registry import protocol
-from engine.run._setup.checks import check_channels
-from engine.run._setup.setup import Setup
 from engine.run.run import Run
+from engine.run.setup.checks import check_channels
+from engine.run.setup.setup import Setup
 from engine.scenario.scenario import Scenario
 
 if TYPE_CHECKING:
-    from engine.run._environment.movement import Movement
+    from engine.run.environment.movement import Movement
 
 MOST_ENTRIES = 5_000_000
 """The size limit of a field with an entry for each neighbour and each node. Changing more entries takes over 0.25 s."""
@@ -84,7 +84,7 @@ def _check_movement(movement: Movement | None, nodes: int) -> None:
     """Raise ScenarioError if there are too many mobile nodes for a live session."""
     # `slots` is set only if the network is so large that its mobile nodes must reuse their neighbour slots.
     if movement is not None and movement.slots is not None:
-        from engine.run._environment.movement import (  # imports numpy, already loaded here
+        from engine.run.environment.movement import (  # imports numpy, already loaded here
             MOST_NODES,
             SLOTS_FOR_ALL,
         )

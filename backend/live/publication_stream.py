@@ -6,11 +6,11 @@ from backend.live import event_log
 from backend.live.trace_reader import TraceBatch
 from backend.live.wire.publications import Delivered, Publication
 from backend.live.wire.timeline import MAX_HISTORY
-from engine.run._interactive.hunt import hunt_of
-from engine.run._measure.delivery_states import copies_of, is_at_rest, subscriber_groups
-from engine.run._records import deliveries
-from engine.run._simulation.copies import Copies
+from engine.run.interactive.hunt import hunt_of
+from engine.run.measure.delivery_states import copies_of, is_at_rest, subscriber_groups
+from engine.run.records import deliveries
 from engine.run.run import Run
+from engine.run.simulation.copies import Copies
 
 BIG_PUBLICATION_S = 0.25
 LATEST_PUBLICATIONS = 200

@@ -17,9 +17,9 @@ from engine.layers.lattice import SIDES, candidate
 from engine.layers.records import find_record
 from engine.protocols.hash import BROKER
 from engine.protocols.rb import RENDEZVOUS, place_of
-from engine.run._interactive.hunt import hunt_of
-from engine.run._simulation.simulation import Simulation
+from engine.run.interactive.hunt import hunt_of
 from engine.run.run import Run
+from engine.run.simulation.simulation import Simulation
 
 MOST_NODES = 500
 """On a larger map, captions for waiting nodes could not be read."""

@@ -14,13 +14,13 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial
 
-from backend._storage.store import Parked, Progress, Store, pack
 from backend.errors import Refusal
 from backend.live import changed_program, stored_branches
 from backend.live.hall import Audience
 from backend.live.start import Start, to_stored
 from backend.live.state_machine import State
 from backend.live.track import Track
+from backend.storage.store import Parked, Progress, Store, pack
 from engine import ENGINE_VERSION
 from engine.core.errors import PluginError, ProtocolBug
 

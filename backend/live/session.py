@@ -17,7 +17,7 @@ from dataclasses import asdict
 from math import inf
 from typing import Any, Protocol
 
-from backend._catalogue.run_problems import stop_of
+from backend.catalogue.run_problems import stop_of
 from backend.errors import Refusal
 from backend.live.actor import Action, Actor, T
 from backend.live.clock import MAX_LAG_S, Load
@@ -69,7 +69,7 @@ class BreakpointGuard(Protocol):
 
 
 class _PreviewQueue(Protocol):
-    """Answers `preview` requests. `backend.live._previews` implements it."""
+    """Answers `preview` requests. `backend.live.previews` implements it."""
 
     def request(self, track: Track, viewer: Viewer, message: Preview) -> None:
         """Replace the viewer's request."""

@@ -9,13 +9,13 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
 
-from backend._storage.store import Parked, unpack
 from backend.live import changed_program, limits
 from backend.live.clock import Load
 from backend.live.prepared import Prepared, key_of
 from backend.live.session import Session
 from backend.live.start import Start, from_stored, usual_speed
 from backend.settings import Settings
+from backend.storage.store import Parked, unpack
 from engine.run.run import Run
 from engine.scenario.migrations import as_simulated_by
 from engine.scenario.scenario import Scenario, load_scenario

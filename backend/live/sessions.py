@@ -8,15 +8,13 @@ from functools import partial
 from typing import TypeVar
 
 from backend import examples
-from backend._storage.store import Parked, Store
-from backend._system import awake
 from backend.errors import Refusal
-from backend.live import _copies
-from backend.live._question_queue import busy, current_asker
+from backend.live import copies
 from backend.live.actor import Stopped
 from backend.live.clock import Load
 from backend.live.host import SessionHost, unknown
 from backend.live.prepared import Prepared
+from backend.live.question_queue import busy, current_asker
 from backend.live.session import Session
 from backend.live.session_builder import SessionBuilder
 from backend.live.start import Start
@@ -24,6 +22,8 @@ from backend.live.track import Track
 from backend.live.why import Answers
 from backend.live.wire.connection import Close
 from backend.settings import Settings
+from backend.storage.store import Parked, Store
+from backend.system import awake
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import Scenario, load_scenario
 
@@ -75,7 +75,7 @@ class Sessions(SessionHost[Session]):
     ) -> Session:
         """Create, save and start a new session. `example` names an example whose starting moment is cached.
 
-        A `copy` uses only spare capacity: see `backend.live._copies`.
+        A `copy` uses only spare capacity: see `backend.live.copies`.
         Raises ScenarioError if the scenario cannot be simulated, and Refusal if the server is full or shows a testbed.
         """
         if self._testbed:  # a simulation would delay the testbed's events and measurements
@@ -84,7 +84,7 @@ class Sessions(SessionHost[Session]):
             raise Refusal(
                 403, "testbed", self._testbed, allowed, message
             )  # the web UI then opens this session
-        id = (_copies.PREFIX if copy else "") + secrets.token_hex(8)
+        id = (copies.PREFIX if copy else "") + secrets.token_hex(8)
         async with self._place(copy):
             session = await self.builder.build(id, secrets.token_urlsafe(24), scenario, start, example)
             await self.saving.everything(session.record)
@@ -114,9 +114,9 @@ class Sessions(SessionHost[Session]):
         parked = await asyncio.to_thread(self.store.load, id)
         if parked is None:
             raise unknown(id)
-        copy = _copies.is_copy(id)
+        copy = copies.is_copy(id)
         async with self._place(copy, returning=True):
-            with self.answers.queue.watchdog(self.settings.answer_s * (_copies.PATIENCE if copy else 1)):
+            with self.answers.queue.watchdog(self.settings.answer_s * (copies.PATIENCE if copy else 1)):
                 return self._admit(await self.builder.revive(parked))
 
     async def look(self, id: str) -> Track | Parked:

@@ -21,8 +21,8 @@ from math import inf, nextafter
 from backend.live.clock import cpu_time
 from engine.commands.command import Command
 from engine.core.errors import OutsideSubset, PluginError, ProtocolBug
-from engine.run._setup.setup import HAS_NUMBA
 from engine.run.run import Run
+from engine.run.setup.setup import HAS_NUMBA
 from engine.scenario.scenario import Scenario
 
 REPLAY_S = 0.06

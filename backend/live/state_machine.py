@@ -19,7 +19,7 @@ from collections import Counter
 from enum import Enum
 from typing import NamedTuple
 
-from backend._catalogue.run_problems import Stop, stop_for
+from backend.catalogue.run_problems import Stop, stop_for
 from backend.live.breakpoint import Breakpoint
 from backend.live.clock import Pace
 from engine.core.errors import ScenarioError

@@ -8,11 +8,11 @@ from backend.live.state_machine import State
 from backend.live.track import Track
 from backend.live.why import Past, shown_files
 from engine.core.errors import ScenarioError
-from engine.run._simulation.plugin_mistakes import mistake_of
-from engine.run.code._types import StepTrace
 from engine.run.code.files import Files
 from engine.run.code.step import Step, trace_failure, trace_step
+from engine.run.code.types import StepTrace
 from engine.run.run import Run
+from engine.run.simulation.plugin_mistakes import mistake_of
 
 
 @dataclass

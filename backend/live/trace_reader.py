@@ -21,7 +21,7 @@ from engine.core.trace import (
     SEND,
     Record,
 )
-from engine.run._air.losses import LossFilter
+from engine.run.air.losses import LossFilter
 from engine.run.run import Run
 
 TRAFFIC = ("publication", "subscription")

@@ -23,7 +23,7 @@ from backend.live.state_machine import Playback
 from backend.live.viewer import Viewer
 from backend.live.wire.welcome import ComparedInfo
 from backend.settings import Settings
-from engine.run._measure.delivery_states import is_final
+from engine.run.measure.delivery_states import is_final
 from engine.run.run import Run
 from engine.scenario.scenario import as_document
 

@@ -10,7 +10,7 @@ from backend.live.track import Track
 from engine.check.play import GivenUp
 from engine.check.verdict import MOST_NODES, verdict
 from engine.core.errors import ScenarioError
-from engine.run.code._types import Verdict, VerdictAnswer
+from engine.run.code.types import Verdict, VerdictAnswer
 from engine.scenario.scenario import Scenario
 
 MOST_COMMANDS = 2_000

@@ -16,7 +16,7 @@ from typing import Literal, Protocol
 from pydantic import BaseModel
 from starlette.websockets import WebSocketDisconnect
 
-from backend.live._deferred import DeferredQueue
+from backend.live.deferred import DeferredQueue
 from backend.live.wire.connection import Bye, Close, Pieces
 from backend.live.wire.radio_use import Tint
 

@@ -2,9 +2,9 @@
 
 from backend.live.publication_stream import LATEST_PUBLICATIONS
 from backend.live.radio_meter import RadioMeter
-from engine.core._warning_kinds import RunWarning
-from engine.run._measure.warning_list import current_warnings
-from engine.run._records.untraced import why_untraced
+from engine.core.warning_kinds import RunWarning
+from engine.run.measure.warning_list import current_warnings
+from engine.run.records.untraced import why_untraced
 from engine.run.run import Run
 
 

@@ -12,24 +12,24 @@ from typing import TypeVar
 from weakref import ref
 
 from backend.errors import _DetailedError
-from backend.live._question_queue import QuestionQueue
 from backend.live.clock import Load
+from backend.live.question_queue import QuestionQueue
 from backend.live.snapshots import Snapshots
 from backend.live.track import Track
 from engine.core.declare import Layer
 from engine.core.errors import ScenarioError
 from engine.plugins.blame import HYPOTHETICAL
-from engine.run._measure.delivery_states import DeliveryState, is_travelling, pending
-from engine.run._records.deliveries import Publication
-from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run.code.files import Files
+from engine.run.measure.delivery_states import DeliveryState, is_travelling, pending
+from engine.run.records.deliveries import Publication
 from engine.run.run import Run
-from engine.run.why._told import AROUND_S
-from engine.run.why._types import LayerMessages, Origin, Why
+from engine.run.simulation.plugin_mistakes import has_stopped
 from engine.run.why.answer import why
 from engine.run.why.layer_messages import layer_messages
 from engine.run.why.origin import entries, facts, origin
 from engine.run.why.plain import as_plain, origin_as_plain
+from engine.run.why.told import AROUND_S
+from engine.run.why.types import LayerMessages, Origin, Why
 from engine.scenario.scenario import Scenario
 
 T = TypeVar("T")

@@ -1,6 +1,6 @@
 """Builds the `world` message, which describes a run's network."""
 
-from backend.live._own_values import own_values
+from backend.live.own_values import own_values
 from backend.live.wire.world import World
 from engine.networks.network import components
 from engine.run.run import Run

@@ -11,7 +11,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from backend._common.input_options import OPTIONS
+from backend.common.input_options import OPTIONS
 from backend.python import frames
 from backend.python.graphs import is_graph
 from backend.python.inputs import FIELDS, data_of, is_file

@@ -5,11 +5,11 @@ from dataclasses import dataclass, field
 from os import PathLike
 from typing import Any
 
-from backend._common import PAGE
-from backend._common.check_pool import MAX_PROCESSES, Pool
-from backend._system.terminal import MAX_COUNT, progress_bar
+from backend.common import PAGE
+from backend.common.check_pool import MAX_PROCESSES, Pool
 from backend.python.labels import builtin
 from backend.python.plain import Converter
+from backend.system.terminal import MAX_COUNT, progress_bar
 from engine.check.answer import under_check
 from engine.check.exhaustive import MOST_NODES
 from engine.check.report import CheckProgress, finished

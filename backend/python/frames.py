@@ -12,7 +12,7 @@ from datetime import timedelta
 from functools import partial
 from typing import Any
 
-from backend._common.inputs import Input, Loaded
+from backend.common.inputs import Input, Loaded
 from backend.python.labels import Labels, builtin, text_of
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_whole

@@ -14,10 +14,10 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import is_printable
 from engine.documents.limits import MAX_ID
 from engine.networks.explicit import SIGNALS
-from engine.networks.formats._radio_values import RadioValues
 from engine.networks.formats.attributes import Unused, _link_advice
+from engine.networks.formats.radio_values import RadioValues
 from engine.run import views
-from engine.run._simulation.simulation import Simulation
+from engine.run.simulation.simulation import Simulation
 
 if TYPE_CHECKING:
     import networkx as nx

@@ -7,8 +7,8 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from typing import Any
 
-from backend._common.input_options import OPTIONS, Given, by_file
-from backend._common.inputs import (
+from backend.common.input_options import OPTIONS, Given, by_file
+from backend.common.inputs import (
     Input,
     Loaded,
     load_movements,
@@ -26,7 +26,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_whole
 from engine.documents.wording import one_of
 from engine.networks.explicit import Explicit
-from engine.networks.formats._notes import kind_of
+from engine.networks.formats.notes import kind_of
 from engine.networks.topology import load_topology
 from engine.radios.registry import load_radio
 

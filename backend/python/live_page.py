@@ -13,9 +13,9 @@ from functools import cache
 from html import escape
 from pathlib import Path
 
-from backend._server.server import listening, make_server
-from backend._system.terminal import is_notebook
+from backend.server.server import listening, make_server
 from backend.settings import Settings
+from backend.system.terminal import is_notebook
 
 HOST = "127.0.0.1"
 STOP_S = 10.0

@@ -3,10 +3,10 @@
 from html import escape
 from textwrap import wrap
 
-from backend._export import picture
+from backend.export import picture
 from backend.python.played import Played
 from engine.documents.field_types import is_printable
-from engine.run._measure.delivery_states import DeliveryState, states
+from engine.run.measure.delivery_states import DeliveryState, states
 
 MOST_NODES = 3_000
 MOST_LABELS = 60

@@ -10,7 +10,7 @@ from collections.abc import Collection, Iterator, Mapping
 from itertools import islice
 from typing import Any
 
-from backend._common.input_options import OPTIONS
+from backend.common.input_options import OPTIONS
 from backend.python.frames import as_rows, is_frame
 from backend.python.graphs import as_topology, is_graph
 from backend.python.inputs import FIELDS, Inputs
@@ -20,7 +20,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_LINKS
 from engine.plugins.classes import is_protocol_class
 from engine.registry import protocols, register
-from engine.scenario._parameters import spelt
+from engine.scenario.parameters import spelt
 
 NEW_NODE = re.compile(r"events\.\d+\.id")
 ONE_NODE = re.compile(r"events\.\d+\.(node|to|from)|topology\.nodes\.\d+\.id")

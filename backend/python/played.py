@@ -6,23 +6,23 @@ from contextlib import contextmanager
 from functools import cached_property
 from typing import Any
 
-from backend._common import PAGE
-from backend._common.switching import EVENTS_PER_SLICE, play_to_end
-from backend._common.unwatched import needs_layout, start_run
-from backend._system.memory import available_bytes
-from backend._system.terminal import progress_bar
-from backend.python._node_state import declared_states
+from backend.common import PAGE
+from backend.common.switching import EVENTS_PER_SLICE, play_to_end
+from backend.common.unwatched import needs_layout, start_run
 from backend.python.documents import Request
 from backend.python.labels import _ByLabel
-from engine.core._author_code.quiet import quiet
+from backend.python.node_state import declared_states
+from backend.system.memory import available_bytes
+from backend.system.terminal import progress_bar
+from engine.core.author_code.quiet import quiet
 from engine.core.errors import ScenarioError
 from engine.documents.limits import by_memory
-from engine.run._measure.books import books_of
-from engine.run._measure.columns import with_ratios
-from engine.run._measure.radio_budget import rounded_columns
-from engine.run._measure.tables import pair_columns, radio_columns
-from engine.run._measure.window import after_warmup
 from engine.run.batch import results
+from engine.run.measure.books import books_of
+from engine.run.measure.columns import with_ratios
+from engine.run.measure.radio_budget import rounded_columns
+from engine.run.measure.tables import pair_columns, radio_columns
+from engine.run.measure.window import after_warmup
 from engine.run.report import run_report
 
 _ALLOCATIONS_PER_COLLECTION = 100_000
@@ -107,10 +107,10 @@ class Played:
 
     def over_time(self, interval_s: float, metrics: Sequence[str] | None) -> dict[str, list[Any]]:
         """Return columns of metrics with a row for each interval. Raises: ScenarioError"""
-        from backend.python import _series  # it loads the sweeps
+        from backend.python import series  # it loads the sweeps
 
         with by_memory(self._memory), quiet():
-            return _series.over_time(self.run, self.books, interval_s, metrics)
+            return series.over_time(self.run, self.books, interval_s, metrics)
 
     def row(self, metrics: Sequence[str]) -> dict[str, Any]:
         """Return the results as a sweep with these metrics would store them."""

@@ -11,11 +11,11 @@ import pyarrow.parquet as pq
 from backend.jobs.earlier import current_rows, definitions_warning
 from backend.jobs.parquet import opened
 from engine.core.errors import ScenarioError
-from engine.sweeps import Folder, Sweep, _extension, _sources, load_sweep
-from engine.sweeps._reach import REACH_COLUMNS, Reaches
+from engine.sweeps import Folder, Sweep, extension, load_sweep, sources
 from engine.sweeps.damage import REPAIR, DamagedFile, matches_checksum
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.problems import _COLUMNS, Problems, _sweep_warnings
+from engine.sweeps.reach import REACH_COLUMNS, Reaches
 
 ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, All runs, Parquet)"
 
@@ -45,7 +45,7 @@ def _read_sources(folder: Folder) -> bytes:
     """Return the stored source of the plug-ins of a folder or an exported file that `read_rows` has accepted."""
     if folder.local and folder.path.is_file():
         return bytes(pq.read_schema(folder.path).metadata.get(b"plugins", b""))
-    return _sources.read(folder)
+    return sources.read(folder)
 
 
 def _read_folder(folder: Folder) -> tuple[Sweep, pa.Table]:
@@ -82,13 +82,13 @@ def _read_unless_changed(folder: Folder) -> tuple[Sweep, pa.Table, bool] | None:
     Return None if an extension of the sweep has moved rows meanwhile, so that the folder must be read again.
     """
     sweep, done = folder.sweep(), folder.done  # before the listing, because a writer may be at work
-    earlier_files, chunk_numbers = _extension.earlier_files(folder), list(folder.chunks())
+    earlier_files, chunk_numbers = extension.earlier_files(folder), list(folder.chunks())
 
     def has_changed() -> bool:
         """Return whether chunk files have vanished, or the earlier results or the sweep document have changed."""
         return (
             not set(chunk_numbers) <= set(folder.chunks())
-            or _extension.earlier_files(folder) != earlier_files
+            or extension.earlier_files(folder) != earlier_files
             or Folder(folder.files).sweep().plain != sweep.plain
         )
 
@@ -129,7 +129,7 @@ def _read_tables(folder: Folder, sweep: Sweep, numbers: list[int]) -> pa.Table:
 def _read_earlier(folder: Folder, sweep: Sweep) -> dict[str, pa.Table]:
     """Return, by file name, the rows from before the sweep got more repetitions, with their run numbers in `sweep`."""
     tables = {}
-    for name, data in _extension.read_earlier(folder, sweep):
+    for name, data in extension.read_earlier(folder, sweep):
         if not matches_checksum(data):
             raise DamagedFile(str(folder), name, "its checksum does not match")
         table = pq.ParquetFile(pa.BufferReader(data)).read().replace_schema_metadata()

@@ -21,9 +21,6 @@ from backend.real.context import Context, put_bounded
 from backend.real.frames import encode
 from backend.real.link import ACK_WAITS_S, Link
 from engine.core import storage
-from engine.core._medium.meter import default_air_time_s, publication_bytes
-from engine.core._numpy_rules import converting_rules
-from engine.core._own_metrics import add_to_total, new_totals, own_columns, totals_in_state
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import (
     NONE,
@@ -38,7 +35,10 @@ from engine.core.declare import (
 )
 from engine.core.engine import JITTER
 from engine.core.errors import ProtocolBug
-from engine.run._environment.inputs import is_input
+from engine.core.medium.meter import default_air_time_s, publication_bytes
+from engine.core.numpy_rules import converting_rules
+from engine.core.own_metrics import add_to_total, new_totals, own_columns, totals_in_state
+from engine.run.environment.inputs import is_input
 
 IDS = 1 << 31
 LARGEST = (1 << 63) - 1

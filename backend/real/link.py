@@ -7,7 +7,7 @@ other settings never becomes a neighbour.
 
 Each neighbour has one unicast frame in flight at a time, which keeps the order. Messages that wait meanwhile share the
 next frame. After the last try, the frame's messages and all waiting messages return to the host. Broadcasts are not
-acknowledged, and can overtake unicasts. A node with long queues answers BUSY instead of ACK (`_queue`).
+acknowledged, and can overtake unicasts. A node with long queues answers BUSY instead of ACK (`queue`).
 """
 
 import asyncio
@@ -19,10 +19,10 @@ from typing import Any, Protocol, TypeAlias
 from cryptography.exceptions import InvalidTag
 from msgspec import DecodeError, Raw, msgpack
 
-from backend.real._queue import BUSY_ITEMS, Backlogs, Queue
-from backend.real._versions import Settings, differences
 from backend.real.context import Context, log, printable, put_bounded
 from backend.real.frames import HEADER, OVERHEAD, Cipher, What, decode_body, encode
+from backend.real.queue import BUSY_ITEMS, Backlogs, Queue
+from backend.real.versions import Settings, differences
 
 Address: TypeAlias = tuple[Any, ...]
 

@@ -1,7 +1,7 @@
 """Bridges a node and the MQTT 5 broker on its machine, of which the node is an ordinary client.
 
-Everything that the broker's other clients publish goes into the network (`_mqtt_export`), and everything that the node
-receives goes to the broker (`_mqtt_import`). The subscription's option No Local keeps these messages from coming back.
+Everything that the broker's other clients publish goes into the network (`mqtt_export`), and everything that the node
+receives goes to the broker (`mqtt_import`). The subscription's option No Local keeps these messages from coming back.
 This module keeps the connection and the session, and hands each event to the part that it concerns.
 
 Mosquitto numbers the messages for a client before it decides to drop them. A gap in its packet ids therefore reveals a
@@ -13,16 +13,16 @@ import asyncio
 from contextlib import suppress
 from typing import Any
 
-from backend.real import _mqtt_claim, _session_memory
-from backend.real._mqtt_client import Connection
-from backend.real._mqtt_export import Exporter, Receipt
-from backend.real._mqtt_import import Importer
-from backend.real._mqtt_packets import Delivery
-from backend.real._mqtt_retained import RetainedCopies, Verdict
-from backend.real._retained import warn_of_conflict
-from backend.real._session_memory import Memory
+from backend.real import mqtt_claim, session_memory
 from backend.real.context import log
+from backend.real.mqtt_client import Connection
+from backend.real.mqtt_export import Exporter, Receipt
+from backend.real.mqtt_import import Importer
+from backend.real.mqtt_packets import Delivery
+from backend.real.mqtt_retained import RetainedCopies, Verdict
 from backend.real.node import Node
+from backend.real.retained import warn_of_conflict
+from backend.real.session_memory import Memory
 from engine.core.errors import ScenarioError
 
 STORED, LIVE = 1, 2
@@ -43,7 +43,7 @@ class Bridge:
 
     def __init__(self, node: Node, host: str, port: int) -> None:
         self._node, self._host, self._port = node, host, port
-        self._copies, self._claimant = RetainedCopies(), _mqtt_claim.Claimant(node.name, f"{host}:{port}")
+        self._copies, self._claimant = RetainedCopies(), mqtt_claim.Claimant(node.name, f"{host}:{port}")
         self._exporter, self._importer = Exporter(node), Importer(node, self._copies)
         self._connection = Connection(self)
         self._has_session = self._has_been_ready = self._is_mosquitto = False
@@ -105,7 +105,7 @@ class Bridge:
 
     def _memory(self) -> Memory:
         """Return what this node must know about the other bridges after a restart."""
-        return _session_memory.save(self._node.topics.streams.publisher, self._node.context)
+        return session_memory.save(self._node.topics.streams.publisher, self._node.context)
 
     def _claim(self, memory: Memory) -> None:
         """Publish the retained message that marks the broker as this node's and stores `memory` for a restart.
@@ -149,7 +149,7 @@ class Bridge:
         self._copies.on_connect()
         # The age of the messages that have waited in a session is unknown until the previous node's claim has arrived.
         self._has_claim, self._waited_s = False, None if has_session else 0.0
-        self._connection.subscribe(_mqtt_claim.TOPIC, qos=0)
+        self._connection.subscribe(mqtt_claim.TOPIC, qos=0)
         self._backlog_subscription = self._connection.subscribe(VERSION_TOPIC, qos=1)
         # The first subscription to # fetches the retained messages, and the second replaces it at once. Their identifiers
         # tell stored messages from live messages.
@@ -215,7 +215,7 @@ class Bridge:
         With QoS 1, its packet id also shows whether the broker has dropped earlier messages.
         """
         message, receipt = delivery.message, self._exporter.register(delivery)
-        if message.topic == _mqtt_claim.TOPIC:
+        if message.topic == mqtt_claim.TOPIC:
             if problem := self._claimant.read(message.payload):
                 effect = "the node replaces it, and cannot count what the previous node has lost"
                 self._warn(
@@ -232,9 +232,9 @@ class Bridge:
         if message.qos:
             self._count_gap(delivery.packet_id)
 
-    def _succeed(self, claim: _mqtt_claim.Claim) -> None:
+    def _succeed(self, claim: mqtt_claim.Claim) -> None:
         """Restore the state that the previous node on this broker has saved in its claim, and resume its session."""
-        _session_memory.restore(self._node.topics.streams.publisher, self._node.context, claim.memory)
+        session_memory.restore(self._node.topics.streams.publisher, self._node.context, claim.memory)
         # Under a new name, a resumed session would get every message that the publishers still store.
         if self._has_session and claim.name == self._node.name:
             self._node.topics.keep_session(is_resumed=True)

@@ -9,15 +9,15 @@ from contextlib import suppress
 from math import isfinite
 from typing import Any, Self
 
-from backend.real._inbox import Delivery, Inbox, Message
-from backend.real._store import KEEP_S
-from backend.real._streams import PERIOD_S, Streams
-from backend.real._topic_checks import check
 from backend.real.context import Context
 from backend.real.frames import LOOPBACK_KEY, read_key
 from backend.real.host import Host
+from backend.real.inbox import Delivery, Inbox, Message
 from backend.real.link import Link, shown
 from backend.real.program import configure, node_id, real_protocol
+from backend.real.store import KEEP_S
+from backend.real.streams import PERIOD_S, Streams
+from backend.real.topic_checks import check
 from backend.real.topics import Topics
 from backend.real.udp import Datagrams, Endpoint
 from engine.core.declare import ProtocolSpec

@@ -4,17 +4,17 @@ from collections.abc import Mapping
 from hashlib import blake2b
 from typing import Any
 
-from backend.real._versions import MESSAGE_VERSION, VERSION_SETTING, Settings
 from backend.real.context import log
 from backend.real.host import IDS, Program, needs_small_ids
+from backend.real.versions import MESSAGE_VERSION, VERSION_SETTING, Settings
 from engine import registry
 from engine.core import storage
 from engine.core.declare import ALL_NODES, NONE, Env, Param, ProtocolSpec, Role
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.networks.node_choice import is_role
-from engine.run._environment.inputs import ALL_WANTS, VALUES, is_input
-from engine.scenario._parameters import names_in
+from engine.run.environment.inputs import ALL_WANTS, VALUES, is_input
+from engine.scenario.parameters import names_in
 
 MOST_NODES = 256
 LONGEST_NAME = 64

@@ -12,10 +12,10 @@ from engine.commands.command import Command
 from engine.core.errors import ScenarioError
 from engine.plugins.found import hand_down
 from engine.registry import protocol
-from engine.run._environment.environment import Model
-from engine.run._simulation.simulation import InterpretedSimulation
+from engine.run.environment.environment import Model
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.run.simulation.simulation import InterpretedSimulation
 from engine.scenario.scenario import Scenario
 
 MOST_PROCESSES = 64

@@ -2,7 +2,7 @@
 
 The first level of a topic chooses its channel by a hash, and a filter with a wildcard there subscribes to all channels.
 The receiving node then matches the whole topic. A message is cut into parts that fit a frame. The parts of a message
-with QoS 1 travel in a stream (`_streams`), and `_retained` orders and repeats the retained messages.
+with QoS 1 travel in a stream (`streams`), and `_retained` orders and repeats the retained messages.
 """
 
 import zlib
@@ -10,17 +10,17 @@ from collections.abc import Callable
 
 from msgspec import DecodeError
 
-from backend.real._inbox import Delivery, Message, Position
-from backend.real._parts import Assembler, ends_message, split
-from backend.real._publisher import Ticket
-from backend.real._records import EVERYBODY, Part, Plain, Record, Whole, decode_record, has_application_data
-from backend.real._retained import CORRECT_S, Retained, Value, warn_of_conflict
-from backend.real._streams import Streams
-from backend.real._topic_checks import check_filter
 from backend.real.context import Context
 from backend.real.frames import encode
 from backend.real.host import Host
+from backend.real.inbox import Delivery, Message, Position
 from backend.real.link import Link
+from backend.real.parts import Assembler, ends_message, split
+from backend.real.publisher import Ticket
+from backend.real.records import EVERYBODY, Part, Plain, Record, Whole, decode_record, has_application_data
+from backend.real.retained import CORRECT_S, Retained, Value, warn_of_conflict
+from backend.real.streams import Streams
+from backend.real.topic_checks import check_filter
 from engine.documents import topic_filters
 
 MOST_SEEN = 16_384

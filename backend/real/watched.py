@@ -16,11 +16,11 @@ from inspect import getmembers
 from multiprocessing.connection import Connection
 from typing import Any, NamedTuple
 
-from backend._system.lifeline import end_with_parent
 from backend.real.context import Context
 from backend.real.host import Host, Program
 from backend.real.link import Address, Link
 from backend.real.udp import Datagrams
+from backend.system.lifeline import end_with_parent
 from engine.core import storage
 from engine.core.contents import Packed
 from engine.core.declare import Env, ProtocolSpec

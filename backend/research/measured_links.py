@@ -30,8 +30,8 @@ from engine.networks.network import components
 from engine.networks.weak_links import NEVER
 from engine.radios.log_distance import LogDistance
 from engine.registry import PROTOCOLS
-from engine.run._measure.columns import with_ratios
 from engine.run.batch import play_one
+from engine.run.measure.columns import with_ratios
 from engine.scenario.scenario import load_scenario
 
 Ratios: TypeAlias = NDArray[np.float64]

@@ -2,7 +2,7 @@
 
 from pydantic import BaseModel, ConfigDict, Field
 
-from backend._catalogue.protocols import Protocol
+from backend.catalogue.protocols import Protocol
 
 MAX_TEXT = 200_000
 

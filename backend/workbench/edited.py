@@ -17,8 +17,8 @@ from engine.core.errors import PluginError
 from engine.core.loop_fusion import fuse
 from engine.core.storage import slotted
 from engine.plugins import load
-from engine.plugins._folder import decoded
 from engine.plugins.editor_advice import for_editor
+from engine.plugins.folder import decoded
 from engine.registry import BUILT_IN
 from engine.run.run import Run
 

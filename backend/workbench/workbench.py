@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from backend._catalogue.protocols import Protocol
+from backend.catalogue.protocols import Protocol
 from backend.errors import Refusal
 from backend.live.sessions import Sessions
 from backend.workbench.answers import Code, Loaded, Mistake, Output

@@ -10,8 +10,8 @@ from engine import registry
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.plugins import load
-from engine.plugins._folder import read_source
 from engine.plugins.classes import is_protocol_class
+from engine.plugins.folder import read_source
 
 
 @contextmanager

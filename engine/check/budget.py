@@ -8,11 +8,11 @@ from collections import Counter
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 
-from engine.check._stand_ins import document_of
 from engine.check.case import Case
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Failure, Kind
 from engine.check.guard import Guard
+from engine.check.stand_ins import document_of
 from engine.core.source import reachable
 from engine.core.underlay import ACCESS, HOPS, ROUTED
 from engine.plugins.parts import is_foreign

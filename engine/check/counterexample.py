@@ -6,11 +6,11 @@ from itertools import groupby
 from math import inf
 from typing import Any
 
-from engine.check._stand_ins import document_of, node_values, with_stand_ins
 from engine.check.case import Case, Event
 from engine.check.failure import EXPECTED, Failure
 from engine.check.findings import in_words
 from engine.check.model import subject
+from engine.check.stand_ins import document_of, node_values, with_stand_ins
 from engine.documents.wording import called
 from engine.run.sharing import shared
 from engine.scenario import expectation

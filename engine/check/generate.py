@@ -15,7 +15,7 @@ from engine.check.model import BURST, Model, is_connected, matches
 from engine.check.networks import NAMES, ROUND, Dice, network, size_of
 from engine.core.declare import ProtocolSpec
 from engine.core.promises import CHECKED_NODES, Promise
-from engine.run._environment.inputs import Inputs
+from engine.run.environment.inputs import Inputs
 
 Subject = Mapping[str, Any]
 CHANNELS: list[Subject] = [{"channel": name} for name in "xyz"]

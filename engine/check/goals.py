@@ -4,7 +4,7 @@ from typing import Any, Literal
 
 from pydantic import BaseModel, Field
 
-from engine.check import _converging, _resuming
+from engine.check import converging, resuming
 from engine.check.budget import Cost
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Kind
@@ -16,7 +16,7 @@ from engine.scenario.share_link import decode
 DELIVERY, BUDGET, MEMORY, LEASES = "delivery", "budget", "memory", "leases"
 _WITHOUT_FAULTS = (Promise.QUIET, Promise.BURST, Promise.CHURN)
 _MOST_NAMED_FAULTS = 3
-_ADVICE = {Kind.SPOILT: _converging.ADVICE, Kind.DIVERGES: _resuming.ADVICE}
+_ADVICE = {Kind.SPOILT: converging.ADVICE, Kind.DIVERGES: resuming.ADVICE}
 _MUST_END = " This goal also requires that the network becomes quiet, even if no node subscribes."
 
 

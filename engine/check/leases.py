@@ -18,10 +18,10 @@ from itertools import pairwise, product
 from math import inf
 from typing import Any
 
-from engine.check._stand_ins import document_of
 from engine.check.case import Case, Event
 from engine.check.domains import own_fields
 from engine.check.guard import Guard
+from engine.check.stand_ins import document_of
 from engine.core.declare import NONE, Env, Input, Kind, Seconds, Slot
 from engine.core.simulator import Simulator
 from engine.plugins.parts import is_built_in

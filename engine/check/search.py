@@ -11,10 +11,8 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from engine.check._converging import GRACE_S, converging_cases, spoilt
-from engine.check._resuming import difference
-from engine.check._stand_ins import document_of
 from engine.check.case import Case, InvalidCase
+from engine.check.converging import GRACE_S, converging_cases, spoilt
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Failure, Kind
 from engine.check.findings import Findings, settling_since
@@ -22,7 +20,9 @@ from engine.check.generate import CHANNELS, generate
 from engine.check.model import Model
 from engine.check.networks import ROUND, Dice, size_of, tree
 from engine.check.play import Interim, Observed, play
+from engine.check.resuming import difference
 from engine.check.shrink import shrinking, with_only
+from engine.check.stand_ins import document_of
 from engine.check.stated_limits import channel_names
 from engine.check.targeted import brief_cases, settled_cases
 from engine.commands.corrupt import DEFINE_CORRUPT, why_not_corruptible

@@ -9,15 +9,15 @@ from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from math import inf
 
-from engine.check._resuming import difference
 from engine.check.budget import cost_from
 from engine.check.failure import Kind
 from engine.check.findings import CALM_S, wrongly
 from engine.check.memory import MemoryWatch
 from engine.check.play import Delivery, Observed, play
+from engine.check.resuming import difference
 from engine.core.errors import ScenarioError
 from engine.documents.wording import called
-from engine.run._records.deliveries import Publication
+from engine.run.records.deliveries import Publication
 from engine.run.run import Run
 from engine.scenario.expectation import Expectation
 from engine.scenario.migrations import expectation_of

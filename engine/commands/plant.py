@@ -1,6 +1,6 @@
 """The command `plant` injects a fault that the web UI hides, and `guess` records a user's guess at its location.
 
-`engine.run._interactive.hunt` evaluates the guesses.
+`engine.run.interactive.hunt` evaluates the guesses.
 """
 
 from typing import Literal, Self

@@ -1,6 +1,6 @@
 """Declares the interface through which commands act on a simulation.
 
-`engine.run._simulation.simulation.Simulation` implements it for both engines.
+`engine.run.simulation.simulation.Simulation` implements it for both engines.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -39,7 +39,7 @@ class Burst(NamedTuple):
 
 
 class Topology(Protocol):
-    """The members of `engine.run._environment.live_network.LiveNetwork` that commands read."""
+    """The members of `engine.run.environment.live_network.LiveNetwork` that commands read."""
 
     links: list[Pair]
 
@@ -47,14 +47,14 @@ class Topology(Protocol):
 
 
 class Topics(Protocol):
-    """Numbers the filters of subscriptions and the contents of publications; see `engine.run._environment.topics`."""
+    """Numbers the filters of subscriptions and the contents of publications; see `engine.run.environment.topics`."""
 
     def filter(self, content: Mapping[str, Any]) -> int: ...
     def event(self, content: Mapping[str, Any]) -> int: ...
 
 
 class World(Protocol):
-    """A running network. Nodes are indices. `engine.run._environment.environment.Environment` documents the methods."""
+    """A running network. Nodes are indices. `engine.run.environment.environment.Environment` documents the methods."""
 
     spec: ProtocolSpec
     seed: int

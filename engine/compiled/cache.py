@@ -2,7 +2,7 @@
 
 numba checks only the file of the function that it compiles, not those of the functions it calls. So the name of the folder
 is a hash of all that the code reaches (`fingerprint`), and nothing else decides whether it is current. The hash and
-the code are made from the same copy of these values (`_snapshot`). A process that compiles holds the folder's lock; other
+the code are made from the same copy of these values (`snapshot`). A process that compiles holds the folder's lock; other
 processes wait and then load the result.
 
 The cache only saves time. Whatever is missing or damaged is made again, and a run goes on if nothing can be written.
@@ -21,9 +21,9 @@ from typing import Any
 import numba
 
 from engine.compiled import inlining, machine_code
-from engine.compiled._snapshot import Snapshot, compilable
 from engine.compiled.fingerprint import fingerprint
 from engine.compiled.location import home
+from engine.compiled.snapshot import Snapshot, compilable
 from engine.core.errors import OutsideSubset
 
 MAX_FOLDERS = 200  # of about 1 MB; the least recently used are removed

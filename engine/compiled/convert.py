@@ -13,7 +13,8 @@ from engine.compiled.frames_in_flight import M_HOPS, M_PUBLICATION
 from engine.compiled.lazy_rows import LazyRows
 from engine.compiled.simulator import CompiledSimulator
 from engine.core import checkpoint, frames_in_flight
-from engine.core._medium.medium import (
+from engine.core.declare import NONE
+from engine.core.medium.medium import (
     FIFO,
     FRAME_DUE,
     IN_QUEUE,
@@ -25,7 +26,6 @@ from engine.core._medium.medium import (
     ORDER,
     UNUSED,
 )
-from engine.core.declare import NONE
 from engine.core.simulator import Simulator
 
 PublicationFrames = dict[int, tuple[int, int]]

@@ -75,8 +75,8 @@ from engine.compiled.kernel import (
     uniform,
 )
 from engine.compiled.memory import prefetch, prefetch_row, reference, view
-from engine.core._medium.medium import FRAME_DUE
 from engine.core.engine import JITTER
+from engine.core.medium.medium import FRAME_DUE
 from engine.core.rng import P_LOSS, P_TIMER
 from engine.core.trace import DEAD_LINK, DEAD_NODE, FILTERED, LOSS
 from engine.core.underlay import access_slot

@@ -18,8 +18,8 @@ from typing import Any
 import numpy as np
 from numba.core.dispatcher import Dispatcher
 
-from engine.compiled._snapshot import GENERATORS, Snapshot, is_fixed
-from engine.compiled._toolchain import numba_settings, versions
+from engine.compiled.snapshot import GENERATORS, Snapshot, is_fixed
+from engine.compiled.toolchain import numba_settings, versions
 
 _TEXTS = {
     f"engine.{package}.{path.stem}": path.read_bytes()  # at the start: later edits concern later processes

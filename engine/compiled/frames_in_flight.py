@@ -1,4 +1,4 @@
-"""Simulates frames on a shared medium (`engine.core._medium.medium`) in the compiled engine, as entries of the event queue.
+"""Simulates frames on a shared medium (`engine.core.medium.medium`) in the compiled engine, as entries of the event queue.
 
 A frame is a local entry with slot `FRAME_DUE`. Its index among the local entries is also its row in `frames`. Sending first
 writes it into a row behind the frames in flight. `queue_frame` then makes an entry of it, or one for each receiver if the
@@ -64,8 +64,9 @@ from engine.compiled.kernel import (
     uniform,
 )
 from engine.compiled.memory import prefetch, prefetch_row, view
-from engine.core._medium import ieee802154, medium
-from engine.core._medium.medium import (
+from engine.core.declare import NONE
+from engine.core.medium import ieee802154, medium
+from engine.core.medium.medium import (
     ACKS,
     DELAYED,
     FIFO,
@@ -85,9 +86,8 @@ from engine.core._medium.medium import (
     UNUSED,
     scheduler_delay_s,
 )
-from engine.core._medium.meter import BYTE, HEARD_S, SENT_S, note_too_long, occupy, time_access
-from engine.core._medium.transmissions import lacks_room, latest_end
-from engine.core.declare import NONE
+from engine.core.medium.meter import BYTE, HEARD_S, SENT_S, note_too_long, occupy, time_access
+from engine.core.medium.transmissions import lacks_room, latest_end
 from engine.core.rng import GOLD, P_LOSS
 from engine.core.source import reachable
 from engine.core.trace import AIRBORNE, FILTERED

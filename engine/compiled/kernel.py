@@ -18,9 +18,9 @@ from typing import Any, TypeAlias
 
 import numpy as np
 
-from engine.compiled._snapshot import compilable
 from engine.compiled.memory import view
-from engine.core._medium.meter import PUBLISHED, UPKEEP, count_access
+from engine.compiled.snapshot import compilable
+from engine.core.medium.meter import PUBLISHED, UPKEEP, count_access
 from engine.core.rng import GOLD, UNIT
 from engine.core.trace import DELIVER, DROP, FILTERED, RECV, ROUTE, SEND, UNTRACED
 
@@ -33,7 +33,7 @@ FIELDS = (
     *("delayed", "split"),  # see engine.core.scheduling
     *("due", "local", "next_entry", "heap", "bucket", "free", "local_list"),  # the queue
     *("counts", "sent_by", "dropped", "travel"),  # counters
-    *("traffic", "radio_s", "sizes"),  # see engine.core._medium.meter
+    *("traffic", "radio_s", "sizes"),  # see engine.core.medium.meter
     "words",  # of the digest, not yet hashed
     *("trace", "traced", "watched"),  # see engine.compiled.trace
     *("publication_counts", "publication_t", "delivered", "routed", "received"),  # a row a publication
@@ -410,7 +410,7 @@ def hops_made(net: Any, v: int, publication: int, subscriber: int = NONE) -> Int
     """Return the number of hops over which a publication has reached node v, or UNTRACED if it has not.
 
     The frame that is being handled counts first, then v's latest copy for `subscriber`, and then v's first reception.
-    This mirrors `engine.run._records.deliveries.DeliveryLog._hops`.
+    This mirrors `engine.run.records.deliveries.DeliveryLog._hops`.
     """
     if net.k[PUBLICATION] == publication:
         return net.k[HOPS]

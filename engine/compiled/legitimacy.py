@@ -5,8 +5,8 @@ from typing import Any
 import numba
 import numpy as np
 
-from engine.compiled._entry_point import EntryPoint
 from engine.compiled.cache import let_compile
+from engine.compiled.entry_point import EntryPoint
 from engine.compiled.memory import Argument, Ragged, reference
 from engine.compiled.storage import Links, ends
 from engine.core.source import reachable

@@ -23,7 +23,7 @@ from numba.core.compiler import CompileResult
 from numba.core.serialize import dumps
 
 from engine.compiled import inlining
-from engine.compiled._toolchain import numba_settings
+from engine.compiled.toolchain import numba_settings
 
 SUFFIX = ".nbc"
 CHECKSUM_BYTES = 16

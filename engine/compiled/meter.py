@@ -1,12 +1,12 @@
-"""Credits the bytes that nodes have sent to their receivers (see `engine.core._medium.meter`), in the compiled engine."""
+"""Credits the bytes that nodes have sent to their receivers (see `engine.core.medium.meter`), in the compiled engine."""
 
 from typing import Any
 
 import numpy as np
 
 from engine.compiled.kernel import L_NODE, L_WORKS, WORKS
-from engine.core._medium import meter
-from engine.core._medium.meter import HEARD, PUBLISHED, SETTLED, UPKEEP
+from engine.core.medium import meter
+from engine.core.medium.meter import HEARD, PUBLISHED, SETTLED, UPKEEP
 
 
 def settle(net: Any, v: int) -> None:

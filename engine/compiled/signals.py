@@ -1,6 +1,6 @@
 """Updates the signal strengths and links of mobile nodes at each step, in compiled loops that are much faster than numpy.
 
-`hear` gives the same result as `engine.core._medium.signals.hear`, to the bit.
+`hear` gives the same result as `engine.core.medium.signals.hear`, to the bit.
 """
 
 from typing import Any
@@ -8,11 +8,11 @@ from typing import Any
 import numba
 import numpy as np
 
-from engine.compiled._entry_point import EntryPoint
+from engine.compiled.entry_point import EntryPoint
 from engine.compiled.kernel import AWAY, L_NODE, L_WORKS, WORKS, mix
-from engine.core._medium.meter import HEARD, PUBLISHED, SETTLED, UPKEEP
-from engine.core._medium.reach import Reach
-from engine.core._medium.signals import (
+from engine.core.medium.meter import HEARD, PUBLISHED, SETTLED, UPKEEP
+from engine.core.medium.reach import Reach
+from engine.core.medium.signals import (
     CELL_BITS,
     FIRST,
     SHADOWING_BITS,
@@ -38,7 +38,7 @@ def hear(signals: Signals, positions: Any, pairs: Pairs) -> tuple[Any, Any]:
 def update_links(reach: Reach, net: Any) -> None:
     """Update the state of every link in `net` from which nodes are in range and alive.
 
-    Few links change, so only their received bytes are corrected (`engine.core._medium.meter`). A receiver that leaves is
+    Few links change, so only their received bytes are corrected (`engine.core.medium.meter`). A receiver that leaves is
     credited with the sender's pending bytes, and a new receiver has them subtracted in advance.
     """
     _UPDATE_LINKS.current()(reach.near, reach.works, net.alive, net.link, net.offset, net.traffic)

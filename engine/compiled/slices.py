@@ -1,9 +1,9 @@
-"""Contains the loops that compiled code runs instead of the functions of the same names in `engine.layers._slices`."""
+"""Contains the loops that compiled code runs instead of the functions of the same names in `engine.layers.slices`."""
 
 from collections.abc import Callable
 from typing import Any
 
-from engine.layers import _slices
+from engine.layers import slices
 
 
 def _same_entries(row: Any, begin: int, other: Any, other_begin: int, count: int) -> bool:
@@ -39,8 +39,8 @@ def _move_entries(row: Any, begin: int, to: int, count: int) -> None:
 
 
 LOOPS: dict[Callable[..., Any], Callable[..., Any]] = {
-    _slices.same_entries: _same_entries,
-    _slices.is_ascending: _is_ascending,
-    _slices.end_of_run: _end_of_run,
-    _slices.move_entries: _move_entries,
+    slices.same_entries: _same_entries,
+    slices.is_ascending: _is_ascending,
+    slices.end_of_run: _end_of_run,
+    slices.move_entries: _move_entries,
 }

@@ -4,7 +4,6 @@ from typing import Any
 
 import numpy as np
 
-from engine.compiled._snapshot import compilable
 from engine.compiled.kernel import (
     F_FIELDS,
     F_NODE,
@@ -23,9 +22,10 @@ from engine.compiled.kernel import (
     record_drop,
 )
 from engine.compiled.memory import prefetch, prefetch_row
-from engine.core._medium.medium import Medium
-from engine.core._medium.meter import UPKEEP
+from engine.compiled.snapshot import compilable
 from engine.core.declare import NONE
+from engine.core.medium.medium import Medium
+from engine.core.medium.meter import UPKEEP
 from engine.core.trace import DEAD_LINK
 from engine.core.underlay import ACCESS, HOPS, LEAST_RATIO, PERFECT_COST, access_slot
 

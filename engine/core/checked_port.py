@@ -4,7 +4,7 @@ from collections import Counter
 from numbers import Integral
 from typing import Any
 
-from engine.core._author_code.wording import SENT_BACK
+from engine.core.author_code.wording import SENT_BACK
 from engine.core.contents import Packed, without_hops
 from engine.core.errors import ProtocolBug
 from engine.core.port import Port

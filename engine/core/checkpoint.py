@@ -3,8 +3,8 @@
 from typing import Any
 
 from engine.core import storage
-from engine.core._medium.medium import FRAME_DUE
-from engine.core._medium.meter import Meter
+from engine.core.medium.medium import FRAME_DUE
+from engine.core.medium.meter import Meter
 from engine.core.message_copy import MessageCopy
 from engine.core.simulator import Simulator
 from engine.core.trace import Digest

@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from enum import Enum, auto
 from typing import Any
 
-from engine.core._author_code.nodes import DeclaredNodes
+from engine.core.author_code.nodes import DeclaredNodes
 
 
 class Packed:

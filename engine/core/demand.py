@@ -2,7 +2,7 @@
 
     Param("memory", 16, …, size=Size(lambda demand: demand.publications_within(demand.crossing_s)))
 
-The size is then what the scenario needs, from the default up to the parameter's limit. `engine.run._setup.sizes` computes
+The size is then what the scenario needs, from the default up to the parameter's limit. `engine.run.setup.sizes` computes
 it.
 """
 

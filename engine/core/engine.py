@@ -6,9 +6,9 @@ Equal calls give equal digests on both. Callers change the network only through 
 from collections.abc import Mapping, Sequence
 from typing import Any, Protocol
 
-from engine.core._medium.medium import Medium
-from engine.core._medium.meter import Meter
-from engine.core._medium.reach import Reach, SlotChange
+from engine.core.medium.medium import Medium
+from engine.core.medium.meter import Meter
+from engine.core.medium.reach import Reach, SlotChange
 from engine.core.message_copy import MessageCopy
 from engine.core.rng import Stream
 from engine.core.trace import Record

@@ -15,9 +15,9 @@ through `engine.compiled.convert.reshape`.
 from collections.abc import Iterator
 from math import inf
 
-from engine.core._medium.medium import DELAYED, FRAME_DUE, M_KIND, M_NODE, M_SEQ, M_SLOT, M_STATE
 from engine.core.declare import NONE
 from engine.core.event_queue import Event
+from engine.core.medium.medium import DELAYED, FRAME_DUE, M_KIND, M_NODE, M_SEQ, M_SLOT, M_STATE
 from engine.core.message_copy import IN_ORDER, MessageCopy, disorder
 from engine.core.simulator import TIMER, Simulator
 from engine.core.trace import BY_COMMAND, DEAD_LINK, RESCHEDULE

@@ -5,7 +5,7 @@ Theory of operation. Future events are ordered by (time, sequence number) and ar
 - `frames_in_flight`: a double-ended queue. All frames take the same time, so they arrive in the order they were sent and
   need no heap. A broadcast is one frame; its receivers handle it in slot order.
 - `event_queue`: timers, messages of a node to itself, and messages that a fault injects. Under a real radio, or an unfair
-  scheduler, frames are here too, and `frames_in_flight` stays empty (see engine.core._medium.medium).
+  scheduler, frames are here too, and `frames_in_flight` stays empty (see engine.core.medium.medium).
 
 Sequence numbers break ties. They are given in order of sending, so a run depends on its inputs alone. Random numbers come
 from counter-based streams, one per (purpose, node). Their counters are the complete random state.
@@ -24,18 +24,7 @@ from heapq import heappop, heapreplace
 from typing import Any
 
 from engine.core import storage
-from engine.core._author_code.simulating import in_run
-from engine.core._medium.medium import FRAME_DUE, M_SEQ, Medium
-from engine.core._medium.meter import (
-    frame_sizes,
-    further_rows,
-    is_shared,
-    part_sizes,
-    publication_bytes,
-    switch,
-)
-from engine.core._medium.reach import Reach, SlotChange
-from engine.core._numpy_rules import converting_rules
+from engine.core.author_code.simulating import in_run
 from engine.core.checked_port import CheckedPort
 from engine.core.contents import Packed
 from engine.core.declare import NONE, Content, Env, ProtocolSpec, fields
@@ -43,6 +32,17 @@ from engine.core.engine import JITTER
 from engine.core.event_queue import Event
 from engine.core.frames_in_flight import FramesInFlight
 from engine.core.loop_fusion import Fused, fuse
+from engine.core.medium.medium import FRAME_DUE, M_SEQ, Medium
+from engine.core.medium.meter import (
+    frame_sizes,
+    further_rows,
+    is_shared,
+    part_sizes,
+    publication_bytes,
+    switch,
+)
+from engine.core.medium.reach import Reach, SlotChange
+from engine.core.numpy_rules import converting_rules
 from engine.core.port import LOCAL, Port
 from engine.core.rng import P_TIMER, Stream
 from engine.core.simulator_state import SimulatorState

@@ -11,8 +11,8 @@ import math
 from typing import Any
 
 from engine.core.errors import ScenarioError
-from engine.documents._device_info import SECRET_TEXT, may_have_secrets, refuse_device_info
 from engine.documents.code import refuse_python
+from engine.documents.device_info import SECRET_TEXT, may_have_secrets, refuse_device_info
 from engine.documents.limits import MAX_DEPTH, MAX_DOCUMENT
 from engine.documents.text import decoded
 from engine.documents.wording import path_of

@@ -13,7 +13,7 @@ from engine.compiled.kernel import not_inlined
 from engine.core.declare import NONE
 from engine.kernels.bits import ALL_BITS, NO_BITS, ONE, count, has, highest, lowest, put
 from engine.kernels.structure import Graph, first_common
-from engine.layers._shortcuts import ALL_LINKS, NON_TREE
+from engine.layers.shortcuts import ALL_LINKS, NON_TREE
 
 
 @not_inlined

@@ -23,10 +23,10 @@ from engine.kernels import draw, routing, structure
 from engine.kernels.bits import NO_BITS, put
 from engine.kernels.draw import Draw
 from engine.kernels.structure import Graph
-from engine.layers._shortcuts import ALL_LINKS as _UNRESTRICTED
-from engine.layers._shortcuts import choice_number
 from engine.layers.next_subscribers import find_next
 from engine.layers.on_ring import SHORTCUTS
+from engine.layers.shortcuts import ALL_LINKS as _UNRESTRICTED
+from engine.layers.shortcuts import choice_number
 
 let_compile([find_next])
 by_reference: Any = reference  # in compiled code it takes one argument

@@ -20,7 +20,6 @@ from typing import Any
 from engine.core.declare import NONE, Handler, Layer, Message, Net, Param, Period
 from engine.core.demand import Demand, Size
 from engine.core.search import where, where_not
-from engine.layers._shown import Shown
 from engine.layers.aodv_discovery import (
     abandon_search,
     on_rrep,
@@ -79,6 +78,7 @@ from engine.layers.aodv_state import (
     Wait,
 )
 from engine.layers.event_store import STORE, keep
+from engine.layers.shown import Shown
 
 __all__ = ["AODV_LAYER", "AodvState", "Arrived", "Send"]
 # Programs import these from here, too.

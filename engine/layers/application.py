@@ -5,7 +5,7 @@ from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import Column, Int, Message, Param, Period, Role
 from engine.core.errors import ScenarioError
-from engine.layers._shown import Shown
+from engine.layers.shown import Shown
 
 
 class Subscribe(NamedTuple):

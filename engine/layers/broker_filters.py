@@ -14,9 +14,9 @@ All functions take the layer's state, such as `st.routes`, as `table`.
 from typing import Any
 
 from engine.core.declare import NONE, Int, NodeId, TooSmall
-from engine.layers._slices import end_of_run, is_ascending, move_entries, same_entries
 from engine.layers.by_content import MOST
 from engine.layers.records import end_of_records
+from engine.layers.slices import end_of_run, is_ascending, move_entries, same_entries
 
 HELD = Int("Subscriptions known", 0, MOST)
 WHO = NodeId("Subscriber")

@@ -22,7 +22,6 @@ from typing import Annotated, Any, NamedTuple, Protocol
 from engine.core.declare import NONE, Input, Int, Judge, Message, Net, Param, Slot
 from engine.core.demand import Demand, Size
 from engine.layers import application
-from engine.layers._slices import end_of_run
 from engine.layers.broker_filters import has_filter, has_same_records, own_in_order, places_of
 from engine.layers.broker_tree import OverlayState, broker_of, in_tree, is_broker
 from engine.layers.by_content import MOST, Publish, first_match, matches
@@ -30,6 +29,7 @@ from engine.layers.chains import end_of
 from engine.layers.event_store import LARGEST
 from engine.layers.overflows import note_collision
 from engine.layers.records import end_of_records, in_use, is_wanted
+from engine.layers.slices import end_of_run
 
 MOST_KEPT = 1 << 21  # entries of a table in all nodes together, unless the scenario sets its size
 OWNED = Input("own subscriptions", 0, MOST)

@@ -33,8 +33,8 @@ from engine.core.declare import (
     Table,
 )
 from engine.core.errors import ScenarioError
-from engine.layers._shown import with_neighbours
 from engine.layers.chains import end_of
+from engine.layers.shown import with_neighbours
 from engine.layers.stack_state import StackState
 
 ROUNDS = 1 << 28

@@ -12,7 +12,7 @@ A rule that writes these fields without `store_message` must also set `indexed` 
 
 from engine.core.declare import LARGEST, NONE, Ints
 from engine.core.search import where, where_not
-from engine.layers._index_lists import link, pop, push, unlink
+from engine.layers.index_lists import link, pop, push, unlink
 from engine.layers.mpl_sets import BITS, MplState, has_expired, lacks
 from engine.layers.overflows import is_real
 from engine.layers.trickle import STEP

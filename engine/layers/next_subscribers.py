@@ -7,8 +7,8 @@ from collections.abc import Callable
 from typing import Annotated, Any, NamedTuple
 
 from engine.core.declare import NONE, Column, Cube, Int, Judge, Position
-from engine.layers._shown import Shown
 from engine.layers.application import basis_changed
+from engine.layers.shown import Shown
 from engine.layers.virtual_ring import own
 
 

@@ -6,8 +6,8 @@ from engine.core.declare import NONE, Layer, Param, ProtocolSpec, Role
 from engine.core.profile import Profile
 from engine.core.promises import Assumption, undeclared
 from engine.layers import on_tree
-from engine.layers._shortcuts import ALL_LINKS, ON_PATH_CHOICE, may_jump
 from engine.layers.neighbourhood import slots, up
+from engine.layers.shortcuts import ALL_LINKS, ON_PATH_CHOICE, may_jump
 from engine.layers.virtual_ring import VIRTUAL_RING, RingState
 
 LAYERS = (*on_tree.LAYERS, VIRTUAL_RING)

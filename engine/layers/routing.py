@@ -3,11 +3,11 @@
 Every `route_table_s`, each router broadcasts a table as in DSDV: the destination, the cost and a sequence number for every
 router, whether it can be reached or not. The table is an ordinary frame, which counts as control overhead, occupies a
 shared medium, and is fragmented under IEEE 802.15.4. Only its size is simulated
-(`engine.core._medium.meter.frame_sizes`), because the routes do not depend on it: they are still those of a protocol that
+(`engine.core.medium.meter.frame_sizes`), because the routes do not depend on it: they are still those of a protocol that
 has converged. Triggered updates are left out.
 
 The timer is a message of the router to itself, because a periodic timer would draw random numbers even while the tables are
-off, and so change those runs. `engine.run._environment.environment` starts it whenever a router is switched on.
+off, and so change those runs. `engine.run.environment.environment` starts it whenever a router is switched on.
 
 Source: SPINE §4.1 runs on the DSDV of ns-2, which sends its table every 15 s.
 """

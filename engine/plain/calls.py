@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 
-from engine.core._author_code.nodes import Call
+from engine.core.author_code.nodes import Call
 from engine.plain.protocol import Protocol, Recipients, Timer, _WithKeywords
 
 

@@ -20,12 +20,13 @@ from operator import attrgetter
 from types import NoneType, UnionType
 from typing import Any, Literal, NamedTuple, NoReturn, TypeVar, Union, get_args, get_origin, get_type_hints
 
-from engine.core._author_code.numbers import python_type, python_value
+from engine.core.author_code.numbers import python_type, python_value
 from engine.core.errors import ProtocolBug
 from engine.core.trace import UNTRACED
-from engine.plain._copies import new_dataclass
-from engine.plain._set_views import SetView
-from engine.plain._unrolled import (
+from engine.plain.copies import new_dataclass
+from engine.plain.set_views import SetView
+from engine.plain.sets import GivenSet, SortedFrozenSet, SortedSet, in_order
+from engine.plain.unrolled import (
     DOUBLE,
     FIELD_BITS,
     HALVES,
@@ -34,7 +35,6 @@ from engine.plain._unrolled import (
     fields_writer,
     items_writer,
 )
-from engine.plain.sets import GivenSet, SortedFrozenSet, SortedSet, in_order
 from engine.plain.values import NodeId, Publication, copy_after, node_id
 
 _LONG = -(1 << 62)  # marks an integer that does not fit into a word
@@ -149,7 +149,7 @@ class Declared:
         self.readers[tag] = form.read
 
     def small_tags(self) -> dict[type, int]:
-        """Return the tags of the allowed types whose common values are encoded without a call (see `_unrolled`)."""
+        """Return the tags of the allowed types whose common values are encoded without a call (see `unrolled`)."""
         return {kind: tag for kind, (tag, _) in self.writers.items() if kind in IN_LINE}
 
     def write(self, value: Any, out: Writer) -> Any:

@@ -14,10 +14,10 @@ from engine.core.declare import NONE, Env, Ints, Message
 from engine.core.errors import ProtocolBug
 from engine.core.rng import Stream
 from engine.core.trace import UNTRACED
-from engine.plain._refusals import wrong_argument
-from engine.plain._unrolled import fields_writer
 from engine.plain.encoding import Declared, Reader, Types, Unfit, Writer
 from engine.plain.held import values_in
+from engine.plain.refusals import wrong_argument
+from engine.plain.unrolled import fields_writer
 from engine.plain.values import NodeId, Publication, node_id
 
 DEEPEST = 16

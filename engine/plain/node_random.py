@@ -5,7 +5,7 @@ from operator import index
 from random import Random
 from typing import Any, NoReturn
 
-from engine.core._author_code.numbers import python_value
+from engine.core.author_code.numbers import python_value
 from engine.core.errors import ProtocolBug
 
 _BITS = 32  # taken from each number of the stream

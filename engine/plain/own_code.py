@@ -9,7 +9,7 @@ from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
 from engine.core.source import _Access, _accesses, _first_arguments, global_names, nested_codes
-from engine.plain import _own_modules
+from engine.plain import own_modules
 from engine.plain.protocol import Protocol
 
 
@@ -33,8 +33,8 @@ class OwnCode:
         built_in = {name for name in self._modules if name.startswith("engine.")}
         self._modules -= built_in if _is_confined else set()
         self._bases = cls.__mro__
-        self._is_file = cls.__module__.startswith(_own_modules.PRIVATE) or _is_confined
-        self.uses: list[_own_modules.Use] = []
+        self._is_file = cls.__module__.startswith(own_modules.PRIVATE) or _is_confined
+        self.uses: list[own_modules.Use] = []
         self.functions: list[FunctionType] = []
         self.classes: list[type] = []
         self.markers: list[object] = []
@@ -50,12 +50,12 @@ class OwnCode:
 
     def _is_own(self, module: str) -> bool:
         """Return whether the module with this name is the author's."""
-        return module in self._modules or _own_modules.is_own(str(module), is_file=self._is_file)
+        return module in self._modules or own_modules.is_own(str(module), is_file=self._is_file)
 
-    def _used(self, uses: list[_own_modules.Use]) -> list[Any]:
+    def _used(self, uses: list[own_modules.Use]) -> list[Any]:
         """Record these attributes of modules, and return their values."""
         self.uses += uses
-        return _own_modules.values(uses)
+        return own_modules.values(uses)
 
     def _enter(self, thing: Any) -> list[Any]:
         """Record the value if it is a function, class or marker of the author, and return the values that it refers to."""
@@ -67,7 +67,7 @@ class OwnCode:
         if isinstance(thing, FunctionType):
             return self._enter_function(thing)
         if isinstance(thing, ModuleType):
-            return self._used(_own_modules.contents(thing, is_file=self._is_file))
+            return self._used(own_modules.contents(thing, is_file=self._is_file))
         if isinstance(thing, property):
             return [thing.fget, thing.fset, thing.fdel]
         if isinstance(thing, cached_property | partial):
@@ -95,7 +95,7 @@ class OwnCode:
         self.functions.append(f)
         variables = (f.__globals__.get(name) for name in sorted(global_names(f.__code__)))
         referenced += [x for x in variables if not isinstance(x, ModuleType)]
-        return referenced + self._used(_own_modules.uses(f, is_file=self._is_file))
+        return referenced + self._used(own_modules.uses(f, is_file=self._is_file))
 
     @property
     def codes(self) -> list[CodeType]:

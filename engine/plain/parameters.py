@@ -8,11 +8,11 @@ from math import inf, isnan
 from types import NoneType, UnionType
 from typing import Annotated, Any, ClassVar, Final, Literal, Union, get_args, get_origin
 
-from engine.core._author_code.numbers import python_value
+from engine.core.author_code.numbers import python_value
 from engine.core.declare import Param
 from engine.core.errors import ProtocolBug
-from engine.plain._readings import REPLACEABLE
 from engine.plain.protocol import Protocol
+from engine.plain.readings import REPLACEABLE
 from engine.plain.sets import SortedFrozenSet, SortedSet
 from engine.plain.values import NodeId, node_id
 

@@ -11,12 +11,12 @@ from math import inf
 from operator import attrgetter
 from typing import Any, NamedTuple, NoReturn, TypeVar
 
-from engine.core._author_code.numbers import in_seconds, python_number
+from engine.core.author_code.numbers import in_seconds, python_number
 from engine.core.contents import Given
 from engine.core.declare import NONE
 from engine.core.errors import ProtocolBug
-from engine.plain._readings import Readings
 from engine.plain.node_random import NodeRandom
+from engine.plain.readings import Readings
 from engine.plain.sets import GivenSet
 from engine.plain.values import NodeId, Publication, node_id
 

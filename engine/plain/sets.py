@@ -10,7 +10,7 @@ from datetime import timedelta
 from enum import Enum
 from typing import Any, NoReturn
 
-from engine.core._author_code.numbers import python_type, python_value
+from engine.core.author_code.numbers import python_type, python_value
 from engine.core.errors import ProtocolBug
 from engine.plain.values import NodeId
 

@@ -10,7 +10,7 @@ from types import TracebackType
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ProtocolBug
-from engine.plain._own_modules import PRIVATE
+from engine.plain.own_modules import PRIVATE
 from engine.plugins import class_words, places
 from engine.plugins.class_source import place_of_timer
 from engine.plugins.editor_advice import for_editor

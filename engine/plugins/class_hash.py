@@ -18,11 +18,11 @@ from types import CodeType, FunctionType, ModuleType, SimpleNamespace
 from typing import Any, NewType, get_args, get_origin, get_type_hints
 
 from engine.core.source import global_names, nested_codes
-from engine.plain import _own_modules
-from engine.plain._readings import later_member
+from engine.plain import own_modules
 from engine.plain.protocol import Protocol
+from engine.plain.readings import later_member
 from engine.plain.sets import in_order
-from engine.plugins._loaded_source import source_of
+from engine.plugins.loaded_source import source_of
 
 _WRAPPED = ("__wrapped__", "__func__", "fget", "fset", "func", "args", "keywords")
 
@@ -101,7 +101,7 @@ class _Description:
     def _is_own(self, thing: Any) -> bool:
         """Return whether this class or function is the protocol author's, and not Ringcast's or a library's."""
         module = getattr(thing, "__module__", None)
-        return module in self._modules or _own_modules.is_own(str(module))
+        return module in self._modules or own_modules.is_own(str(module))
 
     def of(self, value: Any) -> Iterator[str]:
         """Yield the lines that describe any value. An object that was already described is referred to by its number."""
@@ -141,21 +141,21 @@ class _Description:
 
         return sorted(container, key=description)
 
-    def _used(self, uses: Sequence[_own_modules.Use]) -> Iterator[str]:
+    def _used(self, uses: Sequence[own_modules.Use]) -> Iterator[str]:
         """Describe attributes of the author's modules."""
         for module, name in uses:
             yield from self._variable(name, vars(module)[name])
 
     def _variable(self, name: str, value: Any) -> Iterator[str]:
         """Describe a variable. If it holds a module of the author, the used attributes are described separately."""
-        is_own_module = isinstance(value, ModuleType) and _own_modules.is_own(value)
+        is_own_module = isinstance(value, ModuleType) and own_modules.is_own(value)
         return self.of((name, value.__name__ if is_own_module else value))
 
     def _object(self, value: Any) -> Iterator[str]:
         """Describe a class, module, function or other object that is neither a scalar nor a container."""
         if isinstance(value, ModuleType):
             yield value.__name__
-            yield from self._used(_own_modules.contents(value))
+            yield from self._used(own_modules.contents(value))
         elif isinstance(value, type):
             yield value.__name__
             yield from self._class(value) if self._is_own(value) else ()
@@ -217,4 +217,4 @@ class _Description:
                 yield from self.of(cell.cell_contents)
         for name in sorted(filter(str.isidentifier, global_names(f.__code__) & f.__globals__.keys())):
             yield from self._variable(name, f.__globals__[name])
-        yield from self._used(_own_modules.uses(f))
+        yield from self._used(own_modules.uses(f))

@@ -9,7 +9,7 @@ from typing import Any
 from engine.core.contents import NodeObjects
 from engine.core.errors import PluginError
 from engine.plain.protocol import Protocol
-from engine.plugins._loaded_source import source_of
+from engine.plugins.loaded_source import source_of
 
 Place = tuple[str, int]
 """The name of a file, and a line."""

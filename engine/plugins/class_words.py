@@ -12,9 +12,9 @@ from typing import Any
 from engine.core.contents import NodeObjects
 from engine.core.errors import ProtocolBug
 from engine.documents.wording import listed, nearest
-from engine.plain._readings import READINGS, DeviceMethod
 from engine.plain.layer import Objects
 from engine.plain.protocol import GIVEN, Protocol, Recipients, Timer
+from engine.plain.readings import READINGS, DeviceMethod
 from engine.plain.values import NodeId, Publication
 from engine.plugins.class_source import assigned_attributes
 from engine.plugins.plain_words import (

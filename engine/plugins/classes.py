@@ -11,25 +11,25 @@ from pathlib import PurePath
 from types import FunctionType
 from typing import Any
 
-from engine.core._author_code.code_warnings import CodeWarning, warn_at
+from engine.core.author_code.code_warnings import CodeWarning, warn_at
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ProtocolBug
 from engine.core.promises import Promise, Promises, undeclared
-from engine.plain._readings import Readings, prefer_later_bases
-from engine.plain._refusals import SENDABLE, replacement
 from engine.plain.encoding import CannotSend
 from engine.plain.layer import Objects, layers_of
 from engine.plain.messages import Signature
 from engine.plain.own_code import OwnCode
 from engine.plain.parameters import Parameters
 from engine.plain.protocol import Protocol
+from engine.plain.readings import Readings, prefer_later_bases
+from engine.plain.refusals import SENDABLE, replacement
 from engine.plugins import blame, places
-from engine.plugins._class_warnings import warnings_about
-from engine.plugins._set_order import watch_sets
 from engine.plugins.class_members import is_message, mistakes_in
 from engine.plugins.class_source import check_statements, place_of_unsaved
+from engine.plugins.class_warnings import warnings_about
 from engine.plugins.determinism import _faults_in
 from engine.plugins.rewriting import rewrite
+from engine.plugins.set_order import watch_sets
 
 _WITHOUT_CORRUPT = "The class has no method `corrupt`."
 _WITHOUT_SOURCE = (

@@ -8,7 +8,7 @@ from pathlib import PurePath
 from types import FunctionType, ModuleType
 from typing import Any, NamedTuple
 
-from engine.core._author_code.code_warnings import CodeWarning
+from engine.core.author_code.code_warnings import CodeWarning
 from engine.core.declare import Layer, NoState, ProtocolSpec
 from engine.core.errors import PluginError
 from engine.core.source import reachable

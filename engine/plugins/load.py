@@ -15,13 +15,13 @@ from engine.core.errors import PluginError
 from engine.core.origin import Origin
 from engine.layers.routing import routed
 from engine.layers.subscriptions import sharing_requests
-from engine.plain._own_modules import PRIVATE
+from engine.plain.own_modules import PRIVATE
 from engine.plain.protocol import Protocol
 from engine.plugins import blame, classes, places
-from engine.plugins._folder import Folder
 from engine.plugins.declaration import check_declaration
 from engine.plugins.determinism import check_determinism
 from engine.plugins.earlier.added_state import completed
+from engine.plugins.folder import Folder
 from engine.plugins.misuse import check_use, with_warning
 from engine.plugins.parts import digest_of, own_functions
 

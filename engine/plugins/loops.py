@@ -27,7 +27,7 @@ from traceback import walk_stack
 from types import FrameType
 from typing import Any
 
-from engine.core._author_code.simulating import current_scope
+from engine.core.author_code.simulating import current_scope
 from engine.core.errors import ProtocolBug
 from engine.plugins.node_names import node_in
 from engine.plugins.starting_point import PROTOCOLS

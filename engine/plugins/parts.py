@@ -8,16 +8,16 @@ from typing import Any
 
 from engine.core.declare import Derived, Layer, ProtocolSpec, fields
 from engine.core.source import names, reachable
-from engine.layers._shortcuts import without_on_path
 from engine.layers.application import CHANNELS
-from engine.plain import _own_modules
-from engine.plain._own_modules import NOT_PLUGINS
+from engine.layers.shortcuts import without_on_path
+from engine.plain import own_modules
+from engine.plain.own_modules import NOT_PLUGINS
 from engine.plain.parameters import Parameters
 from engine.plain.protocol import Protocol
-from engine.plugins._loaded_source import source_of
-from engine.plugins._watched_sites import SEE, WATCHES
 from engine.plugins.class_hash import _Description
 from engine.plugins.class_members import is_message
+from engine.plugins.loaded_source import source_of
+from engine.plugins.watched_sites import SEE, WATCHES
 
 
 def is_foreign(thing: Any) -> bool:
@@ -42,9 +42,9 @@ def own_functions(spec: ProtocolSpec) -> list[FunctionType]:
         entry_points += vars(layer.judge).values() if layer.judge else ()
     functions = [f for f in reachable(entry_points[::-1]) if is_foreign(f)]
     if spec.objects is None:  # the functions of a class already include what it uses from other modules
-        is_file = any(str(f.__module__).startswith(_own_modules.PRIVATE) for f in functions)
+        is_file = any(str(f.__module__).startswith(own_modules.PRIVATE) for f in functions)
         for f in functions:  # the list grows while the loop runs
-            called = reachable(_own_modules.values(_own_modules.uses(f, is_file=is_file)))
+            called = reachable(own_modules.values(own_modules.uses(f, is_file=is_file)))
             functions += [x for x in called if is_foreign(x) and x not in functions]
     return functions
 
@@ -95,7 +95,7 @@ def digest_of(
     else:
         functions = own_functions(spec)
         parts += (line for f in functions for line in _function(f, is_file=bool(text)))
-        for module, name in (use for f in functions if not text for use in _own_modules.uses(f)):
+        for module, name in (use for f in functions if not text for use in own_modules.uses(f)):
             parts += name, _plain(vars(module)[name])
     return _hash(parts)
 

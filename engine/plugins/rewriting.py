@@ -2,7 +2,7 @@
 
 Each function keeps its identity, its globals and its line numbers, and only gets new code. This works alike for a file, an
 installed package and a notebook's cell. Outside a run, the new code behaves as the old code did. `engine.plain.sets`,
-`engine.plugins.loops` and `engine.plain._node_numbers` give the reasons.
+`engine.plugins.loops` and `engine.plain.node_numbers` give the reasons.
 """
 
 import ast
@@ -15,8 +15,8 @@ from weakref import WeakKeyDictionary
 
 from engine.core.source import _is_same, names, nested_codes
 from engine.plain.own_code import OwnCode
-from engine.plugins import _sorted_sets, loops, node_names
-from engine.plugins._watched_sites import WatchedSites
+from engine.plugins import loops, node_names, sorted_sets
+from engine.plugins.watched_sites import WatchedSites
 
 _REWRITTEN = "rewritten by Ringcast"  # a constant of the new code
 _originals: WeakKeyDictionary[FunctionType, tuple[CodeType, Set[str]]] = WeakKeyDictionary()
@@ -27,7 +27,7 @@ def rewrite(own: OwnCode) -> bool:
     """Give the author's functions sorted sets and counted loops. Return False if a function's source is unavailable."""
     by_file: defaultdict[str, dict[FunctionType, tuple[CodeType, Set[str]]]] = defaultdict(dict)
     compiled = _compiled_by_numba(own)
-    for function, held in _sorted_sets.names_of_sets(own).items():
+    for function, held in sorted_sets.names_of_sets(own).items():
         code = function.__code__
         if _REWRITTEN in code.co_consts:
             # A function is rewritten again if a further variable has become a set, as in a subclass.
@@ -37,7 +37,7 @@ def rewrite(own: OwnCode) -> bool:
             held.update(known)
         if function not in compiled:
             by_file[code.co_filename][function] = code, held
-    _sorted_sets.sort_default_factories(own)
+    sorted_sets.sort_default_factories(own)
     counter = loops.counter()  # the modules share it, so that it finds the outermost endless loop among them
     for function in own.functions:
         function.__globals__.setdefault(loops.COUNTER, counter)
@@ -70,7 +70,7 @@ def _rewrite_file(
     except SyntaxError:
         return list(functions)
     all_held = set[str]().union(*(held for _, held in functions.values()))
-    tree = _sorted_sets.SortedSets(all_held).visit(ast.parse(text, path))
+    tree = sorted_sets.SortedSets(all_held).visit(ast.parse(text, path))
     tree = ast.fix_missing_locations(loops.counted(tree))
     watched = WatchedSites(path, text)
     rewritten_codes = _codes(ast.fix_missing_locations(watched.visit(tree)), path)
@@ -90,7 +90,7 @@ def _rewrite_file(
         # The marker constant prevents a second rewriting. The rewritten code needs the globals that are added here.
         function.__code__ = new_code.replace(co_consts=(*new_code.co_consts, _REWRITTEN))
         _originals[function] = old_code, all_held
-        namespace |= _sorted_sets.globals_for(namespace.get("__name__", "builtins"))
+        namespace |= sorted_sets.globals_for(namespace.get("__name__", "builtins"))
         for name in names(new_code) & watched.sites.keys():
             namespace.setdefault(name, watched.sites[name])
     return missing

@@ -7,16 +7,16 @@ from typing import Annotated, Literal, get_args
 
 from pydantic import Field, model_validator
 
-from engine.core._medium.medium import Mac, Medium, Physical
+from engine.core.medium.medium import Mac, Medium, Physical
 from engine.documents.field_types import Number, invalid
 from engine.documents.variant import Preset
 from engine.networks.network import Position
-from engine.radios._facts import Phrase
+from engine.radios.facts import Phrase
 from engine.radios.radio import Radio
 
 Order = Literal["fifo", "random", "newest-first", "slow-links", "stale"]
 ORDERS: tuple[Order, ...] = get_args(Order)
-"""The delivery orders, indexed by their numbers in `engine.core._medium.medium`."""
+"""The delivery orders, indexed by their numbers in `engine.core.medium.medium`."""
 
 
 class IdealRadio(Radio):

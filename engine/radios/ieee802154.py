@@ -1,15 +1,15 @@
 """Defines the settings, timing and bit error rate of IEEE 802.15.4 at 2.4 GHz without beacons.
 
-The rules by which nodes share the channel are in `engine.core._medium.ieee802154`.
+The rules by which nodes share the channel are in `engine.core.medium.ieee802154`.
 """
 
 import math
 from typing import Any
 
-from engine.core._medium import ieee802154 as rules
+from engine.core.medium import ieee802154 as rules
 from engine.documents.field_types import WholeNumber
 from engine.documents.variant import Preset
-from engine.radios._mac_choice import MacSettings
+from engine.radios.mac_choice import MacSettings
 from engine.radios.scalar import exp
 
 NAME = "ieee802.15.4"

@@ -11,16 +11,16 @@ from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple, TypeAlias, get_args
 
 from pydantic import Field
 
-from engine.core._medium.medium import Medium
-from engine.core._medium.meter import BITRATE_BPS, default_air_time_s
+from engine.core.medium.medium import Medium
+from engine.core.medium.meter import BITRATE_BPS, default_air_time_s
 from engine.documents.field_types import Fraction
 from engine.documents.variant import Variant
 from engine.networks.network import Network, Position
-from engine.radios._currents import CC2420, Currents
-from engine.radios._facts import Phrase, RadioFacts
+from engine.radios.currents import CC2420, Currents
+from engine.radios.facts import Phrase, RadioFacts
 
 if TYPE_CHECKING:
-    from engine.core._medium.signals import Signals
+    from engine.core.medium.signals import Signals
 
 LinkQuality: TypeAlias = Callable[[Position, Position], float]
 """A function that gives the delivery ratio between two positions without interference, or 0 if they have no link."""
@@ -30,7 +30,7 @@ class ProtocolHints(NamedTuple):
     """Recommended changes to a protocol's parameters on this radio, compared with the ideal radio.
 
     The web UI offers the factors when a radio is chosen. The values are the thresholds of
-    `engine.run._setup.link_selection`.
+    `engine.run.setup.link_selection`.
     """
 
     period_factor: float = 1.0  # for all periods, so that frames collide less often
@@ -159,7 +159,7 @@ class Radio(Variant):
         """Return the tables of received power for mobile nodes. By default, all nodes within `range_m` hear each other."""
         import numpy as np  # only where nodes move
 
-        from engine.core._medium.signals import SHADOWING_BITS, Signals, steps_up_to
+        from engine.core.medium.signals import SHADOWING_BITS, Signals, steps_up_to
 
         # The power is 1 mW everywhere within the range, without shadowing, and both reception thresholds are 0.5 mW.
         squared, shadowing = range_m * range_m, np.ones(1 << SHADOWING_BITS)

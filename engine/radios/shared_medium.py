@@ -4,8 +4,8 @@ from typing import Annotated, Any
 
 from pydantic import Field
 
-from engine.core._medium.medium import Mac, Medium, Physical
-from engine.core._medium.meter import BITRATE_BPS, BYTE, FIELD_BYTES, OVERHEAD_BYTES, PAYLOAD_BYTES
+from engine.core.medium.medium import Mac, Medium, Physical
+from engine.core.medium.meter import BITRATE_BPS, BYTE, FIELD_BYTES, OVERHEAD_BYTES, PAYLOAD_BYTES
 from engine.documents.field_types import Boolean, Fraction, Number, WholeNumber
 from engine.radios.radio import Radio
 

@@ -5,11 +5,11 @@ from typing import TYPE_CHECKING, Literal
 
 from pydantic import Field
 
-from engine.core._medium.medium import Medium, Physical
+from engine.core.medium.medium import Medium, Physical
 from engine.networks.network import Position
-from engine.radios._mac_choice import SIMPLE, HintsByMac
-from engine.radios._macs import help_of, macs_of, presets_of, titles_of
-from engine.radios._sleep import MaySleep
+from engine.radios.mac_choice import SIMPLE, HintsByMac
+from engine.radios.macs import help_of, macs_of, presets_of, titles_of
+from engine.radios.sleep import MaySleep
 
 _MACS = macs_of("unit-disk")
 if TYPE_CHECKING:

@@ -10,8 +10,8 @@ from typing import Any, TypeAlias
 
 import numpy as np
 
-from engine.core._medium.medium import DECAY_STEPS
 from engine.core.errors import ScenarioError
+from engine.core.medium.medium import DECAY_STEPS
 from engine.core.portable_math import LN2_HIGH, LN2_LOW, LN10
 
 Array: TypeAlias = Any

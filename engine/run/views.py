@@ -4,14 +4,14 @@ from collections.abc import Iterator
 from math import inf
 from typing import Any
 
-from engine.core._author_code.nodes import Call
-from engine.core._warning_kinds import RunWarning, WarningKind
-from engine.core._warning_text import parameter
+from engine.core.author_code.nodes import Call
 from engine.core.declare import NONE, Kind, Layer, Role, fields
 from engine.core.trace import BY_COMMAND, REASONS
-from engine.layers._shown import Shown
-from engine.run._simulation.simulation import Simulation
-from engine.run._warnings import link_limit
+from engine.core.warning_kinds import RunWarning, WarningKind
+from engine.core.warning_text import parameter
+from engine.layers.shown import Shown
+from engine.run.simulation.simulation import Simulation
+from engine.run.warnings import link_limit
 
 ALIVE, SUBSCRIBER, ROOT, CORRUPTED, PUBLISHER = 1, 2, 4, 8, 16
 WRONG = 8  # bit of the lowest layer

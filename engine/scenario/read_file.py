@@ -11,7 +11,7 @@ from functools import partial
 from typing import NamedTuple
 
 from engine.core.errors import ScenarioError
-from engine.documents._device_info import hiding_secrets, refuse_other_output
+from engine.documents.device_info import hiding_secrets, refuse_other_output
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
 from engine.mobility.formats import registry as movements
@@ -20,13 +20,13 @@ from engine.mobility.formats.format import Format as MovementFormat
 from engine.mobility.formats.table import table_readings
 from engine.mobility.trace import Trace
 from engine.networks.explicit import Explicit, to_explicit
-from engine.networks.formats._attempt import Fit, Reading
-from engine.networks.formats._guessed_roles import offering_columns
-from engine.networks.formats._link_ends import SeveralEnds
+from engine.networks.formats.attempt import Fit, Reading
 from engine.networks.formats.choice import by_extension, chosen_readings, settled
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format, UnclearFormat, shown_name
+from engine.networks.formats.guessed_roles import offering_columns
 from engine.networks.formats.left_out import with_rivals_of_links
+from engine.networks.formats.link_ends import SeveralEnds
 from engine.networks.formats.ratios import no_channels
 from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables import TABLES

@@ -5,21 +5,21 @@ from contextlib import suppress
 from dataclasses import replace
 from typing import Any
 
-from engine.core._warning_kinds import RunWarning
 from engine.core.declare import Role
 from engine.core.errors import ProtocolBug, ScenarioError
-from engine.networks._node_count import node_count
+from engine.core.warning_kinds import RunWarning
+from engine.networks.node_count import node_count
 from engine.registry import parameters, protocol
-from engine.run._setup.checks import checked
-from engine.run._setup.setup import Setup
-from engine.run._warnings.weak_links import early_warnings, of_links, selection_note
 from engine.run.batch import varied
 from engine.run.run import Run
+from engine.run.setup.checks import checked
+from engine.run.setup.setup import Setup
+from engine.run.warnings.weak_links import early_warnings, of_links, selection_note
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import _of_document
-from engine.sweeps._node_names import Networks
 from engine.sweeps.axes import Axis, Column
 from engine.sweeps.grid import Sweep
+from engine.sweeps.node_names import Networks
 from engine.sweeps.static_runs import check_routes
 
 MAX_CHECKED = 100

@@ -3,9 +3,9 @@
     sweep.json                              the sweep document, canonical
     versions.json                           the format of the folder, and the engine version that simulates its runs
     plan.json                               how its runs are divided into chunks
-    plugins.json                            the source of its plug-ins, if it has any (`engine.sweeps._sources`)
+    plugins.json                            the source of its plug-ins, if it has any (`engine.sweeps.sources`)
     rows/chunk=000042/part.parquet          the rows of a chunk, always complete
-    earlier-rows/                           finished runs, while the sweep is extended (`engine.sweeps._extension`)
+    earlier-rows/                           finished runs, while the sweep is extended (`engine.sweeps.extension`)
     summary.json, summary.parquet/          statistics by point
     _done                                   exists when all chunks and their summary are complete; it holds the
                                             checksums of the summary files and the origin, or is empty

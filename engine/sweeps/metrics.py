@@ -4,9 +4,9 @@ from collections.abc import Iterable, Sequence
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.run._measure.columns import RATIOS, alternatives, declaration
-from engine.run._measure.metrics import METRICS
-from engine.run._measure.percentiles import USUAL, check_percentile
+from engine.run.measure.columns import RATIOS, alternatives, declaration
+from engine.run.measure.metrics import METRICS
+from engine.run.measure.percentiles import USUAL, check_percentile
 
 MOST_METRICS, LONGEST_NAME = 100, 100
 TALLIES = (

@@ -6,9 +6,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, fields
 from typing import Any, ClassVar
 
-from engine.sweeps._incomparable import incomparable_warnings
-from engine.sweeps._warnings import Affected, in_rows, merged
 from engine.sweeps.grid import Sweep
+from engine.sweeps.incomparable import incomparable_warnings
+from engine.sweeps.warnings import Affected, in_rows, merged
 
 _COLUMNS = ("run", "point", "error", "warnings", "warnings_by_kind")
 """The columns from which `Problems` are counted."""

@@ -4,9 +4,9 @@ from collections.abc import Mapping
 from typing import Any
 
 from engine import ENGINE_VERSION
-from engine.run._measure.columns import with_ratios
-from engine.sweeps._columns import NUMBERING, axis_columns, result_columns
+from engine.run.measure.columns import with_ratios
 from engine.sweeps.axes import RowType
+from engine.sweeps.columns import NUMBERING, axis_columns, result_columns
 from engine.sweeps.grid import Sweep
 
 

@@ -14,7 +14,7 @@ from engine.core.declare import Role
 from engine.core.errors import ScenarioError
 from engine.networks.network import central_node
 from engine.registry import parameters, protocol
-from engine.run._measure.warning_list import as_columns
+from engine.run.measure.warning_list import as_columns
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule, check_events
 from engine.scenario.warnings import _of_document

@@ -14,7 +14,7 @@ import httpx2
 from websockets.exceptions import ConnectionClosed
 from websockets.sync.client import ClientConnection, connect
 
-from backend._server.server import Server, listening, make_server
+from backend.server.server import Server, listening, make_server
 from backend.settings import Settings
 from tests.backend.decode import Frame, Mirror, decode
 

@@ -25,10 +25,10 @@ import pyarrow.parquet as pq
 from engine import ENGINE_VERSION
 from engine.run.batch import play_one
 from engine.sweeps import Folder, Plan, Sweep
-from engine.sweeps._incomparable import incomparable_points
-from engine.sweeps._reach import REACH_COLUMNS, Reaches
+from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.metrics import need_judges
 from engine.sweeps.problems import _COLUMNS, Problems
+from engine.sweeps.reach import REACH_COLUMNS, Reaches
 from engine.sweeps.rows import Rows, row_columns
 
 WAIT_S = 0.02

@@ -6,7 +6,7 @@ import networkx as nx
 import pytest
 
 import ringcast
-from backend._catalogue import networks
+from backend.catalogue import networks
 from backend.cli import main
 from engine.core.errors import ScenarioError
 from engine.scenario.share_link import decode

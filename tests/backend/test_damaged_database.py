@@ -8,10 +8,10 @@ from dataclasses import replace
 
 import pytest
 
-from backend._storage import database
-from backend._storage.database_pages import readable_rows
-from backend._storage.store import DAMAGED, Parked, Progress, Store
 from backend.jobs.table import Entry, Table
+from backend.storage import database
+from backend.storage.database_pages import readable_rows
+from backend.storage.store import DAMAGED, Parked, Progress, Store
 
 PAGE = 4_096
 SESSIONS = [

@@ -8,12 +8,12 @@ from dataclasses import replace
 import pytest
 
 import ringcast
-from backend._catalogue import networks
-from backend._catalogue.file_formats import RefusedFile
+from backend.catalogue import networks
+from backend.catalogue.file_formats import RefusedFile
 from backend.cli import main
 from engine.core.errors import ScenarioError
 from engine.mobility.formats.registry import read_movements
-from engine.networks._device import Device
+from engine.networks.device import Device
 from engine.networks.formats.format import Content
 from engine.scenario.read_file import all_formats, open_file
 from engine.scenario.scenario import load_scenario

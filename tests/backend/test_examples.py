@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from backend import examples
-from backend.research._equal_terms import NO_FALLBACK, SAME_TREE, VARIANTS
+from backend.research.equal_terms import NO_FALLBACK, SAME_TREE, VARIANTS
 from engine.registry import protocols
 from engine.run import views
 from engine.run.batch import varied

@@ -5,7 +5,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from backend._system import extras
+from backend.system import extras
 
 
 def test_the_advice_lists_only_the_requirements_that_the_extra_adds_on_this_python(monkeypatch):

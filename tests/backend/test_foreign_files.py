@@ -7,13 +7,13 @@ import subprocess
 
 import pytest
 
-from backend._common.files import open_output
-from backend._export import static_page
-from backend._server import certificate
+from backend.common.files import open_output
+from backend.export import static_page
 from backend.jobs import folders
 from backend.live.history import Curves
 from backend.live.prepared import Prepared, PreparedRun
 from backend.research.bench.report import replace_section
+from backend.server import certificate
 from engine.compiled import cache
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, load_sweep

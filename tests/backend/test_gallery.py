@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from backend import examples, gallery
-from backend._export.picture import shapes
+from backend.export.picture import shapes
 from backend.gallery.thumbnail import MOST_NODES, Thumbnail, of_map
 from engine.registry import BUILT_IN
 from engine.run.run import Run

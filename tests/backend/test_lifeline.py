@@ -19,7 +19,7 @@ STUCK = "import pathlib; pathlib.Path('stuck').touch(); sum(range(10**15))"
 CHECK = ["-m", "backend.cli", "check", "--plugin", "stuck.py", "--report", "report.json", "--processes", "1"]
 WORKER = """
 import time
-from backend._common.check_pool import _Team
+from backend.common.check_pool import _Team
 team = _Team([])
 worker = team._start_worker()
 worker.stdin.write(b"cbuiltins\\nexec\\n(V" + open("stuck.py", "rb").read() + b"\\ntR.")  # a pickle that runs it
@@ -105,7 +105,7 @@ def test_a_child_process_exits_if_its_parent_died_before_the_child_began_to_moni
     watched, held = Pipe(duplex=False)
     held.close()
     code = (
-        "from multiprocessing.connection import Connection; from backend._system.lifeline import end_with_parent; "
+        "from multiprocessing.connection import Connection; from backend.system.lifeline import end_with_parent; "
         f"end_with_parent(Connection({watched.fileno()})); print('still here')"
     )
     with watched:

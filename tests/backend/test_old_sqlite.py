@@ -5,9 +5,9 @@ from contextlib import closing
 
 import pytest
 
-from backend._storage import database
-from backend._storage.store import Parked, Store
 from backend.jobs.table import Entry, Table
+from backend.storage import database
+from backend.storage.store import Parked, Store
 
 SESSION = Parked("s", "token", "1.0.0", {"version": 1}, 12.5, "00ff")
 SWEEP = Entry("w", "a sweep", "done", 1.0, 1.0, 4, 2)

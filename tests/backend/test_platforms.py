@@ -7,8 +7,8 @@ import sys
 
 import pytest
 
-from backend._system import platforms
 from backend.cli import main
+from backend.system import platforms
 from tests import served
 from tests.backend.support import scenario
 
@@ -23,7 +23,7 @@ def python(code, env=None):
 
 def test_the_imitation_of_macos_hides_linux_only_functions_and_files(tmp_path):
     code = (
-        "import os, backend._system.memory as ours\n"
+        "import os, backend.system.memory as ours\n"
         "print(hasattr(os, 'sched_getaffinity'), eval('__import__(\"sys\").platform', vars(ours)))\n"
         "eval('Path(\"/proc/meminfo\").read_text()', vars(ours))"
     )
@@ -44,7 +44,7 @@ def test_macos_uses_its_native_data_folder_unless_an_xdg_folder_exists_or_is_set
 
 def test_the_limit_on_open_files_is_raised_as_far_as_macos_allows(tmp_path):
     code = (
-        "import resource; from backend._system.open_files import allow_many_files\n"
+        "import resource; from backend.system.open_files import allow_many_files\n"
         "print(allow_many_files(), resource.getrlimit(resource.RLIMIT_NOFILE)[0])"
     )
     said, real = map(int, python(code, served.like_macos(tmp_path))[1].split())

@@ -6,7 +6,7 @@ import pytest
 from pydantic import TypeAdapter
 
 from engine import registry
-from engine.run._measure.report_types import Report
+from engine.run.measure.report_types import Report
 from tests.backend.decode import Frame
 from tests.backend.support import Serving, kind, scenario
 from tests.minimal import MINIMAL

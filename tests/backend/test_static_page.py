@@ -10,9 +10,9 @@ from typing import Any
 
 import pytest
 
-from backend._export import static_page
-from backend._export.static_page import DOCUMENT, publish
 from backend.cli import main
+from backend.export import static_page
+from backend.export.static_page import DOCUMENT, publish
 from backend.live.prepared import Prepared
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -175,7 +175,7 @@ def test_publishing_a_new_version_of_the_web_ui_keeps_the_files_of_an_earlier_ve
     worker = "data:;base64," + base64.b64encode(b"old").decode()
     old.write_text(page.read_text().replace("ä", "old()").replace(str(CONTENT["worker"]), worker))
     with monkeypatch.context() as then:
-        then.setattr("backend._export.static_page.ENGINE_VERSION", "0.9.0")
+        then.setattr("backend.export.static_page.ENGINE_VERSION", "0.9.0")
         publish(old, tmp_path / "data" / "page")
     http = own_server(page_file=page).http
     latest, pinned = http.get("/page/"), http.get("/page/0.9.0.html")

@@ -6,8 +6,8 @@ from pathlib import Path
 
 import pytest
 
-from backend._storage.store import DAY, Parked, Progress, Store, pack
 from backend.errors import Refusal
+from backend.storage.store import DAY, Parked, Progress, Store, pack
 from engine.core.errors import ScenarioError
 from tests.backend.support import wait_for
 

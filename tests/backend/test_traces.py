@@ -7,7 +7,7 @@ import pandas as pd
 import pytest
 
 import ringcast
-from backend._catalogue import networks
+from backend.catalogue import networks
 from backend.cli import main
 from backend.live.trace_reader import TraceReader
 from backend.python.documents import read_sweep_document

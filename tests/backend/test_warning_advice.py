@@ -5,8 +5,8 @@ import re
 import pytest
 
 import ringcast
-from backend._catalogue.run_problems import details
-from engine.core._warning_kinds import WarningKind as Kind
+from backend.catalogue.run_problems import details
+from engine.core.warning_kinds import WarningKind as Kind
 from engine.scenario.workload import Workload
 from ringcast import Protocol, Publication, message
 from tests.backend.support import wait_for

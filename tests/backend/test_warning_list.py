@@ -9,11 +9,11 @@ import ringcast
 from backend.cli import main
 from backend.jobs import folders, results
 from backend.live import warning_cache
-from engine.core._warning_kinds import WarningKind as Kind
-from engine.run._measure import warning_list
-from engine.run._measure.figures import figures
-from engine.run._warnings.weak_links import weak_routes
+from engine.core.warning_kinds import WarningKind as Kind
 from engine.run.batch import results as row_of
+from engine.run.measure import warning_list
+from engine.run.measure.figures import figures
+from engine.run.warnings.weak_links import weak_routes
 from engine.sweeps import Plan, load_sweep
 from ringcast import Protocol, Publication, message
 from ringcast.declare import SUBSCRIPTIONS, ProtocolSpec

@@ -2,12 +2,12 @@
 
 import pytest
 
-from engine.core._warning_kinds import WarningKind as Kind
-from engine.run._measure.books import books_of
-from engine.run._measure.metrics import METRICS
-from engine.run._measure.warning_list import all_warnings, as_columns
-from engine.run._measure.window import after_warmup
+from engine.core.warning_kinds import WarningKind as Kind
 from engine.run.batch import play_one
+from engine.run.measure.books import books_of
+from engine.run.measure.metrics import METRICS
+from engine.run.measure.warning_list import all_warnings, as_columns
+from engine.run.measure.window import after_warmup
 from tests.backend.test_warning_list import line, with_plugin
 from tests.backend.warning_advice import ALL_CASES, SLEEPING
 from tests.engine.run.test_sleeping_radios import slowed

@@ -122,7 +122,7 @@ def compare(number: int, counts: Counter[str] | None = None) -> list[str]:
             if found := differences(slow.drain(), fast.drain()):
                 return [f"command {command}{line}" for line in found]
             twins.append(Run.resume(fast.snapshot(), trace="all"))
-            with patch("engine.run._setup.setup.LARGE_NODES", 0):
+            with patch("engine.run.setup.setup.LARGE_NODES", 0):
                 if fast.is_large:
                     twins.append(Run(fast.scenario, trace="all", saved=fast.kept()))
     counts[f"events on {radio_of(number)}"] += slow.events

@@ -18,7 +18,7 @@ from pathlib import Path
 
 import httpx2
 
-from backend._server import certificate
+from backend.server import certificate
 from tests.backend.support import wait_for
 from tests.long import apt
 from tools.console import ROOT

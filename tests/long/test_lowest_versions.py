@@ -54,7 +54,7 @@ def test_certificates_and_link_previews_work_with_the_lowest_library_versions(in
     code = """
 from pathlib import Path
 from backend import examples
-from backend._server import certificate
+from backend.server import certificate
 from backend.http import preview
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import Shared

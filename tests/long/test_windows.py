@@ -6,7 +6,7 @@ import struct
 
 import pytest
 
-from backend._system.platforms import NO_SPARK
+from backend.system.platforms import NO_SPARK
 from engine.registry import protocols
 from tests import served
 from tests.backend.support import scenario

@@ -16,8 +16,8 @@ import msgspec
 import pytest
 from msgspec import msgpack
 
-from backend.real._mqtt_claim import Claimant
-from backend.real._versions import MESSAGE_VERSION
+from backend.real.mqtt_claim import Claimant
+from backend.real.versions import MESSAGE_VERSION
 from tests.backend.real.brokers import Lab, mosquitto, until
 from tests.backend.support import scenario, wait_for
 from tests.released.support import COMMAND, HERE, each_version, frozen, paths, within

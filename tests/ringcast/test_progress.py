@@ -5,8 +5,8 @@ import sys
 import pytest
 
 import ringcast
-from backend._system import terminal
 from backend.python import played
+from backend.system import terminal
 from spark_batch.progress import Progress
 from spark_batch.progress_bar import ProgressBar
 

@@ -6,8 +6,8 @@ import warnings
 import pytest
 
 import ringcast
-from backend._common import inputs
-from backend._common.inputs import Input, load_network
+from backend.common import inputs
+from backend.common.inputs import Input, load_network
 from backend.python.inputs import Inputs
 from backend.python.labels import Labels
 from engine.mobility.formats import registry

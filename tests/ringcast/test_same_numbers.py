@@ -5,9 +5,9 @@ import re
 import pytest
 
 import ringcast
-from engine.run._measure.columns import declaration
-from engine.run._measure.figures import figures
 from engine.run.batch import play_one
+from engine.run.measure.columns import declaration
+from engine.run.measure.figures import figures
 from engine.sweeps import load_sweep
 from engine.sweeps.metrics import metrics_of
 from engine.sweeps.rows import Rows

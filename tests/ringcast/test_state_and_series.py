@@ -6,10 +6,10 @@ import networkx as nx
 import pytest
 
 import ringcast
-from backend.python import _series
+from backend.python import series as series_module
 from engine.core.trace import SEND
-from engine.run._measure.columns import with_ratios
 from engine.run.batch import play_one
+from engine.run.measure.columns import with_ratios
 from tests.engine.run.test_energy import size
 from tests.engine.run.test_warmup import ENGINES, PLAIN, WARM, WARMUP_S, records, traced
 from tests.engine.support import play
@@ -83,7 +83,7 @@ def test_a_time_series_has_the_old_name_of_a_metric_only_on_request():
 def test_time_series_of_deliveries_and_incorrect_state_do_not_rerun_the_simulation(monkeypatch):
     document = PLAIN | {"events": [*PLAIN["events"], {"t": 8, "do": "fail-link", "link": ["0", "1"]}]}
     run = ringcast.run(document)
-    monkeypatch.delattr(_series, "_restarted")
+    monkeypatch.delattr(series_module, "_restarted")
     series = run.over_time(3, ["delivery_ratio", "wrong.neighbourhood"])
     wrong = [play(document, t - 1e-6).samples[-1][1][0] for t in series["end_s"]]
     assert series["wrong.neighbourhood"].tolist() == wrong
@@ -112,7 +112,7 @@ def test_a_time_series_uses_the_original_protocol_class_even_after_the_class_was
 
 
 def test_time_series_intervals_begin_at_round_numbers_of_seconds():
-    assert _series._starts(0.7, 0.1) == [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6]
+    assert series_module._starts(0.7, 0.1) == [0, 0.1, 0.2, 0.3, 0.4, 0.5, 0.6]
 
 
 @pytest.mark.parametrize(

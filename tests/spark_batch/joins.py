@@ -79,5 +79,5 @@ def all_broadcasts(spark):
     from unittest.mock import patch
 
     found = [broadcasts(spark, *case) for case in CASES]
-    with patch("spark_batch._table_frame._never_broadcast", lambda frame: frame):
+    with patch("spark_batch.table_frame._never_broadcast", lambda frame: frame):
         return [found, broadcasts(spark, "deliveries", "plain", True)[0]]

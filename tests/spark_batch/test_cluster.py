@@ -44,7 +44,7 @@ ON_A_WORKER = """
 import pickle, sys
 install, program, document = pickle.load(sys.stdin.buffer)
 install(program)
-from engine.core._medium.medium import __file__ as file
+from engine.core.medium.medium import __file__ as file
 assert file.startswith(sys.path[0]), file
 from numba.core.event import install_recorder
 from spark_batch.worker_state import load_code, parse_sweep

@@ -5,8 +5,8 @@ from collections import Counter
 import pytest
 
 from backend.jobs.estimate import estimate
-from engine.run._setup import engine_choice
-from engine.run._setup.engine_choice import Code
+from engine.run.setup import engine_choice
+from engine.run.setup.engine_choice import Code
 from spark_batch import worker_state
 from spark_batch.play import Player
 from tests.spark_batch.support import BASE, sweep

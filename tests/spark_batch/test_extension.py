@@ -18,7 +18,7 @@ from backend.jobs import worker_process
 from backend.python.sweep_rows import read_rows
 from engine.core.errors import ScenarioError
 from engine.registry import register
-from engine.sweeps import Folder, _extension, load_sweep
+from engine.sweeps import Folder, extension, load_sweep
 from spark_batch import data_frame, job, summary
 from spark_batch import session as sessions
 from spark_batch import sweep as sweep_command
@@ -170,7 +170,7 @@ def test_adding_repetitions_to_a_sweep_loses_no_row_if_killed_at_any_moment(kind
         missing = {(row["point"], row["seed"]) for row in expected[repetitions]} - kept.keys()
         assert set(simulated) == missing
         assert Folder(path).done
-        assert not _extension.earlier_files(Folder(path))
+        assert not extension.earlier_files(Folder(path))
     assert changes > 15
     assert len(had) == 6
 
@@ -183,7 +183,7 @@ def test_a_reader_gets_all_rows_while_adding_repetitions_moves_the_result_files(
 
         def read(name, path=path, made=made, reads=reads):
             if next(made) == reads:
-                _extension.extend(Folder(path), sweep(3), lambda: None)
+                extension.extend(Folder(path), sweep(3), lambda: None)
             return (path / name).read_bytes()
 
         reader.files.read = read
@@ -258,14 +258,14 @@ def test_extending_a_sweep_refuses_an_edited_sweep_json_and_simulates_damaged_ro
     simulated, tmp_path, capsys
 ):
     play(out := Folder(tmp_path), sweep(1))
-    _extension.extend(out, sweep(2), lambda: None)
+    extension.extend(out, sweep(2), lambda: None)
     document, edited = out.read("sweep.json"), sweep(2, first_seed=1)
     out.write("sweep.json", json.dumps(edited.plain).encode())
     for use in (lambda: ringcast.read_sweep(tmp_path), lambda: play(Folder(tmp_path), edited)):
         with pytest.raises(ScenarioError, match="does not belong to the sweep"):
             use()
     out.write("sweep.json", document)
-    name, _ = _extension.earlier_files(out)
+    name, _ = extension.earlier_files(out)
     out.write(name, out.read(name)[:-9])
     with pytest.raises(ScenarioError, match=f"{name} is damaged"):
         ringcast.read_sweep(tmp_path)
@@ -298,7 +298,7 @@ def test_a_sweep_resubmitted_with_more_repetitions_reuses_the_runs_of_the_earlie
             == 403
         )
         root = server.settings.data / "sweeps"
-    assert not _extension.earlier_files(Folder(root / other["id"]))
+    assert not extension.earlier_files(Folder(root / other["id"]))
     job.Job(InProcess(), folder := Folder(root / extended["id"]), "extended").play()
     assert set(simulated) == {(0, 9), (1, 9)}
     assert support.rows(folder) == support.plain_loop(sweep(3))

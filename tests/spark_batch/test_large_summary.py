@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 
 from spark_batch import statistics, summary, upload
-from spark_batch._bench_summary import stages
+from spark_batch.bench_summary import stages
 from spark_batch.statistics import by_point, differences
 from tests.spark_batch.large_summary import METRICS, check, summarise, sweep_of, table_of, values_of
 

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from engine.sweeps import Folder, load_sweep
-from engine.sweeps._columns import COUNTS
+from engine.sweeps.columns import COUNTS
 from engine.sweeps.rows import row_columns
 from spark_batch import summary, upload
 from spark_batch.chunks import count_failed, to_parquet, to_table

@@ -9,7 +9,7 @@ import pytest
 import ringcast
 from backend.jobs import results
 from backend.jobs.earlier import _with_reach, stored_rows
-from engine.sweeps import Folder, _extension, load_sweep
+from engine.sweeps import Folder, extension, load_sweep
 from tests.released.test_old_sweeps import FOLDERS, name_of
 from tests.spark_batch.test_extension import DOCUMENT
 
@@ -61,7 +61,7 @@ def test_read_sweep_gives_the_confidence_intervals_and_differences_of_the_summar
     ringcast.sweep(document, spark=session.spark, out=tmp_path / "out")
     summary = Folder(tmp_path / "out").read_summary()
     (tmp_path / "rows.parquet").write_bytes(b"".join(results.export_rows(tmp_path, "out", "parquet")))
-    _extension.extend(Folder(tmp_path / "out"), load_sweep(document | {"repetitions": 4}), lambda: None)
+    extension.extend(Folder(tmp_path / "out"), load_sweep(document | {"repetitions": 4}), lambda: None)
     for name in ("out", "rows.parquet"):
         found = ringcast.read_sweep(tmp_path / name)
         assert_statistics(found, summary, ["unhealed"])

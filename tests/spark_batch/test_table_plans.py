@@ -9,8 +9,8 @@ import pytest
 
 import ringcast
 from engine.sweeps import load_sweep
-from spark_batch import _table_frame, tasks
-from spark_batch._run_order import in_run_order, run_order
+from spark_batch import table_frame, tasks
+from spark_batch.run_order import in_run_order, run_order
 from spark_batch.session import spark_name
 from tests.spark_batch import joins
 
@@ -32,7 +32,7 @@ def test_a_join_broadcasts_a_lookup_table_but_no_generated_table(session, case):
 @pytest.mark.parametrize("shape", joins.SHAPES)
 @pytest.mark.parametrize("adaptive", [True, False])
 def test_the_same_join_broadcasts_a_table_that_has_sparks_own_estimate(session, monkeypatch, shape, adaptive):
-    monkeypatch.setattr(_table_frame, "_never_broadcast", lambda frame: frame)
+    monkeypatch.setattr(table_frame, "_never_broadcast", lambda frame: frame)
     assert joins.broadcasts(session.spark, "deliveries", shape, adaptive)[0] == ["table"]
 
 

@@ -13,11 +13,11 @@ import pytest
 from pyspark.errors import PythonException
 
 import ringcast
-from engine.run._measure.tables import TABLES
+from engine.run.measure.tables import TABLES
 from engine.scenario.scenario import Scenario
 from engine.sweeps import load_sweep
-from spark_batch import _table_frame, play
-from spark_batch._table_rows import arrow_schema, batches_of
+from spark_batch import play, table_frame
+from spark_batch.table_rows import arrow_schema, batches_of
 from tests.engine.run.test_tables import aggregated, line
 from tests.engine.support import publish, subscribe
 from tests.spark_batch import support
@@ -99,14 +99,14 @@ def test_invalid_arguments_are_refused_by_the_call(function, arguments, expected
 
 def test_runs_may_be_any_iterable_of_whole_numbers_and_each_counts_once():
     sweep = sweep_of(repetitions=9)
-    assert _table_frame.chosen_runs(sweep, iter(np.array([8, 0, 8]))) == [0, 8]
+    assert table_frame.chosen_runs(sweep, iter(np.array([8, 0, 8]))) == [0, 8]
 
 
 @pytest.mark.parametrize(
     ("runs", "slots", "tasks"), [(0, 2, 1), (3, 2, 3), (100, 2, 8), (50_001, 2, 101), (10**9, 2, 100_000)]
 )
 def test_there_are_enough_tasks_for_all_slots_but_none_without_a_run(runs, slots, tasks):
-    assert _table_frame.task_count(runs, slots) == tasks
+    assert table_frame.task_count(runs, slots) == tasks
 
 
 @pytest.mark.slow

@@ -11,7 +11,7 @@ from fastapi.testclient import TestClient
 
 from backend import cli, lessons
 from backend.http.app import create_app
-from backend.lessons._subjects import SUBJECTS, subject_of
+from backend.lessons.subjects import SUBJECTS, subject_of
 from backend.research.figures import FIGURES
 from backend.settings import PREFIX, Settings
 from docs_site import docstring, figures, links, promises, redirects

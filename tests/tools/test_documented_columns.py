@@ -9,9 +9,9 @@ import pandas as pd
 import pytest
 
 import ringcast
-from engine.run._measure import figure_types
-from engine.run._measure.tables import TABLES
-from engine.sweeps._columns import axis_columns
+from engine.run.measure import figure_types
+from engine.run.measure.tables import TABLES
+from engine.sweeps.columns import axis_columns
 from engine.sweeps.document import load_sweep
 from engine.sweeps.rows import row_columns
 from ringcast import _statistics

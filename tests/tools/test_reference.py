@@ -16,7 +16,7 @@ from engine.documents import content
 from engine.documents.field_types import Time
 from engine.radios.ideal import ORDERS
 from engine.registry import PROTOCOLS, register
-from engine.run._measure.report_types import Report
+from engine.run.measure.report_types import Report
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

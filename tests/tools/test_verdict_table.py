@@ -6,7 +6,7 @@ from collections import Counter
 
 import pytest
 
-from docs_site import _psvr_summary, _verdicts
+from docs_site import psvr_summary, verdicts
 from docs_site.markup import plain
 from engine.registry import protocol
 from tests.backend.research.published_figures import rows_of
@@ -48,7 +48,7 @@ def test_each_claim_has_one_row_on_the_right_side_of_our_own_claims():
 
 def test_each_row_links_to_the_evidence_for_its_claim():
     for verdict, claim, page, anchor, _ in ROW.findall(TABLE):
-        wanted = f'<a id="{anchor}"></a>{_verdicts.label(verdict)} **{claim}**'
+        wanted = f'<a id="{anchor}"></a>{verdicts.label(verdict)} **{claim}**'
         assert (FOLDER / page).read_text("utf-8").count(wanted) == 1
 
 
@@ -102,8 +102,8 @@ def test_the_cards_of_the_web_ui_quote_the_totals_of_the_table(card, figures):
 
 
 def test_the_summary_of_psvr_refuses_a_changed_a_new_or_a_removed_verdict():
-    first, *others = _verdicts.claims_in()
-    assert "psvr-7-claim-1" in _psvr_summary.first_screen([first, *others])
+    first, *others = verdicts.claims_in()
+    assert "psvr-7-claim-1" in psvr_summary.first_screen([first, *others])
     for changed in ([first._replace(verdict="agrees")], [first, first._replace(number=9)], []):
         with pytest.raises(ValueError, match=r"Rewrite the summary .*psvr-7:"):
-            _psvr_summary.first_screen([*changed, *others])
+            psvr_summary.first_screen([*changed, *others])

@@ -10,16 +10,16 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from backend._storage.store import Store
-from backend._system.platforms import cores
 from backend.errors import Problem, Refusal
 from backend.http.errors import answer
 from backend.http.players.process import Ended, PlayerProcess, TookTooLong, say_bye
 from backend.http.policy import Where
-from backend.live._copies import is_copy
+from backend.live.copies import is_copy
 from backend.live.host import SessionHost, unknown
 from backend.live.wire.connection import Close
 from backend.settings import Settings
+from backend.storage.store import Store
+from backend.system.platforms import cores
 
 MOST_FAULTS = 2
 """After its process has failed this often, a session is not loaded again for `FORGIVE_S`."""

@@ -10,7 +10,7 @@ from importlib import import_module
 from multiprocessing.process import BaseProcess
 from typing import Any
 
-from backend._system.lifeline import end_with_parent
+from backend.system.lifeline import end_with_parent
 
 PRELOADED = "backend.http.preload"
 COMMAND = "backend.cli"
@@ -27,7 +27,7 @@ def start() -> None:
 
 
 def start_player(*arguments: Any, lifeline: Any = None) -> BaseProcess:
-    """Start a session process that calls `player.main` with these arguments. See also `backend._system.lifeline`."""
+    """Start a session process that calls `player.main` with these arguments. See also `backend.system.lifeline`."""
     start()
     if sys.platform == "linux":
         context = multiprocessing.get_context("forkserver")

@@ -16,16 +16,16 @@ from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
-from backend._system import awake
-from backend._system.priority import lower_priority
-from backend.http._asking import disconnection, forwarded_headers
+from backend.http.asking import disconnection, forwarded_headers
 from backend.http.players.fork_server import start_player
 from backend.http.players.pipe import EXIT_NO_MEMORY, Pipe
-from backend.live._copies import PATIENCE
-from backend.live._question_queue import busy
+from backend.live.copies import PATIENCE
+from backend.live.question_queue import busy
 from backend.live.viewer import close_reason
 from backend.live.wire.connection import Bye, Close
 from backend.settings import Settings
+from backend.system import awake
+from backend.system.priority import lower_priority
 
 log = logging.getLogger("ringcast")
 

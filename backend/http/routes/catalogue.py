@@ -7,14 +7,14 @@ from typing import Annotated, Any
 from fastapi import Path, Query, Request
 
 from backend import demos, examples, originals
-from backend._catalogue import file_formats, networks
-from backend._catalogue.protocols import Protocol
-from backend._catalogue.run_problems import details
-from backend._export.static_page import docs
+from backend.catalogue import file_formats, networks
+from backend.catalogue.protocols import Protocol
+from backend.catalogue.run_problems import details
 from backend.choices.answers import Proposal, Unavailable
 from backend.choices.proposal import propose
 from backend.choices.unavailable import unavailable
 from backend.errors import Refusal
+from backend.export.static_page import docs
 from backend.http import json_schemas
 from backend.http.addresses import http_url, lan_host
 from backend.http.bodies import (

@@ -6,7 +6,6 @@ from typing import Annotated
 
 from fastapi import Path
 
-from backend._storage.store import DAY
 from backend.errors import Refusal
 from backend.http import share_links
 from backend.http.bodies import FragmentBody, MomentAsked, SharedLink, ShortLink, StoredLink, Unlinked
@@ -14,6 +13,7 @@ from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.settings import Settings
+from backend.storage.store import DAY
 
 router = Router(prefix="/api", tags=["links"])
 

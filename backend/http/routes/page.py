@@ -10,9 +10,8 @@ from typing import Annotated
 from fastapi import Path, Query, Request
 from fastapi.responses import HTMLResponse, RedirectResponse, Response
 
-from backend._export.static_page import docs, publish, with_values
-from backend._storage.store import Store
 from backend.errors import Refusal
+from backend.export.static_page import docs, publish, with_values
 from backend.http import preview
 from backend.http.bodies import FragmentBody
 from backend.http.guard import WASM, policy
@@ -21,6 +20,7 @@ from backend.http.root_path import with_root_path
 from backend.http.services import Server, State
 from backend.http.static_files import accepts_gzip, compress, in_chunks
 from backend.settings import Settings
+from backend.storage.store import Store
 from engine.core.errors import ScenarioError
 from engine.scenario import share_link
 from engine.scenario.share_link import Shared

@@ -7,7 +7,7 @@ from typing import Annotated
 from fastapi import Header, Path, Query, Response
 
 from backend import examples
-from backend._catalogue.run_problems import WarningDetail, details
+from backend.catalogue.run_problems import WarningDetail, details
 from backend.errors import Refusal
 from backend.http import share_links
 from backend.http.bodies import (
@@ -22,23 +22,23 @@ from backend.http.bodies import (
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
-from backend.live._metric_moment import moment_search
 from backend.live.host import unknown
+from backend.live.metric_moment import moment_search
 from backend.live.start import ExpectedDigest, Start
 from backend.live.track import Track
 from backend.live.why import Question, what_was_said, who_set
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
-from engine.run._measure.books import books_of
-from engine.run._measure.figure_types import ComparisonFigures, Figures, MetricMoment
-from engine.run._measure.figures import compared_figures
-from engine.run._measure.figures import figures as run_figures
-from engine.run._measure.report_types import Report
-from engine.run._measure.warning_list import all_warnings
-from engine.run._measure.window import after_warmup
+from engine.run.measure.books import books_of
+from engine.run.measure.figure_types import ComparisonFigures, Figures, MetricMoment
+from engine.run.measure.figures import compared_figures
+from engine.run.measure.figures import figures as run_figures
+from engine.run.measure.report_types import Report
+from engine.run.measure.warning_list import all_warnings
+from engine.run.measure.window import after_warmup
 from engine.run.report import run_report
 from engine.run.run import Run
-from engine.run.why._types import LayerMessages, Origin, Why
+from engine.run.why.types import LayerMessages, Origin, Why
 from engine.scenario.scenario import Scenario, load_scenario
 
 _REPORT_EVENTS = 50_000

@@ -13,8 +13,8 @@ from backend.live import in_flight
 from backend.live.steps import step_question
 from backend.live.verdicts import verdict_question
 from engine.core.declare import Layer, ProtocolSpec
-from engine.run.code._types import CodePlace, InFlight, ProtocolSource, SourceFile, StepTrace, VerdictAnswer
 from engine.run.code.files import Files, _code_place
+from engine.run.code.types import CodePlace, InFlight, ProtocolSource, SourceFile, StepTrace, VerdictAnswer
 
 router = Router(prefix="/api", tags=["source"])
 

@@ -6,9 +6,9 @@ from pydantic import Field
 
 from backend.live.wire.base import Outgoing, Ref, Short, Strict
 from backend.live.wire.publications import Delivered
-from engine.run._air.types import Air
-from engine.run._intervals.types import Intervals
-from engine.run._measure.delivery_states import SubscriberGroup
+from engine.run.air.types import Air
+from engine.run.intervals.types import Intervals
+from engine.run.measure.delivery_states import SubscriberGroup
 
 
 class PreviewMove(Strict):

@@ -5,10 +5,10 @@ from typing import Any, Literal
 from pydantic import Field
 
 from backend.live.wire.base import Outgoing
-from engine.run._air.types import Air
-from engine.run._intervals.types import Intervals
-from engine.run._measure.delivery_states import SubscriberGroup
-from engine.run._routes.types import NextHops, RingEntries
+from engine.run.air.types import Air
+from engine.run.intervals.types import Intervals
+from engine.run.measure.delivery_states import SubscriberGroup
+from engine.run.routes.types import NextHops, RingEntries
 
 KEPT_AIRS = 4
 

@@ -4,7 +4,7 @@ from typing import Any, Literal
 
 from pydantic import Field
 
-from backend._catalogue.run_problems import WarningDetail
+from backend.catalogue.run_problems import WarningDetail
 from backend.live.wire.base import Outgoing
 
 Tint = Literal["bytes", "air_time_s", "energy_j", "radio_on_share"]

@@ -4,14 +4,14 @@ from typing import Any, Literal
 
 from pydantic import Field
 
-from backend._catalogue.run_problems import Stop, WarningDetail
+from backend.catalogue.run_problems import Stop, WarningDetail
 from backend.live.wire.base import Outgoing
 from backend.live.wire.controls import Until
 from engine.documents.field_types import if_set
-from engine.run._measure import outlook as outlooks
-from engine.run._measure.link_losses import LinkLosses
-from engine.run._measure.recovery_reading import RecoveryReading
-from engine.run._measure.repair_steps import RepairSteps
+from engine.run.measure import outlook as outlooks
+from engine.run.measure.link_losses import LinkLosses
+from engine.run.measure.recovery_reading import RecoveryReading
+from engine.run.measure.repair_steps import RepairSteps
 
 
 class Recovery(Outgoing):

@@ -4,15 +4,15 @@ from typing import Any, Literal
 
 from pydantic import Field
 
-from backend._catalogue.protocols import Protocol
-from backend._catalogue.run_problems import Stop
+from backend.catalogue.protocols import Protocol
+from backend.catalogue.run_problems import Stop
 from backend.live.wire.base import Outgoing
 from backend.live.wire.classroom import Poll
 from backend.live.wire.publications import Publication
 from backend.live.wire.status import RunState
 from backend.live.wire.timeline import Branches, History
 from backend.live.wire.world import World
-from engine.run._measure.layer_timers import LayerStep
+from engine.run.measure.layer_timers import LayerStep
 
 
 class SharedMoment(Outgoing):

@@ -6,7 +6,7 @@ from pydantic import Field
 
 from backend.live.wire.base import Outgoing
 from engine.documents.field_types import if_set
-from engine.run._warnings.direct_links import DirectLinks
+from engine.run.warnings.direct_links import DirectLinks
 
 
 class OwnValues(Outgoing):

@@ -30,13 +30,11 @@ PARTS = (
     "waits",
 )
 """The names of the benchmarks. The first is the default."""
-_PRIVATE_MODULES = {"summary": "_summary", "tables": "_tables"}
 
 
 def _module(part: str | None) -> ModuleType:
     """Import the module of the benchmark `part`, or of the default benchmark for None."""
-    name = part or PARTS[0]
-    return import_module(f"backend.research.bench.{_PRIVATE_MODULES.get(name, name)}")
+    return import_module(f"backend.research.bench.{part or PARTS[0]}")
 
 
 def parser(part: str | None) -> argparse.ArgumentParser:

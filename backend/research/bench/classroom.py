@@ -31,10 +31,10 @@ from typing import Any, TypeAlias
 from websockets.asyncio.client import ClientConnection
 from websockets.exceptions import WebSocketException
 
-from backend._system.open_files import allow_many_files
-from backend.research.bench._class_questions import Questions, create_session
 from backend.research.bench.browser import PATIENCE_S, Browser
+from backend.research.bench.class_questions import Questions, create_session
 from backend.research.bench.report import machine, table
+from backend.system.open_files import allow_many_files
 from engine.core.errors import ScenarioError
 
 CLICK_S = 0.5

@@ -15,13 +15,13 @@ from collections.abc import Sequence
 from importlib.resources import as_file, files
 from pathlib import Path
 
-from backend._system.outputs import examine_folder
-from backend._system.terminal import clear_progress, show_progress
-from backend.research.bench._harness import add_write_option
 from backend.research.bench.engine_report import LONG_NODES, Measured, Start, markdown, write
+from backend.research.bench.harness import add_write_option
 from backend.research.bench.race import Child, OnProgress, Result, race
 from backend.research.bench.report import machine
 from backend.research.bench.workload import DEGREE, SEED, network
+from backend.system.outputs import examine_folder
+from backend.system.terminal import clear_progress, show_progress
 from engine.run.batch import run_batch
 
 BEACONS = ("beacons compiled", "beacons interpreted", "beacons plain", "simpy lean", "simpy idiomatic")

@@ -9,9 +9,9 @@ import time
 from statistics import fmean
 from typing import Any, NamedTuple
 
-from backend._system.terminal import clear_progress, count, show_progress
-from backend.research.bench._harness import add_write_option, machine_and_table
+from backend.research.bench.harness import add_write_option, machine_and_table
 from backend.research.bench.report import publish, three_digits
+from backend.system.terminal import clear_progress, count, show_progress
 from engine.registry import BUILT_IN
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

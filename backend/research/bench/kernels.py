@@ -11,11 +11,11 @@ from dataclasses import dataclass, field
 from statistics import median
 from typing import Any
 
-from backend._system.terminal import clear_progress, count, show_progress
 from backend.research.bench import networkx_analysis, proof
-from backend.research.bench._harness import add_write_option, machine_and_table
+from backend.research.bench.harness import add_write_option, machine_and_table
 from backend.research.bench.race import OnProgress
 from backend.research.bench.report import publish, three_digits
+from backend.system.terminal import clear_progress, count, show_progress
 from engine.core.errors import ScenarioError
 from engine.kernels.studies import WAYS, gains, workload
 from engine.networks.random_networks import Gnp

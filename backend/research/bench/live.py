@@ -11,7 +11,6 @@ from collections.abc import Awaitable, Callable
 from math import isqrt
 from typing import Any
 
-from backend._system.terminal import clear_progress, count, show_progress
 from backend.live import control
 from backend.live.limits import build
 from backend.live.session import Session
@@ -20,10 +19,11 @@ from backend.live.state_machine import Trigger
 from backend.live.viewer import Viewer
 from backend.live.why import Answers, Question, who_set
 from backend.live.wire.controls import Command, Pause, Play, Seek, Select, Speed, Undo
-from backend.research.bench._harness import add_write_option, machine_and_table
+from backend.research.bench.harness import add_write_option, machine_and_table
 from backend.research.bench.report import peak_mb, publish
 from backend.research.bench.steps import Sink, without_waiting
 from backend.settings import Settings
+from backend.system.terminal import clear_progress, count, show_progress
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
 

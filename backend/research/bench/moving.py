@@ -10,8 +10,8 @@ import time
 from math import inf, sqrt
 from typing import Any
 
-from backend._system.terminal import clear_progress, count, show_progress
 from backend.research.bench.report import table, three_digits
+from backend.system.terminal import clear_progress, count, show_progress
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

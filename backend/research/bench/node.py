@@ -20,11 +20,11 @@ from typing import Any
 
 import psutil
 
-from backend._system.extras import how_to_install
-from backend._system.terminal import count
-from backend.research._line_process import LineProcess
-from backend.research.bench._harness import add_write_option
+from backend.research.bench.harness import add_write_option
 from backend.research.bench.report import machine, peak_mb, publish, table, three_digits
+from backend.research.line_process import LineProcess
+from backend.system.extras import how_to_install
+from backend.system.terminal import count
 from engine.core.errors import ScenarioError
 
 CONTENDERS = {"ringcast": "Ringcast, PSVR 2", "zenoh": "Zenoh", "zenoh-tuned": "Zenoh, lease of 3.2 s"}

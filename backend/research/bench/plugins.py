@@ -9,9 +9,9 @@ import subprocess
 import sys
 from pathlib import Path
 
-from backend._system.terminal import clear_progress, count, show_progress
-from backend.research.bench._harness import machine_and_table
+from backend.research.bench.harness import machine_and_table
 from backend.research.bench.report import three_digits
+from backend.system.terminal import clear_progress, count, show_progress
 
 _HERE = Path(__file__).parents[3]
 _TIMED = """

@@ -10,8 +10,8 @@ from contextlib import suppress
 from dataclasses import dataclass, field
 from statistics import median
 
-from backend.research._line_process import LineProcess
 from backend.research.bench.report import peak_mb
+from backend.research.line_process import LineProcess
 
 WARM_UP_S = 20.0  # virtual; then trees and rings are complete and the mix of messages is steady
 MAX_DIFFERENCE = 0.01  # between the numbers of events of two contenders

@@ -10,11 +10,11 @@ import time
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from backend._system.terminal import clear_progress, seconds, show_progress
-from backend.research.bench._harness import add_write_option, machine_and_table
+from backend.research.bench.harness import add_write_option, machine_and_table
 from backend.research.bench.race import OnProgress
 from backend.research.bench.report import publish, three_digits
 from backend.research.figures.psvr_11 import document
+from backend.system.terminal import clear_progress, seconds, show_progress
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

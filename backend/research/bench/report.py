@@ -8,7 +8,7 @@ from pathlib import Path
 
 import psutil
 
-from backend._system.outputs import output_folder
+from backend.system.outputs import output_folder
 
 if sys.platform == "darwin":
     import resource

@@ -10,10 +10,10 @@ import os
 import time
 from typing import NamedTuple
 
-from backend._system.memory import available_bytes
-from backend._system.terminal import clear_progress, count, show_progress
-from backend.research.bench._harness import add_write_option, fresh_processes, machine_and_table
+from backend.research.bench.harness import add_write_option, fresh_processes, machine_and_table
 from backend.research.bench.report import peak_mb, publish, three_digits
+from backend.system.memory import available_bytes
+from backend.system.terminal import clear_progress, count, show_progress
 from engine.compiled.storage import LARGE
 from engine.documents import limits
 from engine.run.report import run_report

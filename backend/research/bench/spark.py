@@ -10,10 +10,10 @@ import sys
 from statistics import median
 from typing import Any
 
-from backend._system.extras import require
-from backend._system.terminal import clear_progress, count, show_progress
-from backend.research.bench._harness import add_write_option, machine_and_table
+from backend.research.bench.harness import add_write_option, machine_and_table
 from backend.research.bench.report import publish, three_digits
+from backend.system.extras import require
+from backend.system.terminal import clear_progress, count, show_progress
 
 MARK = "ringcast bench spark --write docs"
 TITLES = {"compiled": "compiled engine", "routes": "static kernels"}

@@ -15,7 +15,6 @@ from collections import defaultdict
 from collections.abc import Callable, Coroutine
 from typing import Any, TypeVar, TypeVarTuple
 
-from backend._system.terminal import clear_progress, count, show_progress
 from backend.live import control
 from backend.live.limits import build
 from backend.live.session import Session
@@ -23,6 +22,7 @@ from backend.live.start import Start
 from backend.live.viewer import Viewer
 from backend.live.wire.controls import Command, Select, Undo
 from backend.settings import Settings
+from backend.system.terminal import clear_progress, count, show_progress
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
 from engine.run.run import Run

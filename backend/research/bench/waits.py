@@ -22,11 +22,11 @@ from typing import Any, NamedTuple
 
 import psutil
 
-from backend._system.extras import require
-from backend._system.terminal import clear_progress, count, show_progress
-from backend.research.bench._harness import add_write_option, machine_and_table
 from backend.research.bench.browser import Browser
+from backend.research.bench.harness import add_write_option, machine_and_table
 from backend.research.bench.report import publish, three_digits
+from backend.system.extras import require
+from backend.system.terminal import clear_progress, count, show_progress
 from engine.core.errors import ScenarioError
 
 RUN = {

@@ -4,8 +4,8 @@ from collections.abc import Callable
 from importlib import import_module
 from pathlib import Path
 
-from backend._system.outputs import examine_folder
 from backend.research.figures.result import FigureResult
+from backend.system.outputs import examine_folder
 
 FIGURES = {  # name: module, whose `measure` gives the result
     "psvr-7": "psvr_7",
@@ -13,9 +13,9 @@ FIGURES = {  # name: module, whose `measure` gives the result
     "psvr-9": "psvr_9",
     "psvr-10": "psvr_10",
     "psvr-11": "psvr_11",
-    "psvr-joining": "_psvr_joining",
-    "psvr-channels": "_psvr_channels",
-    "psvr-stabilisation": "_psvr_stabilisation",
+    "psvr-joining": "psvr_joining",
+    "psvr-channels": "psvr_channels",
+    "psvr-stabilisation": "psvr_stabilisation",
     "psvr2": "psvr2",
     "systems": "systems",
     "tuning": "tuning",

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from matplotlib.figure import Figure
 
-from backend.research.figures._evidence import Estimate, Outcome, all_less, ratio
 from backend.research.figures.drawing import draw_means
+from backend.research.figures.evidence import Estimate, Outcome, all_less, ratio
 from backend.research.figures.result import Cell, FigureResult, Verdict, cell
 from backend.research.plots import GREY, style_axes
 

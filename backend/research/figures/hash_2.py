@@ -1,7 +1,7 @@
 """Reproduces Hash Fig. 2: messages of 1,000 subscriptions and 1,000 publications, by the number of zones."""
 
-from backend.research.figures._evidence import all_of, judge
 from backend.research.figures.curves import Curves, Plan, Points, Samples
+from backend.research.figures.evidence import all_of, judge
 from backend.research.figures.mesh_runs import HASH, SB, SPINE, play_systems, topics
 from backend.research.figures.result import Verdict
 

@@ -1,7 +1,7 @@
 """Reproduces Hash Fig. 3: messages of subscriptions, by their number."""
 
-from backend.research.figures._evidence import judge
 from backend.research.figures.curves import Curves, Plan, Points, Samples
+from backend.research.figures.evidence import judge
 from backend.research.figures.mesh_runs import HASH, SPINE, play_systems, topics
 from backend.research.figures.result import Verdict
 

@@ -5,8 +5,8 @@ The paper's publications match one subscription each. At the right end there are
 
 from itertools import pairwise
 
-from backend.research.figures._evidence import all_of, judge, within
 from backend.research.figures.curves import Curves, Plan, Points, Samples
+from backend.research.figures.evidence import all_of, judge, within
 from backend.research.figures.mesh_runs import HASH, SPINE, play_systems, topics
 from backend.research.figures.result import OPEN, Verdict, finding
 

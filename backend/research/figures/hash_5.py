@@ -4,8 +4,8 @@ zones.
 In the largest network they also have two, to see what the verdict depends on.
 """
 
-from backend.research.figures._evidence import all_of, judge, within
 from backend.research.figures.curves import Curves, Plan, Points, Samples
+from backend.research.figures.evidence import all_of, judge, within
 from backend.research.figures.mesh_runs import HASH, SPINE, play_systems, topics
 from backend.research.figures.result import Verdict
 

@@ -4,8 +4,8 @@ publications.
 In SPINE every router in the publisher's column does: the publisher's and those that get a PUB. In Hash it is the broker.
 """
 
-from backend.research.figures._evidence import by_construction
 from backend.research.figures.curves import Curves, Plan, Points, Samples
+from backend.research.figures.evidence import by_construction
 from backend.research.figures.mesh_runs import HASH, SPINE, add, play, topics
 from backend.research.figures.result import Verdict
 

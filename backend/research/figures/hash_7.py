@@ -4,8 +4,8 @@ The paper's topics are equally popular. Popular ones load their broker: with `sk
 proportion to 1/k.
 """
 
-from backend.research.figures._evidence import by_construction
 from backend.research.figures.curves import Curves, Plan, Points, Samples
+from backend.research.figures.evidence import by_construction
 from backend.research.figures.mesh_runs import HASH, SPINE, play, topics
 from backend.research.figures.result import OPEN, Verdict, finding
 

@@ -7,8 +7,8 @@ are the routers here, as in the other figures of this paper, so that both keep t
 
 from collections.abc import Iterator
 
-from backend.research.figures._evidence import all_of, at_most, judge, ratio
 from backend.research.figures.curves import Curves, Plan, Points, Samples
+from backend.research.figures.evidence import all_of, at_most, judge, ratio
 from backend.research.figures.mesh_runs import GAP_S, HASH, SPINE, Case, lattice, messages, play
 from backend.research.figures.result import Verdict
 from engine.core.rng import Stream

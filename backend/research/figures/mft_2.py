@@ -6,7 +6,7 @@ from dataclasses import replace
 from matplotlib.figure import Figure
 from matplotlib.ticker import PercentFormatter
 
-from backend.research.figures._evidence import all_of, falls, judge, less, rises
+from backend.research.figures.evidence import all_of, falls, judge, less, rises
 from backend.research.figures.result import OPEN, Cell, FigureResult, Verdict
 from backend.research.figures.walking_lines import (
     SETTINGS,

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 
 from matplotlib.figure import Figure
 
-from backend.research.figures._evidence import (
+from backend.research.figures.evidence import (
     Outcome,
     all_of,
     any_of,

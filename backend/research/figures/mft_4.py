@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 
 from matplotlib.figure import Figure
 
-from backend.research.figures._evidence import Outcome, all_of, judge, less, ratio, rises
+from backend.research.figures.evidence import Outcome, all_of, judge, less, ratio, rises
 from backend.research.figures.result import Cell, FigureResult, Verdict
 from backend.research.figures.walking_lines import (
     SETTINGS,

@@ -5,7 +5,7 @@ from itertools import permutations
 
 from matplotlib.figure import Figure
 
-from backend.research.figures._evidence import Outcome, all_of, any_of, at_most, judge, less, ratio
+from backend.research.figures.evidence import Outcome, all_of, any_of, at_most, judge, less, ratio
 from backend.research.figures.result import OPEN, Cell, FigureResult, Verdict
 from backend.research.figures.walking_lines import (
     SETTINGS,

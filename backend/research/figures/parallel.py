@@ -13,8 +13,8 @@ from contextlib import contextmanager
 from contextvars import ContextVar
 from typing import Any, TypeVar
 
-from backend._system.platforms import spark_problem
-from backend.research._line_process import LineProcess
+from backend.research.line_process import LineProcess
+from backend.system.platforms import spark_problem
 from engine.core.errors import ScenarioError
 from engine.run.batch import columns, run_batch
 

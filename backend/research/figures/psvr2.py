@@ -15,8 +15,8 @@ from typing import Any
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from backend.research.figures._evidence import all_of, at_most, judge, ratio
 from backend.research.figures.by_density import line, means, plot_line
+from backend.research.figures.evidence import all_of, at_most, judge, ratio
 from backend.research.figures.parallel import play_runs
 from backend.research.figures.psvr_8 import NODES, Plan, document
 from backend.research.figures.radio_runs import (

@@ -11,8 +11,8 @@ from itertools import pairwise
 
 from matplotlib.figure import Figure
 
-from backend.research.figures._evidence import all_of, judge, less, rises
 from backend.research.figures.drawing import draw_boxes
+from backend.research.figures.evidence import all_of, judge, less, rises
 from backend.research.figures.result import Cell, FigureResult, Verdict, cell
 from backend.research.figures.routes import COLOURS, NODES, Hops, hops_by_degree, hops_on
 from backend.research.plots import GREY, style_axes

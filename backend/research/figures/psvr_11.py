@@ -16,7 +16,7 @@ from concurrent.futures import ThreadPoolExecutor
 from statistics import fmean, median_low
 from typing import Any, NamedTuple
 
-from backend.research.figures._evidence import Value, all_of, average, falls, judge, less, within
+from backend.research.figures.evidence import Value, all_of, average, falls, judge, less, within
 from backend.research.figures.psvr_11_plot import cells_by_size, draw, episode_cells
 from backend.research.figures.radio_runs import (
     SETTLED,
@@ -29,8 +29,8 @@ from backend.research.figures.result import Cell, FigureResult, Verdict, cell
 from engine.commands.arrivals import exponential
 from engine.core.rng import Stream
 from engine.networks.network import central_node, hops_from
-from engine.run._records.deliveries import Publication
 from engine.run.batch import varied
+from engine.run.records.deliveries import Publication
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

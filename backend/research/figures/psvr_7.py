@@ -15,8 +15,8 @@ from itertools import product
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from backend.research.figures._evidence import Outcome, Value, all_of, falls, judge, less, magnitude
 from backend.research.figures.drawing import draw_means
+from backend.research.figures.evidence import Outcome, Value, all_of, falls, judge, less, magnitude
 from backend.research.figures.parallel import map_calls
 from backend.research.figures.result import Cell, FigureResult, Verdict, cell
 from backend.research.plots import GREY, style_axes

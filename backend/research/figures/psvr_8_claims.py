@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 from statistics import fmean
 
-from backend.research.figures._evidence import Outcome, all_of, judge, less, within
 from backend.research.figures.by_density import line, means
+from backend.research.figures.evidence import Outcome, all_of, judge, less, within
 from backend.research.figures.result import OPEN, Cell, Verdict
 
 FAST, SLOW = "repair every 2 s", "repair every 10 s"

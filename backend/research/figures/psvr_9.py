@@ -10,7 +10,7 @@ from statistics import fmean
 from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
-from backend.research.figures._evidence import Estimate, all_less, all_of, judge, ratio, rises, within
+from backend.research.figures.evidence import Estimate, all_less, all_of, judge, ratio, rises, within
 from backend.research.figures.result import Cell, FigureResult, Verdict, cell
 from backend.research.figures.routes import COLOURS, NODES, WAYS, hops_by_degree, share
 from backend.research.plots import GREY, style_axes

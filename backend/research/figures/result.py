@@ -12,9 +12,9 @@ from typing import TYPE_CHECKING, Any, Literal, TypeVar
 
 from backend.research.plots import save
 from engine import ENGINE_VERSION
-from engine.run._measure.percentiles import percentile
-from engine.run._measure.reach import Reach, Standing, standings
-from engine.sweeps._statistics import interval
+from engine.run.measure.percentiles import percentile
+from engine.run.measure.reach import Reach, Standing, standings
+from engine.sweeps.statistics import interval
 from engine.sweeps.student_t import half_width
 
 if TYPE_CHECKING:

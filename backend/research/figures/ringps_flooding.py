@@ -15,8 +15,8 @@ from matplotlib.axes import Axes
 from matplotlib.figure import Figure
 
 from backend.research.figures import ringps_radio
-from backend.research.figures._evidence import all_less, all_of, by_construction, falls, judge, rises
 from backend.research.figures.drawing import draw_means
+from backend.research.figures.evidence import all_less, all_of, by_construction, falls, judge, rises
 from backend.research.figures.result import OPEN, Cell, FigureResult, Verdict, cell
 from backend.research.plots import GREY, style_axes
 from engine.kernels.studies import messages, workload

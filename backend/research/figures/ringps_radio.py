@@ -9,8 +9,8 @@ from itertools import product
 from math import sqrt
 from typing import Any, NamedTuple
 
-from backend.research.figures._evidence import Outcome, all_of, falls, judge, less
 from backend.research.figures.by_density import means
+from backend.research.figures.evidence import Outcome, all_of, falls, judge, less
 from backend.research.figures.radio_runs import SETTLED, THREADS
 from backend.research.figures.result import OPEN, Cell, Verdict, cell
 from engine.run.batch import run_batch

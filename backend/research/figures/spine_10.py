@@ -1,7 +1,7 @@
 """Reproduces SPINE Fig. 10: messages between peers for subscriptions, by how many each of 45 subscribers makes."""
 
-from backend.research.figures._evidence import all_of, judge, less
 from backend.research.figures.curves import Curves, Plan, Points, Samples
+from backend.research.figures.evidence import all_of, judge, less
 from backend.research.figures.mesh_runs import System
 from backend.research.figures.result import Verdict
 from backend.research.figures.scattered import SYSTEMS, costs, requests

@@ -1,7 +1,7 @@
 """Reproduces SPINE Fig. 11: messages from router to router for 180 subscriptions, by their number of attributes."""
 
-from backend.research.figures._evidence import all_of, by_construction, judge, less
 from backend.research.figures.curves import Curves, Plan, Points, Samples
+from backend.research.figures.evidence import all_of, by_construction, judge, less
 from backend.research.figures.result import Verdict
 from backend.research.figures.scattered import SYSTEMS, costs, requests
 

@@ -4,8 +4,8 @@ The paper computes SF's tree in advance and its text does not say which. `sf` ha
 the minimum spanning tree by distance.
 """
 
-from backend.research.figures._evidence import all_of, judge, less
 from backend.research.figures.curves import Curves, Plan, Points, Samples
+from backend.research.figures.evidence import all_of, judge, less
 from backend.research.figures.mesh_runs import Case
 from backend.research.figures.result import Verdict
 from backend.research.figures.scattered import SYSTEMS, costs, requests, shortest_tree

@@ -4,8 +4,8 @@ The paper lets a share of the peers be anywhere. Its threshold for new identitie
 all are off by a share of the area's side: `all displaced`.
 """
 
-from backend.research.figures._evidence import all_of, judge, less, ratio
 from backend.research.figures.curves import Curves, Plan, Points, Samples
+from backend.research.figures.evidence import all_of, judge, less, ratio
 from backend.research.figures.mesh_runs import Case
 from backend.research.figures.result import Verdict
 from backend.research.figures.scattered import NODES, SYSTEMS, costs, misplaced, requests

@@ -12,8 +12,8 @@ from functools import cache
 from statistics import fmean
 from typing import Any
 
-from backend.research.figures._evidence import all_of, at_most, average, judge, less
 from backend.research.figures.curves import Curves, Plan, Points, Samples
+from backend.research.figures.evidence import all_of, at_most, average, judge, less
 from backend.research.figures.mesh_runs import GAP_S
 from backend.research.figures.result import Verdict
 from backend.research.figures.scattered import SCATTERED, SIDE_M, several

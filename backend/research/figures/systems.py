@@ -8,13 +8,13 @@ are in RESULTS and named like the documents.
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from backend._system.outputs import output_folder
 from backend.research.figures import systems_claims, systems_plot
 from backend.research.figures.parallel import map_calls
 from backend.research.figures.result import Cell, FigureResult, cell
 from backend.research.figures.systems_runs import REACH, Point, Runs, points, sweep
 from backend.research.system_sweeps import DEFAULT, DENSE, FILTERED, FIRST, LARGE, RATES, SETTINGS, WEAK
 from backend.research.tuning import SYSTEMS
+from backend.system.outputs import output_folder
 from engine.argument_parser import Parser
 from engine.core.errors import ScenarioError
 from engine.run.batch import play_one

@@ -3,7 +3,7 @@
 from statistics import fmean
 from typing import NamedTuple
 
-from backend.research.figures._evidence import all_of, judge, less
+from backend.research.figures.evidence import all_of, judge, less
 from backend.research.figures.result import OPEN, Cell, Verdict, cell
 from backend.research.figures.systems_runs import COLUMNS, REACH, Point, Runs, standings_in
 from backend.research.system_sweeps import (
@@ -21,7 +21,7 @@ from backend.research.system_sweeps import (
     TUNED_VARIANT,
     label,
 )
-from engine.run._measure.reach import Standing
+from engine.run.measure.reach import Standing
 
 SOURCE = "docs/comparison.md"
 PAIRED = (

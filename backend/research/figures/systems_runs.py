@@ -10,8 +10,8 @@ from backend.research.figures.result import standings_by_delivery
 from backend.research.system_sweeps import DEFAULT, TUNED_VARIANT, label
 from engine.core.errors import ScenarioError
 from engine.registry import PROTOCOLS
-from engine.run._measure.reach import Standing
 from engine.run.batch import Row
+from engine.run.measure.reach import Standing
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Folder, Sweep, load_sweep, sweep_id
 

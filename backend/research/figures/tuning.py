@@ -10,7 +10,7 @@ from statistics import fmean
 from typing import NamedTuple
 
 from backend.research import tuning
-from backend.research.figures._evidence import Outcome, all_of, any_of, at_most, judge, less, negated
+from backend.research.figures.evidence import Outcome, all_of, any_of, at_most, judge, less, negated
 from backend.research.figures.parallel import map_calls
 from backend.research.figures.result import OPEN, Cell, FigureResult, Verdict, cell, standings_by_delivery
 from backend.research.figures.tuning_plot import REPORTED, TUNING, Curve, Point, curves, draw

@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from matplotlib.axes import Axes
 
-from backend.research.figures._evidence import Outcome
 from backend.research.figures.drawing import draw_means
+from backend.research.figures.evidence import Outcome
 from backend.research.figures.result import OPEN, Cell, Verdict
 from backend.research.figures.walking_runs import AGAIN, AUTHORS, FITTED, SIZE, SPEED, SYSTEMS, Part, Plan
 from backend.research.plots import GREY, style_axes

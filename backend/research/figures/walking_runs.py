@@ -19,7 +19,7 @@ from backend import examples
 from backend.research.figures.parallel import play_runs
 from backend.research.figures.radio_runs import THREADS
 from backend.research.figures.result import Cell, cell
-from engine.run._measure.columns import with_ratios
+from engine.run.measure.columns import with_ratios
 from engine.sweeps import Sweep, load_sweep
 
 SYSTEMS = {"mft": "MFT-PubSub", "aodv": "AODV"}

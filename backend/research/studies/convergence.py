@@ -7,7 +7,6 @@ legitimate at the end gets more time, LONG_S, before it counts as failed.
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from backend.research.studies._corruption import Healed, corruption_events, healing_times
 from backend.research.studies.common import (
     CASES_PER_BATCH,
     Document,
@@ -20,6 +19,7 @@ from backend.research.studies.common import (
     select_protocols,
     summary,
 )
+from backend.research.studies.corruption import Healed, corruption_events, healing_times
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream

@@ -10,12 +10,12 @@ Source: PSVR §4, dynamic joining of nodes.
 from collections.abc import Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 
-from backend.research.studies._joins import (
+from backend.research.studies.common import Document, OnProgress, Outcome, select_protocols
+from backend.research.studies.joins import (
     MAX_ROUNDS,
     join_case,
     run_join,
 )
-from backend.research.studies.common import Document, OnProgress, Outcome, select_protocols
 from engine.core.declare import ProtocolSpec
 from engine.core.rng import Stream
 

@@ -14,11 +14,11 @@ from collections.abc import Callable, Collection, Hashable, Iterable, Sequence
 from math import inf
 from typing import Any, NamedTuple, TypeAlias
 
-from engine.check._stand_ins import document_of
 from engine.check.case import Case, Event
 from engine.check.exhaustive.referee import Breakdown, Setting
 from engine.check.guard import Guard, NotLocal, TimeStands
 from engine.check.play import most_copies, most_events
+from engine.check.stand_ins import document_of
 from engine.commands.set_timer import timer_names
 from engine.core import scheduling, storage
 from engine.core.checked_port import CheckedPort

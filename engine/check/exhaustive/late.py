@@ -16,7 +16,7 @@ from engine.check.exhaustive.orders import LINE, TRIANGLE, X, assumes_fifo, subs
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
 from engine.commands.set_timer import timer_names
 from engine.core import scheduling
-from engine.core._author_code.wording import DECLARED
+from engine.core.author_code.wording import DECLARED
 from engine.core.message_copy import MessageCopy
 from engine.core.promises import Promise
 

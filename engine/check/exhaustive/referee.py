@@ -18,7 +18,7 @@ from engine.check.search import Checker
 from engine.check.task import Task
 from engine.core.errors import ScenarioError
 from engine.core.promises import Assumption
-from engine.run._environment.inputs import Inputs
+from engine.run.environment.inputs import Inputs
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

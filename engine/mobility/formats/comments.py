@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from engine.networks.formats.coordinates import is_in_metres
 from engine.networks.formats.format import SAMPLE, Content
-from engine.networks.formats.tables._delimiters import BLANK
+from engine.networks.formats.tables.delimiters import BLANK
 from engine.networks.formats.tables.header import with_units
 from engine.networks.formats.times import is_in_seconds, time_column
 from engine.networks.formats.titles import columns_of

@@ -5,7 +5,7 @@ from dataclasses import replace
 from functools import partial
 
 from engine.core.errors import ScenarioError
-from engine.documents._device_info import hiding_secrets
+from engine.documents.device_info import hiding_secrets
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.wording import one_of
 from engine.mobility.formats.bonnmotion import BONNMOTION, BONNMOTION_3D
@@ -14,10 +14,10 @@ from engine.mobility.formats.draft import Draft, MovementFile
 from engine.mobility.formats.format import Format
 from engine.mobility.formats.ns2 import NS2
 from engine.mobility.formats.table import TABLE, table_readings
-from engine.networks.formats._attempt import Fit, Reading
-from engine.networks.formats._guessed_roles import offering_columns
+from engine.networks.formats.attempt import Fit, Reading
 from engine.networks.formats.choice import by_extension, chosen_readings, settled
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
+from engine.networks.formats.guessed_roles import offering_columns
 from engine.networks.geo_origin import GeoOrigin
 
 FORMATS: tuple[Format, ...] = (NS2, COOJA, BONNMOTION, BONNMOTION_3D, TABLE)

@@ -6,11 +6,11 @@ A node waits at its first position, and then moves straight from each position t
 from collections import Counter
 
 from engine.core.errors import ScenarioError
-from engine.mobility.formats._tracks import tracks_in
 from engine.mobility.formats.cooja import COOJA
 from engine.mobility.formats.draft import Draft, Stop
 from engine.mobility.formats.format import Format
-from engine.networks.formats._attempt import Fit, Reading
+from engine.mobility.formats.tracks import tracks_in
+from engine.networks.formats.attempt import Fit, Reading
 from engine.networks.formats.cells import is_name, number_in
 from engine.networks.formats.coordinates import places_in, positions_in, with_degrees, with_row_of_units
 from engine.networks.formats.format import Content

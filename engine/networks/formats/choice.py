@@ -15,7 +15,7 @@ from typing import NamedTuple
 from engine.core.errors import ScenarioError
 from engine.documents.wording import plural
 from engine.networks.explicit import Explicit
-from engine.networks.formats._attempt import Attempt, Fit, Reading, T
+from engine.networks.formats.attempt import Attempt, Fit, Reading, T
 from engine.networks.formats.format import Content, UnclearFormat
 
 MOST_READINGS = 6

@@ -3,11 +3,11 @@
 import re
 from dataclasses import replace
 
-from engine.networks.formats._node_lists import NODE_LISTS
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.freifunk import FREIFUNK
 from engine.networks.formats.netjson import NETJSON
+from engine.networks.formats.node_lists import NODE_LISTS
 from engine.networks.formats.topology_json import TOPOLOGY_JSON
 from engine.networks.formats.zigbee2mqtt import ZIGBEE2MQTT
 

@@ -7,7 +7,7 @@ from itertools import pairwise
 from typing import Any
 
 from engine.documents.limits import MAX_COORDINATE
-from engine.networks.formats._distortion import true_latitude
+from engine.networks.formats.distortion import true_latitude
 from engine.networks.geo_origin import DEGREE_M, EARTH_M, GeoOrigin, Place
 
 LATITUDE = ("latitude", "lat")

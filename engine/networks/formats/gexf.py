@@ -3,9 +3,9 @@
 from typing import Any
 
 from engine.networks.explicit import OWN_KEYS, SIGNALS
-from engine.networks.formats._drawings import styles_in
 from engine.networks.formats.attributes import Unused, point_in, position_in
 from engine.networks.formats.draft import Draft, NetworkFile
+from engine.networks.formats.drawings import styles_in
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.formats.xml_reader import elements, local_name

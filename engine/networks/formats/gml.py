@@ -11,9 +11,9 @@ from typing import Any
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_ID
 from engine.networks.explicit import OWN_KEYS, SIGNALS
-from engine.networks.formats._drawings import styles_in
 from engine.networks.formats.attributes import POSITIONS, Unused, number_in, position_in
 from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
+from engine.networks.formats.drawings import styles_in
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.network import Network

@@ -5,9 +5,9 @@ from xml.sax.saxutils import escape, quoteattr
 
 from engine.core.errors import ScenarioError
 from engine.networks.explicit import OWN_KEYS, SIGNALS
-from engine.networks.formats._drawings import styles_in
 from engine.networks.formats.attributes import Unused, position_in
 from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
+from engine.networks.formats.drawings import styles_in
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.formats.xml_reader import elements, local_name

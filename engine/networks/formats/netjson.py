@@ -5,11 +5,11 @@ Links name their ends by id, or by the index in the list of nodes. A position is
 
 import json
 
-from engine.networks.formats._node_lists import NODE_LISTS
 from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.freifunk import FREIFUNK
 from engine.networks.formats.json_graph import read_graph
+from engine.networks.formats.node_lists import NODE_LISTS
 from engine.networks.formats.topology_json import TOPOLOGY_JSON
 from engine.networks.formats.zigbee2mqtt import ZIGBEE2MQTT
 from engine.networks.network import Network

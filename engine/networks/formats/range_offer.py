@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_COORDINATE, MAX_LINKS
 from engine.networks.explicit import NodeSpec
-from engine.networks.formats._notes import Note
+from engine.networks.formats.notes import Note
 from engine.networks.network import linked_within
 from engine.networks.random_networks import is_connected
 

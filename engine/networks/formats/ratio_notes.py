@@ -7,8 +7,10 @@ from itertools import compress
 from math import inf
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats._notes import Note
-from engine.networks.formats._ratio_columns import (
+from engine.networks.formats.cells import number_in
+from engine.networks.formats.notes import Note
+from engine.networks.formats.parsed_table import Table, cells_of, level_in, roles_at
+from engine.networks.formats.ratio_columns import (
     MEASURES,
     MOST_COLUMNS,
     Columns,
@@ -18,8 +20,6 @@ from engine.networks.formats._ratio_columns import (
     levels_in,
     roles_of_share,
 )
-from engine.networks.formats.cells import number_in
-from engine.networks.formats.parsed_table import Table, cells_of, level_in, roles_at
 from engine.networks.formats.ratios import ratios_in, uncounted_lines
 from engine.networks.formats.scales import caption_of, first_percentage, has_percentages, shares_in
 from engine.networks.formats.titles import (

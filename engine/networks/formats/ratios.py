@@ -7,8 +7,11 @@ from math import inf, isnan, prod
 from statistics import fmean
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats._notes import Note
-from engine.networks.formats._ratio_columns import (
+from engine.networks.formats.cells import MISSING, number_in
+from engine.networks.formats.draft import Draft
+from engine.networks.formats.notes import Note
+from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, once
+from engine.networks.formats.ratio_columns import (
     COUNTS,
     MEASURES,
     MOST_COLUMNS,
@@ -20,9 +23,6 @@ from engine.networks.formats._ratio_columns import (
     levels_in,
     measures_in,
 )
-from engine.networks.formats.cells import MISSING, number_in
-from engine.networks.formats.draft import Draft
-from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, once
 from engine.networks.formats.scales import has_percentages, shares_in
 from engine.networks.formats.titles import (
     is_delivery_ratio,

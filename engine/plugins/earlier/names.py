@@ -11,7 +11,16 @@ from types import ModuleType
 _MPL_SCANS = "bitmap clear_entry find_entry forget_if_expired lowest_entry make_room offers_news summarise"
 MOVED = {
     **{f"engine.layers.mpl_sets:{x}": f"engine.plugins.earlier.mpl_scans:{x}" for x in _MPL_SCANS.split()},
-    "engine.plugin_transfer:_cached": "engine.plugins._pickles:_cached",
+    "engine.core._own_metrics": "engine.core.own_metrics",
+    "engine.layers._good_links": "engine.layers.good_links",
+    "engine.layers._index_lists": "engine.layers.index_lists",
+    "engine.layers._shortcuts": "engine.layers.shortcuts",
+    "engine.layers._shown": "engine.layers.shown",
+    "engine.layers._slices": "engine.layers.slices",
+    "engine.plain._node_numbers": "engine.plain.node_numbers",
+    "engine.plain._set_views": "engine.plain.set_views",
+    "engine.plugin_transfer:_cached": "engine.plugins.pickles:_cached",
+    "engine.plugins._pickles": "engine.plugins.pickles",
 }
 """The present place of each stored MODULE:NAME, or of a whole MODULE."""
 

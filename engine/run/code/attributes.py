@@ -4,12 +4,12 @@ from collections import deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from engine.core._author_code.nodes import Call, DeclaredNodes
+from engine.core.author_code.nodes import Call, DeclaredNodes
 from engine.core.value_text import attributes_of, text_of
 from engine.run import views
-from engine.run._simulation.simulation import Simulation
-from engine.run.code._types import StateCell, StateTable, VariableChange
 from engine.run.code.tables import MOST_ROWS
+from engine.run.code.types import StateCell, StateTable, VariableChange
+from engine.run.simulation.simulation import Simulation
 
 CELL_LETTERS, LABEL_LETTERS = 40, 60
 DEEPEST = 4

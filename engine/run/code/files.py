@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from engine.core.declare import Layer, ProtocolSpec
 from engine.core.source import names
-from engine.run.code._types import CodePlace
+from engine.run.code.types import CodePlace
 
 PACKAGES = ("engine.protocols.", "engine.layers.")
 

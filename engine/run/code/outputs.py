@@ -9,8 +9,8 @@ from typing import Any, NamedTuple
 from engine.core.declare import NONE
 from engine.core.simulator import Simulator
 from engine.core.underlay import access_slot
-from engine.run.code._types import How
 from engine.run.code.files import Files, Place
+from engine.run.code.types import How
 
 NEAREST_CALLERS = 4
 """The number of stack frames that are searched for the protocol's line, since methods call `net` through Ringcast."""

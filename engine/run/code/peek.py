@@ -13,7 +13,7 @@ from itertools import islice
 from types import FunctionType, GetSetDescriptorType, MemberDescriptorType
 from typing import Any
 
-from engine.core._author_code.numbers import python_type
+from engine.core.author_code.numbers import python_type
 from engine.core.contents import Given, given_as, is_node_object
 from engine.core.long_row import LongRow
 

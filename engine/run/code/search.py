@@ -11,10 +11,10 @@ from math import inf, nextafter
 from typing import Any, NamedTuple
 
 from engine.core.errors import ScenarioError
-from engine.run._simulation.plugin_mistakes import has_stopped
 from engine.run.code.files import Files
 from engine.run.code.lines import recorded, unfused, whole_statements
 from engine.run.run import Run
+from engine.run.simulation.plugin_mistakes import has_stopped
 
 WINDOW_EVENTS = 500
 """The approximate size of the first window of a backward search."""

@@ -13,16 +13,16 @@ from math import inf, nextafter
 from types import FrameType
 from typing import Any, NamedTuple
 
-from engine.core._author_code.nodes import Call
+from engine.core.author_code.nodes import Call
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.run.code import words
-from engine.run.code._types import Cause, MessageValue, RuleCall, StepTrace
 from engine.run.code.attributes import ObjectState
 from engine.run.code.files import Files, Place, _code_place
 from engine.run.code.lines import recorded, unfused, whole_statements
 from engine.run.code.outputs import Output, watch_outputs
 from engine.run.code.tables import changed_first, tables
+from engine.run.code.types import Cause, MessageValue, RuleCall, StepTrace
 from engine.run.code.values import LineValues
 from engine.run.code.variables import NodeState
 from engine.run.run import Progress, Run

@@ -12,11 +12,11 @@ from typing import Any
 from engine.core.declare import Derived, Field, Layer, fields
 from engine.layers.virtual_ring import Ring
 from engine.plugins.parts import is_foreign
-from engine.run._simulation.simulation import Simulation
 from engine.run.code import words
-from engine.run.code._types import StateCell, StateTable
 from engine.run.code.files import Files
+from engine.run.code.types import StateCell, StateTable
 from engine.run.code.variables import Change
+from engine.run.simulation.simulation import Simulation
 
 MOST_ROWS = 12
 Indices = tuple[int, ...]

@@ -12,16 +12,16 @@ from dataclasses import dataclass, field
 from types import FrameType
 from typing import Any
 
-from engine.core._numpy_rules import ConvertingNet
 from engine.core.contents import Packed, is_node_object
-from engine.run._simulation.simulation import Simulation
+from engine.core.numpy_rules import ConvertingNet
 from engine.run.code import words
-from engine.run.code._types import LineValue, RepeatedValue
 from engine.run.code.files import Files
 from engine.run.code.meanings import Meaning, Meanings, declared_meanings
 from engine.run.code.outputs import WatchedNet
 from engine.run.code.peek import MISSING, describe, look_up
 from engine.run.code.statements import Function, Statement, function_at
+from engine.run.code.types import LineValue, RepeatedValue
+from engine.run.simulation.simulation import Simulation
 
 MOST_STATEMENTS = 2_000
 """The largest number of executed statements whose values are recorded in one call of a rule."""

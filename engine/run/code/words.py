@@ -5,14 +5,14 @@ from functools import partial
 from numbers import Integral
 from typing import Any
 
-from engine.core._author_code.nodes import Call
+from engine.core.author_code.nodes import Call
 from engine.core.contents import Packed
 from engine.core.declare import NONE, Field, Kind, fields
 from engine.core.value_text import text_of
 from engine.run import views
-from engine.run._simulation.simulation import Simulation
-from engine.run.code._types import MessageValue, VariableChange
+from engine.run.code.types import MessageValue, VariableChange
 from engine.run.code.variables import Change
+from engine.run.simulation.simulation import Simulation
 
 MOST_ENTRIES, MOST_LETTERS = 32, 200
 """The most entries shown for a list, and the most characters for a value, because a plug-in may store anything."""

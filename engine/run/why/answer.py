@@ -2,7 +2,7 @@
 
 A run is determined by its scenario, so any part of it can be simulated again. This module replays the publication, and
 reads the routing tables along its route. If copies were lost or withheld, further replays deliver them: a subscriber that
-now gets the publication had missed it for that reason. Any other cause needs many replays, so `_search` looks for it only
+now gets the publication had missed it for that reason. Any other cause needs many replays, so `search` looks for it only
 on request, and for one subscriber.
 """
 
@@ -19,26 +19,26 @@ from engine.core.declare import NONE
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.trace import Record
 from engine.documents.wording import in_sentences
-from engine.run._air.recorder import Recorder
-from engine.run._air.types import Air
-from engine.run._intervals.types import Intervals
-from engine.run._intervals.watch import IntervalWatch
-from engine.run._measure.delivery_states import DeliveryState, is_final, is_travelling, pending
-from engine.run._records.deliveries import Publication
-from engine.run._simulation.plugin_mistakes import has_stopped
-from engine.run._simulation.simulation import Simulation
+from engine.run.air.recorder import Recorder
+from engine.run.air.types import Air
 from engine.run.code.files import Files, Place
 from engine.run.code.outputs import Output, watch_outputs
+from engine.run.intervals.types import Intervals
+from engine.run.intervals.watch import IntervalWatch
+from engine.run.measure.delivery_states import DeliveryState, is_final, is_travelling, pending
+from engine.run.records.deliveries import Publication
 from engine.run.run import Run
-from engine.run.why import _cause
-from engine.run.why._ending import watch_counters
-from engine.run.why._nearest import Frontier
-from engine.run.why._replays import CAN_BE_SAVED, Repeated, Replays, Saved, TooLong
+from engine.run.simulation.plugin_mistakes import has_stopped
+from engine.run.simulation.simulation import Simulation
+from engine.run.why import cause as cause_module
 from engine.run.why.case import Case, Reason, decided_by
 from engine.run.why.departures import Departures
+from engine.run.why.ending import watch_counters
+from engine.run.why.nearest import Frontier
 from engine.run.why.network_map import NetworkMap
 from engine.run.why.origin import Start
 from engine.run.why.reasons import reason
+from engine.run.why.replays import CAN_BE_SAVED, Repeated, Replays, Saved, TooLong
 from engine.run.why.story import Story, read
 from engine.run.why.table_watch import Look, TableWatch
 
@@ -67,7 +67,7 @@ class Answer:
     """The nodes that were switched off when the publication was made."""
     failed_links: tuple[tuple[int, int], ...] = ()
     """The links that were cut then, in at least one direction."""
-    cause: _cause.Cause | None = None
+    cause: cause_module.Cause | None = None
     """The cause for the subscriber that was asked about."""
     air: Air | None = None
     """The publication's frames."""
@@ -159,8 +159,8 @@ def why(
     reasons = {v: reason(case, v) for v in sorted(missed, key=lambda v: (v in case.waiting, v))}
     cause = None
     if subscriber is not None and subscriber in missed:
-        replays = Replays(start, publication, _cause.MOST_EVENTS)
-        cause = _cause.cause(replays, run, case, subscriber, reasons[subscriber], now)
+        replays = Replays(start, publication, cause_module.MOST_EVENTS)
+        cause = cause_module.cause(replays, run, case, subscriber, reasons[subscriber], now)
         reasons[subscriber] = cause.reason
     return Answer(
         publication,

@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 
 from engine.core.declare import NONE
 from engine.layers.fallback_flood import Flood
-from engine.run._air.notes import Withheld
-from engine.run._measure.delivery_states import DeliveryState
+from engine.run.air.notes import Withheld
+from engine.run.measure.delivery_states import DeliveryState
 from engine.run.why.departures import Departures
 from engine.run.why.network_map import NetworkMap
 from engine.run.why.story import Hop, Story

@@ -12,8 +12,8 @@ from typing import Any, TypeAlias
 
 from engine.core.declare import NONE
 from engine.core.trace import COMMAND, RECV, SEND, Record
-from engine.run._simulation.simulation import Simulation
 from engine.run.run import Run
+from engine.run.simulation.simulation import Simulation
 from engine.run.why.without import Memories
 
 Shown: TypeAlias = dict[Any, Any]

@@ -6,8 +6,8 @@ from collections.abc import Collection
 from dataclasses import dataclass, field
 from typing import Any
 
-from engine.run._records.deliveries import Publication
-from engine.run._simulation.simulation import Simulation
+from engine.run.records.deliveries import Publication
+from engine.run.simulation.simulation import Simulation
 
 
 @dataclass(frozen=True)

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 from engine.core.declare import NONE, Layer
-from engine.run.why._types import LayerMessages
 from engine.run.why.origin import Start
 from engine.run.why.plain import hop_as_plain
 from engine.run.why.story import read
+from engine.run.why.types import LayerMessages
 
 MOST = 1_500
 """The largest number of hops that are listed. More hops could not be told apart in a diagram."""

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from engine.run._simulation.simulation import Simulation
+from engine.run.simulation.simulation import Simulation
 
 
 @dataclass(frozen=True)

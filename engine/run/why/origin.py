@@ -18,8 +18,8 @@ from engine.core.declare import NONE, Layer
 from engine.core.errors import ScenarioError
 from engine.documents.wording import capitalised, in_sentences
 from engine.run import views
-from engine.run._simulation.simulation import Simulation
 from engine.run.run import Run
+from engine.run.simulation.simulation import Simulation
 from engine.run.why.change_watch import Beginning, Carried, ChangeWatch, Read, Shown
 
 FIRST_S, FURTHER = 1.0, 4.0

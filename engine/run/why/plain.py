@@ -5,15 +5,15 @@ from typing import Any
 
 from engine.core.declare import NONE
 from engine.run import views
-from engine.run._measure.delivery_states import DeliveryState
-from engine.run._simulation.simulation import Simulation
 from engine.run.code.files import _code_place
-from engine.run.why._types import MessageHop, Why, WhyEntry, WhyHop, WhyNetwork, WhyRow
-from engine.run.why._types import Origin as PlainOrigin
+from engine.run.measure.delivery_states import DeliveryState
+from engine.run.simulation.simulation import Simulation
 from engine.run.why.answer import Answer
 from engine.run.why.origin import Origin, in_words
 from engine.run.why.story import Hop
 from engine.run.why.table_watch import Look
+from engine.run.why.types import MessageHop, Why, WhyEntry, WhyHop, WhyNetwork, WhyRow
+from engine.run.why.types import Origin as PlainOrigin
 
 MOST_HOPS = 3_000
 """If a publication has more hops, as in a flood, only the hops on the routes to its subscribers are listed."""

@@ -1,7 +1,7 @@
 """Says in plain words what was observed about a subscriber that lacks a publication.
 
 Each function in `RULES` looks for one kind of fact, and returns None without it. The first result is the answer.
-No rule knows a protocol or blames a node's state: only the replays of `_search` can show that a state was the cause.
+No rule knows a protocol or blames a node's state: only the replays of `search` can show that a state was the cause.
 """
 
 from collections.abc import Callable
@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from engine.core.declare import NONE
 from engine.documents.wording import capitalised
-from engine.run._measure.delivery_states import DeliveryState
+from engine.run.measure.delivery_states import DeliveryState
 from engine.run.why.case import Case, Reason, addressee, lost, withheld_by
 from engine.run.why.departures import Departure
 from engine.run.why.story import PASSED_ON, Hop

@@ -7,8 +7,8 @@ from typing import Any
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.trace import DELIVER, DROP, REASONS, RECV, RESCHEDULE, SEND, Record
-from engine.run._records.deliveries import DeliveryLog
-from engine.run.why._routes import Routes
+from engine.run.records.deliveries import DeliveryLog
+from engine.run.why.routes import Routes
 
 DELIVERED, DUPLICATE, PASSED_ON, IGNORED = "delivered", "duplicate", "passed-on", "ignored"
 ON_ITS_WAY = "on-its-way"

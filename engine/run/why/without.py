@@ -14,7 +14,7 @@ from typing import Any
 from engine.core.declare import NONE
 from engine.core.port import Port
 from engine.core.storage import columns
-from engine.run._simulation.simulation import InterpretedSimulation
+from engine.run.simulation.simulation import InterpretedSimulation
 
 
 @dataclass

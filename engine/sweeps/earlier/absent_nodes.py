@@ -21,7 +21,7 @@ from engine.commands.storm import Storm
 from engine.commands.subscribe import Subscribe
 from engine.layers.leaving import LEAVE_S
 from engine.networks.node_choice import REST, is_pattern
-from engine.run._measure.radio_budget import least_on_s
+from engine.run.measure.radio_budget import least_on_s
 from engine.sweeps.earlier.timelines import Timeline, timelines
 from engine.sweeps.grid import Sweep
 

@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from engine.core.errors import ScenarioError
-from engine.run._measure.metrics import METRICS
+from engine.run.measure.metrics import METRICS
 from engine.sweeps.earlier.absent_nodes import affected_by_absent_nodes
 from engine.sweeps.earlier.formats import Format
 from engine.sweeps.earlier.late_subscriptions import may_subscribe_late

@@ -43,7 +43,7 @@ export type FromWorker =
   | { what: 'failed'; reason: string }
   | Reply
 
-/** See `Reply` in backend/http/_inside.py. */
+/** See `Reply` in backend/http/inside.py. */
 export interface Reply {
   what: 'reply'
   id: number

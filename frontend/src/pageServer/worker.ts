@@ -1,7 +1,7 @@
 /**
  * Runs the server inside the browser: Pyodide (Python for browsers) runs the application of backend/http in this worker.
  *
- * backend/http/_inside.py answers the messages. Its files are compressed, and are decompressed here, because not every host
+ * backend/http/inside.py answers the messages. Its files are compressed, and are decompressed here, because not every host
  * does that during the transfer.
  */
 import { loadPyodide, version } from 'pyodide'
@@ -12,7 +12,7 @@ import { embedded } from './embedded'
 import { NEEDS_NEWER_BROWSER } from './messages'
 import type { FromWorker, Reply, ServerFile, ServerFiles, ToWorker } from './messages'
 
-/** `MessageServer` in backend/http/_inside.py. */
+/** `MessageServer` in backend/http/inside.py. */
 interface MessageServer {
   start(): Promise<void>
   request(id: number, method: string, path: string, body: unknown, headers: unknown): void

@@ -109,7 +109,7 @@ export function radioOf(scenario: Scenario | null): Radio {
 
 export type RadioFacts = (typeof RADIOS)[number]
 
-/** Returns what the engine declares about a radio with its MAC. `engine/radios/_facts.py` explains the facts. */
+/** Returns what the engine declares about a radio with its MAC. `engine/radios/facts.py` explains the facts. */
 export function radioFacts({ kind, mac }: Radio): RadioFacts {
   const macs = RADIOS.filter((facts) => facts.kind === kind)
   return macs.find((facts) => facts.mac === mac) ?? macs[0] ?? RADIOS[0]

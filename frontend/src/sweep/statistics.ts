@@ -1,4 +1,4 @@
-/** Computes the statistics of a point from its runs, with the definitions of `engine/sweeps/_statistics.py`. */
+/** Computes the statistics of a point from its runs, with the definitions of `engine/sweeps/statistics.py`. */
 import { maxBy, minBy, range, sortBy, sumBy } from '../util/lists'
 import type { SweepSpread } from '../wire/messages.gen'
 import type { Measure } from './measures'

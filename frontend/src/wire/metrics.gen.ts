@@ -1,4 +1,4 @@
-// Written by tools/gen_wire.py from engine/run/_measure/metrics.py. Do not edit.
+// Written by tools/gen_wire.py from engine/run/measure/metrics.py. Do not edit.
 /* eslint-disable */
 
 export const METRICS = {

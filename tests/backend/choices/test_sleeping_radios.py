@@ -10,9 +10,9 @@ from backend.cli import main
 from backend.live.hurry import Hurry, hurrying_speed
 from backend.live.start import usual_speed
 from engine.registry import BUILT_IN
-from engine.run._setup.suited_timers import longer_timers
 from engine.run.batch import results
 from engine.run.run import Run
+from engine.run.setup.suited_timers import longer_timers
 from engine.scenario.scenario import load_scenario
 from tests.backend.choices.pickers import EXAMPLES, PLAIN, RADIOS, SETTINGS, pickers
 from tests.engine.support import long_unless, play

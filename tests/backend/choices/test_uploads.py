@@ -6,11 +6,11 @@ from typing import get_args
 
 import pytest
 
-from backend._catalogue._form_words import in_form_words
-from backend._catalogue.file_formats import RefusedFile
-from backend._common.inputs import without_offer
+from backend.catalogue.file_formats import RefusedFile
+from backend.catalogue.form_words import in_form_words
+from backend.common.inputs import without_offer
 from engine.networks.formats import range_offer
-from engine.networks.formats._notes import FORMS, NoteKind, kind_of
+from engine.networks.formats.notes import FORMS, NoteKind, kind_of
 from engine.scenario.read_file import open_file
 from tests.backend.choices.uploads import uploaded
 

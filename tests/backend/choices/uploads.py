@@ -3,7 +3,7 @@
 import json
 import sys
 
-from backend._catalogue import networks
+from backend.catalogue import networks
 
 
 def uploaded(text, name="nodes.csv", **choices):

@@ -16,12 +16,12 @@ from unittest.mock import Mock
 import pytest
 from pydantic import TypeAdapter
 
-from backend._system import extras, terminal
 from backend.cli import main, parser, play
 from backend.cli.commands import COMMANDS
+from backend.system import extras, terminal
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
-from engine.run._measure.report_types import Report
+from engine.run.measure.report_types import Report
 from engine.scenario import share_link
 from tests.backend.support import scenario
 from tests.engine.run.test_radio_budget import one_percent
@@ -512,8 +512,8 @@ def test_help_and_version_import_neither_a_command_module_nor_the_engine(words):
     done = subprocess.run([sys.executable, "-c", script, *words], capture_output=True, text=True, check=False)
     loaded = set(done.stdout.splitlines()[-1].split())
     assert {name for name in loaded if name.startswith("backend.cli.")} == {
-        "backend.cli._help",
-        "backend.cli._printable",
+        "backend.cli.help",
+        "backend.cli.printable",
         "backend.cli.commands",
     }
     assert not loaded & {"pydantic", "engine.registry"}

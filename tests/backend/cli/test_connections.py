@@ -6,8 +6,8 @@ from contextlib import ExitStack, closing
 
 import pytest
 
-from backend._server import connections as limits
-from backend._server.connections import PatientProtocol
+from backend.server import connections as limits
+from backend.server.connections import PatientProtocol
 from tests.backend.support import Serving, Viewer, wait_for
 
 TOO_MANY, FULL = "too many connections from your address", "the server is full"
@@ -129,7 +129,7 @@ def _refusal(server, path, address):
 def test_without_a_proxy_a_websocket_beyond_the_limit_is_told_the_reason(own_server, monkeypatch):
     monkeypatch.setattr(PatientProtocol, "spare", 2 - 4 * 400)
     monkeypatch.setattr(limits, "REFUSAL_S", 600.0)
-    monkeypatch.setattr("backend._server.server.most_connections", lambda viewers, files: (2, 5))
+    monkeypatch.setattr("backend.server.server.most_connections", lambda viewers, files: (2, 5))
     server = own_server(proxies="none")
     session = server.create()
     with server.viewer(session), server.viewer(session):
@@ -151,7 +151,7 @@ def test_behind_a_proxy_connection_limits_apply_to_each_visitor_but_not_to_the_o
     own_server, monkeypatch
 ):
     monkeypatch.setattr(PatientProtocol, "spare", 2 - 4 * 400)
-    monkeypatch.setattr("backend._server.server.most_connections", lambda viewers, files: (2, 5))
+    monkeypatch.setattr("backend.server.server.most_connections", lambda viewers, files: (2, 5))
     server = own_server()
     session = server.create()
     with ExitStack() as opened:

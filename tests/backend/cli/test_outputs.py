@@ -8,11 +8,11 @@ import sys
 
 import pytest
 
-from backend._common.files import open_output
-from backend._system.outputs import output_file, output_folder
 from backend.cli import main, parser
+from backend.common.files import open_output
 from backend.research import bench
 from backend.research.figures import make
+from backend.system.outputs import output_file, output_folder
 from engine.core.errors import ScenarioError
 from spark_batch import __main__ as spark
 from tests.backend.support import scenario

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from backend import examples
-from backend.cli._summary import results
+from backend.cli.summary import results
 from engine.core.declare import Layer
 from engine.run import batch
 from engine.run.report import run_report

@@ -8,13 +8,13 @@ from types import SimpleNamespace
 
 import pytest
 
-from backend._common import switching
+from backend.common import switching
 from engine.compiled.codegen import Stack
-from engine.run._setup import engine_choice
-from engine.run._setup.engine_choice import Code
 from engine.run.batch import run_batch
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.run.setup import engine_choice
+from engine.run.setup.engine_choice import Code
 from engine.scenario.scenario import load_scenario
 
 DOCUMENT = {

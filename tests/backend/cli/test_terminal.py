@@ -14,8 +14,8 @@ import pytest
 
 from backend import examples
 from backend.cli import main, parser
-from backend.cli._help import GROUPS
 from backend.cli.commands import COMMANDS
+from backend.cli.help import GROUPS
 from engine.scenario import share_link
 from tests.engine.support import document_of, publish, subscribe
 

@@ -6,7 +6,7 @@ from unittest.mock import Mock
 
 import pytest
 
-from backend._export import static_page
+from backend.export import static_page
 from backend.http import static_files
 from tests.backend.test_static_page import page  # noqa: F401
 

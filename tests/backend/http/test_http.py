@@ -13,7 +13,7 @@ from backend.errors import ErrorBody
 from backend.live.limits import build
 from backend.settings import Settings
 from engine.registry import protocols
-from engine.run._measure.report_types import Report
+from engine.run.measure.report_types import Report
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from tests.backend.decode import Frame

@@ -11,8 +11,8 @@ from typing import Any, NamedTuple
 import pytest
 from starlette.types import ASGIApp, Receive, Scope, Send
 
-from backend.http._inside import ABNORMAL, MessageServer, ReplyKind
 from backend.http.app import create_app
+from backend.http.inside import ABNORMAL, MessageServer, ReplyKind
 from backend.live import snapshots
 from backend.live.wire.connection import Close
 from tests.backend.support import settings_for
@@ -96,7 +96,7 @@ def test_a_share_link_with_a_long_replay_opens_when_numba_is_unavailable(
     """A browser has no compiled engine."""
     monkeypatch.setattr(snapshots, "HAS_NUMBA", False)
     monkeypatch.setattr(snapshots, "LONG_EVENTS", 0)
-    monkeypatch.setitem(sys.modules, "engine.run._simulation.compiled_simulation", None)  # importing it fails
+    monkeypatch.setitem(sys.modules, "engine.run.simulation.compiled_simulation", None)  # importing it fails
 
     async def journey() -> None:
         async with client(tmp_path, prepared_mb=0.0) as page:  # so it has to replay

@@ -2,7 +2,7 @@
 
 import pytest
 
-from backend.live import _metric_moment
+from backend.live import metric_moment
 from engine.run.batch import play_one
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -60,10 +60,10 @@ def test_the_replay_for_a_moment_ends_at_its_limit_and_when_nobody_wants_it(serv
 
     # The replay reads the CPU time when it begins, so the restart happens while it runs.
     with monkeypatch.context() as patch:
-        patch.setattr(_metric_moment, "cpu_time", restart)
+        patch.setattr(metric_moment, "cpu_time", restart)
         refused = server.http.get(f"/api/sessions/{id}/moment?metric=messages")
     assert refused.json()["error"]["message"] == "the session has another run now"
-    monkeypatch.setattr(_metric_moment, "MOST_CPU_S", -1)
+    monkeypatch.setattr(metric_moment, "MOST_CPU_S", -1)
     refused = server.http.get(f"/api/sessions/{id}/moment?metric=messages")
     assert (refused.status_code, refused.json()["error"]["message"]) == (422, "the run is too long to search")
 

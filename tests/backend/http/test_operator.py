@@ -11,9 +11,9 @@ from pathlib import Path
 import httpx2
 import pytest
 
-from backend._server import certificate
-from backend._server.data_folder import CERTIFICATE
 from backend.live.wire.connection import Close
+from backend.server import certificate
+from backend.server.data_folder import CERTIFICATE
 from tests.backend.support import Serving, Viewer, kind, scenario
 
 pytestmark = pytest.mark.hosts("local", "processes")

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from backend import lessons
-from backend._system import memory
 from backend.cli import main
+from backend.system import memory
 from engine import ENGINE_VERSION
 from engine.documents import limits
 from engine.networks.source import Source

@@ -14,10 +14,10 @@ from typing import Any
 import psutil
 import pytest
 
-from backend._storage.store import Store
 from backend.errors import Refusal
 from backend.http.players.division import Players
 from backend.live.wire.connection import Close
+from backend.storage.store import Store
 from tests.backend.decode import Frame
 from tests.backend.support import Serving, Viewer, kind, scenario, serving, settings_for, wait_for
 

@@ -14,11 +14,11 @@ from backend.http.app import ROUTERS
 from backend.http.players.process import PlayerProcess
 from backend.http.policy import Where
 from backend.live import verdicts
-from backend.live._question_queue import QuestionQueue, busy
+from backend.live.question_queue import QuestionQueue, busy
 from backend.live.why import Question
 from backend.live.wire.unions import WATCHERS_MAY
 from engine.check.play import GivenUp
-from engine.core._checkpoints import CHECK
+from engine.core.pause_points import CHECK
 from engine.scenario.scenario import load_scenario
 from tests.backend.http.test_why import EVENTS
 from tests.backend.support import PATIENCE_S, kind, scenario, wait_for

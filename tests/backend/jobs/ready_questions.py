@@ -11,7 +11,7 @@ from itertools import combinations
 from statistics import fmean, stdev
 
 from backend import demos, examples
-from backend._catalogue import networks
+from backend.catalogue import networks
 from backend.http.json_schemas import schema
 from backend.jobs.limits import load_within_limits
 from backend.settings import Settings
@@ -21,12 +21,12 @@ from engine.networks.explicit import to_explicit
 from engine.radios.log_distance import LogDistance
 from engine.radios.measured import Measured
 from engine.radios.unit_disk import UnitDisk
-from engine.run._setup.checks import checked
 from engine.run.batch import columns
+from engine.run.setup.checks import checked
 from engine.scenario.scenario import as_document, load_scenario
-from engine.sweeps._incomparable import incomparable_points
-from engine.sweeps._reach import Reaches
+from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.metrics import null_is_unhealed
+from engine.sweeps.reach import Reaches
 from engine.sweeps.student_t import TABLE
 from spark_batch.play import Player
 

@@ -3,7 +3,7 @@
 import pytest
 
 from backend.jobs import folders, networks
-from engine.run._measure.books import books_of
+from engine.run.measure.books import books_of
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep

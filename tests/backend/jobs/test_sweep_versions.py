@@ -10,13 +10,13 @@ from pathlib import Path
 import pyarrow.parquet as pq
 import pytest
 
-from backend._storage.store import Store
 from backend.jobs import folders, parquet, results, worker_process
 from backend.jobs.table import Entry, Table
+from backend.storage.store import Store
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
-from engine.sweeps._columns import COUNTS
+from engine.sweeps.columns import COUNTS
 from spark_batch.chunks import to_parquet, to_table
 from spark_batch.job import Job
 from tests import known_rows

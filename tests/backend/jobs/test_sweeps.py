@@ -16,10 +16,10 @@ import pytest
 from websockets.exceptions import ConnectionClosedError
 from websockets.sync.client import connect
 
-from backend._storage.store import Store
 from backend.jobs import scheduler, worker_process
 from backend.jobs.table import TABLE, Entry, Table
 from backend.live.wire.connection import Close
+from backend.storage.store import Store
 from tests.backend.support import PATIENCE_S, Serving, scenario, serving, settings_for, wait_for
 
 SLOWLY_S = 60.0  # a process takes seconds to start, and again after it died

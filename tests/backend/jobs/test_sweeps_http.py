@@ -12,10 +12,10 @@ import pyarrow as pa
 import pyarrow.parquet as pq
 import pytest
 
-from backend._system import extras
 from backend.jobs import estimate, networks, results, schemas, worker_process
+from backend.system import extras
 from engine.core.errors import ScenarioError
-from engine.networks._node_count import node_count
+from engine.networks.node_count import node_count
 from engine.run import views
 from engine.run.batch import play_one
 from engine.run.run import Run

@@ -10,8 +10,8 @@ from backend import lessons
 from backend.lessons.play import merged
 from engine.core.declare import NONE
 from engine.protocols.psvr import table
-from engine.run._measure.recovery_reading import reading_of
-from engine.run._measure.repair_steps import steps_of
+from engine.run.measure.recovery_reading import reading_of
+from engine.run.measure.repair_steps import steps_of
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

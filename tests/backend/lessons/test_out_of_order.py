@@ -7,8 +7,8 @@ from backend.demos import counterexamples
 from engine.core.promises import Assumption
 from engine.core.trace import RECV, SEND
 from engine.registry import BUILT_IN
-from engine.run._interactive.in_flight import flights
-from engine.run._measure.delivery_states import missed
+from engine.run.interactive.in_flight import flights
+from engine.run.measure.delivery_states import missed
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

@@ -11,12 +11,12 @@ from pydantic import TypeAdapter
 
 from backend.live import event_log, history
 from backend.live.publication_stream import publication
-from engine.run._measure.delivery_states import pending
+from engine.run.measure.delivery_states import pending
 from engine.run.report import run_report
 from engine.run.run import Run
-from engine.run.why._types import Why
 from engine.run.why.answer import why
 from engine.run.why.plain import as_plain
+from engine.run.why.types import Why
 from engine.scenario.scenario import load_scenario
 from tests.engine.deliveries_under_faults import FIRST_S, PUBLISHING, document, moments
 

@@ -14,7 +14,7 @@ from backend.live.publication_stream import publication
 from engine.core.promises import Promise
 from engine.registry import BUILT_IN, describe
 from engine.run import views
-from engine.run._measure.link_measurement import is_measuring, measured_at, required_quality
+from engine.run.measure.link_measurement import is_measuring, measured_at, required_quality
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why.answer import why

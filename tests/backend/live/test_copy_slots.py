@@ -6,7 +6,7 @@ from dataclasses import dataclass
 import pytest
 
 from backend.errors import Refusal
-from backend.live._copies import is_copy
+from backend.live.copies import is_copy
 from backend.live.host import SessionHost
 from backend.live.places import VISITOR, Visitor
 from backend.settings import Settings

@@ -17,9 +17,9 @@ from typing import Any
 import httpx2
 import pytest
 
-from backend._storage.store import Progress, Store
-from backend._system import awake
 from backend.live.saving import Saving
+from backend.storage.store import Progress, Store
+from backend.system import awake
 from tests.backend.decode import Frame
 from tests.backend.support import Viewer, kind, scenario
 

@@ -7,7 +7,7 @@ import pytest
 from backend.live.explanations import flooded, outlook_of
 from engine.core.promises import Promise, Promises
 from engine.registry import BUILT_IN, PROTOCOLS
-from engine.run._measure.outlook import outlook
+from engine.run.measure.outlook import outlook
 from engine.run.run import Run
 from engine.scenario.scenario import as_document, load_scenario
 from tests.backend.live.faults_played_on import play_on, start

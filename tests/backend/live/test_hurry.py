@@ -7,9 +7,9 @@ import pytest
 from backend.live.hurry import Hurry, hurrying_speed
 from engine.radios.registry import load_radio
 from engine.registry import BUILT_IN, protocol
-from engine.run._measure.link_measurement import measured_at
-from engine.run._setup.suited_timers import longer_timers
+from engine.run.measure.link_measurement import measured_at
 from engine.run.run import Run
+from engine.run.setup.suited_timers import longer_timers
 from engine.scenario import share_link
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import Serving, kind, scenario

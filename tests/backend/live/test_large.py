@@ -69,7 +69,7 @@ def test_a_viewer_gets_the_same_data_from_the_interpreted_and_the_compiled_engin
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     expected = visit(server, "interpreted")
-    monkeypatch.setattr("engine.run._setup.setup.LARGE_NODES", 10)
+    monkeypatch.setattr("engine.run.setup.setup.LARGE_NODES", 10)
     for one, other in zip(visit(server, "compiled"), expected, strict=True):
         assert one == other
 
@@ -77,7 +77,7 @@ def test_a_viewer_gets_the_same_data_from_the_interpreted_and_the_compiled_engin
 def test_stepping_back_on_the_compiled_engine_restores_the_earlier_states(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("engine.run._setup.setup.LARGE_NODES", 10)
+    monkeypatch.setattr("engine.run.setup.setup.LARGE_NODES", 10)
     session = server.create(topology=GRID, events=[])
     with server.viewer(session) as viewer:
         states = [play_to(viewer, 12.0)]

@@ -4,8 +4,8 @@ import pytest
 
 from backend.live.trace_reader import TraceReader
 from engine.core.trace import DROP, REASONS
-from engine.run._air.recorder import Recorder
-from engine.run._interactive.preview import Trial
+from engine.run.air.recorder import Recorder
+from engine.run.interactive.preview import Trial
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.run.test_air import placed

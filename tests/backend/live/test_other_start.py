@@ -4,7 +4,7 @@ from contextlib import closing, contextmanager
 
 import pytest
 
-from backend._storage.store import Store
+from backend.storage.store import Store
 from engine.registry import PROTOCOLS, register
 from tests.backend.live.test_past import ask, play_to
 from tests.backend.support import kind, serving, settings_for

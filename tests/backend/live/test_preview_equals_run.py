@@ -9,15 +9,15 @@ from random import Random
 import pytest
 
 from backend import examples
-from backend.live._preview_answers import answer
+from backend.live.preview_answers import answer
 from backend.live.publication_stream import publication
 from engine.core.contents import publications_in
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP, FILTERED, REASONS, RECV, SEND
 from engine.registry import protocols
-from engine.run._air.losses import LossFilter
-from engine.run._interactive.preview import Trial, failure, publish_commands
-from engine.run._measure.delivery_states import states
+from engine.run.air.losses import LossFilter
+from engine.run.interactive.preview import Trial, failure, publish_commands
+from engine.run.measure.delivery_states import states
 from tests.backend.support import subscribers_in
 from tests.engine import random_scenarios
 from tests.engine.plain.test_tools import LINE, loaded

@@ -6,8 +6,8 @@ from random import Random
 import networkx as nx
 import pytest
 
-from backend.live import _preview_limits
-from backend.live._preview_answers import Withheld, move_commands, moved
+from backend.live import preview_limits
+from backend.live.preview_answers import Withheld, move_commands, moved
 from backend.live.wire.previews import PreviewMove
 from tests.backend.live.test_preview_equals_run import check
 from tests.backend.live.test_previews import paused_at, preview
@@ -135,7 +135,7 @@ def test_the_socket_answers_with_the_links_even_without_a_publication(server, mo
         for ref, wrong in enumerate([{"node": "nobody"}, {"x": 1e300}], 4):
             answer = preview(viewer, ref, move=move | wrong)
             assert (answer["moved"], answer["none"]["reason"]) == (None, "refused")
-        monkeypatch.setattr(_preview_limits, "LARGEST", 2)
+        monkeypatch.setattr(preview_limits, "LARGEST", 2)
         answer = preview(viewer, 6, move=move)
         assert (answer["moved"], answer["none"]["reason"]) == (expected, "too-large")
 

@@ -5,11 +5,12 @@ import threading
 import pytest
 
 from backend import examples
-from backend.live import _preview_answers, _preview_limits, _previews
-from backend.live._preview_answers import Moment
+from backend.live import preview_answers, preview_limits
+from backend.live import previews as previews_module
 from backend.live.clock import Pace
-from engine.run._interactive import preview as _preview
-from engine.run._interactive.preview import Trial
+from backend.live.preview_answers import Moment
+from engine.run.interactive import preview as _preview
+from engine.run.interactive.preview import Trial
 from tests.backend.live.test_past import ask, play_to, shown
 from tests.backend.live.test_tracks import watch
 from tests.backend.support import PATIENCE_S, kind, scenario, subscribers_in
@@ -214,8 +215,8 @@ def test_the_owner_does_not_wait_for_a_watcher_and_a_cancelled_request_gets_no_a
 @pytest.mark.parametrize(("share", "other"), [("WATCHER_SHARE", None), ("AUDIENCE_SHARE", "busy")])
 def test_watchers_have_a_share_of_the_cpu_time(server, monkeypatch, copies, share, other):
     ticks = iter(range(10**6))
-    monkeypatch.setattr(_previews, "cpu_time", lambda: next(ticks) * 1e-4)
-    monkeypatch.setattr(_previews, share, 1e-9)
+    monkeypatch.setattr(previews_module, "cpu_time", lambda: next(ticks) * 1e-4)
+    monkeypatch.setattr(previews_module, share, 1e-9)
     session = paused_at(server, 2)
     with (
         server.viewer(session) as owner,
@@ -237,7 +238,7 @@ def test_previews_count_towards_the_limit_on_messages(own_server):
 def test_a_large_run_tries_one_publisher_and_an_expensive_preview_is_refused(server, monkeypatch):
     events = [subscribe("4"), publish("0", 50), publish("1", 51)]
     with server.viewer(paused_at(server, 2, events=events)) as owner:
-        monkeypatch.setattr(_preview_answers, "SMALL", 4)
+        monkeypatch.setattr(preview_answers, "SMALL", 4)
         assert [o["node"] for o in preview(owner, fail=["2"])["outcomes"]] == ["0"]
         monkeypatch.setattr(_preview, "MOST_EVENTS", 1)
         assert reason(owner) == "too-large"
@@ -254,7 +255,7 @@ def test_a_large_run_tries_one_publisher_and_an_expensive_preview_is_refused(ser
     ],
 )
 def test_the_size_of_a_playing_run_decides_who_gets_a_preview(server, monkeypatch, nodes, announced, reasons):
-    monkeypatch.setattr(_preview_limits, "copy_size", lambda run: nodes)
+    monkeypatch.setattr(preview_limits, "copy_size", lambda run: nodes)
     session = paused_at(server, 2)
     with server.viewer(session) as owner, server.viewer(session, owner=False) as watcher:
         assert reason(watcher) == (None if nodes <= 500 else "too-large")

@@ -8,11 +8,11 @@ from types import SimpleNamespace
 import pytest
 
 from backend.errors import Refusal
-from backend.live import _question_queue
-from backend.live._question_queue import ASKER, Asker, QuestionQueue, busy
+from backend.live import question_queue
 from backend.live.clock import Load
-from engine.core._checkpoints import CHECK, checking
+from backend.live.question_queue import ASKER, Asker, QuestionQueue, busy
 from engine.core.errors import ScenarioError
+from engine.core.pause_points import CHECK, checking
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import PATIENCE_S, scenario
@@ -57,10 +57,10 @@ async def until(condition):
 @pytest.fixture
 def pauses(monkeypatch):
     """Provide a list that grows while a worker thread gives way."""
-    pauses, time = [], _question_queue.time
+    pauses, time = [], question_queue.time
     counting = SimpleNamespace(monotonic=time.monotonic, sleep=lambda s: pauses.append(time.sleep(s)))
-    monkeypatch.setattr(_question_queue, "time", counting)
-    monkeypatch.setattr(_question_queue, "CHECK_S", 0.001)
+    monkeypatch.setattr(question_queue, "time", counting)
+    monkeypatch.setattr(question_queue, "CHECK_S", 0.001)
     return pauses
 
 
@@ -87,7 +87,7 @@ def test_watchers_are_limited_to_their_share_only_while_a_run_needs_the_processo
     is_running, pauses, monkeypatch
 ):
     cpu_s = iter(range(0, 10**9, 1_000))
-    monkeypatch.setattr(_question_queue, "cpu_time", lambda: next(cpu_s))
+    monkeypatch.setattr(question_queue, "cpu_time", lambda: next(cpu_s))
 
     async def story():
         work, (asker, leave) = Endless(), leaving()
@@ -121,7 +121,7 @@ def test_watchers_take_turns_and_abandoned_questions_are_dropped():
 
 
 def test_a_waiting_question_is_refused_in_time_or_gets_an_answer_that_has_become_known(monkeypatch):
-    monkeypatch.setattr(_question_queue, "KNOWN_S", 0.001)
+    monkeypatch.setattr(question_queue, "KNOWN_S", 0.001)
 
     async def story():
         queue, running, known = QuestionQueue(Load()), Endless(), [None, None, "known"]
@@ -143,7 +143,7 @@ def test_a_late_question_may_be_repeated_unless_it_is_too_expensive_itself():
 
 @pytest.mark.parametrize("waits_for_owner", [False, True])
 def test_a_late_question_of_a_watcher_is_judged_by_its_time_in_the_lane(waits_for_owner, monkeypatch):
-    monkeypatch.setattr(_question_queue, "cpu_time", lambda: 0.0)  # it hardly gets the processor
+    monkeypatch.setattr(question_queue, "cpu_time", lambda: 0.0)  # it hardly gets the processor
 
     async def story():
         queue, watcher, owner = QuestionQueue(Load()), Endless(), Endless()

@@ -8,9 +8,9 @@ from backend.live import trace_reader
 from backend.live.explanations import recovery
 from engine.plugins.parts import digest_of
 from engine.registry import BUILT_IN
-from engine.run._measure import link_losses as losses_module
-from engine.run._measure.layer_timers import layer_steps, timer_names
-from engine.run._measure.link_losses import link_losses
+from engine.run.measure import link_losses as losses_module
+from engine.run.measure.layer_timers import layer_steps, timer_names
+from engine.run.measure.link_losses import link_losses
 from engine.run.run import Run
 from tests.engine.support import document_of, play, scenario, walkers
 

@@ -2,7 +2,7 @@
 
 from types import SimpleNamespace
 
-from backend.live._route_stream import RouteStream
+from backend.live.route_stream import RouteStream
 from backend.live.viewer import Viewer as SessionViewer
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

@@ -2,10 +2,10 @@
 
 import pytest
 
-from backend._catalogue.run_problems import details
+from backend.catalogue.run_problems import details
 from backend.live.radio_meter import RadioMeter
-from engine.run._measure.figures import figures
-from engine.run._measure.warning_list import current_warnings
+from engine.run.measure.figures import figures
+from engine.run.measure.warning_list import current_warnings
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

@@ -8,7 +8,7 @@ import pytest
 import uvicorn
 from uvicorn.server import ServerState
 
-from backend._server.connections import AbortingProtocol
+from backend.server.connections import AbortingProtocol
 from tests.backend.support import Serving, Viewer
 
 

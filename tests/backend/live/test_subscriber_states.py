@@ -2,7 +2,7 @@
 
 from backend.live import publication_stream
 from backend.live.publication_stream import publication
-from engine.run._measure.delivery_states import SubscriberGroup
+from engine.run.measure.delivery_states import SubscriberGroup
 from tests.engine.support import document_of, play, publish, subscribe
 
 

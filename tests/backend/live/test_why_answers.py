@@ -5,8 +5,8 @@ from dataclasses import replace
 
 import pytest
 
-from backend.live._question_queue import Asker
 from backend.live.clock import Load
+from backend.live.question_queue import Asker
 from backend.live.snapshots import Snapshots
 from backend.live.why import Answers, Past, Question
 from engine.plugins import blame

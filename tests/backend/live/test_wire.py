@@ -6,7 +6,7 @@ from typing import get_args
 import pytest
 from pydantic import BaseModel
 
-from backend._catalogue.protocols import Protocol
+from backend.catalogue.protocols import Protocol
 from backend.live import binary_frames
 from backend.live.wire.connection import Close
 from backend.live.wire.unions import CLIENT, ServerMessage

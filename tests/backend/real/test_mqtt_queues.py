@@ -8,11 +8,11 @@ import pytest
 
 import ringcast
 from backend.cli import main
-from backend.real import _inbox, _mqtt_claim, _mqtt_export, _mqtt_import, _mqtt_retained
-from backend.real._mqtt_client import Limits
-from backend.real._mqtt_packets import Delivery, Publication, packed_properties, read_publish
-from backend.real._session_memory import Memory
+from backend.real import inbox, mqtt_claim, mqtt_export, mqtt_import, mqtt_retained
 from backend.real.mqtt import Bridge
+from backend.real.mqtt_client import Limits
+from backend.real.mqtt_packets import Delivery, Publication, packed_properties, read_publish
+from backend.real.session_memory import Memory
 from tests.backend.real.brokers import properties
 
 
@@ -43,7 +43,7 @@ def export(messages):
     async def run():
         acknowledged = []
         async with ringcast.Node(listen=0) as node:
-            exporter = _mqtt_export.Exporter(node)
+            exporter = mqtt_export.Exporter(node)
             exporter.on_connect(SimpleNamespace(acknowledge=acknowledged.append), has_session=False)
             for packet_id, m in enumerate(messages, 1):
                 exporter.add(m, exporter.register(Delivery(m, packet_id, False, 0)), stored=False)
@@ -56,7 +56,7 @@ def export(messages):
 
 def test_a_full_bridge_queue_drops_its_oldest_messages_and_both_acknowledges_and_counts_them(monkeypatch):
     m = Publication("t", bytes(50_000), 1, False)
-    monkeypatch.setattr(_mqtt_export, "MOST_BYTES", 160_000)
+    monkeypatch.setattr(mqtt_export, "MOST_BYTES", 160_000)
     assert export([m] * 5) == ([1, 2], {"lost: queue full": 2})
 
 
@@ -69,8 +69,8 @@ def test_a_stopping_node_logs_how_many_unconfirmed_messages_remain_with_its_mqtt
 def test_a_bridges_downtime_counts_from_its_last_heartbeat_only_after_a_clean_stop(
     monkeypatch, is_clean, absence_s
 ):
-    old, new = _mqtt_claim.Claimant("n", "broker"), _mqtt_claim.Claimant("n", "broker")
-    monkeypatch.setattr(_mqtt_claim, "time", SimpleNamespace(monotonic=iter([100.0, 110.0]).__next__))
+    old, new = mqtt_claim.Claimant("n", "broker"), mqtt_claim.Claimant("n", "broker")
+    monkeypatch.setattr(mqtt_claim, "time", SimpleNamespace(monotonic=iter([100.0, 110.0]).__next__))
     if is_clean:
         old.resign(1)
     new.read(old.publication(Memory()).payload)
@@ -83,7 +83,7 @@ def reaction_to_claim(payload):
     async def run():
         async with ringcast.Node(listen=0) as node:
             bridge = Bridge(node, "127.0.0.1", 1)  # it never connects
-            bridge.on_message(Delivery(Publication(_mqtt_claim.TOPIC, payload, 0, True), 0, False, 0))
+            bridge.on_message(Delivery(Publication(mqtt_claim.TOPIC, payload, 0, True), 0, False, 0))
             return bridge._claimant.found, node.counters.get("unreadable claims", 0)
 
     return asyncio.run(run())
@@ -103,7 +103,7 @@ UNREADABLE_CLAIMS = {
     "null": b"null",
     "no name": b'{"started_ns": 1}',
     "no start": b'{"name": "a"}',
-    **{f"mistyped {key}": claim(**{key: [0]}) for key in _mqtt_claim.Claim.__struct_fields__},
+    **{f"mistyped {key}": claim(**{key: [0]}) for key in mqtt_claim.Claim.__struct_fields__},
     **{f"mistyped memory.{key}": claim(memory={key: "x"}) for key in Memory.__struct_fields__},
     "a silence that is no time": claim(memory={"sessions": {"b": [[0], 10**400, 1]}}),
     "too deep": claim()[:-1] + b', "later": ' + b"[" * 100_000,
@@ -116,7 +116,7 @@ def test_a_bridge_counts_an_unreadable_claim_and_warns(caplog, kind):
     assert "the MQTT broker at 127.0.0.1:1 has an unreadable claim in $ringcast/node (" in caplog.text
 
 
-@pytest.mark.parametrize(("payload", "found"), [(b"", None), (claim(later=1), _mqtt_claim.Claim("a", 1))])
+@pytest.mark.parametrize(("payload", "found"), [(b"", None), (claim(later=1), mqtt_claim.Claim("a", 1))])
 def test_a_bridge_accepts_a_deleted_claim_and_a_claim_with_an_unknown_key(caplog, payload, found):
     assert reaction_to_claim(payload) == (found, 0)
     assert "claim" not in caplog.text
@@ -125,14 +125,14 @@ def test_a_bridge_accepts_a_deleted_claim_and_a_claim_with_an_unknown_key(caplog
 def test_a_bridge_warns_only_when_restoring_a_retained_value_that_may_have_been_deleted(caplog):
     async def run():
         async with ringcast.Node(listen=0) as node:
-            copies, sent = _mqtt_retained.RetainedCopies(), asyncio.Queue()
+            copies, sent = mqtt_retained.RetainedCopies(), asyncio.Queue()
             copies.remember(Publication("present", b"x", 1, True))
-            importer = _mqtt_import.Importer(node, copies)
+            importer = mqtt_import.Importer(node, copies)
             importer.left_s = 10.0
             importer.on_ready(SimpleNamespace(limits=Limits(), publish=sent.put_nowait))
             for topic, published_s in ("deleted", 5.0), ("present", 5.0), ("recent", 15.0), ("live", None):
                 node._arrived(
-                    _inbox.Delivery(_inbox.Message(topic, b"x", "n", 1, True), published_s=published_s)
+                    inbox.Delivery(inbox.Message(topic, b"x", "n", 1, True), published_s=published_s)
                 )
             task = asyncio.create_task(importer.run())
             while (await sent.get()).topic != "live":
@@ -157,7 +157,7 @@ def test_a_redelivered_message_counts_as_a_duplicate_only_if_the_broker_uses_seq
 ):
     async def run():
         async with ringcast.Node(listen=0) as node:
-            exporter, m = _mqtt_export.Exporter(node), Publication("t", b"on", 1, False)
+            exporter, m = mqtt_export.Exporter(node), Publication("t", b"on", 1, False)
             exporter.has_serial_ids = has_serial_ids
             exporter.on_connect(SimpleNamespace(acknowledge=lambda _: None), has_session=True)
             exporter.register(Delivery(m, 1, False, 0))
@@ -170,10 +170,10 @@ def test_a_redelivered_message_counts_as_a_duplicate_only_if_the_broker_uses_seq
 def test_an_invalid_topic_from_the_network_is_counted_and_blocks_no_message():
     async def run():
         async with ringcast.Node(listen=0) as node:
-            importer, sent = _mqtt_import.Importer(node, _mqtt_retained.RetainedCopies()), asyncio.Queue()
+            importer, sent = mqtt_import.Importer(node, mqtt_retained.RetainedCopies()), asyncio.Queue()
             importer.on_ready(SimpleNamespace(limits=Limits(), publish=sent.put_nowait))
             for topic in "a/#", "a":
-                node._arrived(_inbox.Delivery(_inbox.Message(topic, b"", "faulty", 1)))
+                node._arrived(inbox.Delivery(inbox.Message(topic, b"", "faulty", 1)))
             task = asyncio.create_task(importer.run())
             first = await sent.get()
             task.cancel()
@@ -194,7 +194,7 @@ def test_an_oversized_message_is_dropped_on_arrival():
 def test_a_different_retained_value_on_a_reconnected_broker_is_outdated_unless_the_broker_was_reset(
     latest, has_claim, stored, verdict
 ):
-    copies, m = _mqtt_retained.RetainedCopies(), Publication("t", latest, 1, True)
+    copies, m = mqtt_retained.RetainedCopies(), Publication("t", latest, 1, True)
     copies.on_connect()
     assert copies.compare(m._replace(payload=b"initial"), has_claim=False).name == "UNKNOWN"
     copies.remember(m)
@@ -205,8 +205,8 @@ def test_a_different_retained_value_on_a_reconnected_broker_is_outdated_unless_t
 
 
 def test_deleted_expired_and_evicted_retained_messages_are_not_restored(monkeypatch):
-    monkeypatch.setattr(_mqtt_retained, "MOST_BYTES", 4000)
-    copies = _mqtt_retained.RetainedCopies()
+    monkeypatch.setattr(mqtt_retained, "MOST_BYTES", 4000)
+    copies = mqtt_retained.RetainedCopies()
     for topic, payload, expires_s in ("old", b"x", None), ("a", b"", None), ("b", b"x", 5), ("c", b"x", 15):
         copies.remember(Publication(topic, payload, 1, True, b"", expires_s))
     copies.on_connect()
@@ -226,10 +226,10 @@ def test_unconfirmed_retained_messages_keep_their_age_across_a_restart(most, age
 
     async def run():
         async with ringcast.Node(listen=0) as node:
-            before, after = _mqtt_export.Exporter(node), _mqtt_export.Exporter(node)
+            before, after = mqtt_export.Exporter(node), mqtt_export.Exporter(node)
             for packet_id, age_s in ((1, 30), (2, 20)):
                 before.add(m, before.register(Delivery(m, packet_id, False, 0)), stored=False, waited_s=age_s)
-            old, new = _mqtt_claim.Claimant("n", ""), _mqtt_claim.Claimant("n", "")
+            old, new = mqtt_claim.Claimant("n", ""), mqtt_claim.Claimant("n", "")
             new.read(old.publication(Memory(), before.retained_times(most)).payload)
             receipts = [after.register(Delivery(m, packet_id, packet_id < 3, 0)) for packet_id in (1, 2, 3)]
             for receipt in receipts:

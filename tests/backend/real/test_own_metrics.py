@@ -4,7 +4,7 @@ import pytest
 
 from backend.real import testbed
 from engine.registry import register
-from engine.run._measure.window import counters
+from engine.run.measure.window import counters
 from engine.scenario.scenario import load_scenario
 from tests.backend.real.test_processes import until
 from tests.engine.run.measuring import CLASS, DECLARED

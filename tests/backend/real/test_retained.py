@@ -2,8 +2,9 @@
 
 import pytest
 
-from backend.real import _inbox, _retained, _store
-from backend.real._inbox import Delivery, Inbox, Message
+from backend.real import inbox as inbox_module
+from backend.real import retained, store
+from backend.real.inbox import Delivery, Inbox, Message
 from tests.backend.real.test_topics import publish, settled
 from tests.backend.real.virtual import Mesh, line
 
@@ -11,7 +12,7 @@ pytestmark = pytest.mark.slow
 
 
 def set_wall_clock(monkeypatch, seconds):
-    monkeypatch.setattr(_retained, "time", type("Clock", (), {"time_ns": lambda: seconds * 10**9}))
+    monkeypatch.setattr(retained, "time", type("Clock", (), {"time_ns": lambda: seconds * 10**9}))
 
 
 @pytest.mark.parametrize("qos", [0, 1])
@@ -72,7 +73,7 @@ def test_a_second_subscription_gets_the_retained_message_again():
 def test_a_retained_message_evicted_from_the_retransmission_buffer_still_arrives_after_a_link_outage(
     monkeypatch,
 ):
-    monkeypatch.setattr(_store, "STORE_BYTES", 1000)
+    monkeypatch.setattr(store, "STORE_BYTES", 1000)
     mesh = settled(line(2), 1)
     mesh.cut_link(0, 1)
     publish(mesh, 0, b"value", retain=True)
@@ -83,7 +84,7 @@ def test_a_retained_message_evicted_from_the_retransmission_buffer_still_arrives
 
 
 def test_retained_messages_are_limited_in_bytes(monkeypatch):
-    monkeypatch.setattr(_retained, "RETAINED_BYTES", 25_000)
+    monkeypatch.setattr(retained, "RETAINED_BYTES", 25_000)
     mesh = Mesh(line(2), "psvr2")
     for topic in "abc":
         publish(mesh, 0, bytes(10_000), topic, retain=True)
@@ -129,7 +130,7 @@ def test_a_late_subscriber_gets_the_remaining_lifetime_and_no_expired_value():
 
 
 def test_the_inbox_is_limited_in_bytes(monkeypatch):
-    monkeypatch.setattr(_inbox, "INBOX_BYTES", 10_000)
+    monkeypatch.setattr(inbox_module, "INBOX_BYTES", 10_000)
     inbox, large = Inbox(), Delivery(Message("a", bytes(5000), "b"), bytes(5000))
     inbox.append(large)
     assert (inbox.has_room(), inbox.pop(), inbox.has_room(), inbox.pop()) == (False, large, True, None)

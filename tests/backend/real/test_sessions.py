@@ -4,7 +4,7 @@ from random import Random
 
 import pytest
 
-from backend.real import _publisher, _session_memory, _store
+from backend.real import publisher, session_memory, store
 from tests.backend.real.test_topics import publish
 from tests.backend.real.virtual import Mesh, line, ring
 
@@ -22,10 +22,10 @@ def start_bridge(mesh, k, is_resumed=False):
 def restart_bridge(mesh, k, is_killed=True):
     """Restart a bridge with the memory that its broker would keep. A stopping node counts its losses itself."""
     old = mesh[k]
-    memory = _session_memory.save(old.topics.streams.publisher, old.context)
+    memory = session_memory.save(old.topics.streams.publisher, old.context)
     new = start_bridge(mesh, k, True)
-    memory = memory if is_killed else _session_memory.Memory(memory.sessions)
-    _session_memory.restore(new.topics.streams.publisher, new.context, memory)
+    memory = memory if is_killed else session_memory.Memory(memory.sessions)
+    session_memory.restore(new.topics.streams.publisher, new.context, memory)
     return new
 
 
@@ -77,7 +77,7 @@ def test_a_message_counts_as_delivered_after_a_timeout_if_only_some_bridges_conf
     mesh = bridges(3)
     mesh[2].settles = False
     ticket = publish(mesh, 0, b"x")
-    assert mesh.run(_store.KEEP_S + 1)[0].topics.streams.is_settled(ticket)
+    assert mesh.run(store.KEEP_S + 1)[0].topics.streams.is_settled(ticket)
     assert mesh[0].topics.streams.publisher.unconfirmed() == (1, ["host 2"])
 
 
@@ -119,7 +119,7 @@ def test_a_publisher_that_starts_isolated_counts_a_message_as_delivered_only_aft
 
 
 def test_a_publisher_counts_unconfirmed_messages_as_lost_when_a_bridges_session_expires(monkeypatch):
-    monkeypatch.setattr(_publisher, "FORGET_SESSION_S", 40)
+    monkeypatch.setattr(publisher, "FORGET_SESSION_S", 40)
     mesh = bridges(2)
     publish(mesh, 0, b"confirmed")
     mesh.run(3).kill(1)
@@ -148,7 +148,7 @@ def test_a_message_burst_that_overflows_the_protocols_tables_causes_no_loss_or_w
 
 
 def test_a_publisher_counts_messages_for_an_absent_bridge_as_lost_when_its_buffer_fills(monkeypatch, caplog):
-    monkeypatch.setattr(_store, "STORE_BYTES", 1000)
+    monkeypatch.setattr(store, "STORE_BYTES", 1000)
     mesh = bridges(2)
     mesh.kill(1)
     for k in range(10):

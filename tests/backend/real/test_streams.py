@@ -2,7 +2,7 @@
 
 import pytest
 
-from backend.real import _store
+from backend.real import store
 from tests.backend.real.test_topics import publish, settled
 from tests.backend.real.virtual import Mesh, line, ring
 
@@ -42,7 +42,7 @@ def test_message_fragments_that_still_wait_in_a_queue_are_not_retransmitted():
 
 @pytest.mark.slow
 def test_a_slow_reader_that_is_the_only_subscriber_slows_the_publisher_and_loses_nothing(monkeypatch):
-    monkeypatch.setattr(_store, "STORE_BYTES", 700 * 230)
+    monkeypatch.setattr(store, "STORE_BYTES", 700 * 230)
     mesh, count, read = settled(line(2), 1), 0, []
     mesh[1].room = 20
     for _ in range(150):
@@ -100,12 +100,12 @@ def test_the_repetitions_of_a_retained_message_need_no_confirmation():
 
 @pytest.mark.slow
 def test_a_reader_that_has_stopped_does_not_block_the_publisher(monkeypatch, caplog):
-    monkeypatch.setattr(_store, "STORE_BYTES", 500)
+    monkeypatch.setattr(store, "STORE_BYTES", 500)
     mesh = settled(line(2), 1)
     mesh[1].room = 2
     for _ in range(10):
         publish(mesh, 0, b"")
-    assert not mesh.run(2 * _store.KEEP_S + 10)[0].topics.must_wait(1)
+    assert not mesh.run(2 * store.KEEP_S + 10)[0].topics.must_wait(1)
     assert (len(mesh.run(6)[1].inbox), mesh[1].counters["lost: slow reader"]) == (2, 6)
     assert "the application left them unread" in caplog.text
     mesh[1].room = 10
@@ -141,7 +141,7 @@ def test_a_subscriber_behind_a_slow_link_delays_only_itself(links, monkeypatch, 
 
 @pytest.mark.slow
 def test_a_slow_subscriber_counts_the_messages_it_loses_while_a_fast_subscriber_gets_them_all(monkeypatch):
-    monkeypatch.setattr(_store, "STORE_BYTES", 400 * 230)
+    monkeypatch.setattr(store, "STORE_BYTES", 400 * 230)
     mesh, sent = Mesh([(0, 1), (0, 2)], "psvr2"), []
     for k in 1, 2:
         mesh[k].topics.subscribe("#")

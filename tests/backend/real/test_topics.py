@@ -6,11 +6,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from backend.real import _store
-from backend.real._inbox import Message
-from backend.real._records import Plain, Whole
-from backend.real._topic_checks import check
+from backend.real import store
 from backend.real.frames import encode
+from backend.real.inbox import Message
+from backend.real.records import Plain, Whole
+from backend.real.topic_checks import check
 from engine.core.errors import ScenarioError
 from tests.backend.real.virtual import Mesh, line, ring
 
@@ -136,7 +136,7 @@ def partitioned_after(history):
 def test_a_message_evicted_from_the_retransmission_buffer_in_a_partition_counts_as_lost(
     history, monkeypatch, caplog
 ):
-    monkeypatch.setattr(_store, "STORE_BYTES", 1000)
+    monkeypatch.setattr(store, "STORE_BYTES", 1000)
     mesh = partitioned_after(history)
     publish(mesh, 0, b"lost")
     publish(mesh.run(35), 0, bytes(600))
@@ -170,12 +170,12 @@ def test_a_slow_link_several_hops_away_throttles_the_publisher_so_that_no_messag
 
 
 def test_a_publisher_waits_while_its_retransmission_buffer_is_full_of_recent_messages(monkeypatch):
-    monkeypatch.setattr(_store, "STORE_BYTES", 2000)
+    monkeypatch.setattr(store, "STORE_BYTES", 2000)
     mesh = settled(line(2), 1)
     for _ in range(10):
         publish(mesh, 0, b"")
     assert (mesh.run(1)[0].topics.must_wait(1), mesh[0].topics.must_wait(0)) == (True, False)
-    assert not mesh.run(_store.KEEP_S)[0].topics.must_wait(1)
+    assert not mesh.run(store.KEEP_S)[0].topics.must_wait(1)
 
 
 def test_qos_1_waits_for_room_in_the_inbox():

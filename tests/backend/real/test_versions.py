@@ -11,9 +11,10 @@ from typing import get_args
 import pytest
 from msgspec import msgpack, structs
 
-from backend.real import _records, program
-from backend.real._versions import MESSAGE_VERSION
+from backend.real import program
+from backend.real import records as records_module
 from backend.real.program import configure, obstacle
+from backend.real.versions import MESSAGE_VERSION
 from engine.registry import BUILT_IN
 from tests.backend.real.virtual import Mesh, line
 
@@ -27,11 +28,11 @@ def test_settings_and_messages_of_a_protocol_change_only_with_its_message_versio
         "settings": " ".join(f"{key}={x}" for key, x in sorted(configure(spec, {}, 64)[1].items())),
         "messages": " ".join(f"{m.type.__name__}({','.join(m.type._fields)})" for m in spec.messages),
     }
-    assert found == PINNED.get(name), "see backend/real/_versions.py"
+    assert found == PINNED.get(name), "see backend/real/versions.py"
 
 
 def test_the_records_change_only_with_the_message_version():
-    records = (_records.Whole, *get_args(_records.Record))
+    records = (records_module.Whole, *get_args(records_module.Record))
     assert (MESSAGE_VERSION, [f"{x.__name__}({','.join(x.__struct_fields__)})" for x in records]) == (
         "Ringcast 3.0.0",
         [
@@ -58,8 +59,8 @@ def test_a_node_of_a_later_version_is_refused_and_only_the_versions_are_named(ca
 
 @pytest.mark.parametrize("number", [0, 10, 200, 0x0AC4, 1 << 16, 1 << 40])
 def test_a_relay_recognises_application_data_without_decoding_the_record(number):
-    part = _records.Part(number % (1 << 32), number, number, b"x" * (number % 1000), (0.0, 0.0, 0.0), 0)
-    data = [part, _records.Plain(part.origin, b"x")]
-    control = [structs.replace(part, data=None), _records.Skip(part.origin, 0, number, 0)]
-    found = [bool(_records.has_application_data(msgpack.encode(record))) for record in data + control]
+    part = records_module.Part(number % (1 << 32), number, number, b"x" * (number % 1000), (0.0, 0.0, 0.0), 0)
+    data = [part, records_module.Plain(part.origin, b"x")]
+    control = [structs.replace(part, data=None), records_module.Skip(part.origin, 0, number, 0)]
+    found = [bool(records_module.has_application_data(msgpack.encode(record))) for record in data + control]
     assert found == [True, True, False, False]

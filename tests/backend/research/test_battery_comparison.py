@@ -2,7 +2,7 @@
 
 import pytest
 
-from backend.research import _battery_comparison as battery
+from backend.research import battery_comparison as battery
 from backend.settings import ROOT
 
 PUBLISHED = battery.published()

@@ -2,13 +2,13 @@
 
 import pytest
 
-from backend.research.bench import _summary, main
+from backend.research.bench import main, summary
 from tests.backend.research.test_bench_tables import cells
 
 
 def test_the_table_has_the_cost_of_a_run_and_the_memory_in_megabytes():
     cost = {"runs": 200_000, "cpu_s": 5, "python_s": 1.25, "tasks": 8, "python_bytes": 2e8, "java_bytes": 6e8}
-    (row,) = cells(_summary.markdown([cost]))
+    (row,) = cells(summary.markdown([cost]))
     assert [float(cell.replace(",", "")) for cell in row] == [200_000, 5, 1.25, 25, 8, 200, 600]
 
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from backend.research.bench import _tables, main
+from backend.research.bench import main, tables
 
 
 def cells(markdown):
@@ -21,7 +21,7 @@ def test_cpu_times_are_related_to_the_plain_sweep_and_memory_to_the_smaller_size
         ("join", 2, 800, 8, 100e6, 500e6),
         ("join", 20, 8000, 40, 100e6, 750e6),
     ]
-    rows = cells(_tables.markdown([dict(zip(names, x, strict=True)) for x in measured]))
+    rows = cells(tables.markdown([dict(zip(names, x, strict=True)) for x in measured]))
     assert [row[4:] for row in rows if row[0] == "deliveries"] == [
         ["100", "1.25", "150", "500"],
         ["125", "2.00", "165 (× 1.10)", "600 (× 1.20)"],

@@ -5,9 +5,9 @@ from itertools import product
 
 import pytest
 
-from backend.research import _equal_terms as equal
+from backend.research import equal_terms as equal
 from backend.research import system_sweeps as sweeps
-from backend.research._equal_terms import NO_FALLBACK, SAME_TREE
+from backend.research.equal_terms import NO_FALLBACK, SAME_TREE
 from backend.settings import ROOT
 from engine.registry import PROTOCOLS
 

@@ -4,8 +4,8 @@ import csv
 
 import pytest
 
-from backend.research import _failure_map as failures
-from backend.research._equal_terms import NO_FALLBACK, SAME_TREE
+from backend.research import failure_map as failures
+from backend.research.equal_terms import NO_FALLBACK, SAME_TREE
 from backend.settings import ROOT
 from engine.run.batch import play_one
 from engine.scenario.scenario import load_scenario

@@ -12,12 +12,12 @@ import pytest
 from backend.cli import main
 from backend.research.figures import (
     FIGURES,
-    _psvr_channels,
-    _psvr_joining,
-    _psvr_stabilisation,
     psvr_7,
     psvr_9,
     psvr_10,
+    psvr_channels,
+    psvr_joining,
+    psvr_stabilisation,
     ringps_flooding,
     ringps_radio,
     routes,
@@ -42,9 +42,9 @@ TOO_FEW_NETWORKS = {
 def small(monkeypatch: pytest.MonkeyPatch) -> None:
     """Make the figures use even fewer networks than at the scale `quick`."""
     monkeypatch.setitem(psvr_7.SIZES, "quick", (50,))
-    monkeypatch.setitem(_psvr_channels.NETWORKS, "quick", 2)
-    monkeypatch.setattr(_psvr_channels, "CHANNELS", (1, 2))
-    for module in (_psvr_joining, _psvr_stabilisation):
+    monkeypatch.setitem(psvr_channels.NETWORKS, "quick", 2)
+    monkeypatch.setattr(psvr_channels, "CHANNELS", (1, 2))
+    for module in (psvr_joining, psvr_stabilisation):
         monkeypatch.setitem(module.SIZES, "quick", (10, 20))
         monkeypatch.setitem(module.RUNS, "quick", 6)
     monkeypatch.setitem(psvr_9.NETWORKS, "quick", 40)

@@ -5,9 +5,9 @@ from math import log2
 
 import pytest
 
-from backend.research.figures import _psvr_channels, _psvr_joining
-from backend.research.figures._growth import growth_cells
-from backend.research.studies import _joins
+from backend.research.figures import psvr_channels, psvr_joining
+from backend.research.figures.growth import growth_cells
+from backend.research.studies import joins
 from engine.core.rng import Stream
 from engine.registry import protocol
 from tests.backend.research.published_figures import cells_of, judge
@@ -60,7 +60,7 @@ def test_two_sizes_do_not_show_linear_growth():
 
 def test_the_claim_on_one_sub_for_all_channels_fails_if_one_factor_is_too_small():
     published = cells_of("psvr-channels")
-    key = (_psvr_channels.ALL, {"channels": 8})
+    key = (psvr_channels.ALL, {"channels": 8})
     changed = [replace(c, mean=6.0) if (c.series, c.axes) == key else c for c in published]
     assert [v.verdict for v in judge("psvr-channels", published)] == ["agrees", "not-tested"]
     assert [v.verdict for v in judge("psvr-channels", changed)] == ["differs", "not-tested"]
@@ -68,7 +68,7 @@ def test_the_claim_on_one_sub_for_all_channels_fails_if_one_factor_is_too_small(
 
 def test_a_node_stores_three_numbers_for_each_ring_position_and_channel():
     """The ring of n nodes has 2(n - 1) positions (PSVR §3), and each entry is ⟨ns, t_s, nstmp⟩ (§4)."""
-    n = _psvr_channels.NODES
+    n = psvr_channels.NODES
     stored = {
         c.axes["channels"]: c.mean
         for c in cells_of("psvr-channels")
@@ -112,9 +112,9 @@ def test_the_claim_on_the_single_tree_differs_if_its_overhead_is_not_small_or_no
 @pytest.mark.slow
 def test_a_node_joins_a_long_line_only_after_the_start_up(monkeypatch):
     spec = protocol("psvr")
-    assert _joins.run_join(_joins.join_case(Stream(1, "line"), spec, "line", 80), spec).was_legitimate
-    monkeypatch.setattr(_joins, "START_UP_S", 0.0)
-    monkeypatch.setitem(_psvr_joining.SIZES, "quick", (80,))
-    monkeypatch.setitem(_psvr_joining.RUNS, "quick", 1)
+    assert joins.run_join(joins.join_case(Stream(1, "line"), spec, "line", 80), spec).was_legitimate
+    monkeypatch.setattr(joins, "START_UP_S", 0.0)
+    monkeypatch.setitem(psvr_joining.SIZES, "quick", (80,))
+    monkeypatch.setitem(psvr_joining.RUNS, "quick", 1)
     with pytest.raises(AssertionError, match="the start-up was not over"):
-        _psvr_joining.measure("quick", lambda share: None)
+        psvr_joining.measure("quick", lambda share: None)

@@ -11,8 +11,8 @@ import pytest
 
 from backend.research.figures import FIGURES, make, mft_2, mft_3, mft_4, walking_runs
 from backend.research.figures.walking_runs import AGAIN, FITTED
-from engine.run._measure.columns import with_ratios
 from engine.run.batch import play_one, varied
+from engine.run.measure.columns import with_ratios
 from engine.scenario.scenario import load_scenario
 
 NAMES = [name for name in FIGURES if name.startswith("mft-")]

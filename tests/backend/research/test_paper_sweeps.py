@@ -7,7 +7,7 @@ import numpy as np
 import pytest
 
 from backend import examples
-from backend.research import _paper_sweeps as papers
+from backend.research import paper_sweeps as papers
 from backend.research.figures import psvr_7, psvr_8, psvr_8_claims
 from backend.research.figures.systems_runs import sweep
 from backend.settings import ROOT
@@ -16,7 +16,7 @@ from engine.run.batch import play_one, varied
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.static_runs import play_routes
 
-REGENERATE = "python -m backend.research._paper_sweeps"
+REGENERATE = "python -m backend.research.paper_sweeps"
 
 
 def rows_of(path):

@@ -7,7 +7,7 @@ from statistics import fmean
 import pytest
 
 from backend import examples
-from backend.research import _lora_comparison as lora
+from backend.research import lora_comparison as lora
 from backend.research import system_sweeps
 from backend.research.figures import systems, systems_claims, systems_plot
 from backend.research.figures.result import standings_by_delivery
@@ -342,7 +342,7 @@ MANAGED, ONLY_ROUTERS = ("managed-flooding", "default"), ("managed-flooding", "o
 
 
 def test_the_manual_quotes_the_published_results_on_lora():
-    assert examples.document(lora.FILE) == lora.document(), "python -m backend.research._lora_comparison"
+    assert examples.document(lora.FILE) == lora.document(), "python -m backend.research.lora_comparison"
     quotes = {
         "Its delay is {delay_s:.0f} s": ("mpl", "tuned"),
         "It delivers {delivered:.0f} %, and a publication takes {air_time_s:.1f} s": ("mpl", "tuned"),

@@ -5,9 +5,8 @@ from dataclasses import replace
 
 import pytest
 
-from backend.research.figures import _evidence as evidence
-from backend.research.figures import result
-from backend.research.figures._evidence import Estimate
+from backend.research.figures import evidence, result
+from backend.research.figures.evidence import Estimate
 from backend.research.figures.result import OPEN, FigureResult, Verdict, agreement_over, cell
 from tests.backend.research.published_figures import FOLDER, JUDGED, cells_of, entries_of, judge
 

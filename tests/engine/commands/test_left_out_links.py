@@ -4,8 +4,8 @@ import pytest
 
 from engine.commands.registry import COMMANDS
 from engine.core.errors import ScenarioError
-from engine.run._interactive.hunt import hunt_of
-from engine.run._measure.outlook import outlook
+from engine.run.interactive.hunt import hunt_of
+from engine.run.measure.outlook import outlook
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

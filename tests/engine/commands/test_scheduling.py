@@ -13,7 +13,7 @@ from engine.protocols.flooding import FLOODING, Pub
 from engine.radios.ideal import ORDERS
 from engine.registry import protocols
 from engine.run import views
-from engine.run._measure.delivery_states import DeliveryState, is_final, states
+from engine.run.measure.delivery_states import DeliveryState, is_final, states
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why.answer import why

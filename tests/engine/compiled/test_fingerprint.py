@@ -60,11 +60,11 @@ def unchanged(tmp_path_factory):
         ),
         ({"layers/next_subscribers.py": another_body("find_next")}, {"psvr", "_gains"}),
         (
-            {"layers/truth.py": another_body("work_out"), "core/_medium/signals.py": "STEP += 1"},
+            {"layers/truth.py": another_body("work_out"), "core/medium/signals.py": "STEP += 1"},
             {"_work_out", "_hear"},
         ),
         ({"core/rng.py": "P_PROTOCOL += 1", "kernels/bits.py": ""}, STACKS | {"_gains"}),
-        ({"core/_medium/medium.py": another_body("reception_loss")}, STACKS),
+        ({"core/medium/medium.py": another_body("reception_loss")}, STACKS),
         ({"compiled/memory.py": ""}, STACKS | {"_work_out", "_hear", "_gains"}),
     ],
     ids=["not reached", "a layer", "kernels", "a method of net", "the medium", "a generator"],

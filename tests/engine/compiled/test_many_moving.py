@@ -8,8 +8,8 @@ import numpy as np
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.run._environment import movement, neighbour_slots
-from engine.run._environment.neighbour_slots import NeighbourSlots
+from engine.run.environment import movement, neighbour_slots
+from engine.run.environment.neighbour_slots import NeighbourSlots
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

@@ -53,7 +53,7 @@ def intervene(number, counts):
             assert refused[0] == refused[1]
             counts[command["do"]] += not refused[0]
         assert differences(seen(slow), seen(fast)) == [], number
-        with patch("engine.run._setup.setup.LARGE_NODES", 0):
+        with patch("engine.run.setup.setup.LARGE_NODES", 0):
             if t < middle and fast.is_large:
                 fast = Run(fast.scenario, trace="all", saved=fast.kept())
     if not attempt(lambda: slow.advance(slow.now + 4, MOST_EVENTS // 6)):

@@ -5,7 +5,7 @@ from itertools import product
 import pytest
 
 from engine.compiled.slices import LOOPS
-from engine.layers._slices import end_of_run, is_ascending, move_entries, same_entries
+from engine.layers.slices import end_of_run, is_ascending, move_entries, same_entries
 
 SIZE = 5
 PARTS = [(a, b, count) for a, b, count in product(range(SIZE + 1), repeat=3) if max(a, b) + count <= SIZE]

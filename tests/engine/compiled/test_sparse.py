@@ -132,7 +132,7 @@ def test_both_engines_agree_on_sparse_tables_through_faults_joins_and_checkpoint
         {"t": 22, "do": "corrupt", "node": "*", "layer": "notes", "field": "at", "value": 2.0},
         {"t": 26, "do": "corrupt", "node": "*", "layer": "*"},
     ]
-    monkeypatch.setattr("engine.run._setup.setup.LARGE_NODES", 0)
+    monkeypatch.setattr("engine.run.setup.setup.LARGE_NODES", 0)
     slow, fast = run_of("interpreted", events), run_of("compiled", events)
     for t in (2, 6, 13, 20, 24, 30):
         slow.advance(t)
@@ -184,7 +184,7 @@ def test_a_message_with_a_sparse_row_is_refused_by_the_compiled_engine_only(monk
         OutsideSubset, match=r"Marks\.marks is a row of a `Sparse` table; declare .* as `Table`"
     ):
         run_of("compiled").advance(1)
-    monkeypatch.setattr("engine.run._setup.engine_choice.Code.pays", lambda *_: True)
+    monkeypatch.setattr("engine.run.setup.engine_choice.Code.pays", lambda *_: True)
     run = run_of("auto")
     run.advance(1)
     assert run.engine == "interpreted"

@@ -13,16 +13,7 @@ import numba
 import numpy as np
 import pytest
 
-from engine.compiled import (
-    _toolchain,
-    cache,
-    codegen,
-    inlining,
-    kernel,
-    machine_code,
-    signals,
-    sparse,
-)
+from engine.compiled import cache, codegen, inlining, kernel, machine_code, signals, sparse, toolchain
 from engine.compiled.codegen import stack_of
 from engine.compiled.memory import Flat
 from engine.compiled.pool import Pool, Pooled
@@ -135,7 +126,7 @@ def test_a_process_for_another_processor_or_with_index_checks_compiles_again():
 
 def test_the_listed_settings_exist_in_numba():
     # Only earlier versions of numba have a second type system.
-    assert {x for x in _toolchain.SETTINGS if not hasattr(numba.config, x)} <= {"USE_LEGACY_TYPE_SYSTEM"}
+    assert {x for x in toolchain.SETTINGS if not hasattr(numba.config, x)} <= {"USE_LEGACY_TYPE_SYSTEM"}
 
 
 def entry(i):

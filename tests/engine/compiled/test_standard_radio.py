@@ -5,7 +5,7 @@ from random import Random
 
 import pytest
 
-from engine.core._medium.medium import ACK_DUE, ACK_ON_AIR, AWAITING_ACK, M_STATE, ON_AIR, TURNING, WAITING
+from engine.core.medium.medium import ACK_DUE, ACK_ON_AIR, AWAITING_ACK, M_STATE, ON_AIR, TURNING, WAITING
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.cases import attempt, differences, seen

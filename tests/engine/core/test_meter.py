@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.core._medium.meter import HEARD, OVERLAP, UPKEEP
+from engine.core.medium.meter import HEARD, OVERLAP, UPKEEP
 from engine.core.simulator import Simulator
 from engine.radios.log_distance import LogDistance
 from engine.radios.unit_disk import UnitDisk

@@ -78,7 +78,7 @@ WAITING = ProtocolSpec(
 def registered(monkeypatch):
     monkeypatch.setitem(PROTOCOLS, WAITING.name, WAITING)
     monkeypatch.setattr(
-        "engine.run._setup.setup.LARGE_NODES", 0
+        "engine.run.setup.setup.LARGE_NODES", 0
     )  # a compiled run then stays compiled when it is saved
 
 

@@ -8,9 +8,9 @@ from typing import Any
 import networkx as nx
 import pytest
 
-from engine.core._medium.meter import UPKEEP
 from engine.core.declare import NONE, Param
 from engine.core.errors import ScenarioError
+from engine.core.medium.meter import UPKEEP
 from engine.core.simulator import Simulator
 from engine.plugins import load
 from engine.protocols.hash import BROKER, HASH, NEIGHBOURHOOD

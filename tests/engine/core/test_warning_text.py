@@ -4,9 +4,9 @@ import doctest
 
 import pytest
 
-from engine.core import _warning_text
-from engine.core._warning_kinds import Advice, WarningKind
-from engine.core._warning_text import either, in_report, in_web_ui, parameter, titled, with_parameters
+from engine.core import warning_text
+from engine.core.warning_kinds import Advice, WarningKind
+from engine.core.warning_text import either, in_report, in_web_ui, parameter, titled, with_parameters
 
 
 def both(wording):
@@ -14,7 +14,7 @@ def both(wording):
 
 
 def test_the_example_in_the_docstring_is_true():
-    failed, attempted = doctest.testmod(_warning_text)
+    failed, attempted = doctest.testmod(warning_text)
     assert (failed, attempted) == (0, 3)
 
 

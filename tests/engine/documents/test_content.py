@@ -8,7 +8,7 @@ import pytest
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.documents.content import covers, key, matches, values
-from engine.run._environment.topics import Contents
+from engine.run.environment.topics import Contents
 from engine.run.run import Run
 from engine.scenario.scenario import load_event, load_scenario
 

@@ -5,7 +5,7 @@ from itertools import product
 import pytest
 
 from engine.documents.topic_filters import covers, is_valid_filter, is_valid_name, matches
-from engine.run._environment.topics import Contents
+from engine.run.environment.topics import Contents
 
 EXAMPLES = [
     ("sport/tennis/player1/#", "sport/tennis/player1", True),

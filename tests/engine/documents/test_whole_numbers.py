@@ -6,7 +6,7 @@ from argparse import ArgumentTypeError
 import pytest
 
 from backend import examples
-from backend._system import terminal
+from backend.system import terminal
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import canonical, load_scenario

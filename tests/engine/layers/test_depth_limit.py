@@ -163,7 +163,7 @@ def test_a_run_whose_depth_limit_rose_replays_from_its_scenario_and_from_snapsho
     live.command(HUB_FAILS)
     for t in (10.5, 15.0, 40.0):
         live.advance(t)
-        with patch("engine.run._setup.setup.LARGE_NODES", 0):  # keeps the engine
+        with patch("engine.run.setup.setup.LARGE_NODES", 0):  # keeps the engine
             saved += [live.snapshot(), live.kept()]
     live.command({"do": "add-node", "id": "new", "x": 0, "y": 0, "links": ["n13"]})
     live.advance(70)

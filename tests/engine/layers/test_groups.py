@@ -11,9 +11,9 @@ import pytest
 from engine.check.guard import Guard
 from engine.layers.neighbourhood import NEIGHBOURHOOD
 from engine.registry import BUILT_IN
-from engine.run._warnings.link_limit import must_cut
 from engine.run.memory import values_in_use
 from engine.run.run import Run
+from engine.run.warnings.link_limit import must_cut
 from engine.scenario.scenario import load_scenario
 from tests.engine.support import document_of, play, publish, reached, subscribe
 

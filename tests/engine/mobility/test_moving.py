@@ -7,8 +7,8 @@ import numpy as np
 import pytest
 
 from engine.compiled.signals import hear as compiled_hear
-from engine.core._medium.signals import Pairs, hear
 from engine.core.errors import ScenarioError
+from engine.core.medium.signals import Pairs, hear
 from engine.core.trace import DEAD_LINK
 from engine.radios.log_distance import LogDistance
 from engine.radios.radio import Radio

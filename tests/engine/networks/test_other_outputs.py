@@ -3,7 +3,7 @@
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.documents._device_info import refuse_device_info
+from engine.documents.device_info import refuse_device_info
 from engine.scenario.read_file import open_file
 
 CONNECTED = "Connected to radio\n"

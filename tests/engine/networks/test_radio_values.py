@@ -7,9 +7,9 @@ import re
 import networkx as nx
 import pytest
 
-from backend._catalogue.file_formats import preview
-from backend._common.inputs import Input, load_network
+from backend.catalogue.file_formats import preview
 from backend.cli import main
+from backend.common.inputs import Input, load_network
 from backend.python.graphs import as_topology, ignored_link_properties
 from backend.python.labels import Labels
 from backend.settings import Settings
@@ -19,7 +19,7 @@ from engine.networks.explicit import to_explicit
 from engine.networks.formats.registry import write_network
 from engine.networks.topology import load_topology
 from engine.scenario import share_link
-from engine.scenario._ignored import ignored_warnings
+from engine.scenario.ignored import ignored_warnings
 from engine.scenario.read_file import open_file
 from engine.scenario.scenario import load_scenario
 

@@ -7,7 +7,7 @@ from importlib import import_module
 import pytest
 
 from engine.networks.formats.format import Content
-from engine.networks.formats.tables._ends import Ends
+from engine.networks.formats.tables.ends import Ends
 from engine.networks.formats.tables.rows import rows_in
 from engine.networks.formats.tables.table import table_of
 from tools.console import ROOT

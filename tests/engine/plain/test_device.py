@@ -17,8 +17,8 @@ from engine.core import checked_port
 from engine.core.errors import PluginError
 from engine.core.promises import Promise, Promises
 from engine.radios.registry import Models
-from engine.run._environment import movement
-from engine.run._environment.neighbour_slots import NeighbourSlots
+from engine.run.environment import movement
+from engine.run.environment.neighbour_slots import NeighbourSlots
 from engine.run.run import Run
 from engine.run.why.without import Memories
 from ringcast import Protocol, Publication, message

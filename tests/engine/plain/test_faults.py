@@ -3,8 +3,8 @@
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.run._measure.figures import figures
-from engine.run._measure.metrics import Results
+from engine.run.measure.figures import figures
+from engine.run.measure.metrics import Results
 from engine.run.run import Run
 from engine.run.worst_start import worst
 from engine.scenario.scenario import load_scenario

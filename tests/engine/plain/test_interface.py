@@ -10,9 +10,9 @@ from typing import Annotated, Literal
 import pytest
 
 import ringcast
-from engine.run._simulation.energy import radio_use
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.run.simulation.energy import radio_use
 from ringcast import Protocol, Publication, message
 from tests.engine.support import document_of, play, publish, subscribe
 

@@ -11,9 +11,9 @@ from typing import Any, NamedTuple
 
 import pytest
 
-from engine.plain._messaging import receiving_rule
 from engine.plain.held import values_in
 from engine.plain.messages import Signature
+from engine.plain.messaging import receiving_rule
 from engine.plain.values import NodeId, Publication, copy_after, node_id
 
 NAMES = "abcd"

@@ -9,12 +9,12 @@ from pydantic import TypeAdapter
 from engine.core.errors import ScenarioError
 from engine.plain.held import count_values
 from engine.registry import register
-from engine.run._measure.figures import figures
-from engine.run._measure.report_types import Report
-from engine.run._simulation.copies import find_copies
 from engine.run.batch import play_one
+from engine.run.measure.figures import figures
+from engine.run.measure.report_types import Report
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.run.simulation.copies import find_copies
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from engine.sweeps.metrics import metrics_of

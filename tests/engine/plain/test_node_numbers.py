@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from engine import registry
-from engine.plain._node_numbers import BUDGET
+from engine.plain.node_numbers import BUDGET
 from engine.run.batch import play_one
 from engine.run.report import run_report
 from engine.run.run import Run

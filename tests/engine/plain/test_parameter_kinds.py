@@ -10,12 +10,12 @@ import networkx as nx
 import pytest
 
 import ringcast
-from backend._catalogue.protocols import Protocol as Described
+from backend.catalogue.protocols import Protocol as Described
 from backend.real.program import configure, node_id
 from engine import registry
-from engine.check._stand_ins import document_of
 from engine.check.case import Case
 from engine.check.search import Checker
+from engine.check.stand_ins import document_of
 from engine.core.declare import Param
 from engine.core.errors import PluginError, ScenarioError
 from engine.run.batch import play_one

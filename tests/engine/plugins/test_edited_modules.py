@@ -8,7 +8,7 @@ import pytest
 from backend.python.documents import read_sweep_document
 from engine import registry
 from engine.plugin_transfer import packed, unpack
-from engine.sweeps._sources import text_of
+from engine.sweeps.sources import text_of
 from tests.engine.plugins.folders import imported, run, write
 from tests.engine.plugins.support import GRID
 

@@ -7,7 +7,7 @@ from importlib import import_module
 
 import pytest
 
-from engine.plain._own_modules import is_own
+from engine.plain.own_modules import is_own
 from tests.engine.plugins.folders import write
 
 LISTED = "sample-1.dist-info/RECORD"

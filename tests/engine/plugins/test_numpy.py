@@ -7,9 +7,9 @@ import pytest
 
 from backend.workbench.answers import Code
 from backend.workbench.edited import Edited
-from engine.core._numpy_rules import converting_rules
-from engine.core._own_metrics import observe
 from engine.core.errors import PluginError
+from engine.core.numpy_rules import converting_rules
+from engine.core.own_metrics import observe
 from engine.registry import register
 from engine.run import views
 from engine.run.code.files import Files

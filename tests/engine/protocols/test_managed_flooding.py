@@ -21,7 +21,7 @@ from engine.plugins import load
 from engine.plugins.starting_point import copy_of
 from engine.protocols.managed_flooding import HISTORY
 from engine.run import sharing
-from engine.run._measure.delivery_states import is_travelling
+from engine.run.measure.delivery_states import is_travelling
 from engine.run.run import Run
 from engine.run.why.answer import why
 from engine.sweeps.document import load_sweep

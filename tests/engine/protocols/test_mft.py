@@ -10,8 +10,8 @@ from engine.core.errors import ScenarioError
 from engine.layers.undelivered import Rep, rep_back
 from engine.protocols.mft import Bmig, on_bmig
 from engine.run import views
-from engine.run._measure.columns import with_ratios
 from engine.run.batch import results
+from engine.run.measure.columns import with_ratios
 from engine.run.report import run_report
 from engine.run.run import Run
 from tests.engine.support import (

@@ -18,8 +18,8 @@ from engine.layers.mpl_sets import RESENDING, Mpl
 from engine.layers.trickle import Expire, Fire
 from engine.protocols.mpl import MPL, Control, Data
 from engine.registry import describe, register
-from engine.run._measure.delivery_states import is_at_rest, is_final
-from engine.run._measure.outlook import outlook
+from engine.run.measure.delivery_states import is_at_rest, is_final
+from engine.run.measure.outlook import outlook
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why.answer import why

@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.radios._macs import MACS
+from engine.radios.macs import MACS
 from engine.run.report import run_report
 from tests.engine.support import document_of, play, publish, subscribe
 

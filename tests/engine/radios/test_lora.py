@@ -15,9 +15,9 @@ from engine.radios.lora import LoRa
 from engine.radios.registry import load_radio
 from engine.registry import PROTOCOLS, as_tuple, parameters
 from engine.run import views
-from engine.run._simulation.energy import radio_use
 from engine.run.batch import results
 from engine.run.run import Run
+from engine.run.simulation.energy import radio_use
 from engine.scenario.scenario import as_document, canonical_tree, load_scenario
 from engine.sweeps.document import load_sweep
 from tests.engine import odd

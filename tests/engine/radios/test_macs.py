@@ -5,14 +5,14 @@ from typing import get_args
 import pytest
 
 import ringcast
-from engine.core._medium.medium import Mac, Physical
-from engine.radios._mac_choice import MacChoice
-from engine.radios._macs import MACS
+from engine.core.medium.medium import Mac, Physical
+from engine.radios.mac_choice import MacChoice
+from engine.radios.macs import MACS
 from engine.radios.registry import Models, load_radio
 from engine.radios.unit_disk import UnitDisk
-from engine.run._measure.books import books_of
-from engine.run._measure.warning_list import all_warnings
-from engine.run._measure.window import after_warmup
+from engine.run.measure.books import books_of
+from engine.run.measure.warning_list import all_warnings
+from engine.run.measure.window import after_warmup
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

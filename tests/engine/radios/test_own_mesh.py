@@ -13,15 +13,16 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.core.frames_in_flight import FramesInFlight
-from engine.radios import _own_mesh, _sites
+from engine.radios import own_mesh
+from engine.radios import sites as sites_module
 from engine.registry import PROTOCOLS
-from engine.run._interactive.move_preview import effect_of_move
-from engine.run._simulation.energy import radio_use
-from engine.run._simulation.powers import link_signals
+from engine.run.interactive.move_preview import effect_of_move
 from engine.run.report import run_report
 from engine.run.run import Run
-from engine.run.why._nearest import Frontier
+from engine.run.simulation.energy import radio_use
+from engine.run.simulation.powers import link_signals
 from engine.run.why.answer import why
+from engine.run.why.nearest import Frontier
 from engine.scenario.read_file import open_file
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import Shared, decode, encode
@@ -184,7 +185,7 @@ def test_later_settings_win_field_by_field():
 
 
 def test_ids_and_patterns_apply_in_their_order_and_an_id_is_tested_against_one_node(monkeypatch):
-    monkeypatch.setattr(_sites, "matches", matches := Mock(wraps=_sites.matches))
+    monkeypatch.setattr(sites_module, "matches", matches := Mock(wraps=sites_module.matches))
     nodes = [{"match": str(v), "tx_dbm": 1} for v in range(100)]
     nodes.insert(50, {"match": "*", "tx_dbm": 2})
     sites = load_scenario(mesh({"kind": "line", "n": 100}, nodes=nodes))._sites()
@@ -193,7 +194,7 @@ def test_ids_and_patterns_apply_in_their_order_and_an_id_is_tested_against_one_n
 
 
 def test_the_set_up_computes_no_signals_for_later_moves(monkeypatch):
-    monkeypatch.setattr(_own_mesh.OwnMesh, "qualities", qualities := Mock(return_value=(1.0, 1.0)))
+    monkeypatch.setattr(own_mesh.OwnMesh, "qualities", qualities := Mock(return_value=(1.0, 1.0)))
     Run(load_scenario(mesh(MASTS, [{"t": 1, "do": "move-node", "node": "desk", "x": 0, "y": 0}])))
     qualities.assert_not_called()
 

@@ -6,8 +6,8 @@ from typing import Any
 
 import pytest
 
-from engine.core._medium import medium
 from engine.core.errors import ScenarioError
+from engine.core.medium import medium
 from engine.core.simulator import Simulator
 from engine.core.trace import BUSY, COLLISION, DROP, RECV, SEND
 from engine.radios.ideal import ORDERS, IdealRadio, Order

@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from engine.core import checkpoint
-from engine.core._medium.medium import CARRIER_SENSE
+from engine.core.medium.medium import CARRIER_SENSE
 from engine.core.simulator import Simulator
 from engine.core.trace import AIRBORNE, BUSY, COLLISION, DEAD_LINK, DEAD_NODE, RECV
 from engine.radios.registry import load_radio

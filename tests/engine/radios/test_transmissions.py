@@ -6,8 +6,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from engine.core._medium import transmissions
 from engine.core.declare import NONE
+from engine.core.medium import transmissions
 
 
 class Counted(list):

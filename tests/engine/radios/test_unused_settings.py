@@ -5,7 +5,7 @@ import json
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.scenario._ignored import ignored_warnings
+from engine.scenario.ignored import ignored_warnings
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.document import load_sweep
 from spark_batch.play import Player

@@ -4,9 +4,9 @@ import random
 
 import networkx as nx
 
-from engine.run._measure.columns import with_ratios
-from engine.run._measure.metrics import METRICS
 from engine.run.batch import results
+from engine.run.measure.columns import with_ratios
+from engine.run.measure.metrics import METRICS
 from tests.engine.deliveries_under_faults import PUBLISHING
 from tests.engine.support import long_unless, publish, slow_unless, subscribe
 

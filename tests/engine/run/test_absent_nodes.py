@@ -3,11 +3,11 @@
 import pytest
 
 import ringcast
-from engine.run._interactive.moments import moment_of
-from engine.run._measure.figures import figures
-from engine.run._measure.metrics import Results
-from engine.run._measure.subscription_time import subscription_seconds
 from engine.run.batch import results
+from engine.run.interactive.moments import moment_of
+from engine.run.measure.figures import figures
+from engine.run.measure.metrics import Results
+from engine.run.measure.subscription_time import subscription_seconds
 from engine.run.report import run_report
 from tests.engine.support import document_of, play, subscribe
 

@@ -8,8 +8,8 @@ import pytest
 from engine import registry
 from engine.core.contents import publications_in
 from engine.core.trace import AIRBORNE, DROP, FILTERED, REASONS, RECV, SEND
-from engine.run._air import description
-from engine.run._air.recorder import Recorder
+from engine.run.air import description
+from engine.run.air.recorder import Recorder
 from engine.run.run import Run
 from engine.run.why.answer import why
 from engine.scenario.scenario import load_scenario

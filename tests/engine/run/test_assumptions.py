@@ -9,7 +9,7 @@ from backend.cli import main
 from engine.core.promises import Assumption
 from engine.core.trace import RECV
 from engine.radios.ideal import ORDERS
-from engine.run._measure.outlook import LOST, damage, outlook
+from engine.run.measure.outlook import LOST, damage, outlook
 from engine.run.report import run_report
 from tests.engine.support import document_of, play, publish, subscribe
 

@@ -5,8 +5,8 @@ from random import Random
 import pytest
 
 from engine.registry import BUILT_IN
-from engine.run._records import legitimacy
-from engine.run._records.by_filter import ByFilter
+from engine.run.records import legitimacy
+from engine.run.records.by_filter import ByFilter
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.layers.test_growth import lines_run

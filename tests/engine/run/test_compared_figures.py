@@ -5,8 +5,8 @@ from statistics import fmean
 import pytest
 
 from engine.registry import BUILT_IN
-from engine.run._measure.figures import compared_figures
-from engine.run._measure.metrics import Results
+from engine.run.measure.figures import compared_figures
+from engine.run.measure.metrics import Results
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

@@ -5,8 +5,8 @@ from math import sqrt
 import pytest
 
 import ringcast
-from engine.run._measure import books as _books
 from engine.run.batch import play_one
+from engine.run.measure import books as _books
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

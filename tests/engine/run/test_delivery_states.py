@@ -8,8 +8,8 @@ from itertools import pairwise
 import pytest
 
 from engine.registry import PROTOCOLS
-from engine.run._measure import delivery_states
-from engine.run._measure.delivery_states import DeliveryState, is_final, states
+from engine.run.measure import delivery_states
+from engine.run.measure.delivery_states import DeliveryState, is_final, states
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

@@ -9,7 +9,7 @@ import re
 import pytest
 
 from backend.cli import main
-from engine.core._warning_kinds import WarningKind as Kind
+from engine.core.warning_kinds import WarningKind as Kind
 from engine.run.report import run_report
 from tests.engine.support import document_of, play
 

@@ -10,9 +10,9 @@ import pytest
 
 import ringcast
 from engine.registry import protocols, register
-from engine.run._measure.figures import figures
-from engine.run._measure.metrics import Results
 from engine.run.batch import play_one
+from engine.run.measure.figures import figures
+from engine.run.measure.metrics import Results
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

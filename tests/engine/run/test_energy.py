@@ -5,11 +5,11 @@ from collections import Counter
 import pytest
 
 from engine.core.trace import AIRBORNE, SEND
-from engine.radios._currents import CC2420
-from engine.run._simulation.energy import radio_use
+from engine.radios.currents import CC2420
 from engine.run.batch import play_one
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.run.simulation.energy import radio_use
 from tests.engine.support import document_of, play, publish, subscribe, subscriber_away
 
 BYTE_S = 32e-6  # at 250 kbit/s

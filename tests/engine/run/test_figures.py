@@ -6,9 +6,9 @@ import pytest
 from pydantic import TypeAdapter
 
 from engine.core.trace import DELIVER, SEND
-from engine.run._measure.figure_types import Figures
-from engine.run._measure.figures import figures
-from engine.run._measure.subscription_time import subscription_seconds
+from engine.run.measure.figure_types import Figures
+from engine.run.measure.figures import figures
+from engine.run.measure.subscription_time import subscription_seconds
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

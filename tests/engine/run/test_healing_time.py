@@ -8,9 +8,9 @@ import pytest
 
 from engine.core.trace import DROP, RECV, SEND
 from engine.registry import BUILT_IN
-from engine.run._measure.figures import figures
-from engine.run._measure.recovery_reading import reading_of
 from engine.run.batch import results
+from engine.run.measure.figures import figures
+from engine.run.measure.recovery_reading import reading_of
 from engine.run.report import run_report
 from engine.run.run import Run
 from tests.engine.run import metric_cases

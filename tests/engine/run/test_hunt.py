@@ -6,7 +6,7 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.run import views
-from engine.run._interactive.hunt import Hunt, hunt_of
+from engine.run.interactive.hunt import Hunt, hunt_of
 from engine.run.run import Run
 from tests.engine.support import play, scenario, subscribe
 

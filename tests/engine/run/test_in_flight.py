@@ -5,7 +5,7 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.core.trace import RESCHEDULE
 from engine.radios.ideal import ORDERS
-from engine.run._interactive.in_flight import aimed, flights
+from engine.run.interactive.in_flight import aimed, flights
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.commands.test_scheduling import act, flood

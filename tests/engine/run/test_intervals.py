@@ -11,8 +11,8 @@ import pytest
 
 from engine.core.trace import DELIVER, DROP, RECV, SEND
 from engine.protocols import psvr
-from engine.run._intervals import description
-from engine.run._intervals.watch import IntervalWatch
+from engine.run.intervals import description
+from engine.run.intervals.watch import IntervalWatch
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.support import document_of, play, publish, subscribe

@@ -5,7 +5,7 @@ from functools import cache
 
 import pytest
 
-from engine.run._measure.metrics import METRICS
+from engine.run.measure.metrics import METRICS
 from engine.run.run import Run
 from tests.engine.run.metric_cases import CASES, END_S, FAULT_S, QUIET_S, document, row_of
 from tests.engine.support import play, publish, subscribe

@@ -3,7 +3,7 @@
 import pytest
 
 from engine.registry import PROTOCOLS
-from engine.run._records.legitimacy import Legitimacy
+from engine.run.records.legitimacy import Legitimacy
 from tests.engine.support import play, subscribe
 
 

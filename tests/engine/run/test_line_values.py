@@ -9,8 +9,8 @@ from pydantic import TypeAdapter
 
 from backend import examples
 from engine.run.code import values
-from engine.run.code._types import RuleCall
 from engine.run.code.peek import describe
+from engine.run.code.types import RuleCall
 from tests.engine.plain.test_tools import BATCHER, LINE, loaded
 from tests.engine.run.test_code import FLOODING, PSVR, line_at, next_call, played, traced
 from tests.engine.run.test_code import LINE as FLOODED_LINE

@@ -4,8 +4,8 @@ import pytest
 
 from engine.networks.network import LinkChange, Network
 from engine.radios.measured import Measured
-from engine.run._setup import link_survey
-from engine.run._setup.link_survey import LinkSurvey
+from engine.run.setup import link_survey
+from engine.run.setup.link_survey import LinkSurvey
 from tests.engine.support import document_of, play
 
 LINE = {

@@ -10,8 +10,8 @@ import pytest
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP, FILTERED, RECV, SEND
 from engine.run import batch
-from engine.run._measure.link_measurement import is_measuring
-from engine.run._measure.outlook import outlook
+from engine.run.measure.link_measurement import is_measuring
+from engine.run.measure.outlook import outlook
 from engine.run.run import Run
 from engine.scenario import share_link
 from engine.scenario.scenario import as_document, load_scenario

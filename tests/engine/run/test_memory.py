@@ -9,8 +9,8 @@ from engine.core import storage
 from engine.core.errors import ScenarioError
 from engine.documents import limits
 from engine.registry import protocols
-from engine.run._environment.environment import Model
 from engine.run.batch import play_one
+from engine.run.environment.environment import Model
 from engine.run.memory import PROGRAM
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -180,10 +180,10 @@ def test_automatic_engine_choice_picks_the_engine_that_fits_into_memory(
     def interpreted(model):
         raise NotImplementedError("interpreted")
 
-    monkeypatch.setattr("engine.run._simulation.compiled_simulation.CompiledSimulation", compiled)
-    monkeypatch.setattr("engine.run._setup.setup.InterpretedSimulation", interpreted)
-    monkeypatch.setattr("engine.run._setup.engine_choice.Code.pays", lambda code, events: has_code)
-    monkeypatch.setattr("engine.run._setup.engine_choice.Code.note_missing", lambda code: None)
-    monkeypatch.setattr("engine.run._setup.engine_choice.Code.note_interpreted", lambda code, events: None)
+    monkeypatch.setattr("engine.run.simulation.compiled_simulation.CompiledSimulation", compiled)
+    monkeypatch.setattr("engine.run.setup.setup.InterpretedSimulation", interpreted)
+    monkeypatch.setattr("engine.run.setup.engine_choice.Code.pays", lambda code, events: has_code)
+    monkeypatch.setattr("engine.run.setup.engine_choice.Code.note_missing", lambda code: None)
+    monkeypatch.setattr("engine.run.setup.engine_choice.Code.note_interpreted", lambda code, events: None)
     with limits.by_memory(memory), pytest.raises(NotImplementedError, match=engine):
         Run(load_scenario(changes | {"duration_s": 60}), engine="auto")

@@ -4,8 +4,8 @@ from typing import Any
 
 import pytest
 
-from engine.run._measure.columns import with_ratios
 from engine.run.batch import play_one
+from engine.run.measure.columns import with_ratios
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

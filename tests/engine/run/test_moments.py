@@ -4,9 +4,9 @@ from functools import cache
 
 import pytest
 
-from engine.run._interactive.moments import moment_of
-from engine.run._measure.books import books_of
-from engine.run._measure.metrics import METRICS, Results
+from engine.run.interactive.moments import moment_of
+from engine.run.measure.books import books_of
+from engine.run.measure.metrics import METRICS, Results
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

@@ -6,7 +6,7 @@ import pytest
 
 import ringcast
 from engine.protocols.flooding import FLOODING
-from engine.run._measure.outlook import outlook
+from engine.run.measure.outlook import outlook
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from ringcast import declare

@@ -8,13 +8,13 @@ from pydantic import TypeAdapter
 
 import ringcast
 from backend.real.program import obstacle
-from engine.core._own_metrics import totals_between, unknown_metrics
 from engine.core.errors import PluginError
+from engine.core.own_metrics import totals_between, unknown_metrics
 from engine.core.trace import RECV
 from engine.registry import describe, register
-from engine.run._environment.inputs import knows_places
-from engine.run._measure.figures import figures
-from engine.run._measure.report_types import Report
+from engine.run.environment.inputs import knows_places
+from engine.run.measure.figures import figures
+from engine.run.measure.report_types import Report
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

@@ -4,9 +4,9 @@ import numpy as np
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.run._measure.figures import figures
-from engine.run._measure.percentiles import percentile
 from engine.run.batch import run_batch
+from engine.run.measure.figures import figures
+from engine.run.measure.percentiles import percentile
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

@@ -3,10 +3,10 @@
 import pytest
 
 from engine.core.trace import AIRBORNE
-from engine.radios._currents import SX1262
-from engine.run._interactive.moments import moment_of
-from engine.run._measure.metrics import Results
+from engine.radios.currents import SX1262
 from engine.run.batch import play_one
+from engine.run.interactive.moments import moment_of
+from engine.run.measure.metrics import Results
 from engine.run.report import run_report
 from tests.engine.support import document_of, play, publish
 

@@ -6,14 +6,14 @@ import pytest
 
 from engine.core.trace import DELIVER, SEND
 from engine.registry import protocol, protocols
-from engine.run._measure.columns import declaration
-from engine.run._measure.figures import compared_figures
-from engine.run._measure.metrics import METRICS
-from engine.run._measure.reach import Reach, recovery_standings, standing_for, standings
 from engine.run.batch import columns, results
+from engine.run.measure.columns import declaration
+from engine.run.measure.figures import compared_figures
+from engine.run.measure.metrics import METRICS
+from engine.run.measure.reach import Reach, recovery_standings, standing_for, standings
 from engine.sweeps import load_sweep
-from engine.sweeps._incomparable import incomparable_points
-from engine.sweeps._reach import Reaches
+from engine.sweeps.incomparable import incomparable_points
+from engine.sweeps.reach import Reaches
 from tests.engine.support import play, publish, slow_unless, subscribe
 
 NAMES = [metric.name for metric in METRICS]

@@ -11,9 +11,9 @@ import pytest
 
 from engine.core.trace import COMMAND, as_json
 from engine.registry import protocol, protocols
-from engine.run._measure.columns import with_ratios
-from engine.run._measure.delivery_states import is_final, is_travelling
 from engine.run.batch import play_one
+from engine.run.measure.columns import with_ratios
+from engine.run.measure.delivery_states import is_final, is_travelling
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

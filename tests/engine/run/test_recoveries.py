@@ -6,9 +6,9 @@ from typing import Any
 
 import pytest
 
-from engine.run._measure.figures import figures
-from engine.run._records.recoveries import KEPT, Recoveries, Recovery, rounds
 from engine.run.batch import results
+from engine.run.measure.figures import figures
+from engine.run.records.recoveries import KEPT, Recoveries, Recovery, rounds
 from engine.run.report import run_report
 from engine.run.run import Run
 from tests.engine.run.metric_cases import row_of

@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.run._measure.recovery_reading import reading_of
+from engine.run.measure.recovery_reading import reading_of
 from engine.run.report import run_report
 from engine.run.run import Run
 from tests.engine.support import document_of, legitimate, play, scenario, subscribe, walkers

@@ -7,11 +7,11 @@ from random import Random
 import pytest
 
 from engine.registry import BUILT_IN
-from engine.run._measure import repair_steps
-from engine.run._measure.repair_steps import steps_of
-from engine.run._simulation import step_log
+from engine.run.measure import repair_steps
+from engine.run.measure.repair_steps import steps_of
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.run.simulation import step_log
 from tests.engine.support import document_of, play, scenario, subscribe
 
 LINE, RING = {"kind": "line", "n": 3}, {"kind": "ring", "n": 4}

@@ -7,8 +7,8 @@ import pytest
 
 from backend.demos.show import SHOW
 from engine.run import views
-from engine.run._routes.migrations import MigrationWatch
-from engine.run._routes.subscriptions import SubscriptionWatch, table_layer
+from engine.run.routes.migrations import MigrationWatch
+from engine.run.routes.subscriptions import SubscriptionWatch, table_layer
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

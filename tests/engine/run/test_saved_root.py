@@ -1,6 +1,6 @@
 """A resumed run takes the root of its spanning tree from the snapshot."""
 
-from engine.run._environment import chosen_nodes
+from engine.run.environment import chosen_nodes
 from engine.run.run import Run
 from tests.engine.support import play, scenario
 

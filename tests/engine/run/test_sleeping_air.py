@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.core._medium.low_power_listening import phase
+from engine.core.medium.low_power_listening import phase
 from engine.run.run import Run
 from engine.run.why.answer import why
 from tests.engine.run.test_air import placed, recorded

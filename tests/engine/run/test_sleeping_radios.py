@@ -7,8 +7,8 @@ from random import Random
 
 import pytest
 
-from engine.core._medium.medium import M_SLOT, M_STATE, ON_AIR
 from engine.core.errors import ScenarioError
+from engine.core.medium.medium import M_SLOT, M_STATE, ON_AIR
 from engine.radios.registry import load_radio
 from engine.registry import protocols
 from engine.run.batch import results

@@ -4,8 +4,8 @@ import pytest
 
 import ringcast
 from engine.registry import protocols
-from engine.run._measure.start_up import start_up_s
 from engine.run.batch import results
+from engine.run.measure.start_up import start_up_s
 from ringcast import Protocol
 from tests.engine.run.test_sleeping_radios import ASLEEP, slowed
 from tests.engine.support import document_of, play, publish, subscribe

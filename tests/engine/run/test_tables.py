@@ -10,9 +10,9 @@ import pytest
 
 from engine.radios.registry import Models
 from engine.registry import protocol
-from engine.run._measure import tables
-from engine.run._measure.columns import with_ratios
 from engine.run.batch import results
+from engine.run.measure import tables
+from engine.run.measure.columns import with_ratios
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.engine.run import test_recount as recount

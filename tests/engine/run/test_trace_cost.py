@@ -3,7 +3,7 @@
 import pytest
 
 from engine.core.promises import Promise
-from engine.run._measure.outlook import damage, outlook, weaknesses
+from engine.run.measure.outlook import damage, outlook, weaknesses
 from engine.run.run import Run
 from tests.engine.layers.test_growth import lines_run
 from tests.engine.run.test_link_traces import scenario

@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.run._measure.traffic_gap import of_traffic_gap, traffic_gap
+from engine.run.measure.traffic_gap import of_traffic_gap, traffic_gap
 from tests.engine.support import document_of, play, publish
 
 RADIOS = {

@@ -2,8 +2,8 @@
 
 import pytest
 
-from engine.run._measure.figures import figures
 from engine.run.batch import results
+from engine.run.measure.figures import figures
 from engine.run.report import run_report
 from tests.engine.support import play, publish, subscribe
 

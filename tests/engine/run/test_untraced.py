@@ -6,11 +6,11 @@ import pytest
 from pydantic import TypeAdapter
 
 import ringcast
-from engine.run._measure.columns import with_ratios
-from engine.run._measure.figures import figures
-from engine.run._measure.report_types import Report
-from engine.run._measure.tables import TABLES
 from engine.run.batch import results
+from engine.run.measure.columns import with_ratios
+from engine.run.measure.figures import figures
+from engine.run.measure.report_types import Report
+from engine.run.measure.tables import TABLES
 from ringcast.declare import (
     NONE,
     SUBSCRIPTIONS,

@@ -2,8 +2,8 @@
 
 import pytest
 
-from engine.run._warnings.radio_fit import fit_warnings, is_clique
-from engine.run._warnings.weak_links import weak_routes
+from engine.run.warnings.radio_fit import fit_warnings, is_clique
+from engine.run.warnings.weak_links import weak_routes
 from tests.engine.support import document_of, play
 
 LORA = {"kind": "lora", "shadowing_db": 0}

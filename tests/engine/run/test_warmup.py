@@ -13,12 +13,12 @@ from backend.real.testbed import comparison
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.core.trace import DELIVER, DROP, REASONS, SEND
-from engine.run._measure.columns import declaration, measure
-from engine.run._measure.figures import figures
-from engine.run._measure.metrics import METRICS, Results
-from engine.run._measure.report_types import Report
-from engine.run._measure.window import Window, read
 from engine.run.batch import play_one, results, run_batch
+from engine.run.measure.columns import declaration, measure
+from engine.run.measure.figures import figures
+from engine.run.measure.metrics import METRICS, Results
+from engine.run.measure.report_types import Report
+from engine.run.measure.window import Window, read
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import as_document, load_scenario

@@ -10,10 +10,10 @@ from engine.core.declare import Layer
 from engine.layers.neighbourhood import NEIGHBOURHOOD
 from engine.protocols.flooding import FLOOD, FLOODING
 from engine.registry import BUILT_IN, PROTOCOLS, describe
-from engine.run._interactive.moments import moment_of
-from engine.run._measure.figures import figures
-from engine.run._measure.metrics import Results
 from engine.run.batch import results
+from engine.run.interactive.moments import moment_of
+from engine.run.measure.figures import figures
+from engine.run.measure.metrics import Results
 from engine.run.report import run_report
 from engine.sweeps.metrics import null_is_unhealed
 from tests.engine.support import document_of, play, publish, subscribe

@@ -9,7 +9,7 @@ import pytest
 
 from engine.core.profile import Family
 from engine.registry import profile_of, protocol, register
-from engine.run.why import _cause
+from engine.run.why import cause as cause_module
 from engine.run.why.answer import why
 from engine.run.why.plain import as_plain
 from tests.engine.run import why_study
@@ -83,7 +83,7 @@ def test_a_loss_is_confirmed_in_a_class_that_repairs_its_tree_with_other_message
 
 @pytest.mark.slow
 def test_a_search_that_exceeds_its_budget_of_events_reports_only_what_was_observed(monkeypatch):
-    monkeypatch.setattr(_cause, "MOST_EVENTS", 100)
+    monkeypatch.setattr(cause_module, "MOST_EVENTS", 100)
     run = case("wrong-node", 40)
     cause = cause_of(run, run.network.ids.index("b"))
     assert not cause["confirmed"]

@@ -3,7 +3,7 @@
 import pytest
 
 from engine.documents.wording import in_sentences
-from engine.run.why._command_words import CommandWords
+from engine.run.why.command_words import CommandWords
 from engine.scenario.scenario import load_event
 from tests.engine.run.test_why import cause_of
 from tests.engine.support import document_of, play, publish, subscribe

@@ -3,9 +3,9 @@
 import pytest
 
 from engine.registry import register
-from engine.run._air.notes import Withheld
-from engine.run.why._command_words import span
+from engine.run.air.notes import Withheld
 from engine.run.why.answer import why
+from engine.run.why.command_words import span
 from engine.run.why.plain import as_plain
 from tests.engine.run.test_air import placed
 from tests.engine.run.test_why import again, cause_of

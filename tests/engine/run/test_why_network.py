@@ -3,9 +3,9 @@
 import pytest
 from pydantic import TypeAdapter
 
-from engine.run.why._types import Why
 from engine.run.why.answer import why
 from engine.run.why.plain import as_plain
+from engine.run.why.types import Why
 from tests.engine.run.test_why import again
 from tests.engine.support import play, publish, subscribe, walkers
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from engine.run._measure.metrics import METRICS
+from engine.run.measure.metrics import METRICS
 from tests.engine.run.witness_runs import RADIOS, Runs
 from tests.engine.run.witnesses import WITNESSES
 from tests.engine.support import play

@@ -9,10 +9,10 @@ from random import Random
 from engine.core.contents import publications_in
 from engine.core.trace import DROP, REASONS, SEND
 from engine.registry import protocols, register
-from engine.run._measure import delivery_states
+from engine.run.measure import delivery_states
 from engine.run.run import Run
-from engine.run.why._replays import LeftOut, Repeated, Restored, Saved
 from engine.run.why.answer import Answer, why
+from engine.run.why.replays import LeftOut, Repeated, Restored, Saved
 from engine.scenario.scenario import as_document, load_scenario
 
 EXAMPLES = Path(__file__).parents[3] / "examples"

@@ -9,11 +9,11 @@ from typing import Any, NamedTuple, get_args
 
 from engine.radios.registry import Models, load_radio
 from engine.registry import protocols
-from engine.run._measure.columns import with_ratios
-from engine.run._measure.metrics import METRICS
-from engine.run._measure.tables import TABLES
-from engine.run._setup.suited_timers import longer_timers
 from engine.run.batch import results
+from engine.run.measure.columns import with_ratios
+from engine.run.measure.metrics import METRICS
+from engine.run.measure.tables import TABLES
+from engine.run.setup.suited_timers import longer_timers
 from tests.engine.support import document_of, play, publish, subscribe
 
 BATTERY_MAH, FRAMES, LONE_S = 1000, 10, 100

@@ -10,9 +10,9 @@ from statistics import fmean
 
 import pytest
 
-from engine.run._measure.columns import incomparable
-from engine.run._measure.comparability import Rival
 from engine.run.batch import results
+from engine.run.measure.columns import incomparable
+from engine.run.measure.comparability import Rival
 from tests.engine.run.witness_runs import (
     BATTERY_MAH,
     FRAME_BYTES,

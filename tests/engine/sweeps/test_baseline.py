@@ -3,7 +3,7 @@
 import pytest
 
 from engine.sweeps import Plan, load_sweep
-from engine.sweeps._baseline import baseline_first
+from engine.sweeps.baseline import baseline_first
 from tests.engine.support import document_of
 
 NOTE = {"t": 1, "do": "note", "text": "No node fails."}

@@ -10,14 +10,14 @@ import pytest
 from backend.jobs import folders, results
 from backend.jobs.earlier import stored_rows
 from backend.python.sweep_rows import read_rows
-from engine.run._measure.columns import declaration
-from engine.run._measure.figures import compared_figures
-from engine.run._measure.metrics import METRICS
+from engine.run.measure.columns import declaration
+from engine.run.measure.figures import compared_figures
+from engine.run.measure.metrics import METRICS
 from engine.run.run import Run
 from engine.scenario.scenario import dump, load_scenario
 from engine.sweeps import Folder, Plan, load_sweep
-from engine.sweeps._incomparable import incomparable_points, incomparable_warnings
 from engine.sweeps.folder import chunk_name
+from engine.sweeps.incomparable import incomparable_points, incomparable_warnings
 from engine.sweeps.rows import row_columns
 
 BASE = {

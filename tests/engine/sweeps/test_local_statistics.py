@@ -7,7 +7,7 @@ from itertools import combinations
 import numpy as np
 import pytest
 
-from engine.sweeps._statistics import Pairs, distribution, interval
+from engine.sweeps.statistics import Pairs, distribution, interval
 from tests.engine.sweeps.test_sweeps import sweep
 
 T = {2: 12.7062, 3: 4.3027, 4: 3.1824, 5: 2.7764, 6: 2.5706, 31: 2.0423, 61: 2.0003}

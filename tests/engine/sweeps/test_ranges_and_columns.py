@@ -6,11 +6,11 @@ import pytest
 
 from backend.jobs import results
 from engine.core.errors import ScenarioError
-from engine.run._measure.metrics import METRICS
+from engine.run.measure.metrics import METRICS
 from engine.scenario.scenario import Scenario
 from engine.sweeps import load_sweep
-from engine.sweeps._columns import axis_columns
 from engine.sweeps.axes import Steps, column
+from engine.sweeps.columns import axis_columns
 from engine.sweeps.rows import row_columns
 from spark_batch.statistics import POINT_COLUMNS
 from tests.engine.sweeps.test_sweeps import BASE, sweep

@@ -2,10 +2,10 @@
 
 import pytest
 
-from engine.run._measure.reach import Reach, standings
 from engine.run.batch import play_one, run_batch
+from engine.run.measure.reach import Reach, standings
 from engine.sweeps import load_sweep
-from engine.sweeps._reach import Reaches, reach_of_row
+from engine.sweeps.reach import Reaches, reach_of_row
 
 BASE = {"version": 1, "topology": {"kind": "line", "n": 3}, "protocol": {"name": "psvr"}, "duration_s": 1}
 PROTOCOLS = {"path": "protocol.name", "values": ["psvr", "shen"]}

@@ -9,13 +9,13 @@ from collections.abc import Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from backend._system.terminal import clear_progress, show_progress
-from backend.research.bench._harness import add_write_option
+from backend.research.bench.harness import add_write_option
 from backend.research.bench.ns3 import traffic
 from backend.research.bench.ns3.agreement import DELAY_SHARE, DELIVERY_POINTS, Comparison
 from backend.research.bench.ns3.cases import CASES, HIDDEN, SEEDS, Case, Outcome, floods
 from backend.research.bench.ns3.program import Ns3, Ns3Error
 from backend.research.bench.report import machine, publish, table, three_digits
+from backend.system.terminal import clear_progress, show_progress
 from engine.radios.log_distance import LogDistance
 from engine.radios.radio import Radio
 

@@ -7,10 +7,10 @@ with that question and `--columns`, and not with another rule.
 
 To find a rule, start from the step that it belongs to:
 
-- Cells: `rows`, with `_delimiters` and `_arrows`.
-- Header and data: `table` and `header`, with `_column_names`, `_header_levels` and `_extra_rows`.
-- Readings: `readings`, which calls `_by_header` for known column names, `_by_unknown_header` for other names, and
-  `_by_values` for a table without a header. Each `Reading` has a `Fit`, which says how strong its evidence is.
+- Cells: `rows`, with `delimiters` and `arrows`.
+- Header and data: `table` and `header`, with `column_names`, `header_levels` and `extra_rows`.
+- Readings: `readings`, which calls `by_header` for known column names, `by_unknown_header` for other names, and
+  `by_values` for a table without a header. Each `Reading` has a `Fit`, which says how strong its evidence is.
 
 The examples in the docstrings give one line of a file in each argument. `table`, `rows` and `content` parse these lines,
 `ends` takes two of their columns as `Ends`, and `show` prints the format, fit and columns of readings.

@@ -8,7 +8,7 @@ from engine.networks.formats.cells import is_name, lists_among
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import DATA, Row, Table
-from engine.networks.formats.tables._delimiters import BLANK
+from engine.networks.formats.tables.delimiters import BLANK
 from engine.networks.formats.tables.table import table_of
 
 _MARKS = ("", ":", "->")

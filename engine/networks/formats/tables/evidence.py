@@ -7,8 +7,8 @@ from collections.abc import Iterable
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import FAILED, MOMENT, is_name, number_in, quantity_in
 from engine.networks.formats.parsed_table import DATA, Table
-from engine.networks.formats.tables._delimiters import BLANK
-from engine.networks.formats.tables._ends import Ends
+from engine.networks.formats.tables.delimiters import BLANK
+from engine.networks.formats.tables.ends import Ends
 
 LINK_EXTENSIONS = (".edgelist", ".edges", ".el", ".ncol")
 LIST_EXTENSIONS = (".adjlist",)

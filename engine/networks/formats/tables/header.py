@@ -9,13 +9,13 @@ from engine.networks.formats.cells import (
     number_in,
 )
 from engine.networks.formats.parsed_table import PAIRS, Row, counts_rows
-from engine.networks.formats.tables._column_names import (
+from engine.networks.formats.tables.column_names import (
     are_known_titles,
     are_other_titles,
     has_number,
     is_caption,
 )
-from engine.networks.formats.tables._delimiters import BLANK
+from engine.networks.formats.tables.delimiters import BLANK
 from engine.networks.formats.titles import (
     are_paired,
     columns_of,

@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from itertools import chain
 
 from engine.core.errors import ScenarioError
-from engine.networks.formats._attempt import Fit
+from engine.networks.formats.attempt import Fit
 from engine.networks.formats.cells import NO_ENTRY, NO_VALUE, entry_in, is_name, names_total, number_in
 from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content

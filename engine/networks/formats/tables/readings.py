@@ -5,7 +5,7 @@ Nothing is chosen here. `engine.networks.formats.choice` compares the readings, 
 
 import re
 
-from engine.networks.formats._attempt import Fit, Reading
+from engine.networks.formats.attempt import Fit, Reading
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import (
     DATA,
@@ -13,10 +13,10 @@ from engine.networks.formats.parsed_table import (
     roles_at,
 )
 from engine.networks.formats.ratio_notes import doubt_of_losses
-from engine.networks.formats.tables._by_header import by_header
-from engine.networks.formats.tables._by_unknown_header import by_unknown_header
-from engine.networks.formats.tables._by_values import by_values
 from engine.networks.formats.tables.adjacency import blocks_in, lists_in
+from engine.networks.formats.tables.by_header import by_header
+from engine.networks.formats.tables.by_unknown_header import by_unknown_header
+from engine.networks.formats.tables.by_values import by_values
 from engine.networks.formats.tables.evidence import LINK_EXTENSIONS, LIST_EXTENSIONS
 from engine.networks.formats.tables.matrix import MATRICES, Matrix, mark_in, matrix_in
 from engine.networks.formats.tables.table import table_of

@@ -13,8 +13,8 @@ from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import FAILED, FOOTER
 from engine.networks.formats.format import SAMPLE, Content
 from engine.networks.formats.parsed_table import DATA, Row
-from engine.networks.formats.tables._arrows import rows_of_arrows
-from engine.networks.formats.tables._delimiters import BLANK, divider_of, has_decimal_commas, is_comment_line
+from engine.networks.formats.tables.arrows import rows_of_arrows
+from engine.networks.formats.tables.delimiters import BLANK, divider_of, has_decimal_commas, is_comment_line
 
 OUR_EDGE_LIST = "# edge list"
 """The beginning of the edge lists that Ringcast writes. In these, every cell is read literally as an id."""

@@ -9,15 +9,15 @@ from engine.networks.formats.cells import number_in
 from engine.networks.formats.choice import SeveralTables
 from engine.networks.formats.format import Content
 from engine.networks.formats.parsed_table import Row, Table, alone, filled_down
-from engine.networks.formats.tables._extra_rows import (
+from engine.networks.formats.tables.extra_rows import (
     cut_footers,
     cut_rows,
     cut_subtotals,
     cut_trailing_comments,
     sort_out_comments,
 )
-from engine.networks.formats.tables._header_levels import joined, levels_of
 from engine.networks.formats.tables.header import first_header, header_in, later_headers
+from engine.networks.formats.tables.header_levels import joined, levels_of
 from engine.networks.formats.tables.rows import OUR_EDGE_LIST, rows_in
 from engine.networks.formats.titles import columns_of
 

@@ -12,13 +12,13 @@ from statistics import fmean
 
 from engine.core.errors import ScenarioError
 from engine.networks.explicit import SIGNALS
-from engine.networks.formats._attempt import Fit, Reading
-from engine.networks.formats._notes import Note
-from engine.networks.formats._ratio_columns import MEASURES
+from engine.networks.formats.attempt import Fit, Reading
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.left_out import other_ratios, with_rivals
+from engine.networks.formats.notes import Note
 from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, notes_on_ends, series_in
+from engine.networks.formats.ratio_columns import MEASURES
 from engine.networks.formats.ratio_notes import notes_on_measures
 from engine.networks.formats.ratios import (
     channel_columns,
@@ -33,14 +33,14 @@ from engine.networks.formats.titles import (
     meaning_of,
     word_and_unit,
 )
-from engine.networks.formats.traces._contact_columns import (
+from engine.networks.formats.traces.contact_columns import (
     INTERVAL,
     SIGHTING,
     columns_to_read,
     fitting_formats,
     with_states,
 )
-from engine.networks.formats.traces._k7_bursts import Measurement, record
+from engine.networks.formats.traces.k7_bursts import Measurement, record
 from engine.networks.formats.traces.recording import Contact, Recording
 from engine.networks.formats.unit_names import SECONDS, unit_in
 

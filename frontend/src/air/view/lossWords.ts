@@ -1,6 +1,6 @@
 /**
  * Explains why a frame was lost. A collision has two parts: why two nodes sent at once, and why the receiver could not
- * pick the frame out. The rules are those of `engine/core/_medium`, and a sentence claims only what the record shows.
+ * pick the frame out. The rules are those of `engine/core/medium`, and a sentence claims only what the record shows.
  */
 import { sumBy } from '../../util/lists'
 import type { Air, AirFrame, AirLoss, AirRival } from '../../wire/messages.gen'

@@ -1,0 +1,79 @@
+"""Describes a run's warnings, and why it has stopped, with the facts that a client needs besides the text."""
+
+from collections.abc import Iterable
+from typing import Literal
+
+from pydantic import BaseModel, Field
+
+from backend.catalogue.field_titles import titles_in_warnings
+from engine.core.checked_port import MessageStorm, _ManyInFlight
+from engine.core.declare import ProtocolSpec
+from engine.core.errors import PluginError, ScenarioError
+from engine.core.warning_kinds import Form, RunWarning, WarningKind
+from engine.core.warning_text import in_web_ui
+
+StopKind = Literal["message-storm", "code-error", "scenario-error"]
+_FORM_OF_PATH: dict[str, Form] = {"protocol.params": "protocol", "radio": "radio", "workload": "traffic"}
+
+
+class Fixable(BaseModel):
+    """A problem, and where the user can fix it."""
+
+    text: str = Field(description="complete sentences for a reader; the wording may change in any version")
+    form: Form | None = Field(
+        description="the section of the set-up panel that can fix it; null: there is none"
+    )
+    field: str | None = Field(description="the setting to change in `form`; null: no single setting")
+
+
+class WarningDetail(Fixable):
+    """A warning about a run. Its text has the titles of the forms instead of the names of fields."""
+
+    kind: str = Field(json_schema_extra={"enum": [kind.value for kind in WarningKind]})
+    subject: str = Field(description="what it concerns, such as the table that has overflowed; may be empty")
+    key: str = Field(
+        description="identifies the warning within its run, while the numbers in its text change"
+    )
+
+
+class Stop(Fixable):
+    """Why a run cannot continue."""
+
+    kind: StopKind
+    reason: str = Field(description="`text` as a clause that can follow a colon")
+
+
+def details(warnings: Iterable[RunWarning], spec: ProtocolSpec | None) -> list[WarningDetail]:
+    """Return the warnings for a client. Without the run's protocol `spec`, parameters keep their names."""
+    parameter_titles = {p.name: p.title for p in spec.all_params()} if spec else {}
+    return [
+        WarningDetail(
+            kind=warning.kind.value,
+            subject=warning.subject,
+            key=f"{warning.name}/{warning.case}",
+            text=_sentence(in_web_ui(warning.wording, titles_in_warnings(), parameter_titles)),
+            form=warning.advice.form,
+            field=warning.advice.field or None,
+        )
+        for warning in warnings
+    ]
+
+
+def stop_of(error: ScenarioError) -> Stop:
+    """Return why a run has stopped at this error."""
+    kind: StopKind = "code-error" if isinstance(error, PluginError) else "scenario-error"
+    if isinstance(error.__cause__, MessageStorm | _ManyInFlight):
+        kind = "message-storm"
+    part, _, field = error.path.rpartition(".")
+    form = _FORM_OF_PATH.get(part) if kind == "scenario-error" else None
+    reason = error.problem or str(error)
+    return Stop(kind=kind, reason=reason, text=_sentence(reason), form=form, field=field if form else None)
+
+
+def stop_for(reason: str) -> Stop:
+    """Return the stop of a run for which only a reason is known."""
+    return Stop(kind="scenario-error", reason=reason, text=_sentence(reason), form=None, field=None)
+
+
+def _sentence(text: str) -> str:
+    return text[:1].upper() + text[1:] + "." * (not text.endswith((".", "!", "?", "…")))

@@ -1,0 +1,62 @@
+"""Reads and writes the files of commands. The name `-` means standard input or output."""
+
+import os
+import shutil
+import sys
+import uuid
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from pathlib import Path
+from tempfile import TemporaryFile
+from typing import TextIO
+
+from backend.system.outputs import FILE, is_stream, refusing
+from engine.core.errors import ScenarioError
+
+
+def read_file(name: str, max_bytes: int) -> bytes:
+    """Return the content of a file, up to one byte more than `max_bytes`, so that callers notice larger files.
+
+    Raises: ScenarioError
+    """
+    if name == "-":
+        return sys.stdin.buffer.read(max_bytes + 1)
+    try:
+        with refusing(name, "a file that can be read, or - for standard input"), open(name, "rb") as file:
+            return file.read(max_bytes + 1)
+    except ValueError:
+        # `open` raises ValueError for a name that no file can have, such as a name with a null character.
+        raise ScenarioError(
+            "file", name, "the name of a file, or - for standard input", "not a file name"
+        ) from None
+
+
+@contextmanager
+def open_output(name: str) -> Iterator[TextIO]:
+    """Open a text file or standard output for writing. Raises: ScenarioError
+
+    The text goes to a temporary file without a name, so even a killed command leaves no partial file. At the end, a copy
+    replaces the file in one step. Pipes and devices are written directly. A file has the same bytes on every system.
+    """
+    if name == "-":
+        yield sys.stdout
+        return
+    with refusing(name, FILE):
+        if is_stream(Path(name)):
+            with open(name, "w", encoding="utf-8", newline="") as stream:
+                yield stream
+            return
+        target = Path(os.path.realpath(name))  # writes through a symbolic link instead of replacing it
+        with TemporaryFile(dir=target.parent) as unnamed:
+            with open(unnamed.fileno(), "w", encoding="utf-8", newline="", closefd=False) as text:
+                yield text
+            unnamed.seek(0)
+            # The caller has written everything. A copy in the target's folder can be renamed atomically.
+            part = target.with_name(f".ringcast-{uuid.uuid4().hex}.part")
+            try:
+                with part.open("wb") as file:
+                    shutil.copyfileobj(unnamed, file)
+                part.replace(target)
+            finally:
+                with suppress(OSError):
+                    part.unlink(missing_ok=True)

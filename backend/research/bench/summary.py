@@ -1,0 +1,65 @@
+"""Implements `ringcast bench summary`: measure the CPU time, tasks and memory of a large sweep's final summary.
+
+It summarises random results at two sizes that differ tenfold, and simulates nothing.
+"""
+
+import argparse
+import json
+import subprocess
+import sys
+from typing import Any
+
+from backend.research.bench.harness import add_write_option, machine_and_table
+from backend.research.bench.report import publish, three_digits
+from backend.system.extras import require
+from backend.system.terminal import clear_progress, count, show_progress
+
+MARK = "ringcast bench summary --write docs"
+GROWTH = 10
+
+
+def add_options(parser: argparse.ArgumentParser) -> None:
+    """Add this benchmark's options to the parser."""
+    text = "parameter combinations (default: %(default)s)"
+    parser.add_argument("--points", type=count, default=10, metavar="N", help=text)
+    text = "runs of each combination at the smaller size (default: %(default)s)"
+    parser.add_argument("--repetitions", type=count, default=10_000, metavar="N", help=text)
+    add_write_option(parser)
+
+
+def markdown(measured: list[dict[str, Any]]) -> str:
+    """Return a Markdown table with a row for each measurement."""
+    rows = [
+        (
+            f"{x['runs']:,}",
+            *map(three_digits, (x["cpu_s"], x["python_s"], 1e6 * x["cpu_s"] / x["runs"])),
+            str(x["tasks"]),
+            *(f"{x[name] / 1e6:.0f}" for name in ("python_bytes", "java_bytes")),
+        )
+        for x in measured
+    ]
+    head = ("runs", "CPU s", "in Python", "CPU µs/run", "tasks", "Python, MB", "Java, MB")
+    return machine_and_table(head, rows)
+
+
+def measure(args: argparse.Namespace) -> int:
+    """Run the benchmark and print the table. Raises: MissingExtra"""
+    require("spark", "bench summary")
+    measured = []
+    for repetitions in (args.repetitions, GROWTH * args.repetitions):
+        show_progress(f"{args.points * repetitions:,} runs")
+        command = [
+            sys.executable,
+            "-P",
+            "-m",
+            "spark_batch.bench_summary",
+            str(args.points),
+            str(repetitions),
+        ]
+        process = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
+        clear_progress()
+        if process.returncode:
+            return process.returncode
+        measured.append(json.loads(process.stdout))
+    publish(markdown(measured), MARK, args.write)
+    return 0

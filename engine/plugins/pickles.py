@@ -1,0 +1,281 @@
+"""Pickles a protocol that Python code has registered, with all its own code, and rebuilds it in another process.
+
+The author's functions and classes are copied. So are the author's modules, but only with the attributes that the code
+uses. The copies are private to the protocol, and pickling changes nothing in the originals. A built-in base
+class is only named, so a stored subclass runs on the base of the process that loads it.
+
+The data is a series of pickles that share their objects: the protocol, lists of the attributes of modules, and last the
+`Importer` of the copied functions. Stored sweeps refer to the functions at the end of this module by name.
+"""
+
+import dataclasses
+import io
+import pickle
+import sys
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from enum import Enum
+from functools import _lru_cache_wrapper, cached_property, lru_cache, partial, singledispatch
+from inspect import get_annotations, ismemberdescriptor
+from types import CodeType, FunctionType, ModuleType
+from typing import Any, NewType, TypeVar, cast
+
+from engine.core.declare import ProtocolSpec
+from engine.core.errors import ScenarioError
+from engine.core.origin import Origin
+from engine.core.source import global_names
+from engine.plain import own_modules
+from engine.plain.own_modules import Importer, Use
+from engine.plugins import load, loaded_source, loops, parts
+from engine.plugins.class_hash import _Annotations, _is_dispatcher
+from engine.plugins.earlier.pickles import Unpickler, present_form
+from engine.plugins.relative_paths import RelativePaths
+
+
+class Pickled:
+    """The pickles of a protocol in `data`, and the author's `functions`, `classes` and `uses` of modules in them.
+
+    With `paths`, the pickles name source files by these relative paths. Raises ScenarioError.
+    """
+
+    def __init__(self, spec: ProtocolSpec, cloudpickle: Any, paths: RelativePaths | None = None) -> None:
+        self._paths = paths
+        self.functions: list[FunctionType] = []
+        self.classes: list[type] = []
+        functions, classes = parts.own_functions(spec), parts.own_classes(spec)
+        self._cloudpickle, self._annotations = cloudpickle, _Annotations(functions, classes)
+        self._names = {thing.__module__ for thing in (*functions, *classes)}  # they may be installed
+        self._registered: list[ModuleType] = []
+        self._used: dict[Use, None] = {}
+        self._builtins: dict[str, Any] = {}  # the receiver fills it
+        try:
+            self.data = self._dumps(spec)
+            self.uses = list(self._used)
+        except Exception as error:  # an object can raise any error when it is pickled
+            problem = f"it cannot be sent to workers{self._culprit()}: {error}"
+            allowed = "global variables and class attributes that pickle can save; or a plug-in file"
+            raise ScenarioError("protocol", spec.name, allowed, problem) from None
+        finally:
+            for module in self._registered:
+                cloudpickle.unregister_pickle_by_value(module)
+
+    def _dumps(self, spec: ProtocolSpec) -> bytes:
+        """Pickle the protocol, and then the attributes of modules, which may in turn use further attributes."""
+
+        def reducer_override(pickler: Any, value: object) -> Any:
+            return self._reduce(pickler, value)
+
+        data, base = io.BytesIO(), self._cloudpickle.CloudPickler
+        pickler = type("Pickler", (base,), {"reducer_override": reducer_override})(data)
+        # A protocol written as a class is sent as that class and its members, and any other as a copy of its declaration.
+        if (objects := spec.objects) is None:
+            pickler.dump(dataclasses.replace(spec))
+        else:
+            classes = [cls for cls in objects.classes if not parts._is_built_in_class(cls)]
+            pickler.dump((objects.cls, list(_members(classes)), classes, parts._base_digest(spec)))
+        done = 0
+        while used := list(self._used)[done:]:
+            done += len(used)
+            pickler.dump([(module, name, vars(module)[name]) for module, name in used])
+        pickler.dump(self._builtins)
+        return data.getvalue()
+
+    def _is_own_module(self, name: object) -> bool:
+        return str(name) in self._names or own_modules.is_own(str(name))
+
+    def _is_own(self, thing: object) -> bool:
+        return self._is_own_module(getattr(thing, "__module__", None))
+
+    def is_authors(self, f: FunctionType) -> bool:
+        """Return whether the author wrote a function's code. A library's wrapper only takes the author's `__module__`."""
+        return self._is_own_module(f.__globals__.get("__name__"))
+
+    def _reduce(self, pickler: Any, value: Any) -> Any:
+        """Tell pickle how to rebuild a value, in the format of `__reduce__`."""
+        if self._paths and (reduced := _with_relative_path(pickler, value, self._paths)):
+            return reduced
+        if isinstance(value, ModuleType) and own_modules.is_own(value):
+            if (value, "__name__") not in self._used:
+                self._used |= dict.fromkeys(own_modules.contents(value))
+            return ModuleType, (value.__name__,)
+        is_own = isinstance(
+            value, type | FunctionType | TypeVar | NewType | _lru_cache_wrapper
+        ) and self._is_own(value)
+        if reduced := _special(value, is_own=is_own):
+            return reduced
+        # cloudpickle refers to importable modules by name, unless they are registered.
+        module = sys.modules.get(value.__module__) if is_own else None
+        if module is not None and module.__name__ not in self._cloudpickle.list_registry_pickle_by_value():
+            self._cloudpickle.register_pickle_by_value(module)
+            self._registered.append(module)
+        reduced = self._cloudpickle.CloudPickler.reducer_override(pickler, value)
+        if reduced is not NotImplemented and isinstance(value, FunctionType):
+            return self._function(value, *reduced)
+        # cloudpickle gives a state only for a class that it copies.
+        return self._class(value, *reduced) if reduced is not NotImplemented and reduced[2:] else reduced
+
+    def _function(self, f: FunctionType, _make: Any, arguments: Any, state: Any, *rest: Any) -> Any:
+        """Change how cloudpickle rebuilds a function: with evaluated annotations, and with the copied modules."""
+        if is_authors := self.is_authors(f):
+            self.functions.append(f)
+            self._used |= dict.fromkeys(own_modules.uses(f))
+        # The hash also has the source of a library's wrapper, whose file is not sent.
+        definition = loaded_source.source_of(f).definition if is_authors or self._is_own(f) else None
+        state[1]["__annotations__"] = self._annotations.evaluated(f)
+        arguments[1]["__builtins__"] = self._builtins  # these are the globals of the copy
+        if self._paths:
+            arguments[1].update(self._paths.of_module(f.__globals__))
+        return (
+            FunctionType,
+            arguments,
+            state,
+            None,
+            None,
+            partial(_set_function, rest[-1], definition=definition),
+        )
+
+    def _class(self, cls: type, make: Any, arguments: Any, state: Any, *rest: Any) -> Any:
+        """Change how cloudpickle rebuilds a class: with evaluated annotations, its slots and its qualified name."""
+        self.classes += [cls] if self._is_own(cls) else []
+        if get_annotations(cls):
+            state[0]["__annotations__"] = self._annotations.evaluated(cls)
+        # From Python 3.14 on, a function computes the annotations. Its closure holds the namespace of the class, with a
+        # descriptor `__weakref__` that Python 3.15 cannot unpickle.
+        state[0].pop("__annotate_func__", None)
+        if not issubclass(cls, Enum):
+            body = arguments[3]
+            body["__qualname__"] = cls.__qualname__
+            if "__slots__" in vars(cls) and not issubclass(cls, tuple):  # NamedTuple sets them itself
+                body["__slots__"] = vars(cls)["__slots__"]
+        # With its tracking id, the last argument but one, unpickling would overwrite an earlier copy or the original.
+        hooked = [x for x in cls.__mro__[1:] if "__init_subclass__" in vars(x) and self._is_own(x)]
+        return _make_class, (hooked, make, *arguments[:-2], None, arguments[-1]), state, *rest
+
+    def _culprit(self) -> str:
+        """Name the variable that cannot be pickled, for an error message. Return "" if none is found."""
+        variables = [
+            (f"{name} in {f.__qualname__}", f.__globals__.get(name))
+            for f in self.functions
+            for name in sorted(filter(str.isidentifier, global_names(f.__code__)))
+        ]
+        variables += [(f"{module.__name__}.{name}", vars(module)[name]) for module, name in self._used]
+        variables += [(f"{cls.__name__}.{name}", x) for cls, name, x in _members(self.classes)]
+        for name, value in variables:
+            try:
+                if not callable(value) and not hasattr(value, "__get__"):
+                    self._cloudpickle.dumps(value)
+            except Exception:
+                return f" because of {name}"
+        return ""
+
+
+def _with_relative_path(pickler: Any, value: Any, paths: RelativePaths) -> Any:
+    """Tell pickle how to rebuild a value that names a source file, with the relative path. Return None for all others."""
+    if isinstance(value, CodeType):
+        return pickler.dispatch_table[CodeType](value.replace(co_filename=paths.of(value.co_filename)))
+    if isinstance(value, Origin):
+        return dataclasses.replace(value, path=paths.of(value.path)).__reduce_ex__(pickle.DEFAULT_PROTOCOL)
+    # Numba wraps the state of a compiled function, so that its own pickler saves the function.
+    if (type(value).__module__, type(value).__name__) == ("numba.core.serialize", "_CustomPickled"):
+        return type(value), (value.ctor, value.states)
+    return None
+
+
+def _special(value: Any, *, is_own: bool) -> Any:
+    """Tell pickle how to rebuild the values that cloudpickle cannot copy. Return None for all others."""
+    if isinstance(value, FunctionType) and value.__code__ is _COUNT:  # a loop counter refers to a stack frame
+        return loops.counter, ()
+    if isinstance(value, cached_property):  # it has a lock before Python 3.12
+        return cached_property, (value.func,), {"attrname": value.attrname}
+    if value is dataclasses.MISSING:
+        return getattr, (dataclasses, "MISSING")
+    if is_own and isinstance(value, _lru_cache_wrapper):  # pickle would store only its name
+        return _cached, (value.__wrapped__, value.cache_parameters())
+    if is_own and isinstance(value, NewType):
+        return NewType, (vars(value)["__name__"], value.__supertype__), vars(value)
+    if is_own and _is_dispatcher(value):
+        return _dispatcher, (dict(value.registry),)
+    return None
+
+
+_COUNT = loops.counter().__code__
+
+
+def _members(classes: Any) -> Iterator[tuple[type, str, Any]]:
+    """Yield (class, name, member) for the members of these classes, in order of definition.
+
+    cloudpickle sorts the attributes of a class, but the order of the methods decides the numbers of the messages.
+    """
+    # Keep all methods, and the other attributes except those that Python or Enum creates itself.
+    for cls in classes:
+        for name, member in list(vars(cls).items()):
+            is_method = isinstance(member, FunctionType) and member.__code__.co_name != "__annotate__"
+            if is_method or not (
+                name.endswith("_")
+                or name == "_abc_impl"
+                or ismemberdescriptor(member)
+                or issubclass(cls, Enum)
+            ):
+                yield cls, name, member
+
+
+def restored(data: bytes, digest: str) -> ProtocolSpec:
+    """Rebuild a protocol from `Pickled.data`. `digest` is the hash of the original. Raises PluginError."""
+    unpickler, importer = Unpickler(io.BytesIO(data)), Importer()
+    first, following = unpickler.load(), None
+    with suppress(EOFError):
+        while isinstance(following := unpickler.load(), list):
+            for module, name, value in following:
+                importer.modules[module.__name__] = module
+                setattr(module, name, value)
+        following |= importer.builtins
+    if isinstance(sent := present_form(first), ProtocolSpec):
+        return sent
+    for holder, name, member in sent.members:
+        if name in vars(holder):
+            delattr(holder, name)
+        setattr(holder, name, member)
+    spec = load.from_object(sent.cls)
+    assert spec.origin is not None
+    # The copy has evaluated annotations, so its classes are found in another order. The hash needs the original order.
+    if sent.classes:
+        digest = parts.digest_of(spec, "", classes=sent.classes, base_digest=sent.base_digest)
+    return dataclasses.replace(spec, origin=dataclasses.replace(spec.origin, digest=digest))
+
+
+def _make_class(hooked: list[type], make: Callable[..., type], *arguments: Any) -> type:
+    """Create a class without the `__init_subclass__` of the copied bases `hooked`, whose effects are copied too."""
+    hooks = {base: hook for base in hooked if (hook := vars(base).get("__init_subclass__"))}
+    for base in hooks:
+        delattr(base, "__init_subclass__")
+    try:
+        return make(*arguments)
+    finally:
+        for base, hook in hooks.items():
+            type.__setattr__(base, "__init_subclass__", hook)
+
+
+def _set_function(
+    set_state: Callable[[Any, Any], None], function: FunctionType, state: Any, definition: str | None = None
+) -> None:
+    """Complete an unpickled function, and undo cloudpickle's replacement of the built-in names in its globals.
+
+    `definition` is the source with which the original was hashed.
+    """
+    set_state(function, state)
+    if definition is not None:
+        loaded_source.remember(function, definition)
+    function.__globals__["__builtins__"] = cast("Any", function).__builtins__
+
+
+def _cached(function: FunctionType, parameters: dict[str, Any]) -> Any:
+    """Wrap a function in a new `lru_cache` with these parameters, when it is unpickled."""
+    return lru_cache(**parameters)(function)
+
+
+def _dispatcher(functions: dict[type, FunctionType]) -> Any:
+    """Rebuild a function with `singledispatch` from its variants, when it is unpickled."""
+    dispatcher = singledispatch(functions[object])
+    for kind, function in functions.items():
+        dispatcher.register(kind, function)
+    return dispatcher

@@ -1,0 +1,125 @@
+"""Checks that a scenario's protocol, network, parameters and events are compatible with each other."""
+
+from __future__ import annotations
+
+from math import inf
+from typing import Any
+
+from engine.commands.add_node import AddNode
+from engine.commands.command import Command
+from engine.core.declare import ProtocolSpec, Role
+from engine.core.errors import ScenarioError
+from engine.networks.network import Network
+from engine.registry import parameters, protocol
+from engine.run.environment.chosen_nodes import with_ids
+from engine.run.environment.inputs import knows_places
+from engine.run.setup.link_selection import select_links
+from engine.run.setup.link_survey import LinkSurvey
+from engine.scenario.scenario import Scenario
+from engine.scenario.schedule import check_events
+
+
+def checked(scenario: Scenario, *, drawn: bool = True) -> tuple[Network, dict[str, Any], int]:
+    """Validate a scenario, and return its network, all parameter values, and the peak number of subscriptions.
+
+    For `drawn`, see Run. Raises ScenarioError if protocol, network, parameters and events are incompatible.
+    """
+    spec = protocol(scenario.protocol.name)
+    network = scenario.network(drawn=drawn or knows_places(spec))
+    if spec.has_far_messages:
+        network = network.without_access_links()
+    values = _parameters(spec, scenario, network)
+    subscriptions = most_subscriptions(spec, values, network, scenario)
+    for k, event in enumerate(scenario.events):
+        event.check_protocol(spec, f"events[{k}]")
+        event.check_radio(scenario.radio, f"events[{k}]")
+    check_workload(scenario, spec)
+    return network, values, subscriptions
+
+
+def _parameters(spec: ProtocolSpec, scenario: Scenario, network: Network) -> dict[str, Any]:
+    """Return the validated values of all protocol parameters, before automatic link selection.
+
+    A node accepts a link at the quality `quality_in`, and drops it below `quality_out`. If only `quality_out` is given, it
+    is checked against the `quality_in` that link selection will choose.
+    """
+    joining = [event.id for event in scenario.events if isinstance(event, AddNode)]
+    given, quality_in, quality_out = (
+        with_ids(spec, scenario.protocol.params, network, joining),
+        spec.name_of(Role.QUALITY_IN),
+        spec.name_of(Role.QUALITY_OUT),
+    )
+    if quality_in in given or not given.get(quality_out):
+        return parameters(spec, given, network.ids)
+    without_quality_out = parameters(
+        spec, {name: x for name, x in given.items() if name != quality_out}, network.ids
+    )
+    mobile_nodes = len(scenario.mobility.ways(network, scenario.seed).legs)
+    selected = select_links(
+        scenario, spec, LinkSurvey(network, scenario.radio), without_quality_out, mobile_nodes
+    )
+    if quality_in not in selected:
+        return parameters(spec, given, network.ids)
+    try:
+        # Validate with the selected threshold, but return its default, because the selection is applied later.
+        return parameters(spec, {**given, quality_in: selected[quality_in]}, network.ids) | {
+            quality_in: without_quality_out[quality_in]
+        }
+    except ScenarioError as error:
+        allowed = f"{error.allowed} (automatic link selection chooses {quality_in}, unless you set it too)"
+        raise ScenarioError(error.path, error.value, allowed, error.problem) from None
+
+
+def most_subscriptions(
+    spec: ProtocolSpec, values: dict[str, Any], network: Network, scenario: Scenario
+) -> int:
+    """Return the peak number of simultaneous subscriptions. Raises ScenarioError for events that do not fit the network."""
+    # A broker that misses an unsubscription keeps the record.
+    kept_s = values.get(spec.name_of(Role.FORGET), inf if "brokers" in spec.overlays else 0.0)
+    return check_events(scenario, network, kept_s)
+
+
+def check_workload(scenario: Scenario, spec: ProtocolSpec) -> None:
+    """Raise ScenarioError if the workload needs publish/subscribe or content filters, and the protocol lacks them."""
+    if scenario.workload is not None and not {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
+        allowed = f"no workload with protocol {spec.name}, or another protocol"
+        raise ScenarioError("workload", "a workload", allowed, f"{spec.title} serves no applications")
+    if scenario.workload is not None and scenario.workload.content is not None and not spec.by_content:
+        allowed = f"channels with protocol {spec.name}, or another protocol"
+        raise ScenarioError("workload.content", "attributes", allowed, f"{spec.title} supports only channels")
+
+
+def check_channels(scenario: Scenario, spec: ProtocolSpec, room: int) -> None:
+    """Raise ScenarioError if the workload and the events use more than `room` different channels."""
+    limit_parameter = spec.name_of(Role.CHANNELS)
+    # A content-based protocol has no limit on channels unless the scenario sets it.
+    if spec.by_content and limit_parameter not in scenario.protocol.params:
+        return
+    hint = f", or a larger protocol.params.{limit_parameter}" if limit_parameter else ""
+    names = [] if scenario.workload is None else scenario.workload.names
+    if len(names) > room:
+        allowed = f"at most {room}{hint}"
+        raise ScenarioError("workload.channels", len(names), allowed, "too many channels")
+    for k, event in enumerate(scenario.events):
+        name = getattr(event, "channel" if spec.by_content else "channel_name", None)
+        if name is not None and name not in names:
+            names.append(name)
+            if len(names) > room:
+                allowed = f"at most {room} channels{hint}"
+                raise ScenarioError(f"events[{k}].channel", name, allowed, "too many channels")
+
+
+def check_later_events(grown: Scenario, event: Command, network: Network, now: float) -> None:
+    """Raise ScenarioError if the live command `event` makes a later event of the scenario impossible.
+
+    `grown` is the scenario with the command appended. Such a scenario could be neither simulated nor opened again.
+    """
+    last_s = max(later.t for later in grown.events)
+    if last_s <= now:
+        return
+    try:
+        check_events(grown, network)
+    except ScenarioError as error:
+        allowed = f"this command after {last_s:g} s, or in a scenario without {error.path.split('.')[0]}"
+        problem = "a later event of this scenario would no longer be possible"
+        raise ScenarioError("event.do", event.do, allowed, problem) from None

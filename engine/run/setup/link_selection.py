@@ -1,0 +1,119 @@
+"""Implements automatic link selection: it chooses parameters with which a protocol routes only over good, stable links.
+
+PSVR §3 assumes such links. A weak link often misses several hellos in a row, and each time the tree and the ring change
+and publications are lost. If the scenario sets no threshold itself, this module therefore chooses two things:
+
+- Thresholds, if the network can do without some of its weak links. They are the radio's `protocol_hints`, lowered until
+  they admit the *bottleneck*: the weakest link that the network needs to stay connected. A low threshold admits weak
+  links everywhere, so it is not lowered for a few nodes behind very poor links; a warning names these nodes. Parents become
+  sticky, because nodes accept their links one by one, and each change of a parent would renumber the ring.
+- A hello timeout that is so long that the links in use rarely time out. If all links are equally weak, as with a uniform
+  loss, only the timeout changes.
+
+Nothing is chosen if any node is mobile. Its links would be accepted and dropped so late that many publications are lost.
+
+The choice depends on the network and the radio at the start, and on the network's trace. It must not depend on the
+commands or on the duration: a session changes both, and its document has to replay the same run. docs/traces.md has the
+measurements behind the values.
+"""
+
+from collections.abc import Mapping
+from math import floor
+from typing import Any
+
+from engine.core.declare import ProtocolSpec, Role
+from engine.radios.measured import Measured
+from engine.radios.radio import Radio
+from engine.run.setup.link_survey import LUCK, LinkSurvey
+from engine.scenario.scenario import Scenario
+
+MOST_TIMEOUTS = 0.02
+"""How many working links of the whole network may time out in a hello period."""
+LONGEST_TIMEOUT = 6  # times the default: a longer timeout would hide failed nodes for too long
+STEPS = 20  # a threshold is a multiple of 1 / STEPS
+
+
+def select_links(
+    scenario: Scenario, spec: ProtocolSpec, survey: LinkSurvey, values: Mapping[str, Any], mobile: int
+) -> dict[str, Any]:
+    """Return the parameters that automatic link selection changes, with their new values.
+
+    `values` has all parameters before the selection, and `mobile` is the number of mobile nodes.
+    """
+    given, radio = scenario.protocol.params, scenario.radio
+    if (
+        scenario.link_selection == "off"
+        or not scenario.may_have_weak_links
+        or not _builds_routes(spec)
+        or spec.name_of(Role.QUALITY_IN) in given
+        or mobile > 0
+    ):
+        return {}
+    bottlenecks = survey.bottlenecks
+    chosen: dict[str, Any] = {}
+    if bottlenecks:
+        chosen = _thresholds(spec, radio, min(bottlenecks), survey.weakest)
+    # The timeout must suit the links that the thresholds admit, or all links if there are no thresholds.
+    in_use = [
+        [ratio for ratio in mean.values() if not chosen or ratio >= min(bottlenecks)] for mean in survey.means
+    ]
+    # Thresholds also admit some weaker links by luck, and the ratios do not include collisions.
+    least_timeout_factor = 1 if not chosen else 3 if radio.shares_medium else 2
+    chosen |= _timeout(spec, values, in_use, least_timeout_factor)
+    # Parameters that the scenario sets itself are never overridden.
+    return {name: x for name, x in chosen.items() if name not in given and x != values.get(name, x)}
+
+
+def _builds_routes(spec: ProtocolSpec) -> bool:
+    """Return whether the protocol builds routes on the links that pass its quality threshold.
+
+    Flooding does not, because it has only a neighbourhood layer. Messages to distant nodes take routes that ignore the
+    threshold.
+    """
+    has_routes = sum(layer.judge is not None for layer in spec.layers) > 1 and not spec.has_far_messages
+    return has_routes and bool(spec.name_of(Role.QUALITY_IN))
+
+
+def _thresholds(spec: ProtocolSpec, radio: Radio, bottleneck: float, weakest: float) -> dict[str, Any]:
+    """Return quality thresholds that soon admit the bottleneck link and then keep it, and sticky parents if available.
+
+    The result is empty if the thresholds would admit even the weakest link.
+    """
+    hinted = radio.protocol_hints.values or Measured.protocol_hints.values
+    # A link is accepted at `quality_in` and dropped below `quality_out`. Its measured quality varies by about LUCK.
+    quality_in = min(hinted[Role.QUALITY_IN], _rounded_down(bottleneck + 1 / STEPS))
+    if weakest >= quality_in - LUCK - 1e-9:
+        return {}
+    quality_out = min(hinted[Role.QUALITY_OUT], max(1 / STEPS, _rounded_down(bottleneck - 2 * LUCK)))
+    # Sticky parents keep the tree from changing while nodes accept their links one by one.
+    sticky = {
+        p.name: "sticky" for p in spec.all_params() if p.name == "parent" and "sticky" in dict(p.choices)
+    }
+    return {spec.name_of(Role.QUALITY_IN): quality_in, spec.name_of(Role.QUALITY_OUT): quality_out, **sticky}
+
+
+def _rounded_down(share: float) -> float:
+    """Round a delivery ratio down to a multiple of 1 / STEPS, tolerating floating-point error."""
+    return floor(share * STEPS + 1e-9) / STEPS
+
+
+def _timeout(
+    spec: ProtocolSpec, values: Mapping[str, Any], in_use: list[list[float]], least: int
+) -> dict[str, float]:
+    """Return the hello timeout parameter with which the links `in_use` rarely time out, or {} if it need not rise.
+
+    The value is the smallest sufficient multiple of the default, from `least` to LONGEST_TIMEOUT times.
+    """
+    declared = {p.name: p for p in spec.all_params()}
+    timeout = declared.get(spec.name_of(Role.TIMEOUT))
+    if timeout is None or timeout.multiple_of not in declared:
+        return {}
+    # The timeout is declared as a multiple of the hello period.
+    default_periods = timeout.default / declared[timeout.multiple_of].default
+    for factor in range(least, LONGEST_TIMEOUT + 1):
+        missed_hellos = floor(factor * default_periods)
+        # A link times out if that many hellos in a row are lost. The sum is the expected number of such links.
+        if all(sum((1.0 - ratio) ** missed_hellos for ratio in ratios) <= MOST_TIMEOUTS for ratios in in_use):
+            break
+    seconds = min(timeout.hi, float(f"{factor * default_periods * values[timeout.multiple_of]:.6g}"))
+    return {timeout.name: seconds} if factor > 1 and seconds > values[timeout.name] else {}

@@ -1,0 +1,161 @@
+"""Finds, from a sweep's document, the points that its metrics cannot compare. See `engine.run.measure.comparability`."""
+
+import json
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from functools import cache, lru_cache
+from math import prod
+from typing import Any
+
+from engine.commands.registry import AnyCommand
+from engine.core.errors import ScenarioError
+from engine.documents.validation import load_part
+from engine.mobility.registry import AnyMobility
+from engine.networks.clients import Clients
+from engine.networks.explicit import SIGNALS, Explicit
+from engine.networks.topology import Topology
+from engine.radios.radio import Radio
+from engine.radios.registry import load_radio
+from engine.registry import protocol
+from engine.run.measure.columns import incomparable
+from engine.run.measure.comparability import Rival
+from engine.scenario.scenario import Scenario
+from engine.sweeps.grid import Sweep
+
+_SWITCHING = ("add-node", "remove-node", "leave", "fail-node", "restore-node", "restore-all", "storm")
+"""The commands that can change which radios are switched on."""
+_WARNED_POINTS, _FURTHER_RIVALS = 2_000, 8
+"""Warnings examine the first points of a sweep, and for each of them about this many rivals among the other points."""
+_PARTS: dict[str, object] = {
+    "topology": Topology,
+    "mobility": AnyMobility,
+    "clients": Clients | None,
+    "events": tuple[AnyCommand, ...],
+}
+"""The types of the parts that decide, with the radio, whether a scenario uses its signals."""
+
+
+def incomparable_points(sweep: Sweep, end: int) -> list[dict[str, Any]]:
+    """Return the points before `end` that a metric cannot compare along an axis, as summary.json lists them."""
+    found = defaultdict[tuple[str, str, str, str | None], list[int]](list)
+    rival_at = cache(_Rivals(sweep).at)
+    for k, axis in enumerate(sweep.axes):
+        for points in _lines(sweep, k, end):
+            rivals = [rival for point in points if (rival := rival_at(point))]
+            for metric, why in incomparable(sweep.metrics, rivals).items():
+                key = metric, axis.columns[0].path, why["reason"], why["instead"]
+                found[key] += (point for point in points if point < end)
+    return [
+        {"metric": metric, "axis": axis, "reason": reason, "instead": instead, "points": sorted(points)}
+        for (metric, axis, reason, instead), points in found.items()
+    ]
+
+
+def incomparable_warnings(sweep: Sweep) -> list[str]:
+    """Return a warning for each axis and each reason for which metrics cannot compare its values."""
+    by_cause = defaultdict[tuple[str, str], dict[str, str | None]](dict)
+    for found in incomparable_points(sweep, _WARNED_POINTS):
+        # Reading a stored sweep can add a derived metric to those that the document lists. Nobody asked for it.
+        if found["metric"] in (sweep.plain.get("metrics") or sweep.metrics):
+            by_cause[found["axis"], found["reason"]][found["metric"]] = found["instead"]
+    warnings = []
+    for (axis, reason), instead_of in by_cause.items():
+        others = ", ".join(dict.fromkeys(filter(None, instead_of.values())))
+        advice = f" Use {others} instead." if others else ""
+        warnings.append(
+            f"The values of {axis} cannot be compared by {', '.join(instead_of)}, because {reason}.{advice}"
+        )
+    return warnings
+
+
+def _lines(sweep: Sweep, axis: int, end: int) -> Iterator[list[int]]:
+    """Yield each group of points that differ only on the axis with this index, if the group begins before `end`."""
+    stride = prod(later.size for later in sweep.axes[axis + 1 :])
+    span = stride * sweep.axes[axis].size
+    for first in range(min(sweep.points, end)):
+        if first % span < stride:
+            line = range(first, first + span, stride)
+            shown = range(first, min(line.stop, end), stride)
+            rest = line[len(shown) :]
+            yield [*shown, *rest[:: -max(1, len(rest) // _FURTHER_RIVALS)]]
+
+
+class _Rivals:
+    """Describes the points of a sweep. Points that share a large part, such as the topology, validate it only once."""
+
+    def __init__(self, sweep: Sweep) -> None:
+        self._sweep, self._loaded = sweep, lru_cache(maxsize=64)(self._load)
+
+    def at(self, point: int) -> Rival | None:
+        """Return what the document says about a point, or None if its runs cannot start."""
+        try:
+            document = self._sweep.document(point * self._sweep.repetitions)
+            radio, topology = _radio(json.dumps(document.get("radio", {}))), document["topology"]
+            has_clients = document.get("clients") is not None or bool(topology.get("clients"))
+            events = document.get("events", ())
+            may_give_up = topology.get("unit") and any(map(topology.get, (*SIGNALS, "unusable")))
+            return Rival(
+                radio,
+                document.get("protocol"),
+                [_size(topology), document.get("clients"), [x for x in events if x["do"] in _SWITCHING]],
+                document["duration_s"] - document.get("warmup_s", 0),
+                has_clients,
+                _has_far_messages(document["protocol"]),
+                self._scenario(point, document, radio)._mesh_use().keeps_signals if may_give_up else None,
+                self._powers_dbm(point, document, radio),
+            )
+        except (ScenarioError, AttributeError, KeyError, TypeError):
+            return None
+
+    def _powers_dbm(self, point: int, document: Mapping[str, Any], radio: Radio) -> dict[str, float] | None:
+        """Return the nodes' powers if the run uses powers from the network's file or from `radio.nodes`."""
+        listed, entries = _listed_nodes(document["topology"]), document.get("radio", {}).get("nodes", ())
+        if not any(isinstance(x, Mapping) and "tx_dbm" in x for x in (*listed, *entries)):
+            return None
+        scenario = self._scenario(point, document, radio)
+        if "tx_dbm" not in scenario._mesh_use().fields:
+            return None
+        if isinstance(scenario.topology, Explicit):
+            ids = [node.id for node in scenario.topology.nodes]
+        else:
+            # To avoid generating the network, each entry stands for the nodes that it matches, and "" for the rest.
+            ids = ["", *(entry["match"].removesuffix("*") for entry in entries)]
+        sites = scenario._sites()
+        return {node: sites.of(node).tx_dbm for node in ids}
+
+    def _scenario(self, point: int, document: Mapping[str, Any], radio: Radio) -> Scenario:
+        """Return a scenario that has only the radio and the `_PARTS`."""
+        names = document.keys() & _PARTS
+        parts = {name: self._loaded(name, self._first_with_same(name, point)) for name in names}
+        return Scenario.model_construct(radio=radio, **parts)
+
+    def _first_with_same(self, name: str, point: int) -> int:
+        """Return the first point that has the same values on the axes that change this part of the scenario."""
+        sweep = self._sweep
+        changes = (any(c.path.partition(".")[0] == name for c in axis.columns) for axis in sweep.axes)
+        return sweep.point_of([k if x else 0 for k, x in zip(sweep.digits(point), changes, strict=True)])
+
+    def _load(self, name: str, point: int) -> Any:
+        part = self._sweep.document(point * self._sweep.repetitions)[name]
+        return load_part(_PARTS[name], part, name)
+
+
+def _listed_nodes(topology: Mapping[str, Any]) -> Sequence[Any]:
+    return nodes if isinstance(nodes := topology.get("nodes"), list | tuple) else ()
+
+
+def _size(topology: Mapping[str, Any]) -> object:
+    """Return the number of nodes if the topology states it, and otherwise all that the number may depend on."""
+    return topology.get("n") or len(_listed_nodes(topology)) or topology
+
+
+def _has_far_messages(choice: Mapping[str, Any]) -> bool:
+    try:
+        return protocol(choice["name"]).has_far_messages
+    except ScenarioError:  # a stored sweep may name a plug-in that is not loaded
+        return False
+
+
+@lru_cache(maxsize=256)
+def _radio(text: str) -> Radio:
+    return load_radio(json.loads(text))
