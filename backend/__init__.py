@@ -1,5 +1,5 @@
-"""This package contains the web server, the command line, the Python API and the research tools, which use the engine.
+"""This package contains the web server, the command line and the research tools, which use the engine.
 
-`http`, `live` and `jobs` form the server. `cli` is the command line, `python` implements `import ringcast`, and
-`research` has the benchmarks, figures and studies. docs/architecture.md shows how they work together.
+`http`, `live` and `jobs` form the server. `cli` is the command line, and `research` has the benchmarks, figures and
+studies. docs/architecture.md shows how they work together.
 """

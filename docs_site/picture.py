@@ -1,6 +1,6 @@
 """Draws runs as inline SVG for the manual. The style sheet colours the pictures, so they follow the theme."""
 
-from backend.export.picture import HEIGHT, WIDTH, fitted, node, scale_bar, shapes
+from backend.picture import HEIGHT, WIDTH, fitted, node, scale_bar, shapes
 from engine.run.records.deliveries import Publication
 from engine.run.run import Run
 

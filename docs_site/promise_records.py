@@ -8,10 +8,10 @@ from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from dataclasses import replace
 
-from backend.common.check_pool import Pool
 from backend.demos import counterexamples, passed_searches
 from backend.demos.counterexamples import Limit
 from backend.demos.passed_searches import PassedCheck, PassedSearch
+from backend.headless.check_pool import Pool
 from engine.argument_parser import Parser
 from engine.check import exhaustive
 from engine.check.case import InvalidCase

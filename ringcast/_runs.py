@@ -7,19 +7,19 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any, Literal
 
 from backend import examples as built_in
-from backend.python import graphs, notebook_picture
-from backend.python.documents import Source, read_scenario
-from backend.python.messages import warn
-from backend.python.played import DELIVERY_COLUMNS, Played
 from engine.run.measure.warning_list import all_warnings
 from engine.run.measure.window import after_warmup
 from engine.run.records.deliveries import delays_s
+from ringcast import _graphs, _notebook_picture
+from ringcast._documents import Source, read_scenario
+from ringcast._messages import warn
+from ringcast._played import DELIVERY_COLUMNS, Played
 
 if TYPE_CHECKING:
     import networkx as nx
     import pandas as pd
 
-    from backend.python.live_page import LivePage
+    from ringcast._live_page import LivePage
 
 
 def run(
@@ -135,14 +135,14 @@ class Run:
         Raises: ScenarioError if the protocol builds no such structure.
         """
         played = self._played
-        return graphs.of_run(played.run.simulation, played.nodes, played.coordinates, kind)
+        return _graphs.of_run(played.run.simulation, played.nodes, played.coordinates, kind)
 
     def show(self, *, wait: bool | None = None) -> LivePage:
         """Open the run in the web UI: in a notebook below the cell, otherwise in the browser.
 
         wait: whether to serve until Ctrl-C. By default only a script waits, since the server ends with it.
         """
-        from backend.python.live_page import show
+        from ringcast._live_page import show
 
         return show(self._played.fragment(), wait)
 
@@ -152,4 +152,4 @@ class Run:
         return f"<Run {self.digest}: {self._played.title()}. {self._played.outcome()}{of_links}>"
 
     def _repr_svg_(self) -> str | None:
-        return notebook_picture.svg(self._played)
+        return _notebook_picture.svg(self._played)

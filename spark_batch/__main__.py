@@ -9,8 +9,8 @@ from engine.argument_parser import Parser
 from engine.core.errors import ScenarioError
 from engine.plugins import option as plugin_option
 from engine.registry import register
-from spark_batch import archive, bench, calls, cluster, sweep, worker
-from spark_batch.session import add_options, conf
+from spark_batch.commands import archive, bench, calls, cluster, sweep, worker
+from spark_batch.spark.session import add_options, conf
 
 
 def parser() -> ArgumentParser:

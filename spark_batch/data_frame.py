@@ -21,17 +21,17 @@ from engine.sweeps import Folder, Sweep
 from engine.sweeps.extension import sweep_to_claim
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.problems import _sweep_warnings
-from spark_batch.chunks import read_runs
-from spark_batch.errors import reason
-from spark_batch.folders import claimed, open_folder
-from spark_batch.job import Job, _extend_folder
-from spark_batch.masters import is_local
-from spark_batch.plugins import _check_transfer
-from spark_batch.progress_bar import ProgressBar
-from spark_batch.session import Session, borrow, check_version
-from spark_batch.summary import is_readable, read_rows
-from spark_batch.upload import upload
-from spark_batch.user_session import start_for_user
+from spark_batch.driver.job import Job, _extend_folder
+from spark_batch.driver.progress_bar import ProgressBar
+from spark_batch.driver.summary import is_readable, read_rows
+from spark_batch.driver.upload import upload
+from spark_batch.executor.chunks import read_runs
+from spark_batch.executor.plugins import _check_transfer
+from spark_batch.spark.errors import reason
+from spark_batch.spark.masters import is_local
+from spark_batch.spark.session import Session, borrow, check_version
+from spark_batch.spark.user_session import start_for_user
+from spark_batch.store.folders import claimed, open_folder
 
 if TYPE_CHECKING:
     from pyspark.sql import DataFrame, SparkSession

@@ -14,13 +14,13 @@ from uuid import uuid4
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Sweep
-from spark_batch import tasks
 from spark_batch.data_frame import _session
-from spark_batch.plugins import _check_transfer
-from spark_batch.run_order import in_run_order
-from spark_batch.session import WAITING, Session, spark_name
-from spark_batch.table_rows import arrow_schema
-from spark_batch.worker_check import check_workers
+from spark_batch.executor import tasks
+from spark_batch.executor.plugins import _check_transfer
+from spark_batch.executor.run_order import in_run_order
+from spark_batch.executor.table_rows import arrow_schema
+from spark_batch.spark.session import WAITING, Session, spark_name
+from spark_batch.spark.worker_check import check_workers
 
 if TYPE_CHECKING:
     from pyspark.sql import DataFrame, SparkSession

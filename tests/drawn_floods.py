@@ -7,7 +7,7 @@ import json
 import sys
 from typing import Any
 
-from backend.live.world_message import world_message
+from backend.live.streaming.world_message import world_message
 from engine.core.contents import publications_in
 from engine.core.trace import AIRBORNE, DROP, FILTERED, RECV, SEND
 from engine.registry import register

@@ -31,7 +31,7 @@ print(run.digest)
 SWEEP_IN_OWN_SESSION = """
 import os, ringcast
 from pyspark.sql import SparkSession
-from spark_batch.java import java_home
+from spark_batch.spark.java import java_home
 os.environ["JAVA_HOME"] = str(java_home())
 spark = SparkSession.builder.master("local[1]").config("spark.ui.enabled", "false").getOrCreate()
 print(ringcast.sweep("sweep.json", spark=spark).count())

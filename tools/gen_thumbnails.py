@@ -20,7 +20,7 @@ from backend.gallery.thumbnail import Thumbnail, of_map, of_ring
 from backend.lessons.answers import Lesson, LessonStep
 from backend.lessons.exercise_file import ExerciseFile
 from backend.lessons.measures import first_empty
-from backend.live.roles import special_nodes
+from backend.live.streaming.node_roles import special_nodes
 from engine.run import views
 from engine.run.air.recorder import Recorder
 from engine.run.intervals.types import Intervals

@@ -24,7 +24,7 @@ from backend.http import bodies, check_bodies
 from backend.jobs import schemas
 from backend.lessons import answers as lessons
 from backend.lessons import exercise_task
-from backend.live import binary_frames
+from backend.live.wire import binary_frames
 from backend.live.wire.connection import VERSION, Close
 from backend.live.wire.controls import MAX_SPEED, MIN_SPEED
 from backend.live.wire.log_lines import Line

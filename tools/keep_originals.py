@@ -1,11 +1,12 @@
-"""Adds the code that the editor starts from to backend/originals: `python -m tools.keep_originals`.
+"""Adds the code that the editor starts from to backend/workbench/originals: `python -m tools.keep_originals`.
 
 Run it after changing a built-in protocol, a template, or the start of an exercise. It never replaces a file.
 """
 
 import gzip
 
-from backend import lessons, originals
+from backend import lessons
+from backend.workbench import originals
 from engine.plugins.starting_point import TEMPLATES, copy_of
 from engine.registry import BUILT_IN
 
@@ -35,4 +36,7 @@ def keep(texts: dict[str, str]) -> list[str]:
 
 
 if __name__ == "__main__":
-    print("\n".join(f"added backend/originals/{name}" for name in keep(present())) or "Nothing has changed.")
+    print(
+        "\n".join(f"added backend/workbench/originals/{name}" for name in keep(present()))
+        or "Nothing has changed."
+    )

@@ -14,8 +14,8 @@ from tempfile import TemporaryDirectory
 from backend import examples
 from backend.http.in_page import PREPARED, server
 from backend.lessons.exercise_file import without_solution
-from backend.live import limits
-from backend.live.prepared import Prepared
+from backend.live.timeline.snapshot_cache import Prepared
+from backend.live.tracks import size_limits
 from backend.settings import Settings
 from engine.scenario.scenario import load_scenario
 from tools import notices
@@ -24,13 +24,13 @@ SERVER = Path("/server")
 STDLIB = Path("/stdlib")
 LEFT_OUT = (
     "anyio/_backends/_trio", "anyio/pytest_plugin", "backend/cli/", "backend/real/", "backend/research/",
-    "backend/common/", "backend/server/", "backend/python/",
-    "backend/live/real_session", "engine/compiled/", "engine/kernels/",
+    "backend/headless/", "backend/inputs/", "backend/server/",
+    "backend/live/running/testbed_session", "engine/compiled/", "engine/kernels/",
     "engine/networks/data/bake", "idna", "numpy/__init__.cython", "numpy/_core/include/",
     "numpy/_core/lib/", "numpy/_pyinstaller/", "numpy/conftest", "numpy/ctypeslib/", "numpy/distutils/", "numpy/f2py/",
     "numpy/fft/",
     "numpy/lib/recfunctions", "numpy/ma/", "numpy/polynomial/", "numpy/random/", "numpy/testing/", "numpy/typing/",
-    "pydantic/mypy", "ringcast/_runs", "ringcast/_statistics", "ringcast/_sweeps",
+    "pydantic/mypy",
     "starlette/testclient", "_yaml/", "yaml/_yaml", "yaml/cyaml",
     "annotated_types/test_cases", "anyio/_core/_tempfile", "anyio/functools", "anyio/itertools", "anyio/to_interpreter",
     "anyio/to_process", "defusedxml/lxml", "defusedxml/xmlrpc", "fastapi/.agents/", "pydantic/experimental/",
@@ -39,6 +39,8 @@ LEFT_OUT = (
     "starlette/schemas", "starlette/templating",
 )  # fmt: skip
 """Commands and the compiled engine, which do not run in a browser, and parts of packages that nobody uses here."""
+FOR_PLUGINS = ("ringcast/__init__", "ringcast/_packages", "ringcast/_roles", "ringcast/declare")
+"""The part of the Python API that edited code can use. The rest simulates runs and sweeps for a user's program."""
 REPLACED = {
     "numpy/linalg/__init__.py": "eig = eigvals = inv = lstsq = matrix_power = None",
     "pydantic/v1/__init__.py": "class BaseModel: pass",
@@ -48,7 +50,8 @@ REPLACED = {
 """A third of numpy solves equations, which no engine does. FastAPI imports pydantic 1 only to refuse its models.
 The other two are documentation."""
 READ = (
-    "anyio/__init__", "anyio/abc/__init__", "engine/core/", "engine/layers/", "engine/protocols/", "ringcast/",
+    "anyio/__init__", "anyio/abc/__init__", "engine/core/", "engine/interpreted/", "engine/layers/", "engine/protocols/",
+    "ringcast/",
 )  # fmt: skip
 """Their sources are read while they run."""
 OURS = ("backend/", "engine/", "ringcast/")
@@ -135,7 +138,8 @@ def _left_out(name: str) -> bool:
     licence = "dist-info/" in name and not name.endswith(("METADATA", "entry_points.txt"))
     replaced = name.startswith(("numpy/linalg/", "pydantic/v1/")) and name not in REPLACED
     tests = "tests" in name and not name.startswith(OURS)
-    return licence or replaced or tests or name.startswith(LEFT_OUT)
+    api = name.startswith("ringcast/") and not name.startswith(FOR_PLUGINS)
+    return licence or replaced or tests or api or name.startswith(LEFT_OUT)
 
 
 def _packed(path: Path, name: str) -> dict[str, bytes]:
@@ -144,7 +148,7 @@ def _packed(path: Path, name: str) -> dict[str, bytes]:
         raise RuntimeError(f"{name} does not run in a browser: its package has no wheel for browsers")
     if name.startswith("backend/lessons/exercises/"):
         path.write_text(without_solution(path.read_text("utf-8")), "utf-8")
-    if name.startswith("backend/originals/") and path.suffix == ".gz":
+    if name.startswith("backend/workbench/originals/") and path.suffix == ".gz":
         # The versions of a protocol are nearly equal, so they shrink far more when they are compressed together.
         return {name: gzip.compress(gzip.decompress(path.read_bytes()), compresslevel=0, mtime=0)}
     if name.endswith("dist-info/METADATA"):  # the package's README follows the first empty line
@@ -172,7 +176,7 @@ def _prepare() -> None:
     assert start is not None
     with TemporaryDirectory() as folder:
         prepared = Prepared(Path(folder), 0)
-        prepared.example(first, start, lambda: limits.build(scenario, Settings.from_env({})))
+        prepared.example(first, start, lambda: size_limits.build(scenario, Settings.from_env({})))
         prepared.save(PREPARED)
 
 

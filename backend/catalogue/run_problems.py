@@ -6,11 +6,11 @@ from typing import Literal
 from pydantic import BaseModel, Field
 
 from backend.catalogue.field_titles import titles_in_warnings
-from engine.core.checked_port import MessageStorm, _ManyInFlight
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.warning_kinds import Form, RunWarning, WarningKind
 from engine.core.warning_text import in_web_ui
+from engine.interpreted.checked_port import MessageStorm, _ManyInFlight
 
 StopKind = Literal["message-storm", "code-error", "scenario-error"]
 _FORM_OF_PATH: dict[str, Form] = {"protocol.params": "protocol", "radio": "radio", "workload": "traffic"}

@@ -23,7 +23,7 @@ from backend.choices.remedies import (
     remedy_for,
 )
 from backend.errors import Problem
-from backend.live import limits
+from backend.live.tracks import size_limits
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.core.warning_kinds import texts
@@ -135,11 +135,11 @@ def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power
     With `fit_power`, the check uses that power. Without it, the power is reported only if it exceeds the radio's own.
     `chosen` is the part of the scenario that the user has just changed.
     """
-    limits.check_node_count(scenario, settings)
+    size_limits.check_node_count(scenario, settings)
     topology = scenario.topology.for_moving_nodes() if scenario.mobility.moves else scenario.topology
     network, radio, power = topology.build(scenario.seed, drawn=False), scenario.radio, None
     if not radio.needs_metres or not network.metric:  # else the links that count are the radio's
-        limits.check_network(network, protocol(scenario.protocol.name), settings)
+        size_limits.check_network(network, protocol(scenario.protocol.name), settings)
     if chosen in ("network", "radio"):
         check_measured(radio, network)
     if isinstance(radio, Propagation) and (suitable_dbm := _power(scenario, radio, network)) != radio.tx_dbm:
@@ -149,7 +149,7 @@ def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power
             )
         power = suitable_dbm if fit_power or suitable_dbm > radio.tx_dbm else None
     with radio_within(settings.session_mb * 1e6):
-        return Accepted(limits.check(scenario, settings), network, power)
+        return Accepted(size_limits.check(scenario, settings), network, power)
 
 
 def _power(scenario: Scenario, radio: Propagation, network: Network) -> float:

@@ -9,7 +9,7 @@ from typing import Any, get_args
 from backend.choices.answers import Chosen, Obstacle, Unavailable
 from backend.choices.proposal import propose
 from backend.choices.remedies import Remedy, check_measured, label, remedy_for
-from backend.live import limits
+from backend.live.tracks import size_limits
 from backend.settings import Settings
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
@@ -32,7 +32,7 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
     thread. Raises ScenarioError if the scenario's own network cannot be built.
     """
     scenario = load_scenario(document)
-    limits.check_node_count(scenario, settings)
+    size_limits.check_node_count(scenario, settings)
     topology = scenario.topology.for_moving_nodes() if scenario.mobility.moves else scenario.topology
     topology_network = topology.build(scenario.seed, drawn=False)
     # A radio that uses distances, or added clients, give the run other links than the topology has.
@@ -49,7 +49,7 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
         builtin = Builtin(kind="builtin", name=entry.name, range_m=entry.range_m)
         network = builtin.build()
         with_network = scenario.model_copy(update={"topology": builtin, "mobility": Static()})
-        check_size = partial(limits.check_network, network, protocol(scenario.protocol.name), settings)
+        check_size = partial(size_limits.check_network, network, protocol(scenario.protocol.name), settings)
         obstacles.networks |= _marked(
             entry.name, with_network, "network", [check_size, partial(_check_radio, with_network, network)]
         )
@@ -70,7 +70,7 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
     for name, spec in protocols().items():
         with_protocol = scenario.model_copy(update={"protocol": ProtocolChoice(name=name)})
         checks = [
-            partial(limits.check_network, run_network, spec, settings),
+            partial(size_limits.check_network, run_network, spec, settings),
             partial(check_workload, scenario, spec),
             partial(_check_mobile_clients, scenario, run_network, spec),
         ]

@@ -11,8 +11,8 @@ from textwrap import fill
 from typing import TYPE_CHECKING, Any
 
 from backend.cli.commands import add_command
-from backend.common import PAGE
-from backend.common.files import open_output, read_file
+from backend.inputs.files import open_output, read_file
+from backend.settings import PAGE
 from backend.system.outputs import output_file, output_folder
 from backend.system.terminal import clear_progress, count, seconds, seed, show_progress, show_share
 from engine.core.errors import ScenarioError
@@ -154,7 +154,7 @@ def _check(args: argparse.Namespace) -> int:
     """Run `ringcast check`. Return 0 if the protocol passes, 1 for a failure or a timeout, and 2 for an error."""
     # No other command needs to load these.
     from backend.cli.checking_process import check_apart, chosen
-    from backend.common.check_pool import Pool
+    from backend.headless.check_pool import Pool
     from engine.check.report import check, finished
 
     if args.protocol is None and not args.plugin:

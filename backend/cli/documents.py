@@ -9,8 +9,8 @@ from typing import Any
 
 from backend.cli.commands import add_command
 from backend.cli.printable import for_stream
-from backend.common.files import read_file
-from backend.common.input_options import add_options, by_file, lists_formats
+from backend.inputs.files import read_file
+from backend.inputs.input_options import add_options, by_file, lists_formats
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import text_of
 from engine.documents.limits import MAX_DOCUMENT
@@ -58,7 +58,7 @@ def _dump(document: Any) -> None:
 def _topology(args: argparse.Namespace) -> int:
     """Run `ringcast topology`: print a network's size and shape, or convert it to the format of --to."""
     from backend.catalogue import networks
-    from backend.common.inputs import Input, load_network
+    from backend.inputs.inputs import Input, load_network
     from engine.networks.formats.registry import write_network
 
     if args.to == "list" or lists_formats(args.options):

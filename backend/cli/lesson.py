@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from backend.cli.commands import add_command
-from backend.common.files import read_file
+from backend.inputs.files import read_file
 from engine.documents.limits import MAX_DOCUMENT
 
 if TYPE_CHECKING:

@@ -14,9 +14,9 @@ from typing import Any, TypeVar
 
 from backend.cli.commands import add_command
 from backend.real.context import log, printable
+from backend.real.delivery.topic_checks import MOST_PAYLOAD, check
 from backend.real.frames import write_key
 from backend.real.node import LINGER_S, Node
-from backend.real.topic_checks import MOST_PAYLOAD, check
 from backend.real.udp import PORT, loopback_address
 
 T = TypeVar("T")
@@ -216,7 +216,7 @@ async def _serve(node: Node, args: argparse.Namespace, broker: tuple[str, int] |
     async with node:
         bridge = None
         if broker is not None:
-            from backend.real.mqtt import Bridge  # other commands start faster without paho
+            from backend.real.mqtt.bridge import Bridge  # other commands start faster without paho
 
             bridge = Bridge(node, *broker)
         # Without --subscribe, a bridge to a broker subscribes to all topics ("#").

@@ -5,7 +5,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from backend.cli.commands import add_command
-from backend.export.static_page import docs, publish
+from backend.http.static_page import docs, publish
 from backend.settings import Settings
 from backend.system.outputs import output_folder
 from engine.core.errors import ScenarioError

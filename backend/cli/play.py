@@ -20,11 +20,11 @@ from backend.cli.commands import add_command
 from backend.cli.documents import list_formats, print_notes, print_reading
 from backend.cli.summary import labelled, print_rows, results
 from backend.cli.terminal_run import next_steps, wants_summary
-from backend.common.files import open_output, read_file
-from backend.common.input_options import FileFlag, Given, add_options, by_file, lists_formats
-from backend.common.inputs import Input, load_movements, load_network, without_offer
-from backend.common.switching import EVENTS_PER_SLICE, play_to_end
-from backend.common.unwatched import start_run
+from backend.headless.switching import EVENTS_PER_SLICE, play_to_end
+from backend.headless.unwatched import start_run
+from backend.inputs.files import open_output, read_file
+from backend.inputs.input_options import FileFlag, Given, add_options, by_file, lists_formats
+from backend.inputs.inputs import Input, load_movements, load_network, without_offer
 from backend.system.memory import available_bytes
 from backend.system.outputs import FILE, is_stream, output_file
 from backend.system.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress

@@ -13,9 +13,9 @@ from backend.cli.documents import print_notes
 from backend.cli.interruption import Interruption, stop_as_with_ctrl_c
 from backend.cli.node import survive_closed_pipes
 from backend.cli.play import read_scenario
-from backend.common.files import open_output
-from backend.common.switching import EVENTS_PER_SLICE
-from backend.common.unwatched import needs_layout, start_run
+from backend.headless.switching import EVENTS_PER_SLICE
+from backend.headless.unwatched import needs_layout, start_run
+from backend.inputs.files import open_output
 from backend.server.address import add_host_and_port
 from backend.system.outputs import output_file
 from backend.system.terminal import clear_progress, seconds, show_progress
@@ -121,7 +121,7 @@ def _run(scenario: Scenario, end: float, interruption: Interruption) -> tuple[Ru
 def _serve(scenario: Scenario, args: argparse.Namespace, interruption: Interruption) -> Run:
     """Show the real processes in the web UI until the server is stopped, and return their run."""
     from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host
-    from backend.live.real_session import RealSession
+    from backend.live.running.testbed_session import RealSession
     from backend.real.testbed import real_run
     from backend.server.server import listening, make_server
     from backend.settings import Settings

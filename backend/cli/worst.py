@@ -7,7 +7,7 @@ import sys
 from typing import Any
 
 from backend.cli.commands import add_command
-from backend.common.files import open_output, read_file
+from backend.inputs.files import open_output, read_file
 from backend.system.outputs import output_file
 from backend.system.terminal import clear_progress, count, seed, show_share
 from engine.documents.json_reader import parse_json

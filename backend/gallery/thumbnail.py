@@ -6,7 +6,7 @@ from typing import Literal
 
 from pydantic import BaseModel, Field
 
-from backend.export.picture import marks_of, role_of
+from backend.picture import marks_of, role_of
 from engine.core.declare import NONE
 from engine.run import views
 from engine.run.air.types import Air

@@ -18,7 +18,7 @@ from backend.http.routes import catalogue, lessons, links, operator, page, sessi
 from backend.http.services import State
 from backend.http.sweep_key import GUESS_BURST, GUESS_RATE
 from backend.jobs.jobs import Jobs
-from backend.live.sessions import Sessions
+from backend.live.hosting.local_host import Sessions
 from backend.settings import Settings
 from backend.storage.store import Store
 from engine import ENGINE_VERSION

@@ -9,8 +9,8 @@ from fastapi import Header, Request
 from starlette.types import Receive
 
 from backend.http.services import Server
-from backend.live.places import NOBODY, VISITOR
-from backend.live.question_queue import ASKER, FINISH, Asker, busy
+from backend.live.hosting.slots import NOBODY, VISITOR
+from backend.live.questions.question_queue import ASKER, FINISH, Asker, busy
 from backend.system import awake
 
 TOKEN, FORWARDED_VISITOR = "ringcast-token", "ringcast-visitor"

@@ -16,7 +16,7 @@ from backend.http.asking import asking
 from backend.http.errors import answer, refusals
 from backend.http.rate_limits import BROWSER, Rates, networks_of
 from backend.http.turns import Turns
-from backend.live.places import VISITOR, Visitor
+from backend.live.hosting.slots import VISITOR, Visitor
 
 
 class Where(Enum):

@@ -7,7 +7,7 @@ from importlib import import_module
 
 from backend import examples
 from backend.http import player
-from engine.core.loop_fusion import fuse
+from engine.interpreted.loop_fusion import fuse
 from engine.registry import BUILT_IN
 
 __all__ = ["player"]

@@ -10,9 +10,9 @@ from collections.abc import Sequence
 from html import escape
 from typing import Any, NamedTuple, TypeVar
 
-from backend.export.picture import fit
 from backend.jobs.networks import network_of
 from backend.jobs.schemas import SweepPicture
+from backend.picture import fit
 from engine.core.errors import ScenarioError
 from engine.registry import protocol
 from engine.scenario.scenario import as_document

@@ -4,8 +4,8 @@ import asyncio
 from dataclasses import replace
 
 from backend.http.bodies import SharedLink, Unlinked
-from backend.live.links import shared_run
-from backend.live.start import ExpectedDigest, Moment, Start
+from backend.live.control.share_links import shared_run
+from backend.live.timeline.session_start import ExpectedDigest, Moment, Start
 from engine.core.errors import ScenarioError
 from engine.run import sharing
 from engine.run.run import Run

@@ -36,8 +36,8 @@ from engine.core.declare import (
 from engine.core.engine import JITTER
 from engine.core.errors import ProtocolBug
 from engine.core.medium.meter import default_air_time_s, publication_bytes
-from engine.core.numpy_rules import converting_rules
 from engine.core.own_metrics import add_to_total, new_totals, own_columns, totals_in_state
+from engine.interpreted.numpy_rules import converting_rules
 from engine.run.environment.inputs import is_input
 
 IDS = 1 << 31

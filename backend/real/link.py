@@ -19,9 +19,9 @@ from typing import Any, Protocol, TypeAlias
 from cryptography.exceptions import InvalidTag
 from msgspec import DecodeError, Raw, msgpack
 
+from backend.real.backlogs import BUSY_ITEMS, Backlogs, Queue
 from backend.real.context import Context, log, printable, put_bounded
 from backend.real.frames import HEADER, OVERHEAD, Cipher, What, decode_body, encode
-from backend.real.queue import BUSY_ITEMS, Backlogs, Queue
 from backend.real.versions import Settings, differences
 
 Address: TypeAlias = tuple[Any, ...]

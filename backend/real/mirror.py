@@ -31,8 +31,8 @@ from engine.core.contents import publications_in
 from engine.core.declare import NONE, Content, Count, Mean, Overflows
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
-from engine.core.simulator import Simulator
 from engine.core.trace import DEAD_LINK, DEAD_NODE, FILTERED, LOSS, SEND, Record
+from engine.interpreted.simulator import Simulator
 
 FRESH_S = 0.02
 """Reports of this age still count as the present state."""

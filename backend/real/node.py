@@ -10,15 +10,15 @@ from math import isfinite
 from typing import Any, Self
 
 from backend.real.context import Context
+from backend.real.delivery.inbox import Delivery, Inbox, Message
+from backend.real.delivery.store import KEEP_S
+from backend.real.delivery.streams import PERIOD_S, Streams
+from backend.real.delivery.topic_checks import check
+from backend.real.delivery.topics import Topics
 from backend.real.frames import LOOPBACK_KEY, read_key
 from backend.real.host import Host
-from backend.real.inbox import Delivery, Inbox, Message
 from backend.real.link import Link, shown
 from backend.real.program import configure, node_id, real_protocol
-from backend.real.store import KEEP_S
-from backend.real.streams import PERIOD_S, Streams
-from backend.real.topic_checks import check
-from backend.real.topics import Topics
 from backend.real.udp import Datagrams, Endpoint
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError

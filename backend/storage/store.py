@@ -66,7 +66,7 @@ class Progress:
 class Parked:
     """A session as it is stored on disk.
 
-    `extra`: a `backend.live.start.Start` as plain data. `snapshot`: the result of `pack`.
+    `extra`: a `backend.live.timeline.session_start.Start` as plain data. `snapshot`: the result of `pack`.
     `interrupted`: the session was running when its server was killed.
     """
 

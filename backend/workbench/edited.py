@@ -9,13 +9,13 @@ from itertools import count
 from keyword import iskeyword
 from typing import Any
 
-from backend.live.why import ANSWERING
+from backend.live.questions.why import ANSWERING
 from backend.workbench.answers import Code, Mistake, Output, Printed
 from backend.workbench.printout import Printout
 from engine.core.declare import ProtocolSpec, fields
 from engine.core.errors import PluginError
-from engine.core.loop_fusion import fuse
 from engine.core.storage import slotted
+from engine.interpreted.loop_fusion import fuse
 from engine.plugins import load
 from engine.plugins.editor_advice import for_editor
 from engine.plugins.folder import decoded

@@ -21,9 +21,9 @@ from engine.core.declare import (
     fields,
 )
 from engine.core.long_row import LongRow, LongRows
-from engine.core.simulator import Simulator
 from engine.core.source import names
 from engine.core.storage import widths
+from engine.interpreted.simulator import Simulator
 from engine.plugins.bookkeeping import STATISTICS
 from engine.plugins.containers import container_named, instead_of
 from engine.plugins.parts import own_functions

@@ -15,11 +15,11 @@ from types import CodeType
 from typing import Any, NoReturn, TypeAlias
 
 from engine.check.shared_values import SharedValues
-from engine.core.checked_port import CheckedPort
 from engine.core.declare import NONE, fields
 from engine.core.errors import Interruption
-from engine.core.port import Port
-from engine.core.simulator import Simulator
+from engine.interpreted.checked_port import CheckedPort
+from engine.interpreted.port import Port
+from engine.interpreted.simulator import Simulator
 from engine.plugins.parts import is_built_in
 
 MAX_AT_ONCE = 50_000  # messages of nodes to themselves at one moment

@@ -23,7 +23,7 @@ from engine.check.domains import own_fields
 from engine.check.guard import Guard
 from engine.check.stand_ins import document_of
 from engine.core.declare import NONE, Env, Input, Kind, Seconds, Slot
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 from engine.plugins.parts import is_built_in
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

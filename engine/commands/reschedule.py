@@ -1,6 +1,6 @@
 """The commands `deliver-message`, `delay-message` and `drop-message` change when one message in flight arrives.
 
-`engine.core.scheduling` explains the mechanism.
+`engine.interpreted.scheduling` explains the mechanism.
 """
 
 from math import inf

@@ -12,7 +12,6 @@ from engine.compiled import arrays, kernel
 from engine.compiled.frames_in_flight import M_HOPS, M_PUBLICATION
 from engine.compiled.lazy_rows import LazyRows
 from engine.compiled.simulator import CompiledSimulator
-from engine.core import checkpoint, frames_in_flight
 from engine.core.declare import NONE
 from engine.core.medium.medium import (
     FIFO,
@@ -26,7 +25,8 @@ from engine.core.medium.medium import (
     ORDER,
     UNUSED,
 )
-from engine.core.simulator import Simulator
+from engine.interpreted import checkpoint, frames_in_flight
+from engine.interpreted.simulator import Simulator
 
 PublicationFrames = dict[int, tuple[int, int]]
 """Frames that carry publications, by sequence number: publication, F_HOPS."""
@@ -164,7 +164,7 @@ def _events(sim: CompiledSimulator, frame_numbers: dict[int, int]) -> list[list[
 def _radio(sim: CompiledSimulator) -> tuple[dict[str, Any], dict[int, int]]:
     """Return the state of the shared medium for an interpreted checkpoint, and each frame's number in that checkpoint.
 
-    The state has the form of `engine.core.frames_in_flight.FramesInFlight.saved`.
+    The state has the form of `engine.interpreted.frames_in_flight.FramesInFlight.saved`.
     """
     net, frames = sim.net, sim.net.frames.tolist()
     # The message of frame i is in row i of `local`, behind the header, and its list is in row i of `local_list`.

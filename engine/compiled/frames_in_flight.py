@@ -99,7 +99,7 @@ FIELDS = (
     *("heard", "heard_count", "nearby", "nearby_mw", "reached"),
     *("signals_at", "signal_to", "signal_mw", "mean_mw", "link_mw", "link_hazard", "link_period"),
 )
-"""Fields of `net` besides those of `kernel`; see engine.core.frames_in_flight."""
+"""Fields of `net` besides those of `kernel`; see engine.interpreted.frames_in_flight."""
 _SLEEP_FIELDS = ("wake_ups", "locks")
 M_PUBLICATION, M_HOPS, FRAME_WIDTH = 12, 13, 14  # of `frames`, besides those of the medium; and its width
 SENDING_ROW = 1  # behind the frames in flight and the row of a local message

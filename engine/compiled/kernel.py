@@ -11,7 +11,7 @@ Theory of operation. All state is in the arrays of one named tuple, `net` (see `
   (`nearly_full`; two, because one may end a frame and the next begin without another check). A rule that needs more than
   that raises `Fault`, with the reason in `k`.
 
-Order and random numbers are equal to those of `engine.core.simulator`.
+Order and random numbers are equal to those of `engine.interpreted.simulator`.
 """
 
 from typing import Any, TypeAlias
@@ -30,7 +30,7 @@ FIELDS = (
     "crash_seq",  # by node: the sequence number at its latest crash, which discards its earlier entries
     "returned",  # by kind of message: the kind under which it comes back if nobody acknowledged it, or NONE
     *("frame_t", "frame", "lists", "receivers"),  # frames in flight
-    *("delayed", "split"),  # see engine.core.scheduling
+    *("delayed", "split"),  # see engine.interpreted.scheduling
     *("due", "local", "next_entry", "heap", "bucket", "free", "local_list"),  # the queue
     *("counts", "sent_by", "dropped", "travel"),  # counters
     *("traffic", "radio_s", "sizes"),  # see engine.core.medium.meter

@@ -1,1 +1,1 @@
-"""Contains the core of the simulator: protocol declarations, the interpreted engine, random numbers and the trace."""
+"""Contains what both engines share: their interface, protocol declarations, the radio medium, random numbers and the trace."""

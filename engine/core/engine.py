@@ -1,4 +1,4 @@
-"""Defines the interface of `engine.core.simulator.Simulator` and `engine.compiled.simulator.CompiledSimulator`.
+"""Defines the interface of `engine.interpreted.simulator.Simulator` and `engine.compiled.simulator.CompiledSimulator`.
 
 Equal calls give equal digests on both. Callers change the network only through the methods, between calls of `run`.
 """

@@ -151,7 +151,9 @@ class _Watch:
         """
         # Collect the frames with counted loops, innermost first, up to the simulator's call of the rule.
         stack = (above for above, _ in walk_stack(frame))
-        in_event = takewhile(lambda above: above.f_globals.get("__name__") != "engine.core.simulator", stack)
+        in_event = takewhile(
+            lambda above: above.f_globals.get("__name__") != "engine.interpreted.simulator", stack
+        )
         looping_frames = [above for above in in_event if _is_limited(above)]
         if not looping_frames:
             return STRIDE

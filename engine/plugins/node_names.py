@@ -16,7 +16,7 @@ from types import FrameType, TracebackType
 from typing import Any
 
 from engine.core.declare import NONE, Field, fields
-from engine.core.simulator_state import SimulatorState
+from engine.interpreted.simulator_state import SimulatorState
 from engine.plain.protocol import Protocol
 
 NAMED = "name a node"
@@ -205,7 +205,7 @@ def _rules(frames: Iterator[tuple[FrameType, int]]) -> Iterator[tuple[SimulatorS
             _, net, node = frame.f_code.co_varnames[:3]
             # A frame counts as a rule's frame if its second argument, `net`, leads to the simulator.
             sim = getattr(frame.f_locals.get(net), "_sim", None)
-            is_fused = node.startswith("receivers")  # see engine.core.loop_fusion
+            is_fused = node.startswith("receivers")  # see engine.interpreted.loop_fusion
             v = frame.f_locals.get("v" if is_fused else node)
             # A fused rule handles all receivers of a broadcast in one loop, whose variable is v.
             if v is None and is_fused:  # before the loop, on behalf of the first receiver

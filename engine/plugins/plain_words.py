@@ -12,8 +12,8 @@ from typing import Any, NamedTuple
 
 from engine.core.declare import NoState, ProtocolSpec
 from engine.core.errors import ProtocolBug
-from engine.core.port import Port
 from engine.documents.wording import listed, nearest
+from engine.interpreted.port import Port
 from engine.plugins.containers import container_named, container_with, instead_of
 from engine.plugins.misuse import TAKES_A_SLOT
 from engine.plugins.parts import is_built_in, layer_of

@@ -10,7 +10,7 @@
     _done                                   exists when all chunks and their summary are complete; it holds the
                                             checksums of the summary files and the origin, or is empty
 
-A file is complete or absent. Temporary names and locks begin with a dot. `spark_batch.ownership` admits one writer.
+A file is complete or absent. Temporary names and locks begin with a dot. `spark_batch.store.ownership` admits one writer.
 
 A folder holds the results of one engine version. Other versions read it and never add to it. `engine.sweeps.earlier`
 knows how earlier formats differ.

@@ -1,4 +1,4 @@
-"""Computes the statistics of `spark_batch.statistics` without Spark, for the server, `read_sweep` and the figures."""
+"""Computes the statistics of `spark_batch.spark.statistics` without Spark, for the server, `read_sweep` and the figures."""
 
 from array import array
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,7 @@
 /**
  * Builds ringcast.html, the standalone HTML file: `node frontend/bundle/page.ts WHEELS FILE`.
  *
- * WHEELS is a folder with the packages of requirements-page.lock. backend/export/static_page.py makes a folder for a static
+ * WHEELS is a folder with the packages of requirements-page.lock. backend/http/static_page.py makes a folder for a static
  * host of the file. Pyodide itself compiles the Python, for that must be done by the version that runs it.
  */
 import { mkdirSync, readFileSync, readdirSync, renameSync, writeFileSync } from 'node:fs'
@@ -126,7 +126,7 @@ const icon = readFileSync(join(ROOT, 'frontend', 'public', 'icon.svg'))
 /** Escapes the sequences that could end an inline script element early. */
 const script = (code: string): string => code.replaceAll(/<(?=!--|\/?script)/gi, '\\x3C')
 /**
- * Returns the JSON document in pieces, which src/pageServer/bundle.ts and backend/export/static_page.py join again. The
+ * Returns the JSON document in pieces, which src/pageServer/bundle.ts and backend/http/static_page.py join again. The
  * time that WebKit needs to parse an element grows faster than the element's size.
  */
 function inPieces(json: string): string {

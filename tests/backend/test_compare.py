@@ -8,9 +8,9 @@ from unittest.mock import Mock
 
 import pytest
 
-from backend.live import snapshots
-from backend.live.follow import Follower
-from backend.live.snapshots import Snapshots
+from backend.live.timeline import snapshots
+from backend.live.timeline.snapshots import Snapshots
+from backend.live.tracks.compared_tracks import Follower
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario

@@ -7,18 +7,18 @@ import subprocess
 
 import pytest
 
-from backend.common.files import open_output
-from backend.export import static_page
+from backend.http import static_page
+from backend.inputs.files import open_output
 from backend.jobs import folders
-from backend.live.history import Curves
-from backend.live.prepared import Prepared, PreparedRun
+from backend.live.timeline.history import Curves
+from backend.live.timeline.snapshot_cache import Prepared, PreparedRun
 from backend.research.bench.report import replace_section
 from backend.server import certificate
 from engine.compiled import cache
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, load_sweep
-from spark_batch import java
-from spark_batch.cluster import Cluster
+from spark_batch.commands.cluster import Cluster
+from spark_batch.spark import java
 from tests.backend import test_static_page
 from tests.backend.support import LINE
 from tools import install, wheel

@@ -8,8 +8,8 @@ from pathlib import Path
 import pytest
 
 from backend import examples, gallery
-from backend.export.picture import shapes
 from backend.gallery.thumbnail import MOST_NODES, Thumbnail, of_map
+from backend.picture import shapes
 from engine.registry import BUILT_IN
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

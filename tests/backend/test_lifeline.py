@@ -19,7 +19,7 @@ STUCK = "import pathlib; pathlib.Path('stuck').touch(); sum(range(10**15))"
 CHECK = ["-m", "backend.cli", "check", "--plugin", "stuck.py", "--report", "report.json", "--processes", "1"]
 WORKER = """
 import time
-from backend.common.check_pool import _Team
+from backend.headless.check_pool import _Team
 team = _Team([])
 worker = team._start_worker()
 worker.stdin.write(b"cbuiltins\\nexec\\n(V" + open("stuck.py", "rb").read() + b"\\ntR.")  # a pickle that runs it

@@ -9,7 +9,7 @@ from importlib.resources import files
 
 import pytest
 
-from backend.export.static_page import publish
+from backend.http.static_page import publish
 from tools import parts
 from tools.console import ROOT
 

@@ -11,9 +11,9 @@ from typing import Any
 import pytest
 
 from backend.cli import main
-from backend.export import static_page
-from backend.export.static_page import DOCUMENT, publish
-from backend.live.prepared import Prepared
+from backend.http import static_page
+from backend.http.static_page import DOCUMENT, publish
+from backend.live.timeline.snapshot_cache import Prepared
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import Serving, scenario
@@ -175,7 +175,7 @@ def test_publishing_a_new_version_of_the_web_ui_keeps_the_files_of_an_earlier_ve
     worker = "data:;base64," + base64.b64encode(b"old").decode()
     old.write_text(page.read_text().replace("ä", "old()").replace(str(CONTENT["worker"]), worker))
     with monkeypatch.context() as then:
-        then.setattr("backend.export.static_page.ENGINE_VERSION", "0.9.0")
+        then.setattr("backend.http.static_page.ENGINE_VERSION", "0.9.0")
         publish(old, tmp_path / "data" / "page")
     http = own_server(page_file=page).http
     latest, pinned = http.get("/page/"), http.get("/page/0.9.0.html")

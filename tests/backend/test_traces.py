@@ -9,13 +9,13 @@ import pytest
 import ringcast
 from backend.catalogue import networks
 from backend.cli import main
-from backend.live.trace_reader import TraceReader
-from backend.python.documents import read_sweep_document
+from backend.live.streaming.trace_reader import TraceReader
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP
 from engine.run.batch import play_one
 from engine.run.run import Run
 from engine.sweeps.document import load_sweep
+from ringcast._documents import read_sweep_document
 from tests.engine.networks.test_traces import measured_testbed
 from tests.engine.run.test_link_traces import scenario as traced
 

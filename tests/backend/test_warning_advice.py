@@ -182,7 +182,7 @@ STOPS = {
 @pytest.mark.parametrize("name", STOPS)
 def test_a_stopped_run_sends_its_kind_and_the_form_that_can_fix_it(name, server, monkeypatch):
     monkeypatch.setattr(
-        "engine.core.checked_port.MAX_IN_FLIGHT", 10
+        "engine.interpreted.checked_port.MAX_IN_FLIGHT", 10
     )  # a small storm is as good, and far cheaper
     document, *expected = STOPS[name]
     ringcast.register(Multiplies)

@@ -8,7 +8,7 @@ import pytest
 import ringcast
 from backend.cli import main
 from backend.jobs import folders, results
-from backend.live import warning_cache
+from backend.live.streaming import warning_cache
 from engine.core.warning_kinds import WarningKind as Kind
 from engine.run.batch import results as row_of
 from engine.run.measure import warning_list
@@ -17,7 +17,7 @@ from engine.run.warnings.weak_links import weak_routes
 from engine.sweeps import Plan, load_sweep
 from ringcast import Protocol, Publication, message
 from ringcast.declare import SUBSCRIPTIONS, ProtocolSpec
-from spark_batch.sweep import _print_outcome
+from spark_batch.commands.sweep import _print_outcome
 from tests.backend import sweep_worker
 from tests.backend.support import wait_for
 from tests.engine.run.test_radio_budget import one_percent

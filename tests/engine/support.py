@@ -10,7 +10,7 @@ import pytest
 
 from engine.core.declare import NONE, ProtocolSpec
 from engine.core.errors import ProtocolBug
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 from engine.layers.truth import parts
 from engine.protocols.psvr import PSVR
 from engine.registry import as_tuple, parameters

@@ -33,7 +33,7 @@ from engine.check.failure import Kind
 from engine.check.report import finished
 from engine.check.search import Checker
 from engine.check.task import Task
-from engine.core.loop_fusion import fuse
+from engine.interpreted.loop_fusion import fuse
 from engine.registry import protocol
 
 SEED, EACH = 1, 34

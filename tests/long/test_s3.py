@@ -23,9 +23,9 @@ from pyarrow import fs
 import ringcast
 from engine.core.errors import ScenarioError
 from engine.sweeps import Plan
-from spark_batch.folders import open_folder
-from spark_batch.lease import FolderInUse
-from spark_batch.ownership import owned
+from spark_batch.store.folders import open_folder
+from spark_batch.store.lease import FolderInUse
+from spark_batch.store.ownership import owned
 from tests.spark_batch import support
 from tests.spark_batch.gate import Gate
 

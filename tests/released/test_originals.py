@@ -1,4 +1,4 @@
-"""Tests that backend/originals has every text that a patch in a link can refer to, also after the source changes."""
+"""Tests that the originals include every text that a patch in a link can refer to, also after the source changes."""
 
 import gzip
 import sys
@@ -7,7 +7,7 @@ import zlib
 import pytest
 
 import ringcast
-from backend import originals
+from backend.workbench import originals
 from engine.plugins import starting_point
 from engine.run.report import run_report
 from engine.run.run import Run

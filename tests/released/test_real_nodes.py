@@ -16,7 +16,7 @@ import msgspec
 import pytest
 from msgspec import msgpack
 
-from backend.real.mqtt_claim import Claimant
+from backend.real.mqtt.claim import Claimant
 from backend.real.versions import MESSAGE_VERSION
 from tests.backend.real.brokers import Lab, mosquitto, until
 from tests.backend.support import scenario, wait_for

@@ -18,7 +18,7 @@ from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from ringcast import read_sweep, register
 from spark_batch.__main__ import main as spark_main
-from spark_batch.play import Player
+from spark_batch.executor.play import Player
 from tests.backend.support import kind
 from tests.released.support import (
     CORRECTED,

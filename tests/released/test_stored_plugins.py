@@ -16,7 +16,7 @@ from engine.plugin_transfer import unpack
 from engine.registry import protocol
 from engine.sweeps import Folder
 from ringcast import read_sweep
-from spark_batch.play import Player
+from spark_batch.executor.play import Player
 from tests.released.support import HERE, OF_REACH, each, each_version, frozen
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*All publications were made during the warm-up:UserWarning")

@@ -10,10 +10,10 @@ import networkx as nx
 import pytest
 
 import ringcast
-from backend.python.documents import read_sweep_document
 from engine import plugin_transfer
 from engine.registry import digest_of, protocol
-from spark_batch.play import Player
+from ringcast._documents import read_sweep_document
+from spark_batch.executor.play import Player
 from tests.engine.plain import classes_for_runs
 from tests.engine.plain.classes_for_runs import Batcher, MyFlood, on_a_line
 

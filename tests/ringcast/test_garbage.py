@@ -4,7 +4,7 @@ import gc
 
 import pytest
 
-from backend.python.played import Played
+from ringcast._played import Played
 
 
 @pytest.mark.parametrize(("chosen", "during"), [(700, 100_000), (0, 0), (500_000, 500_000)])

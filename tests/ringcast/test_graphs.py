@@ -7,8 +7,8 @@ import numpy as np
 import pytest
 
 import ringcast
-from backend.python.plain import Converter
 from engine.commands.registry import AnyCommand
+from ringcast._plain import Converter
 
 
 def play(graph, events=(), protocol="flooding", **more):
@@ -105,7 +105,7 @@ def test_graph_labels_identify_nodes_in_protocol_parameters_client_locations_and
 
 
 def test_every_command_field_that_names_nodes_converts_labels_to_ids():
-    """A new field with text fails here until backend/python/plain.py, or the list below, has it."""
+    """A new field with text fails here until ringcast/_plain.py, or the list below, has it."""
     no_nodes = {"layer", "field", "channel", "content", "data", "message", "fields", "text", "timer"}
     for command in get_args(get_args(AnyCommand)[0]):
         for name, field in command.model_fields.items():

@@ -12,9 +12,9 @@ import pytest
 
 import ringcast
 from backend.cli import main
-from backend.python.documents import read_sweep_document
-from backend.python.messages import with_keywords
 from engine.scenario.scenario import as_document, load_scenario
+from ringcast._documents import read_sweep_document
+from ringcast._messages import with_keywords
 
 FILES = {
     "sites.csv": "id,latitude,longitude\nwest,48.1,11.5\nmid,48.1,11.502\neast,48.1,11.504\nvan,48.1,11.5001\n",

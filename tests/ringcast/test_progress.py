@@ -5,16 +5,16 @@ import sys
 import pytest
 
 import ringcast
-from backend.python import played
 from backend.system import terminal
-from spark_batch.progress import Progress
-from spark_batch.progress_bar import ProgressBar
+from ringcast import _played
+from spark_batch.driver.progress import Progress
+from spark_batch.driver.progress_bar import ProgressBar
 
 
 @pytest.mark.slow
 def test_a_long_run_shows_a_progress_bar_in_a_notebook_but_not_on_redirected_stderr(monkeypatch, capsys):
     monkeypatch.setattr(terminal, "SILENT_S", 0.0)
-    monkeypatch.setattr(played, "EVENTS_PER_SLICE", {"interpreted": 100})
+    monkeypatch.setattr(_played, "EVENTS_PER_SLICE", {"interpreted": 100})
     digest = ringcast.run("psvr-fig5", engine="interpreted").digest
     assert capsys.readouterr().err == ""
     monkeypatch.setitem(sys.modules, "ipykernel", None)

@@ -6,12 +6,12 @@ import warnings
 import pytest
 
 import ringcast
-from backend.common import inputs
-from backend.common.inputs import Input, load_network
-from backend.python.inputs import Inputs
-from backend.python.labels import Labels
+from backend.inputs import inputs
+from backend.inputs.inputs import Input, load_network
 from engine.mobility.formats import registry
 from engine.scenario import read_file
+from ringcast._inputs import Inputs
+from ringcast._labels import Labels
 
 LINKS = "source,target,colour\na,b,red\nb,c,red\n"
 

@@ -6,10 +6,10 @@ import networkx as nx
 import pytest
 
 import ringcast
-from backend.python import series as series_module
 from engine.core.trace import SEND
 from engine.run.batch import play_one
 from engine.run.measure.columns import with_ratios
+from ringcast import _series as series_module
 from tests.engine.run.test_energy import size
 from tests.engine.run.test_warmup import ENGINES, PLAIN, WARM, WARMUP_S, records, traced
 from tests.engine.support import play

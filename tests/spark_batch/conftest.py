@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from spark_batch.session import Session, connect
+from spark_batch.spark.session import Session, connect
 
 
 @pytest.fixture(scope="session")

@@ -28,7 +28,8 @@ class Gate:
 def main(file, where):
     """Run `spark_batch`, patched so that the chunks listed in `file` wait in their "tasks" or before their "waves"."""
     from spark_batch import __main__ as command
-    from spark_batch import tasks, waves
+    from spark_batch.driver import waves
+    from spark_batch.executor import tasks
 
     def wait(numbers):
         while set(numbers) & set(json.loads(Path(file).read_text())):

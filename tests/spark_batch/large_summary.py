@@ -10,9 +10,9 @@ import pytest
 
 from engine.sweeps import Folder, Plan, load_sweep
 from engine.sweeps.student_t import t95
-from spark_batch.chunks import FAILED, arrow_schema, to_parquet
-from spark_batch.session import connect
-from spark_batch.summary import Summaries
+from spark_batch.driver.summary import Summaries
+from spark_batch.executor.chunks import FAILED, arrow_schema, to_parquet
+from spark_batch.spark.session import connect
 
 METRICS = ("delivery_ratio", "delay_s", "hops", "bytes")
 

@@ -13,8 +13,8 @@ import pytest
 
 from engine.sweeps import Folder, Sweep, load_sweep
 from engine.sweeps.student_t import t95
-from spark_batch.chunks import arrow_schema
-from spark_batch.play import Player
+from spark_batch.executor.chunks import arrow_schema
+from spark_batch.executor.play import Player
 
 BASE: dict[str, Any] = {
     "version": 1,

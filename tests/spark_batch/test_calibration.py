@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from engine.sweeps import Sweep
-from spark_batch import calibration
+from spark_batch.driver import calibration
 from tests.spark_batch.support import BASE, sweep
 
 
@@ -55,8 +55,8 @@ def test_estimating_the_run_time_simulates_a_long_run_only_once_or_twice(
 CODE = """
 import json, sys
 from numba.core.dispatcher import Dispatcher
-from spark_batch.worker_state import load_code, parse_sweep
-from spark_batch.play import Player
+from spark_batch.executor.worker_state import load_code, parse_sweep
+from spark_batch.executor.play import Player
 
 of = load_code(parse_sweep(sys.stdin.read()))
 compiled = []

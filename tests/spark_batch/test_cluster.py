@@ -16,8 +16,8 @@ from pyspark import cloudpickle
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Plan
-from spark_batch import shipping, tasks
-from spark_batch.cluster import Cluster
+from spark_batch.commands.cluster import Cluster
+from spark_batch.executor import shipping, tasks
 from tests.spark_batch.gate import Gate
 from tests.spark_batch.support import check_summary, command, folder, plain_loop, rows, sweep
 
@@ -47,7 +47,7 @@ install(program)
 from engine.core.medium.medium import __file__ as file
 assert file.startswith(sys.path[0]), file
 from numba.core.event import install_recorder
-from spark_batch.worker_state import load_code, parse_sweep
+from spark_batch.executor.worker_state import load_code, parse_sweep
 with install_recorder("numba:compile") as compiled:
     load_code(parse_sweep(document))
 print(len(compiled.buffer))
@@ -184,7 +184,7 @@ def test_the_source_archive_is_reproducible_and_is_not_unpacked_into_a_world_wri
     assert code == shipping.pack_sources()
     place = shipping.unpack(code)
     assert shipping.unpack(code) == place
-    for name in ("engine/sweeps/document.py", "spark_batch/tasks.py"):
+    for name in ("engine/sweeps/document.py", "spark_batch/executor/tasks.py"):
         assert (place / name).read_bytes() == (shipping.ROOT / name).read_bytes()
     place.parent.chmod(0o777)
     with pytest.raises(PermissionError, match="written by others"):

@@ -9,7 +9,7 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
-from spark_batch import java
+from spark_batch.spark import java
 from tests.spark_batch.support import folder, ringcast, sweep
 
 
@@ -66,7 +66,7 @@ def test_the_bundled_java_is_used_if_none_is_installed(
 def test_a_sweep_that_does_not_fit_on_the_disk_is_refused(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    from spark_batch import job
+    from spark_batch.driver import job
 
     monkeypatch.setattr(job, "SPARE_BYTES", 10**15)
     with pytest.raises(ScenarioError, match="not enough disk for 48 runs"):

@@ -11,7 +11,7 @@ from pathlib import Path
 
 import pytest
 
-from spark_batch.java import java_home, java_options, spark_home
+from spark_batch.spark.java import java_home, java_options, spark_home
 from tests.spark_batch import joins, study
 from tests.spark_batch.support import command, folder, plain_loop, rows, sweep
 
@@ -82,7 +82,7 @@ def test_spark_connect_gives_the_same_rows_as_a_plain_loop(server: str, tmp_path
 SETTINGS = """
 import json, sys
 from engine.core.errors import ScenarioError
-from spark_batch.session import connect
+from spark_batch.spark.session import connect
 
 try:
     connect(sys.argv[1], {"spark.executor.memory": "3g", "spark.sql.ansi.enabled": "false", "spark.executorEnv.A": "b"})
@@ -109,8 +109,8 @@ def test_spark_connect_applies_session_settings_refuses_static_ones_and_counts_t
 
 LARGE_PROGRAM = """
 import os, sys
-from spark_batch.broadcast import broadcast
-from spark_batch.session import connect
+from spark_batch.spark.broadcast import broadcast
+from spark_batch.spark.session import connect
 from pyspark import cloudpickle
 
 padding, session = os.urandom(2_000_000), connect(sys.argv[1])
@@ -133,13 +133,13 @@ def test_large_task_code_is_uploaded_once_instead_of_with_each_task(server: str,
 OWN_SESSION = """
 import json, sys
 from pyspark.sql import SparkSession
-import ringcast, spark_batch.upload, study
+import ringcast, spark_batch.driver.upload, study
 
 spark = SparkSession.builder.remote(sys.argv[1]).getOrCreate()
 spark.addTag("mine")
 before = spark.conf.getAll
 rows = [row.asDict() for row in ringcast.sweep("sweep.json", spark=spark).collect()]
-spark_batch.upload.BATCH_VALUES = 60
+spark_batch.driver.upload.BATCH_VALUES = 60
 in_batches = [row.asDict() for row in ringcast.sweep("sweep.json", spark=spark, out="out").collect()]
 json.dump([rows, in_batches, study.totals(spark), spark.conf.getAll == before, list(spark.getTags())], sys.stdout)
 """

@@ -17,9 +17,9 @@ import ringcast
 from backend.jobs import folders, results, worker_process
 from engine.sweeps import Folder, Plan, load_sweep, origin, sweep_id
 from engine.sweeps.damage import DamagedFile
-from spark_batch import repair
-from spark_batch.chunks import decode, play_runs, to_parquet
-from spark_batch.job import Job
+from spark_batch.driver import repair
+from spark_batch.driver.job import Job
+from spark_batch.executor.chunks import decode, play_runs, to_parquet
 from tests.backend.jobs.test_sweeps import SCRIPT, job
 from tests.backend.support import serving, settings_for
 from tests.spark_batch import support

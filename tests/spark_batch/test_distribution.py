@@ -9,7 +9,7 @@ from pathlib import Path
 import pyspark
 import pytest
 
-from spark_batch.java import java_home, java_options
+from spark_batch.spark.java import java_home, java_options
 from tests.environment import succeed
 
 SCRIPT = """

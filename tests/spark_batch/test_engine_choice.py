@@ -7,8 +7,8 @@ import pytest
 from backend.jobs.estimate import estimate
 from engine.run.setup import engine_choice
 from engine.run.setup.engine_choice import Code
-from spark_batch import worker_state
-from spark_batch.play import Player
+from spark_batch.executor import worker_state
+from spark_batch.executor.play import Player
 from tests.spark_batch.support import BASE, sweep
 
 SHORT = {**BASE, "events": [], "duration_s": 2.0}

@@ -8,8 +8,8 @@ import pytest
 
 from engine.sweeps import load_sweep
 from ringcast import read_sweep
-from spark_batch.job import Job
-from spark_batch.session import Session
+from spark_batch.driver.job import Job
+from spark_batch.spark.session import Session
 from tests.notebook import NOTEBOOK, executed
 from tests.spark_batch.support import folder, rows, unequal_reach
 

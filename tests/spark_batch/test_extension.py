@@ -15,16 +15,17 @@ from pyarrow import fs
 
 import ringcast
 from backend.jobs import worker_process
-from backend.python.sweep_rows import read_rows
 from engine.core.errors import ScenarioError
 from engine.registry import register
 from engine.sweeps import Folder, extension, load_sweep
-from spark_batch import data_frame, job, summary
-from spark_batch import session as sessions
-from spark_batch import sweep as sweep_command
-from spark_batch.play import Player
-from spark_batch.s3 import S3Files
-from spark_batch.s3_address import S3Address
+from ringcast._sweep_rows import read_rows
+from spark_batch import data_frame
+from spark_batch.commands import sweep as sweep_command
+from spark_batch.driver import job, summary
+from spark_batch.executor.play import Player
+from spark_batch.spark import session as sessions
+from spark_batch.store.s3 import S3Files
+from spark_batch.store.s3_address import S3Address
 from tests.backend.jobs.test_sweeps import SCRIPT, until
 from tests.backend.support import serving, settings_for
 from tests.engine.plugins.support import GRID, written

@@ -5,9 +5,10 @@ import math
 import numpy as np
 import pytest
 
-from spark_batch import statistics, summary, upload
-from spark_batch.bench_summary import stages
-from spark_batch.statistics import by_point, differences
+from spark_batch.commands.bench_summary import stages
+from spark_batch.driver import summary, upload
+from spark_batch.spark import statistics
+from spark_batch.spark.statistics import by_point, differences
 from tests.spark_batch.large_summary import METRICS, check, summarise, sweep_of, table_of, values_of
 
 pytestmark = pytest.mark.slow

@@ -10,11 +10,12 @@ from packaging.requirements import Requirement
 
 import ringcast
 from engine.core.errors import ScenarioError
-from spark_batch import launch, shipping
-from spark_batch import session as sessions
-from spark_batch.errors import reason
-from spark_batch.masters import addresses, check_master, is_on_this_machine
-from spark_batch.worker_check import PACKAGES, WorkerError, check_packages
+from spark_batch.executor import shipping
+from spark_batch.spark import launch
+from spark_batch.spark import session as sessions
+from spark_batch.spark.errors import reason
+from spark_batch.spark.masters import addresses, check_master, is_on_this_machine
+from spark_batch.spark.worker_check import PACKAGES, WorkerError, check_packages
 from tests.spark_batch.support import sweep
 
 

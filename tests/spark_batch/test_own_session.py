@@ -11,7 +11,7 @@ import numpy as np
 import pytest
 
 import ringcast
-from spark_batch.java import java_home, java_options
+from spark_batch.spark.java import java_home, java_options
 from tests.engine.run.test_warmup import PLAIN
 from tests.spark_batch.support import BASE, plain_loop, sweep
 

@@ -15,13 +15,13 @@ from pyarrow import fs
 import ringcast
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
-from spark_batch import lease, ownership
-from spark_batch.folders import claimed
-from spark_batch.job import Job
-from spark_batch.lease import FolderInUse, Lease
-from spark_batch.ownership import owned
-from spark_batch.s3 import S3Files
-from spark_batch.s3_address import S3Address
+from spark_batch.driver.job import Job
+from spark_batch.store import lease, ownership
+from spark_batch.store.folders import claimed
+from spark_batch.store.lease import FolderInUse, Lease
+from spark_batch.store.ownership import owned
+from spark_batch.store.s3 import S3Files
+from spark_batch.store.s3_address import S3Address
 from tests.spark_batch import support
 from tests.spark_batch.test_s3_folder import Store
 
@@ -29,8 +29,8 @@ SWEEP = support.sweep(repetitions=1, method="interpreted")
 OWNER = """
 import sys
 from engine.sweeps import Folder
-from spark_batch.lease import Lease
-from spark_batch.ownership import _FileLock
+from spark_batch.store.lease import Lease
+from spark_batch.store.ownership import _FileLock
 
 held = {"lock": _FileLock, "lease": Lease}[sys.argv[2]](Folder(sys.argv[1]))
 print("mine", flush=True)

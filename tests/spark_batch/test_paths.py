@@ -10,8 +10,9 @@ import pytest
 
 import ringcast
 from engine.sweeps import Folder
-from spark_batch import java, shipping
-from spark_batch.job import Job
+from spark_batch.driver.job import Job
+from spark_batch.executor import shipping
+from spark_batch.spark import java
 from tests.spark_batch.support import folder, plain_loop, rows, sweep
 
 NAME = "my clone ü 'a' \"b\" 100% %20 $HOME `c` #+,;&(1)"

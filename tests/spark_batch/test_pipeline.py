@@ -10,14 +10,14 @@ import pytest
 from engine.sweeps import Folder, load_sweep
 from engine.sweeps.columns import COUNTS
 from engine.sweeps.rows import row_columns
-from spark_batch import summary, upload
-from spark_batch.chunks import count_failed, to_parquet, to_table
-from spark_batch.errors import reason
-from spark_batch.job import Job, _PartialSummaries
-from spark_batch.play import Player
-from spark_batch.progress import Progress
-from spark_batch.session import Session
-from spark_batch.summary import Summaries
+from spark_batch.driver import summary, upload
+from spark_batch.driver.job import Job, _PartialSummaries
+from spark_batch.driver.progress import Progress
+from spark_batch.driver.summary import Summaries
+from spark_batch.executor.chunks import count_failed, to_parquet, to_table
+from spark_batch.executor.play import Player
+from spark_batch.spark.errors import reason
+from spark_batch.spark.session import Session
 from tests.spark_batch.support import BASE, check_summary, folder, plain_loop, rows, sweep
 
 
@@ -142,7 +142,7 @@ def test_an_exception_in_a_run_is_recorded_in_its_row_instead_of_raised(
     def play_one(*_: Any, **__: Any) -> Any:
         raise ZeroDivisionError("oh")
 
-    monkeypatch.setattr("spark_batch.play.play_one", play_one)
+    monkeypatch.setattr("spark_batch.executor.play.play_one", play_one)
     row = Player(sweep()).row(3)
     assert (row["error"], row["digest"]) == ("ZeroDivisionError: oh", None)
 
@@ -153,9 +153,9 @@ def test_a_running_sweep_writes_early_statistics_only_if_it_has_a_summary_callba
     session, tmp_path, monkeypatch, watched, is_long
 ):
     partial = []
-    monkeypatch.setattr("spark_batch.job.SHORT_S", 0.0 if is_long else 1e6)
-    monkeypatch.setattr("spark_batch.job._PartialSummaries.MIN_INTERVAL_S", 0.01)
-    monkeypatch.setattr("spark_batch.job._PartialSummaries.UNWATCHED_S", 1e6)
+    monkeypatch.setattr("spark_batch.driver.job.SHORT_S", 0.0 if is_long else 1e6)
+    monkeypatch.setattr("spark_batch.driver.job._PartialSummaries.MIN_INTERVAL_S", 0.01)
+    monkeypatch.setattr("spark_batch.driver.job._PartialSummaries.UNWATCHED_S", 1e6)
     monkeypatch.setattr(Summaries, "write_partial", lambda _, done, *__, **___: partial.append(done))
     out = folder(tmp_path, sweep(axes=[], compare=None, repetitions=6))
     Job(session, out, "early", on_summary=(lambda: None) if watched else None).play()
@@ -164,7 +164,7 @@ def test_a_running_sweep_writes_early_statistics_only_if_it_has_a_summary_callba
 
 
 def test_a_long_sweep_gets_early_statistics_even_if_its_remaining_time_is_unknown(monkeypatch):
-    monkeypatch.setattr("spark_batch.job.SHORT_S", 0.02)
+    monkeypatch.setattr("spark_batch.driver.job.SHORT_S", 0.02)
     monkeypatch.setattr(_PartialSummaries, "MIN_INTERVAL_S", 0.01)
     session = SimpleNamespace(thread=lambda work, name: threading.Thread(target=work))
     job, written = SimpleNamespace(is_watched=True, session=session, tag=""), threading.Event()

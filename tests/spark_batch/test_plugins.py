@@ -8,8 +8,8 @@ import pytest
 import ringcast
 from engine.registry import register
 from engine.sweeps import load_sweep
-from spark_batch import shipping
-from spark_batch.job import Job
+from spark_batch.driver.job import Job
+from spark_batch.executor import shipping
 from tests.engine.plain.classes_for_runs import MyFlood, on_a_line
 from tests.engine.plugins.support import DELIVER, GRID, written
 from tests.engine.run import measuring

@@ -10,7 +10,7 @@ import ringcast
 from backend.jobs import folders, results
 from engine.sweeps import Plan, load_sweep
 from spark_batch.__main__ import main
-from spark_batch.play import Player
+from spark_batch.executor.play import Player
 from tests.spark_batch.support import folder
 
 LINE = {"kind": "line", "n": 5}
@@ -74,7 +74,7 @@ def test_the_python_api_the_cli_and_the_server_report_the_same_failures_and_warn
         == f"2 of 6 runs have the warning out-of-reach, at 1 of 3 points: topology = cut. Run 2: {warning}"
     )
 
-    monkeypatch.setattr("spark_batch.session.connect", lambda *_: session)
+    monkeypatch.setattr("spark_batch.spark.session.connect", lambda *_: session)
     monkeypatch.setattr(type(session), "stop", lambda *_, **__: None)
     monkeypatch.setattr("gc.set_threshold", lambda *_: None)
     monkeypatch.setattr(

@@ -10,8 +10,9 @@ from pathlib import Path
 import pytest
 
 from engine.sweeps import Folder
-from spark_batch import lease, shipping
-from spark_batch.lease import Lease
+from spark_batch.executor import shipping
+from spark_batch.store import lease
+from spark_batch.store.lease import Lease
 
 
 def test_a_folder_lease_check_does_not_fail_while_another_thread_renews_the_overdue_lease(

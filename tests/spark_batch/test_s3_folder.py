@@ -13,14 +13,14 @@ import pytest
 from pyarrow import fs
 
 import ringcast
-from backend.python.sweep_rows import read_rows
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Plan
-from spark_batch.folders import claimed, open_folder
-from spark_batch.job import Job
-from spark_batch.s3 import S3Files
-from spark_batch.s3_address import S3Address, parse
-from spark_batch.s3_proxy import proxy_for
+from ringcast._sweep_rows import read_rows
+from spark_batch.driver.job import Job
+from spark_batch.store.folders import claimed, open_folder
+from spark_batch.store.s3 import S3Files
+from spark_batch.store.s3_address import S3Address, parse
+from spark_batch.store.s3_proxy import proxy_for
 from tests.spark_batch import support
 
 SECRET = "hidden"

@@ -11,13 +11,13 @@ from pathlib import Path
 import pytest
 
 from engine.sweeps import Plan
-from spark_batch import shipping, tasks
-from spark_batch.waves import Waves
+from spark_batch.driver.waves import Waves
+from spark_batch.executor import shipping, tasks
 from tests.spark_batch.support import sweep
 
 IMPORT = """
 import pickle, sys
-from spark_batch.shipping import install
+from spark_batch.executor.shipping import install
 install(pickle.load(sys.stdin.buffer))
 import shipped.rules
 print(shipped.rules.ANSWER)

@@ -15,9 +15,9 @@ import pytest
 from packaging.requirements import Requirement
 
 from engine.sweeps import Folder
-from spark_batch.cluster import HOST, WORKER, Cluster
-from spark_batch.java import java_home, java_options, spark_home
-from spark_batch.worker_check import PACKAGES
+from spark_batch.commands.cluster import HOST, WORKER, Cluster
+from spark_batch.spark.java import java_home, java_options, spark_home
+from spark_batch.spark.worker_check import PACKAGES
 from tests.backend.support import wait_for
 from tests.spark_batch import joins, study
 from tests.spark_batch.support import command, folder, plain_loop, ringcast, rows, sweep
@@ -183,13 +183,13 @@ def test_a_script_under_spark_submit_can_run_a_sweep_without_creating_a_session(
 
 LOSES_AN_EXECUTOR = """
 import json, sys, time
-import ringcast, spark_batch.upload, study
-from spark_batch.session import connect
+import ringcast, spark_batch.driver.upload, study
+from spark_batch.spark.session import connect
 
 session = connect(sys.argv[1], {"spark.executor.memory": "512m", "spark.executor.cores": "1"})
 while session.count_slots() < 2:
     time.sleep(0.1)
-spark_batch.upload.BATCH_VALUES = 60
+spark_batch.driver.upload.BATCH_VALUES = 60
 rows = ringcast.sweep("sweep.json", spark=session.spark)
 totals = study.totals(session.spark)
 context = session.spark.sparkContext._jsc.sc()
@@ -230,7 +230,7 @@ def test_a_program_uses_its_configured_cluster_where_a_join_broadcasts_no_genera
 OTHER_PYTHONS = """
 import json, sys, time
 import ringcast
-from spark_batch.session import connect
+from spark_batch.spark.session import connect
 
 session = connect(sys.argv[1], {"spark.task.maxFailures": "1"})
 context, said = session.spark.sparkContext, []

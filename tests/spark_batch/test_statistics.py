@@ -7,11 +7,11 @@ import pytest
 
 from engine import ENGINE_VERSION
 from engine.sweeps import Plan
-from spark_batch import summary as summaries
-from spark_batch import upload
-from spark_batch.chunks import to_parquet, to_table
-from spark_batch.statistics import by_point
-from spark_batch.summary import Summaries
+from spark_batch.driver import summary as summaries
+from spark_batch.driver import upload
+from spark_batch.driver.summary import Summaries
+from spark_batch.executor.chunks import to_parquet, to_table
+from spark_batch.spark.statistics import by_point
 from tests.known_rows import NAMES, ROWS, SWEEP, expected
 from tests.spark_batch.support import folder, sweep
 

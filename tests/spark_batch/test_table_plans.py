@@ -9,9 +9,10 @@ import pytest
 
 import ringcast
 from engine.sweeps import load_sweep
-from spark_batch import table_frame, tasks
-from spark_batch.run_order import in_run_order, run_order
-from spark_batch.session import spark_name
+from spark_batch import table_frame
+from spark_batch.executor import tasks
+from spark_batch.executor.run_order import in_run_order, run_order
+from spark_batch.spark.session import spark_name
 from tests.spark_batch import joins
 
 RING = {"topology": {"kind": "ring", "n": 4}, "workload": joins.TRAFFIC | {"subscribers": 4}}

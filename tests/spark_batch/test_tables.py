@@ -16,8 +16,9 @@ import ringcast
 from engine.run.measure.tables import TABLES
 from engine.scenario.scenario import Scenario
 from engine.sweeps import load_sweep
-from spark_batch import play, table_frame
-from spark_batch.table_rows import arrow_schema, batches_of
+from spark_batch import table_frame
+from spark_batch.executor import play
+from spark_batch.executor.table_rows import arrow_schema, batches_of
 from tests.engine.run.test_tables import aggregated, line
 from tests.engine.support import publish, subscribe
 from tests.spark_batch import support

@@ -8,7 +8,7 @@ import sys
 
 import pytest
 
-from spark_batch.java import java_home, spark_home
+from spark_batch.spark.java import java_home, spark_home
 from tests.spark_batch.test_site import running_site
 
 ENV = {name: x for name, x in os.environ.items() if not name.startswith(("SPARK", "PYSPARK", "PYTHONSAFE"))}

@@ -8,11 +8,11 @@ import pyarrow as pa
 import pytest
 
 from engine.sweeps import Plan
-from spark_batch import upload
-from spark_batch.errors import reason
-from spark_batch.progress import ChunkCounter
-from spark_batch.session import borrow
-from spark_batch.waves import Waves, wave_shape
+from spark_batch.driver import upload
+from spark_batch.driver.progress import ChunkCounter
+from spark_batch.driver.waves import Waves, wave_shape
+from spark_batch.spark.errors import reason
+from spark_batch.spark.session import borrow
 from tests.spark_batch.support import folder, sweep
 
 SWEEP = sweep(axes=[], compare=None, repetitions=7)
@@ -75,7 +75,7 @@ def test_python_workers_have_no_zip_archives_on_their_import_path(session):
 
 
 def test_the_estimated_remaining_time_ignores_the_start_up_of_the_workers(tmp_path, monkeypatch):
-    monkeypatch.setattr("spark_batch.progress.count_failed", lambda data: 0)
+    monkeypatch.setattr("spark_batch.driver.progress.count_failed", lambda data: 0)
     counter = ChunkCounter(folder(tmp_path, SWEEP), Plan(7, 1, 1, 1), iter([0, 20, 22]).__next__, {})
     counter.store(0, b"")
     assert counter.update().left_s is None
@@ -84,7 +84,7 @@ def test_the_estimated_remaining_time_ignores_the_start_up_of_the_workers(tmp_pa
 
 
 def test_another_thread_can_read_the_progress_at_every_moment_of_an_update(tmp_path, monkeypatch):
-    monkeypatch.setattr("spark_batch.progress.count_failed", lambda data: 0)
+    monkeypatch.setattr("spark_batch.driver.progress.count_failed", lambda data: 0)
     counter = ChunkCounter(folder(tmp_path, SWEEP), Plan(7, 1, 1, 1), iter(range(0, 900, 100)).__next__, {})
     seen = set()
 

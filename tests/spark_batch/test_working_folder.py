@@ -62,6 +62,10 @@ def test_the_background_compiler_ignores_modules_in_the_working_folder(folder):
 
 def test_sparks_daemon_ignores_modules_in_the_working_folder_without_pythonsafepath(folder):
     (folder / "spark_batch.py").unlink()  # Spark finds the daemon itself by that name
-    command = [sys.executable, "-c", "import spark_batch.daemon, engine; print(engine.ENGINE_VERSION)"]
+    command = [
+        sys.executable,
+        "-c",
+        "import spark_batch.executor.daemon, engine; print(engine.ENGINE_VERSION)",
+    ]
     done = subprocess.run(command, cwd=folder, env=ENV, capture_output=True, check=False)
     assert done.returncode == 0, done.stderr

@@ -14,8 +14,8 @@ from backend.errors import Problem, Refusal
 from backend.http.errors import answer
 from backend.http.players.process import Ended, PlayerProcess, TookTooLong, say_bye
 from backend.http.policy import Where
-from backend.live.copies import is_copy
-from backend.live.host import SessionHost, unknown
+from backend.live.hosting.session_copies import is_copy
+from backend.live.hosting.session_host import SessionHost, unknown
 from backend.live.wire.connection import Close
 from backend.settings import Settings
 from backend.storage.store import Store

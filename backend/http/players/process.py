@@ -19,9 +19,9 @@ from starlette.types import Receive, Scope, Send
 from backend.http.asking import disconnection, forwarded_headers
 from backend.http.players.fork_server import start_player
 from backend.http.players.pipe import EXIT_NO_MEMORY, Pipe
-from backend.live.copies import PATIENCE
-from backend.live.question_queue import busy
-from backend.live.viewer import close_reason
+from backend.live.hosting.session_copies import PATIENCE
+from backend.live.questions.question_queue import busy
+from backend.live.streaming.viewer import close_reason
 from backend.live.wire.connection import Bye, Close
 from backend.settings import Settings
 from backend.system import awake

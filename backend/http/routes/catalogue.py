@@ -6,7 +6,7 @@ from typing import Annotated, Any
 
 from fastapi import Path, Query, Request
 
-from backend import demos, examples, originals
+from backend import demos, examples
 from backend.catalogue import file_formats, networks
 from backend.catalogue.protocols import Protocol
 from backend.catalogue.run_problems import details
@@ -14,7 +14,6 @@ from backend.choices.answers import Proposal, Unavailable
 from backend.choices.proposal import propose
 from backend.choices.unavailable import unavailable
 from backend.errors import Refusal
-from backend.export.static_page import docs
 from backend.http import json_schemas
 from backend.http.addresses import http_url, lan_host
 from backend.http.bodies import (
@@ -32,7 +31,9 @@ from backend.http.bodies import (
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
-from backend.live.limits import build
+from backend.http.static_page import docs
+from backend.live.tracks.size_limits import build
+from backend.workbench import originals
 from backend.workbench.answers import Code
 from engine import ENGINE_VERSION
 from engine.core.declare import ProtocolSpec

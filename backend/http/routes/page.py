@@ -11,7 +11,6 @@ from fastapi import Path, Query, Request
 from fastapi.responses import HTMLResponse, RedirectResponse, Response
 
 from backend.errors import Refusal
-from backend.export.static_page import docs, publish, with_values
 from backend.http import preview
 from backend.http.bodies import FragmentBody
 from backend.http.guard import WASM, policy
@@ -19,6 +18,7 @@ from backend.http.policy import Cost, Router, Where
 from backend.http.root_path import with_root_path
 from backend.http.services import Server, State
 from backend.http.static_files import accepts_gzip, compress, in_chunks
+from backend.http.static_page import docs, publish, with_values
 from backend.settings import Settings
 from backend.storage.store import Store
 from engine.core.errors import ScenarioError

@@ -22,11 +22,11 @@ from backend.http.bodies import (
 from backend.http.errors import refusals
 from backend.http.policy import Cost, Router, Where
 from backend.http.services import Server
-from backend.live.host import unknown
-from backend.live.metric_moment import moment_search
-from backend.live.start import ExpectedDigest, Start
-from backend.live.track import Track
-from backend.live.why import Question, what_was_said, who_set
+from backend.live.hosting.session_host import unknown
+from backend.live.questions.metric_moment import moment_search
+from backend.live.questions.why import Question, what_was_said, who_set
+from backend.live.timeline.session_start import ExpectedDigest, Start
+from backend.live.tracks.track import Track
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
 from engine.run.measure.books import books_of

@@ -14,10 +14,10 @@ from backend.http.errors import first_problem
 from backend.http.policy import Cost, Router, Where
 from backend.http.rate_limits import Bucket
 from backend.http.services import Server
-from backend.live import control
-from backend.live.session import Session
-from backend.live.track import Track
-from backend.live.viewer import Viewer, close_reason
+from backend.live.control import dispatch
+from backend.live.running.session import Session
+from backend.live.streaming.viewer import Viewer, close_reason
+from backend.live.tracks.track import Track
 from backend.live.wire.connection import VERSION, Bye, Close, ErrorMessage, Hello, Ping, Pong
 from backend.live.wire.unions import CLIENT, ClientMessage, parse_client
 from backend.settings import Settings
@@ -188,7 +188,7 @@ async def _listen(websocket: WebSocket, viewer: Viewer, session: Session, track:
             continue
         refused_in_a_row = 0
         if not isinstance(message, Ping):
-            control.post(session, track, viewer, message)
+            dispatch.post(session, track, viewer, message)
 
 
 def _parse(text: str) -> ClientMessage | ErrorMessage:

@@ -9,9 +9,9 @@ from backend.http.policy import Cost, Router, Where
 from backend.http.routes.catalogue import Name, known_protocol
 from backend.http.routes.sessions import Id
 from backend.http.services import Server
-from backend.live import in_flight
-from backend.live.steps import step_question
-from backend.live.verdicts import verdict_question
+from backend.live.debugger import in_flight
+from backend.live.debugger.step_trace import step_question
+from backend.live.questions.verdicts import verdict_question
 from engine.core.declare import Layer, ProtocolSpec
 from engine.run.code.files import Files, _code_place
 from engine.run.code.types import CodePlace, InFlight, ProtocolSource, SourceFile, StepTrace, VerdictAnswer

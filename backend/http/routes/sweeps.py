@@ -35,7 +35,7 @@ from backend.jobs.schemas import (
     SweepValues,
 )
 from backend.jobs.values import try_values
-from backend.live.viewer import close_reason
+from backend.live.streaming.viewer import close_reason
 from backend.live.wire.connection import Close
 from engine.sweeps import Folder
 

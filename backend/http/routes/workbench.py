@@ -3,7 +3,7 @@
 from backend.http.bodies import NewSession
 from backend.http.check_bodies import CheckAsked, CheckState
 from backend.http.policy import Cost, Router, Where
-from backend.live.sessions import Sessions
+from backend.live.hosting.local_host import Sessions
 from backend.workbench.answers import Code, Loaded, Output
 from backend.workbench.checking import Checking
 from backend.workbench.workbench import Workbench

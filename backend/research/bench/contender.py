@@ -13,7 +13,7 @@ from typing import Any
 from backend.research.bench.plain_beacons import Beacons
 from backend.research.bench.workload import DELAY_S, SEED, TREE_ALONE, connect
 from engine.core import engine
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 from engine.plugins import load
 from engine.registry import as_tuple, parameters, protocol
 

@@ -11,13 +11,13 @@ from collections.abc import Awaitable, Callable
 from math import isqrt
 from typing import Any
 
-from backend.live import control
-from backend.live.limits import build
-from backend.live.session import Session
-from backend.live.start import Start
-from backend.live.state_machine import Trigger
-from backend.live.viewer import Viewer
-from backend.live.why import Answers, Question, who_set
+from backend.live.control import dispatch
+from backend.live.playback.state_machine import Trigger
+from backend.live.questions.why import Answers, Question, who_set
+from backend.live.running.session import Session
+from backend.live.streaming.viewer import Viewer
+from backend.live.timeline.session_start import Start
+from backend.live.tracks.size_limits import build
 from backend.live.wire.controls import Command, Pause, Play, Seek, Select, Speed, Undo
 from backend.research.bench.harness import add_write_option, machine_and_table
 from backend.research.bench.report import peak_mb, publish
@@ -135,7 +135,7 @@ class Visit:
     async def _ask(self, message: Any) -> None:
         """Send a viewer's message to the session, and wait until it has been handled, including any replay."""
         session = self.session
-        control.post(session, session.main, self.viewer, message)
+        dispatch.post(session, session.main, self.viewer, message)
         await session.ask(session.id, lambda track: None)
 
     async def _time(self, what: str, work: Awaitable[object]) -> None:

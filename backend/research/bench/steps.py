@@ -15,11 +15,11 @@ from collections import defaultdict
 from collections.abc import Callable, Coroutine
 from typing import Any, TypeVar, TypeVarTuple
 
-from backend.live import control
-from backend.live.limits import build
-from backend.live.session import Session
-from backend.live.start import Start
-from backend.live.viewer import Viewer
+from backend.live.control import dispatch
+from backend.live.running.session import Session
+from backend.live.streaming.viewer import Viewer
+from backend.live.timeline.session_start import Start
+from backend.live.tracks.size_limits import build
 from backend.live.wire.controls import Command, Select, Undo
 from backend.settings import Settings
 from backend.system.terminal import clear_progress, count, show_progress
@@ -195,7 +195,7 @@ async def _play(document: dict[str, Any], clock: Callable[[], float]) -> dict[st
     async def ask(label: str, message: Any) -> None:
         """Send a viewer's message, and let the session run for `PLAY_S` while its steps count under `label`."""
         timer.label = label
-        control.post(session, session.main, viewer, message)
+        dispatch.post(session, session.main, viewer, message)
         # The empty call is queued behind the message, so it returns once the session has taken the message.
         await session.call(lambda: None)
         await asyncio.sleep(PLAY_S)

@@ -52,7 +52,7 @@ def measure(args: argparse.Namespace) -> int:
             sys.executable,
             "-P",
             "-m",
-            "spark_batch.bench_summary",
+            "spark_batch.commands.bench_summary",
             str(args.points),
             str(repetitions),
         ]

@@ -53,7 +53,7 @@ def measure(args: argparse.Namespace) -> int:
     for runs in (args.runs, GROWTH * args.runs):
         for kind, title in TITLES.items():
             show_progress(f"{title}: {runs:,} runs")
-            command = [sys.executable, "-P", "-m", "spark_batch.bench_tables", kind, str(runs)]
+            command = [sys.executable, "-P", "-m", "spark_batch.commands.bench_tables", kind, str(runs)]
             process = subprocess.run(command, stdout=subprocess.PIPE, text=True, check=False)
             clear_progress()
             if process.returncode:

@@ -20,15 +20,16 @@ from engine.check.guard import Guard, NotLocal, TimeStands
 from engine.check.play import most_copies, most_events
 from engine.check.stand_ins import document_of
 from engine.commands.set_timer import timer_names
-from engine.core import scheduling, storage
-from engine.core.checked_port import CheckedPort
+from engine.core import storage
 from engine.core.contents import publications_in
 from engine.core.declare import Count, Mean
-from engine.core.event_queue import Event as EngineEvent
 from engine.core.message_copy import MessageCopy
-from engine.core.port import LOCAL, Port
 from engine.core.rng import P_PROTOCOL, P_TIMER
-from engine.core.simulator_state import SimulatorState
+from engine.interpreted import scheduling
+from engine.interpreted.checked_port import CheckedPort
+from engine.interpreted.event_queue import Event as EngineEvent
+from engine.interpreted.port import LOCAL, Port
+from engine.interpreted.simulator_state import SimulatorState
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 

@@ -15,10 +15,10 @@ from engine.check.exhaustive.job import Part, Scope
 from engine.check.exhaustive.orders import LINE, TRIANGLE, X, assumes_fifo, subscribed
 from engine.check.exhaustive.referee import Breakdown, Referee, Setting, extended, request
 from engine.commands.set_timer import timer_names
-from engine.core import scheduling
 from engine.core.author_code.wording import DECLARED
 from engine.core.message_copy import MessageCopy
 from engine.core.promises import Promise
+from engine.interpreted import scheduling
 
 TITLE = "Late messages"
 SHORTER_DELAYS = (0.3, 0.6)  # in rounds

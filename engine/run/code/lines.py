@@ -8,7 +8,7 @@ from functools import lru_cache
 from types import FrameType
 from typing import Any
 
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 
 
 @contextmanager

@@ -7,8 +7,8 @@ from traceback import walk_stack
 from typing import Any, NamedTuple
 
 from engine.core.declare import NONE
-from engine.core.simulator import Simulator
 from engine.core.underlay import access_slot
+from engine.interpreted.simulator import Simulator
 from engine.run.code.files import Files, Place
 from engine.run.code.types import How
 

@@ -13,7 +13,7 @@ from types import FrameType
 from typing import Any
 
 from engine.core.contents import Packed, is_node_object
-from engine.core.numpy_rules import ConvertingNet
+from engine.interpreted.numpy_rules import ConvertingNet
 from engine.run.code import words
 from engine.run.code.files import Files
 from engine.run.code.meanings import Meaning, Meanings, declared_meanings

@@ -6,8 +6,8 @@ from typing import Any, NamedTuple
 
 from engine.core.declare import Derived, Field
 from engine.core.long_row import PLACE, LongRows
-from engine.core.simulator import Simulator
 from engine.core.storage import columns
+from engine.interpreted.simulator import Simulator
 
 
 class Change(NamedTuple):

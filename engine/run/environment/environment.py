@@ -5,14 +5,14 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 
 from engine.commands.world import Burst, Pair, directions
-from engine.core import scheduling
 from engine.core.declare import Env, ProtocolSpec, Role
 from engine.core.engine import Engine
 from engine.core.errors import ScenarioError
 from engine.core.medium.medium import Medium
 from engine.core.message_copy import IN_ORDER, WITHIN_LAYER
 from engine.core.rng import Stream
-from engine.core.simulator import Simulator
+from engine.interpreted import scheduling
+from engine.interpreted.simulator import Simulator
 from engine.layers.application import Subscribe
 from engine.layers.leaving import Leave
 from engine.layers.routing import RouteTableDue

@@ -10,9 +10,9 @@ from typing import Any, NamedTuple
 
 from engine.commands.registry import AnyCommand
 from engine.commands.reschedule import Reschedule
-from engine.core import scheduling
 from engine.core.errors import ScenarioError
 from engine.core.message_copy import MessageCopy
+from engine.interpreted import scheduling
 from engine.run.run import Run
 from engine.scenario.scenario import load_event
 

@@ -11,7 +11,7 @@ from math import inf, nextafter
 from typing import Any
 
 from engine.core.own_metrics import totals_between, totals_in_state
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 from engine.run import views
 from engine.run.measure.radio_budget import RadioBudget
 from engine.run.simulation import energy

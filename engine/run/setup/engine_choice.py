@@ -1,7 +1,7 @@
 """Estimates whether the compiled engine finishes a run sooner, from the run's length and the cache state of the code.
 
 The engine has no clock, so it compares estimated numbers of events. An estimate counts only what timers send, and is
-therefore rather too low. `backend.common.switching` measures the time, and corrects the choice during the run.
+therefore rather too low. `backend.headless.switching` measures the time, and corrects the choice during the run.
 """
 
 import sys

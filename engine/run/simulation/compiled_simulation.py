@@ -14,7 +14,7 @@ from engine.compiled.simulator import CompiledSimulator
 from engine.compiled.state_view import StateView
 from engine.core.declare import NONE, Layer
 from engine.core.medium.medium import FRAME_DUE
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 from engine.layers.good_links import GoodLinks
 from engine.run.environment.environment import Model
 from engine.run.records.deliveries import DeliveryLog, Publication

@@ -11,14 +11,14 @@ from itertools import chain
 from operator import attrgetter
 from typing import Any, NamedTuple
 
-from engine.core import checkpoint
 from engine.core.declare import NONE, Layer, Overflows, Role, TooSmall
 from engine.core.engine import Engine
 from engine.core.errors import ScenarioError
 from engine.core.medium.medium import M_SEQ
-from engine.core.simulator import Simulator
 from engine.core.storage import columns
 from engine.core.trace import CHANCE_CODES, Record
+from engine.interpreted import checkpoint
+from engine.interpreted.simulator import Simulator
 from engine.layers.good_links import GoodLinks
 from engine.layers.truth import completed, structure
 from engine.radios.propagation import TYPICAL_BYTES, Propagation

@@ -7,7 +7,7 @@ from typing import Any
 from engine.commands.world import Burst
 from engine.core import storage
 from engine.core.medium.medium import M_SEQ
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 from engine.radios.radio import LinkQuality
 from engine.run.environment.environment import Model
 from engine.run.environment.interventions import Interventions

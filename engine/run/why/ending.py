@@ -6,8 +6,8 @@ from typing import Any, NamedTuple
 
 from engine.core.contents import Given, Packed, arguments_of, given_as
 from engine.core.declare import NONE
-from engine.core.simulator import Simulator
 from engine.documents.wording import capitalised
+from engine.interpreted.simulator import Simulator
 from engine.run.code.words import brief
 from engine.run.simulation.simulation import Simulation
 from engine.run.why.case import Case, how_lost, withheld_by

@@ -14,9 +14,9 @@ from engine.commands.subscribe import Subscribe, Unsubscribe
 from engine.core.contents import publications_in
 from engine.core.declare import NONE
 from engine.core.errors import PluginError, ProtocolBug, ScenarioError
-from engine.core.port import LOCAL
-from engine.core.simulator import Simulator
 from engine.core.trace import BY_CHANCE, REASONS, RECV
+from engine.interpreted.port import LOCAL
+from engine.interpreted.simulator import Simulator
 from engine.run.measure.delivery_states import pending
 from engine.run.records.deliveries import Publication
 from engine.run.run import Run

@@ -12,8 +12,8 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from engine.core.declare import NONE
-from engine.core.port import Port
 from engine.core.storage import columns
+from engine.interpreted.port import Port
 from engine.run.simulation.simulation import InterpretedSimulation
 
 

@@ -1,5 +1,5 @@
 /**
- * Reads the data that the build embeds in a web UI with its own server (frontend/bundle/page.ts, backend/export/static_page.py).
+ * Reads the data that the build embeds in a web UI with its own server (frontend/bundle/page.ts, backend/http/static_page.py).
  */
 import type { ServerFiles } from './messages'
 

@@ -13,7 +13,7 @@ from typing import get_args
 from backend import examples
 from backend.choices.proposal import propose
 from backend.http import json_schemas
-from backend.live import limits
+from backend.live.tracks import size_limits
 from backend.settings import Settings
 from engine.networks.builtin import catalogue
 from engine.networks.topology import Topology
@@ -146,7 +146,7 @@ class Pickers:
 
 def start(document):
     """The run of a new session."""
-    return limits.build(load_scenario(document), SETTINGS)
+    return size_limits.build(load_scenario(document), SETTINGS)
 
 
 @contextmanager

@@ -8,7 +8,7 @@ import pytest
 
 from backend.choices.proposal import propose
 from backend.choices.unavailable import unavailable
-from backend.live import limits
+from backend.live.tracks import size_limits
 from engine.core.errors import ScenarioError
 from engine.registry import BUILT_IN
 from engine.run.run import Run
@@ -149,7 +149,7 @@ def test_every_combination_of_network_radio_and_protocol_is_valid_or_comes_with_
                 assert 2 * good.number_of_edges() / len(good) < 40
         # A way out leads to a network with a case of its own, and presets of one model differ only in numbers.
         if proposal.problem or radio["kind"] in seen:
-            limits.check(scenario, SETTINGS)
+            size_limits.check(scenario, SETTINGS)
             continue
         seen.append(radio["kind"])
         protocols = unavailable(on_radio, SETTINGS).protocols
@@ -158,7 +158,7 @@ def test_every_combination_of_network_radio_and_protocol_is_valid_or_comes_with_
             assert_marked(protocols.get(name), proposal)
             assert document["protocol"]["name"] == name
             if proposal.way_out:
-                limits.check(load_scenario(document), SETTINGS)
+                size_limits.check(load_scenario(document), SETTINGS)
 
 
 @pytest.mark.slow
@@ -192,7 +192,7 @@ def test_every_network_is_still_selectable_after_a_radio_and_a_protocol_were_sel
         assert document["topology"] == topology
         if topology["kind"] == "builtin":
             assert_marked(marks.get(network), proposal)
-        limits.check(load_scenario(document), SETTINGS)
+        size_limits.check(load_scenario(document), SETTINGS)
 
 
 @pytest.mark.slow

@@ -4,9 +4,9 @@ import pytest
 
 from backend.choices.proposal import propose
 from backend.choices.unavailable import unavailable
-from backend.live.adapted_document import AdaptedDocument
-from backend.live.radio_meter import RadioMeter
-from backend.live.world_message import world_message
+from backend.live.streaming.radio_meter import RadioMeter
+from backend.live.streaming.world_message import world_message
+from backend.live.tracks.compared_scenario import AdaptedDocument
 from backend.settings import Settings
 from engine.scenario.scenario import load_scenario, load_variants
 from tests.engine.support import document_of, play, publish

@@ -7,8 +7,8 @@ import pytest
 
 from backend.choices.proposal import propose
 from backend.cli import main
-from backend.live.hurry import Hurry, hurrying_speed
-from backend.live.start import usual_speed
+from backend.live.playback.fast_start_up import Hurry, hurrying_speed
+from backend.live.timeline.session_start import usual_speed
 from engine.registry import BUILT_IN
 from engine.run.batch import results
 from engine.run.run import Run

@@ -8,7 +8,7 @@ import pytest
 
 from backend.catalogue.file_formats import RefusedFile
 from backend.catalogue.form_words import in_form_words
-from backend.common.inputs import without_offer
+from backend.inputs.inputs import without_offer
 from engine.networks.formats import range_offer
 from engine.networks.formats.notes import FORMS, NoteKind, kind_of
 from engine.scenario.read_file import open_file

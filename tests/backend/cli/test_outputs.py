@@ -9,7 +9,7 @@ import sys
 import pytest
 
 from backend.cli import main, parser
-from backend.common.files import open_output
+from backend.inputs.files import open_output
 from backend.research import bench
 from backend.research.figures import make
 from backend.system.outputs import output_file, output_folder

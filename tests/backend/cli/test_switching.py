@@ -8,7 +8,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from backend.common import switching
+from backend.headless import switching
 from engine.compiled.codegen import Stack
 from engine.run.batch import run_batch
 from engine.run.report import run_report

@@ -2,7 +2,7 @@
 
 import os
 
-from backend.export import static_page
+from backend.http import static_page
 from tests.backend import test_static_page
 
 page = test_static_page.page

@@ -10,7 +10,7 @@ import pytest
 from pydantic import TypeAdapter
 
 from backend.errors import ErrorBody
-from backend.live.limits import build
+from backend.live.tracks.size_limits import build
 from backend.settings import Settings
 from engine.registry import protocols
 from engine.run.measure.report_types import Report

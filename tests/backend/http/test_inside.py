@@ -13,7 +13,7 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 from backend.http.app import create_app
 from backend.http.inside import ABNORMAL, MessageServer, ReplyKind
-from backend.live import snapshots
+from backend.live.timeline import snapshots
 from backend.live.wire.connection import Close
 from tests.backend.support import settings_for
 

@@ -6,8 +6,8 @@ from typing import Any
 import pytest
 
 from backend.http import share_links
-from backend.live.history import Curves
-from backend.live.start import PLAIN_START, ExpectedDigest, Start
+from backend.live.timeline.history import Curves
+from backend.live.timeline.session_start import PLAIN_START, ExpectedDigest, Start
 from engine import ENGINE_VERSION
 from engine.run.run import Run
 from engine.scenario import share_link
@@ -141,8 +141,8 @@ def test_requests_during_a_replay_are_carried_out_in_order_after_it(server: Serv
 def test_the_number_of_requests_waiting_for_a_replay_is_limited(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("backend.live.session.MOST_WAITING", 1)
-    monkeypatch.setattr("backend.live.sessions.REPLAY_WAIT_S", 0.1)
+    monkeypatch.setattr("backend.live.running.session.MOST_WAITING", 1)
+    monkeypatch.setattr("backend.live.hosting.local_host.REPLAY_WAIT_S", 0.1)
     session = server.create({"link": link_to(3_000.0)})
     with server.viewer(session) as viewer:
         viewer.send(type="step", what="event")
@@ -158,7 +158,7 @@ def test_the_number_of_requests_waiting_for_a_replay_is_limited(
 def test_a_replay_is_suspended_until_a_viewer_or_a_request_needs_the_run(
     own_server: Callable[..., Serving], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("backend.live.sessions.REPLAY_WAIT_S", 0.1)
+    monkeypatch.setattr("backend.live.hosting.local_host.REPLAY_WAIT_S", 0.1)
     server = own_server(pause_s=0.2)
     session = server.create({"link": link_to(50_000.0)})
     replay, load = server.sessions.live[session["id"]], server.sessions.load

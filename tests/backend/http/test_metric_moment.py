@@ -2,7 +2,7 @@
 
 import pytest
 
-from backend.live import metric_moment
+from backend.live.questions import metric_moment
 from engine.run.batch import play_one
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from backend.live.history import Curves, history
+from backend.live.timeline.history import Curves, history
 from engine.core.trace import COLLISION, FADING
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

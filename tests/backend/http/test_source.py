@@ -2,7 +2,7 @@
 
 import pytest
 
-from backend.live import steps
+from backend.live.debugger import step_trace
 from backend.workbench.answers import Code
 from backend.workbench.edited import Edited
 from engine.plugins.starting_point import copy_of
@@ -95,8 +95,8 @@ def test_stepping_back_undoes_all_engine_events_of_a_step(server, radio):
 
 
 def test_a_step_trace_is_computed_once_and_only_while_the_run_is_paused(server, monkeypatch):
-    replays, trace_step = [], steps.trace_step
-    monkeypatch.setattr(steps, "trace_step", lambda *given: replays.append(1) or trace_step(*given))
+    replays, trace_step = [], step_trace.trace_step
+    monkeypatch.setattr(step_trace, "trace_step", lambda *given: replays.append(1) or trace_step(*given))
     session = server.create({"scenario": LINE, "play": False})
     with server.viewer(session) as viewer:
         step(viewer, play_to(viewer, 9.9999)["events"])

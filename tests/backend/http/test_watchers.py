@@ -13,9 +13,9 @@ import pytest
 from backend.http.app import ROUTERS
 from backend.http.players.process import PlayerProcess
 from backend.http.policy import Where
-from backend.live import verdicts
-from backend.live.question_queue import QuestionQueue, busy
-from backend.live.why import Question
+from backend.live.questions import verdicts
+from backend.live.questions.question_queue import QuestionQueue, busy
+from backend.live.questions.why import Question
 from backend.live.wire.unions import WATCHERS_MAY
 from engine.check.play import GivenUp
 from engine.core.pause_points import CHECK

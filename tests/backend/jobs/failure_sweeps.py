@@ -11,7 +11,7 @@ from statistics import fmean
 import networkx as nx
 
 from engine.sweeps import load_sweep
-from spark_batch.play import Player
+from spark_batch.executor.play import Player
 
 COUNTS = ("expected", "delivered", "cut_off")
 

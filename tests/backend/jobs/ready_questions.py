@@ -28,7 +28,7 @@ from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.metrics import null_is_unhealed
 from engine.sweeps.reach import Reaches
 from engine.sweeps.student_t import TABLE
-from spark_batch.play import Player
+from spark_batch.executor.play import Player
 
 SMALL = {"kind": "geometric", "n": 12, "mean_degree": 5, "side_m": 60}
 MESH = {"kind": "builtin", "name": "mesh-17"}

@@ -17,8 +17,8 @@ from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder
 from engine.sweeps.columns import COUNTS
-from spark_batch.chunks import to_parquet, to_table
-from spark_batch.job import Job
+from spark_batch.driver.job import Job
+from spark_batch.executor.chunks import to_parquet, to_table
 from tests import known_rows
 from tests.backend.jobs.test_sweeps import SCRIPT, job, until
 from tests.backend.support import serving, settings_for

@@ -10,7 +10,7 @@ from dataclasses import replace
 import pytest
 
 from backend import lessons
-from backend.live.verdicts import MOST_IN_ALL
+from backend.live.questions.verdicts import MOST_IN_ALL
 from engine.check import budget
 from engine.check.search import Checker
 from engine.check.verdict import verdict

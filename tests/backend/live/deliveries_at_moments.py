@@ -9,8 +9,9 @@ import sys
 
 from pydantic import TypeAdapter
 
-from backend.live import event_log, history
-from backend.live.publication_stream import publication
+from backend.live.streaming import event_log
+from backend.live.streaming.publication_stream import publication
+from backend.live.timeline import history
 from engine.run.measure.delivery_states import pending
 from engine.run.report import run_report
 from engine.run.run import Run

@@ -7,7 +7,7 @@ import json
 import random
 import sys
 
-from backend.live.explanations import outlook_of, recovery
+from backend.live.streaming.run_status import outlook_of, recovery
 from engine.registry import BUILT_IN, describe
 from engine.run import views
 from engine.run.run import Run

@@ -8,9 +8,9 @@ import sys
 
 from backend import examples
 from backend.demos.counterexamples import stored
-from backend.live import history
-from backend.live.explanations import outlook_of, recovery
-from backend.live.publication_stream import publication
+from backend.live.streaming.publication_stream import publication
+from backend.live.streaming.run_status import outlook_of, recovery
+from backend.live.timeline import history
 from engine.core.promises import Promise
 from engine.registry import BUILT_IN, describe
 from engine.run import views

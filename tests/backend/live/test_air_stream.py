@@ -6,9 +6,9 @@ from types import SimpleNamespace
 
 import pytest
 
-from backend.live import deferred
-from backend.live.descriptions import KINDS, DescriptionStream
-from backend.live.viewer import Viewer as SessionViewer
+from backend.live.streaming import deferred_descriptions
+from backend.live.streaming.description_stream import KINDS, DescriptionStream
+from backend.live.streaming.viewer import Viewer as SessionViewer
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import Viewer, kind
@@ -73,7 +73,7 @@ def descriptions(viewer):
 def test_a_late_viewer_gets_the_picture_the_poll_and_its_vote_before_any_description(
     server, lecture, monkeypatch
 ):
-    monkeypatch.setattr(deferred, "PATIENCE_S", 600)
+    monkeypatch.setattr(deferred_descriptions, "PATIENCE_S", 600)
     session, owner, poll = lecture
     with joining(server, session) as late:
         assert late.until("deferred")["left"] == 4
@@ -91,7 +91,7 @@ def test_a_late_viewer_gets_the_picture_the_poll_and_its_vote_before_any_descrip
 
 
 def test_a_client_that_never_asks_still_gets_every_description(server, lecture, monkeypatch):
-    monkeypatch.setattr(deferred, "PATIENCE_S", 0.001)
+    monkeypatch.setattr(deferred_descriptions, "PATIENCE_S", 0.001)
     session, owner, _ = lecture
     with joining(server, session) as late:
         late.until(lambda m: kind(m) == "deferred" and m["left"] == 0)
@@ -99,7 +99,7 @@ def test_a_client_that_never_asks_still_gets_every_description(server, lecture, 
 
 
 def test_a_jump_in_time_discards_the_deferred_descriptions(server, lecture, monkeypatch):
-    monkeypatch.setattr(deferred, "PATIENCE_S", 600)
+    monkeypatch.setattr(deferred_descriptions, "PATIENCE_S", 600)
     session, owner, _ = lecture
     with joining(server, session) as late:
         late.until("deferred")
@@ -115,7 +115,7 @@ def test_every_request_is_answered_with_a_count_even_if_its_description_is_gone(
 
     async def counts():
         sent = []
-        queue = deferred.DeferredQueue(lambda message: sent.append(message.left))
+        queue = deferred_descriptions.DeferredQueue(lambda message: sent.append(message.left))
         queue.waiting.update(dict.fromkeys("abc", lambda: None))
         queue.announce()
         queue.ask()

@@ -1,6 +1,6 @@
 """Tests when a run that plays until a layer breaks is paused."""
 
-from backend.live.breakpoint import Breakpoint
+from backend.live.playback.run_until import Breakpoint
 from backend.live.wire.controls import Until
 from tests.engine.support import play, scenario
 

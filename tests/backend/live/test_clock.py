@@ -2,7 +2,7 @@
 
 import pytest
 
-from backend.live.clock import MAX_LAG_S, Load, Pace, Slices
+from backend.live.playback.clock import MAX_LAG_S, Load, Pace, Slices
 
 
 def test_virtual_time_passes_at_the_requested_speed() -> None:

@@ -6,9 +6,9 @@ from dataclasses import dataclass
 import pytest
 
 from backend.errors import Refusal
-from backend.live.copies import is_copy
-from backend.live.host import SessionHost
-from backend.live.places import VISITOR, Visitor
+from backend.live.hosting.session_copies import is_copy
+from backend.live.hosting.session_host import SessionHost
+from backend.live.hosting.slots import VISITOR, Visitor
 from backend.settings import Settings
 
 

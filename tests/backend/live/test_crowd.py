@@ -6,9 +6,9 @@ import socket
 import pytest
 
 from backend.http.players.pipe import MAX_BATCH, Pipe
-from backend.live import session as sessions
-from backend.live.saving import Saving
-from backend.live.viewer import Viewer
+from backend.live.running import session as sessions
+from backend.live.storage.saving import Saving
+from backend.live.streaming.viewer import Viewer
 from tests.backend.live.test_tracks import OTHERS, watch
 from tests.backend.support import kind
 

@@ -5,8 +5,8 @@ import tempfile
 
 import pytest
 
-from backend.live.history import Curves
-from backend.live.prepared import Prepared, PreparedRun
+from backend.live.timeline.history import Curves
+from backend.live.timeline.snapshot_cache import Prepared, PreparedRun
 from engine.plugins import found
 from engine.registry import BUILT_IN, register
 from engine.run.run import Run

@@ -1,8 +1,8 @@
 """Tests that viewers, explanations and the "until a miss" breakpoint get the right state of a delivery."""
 
-from backend.live import publication_stream
-from backend.live.breakpoint import Breakpoint
-from backend.live.publication_stream import publication
+from backend.live.playback.run_until import Breakpoint
+from backend.live.streaming import publication_stream
+from backend.live.streaming.publication_stream import publication
 from backend.live.wire.controls import Until
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from backend.live.event_log import of_record
+from backend.live.streaming.event_log import of_record
 from engine.core.trace import SEND
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

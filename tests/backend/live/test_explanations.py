@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from backend.live.explanations import flooded, outlook_of
+from backend.live.streaming.run_status import flooded, outlook_of
 from engine.core.promises import Promise, Promises
 from engine.registry import BUILT_IN, PROTOCOLS
 from engine.run.measure.outlook import outlook

@@ -4,7 +4,7 @@ from threading import Event
 
 import pytest
 
-from backend.live import find as finding
+from backend.live.debugger import search as finding
 from engine import registry
 from engine.plugins import load
 from engine.scenario.migrations import expectation_of

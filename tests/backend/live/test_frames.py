@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from backend.live import binary_frames
+from backend.live.wire import binary_frames
 from tests.backend.decode import Mirror, decode
 
 I32 = st.integers(-(2**31), 2**31 - 1)

@@ -2,8 +2,8 @@
 
 import pytest
 
-from backend.live.binary_frames import State
-from backend.live.frames import Frames
+from backend.live.streaming.state_frames import Frames
+from backend.live.wire.binary_frames import State
 from engine.run.run import Run
 from tests.engine.support import play, scenario
 

@@ -1,6 +1,6 @@
 """Tests the history curves, which keep a long run's samples in bounded memory."""
 
-from backend.live.history import Curves
+from backend.live.timeline.history import Curves
 
 
 def test_downsampling_the_history_respects_its_size_limit_and_keeps_brief_error_peaks() -> None:

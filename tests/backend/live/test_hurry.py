@@ -4,7 +4,7 @@ from typing import Any
 
 import pytest
 
-from backend.live.hurry import Hurry, hurrying_speed
+from backend.live.playback.fast_start_up import Hurry, hurrying_speed
 from engine.radios.registry import load_radio
 from engine.registry import BUILT_IN, protocol
 from engine.run.measure.link_measurement import measured_at

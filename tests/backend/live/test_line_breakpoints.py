@@ -4,7 +4,7 @@ from math import inf
 
 import pytest
 
-from backend.live import line_breakpoints
+from backend.live.debugger import line_breakpoints
 from tests.backend.live.test_find import at
 from tests.backend.live.test_past import play_to
 from tests.backend.support import kind
@@ -83,7 +83,7 @@ def test_the_search_for_the_next_breakpoint_frees_its_worker_thread_during_a_lon
     monkeypatch.setattr(line_breakpoints._Lookahead, "advance", noted)
     monkeypatch.setattr(line_breakpoints, "SLICE_S", -1.0)
     monkeypatch.setattr(line_breakpoints, "EVENTS_AT_ONCE", 1)
-    monkeypatch.setattr("backend.live.snapshots.Snapshots.nearest", lambda *_: None)
+    monkeypatch.setattr("backend.live.timeline.snapshots.Snapshots.nearest", lambda *_: None)
     session = server.create({"scenario": LINE, "play": False})
     with server.viewer(session) as viewer:
         play_to(viewer, 10.0015)

@@ -5,7 +5,7 @@ from typing import Any
 
 import pytest
 
-from backend.live.limits import build
+from backend.live.tracks.size_limits import build
 from engine.core.errors import ScenarioError
 from engine.core.storage import entries
 from engine.documents import limits

@@ -2,7 +2,7 @@
 
 import pytest
 
-from backend.live.trace_reader import TraceReader
+from backend.live.streaming.trace_reader import TraceReader
 from engine.core.trace import DROP, REASONS
 from engine.run.air.recorder import Recorder
 from engine.run.interactive.preview import Trial

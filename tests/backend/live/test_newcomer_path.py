@@ -2,8 +2,8 @@
 
 import pytest
 
-from backend.live import binary_frames
-from backend.live.frames import Frames
+from backend.live.streaming.state_frames import Frames
+from backend.live.wire import binary_frames
 from tests.engine.support import play, publish, scenario, subscribe
 
 

@@ -6,9 +6,10 @@ from typing import Any
 
 import pytest
 
-from backend.live import snapshots, time_controls
-from backend.live.session import Session
-from backend.live.track import Track
+from backend.live.running import time_controls
+from backend.live.running.session import Session
+from backend.live.timeline import snapshots
+from backend.live.tracks.track import Track
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.decode import Frame
@@ -301,8 +302,8 @@ def test_viewers_learn_that_the_past_is_shown_before_the_frames_of_a_slow_seek(s
     """The web UI would take such a frame for the present, and cut its timeline there."""
     advance = Track.advance
     monkeypatch.setattr(time_controls, "SEEK_S", 0.0)
-    monkeypatch.setattr("backend.live.session.REPLAY_FRAME_S", 0.0)
-    monkeypatch.setattr("backend.live.session.FRAME_SHARE", 0.0)
+    monkeypatch.setattr("backend.live.running.session.REPLAY_FRAME_S", 0.0)
+    monkeypatch.setattr("backend.live.running.session.FRAME_SHARE", 0.0)
     monkeypatch.setattr(snapshots, "REPLAY_S", inf)
     monkeypatch.setattr(
         Track, "advance", lambda self, goal, stop=inf: advance(self, goal, self.run.now + 1.0)

@@ -99,7 +99,7 @@ def test_a_full_server_never_evicts_the_only_watched_session_of_a_browser(hall):
 
 @pytest.mark.slow
 def test_a_session_reopened_by_websocket_counts_towards_the_session_quota_of_that_browser(hall, monkeypatch):
-    monkeypatch.setattr("backend.live.host.RETURN_S", 0.0)
+    monkeypatch.setattr("backend.live.hosting.session_host.RETURN_S", 0.0)
     host, first, second = hall(2, HALL, HALL)
     session = second.post().json()
     first.open()
@@ -121,7 +121,7 @@ def test_concurrent_requests_take_no_more_than_a_fair_share_of_session_slots(hal
 
 @pytest.mark.slow
 def test_the_copies_of_a_class_leave_the_presenter_its_sessions_and_slots_for_further_runs(hall, monkeypatch):
-    monkeypatch.setattr("backend.live.host.RETURN_S", PATIENCE_S)
+    monkeypatch.setattr("backend.live.hosting.session_host.RETURN_S", PATIENCE_S)
     host, lecturer, *students = hall(6, *[HALL] * 9)
     (lecture, _), earlier = lecturer.open(), lecturer.post().json()
     with ThreadPoolExecutor(len(students)) as pool:
@@ -134,7 +134,7 @@ def test_the_copies_of_a_class_leave_the_presenter_its_sessions_and_slots_for_fu
     students[0].connect(kept).until("welcome")
 
     # A copy that nobody watches gives its slot to another copy, and cannot take the last two slots when it returns.
-    monkeypatch.setattr("backend.live.host.RETURN_S", 0.0)
+    monkeypatch.setattr("backend.live.hosting.session_host.RETURN_S", 0.0)
     # The newcomer has no copy yet, because a browser with two copies would have to yield one.
     newcomer = students[responses.index(refused)]
     late = newcomer.copy(lecture).json()

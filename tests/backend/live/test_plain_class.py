@@ -2,8 +2,8 @@
 
 import pytest
 
-from backend.live.frames import IN_BATCH
-from backend.live.snapshots import Snapshots
+from backend.live.streaming.state_frames import IN_BATCH
+from backend.live.timeline.snapshots import Snapshots
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.live.test_past import play_to, shown

@@ -5,9 +5,9 @@ from typing import Any
 
 import pytest
 
-from backend.live.history import Curves
-from backend.live.prepared import LEASE_S, Prepared, PreparedRun, key_of
-from backend.live.track import Track
+from backend.live.timeline.history import Curves
+from backend.live.timeline.snapshot_cache import LEASE_S, Prepared, PreparedRun, key_of
+from backend.live.tracks.track import Track
 from engine import ENGINE_VERSION
 from engine.run.run import Run
 from engine.scenario import share_link

@@ -9,8 +9,8 @@ from random import Random
 import pytest
 
 from backend import examples
-from backend.live.preview_answers import answer
-from backend.live.publication_stream import publication
+from backend.live.previews.preview_answers import answer
+from backend.live.streaming.publication_stream import publication
 from engine.core.contents import publications_in
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP, FILTERED, REASONS, RECV, SEND

@@ -6,8 +6,8 @@ from random import Random
 import networkx as nx
 import pytest
 
-from backend.live import preview_limits
-from backend.live.preview_answers import Withheld, move_commands, moved
+from backend.live.previews.preview_answers import Withheld, move_commands, moved
+from backend.live.streaming import preview_limits
 from backend.live.wire.previews import PreviewMove
 from tests.backend.live.test_preview_equals_run import check
 from tests.backend.live.test_previews import paused_at, preview

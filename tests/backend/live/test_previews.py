@@ -5,10 +5,11 @@ import threading
 import pytest
 
 from backend import examples
-from backend.live import preview_answers, preview_limits
-from backend.live import previews as previews_module
-from backend.live.clock import Pace
-from backend.live.preview_answers import Moment
+from backend.live.playback.clock import Pace
+from backend.live.previews import preview_answers
+from backend.live.previews import preview_queue as previews_module
+from backend.live.previews.preview_answers import Moment
+from backend.live.streaming import preview_limits
 from engine.run.interactive import preview as _preview
 from engine.run.interactive.preview import Trial
 from tests.backend.live.test_past import ask, play_to, shown

@@ -8,9 +8,9 @@ from types import SimpleNamespace
 import pytest
 
 from backend.errors import Refusal
-from backend.live import question_queue
-from backend.live.clock import Load
-from backend.live.question_queue import ASKER, Asker, QuestionQueue, busy
+from backend.live.playback.clock import Load
+from backend.live.questions import question_queue
+from backend.live.questions.question_queue import ASKER, Asker, QuestionQueue, busy
 from engine.core.errors import ScenarioError
 from engine.core.pause_points import CHECK, checking
 from engine.run.run import Run

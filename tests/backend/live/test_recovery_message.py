@@ -4,11 +4,11 @@ import json
 from itertools import groupby
 from types import SimpleNamespace
 
-from backend.live import broadcast
-from backend.live.branches import Branch, Branches
-from backend.live.explanations import recovery
-from backend.live.state_machine import Playback
-from backend.live.viewer import Viewer
+from backend.live.playback.state_machine import Playback
+from backend.live.streaming import broadcast
+from backend.live.streaming.run_status import recovery
+from backend.live.streaming.viewer import Viewer
+from backend.live.timeline.branches import Branch, Branches
 from engine.run.report import run_report
 from tests.engine.support import document_of, play, scenario, subscribe
 

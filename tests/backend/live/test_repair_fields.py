@@ -4,8 +4,8 @@ from dataclasses import replace
 
 import pytest
 
-from backend.live import trace_reader
-from backend.live.explanations import recovery
+from backend.live.streaming import trace_reader
+from backend.live.streaming.run_status import recovery
 from engine.plugins.parts import digest_of
 from engine.registry import BUILT_IN
 from engine.run.measure import link_losses as losses_module

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from backend.live.roles import listed_nodes, special_nodes, waiting_nodes, workload_nodes
+from backend.live.streaming.node_roles import listed_nodes, special_nodes, waiting_nodes, workload_nodes
 from engine.plugins.starting_point import copy_of
 from engine.registry import BUILT_IN, register
 from engine.run.run import Run

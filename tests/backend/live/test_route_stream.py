@@ -2,8 +2,8 @@
 
 from types import SimpleNamespace
 
-from backend.live.route_stream import RouteStream
-from backend.live.viewer import Viewer as SessionViewer
+from backend.live.streaming.route_stream import RouteStream
+from backend.live.streaming.viewer import Viewer as SessionViewer
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import Viewer, kind

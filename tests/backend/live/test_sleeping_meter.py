@@ -3,7 +3,7 @@
 import pytest
 
 from backend.catalogue.run_problems import details
-from backend.live.radio_meter import RadioMeter
+from backend.live.streaming.radio_meter import RadioMeter
 from engine.run.measure.figures import figures
 from engine.run.measure.warning_list import current_warnings
 from engine.run.report import run_report

@@ -8,11 +8,11 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from backend.live.control import handle, post
-from backend.live.session import Session
-from backend.live.start import Start
-from backend.live.state_machine import REPLAYS, TRANSITIONS, WITH_GOAL, Playback, State, Trigger
-from backend.live.viewer import Viewer
+from backend.live.control.dispatch import handle, post
+from backend.live.playback.state_machine import REPLAYS, TRANSITIONS, WITH_GOAL, Playback, State, Trigger
+from backend.live.running.session import Session
+from backend.live.streaming.viewer import Viewer
+from backend.live.timeline.session_start import Start
 from backend.live.wire.connection import Close
 from backend.live.wire.controls import (
     Command,

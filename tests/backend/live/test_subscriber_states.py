@@ -1,7 +1,7 @@
 """Tests the state that the `publication` message gives each subscriber."""
 
-from backend.live import publication_stream
-from backend.live.publication_stream import publication
+from backend.live.streaming import publication_stream
+from backend.live.streaming.publication_stream import publication
 from engine.run.measure.delivery_states import SubscriberGroup
 from tests.engine.support import document_of, play, publish, subscribe
 

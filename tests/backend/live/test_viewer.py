@@ -6,8 +6,8 @@ from collections.abc import Callable, Coroutine
 from typing import Any
 
 from backend.http.rate_limits import Bucket
-from backend.live import viewer as module
-from backend.live.viewer import Viewer, close_reason
+from backend.live.streaming import viewer as module
+from backend.live.streaming.viewer import Viewer, close_reason
 from backend.live.wire.connection import Close, Pong
 
 

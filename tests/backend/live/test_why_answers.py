@@ -5,10 +5,10 @@ from dataclasses import replace
 
 import pytest
 
-from backend.live.clock import Load
-from backend.live.question_queue import Asker
-from backend.live.snapshots import Snapshots
-from backend.live.why import Answers, Past, Question
+from backend.live.playback.clock import Load
+from backend.live.questions.question_queue import Asker
+from backend.live.questions.why import Answers, Past, Question
+from backend.live.timeline.snapshots import Snapshots
 from engine.plugins import blame
 from engine.registry import register
 from tests.engine.run.test_why_cause import case

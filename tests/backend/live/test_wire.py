@@ -7,7 +7,7 @@ import pytest
 from pydantic import BaseModel
 
 from backend.catalogue.protocols import Protocol
-from backend.live import binary_frames
+from backend.live.wire import binary_frames
 from backend.live.wire.connection import Close
 from backend.live.wire.unions import CLIENT, ServerMessage
 from docs_site import wire

@@ -8,11 +8,15 @@ import pytest
 
 import ringcast
 from backend.cli import main
-from backend.real import inbox, mqtt_claim, mqtt_export, mqtt_import, mqtt_retained
-from backend.real.mqtt import Bridge
-from backend.real.mqtt_client import Limits
-from backend.real.mqtt_packets import Delivery, Publication, packed_properties, read_publish
-from backend.real.session_memory import Memory
+from backend.real.delivery import inbox
+from backend.real.mqtt import claim as mqtt_claim
+from backend.real.mqtt import exporter as mqtt_export
+from backend.real.mqtt import importer as mqtt_import
+from backend.real.mqtt import retained_copies
+from backend.real.mqtt.bridge import Bridge
+from backend.real.mqtt.client import Limits
+from backend.real.mqtt.packets import Delivery, Publication, packed_properties, read_publish
+from backend.real.mqtt.session_memory import Memory
 from tests.backend.real.brokers import properties
 
 
@@ -125,7 +129,7 @@ def test_a_bridge_accepts_a_deleted_claim_and_a_claim_with_an_unknown_key(caplog
 def test_a_bridge_warns_only_when_restoring_a_retained_value_that_may_have_been_deleted(caplog):
     async def run():
         async with ringcast.Node(listen=0) as node:
-            copies, sent = mqtt_retained.RetainedCopies(), asyncio.Queue()
+            copies, sent = retained_copies.RetainedCopies(), asyncio.Queue()
             copies.remember(Publication("present", b"x", 1, True))
             importer = mqtt_import.Importer(node, copies)
             importer.left_s = 10.0
@@ -170,7 +174,7 @@ def test_a_redelivered_message_counts_as_a_duplicate_only_if_the_broker_uses_seq
 def test_an_invalid_topic_from_the_network_is_counted_and_blocks_no_message():
     async def run():
         async with ringcast.Node(listen=0) as node:
-            importer, sent = mqtt_import.Importer(node, mqtt_retained.RetainedCopies()), asyncio.Queue()
+            importer, sent = mqtt_import.Importer(node, retained_copies.RetainedCopies()), asyncio.Queue()
             importer.on_ready(SimpleNamespace(limits=Limits(), publish=sent.put_nowait))
             for topic in "a/#", "a":
                 node._arrived(inbox.Delivery(inbox.Message(topic, b"", "faulty", 1)))
@@ -194,7 +198,7 @@ def test_an_oversized_message_is_dropped_on_arrival():
 def test_a_different_retained_value_on_a_reconnected_broker_is_outdated_unless_the_broker_was_reset(
     latest, has_claim, stored, verdict
 ):
-    copies, m = mqtt_retained.RetainedCopies(), Publication("t", latest, 1, True)
+    copies, m = retained_copies.RetainedCopies(), Publication("t", latest, 1, True)
     copies.on_connect()
     assert copies.compare(m._replace(payload=b"initial"), has_claim=False).name == "UNKNOWN"
     copies.remember(m)
@@ -205,8 +209,8 @@ def test_a_different_retained_value_on_a_reconnected_broker_is_outdated_unless_t
 
 
 def test_deleted_expired_and_evicted_retained_messages_are_not_restored(monkeypatch):
-    monkeypatch.setattr(mqtt_retained, "MOST_BYTES", 4000)
-    copies = mqtt_retained.RetainedCopies()
+    monkeypatch.setattr(retained_copies, "MOST_BYTES", 4000)
+    copies = retained_copies.RetainedCopies()
     for topic, payload, expires_s in ("old", b"x", None), ("a", b"", None), ("b", b"x", 5), ("c", b"x", 15):
         copies.remember(Publication(topic, payload, 1, True, b"", expires_s))
     copies.on_connect()

@@ -2,9 +2,9 @@
 
 import pytest
 
-from backend.real import inbox as inbox_module
-from backend.real import retained, store
-from backend.real.inbox import Delivery, Inbox, Message
+from backend.real.delivery import inbox as inbox_module
+from backend.real.delivery import retained, store
+from backend.real.delivery.inbox import Delivery, Inbox, Message
 from tests.backend.real.test_topics import publish, settled
 from tests.backend.real.virtual import Mesh, line
 

@@ -4,7 +4,8 @@ from random import Random
 
 import pytest
 
-from backend.real import publisher, session_memory, store
+from backend.real.delivery import publisher, store
+from backend.real.mqtt import session_memory
 from tests.backend.real.test_topics import publish
 from tests.backend.real.virtual import Mesh, line, ring
 

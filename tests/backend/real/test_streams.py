@@ -2,7 +2,7 @@
 
 import pytest
 
-from backend.real import store
+from backend.real.delivery import store
 from tests.backend.real.test_topics import publish, settled
 from tests.backend.real.virtual import Mesh, line, ring
 

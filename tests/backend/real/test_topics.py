@@ -6,11 +6,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from backend.real import store
+from backend.real.delivery import store
+from backend.real.delivery.inbox import Message
+from backend.real.delivery.records import Plain, Whole
+from backend.real.delivery.topic_checks import check
 from backend.real.frames import encode
-from backend.real.inbox import Message
-from backend.real.records import Plain, Whole
-from backend.real.topic_checks import check
 from engine.core.errors import ScenarioError
 from tests.backend.real.virtual import Mesh, line, ring
 

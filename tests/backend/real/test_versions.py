@@ -12,7 +12,7 @@ import pytest
 from msgspec import msgpack, structs
 
 from backend.real import program
-from backend.real import records as records_module
+from backend.real.delivery import records as records_module
 from backend.real.program import configure, obstacle
 from backend.real.versions import MESSAGE_VERSION
 from engine.registry import BUILT_IN

@@ -5,10 +5,10 @@ from itertools import count
 from random import Random
 
 from backend.real.context import Context
+from backend.real.delivery.topics import Topics
 from backend.real.host import Host, needs_small_ids
 from backend.real.link import Link
 from backend.real.program import configure, node_id, real_protocol
-from backend.real.topics import Topics
 
 KEY = bytes(range(32))
 

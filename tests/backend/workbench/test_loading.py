@@ -8,7 +8,7 @@ import weakref
 
 import pytest
 
-from backend.live import prepared
+from backend.live.timeline import snapshot_cache
 from engine.registry import BUILT_IN, protocol, protocols
 from tests.engine.plugins.support import DELIVER, GRID, SOURCE, ringcast
 
@@ -106,6 +106,6 @@ def test_a_file_with_an_invalid_name_or_too_much_text_is_refused(sandbox, code):
 
 
 def test_a_second_session_of_the_same_scenario_does_not_wait_for_the_first(sandbox, monkeypatch):
-    monkeypatch.setattr(prepared, "LEASE_S", 1e9)
+    monkeypatch.setattr(snapshot_cache, "LEASE_S", 1e9)
     sandbox.load(SOURCE)
     assert [sandbox.ask("GET", f"sessions/{sandbox.play(GRID)}")["t"] for _ in range(2)] == [3, 3]

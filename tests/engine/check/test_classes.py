@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from backend.common import check_pool
+from backend.headless import check_pool
 from engine.check import exhaustive
 from engine.check.case import Case
 from engine.check.exhaustive.bench import Bench

@@ -8,7 +8,7 @@ import pytest
 from engine.check.case import Case
 from engine.check.failure import Kind
 from engine.check.search import Checker
-from engine.core.port import Port
+from engine.interpreted.port import Port
 from engine.plugins.load import load_answer
 from engine.registry import BUILT_IN, add
 from tests.engine.plugins.support import DELIVER, SOURCE

@@ -10,8 +10,8 @@ import time
 import psutil
 import pytest
 
-from backend.common import check_pool
-from backend.common.check_pool import Pool
+from backend.headless import check_pool
+from backend.headless.check_pool import Pool
 from engine import registry
 from engine.check.jobs import Worker
 from engine.check.report import check, finished
@@ -92,7 +92,7 @@ def test_checker_uses_no_worker_processes_if_protocol_code_was_monkeypatched(her
 
 IN_A_SCRIPT = """
 import ringcast
-from backend.common import check_pool
+from backend.headless import check_pool
 
 print("the script starts")
 exchange, from_workers = check_pool._Team._exchange, []

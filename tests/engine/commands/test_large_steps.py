@@ -8,7 +8,7 @@ import pytest
 from engine.core import bulk_draw, storage
 from engine.core.declare import Input, Kind, Stopwatch
 from engine.core.rng import Stream
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 from engine.layers import link_choice, records
 from engine.radios.log_distance import LogDistance
 from engine.registry import protocols

@@ -37,7 +37,7 @@ from engine.run.setup import setup
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
-from spark_batch.play import Player
+from spark_batch.executor.play import Player
 
 document = {"version": 1, "topology": {"kind": "line", "n": 3}, "protocol": {"name": "psvr"}, "duration_s": 1}
 setup.LARGE_NODES = 1

@@ -8,7 +8,7 @@ import pytest
 
 from engine import registry
 from engine.commands.set_timer import timer_names
-from engine.core import scheduling
+from engine.interpreted import scheduling
 from engine.plugins import load
 from engine.plugins.starting_point import template
 from engine.run.run import Run

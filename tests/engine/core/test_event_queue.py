@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from engine.core.event_queue import NEAR, Event, EventQueue
+from engine.interpreted.event_queue import NEAR, Event, EventQueue
 
 times = st.floats(0.0, 1e6) | st.floats(0.0, 2.0) | st.sampled_from([0.0, 1.0, 1e300, float("inf")])
 

@@ -4,9 +4,9 @@ from random import Random
 
 import pytest
 
-from engine.core import scheduling
-from engine.core.held_copies import HeldCopies
 from engine.core.message_copy import MessageCopy, disorder
+from engine.interpreted import scheduling
+from engine.interpreted.held_copies import HeldCopies
 from engine.protocols.flooding import FLOODING
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario

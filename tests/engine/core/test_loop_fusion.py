@@ -8,8 +8,8 @@ from typing import Any, NamedTuple
 import pytest
 
 from engine.core.errors import ProtocolBug
-from engine.core.loop_fusion import fuse
-from engine.core.simulator import Simulator
+from engine.interpreted.loop_fusion import fuse
+from engine.interpreted.simulator import Simulator
 from engine.layers.application import Subscribe
 from engine.layers.spanning_tree import SPANNING_TREE, Beacon
 from engine.protocols.psvr import PSVR

@@ -3,7 +3,7 @@
 import pytest
 
 from engine.core.medium.meter import HEARD, OVERLAP, UPKEEP
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 from engine.radios.log_distance import LogDistance
 from engine.radios.unit_disk import UnitDisk
 from engine.registry import as_tuple, parameters

@@ -11,7 +11,7 @@ import pytest
 from engine.core.declare import NONE, Param
 from engine.core.errors import ScenarioError
 from engine.core.medium.meter import UPKEEP
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 from engine.plugins import load
 from engine.protocols.hash import BROKER, HASH, NEIGHBOURHOOD
 from engine.protocols.rb import RB, Note

@@ -6,9 +6,9 @@ import pytest
 
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
-from engine.core.simulator import Simulator
 from engine.core.trace import SEND
 from engine.core.underlay import ACCESS, HOPS, ROUTED, access_slot
+from engine.interpreted.simulator import Simulator
 from engine.protocols.hash import HASH, Event, Sub
 from engine.registry import as_tuple, parameters
 from engine.run.run import Run

@@ -12,7 +12,7 @@ from engine.scenario import share_link
 from engine.scenario.scenario import canonical, load_scenario
 from engine.sweeps import load_sweep
 from engine.sweeps.document import sweep_id
-from spark_batch.sweep import _print_foreseen
+from spark_batch.commands.sweep import _print_foreseen
 
 LINE = {"version": 1, "topology": {"kind": "line", "n": 4}, "protocol": {"name": "psvr"}, "duration_s": 35}
 

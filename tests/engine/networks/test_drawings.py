@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from backend.common.inputs import Input, load_network
+from backend.inputs.inputs import Input, load_network
 from engine.networks.formats.registry import write_network
 from engine.scenario.read_file import open_file
 

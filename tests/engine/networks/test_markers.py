@@ -9,10 +9,10 @@ import networkx as nx
 import pytest
 
 import ringcast
-from backend.python.graphs import as_topology, ignored_link_properties
-from backend.python.labels import Labels
 from engine.networks.topology import load_topology
 from engine.scenario.read_file import open_file
+from ringcast._graphs import as_topology, ignored_link_properties
+from ringcast._labels import Labels
 
 WRITERS = {
     "table": lambda graph: ["source,target,snr", *(f"{a},{b},{x}" for a, b, x in graph.edges(data="snr"))],

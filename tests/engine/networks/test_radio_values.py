@@ -9,9 +9,7 @@ import pytest
 
 from backend.catalogue.file_formats import preview
 from backend.cli import main
-from backend.common.inputs import Input, load_network
-from backend.python.graphs import as_topology, ignored_link_properties
-from backend.python.labels import Labels
+from backend.inputs.inputs import Input, load_network
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.networks.clients import attach
@@ -22,6 +20,8 @@ from engine.scenario import share_link
 from engine.scenario.ignored import ignored_warnings
 from engine.scenario.read_file import open_file
 from engine.scenario.scenario import load_scenario
+from ringcast._graphs import as_topology, ignored_link_properties
+from ringcast._labels import Labels
 
 MASTS = "id,x,y,TX_dBm,gain_dbi,antenna_height_m,Role\nhill,0,0,27 dBm,6,30,Router\ndesk,900,0,,0,n/a,\n"
 

@@ -13,9 +13,9 @@ import ringcast
 from engine.check.generate import generate
 from engine.check.report import check, finished
 from engine.check.task import Task
-from engine.core import checked_port
 from engine.core.errors import PluginError
 from engine.core.promises import Promise, Promises
+from engine.interpreted import checked_port
 from engine.radios.registry import Models
 from engine.run.environment import movement
 from engine.run.environment.neighbour_slots import NeighbourSlots

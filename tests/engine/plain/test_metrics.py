@@ -20,7 +20,7 @@ from engine.sweeps import load_sweep
 from engine.sweeps.metrics import metrics_of
 from ringcast import Protocol, Publication, message
 from ringcast.declare import Count
-from spark_batch.play import Player
+from spark_batch.executor.play import Player
 from tests.engine.plain.classes_for_runs import Batcher, MyFlood, on_a_line
 
 pytestmark = pytest.mark.usefixtures("own_registry")

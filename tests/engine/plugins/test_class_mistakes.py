@@ -7,8 +7,8 @@ from textwrap import indent
 
 import pytest
 
-from engine.core import checked_port
 from engine.core.errors import PluginError
+from engine.interpreted import checked_port
 from engine.plain.protocol import Protocol
 from engine.plugins.load import load_answer
 from engine.registry import BUILT_IN, add, register

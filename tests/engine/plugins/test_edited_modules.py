@@ -5,10 +5,10 @@ from importlib import reload
 
 import pytest
 
-from backend.python.documents import read_sweep_document
 from engine import registry
 from engine.plugin_transfer import packed, unpack
 from engine.sweeps.sources import text_of
+from ringcast._documents import read_sweep_document
 from tests.engine.plugins.folders import imported, run, write
 from tests.engine.plugins.support import GRID
 

@@ -8,8 +8,8 @@ import pytest
 from backend.workbench.answers import Code
 from backend.workbench.edited import Edited
 from engine.core.errors import PluginError
-from engine.core.numpy_rules import converting_rules
 from engine.core.own_metrics import observe
+from engine.interpreted.numpy_rules import converting_rules
 from engine.registry import register
 from engine.run import views
 from engine.run.code.files import Files

@@ -5,7 +5,7 @@ from typing import Any
 import pytest
 
 from engine.core.declare import NONE, ProtocolSpec
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 from engine.protocols import flooding, single_tree, source_trees
 from engine.protocols.flooding import FLOODING
 from engine.protocols.single_tree import SINGLE_TREE

@@ -7,8 +7,8 @@ from dataclasses import replace
 import pytest
 
 import ringcast
-from backend.live import changed_program
-from backend.live.start import Start
+from backend.live.storage import changed_program
+from backend.live.timeline.session_start import Start
 from engine import ENGINE_VERSION, plugin_transfer, registry
 from engine.check.failure import Kind
 from engine.check.report import check, finished

@@ -7,7 +7,7 @@ from random import Random
 
 import pytest
 
-from backend import originals
+from backend.workbench import originals
 from engine.core import storage
 from engine.core.declare import NONE, Derived, fields
 from engine.core.rng import Stream

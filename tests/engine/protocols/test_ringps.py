@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from engine.core.declare import NONE
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 from engine.layers.application import Publish
 from engine.protocols.ringps import RINGPS, Pub, Sub, clean, on_pub, on_publish, on_sub, renew, walk
 from engine.registry import as_tuple, parameters

@@ -9,7 +9,7 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as some
 
 from engine.core.declare import NONE
-from engine.core.simulator import Simulator
+from engine.interpreted.simulator import Simulator
 from engine.layers.application import Publish, Subscribe, Unsubscribe
 from engine.layers.branches import update
 from engine.layers.truth import Truth, parts

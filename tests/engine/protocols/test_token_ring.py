@@ -8,8 +8,8 @@ import pytest
 from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as some
 
-from engine.core.simulator import Simulator
 from engine.core.trace import SEND
+from engine.interpreted.simulator import Simulator
 from engine.protocols.token_ring import TOKEN_RING, K, Token, Value, take, tell
 from engine.registry import as_tuple, parameters
 from engine.run import views

@@ -9,8 +9,8 @@ from random import Random
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.core.simulator import Simulator
 from engine.core.trace import AIRBORNE, RECV
+from engine.interpreted.simulator import Simulator
 from engine.radios.lora import LoRa
 from engine.radios.registry import load_radio
 from engine.registry import PROTOCOLS, as_tuple, parameters

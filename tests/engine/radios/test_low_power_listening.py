@@ -4,8 +4,8 @@ import pytest
 
 from engine.core.medium.low_power_listening import PHASE, phase
 from engine.core.medium.meter import HEARD_S, LISTENED_S, SENT_S, TRAINS_S, UPKEEP
-from engine.core.simulator import Simulator
 from engine.core.trace import AIRBORNE, BUSY, COLLISION, DEAD_NODE
+from engine.interpreted.simulator import Simulator
 from engine.radios.registry import load_radio
 from engine.registry import as_tuple, parameters
 from tests.engine.radios.test_radio import heard, lost

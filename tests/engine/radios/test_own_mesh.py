@@ -12,7 +12,7 @@ from unittest.mock import Mock
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.core.frames_in_flight import FramesInFlight
+from engine.interpreted.frames_in_flight import FramesInFlight
 from engine.radios import own_mesh
 from engine.radios import sites as sites_module
 from engine.registry import PROTOCOLS

@@ -8,8 +8,8 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.core.medium import medium
-from engine.core.simulator import Simulator
 from engine.core.trace import BUSY, COLLISION, DROP, RECV, SEND
+from engine.interpreted.simulator import Simulator
 from engine.radios.ideal import ORDERS, IdealRadio, Order
 from engine.radios.log_distance import LogDistance
 from engine.radios.scalar import erfc, milliwatts, normal

@@ -5,10 +5,10 @@ from typing import Any
 
 import pytest
 
-from engine.core import checkpoint
 from engine.core.medium.medium import CARRIER_SENSE
-from engine.core.simulator import Simulator
 from engine.core.trace import AIRBORNE, BUSY, COLLISION, DEAD_LINK, DEAD_NODE, RECV
+from engine.interpreted import checkpoint
+from engine.interpreted.simulator import Simulator
 from engine.radios.registry import load_radio
 from engine.registry import as_tuple, parameters
 from tests.engine.radios.test_radio import heard, lost

@@ -8,7 +8,7 @@ from engine.core.errors import ScenarioError
 from engine.scenario.ignored import ignored_warnings
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.document import load_sweep
-from spark_batch.play import Player
+from spark_batch.executor.play import Player
 from tests.engine.radios.test_own_mesh import LINKS, MASTS, SUMMIT, mesh, pair
 from tests.engine.support import play
 

@@ -14,7 +14,7 @@ from engine.scenario import share_link
 from engine.scenario.migrations import correction_note, document_of_row
 from engine.scenario.scenario import as_document, load_scenario
 from engine.sweeps.checks import load_checked
-from spark_batch import sweep as sweep_command
+from spark_batch.commands import sweep as sweep_command
 
 LINKS = [["a", "b"], ["b", "c"], ["c", "d"], ["a", "c"]]
 ONE_WEAK = [[1, 1], [1, 0.9], [1, 1], [0.9, 0.3]]

@@ -19,7 +19,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
-from spark_batch.play import Player
+from spark_batch.executor.play import Player
 from tests.engine.run.measuring import CLASS, DECLARED, without_metrics
 
 pytestmark = pytest.mark.usefixtures("own_registry")

@@ -11,7 +11,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
-from spark_batch.play import Player
+from spark_batch.executor.play import Player
 
 SCENARIO = {
     "version": 1,

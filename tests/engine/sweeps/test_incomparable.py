@@ -9,7 +9,6 @@ import pytest
 
 from backend.jobs import folders, results
 from backend.jobs.earlier import stored_rows
-from backend.python.sweep_rows import read_rows
 from engine.run.measure.columns import declaration
 from engine.run.measure.figures import compared_figures
 from engine.run.measure.metrics import METRICS
@@ -19,6 +18,7 @@ from engine.sweeps import Folder, Plan, load_sweep
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.incomparable import incomparable_points, incomparable_warnings
 from engine.sweeps.rows import row_columns
+from ringcast._sweep_rows import read_rows
 
 BASE = {
     "version": 1,

@@ -11,8 +11,8 @@ from backend.jobs.estimate import estimate
 from engine.core.errors import ScenarioError
 from engine.sweeps import checks, load_sweep
 from engine.sweeps.problems import Problems, _sweep_warnings
-from spark_batch import sweep as sweep_command
-from spark_batch.play import Player
+from spark_batch.commands import sweep as sweep_command
+from spark_batch.executor.play import Player
 from tests.engine.support import document_of, publish, subscribe
 
 BASE = document_of("psvr", {"kind": "star", "n": 6}, [], 0.5)

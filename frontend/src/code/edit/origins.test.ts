@@ -23,7 +23,7 @@ const sha256 = (text: string): string => createHash('sha256').update(text).diges
 /** Returns the archived version of an original that has this checksum. */
 const kept = (origin: string, crc: number): string =>
   gunzipSync(
-    file(`backend/originals/${origin.replace(':', '.')}.${crc.toString(16).padStart(8, '0')}.gz`),
+    file(`backend/workbench/originals/${origin.replace(':', '.')}.${crc.toString(16).padStart(8, '0')}.gz`),
   ).toString()
 
 /** 2.1.0 recorded the code of a link, and later releases recorded its hash. */

@@ -26,7 +26,7 @@ function missing(error: unknown): null {
   throw error
 }
 
-/** Fetches the version of an original that has this checksum, or null if backend/originals lacks it. */
+/** Fetches the version of an original that has this checksum, or null if backend/workbench/originals lacks it. */
 const keptVersion = (origin: string, crc: number): Promise<string | null> =>
   json<string>(`/api/originals/${part(origin)}/${crc}`).catch(missing)
 

@@ -1,0 +1,1 @@
+"""Runs simulations and checks without viewers, for the command line and the Python API."""

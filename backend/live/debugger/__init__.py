@@ -1,0 +1,1 @@
+"""Implements the debugger of a session: searches, line breakpoints, traced steps and messages in flight."""

@@ -1,0 +1,1 @@
+"""Decides whether, how fast and how far virtual time passes."""

@@ -1,0 +1,71 @@
+"""Streams routing entries and their latest change to the viewers who want them, and records only while there is one."""
+
+from collections.abc import Sequence
+
+from backend.live.streaming.viewer import Viewer
+from backend.live.wire.publications import Routes
+from engine.core.declare import NONE
+from engine.run.routes.migrations import MigrationWatch, has_next_hops
+from engine.run.routes.subscriptions import SubscriptionWatch, table_layer
+from engine.run.run import Run
+
+NODES_PER_S = 800
+"""The tables of all nodes are read for a message, so a larger network gets fewer messages."""
+_NOTHING = Routes(next_hops=None, ring=None).model_dump_json()
+
+
+class RouteStream:
+    """The observers of one run's routing entries, and the latest message that each viewer has."""
+
+    def __init__(self, run: Run) -> None:
+        self.run = run
+        self._migrations: MigrationWatch | None = None
+        self._subscriptions: SubscriptionWatch | None = None
+        self._sent: dict[Viewer, str] = {}
+        self._due = 0.0
+
+    def watch(self, viewers: Sequence[Viewer]) -> None:
+        """Start or stop recording, as these viewers need it. The compiled engine cannot be observed."""
+        self._sent = {viewer: self._sent.get(viewer, _NOTHING) for viewer in viewers if viewer.wants_air}
+        run = self.run
+        if not self._sent or run.simulation.compiled:
+            for watch in (self._migrations, self._subscriptions):
+                if watch is not None:
+                    watch.stop()
+            self._migrations = self._subscriptions = None
+            return
+        if self._migrations is None and has_next_hops(run.protocol):
+            self._migrations = MigrationWatch(run)
+        if self._subscriptions is None and (layer := table_layer(run.protocol)) is not None:
+            self._subscriptions = SubscriptionWatch(run, layer)
+
+    def forget(self) -> None:
+        """Note that the viewers have discarded their message, as they do after a jump in time."""
+        self._sent = dict.fromkeys(self._sent, _NOTHING)
+
+    def emit(self, now: float | None, *, is_hidden: bool) -> None:
+        """Send each viewer its message if that has changed.
+
+        `now` is the wall time, by which messages are throttled; None sends at once. Entries would give a fault away that
+        `is_hidden`.
+        """
+        if now is not None:
+            if now < self._due:
+                return
+            self._due = now + len(self.run.network.ids) / NODES_PER_S
+        texts: dict[tuple[str | None, str | None], str] = {}
+        for viewer, before in self._sent.items():
+            if (wish := (viewer.towards, viewer.entries)) not in texts:
+                texts[wish] = _NOTHING if is_hidden else self._text(*wish)
+            if texts[wish] != before:
+                self._sent[viewer] = texts[wish]
+                viewer.send(texts[wish], "routes")
+
+    def _text(self, towards: str | None, channel: str | None) -> str:
+        network = self.run.network
+        wanted = network.index(towards) if towards is not None and towards in network else NONE
+        next_hops = self._migrations.next_hops(wanted) if self._migrations else None
+        ring = self._subscriptions.entries(channel) if self._subscriptions else None
+        if next_hops is None and ring is None:
+            return _NOTHING
+        return Routes.model_construct(next_hops=next_hops, ring=ring).model_dump_json()

@@ -1,0 +1,115 @@
+"""Converts a session's branches to plain data and back, so that undone work survives a restart of the server."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+from dataclasses import dataclass, field
+from itertools import count
+from typing import Any
+
+from backend.live.timeline.branches import Branch, Branches
+from engine.scenario.scenario import load_event
+
+MAX_EVENTS = 5_000
+"""The most events that are stored for all branches together. Further branches are dropped, so that saving stays fast."""
+
+
+@dataclass
+class StoredBranch:
+    """A branch as plain data. Its events are the first `common` events of the current branch, followed by `events`."""
+
+    id: int
+    name: str
+    common: int
+    events: list[dict[str, Any]]
+    t: float
+    own: int
+    before: int | None
+    expected: int
+    reached: int
+
+
+@dataclass
+class StoredBranches:
+    """The stored branches. `all` begins with the current branch; `others` and `undone` list ids, as in `Branches`."""
+
+    all: list[StoredBranch] = field(default_factory=list)
+    others: list[int] = field(default_factory=list)
+    undone: list[int] = field(default_factory=list)
+
+
+def store(branches: Branches) -> StoredBranches:
+    """Convert the branches to plain data. Each branch stores only the events that it does not share with the current one.
+
+    Once these events exceed MAX_EVENTS in total, the remaining branches are left out.
+    """
+    current, event_budget = branches.current, MAX_EVENTS
+    stored_by_id: dict[int, StoredBranch] = {}
+    for branch in _reachable(branches):
+        shared_count = branch.common(current)
+        events = branch.scenario.events[shared_count:]
+        event_budget -= len(events)
+        if event_budget >= 0:
+            stored_by_id[branch.id] = StoredBranch(
+                id=branch.id,
+                name=branch.name,
+                common=shared_count,
+                events=[event.model_dump(mode="json", by_alias=True, exclude_none=True) for event in events],
+                t=branch.t,
+                own=branch.own,
+                before=None if branch.before is None else branch.before.id,
+                expected=branch.expected,
+                reached=branch.reached,
+            )
+    return StoredBranches(
+        all=list(stored_by_id.values()),
+        others=[branch.id for branch in branches.others if branch.id in stored_by_id],
+        undone=[branch.id for branch in branches.undone if branch.id in stored_by_id],
+    )
+
+
+def restore(branches: Branches, stored: StoredBranches) -> None:
+    """Rebuild the stored branches, their undo links and the redo stack in `branches`, which has only the current branch.
+
+    The first stored entry describes the current branch. Each other entry has only the events in which it differs.
+    """
+    if not stored.all:
+        return
+    current, event_by_json = branches.current, dict[str, Any]()
+    by_id: dict[int, Branch] = {}
+    for entry in stored.all:
+        # Equal events must become one object, because `Branch.common` compares events by identity.
+        own_events = [
+            event_by_json.setdefault(json.dumps(event), load_event(event)) for event in entry.events
+        ]
+        scenario = current.scenario
+        # `by_id` is empty only for the first entry, which updates the current branch instead of creating a branch.
+        if by_id:
+            events = (*scenario.events[: entry.common], *own_events)
+            scenario = scenario.model_copy(update={"events": type(scenario.events)(events)})
+        branch = Branch(scenario, entry.t, entry.own) if by_id else current
+        branch.id, branch.name, branch.own = entry.id, entry.name, entry.own
+        branch.expected, branch.reached = entry.expected, entry.reached
+        # The history curves of other branches are not stored, so they get the part that they share with the current one.
+        branch.curves = (
+            branch.curves if branch is current else current.curves.until(branch.leaves_at(current))
+        )
+        by_id[entry.id] = branch
+    for entry in stored.all:
+        # Link each branch to the branch that undo returns to, unless that branch was not stored.
+        by_id[entry.id].before = None if entry.before is None else by_id.get(entry.before)
+    branches.others = [by_id[id] for id in stored.others]
+    branches.undone = [by_id[id] for id in stored.undone]
+    branches.ids = count(max(by_id) + 1)
+
+
+def _reachable(branches: Branches) -> Iterator[Branch]:
+    """Yield the current branch, then each branch that undo, redo or a switch can lead to."""
+    seen: set[int] = set()
+    for start in (branches.current, *reversed(branches.undone), *reversed(branches.others)):
+        branch: Branch | None = start
+        while branch is not None and branch.id not in seen:
+            seen.add(branch.id)
+            yield branch
+            branch = branch.before

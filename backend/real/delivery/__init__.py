@@ -1,0 +1,1 @@
+"""Delivers an application's messages between real nodes: topics, long payloads, QoS 1 and retained messages."""

@@ -1,0 +1,1 @@
+"""Bridges a real node and the MQTT 5 broker on its machine."""

@@ -1,0 +1,141 @@
+"""Turns the arguments of `ringcast.run` and `ringcast.sweep` into validated scenarios and sweeps."""
+
+from __future__ import annotations
+
+import os
+import re
+import sys
+from collections.abc import Callable, Mapping, Sequence
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, TypeAlias
+
+from backend import examples
+from backend.inputs.files import read_file
+from engine.core.errors import ScenarioError
+from engine.documents.json_reader import parse_json
+from engine.documents.limits import MAX_DOCUMENT
+from engine.documents.wording import one_of
+from engine.plugins.loaded_source import changed_files
+from engine.plugins.parts import own_functions
+from engine.run import sharing
+from engine.scenario import share_link
+from engine.scenario.scenario import Scenario, as_document, load_scenario
+from ringcast._axes import base_and_axes
+from ringcast._frames import is_table
+from ringcast._graphs import is_graph
+from ringcast._labels import Labels
+from ringcast._messages import warn
+from ringcast._plain import Converter, is_list
+
+if TYPE_CHECKING:
+    import networkx as nx
+
+    from engine.sweeps import Sweep
+
+
+class Frame(Protocol):
+    """A pandas DataFrame, for type checkers: this package does not import pandas."""
+
+    def itertuples(self) -> Any:
+        """Iterate over the rows."""
+
+
+Source: TypeAlias = "Mapping[str, Any] | str | os.PathLike[str] | nx.Graph[Any] | Frame"
+LINK = re.compile(r"\s*(https?://|#|s\d+\.[\w-]{12})")
+
+
+class Request(NamedTuple):
+    """The scenario to simulate, the time at which to stop, and the caller's labels for the nodes."""
+
+    scenario: Scenario
+    end_s: float
+    labels: Labels
+
+
+def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
+    """Load the scenario from `source`, with `fields` replaced. Return it with the time to stop at and the nodes' labels.
+
+    The run stops at the scenario's duration or, for a share link of a run, at the shared moment.
+
+    Raises: ScenarioError
+    """
+    document, end_s = _scenario_fields(source, "scenario")
+    converter = Converter()
+    given = {**document, **fields}
+    # A replaced topology may bring its own movements, so the converter decides whether the source's mobility stays.
+    inherited = given.pop("mobility", None) if "topology" in fields and "mobility" not in fields else None
+    scenario = load_scenario(converter.scenario(given, inherited))
+    if end_s is None or "duration_s" in fields:
+        end_s = scenario.duration_s
+    return Request(scenario, end_s, converter.labels)
+
+
+def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Sweep:
+    """Load the sweep from `source`, with `fields` replaced. Its base may be any scenario source. Raises: ScenarioError"""
+    from engine.sweeps import checks, load_sweep  # a single run does not need the sweeps
+
+    given = {**_document(source, "sweep", list(examples.SWEEPS), examples.document), **fields}
+    document = {"version": 1, **{name: value for name, value in given.items() if value is not None}}
+    axes: Any = document.get("axes")
+    base, converted_axes = base_and_axes(
+        _scenario_fields(document.get("base"), "base")[0], axes if is_list(axes) else ()
+    )
+    # A missing base and invalid axes stay as they are, so that `load_sweep` reports them.
+    if "base" in document:
+        document["base"] = base
+    if is_list(axes):
+        document["axes"] = converted_axes
+    converter = Converter()
+    sweep = load_sweep({name: converter.value(value, f"sweep.{name}") for name, value in document.items()})
+    sys.stderr.write(checks._notice(checks._of_documents(sweep)))
+    imported = [spec for spec in sweep.protocols if spec.origin and not spec.origin.text]
+    for path in changed_files(f for spec in imported for f in own_functions(spec)):
+        warn(
+            f"{path} has changed since it was imported, so the sweep runs the code in memory, which may be older. "
+            "Reload this module and then each module that imports from it, and repeat your `from … import` "
+            "statements. You can also restart Python."
+        )
+    return sweep
+
+
+def _scenario_fields(source: Any, what: str) -> tuple[Mapping[str, Any], float | None]:
+    """Return the fields of a scenario source, and the shared moment if the source is the share link of a run."""
+    if is_graph(source) or is_table(source):
+        return {"topology": source}, None
+    if isinstance(source, str) and LINK.match(source) and not os.path.exists(source):
+        shared = share_link.decode(source)
+        sharing.require_plugins(shared)
+        if note := sharing.differences(shared):
+            warn(note)
+        return as_document(shared.scenario), shared.end_s if shared.digest else None
+    return _document(source, what, examples.ORDER, examples.scenario), None
+
+
+def _document(
+    source: Any, what: str, names: Sequence[str], example: Callable[[str], dict[str, Any]]
+) -> Mapping[str, Any]:
+    """Return the document that `source` stands for: a dict, a JSON file, or one of the examples in `names`.
+
+    `what` names the kind of document in errors, and `example` loads an example by its name.
+    """
+    if source is None or isinstance(source, Mapping):
+        return source or {}
+    if not isinstance(source, str | os.PathLike):
+        allowed = "a dict, a file, or the name of an example"
+        raise ScenarioError(what, type(source).__name__, allowed, "not a document")
+    name = os.fspath(source)
+    if source in names and not os.path.isfile(name):
+        return example(name)
+    if not os.path.exists(name):
+        allowed = f"a dict, a file, or an example: {one_of(name, names)}"
+        raise ScenarioError(what, name, allowed, "no such file or example")
+    try:
+        tree = parse_json(read_file(name, MAX_DOCUMENT), name)
+    except ScenarioError as error:
+        # A scenario file that is not JSON may be a network file, so the error says how to pass a network.
+        if what != "scenario" or name.lower().endswith(".json") or "--plugin" in error.allowed:
+            raise
+        allowed = f"{error.allowed}; pass a network file as topology={name!r}"
+        raise ScenarioError(error.path, error.value, allowed, error.problem) from None
+    if not isinstance(tree, dict):
+        raise ScenarioError(name, tree, "a JSON object", f"not a {what} document")
+    return tree

@@ -1,0 +1,209 @@
+"""Implements `ringcast sweep FILE --out DIR`, which runs a sweep on Spark with a progress bar on the terminal."""
+
+import sys
+import threading
+from argparse import ArgumentParser, Namespace
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_DOCUMENT
+from engine.documents.text import decoded
+from engine.sweeps import Folder, Sweep, checks, load_sweep
+from engine.sweeps.extension import extends, sweep_to_claim
+from engine.sweeps.problems import Problems, _sweep_warnings
+from engine.sweeps.rows import disk_bytes, row_columns
+from engine.sweeps.versions import other_engine
+from spark_batch.driver import repair
+from spark_batch.driver.calibration import calibrate
+from spark_batch.driver.job import Job, _extend_folder, check_disk
+from spark_batch.driver.progress import Progress
+from spark_batch.driver.progress_bar import ProgressBar, duration
+from spark_batch.driver.summary import rehearse
+from spark_batch.executor.plugins import _check_transfer
+from spark_batch.executor.worker_state import load_code
+from spark_batch.spark import session as sessions
+from spark_batch.spark.errors import reason
+from spark_batch.store.folders import claimed, open_folder
+
+REHEARSAL_S = 10.0
+
+
+def add_options(parser: ArgumentParser) -> None:
+    """Add the options of `ringcast sweep` to the parser."""
+    parser.add_argument("file", metavar="FILE", help="a sweep document, or - for standard input")
+    parser.add_argument(
+        "--out",
+        metavar="DIR",
+        help="folder for the results, as a path or s3://BUCKET/PATH: new, empty, or with the same sweep "
+        "and fewer repetitions, which is then extended",
+    )
+    parser.add_argument("--resume", action="store_true", help="continue the sweep in DIR")
+    parser.add_argument(
+        "--dry-run",
+        action="store_true",
+        help="simulate only a few runs, and print how long the sweep would take",
+    )
+    sessions.add_options(parser)
+
+
+def run(args: Namespace) -> int:
+    """Run `ringcast sweep` with the parsed arguments, and return the exit code. Raises: ScenarioError"""
+    text, note = decoded(_read(args.file), "sweep")
+    sweep = load_sweep(text, "sweep")
+    if note:
+        sys.stderr.write(f"warning: {note}\n")
+    _print_foreseen(sweep, dry_run=args.dry_run)
+    if args.dry_run:
+        _print_estimate(sweep)
+        return 0
+    if not args.out:
+        raise ScenarioError("--out", "nothing", "a folder for the results", "missing")
+    _check_transfer(sweep)
+    folder = open_folder(args.out)
+    with claimed(folder, sweep_to_claim(folder, sweep)):
+        return _play(sweep, folder, args)
+
+
+def _print_foreseen(sweep: Sweep, *, dry_run: bool) -> None:
+    """Print the notes on link selection, and the warnings that are known without simulating.
+
+    A real sweep prints its warnings at the end, with the runs that they affect, so it only names their kinds here.
+    """
+    notes, of_runs = checks._at_start(sweep, dry_run=dry_run)
+    foreseen = [*checks._of_documents(sweep), *of_runs]
+    sys.stderr.writelines(f"note: {note}\n" for note in notes)
+    if dry_run:
+        sys.stderr.writelines(f"warning: {x.text}\n" for x in checks._first_of_each(foreseen).values())
+    else:
+        sys.stderr.write(checks._notice(foreseen))
+
+
+def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
+    """Start Spark, run, resume or extend the sweep in the claimed folder, print the outcome, and return the exit code."""
+    # Results of another engine version cannot be continued, but a complete sweep can still be reported.
+    if args.resume and folder.outdated and _is_complete(folder, sweep):
+        advice = "To run it with this engine, give --out a new folder."
+        sys.stderr.write(f"warning: the sweep is complete, but {other_engine(folder.engine)}. {advice}\n")
+        _print_outcome(sweep, folder)
+        return 0
+    _check_start(sweep, folder, resume=args.resume)
+    settings, bar = sessions.conf(args), ProgressBar(sweep.name, logs=True)
+    bar.begin(sweep.runs)
+
+    def show(doing: str) -> None:
+        bar.show(Progress(0, 0, sweep.runs, doing=doing))
+
+    is_new = not folder.begun
+    try:
+        sessions.check_version()  # imports PySpark, so that the thread does not delay Java's start
+        # Load or compile the protocol's code in the background while Java starts.
+        if is_new:
+            _prepare(lambda: load_code(sweep))
+        session = sessions.connect(args.master, settings, show)
+    except BaseException:
+        bar.close()
+        raise
+    job = Job(session, folder, "sweep", bar.show)
+    rehearsal = None
+    try:
+        # Run the statistics query on dummy rows in the background, so that the real query is faster.
+        if is_new and session.local and sweep.metrics:
+            rehearsal = _prepare(lambda: rehearse(session, sweep))
+        _extend_folder(folder, sweep)
+        job.play()
+    except KeyboardInterrupt:
+        bar.close()
+        sys.stderr.write(f"stopped; finished runs are kept: --resume continues in {folder}\n")
+        return 130
+    except ScenarioError:
+        bar.close()
+        raise
+    except Exception as error:
+        bar.close()
+        sys.stderr.write(f"error: {reason(error)}\n")
+        return 1
+    finally:
+        if rehearsal is not None:
+            with suppress(KeyboardInterrupt):
+                rehearsal.join(REHEARSAL_S)  # Spark logs an error if it stops during a query
+        session.stop(exiting=True)
+    bar.close()
+    _print_outcome(sweep, folder)
+    return 0
+
+
+def _check_start(sweep: Sweep, folder: Folder, *, resume: bool) -> None:
+    """Raise ScenarioError unless the sweep may run in the folder. Announce an extension."""
+    folder.check_engine()
+    is_extension = extends(sweep, stored := folder.sweep())
+    if folder.begun and not resume and not is_extension:
+        allowed = "another folder, --resume to continue it, or more repetitions to extend it"
+        raise ScenarioError("--out", str(folder), allowed, "this sweep has been started there")
+    check_disk(sweep, folder)
+    if is_extension:
+        change = f"from {stored.repetitions:,} to {sweep.repetitions:,} repetitions"
+        sys.stderr.write(f"extending the sweep {change}; finished runs are kept\n")
+
+
+def _prepare(work: Callable[[], object]) -> threading.Thread:
+    """Start warm-up work in a background thread. Its errors are ignored, because the job repeats it and reports them."""
+
+    def attempt() -> None:
+        with suppress(Exception):
+            work()
+
+    thread = threading.Thread(target=attempt, name="preparation", daemon=True)
+    thread.start()
+    return thread
+
+
+def _is_complete(folder: Folder, sweep: Sweep) -> bool:
+    return folder.done and repair.is_complete(folder, sweep, repair.survey(folder))
+
+
+def _print_outcome(sweep: Sweep, folder: Folder) -> None:
+    """Print the warnings in the sweep's summary, and a line with the numbers of runs and points."""
+    summary = folder.read_summary() or {}
+    # A run is unhealed if its network never reached a correct state. Each metric of each point counts such runs.
+    if any(s.get("unhealed") for point in summary.get("points", []) for s in point["metrics"].values()):
+        sys.stderr.write(
+            "warning: some runs did not heal. Mean times leave them out; the column unhealed counts them.\n"
+        )
+    for warning in _sweep_warnings(sweep, summary, folder.format_warning()):
+        sys.stderr.write(f"warning: {warning}\n")
+    failed = Problems.of_summary(summary).runs_failed
+    note = f", {failed:,} of them failed (column error says why)" if failed else ""
+    sys.stdout.write(f"{sweep.runs:,} runs of {sweep.points:,} points{note}: {folder}\n")
+
+
+def _read(name: str) -> bytes:
+    """Read the sweep document from a file, or from standard input for "-", up to one byte beyond the size limit."""
+    try:
+        if name == "-":
+            return sys.stdin.buffer.read(MAX_DOCUMENT + 1)
+        with Path(name).open("rb") as file:
+            return file.read(MAX_DOCUMENT + 1)
+    except OSError as error:
+        allowed = "a file that can be read, or - for standard input"
+        raise ScenarioError("FILE", name, allowed, error.strerror or "unreadable") from None
+
+
+def _print_estimate(sweep: Sweep) -> None:
+    """Print the size and duration of the sweep, and its columns."""
+
+    def report(text: str) -> None:
+        sys.stderr.write(f"{text}\n")
+
+    calibration = calibrate(sweep, report)
+    lines = [
+        f"points       {sweep.points:,}",
+        f"runs         {sweep.runs:,}",
+        f"metrics      {', '.join(sweep.metrics)}",
+        f"a run takes  about {calibration.mean * 1e3:,.1f} ms ({len(calibration.seconds)} were tried)",
+        f"all take     about {duration(calibration.mean * sweep.runs)} on one core",
+        f"on disk      about {disk_bytes(sweep) / 1e6:,.1f} MB",
+        "columns      " + ", ".join(f"{name} {kind}" for name, kind in row_columns(sweep).items()),
+    ]
+    sys.stdout.write("\n".join(lines) + "\n")

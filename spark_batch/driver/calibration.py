@@ -1,0 +1,79 @@
+"""Times a few runs from all over a sweep before it starts, to compile the code and to choose the size of the chunks."""
+
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from statistics import fmean
+
+from engine.sweeps import Plan, Sweep
+from spark_batch.executor.play import Player
+from spark_batch.executor.worker_state import load_code
+
+CHUNK_S = 6.0
+"""Duration of an ordinary chunk: Spark's overhead is small, and little is lost when a worker dies."""
+FIRST_CHUNK_S = 0.2
+"""Duration of each of the first chunks, which are short so that results come soon."""
+CALIBRATION_S = 0.2
+LONG_RUN_S = 20.0
+"""A first run that takes longer than this is itself slow, because loading code never takes so long."""
+MAX_CHUNK_RUNS = 50_000
+
+
+@dataclass(frozen=True)
+class Calibration:
+    """The durations of the sampled runs, in seconds."""
+
+    seconds: tuple[float, ...]
+
+    @property
+    def mean(self) -> float:
+        """The mean duration of a run (s)."""
+        return max(1e-6, fmean(self.seconds))
+
+
+def spread_out(runs: int, count: int) -> list[int]:
+    """Return up to `count` evenly spaced run numbers, including the first and the last run."""
+    if runs <= count:
+        return list(range(runs))
+    return sorted({k * (runs - 1) // (count - 1) for k in range(count)})
+
+
+def calibrate(
+    sweep: Sweep,
+    on_progress: Callable[[str], None] = lambda text: None,
+    cancelled: Callable[[], bool] = lambda: False,
+) -> Calibration:
+    """Time the first run, the last run and some runs between them, for about a quarter of a second in total.
+
+    The sweep's code is compiled first if necessary. `on_progress` gets a description of each step.
+    """
+    load_code(sweep, lambda title: on_progress(f"compiling {title}"))
+    on_progress("trying some runs")
+    player, seconds = Player(sweep), list[float]()
+    first, *others = spread_out(sweep.runs, 9)
+    begin = time.perf_counter()
+    player.row(first)  # this also loads the remaining code, so its time counts only if the run is long
+    if (duration := time.perf_counter() - begin) > LONG_RUN_S:
+        return Calibration((duration,))
+    begin = time.perf_counter()
+    # Time both ends before the runs between them, because the time may be up after a few runs.
+    for run in [first, *others[-1:], *others[:-1]]:
+        run_begin = time.perf_counter()
+        player.row(run)
+        seconds.append(time.perf_counter() - run_begin)
+        if time.perf_counter() - begin > CALIBRATION_S or cancelled():
+            break
+    return Calibration(tuple(seconds))
+
+
+def plan_for(sweep: Sweep, run_s: float, slots: int) -> Plan:
+    """Divide the sweep's runs into chunks (units of work), given that a run takes `run_s` and Spark has `slots` cores.
+
+    Short sweeps get smaller chunks, so that all of Spark's task slots have work.
+    """
+    size_by_time = min(MAX_CHUNK_RUNS, round(CHUNK_S / run_s))
+    # This size gives each slot four chunks; the double negation rounds the division up.
+    size_by_slots = -(-sweep.runs // (4 * slots))
+    size = max(1, min(size_by_time, size_by_slots))
+    # Each slot also gets two small chunks of about FIRST_CHUNK_S, which deliver the first results early.
+    return Plan.of(sweep.runs, size, max(1, min(size, round(FIRST_CHUNK_S / run_s))), 2 * slots)

@@ -1,0 +1,321 @@
+"""Runs one sweep, from its result folder to its statistics. However a job ends, the next job resumes from the folder.
+
+The driver never holds the list of all runs. Chunks (ranges of runs) follow from the plan by arithmetic, Spark simulates
+them in waves, and the driver writes each chunk as it arrives. Workers never touch the folder. Finished chunks are never
+simulated again, so a resumed sweep has the same rows as an uninterrupted sweep. A job owns its folder while it runs, and
+first repairs what is damaged there.
+"""
+
+import json
+import shutil
+import threading
+import time
+from collections.abc import Callable, Iterator
+from contextlib import suppress
+from dataclasses import replace
+from math import inf
+from typing import TypeVar
+
+from engine.core.errors import ScenarioError
+from engine.sweeps import Folder, Sweep, extension, sources
+from engine.sweeps.baseline import baseline_first
+from engine.sweeps.damage import DamagedFile
+from engine.sweeps.folder import _SOURCES
+from engine.sweeps.rows import disk_bytes
+from spark_batch.driver import repair
+from spark_batch.driver.calibration import calibrate, plan_for
+from spark_batch.driver.earlier_rows import EarlierRows
+from spark_batch.driver.progress import ChunkCounter, Progress
+from spark_batch.driver.summary import Summaries
+from spark_batch.driver.waves import Waves
+from spark_batch.executor import shipping, tasks
+from spark_batch.executor.worker_state import load_code
+from spark_batch.spark.errors import Cancelled
+from spark_batch.spark.session import WAITING, Session
+from spark_batch.spark.worker_check import check_workers
+from spark_batch.store.ownership import Ownership, owned
+
+SHORT_S = 10.0
+"""A sweep with less time left than this gets no partial summary, which takes Spark a second or two even for few rows.
+
+Until the first summary, the web UI draws the runs as they finish.
+"""
+SPARE_BYTES = 50_000_000
+T = TypeVar("T")
+
+
+class Job:
+    """Runs the sweep that a folder's sweep.json describes, and writes the results into that folder.
+
+    `on_progress` and `on_summary` are called from threads of the job. Passing `on_summary` means that somebody is waiting
+    for the first statistics, so they take precedence over the runs.
+    """
+
+    def __init__(
+        self,
+        session: Session,
+        folder: Folder,
+        name: str,
+        on_progress: Callable[[Progress], None] = lambda progress: None,
+        on_summary: Callable[[], None] | None = None,
+    ) -> None:
+        self.session, self.folder, self.tag = session, folder, f"ringcast {name}"
+        self._on_progress, self._on_summary = on_progress, on_summary or (lambda: None)
+        self.is_watched = on_summary is not None
+        self._cancelled, self._ended = threading.Event(), threading.Event()
+        self._latest = Progress(0, 0, 0)
+
+    def cancel(self) -> None:
+        """Cancel the job and wait until it has ended. `play` then raises Cancelled."""
+        self._cancelled.set()
+        while not self._ended.wait(0.2):
+            self.session.cancel(self.tag)
+
+    def _report(self, progress: Progress) -> None:
+        """Pass the progress to `on_progress`, marked as waiting if the cluster provides no executor."""
+        self._latest = progress
+        if not progress.doing and progress.done < progress.of and self.session.is_waiting:
+            progress = replace(progress, per_s=None, left_s=None, doing=WAITING)
+        self._on_progress(progress)
+
+    def _report_step(self, doing: str) -> None:
+        """Report the latest counts again, with `doing` as the description of the current step."""
+        self._report(replace(self._latest, doing=doing))
+
+    def play(self) -> None:
+        """Simulate the missing chunks, and write the statistics of all runs.
+
+        Raises: Cancelled, ScenarioError, and Spark's errors, which `reason` turns into a sentence.
+        """
+        try:
+            sweep, origin = self.folder.sweep(), self.folder.origin
+            self._report(Progress(0, 0, sweep.runs, doing="starting"))
+            with owned(self.folder, "job") as ownership:
+                self._play(sweep, origin, ownership)
+        except Exception:
+            # Cancelling makes Spark raise errors of its own, which are not failures.
+            if self._cancelled.is_set():
+                raise Cancelled from None
+            raise
+        finally:
+            self._ended.set()
+
+    def _play(self, sweep: Sweep, origin: str, ownership: Ownership) -> None:
+        """Repair the folder, divide the runs into chunks, simulate the missing chunks, and write the final summary.
+
+        `origin` holds the hashes of sweep.json, which each chunk stores. `ownership` is the lock on the folder; it is
+        checked before each write, because it can be lost.
+        """
+        self.folder.begin()
+        stored_chunks = repair.survey(self.folder, self._stop_if_cancelled)
+        # A complete sweep needs no simulation, so only report its result.
+        if repair.is_complete(self.folder, sweep, stored_chunks):
+            with suppress(OSError, ScenarioError):  # a complete sweep may be read-only
+                self._store_plugins(sweep, ownership)
+            failed = sum(chunk.failed for chunk in stored_chunks.values() if chunk is not None)
+            self._report(Progress(sweep.runs, failed, sweep.runs))
+            self._on_summary()
+            return
+        ownership.check()
+        self.folder.remove("_done")
+        plan = repair.restore_plan(self.folder, sweep, stored_chunks)
+        check_disk(sweep, self.folder)
+        # If the sweep has been given more repetitions, these are the results that it had before.
+        earlier_rows = EarlierRows(self.folder, sweep, self._stop_if_cancelled)
+        check_workers(
+            self.session, self.tag, self._report_step, self._cancelled.is_set, sweep_name=sweep.name
+        )
+        # A new sweep has no plan yet, so time a few runs to choose the size of its chunks.
+        run_s = inf
+        if plan is None:
+            sweep_to_time = _last_repetition(sweep) if earlier_rows else sweep
+            # The whole sweep decides whether compiling pays, and not only the runs that are timed.
+            if earlier_rows:
+                self._in_thread(
+                    lambda: load_code(sweep, lambda title: self._report_step(f"compiling {title}"))
+                )
+            run_s = self._in_thread(
+                lambda: calibrate(sweep_to_time, self._report_step, self._cancelled.is_set).mean
+            )
+            plan = plan_for(sweep, run_s, self.session.slots)
+            ownership.check()
+            self.folder.write_plan(plan)
+        self._store_plugins(sweep, ownership)
+        ownership.check()
+        counter = ChunkCounter(
+            self.folder, plan, found=repair.remove_unusable(self.folder, plan, stored_chunks)
+        )
+        summaries = Summaries(self.session, sweep, self.folder, plan, self.tag)
+        if counter.done < sweep.runs:
+            # Workers on other machines need a copy of Ringcast's code.
+            program = None if self.session.local else self._in_thread(lambda: self._pack_program(sweep))
+            with Waves(self.session, sweep, plan, self.tag, program, origin, earlier_rows) as waves:
+                self._play_missing(sweep, waves, summaries, counter, ownership, run_s)
+        self._report(counter.progress("summarising"))
+        ownership.check()
+        summaries.write_final(counter.done, counter.failed)
+        self._on_summary()
+        ownership.check()
+        extension.remove_earlier(self.folder)
+        self.folder.finish()
+        self._report(counter.progress())
+
+    def _store_plugins(self, sweep: Sweep, ownership: Ownership) -> None:
+        """Write the source of the sweep's plug-ins into the folder, unless it is there already."""
+        if sweep.plugins and sources.parse(sources.read(self.folder), sweep).keys() != sweep.plugins.keys():
+            ownership.check()
+            self.folder.write(_SOURCES, sources.pack(sweep))
+
+    def _play_missing(
+        self,
+        sweep: Sweep,
+        waves: Waves,
+        summaries: Summaries,
+        counter: ChunkCounter,
+        ownership: Ownership,
+        run_s: float,
+    ) -> None:
+        """Simulate the missing chunks, the small ones first, and report progress until they are done.
+
+        run_s: the duration of a run on the driver, or infinity if it was not measured.
+        """
+
+        def store(number: int, data: bytes) -> None:
+            ownership.check()
+            counter.store(number, data)
+
+        def summarise(*, pairs: bool = True) -> None:
+            """Write a partial summary, with paired differences if `pairs`, and announce it."""
+            ownership.check()
+            if summaries.write_partial(counter.done, counter.failed, pairs=pairs):
+                self._on_summary()
+
+        def poll() -> None:
+            """Report the progress, and raise Cancelled if the job was cancelled."""
+            self._report(counter.update())
+            self._stop_if_cancelled()
+
+        self._report(counter.progress())
+        # If somebody is waiting for statistics, simulate the small chunks on their own, and summarise them at once
+        # unless the whole sweep is about to finish.
+        first_chunks = [number for number in counter.plan.firsts() if number not in counter.chunks]
+        if first_chunks and self.is_watched:
+            done_before, begin = counter.done, time.monotonic()
+            waves.play(first_chunks, store, poll)
+            # The first chunks also wait for the workers to start, so they may overstate the time.
+            seconds_per_run = min(
+                run_s / self.session.slots, (time.monotonic() - begin) / max(1, counter.done - done_before)
+            )
+            if seconds_per_run * (counter.plan.runs - counter.done) > SHORT_S:
+                summarise(pairs=False)
+        with _PartialSummaries(self, summarise, counter):
+            waves.play(self._missing(sweep, counter), store, poll)
+
+    def _stop_if_cancelled(self) -> None:
+        if self._cancelled.is_set():
+            raise Cancelled
+
+    def _pack_program(self, sweep: Sweep) -> shipping.Program:
+        """Pack the sources and the sweep's compiled code for workers on other machines."""
+        self._report_step("packing the program, compiling it where that is new")
+        return tasks.ship(json.dumps(sweep.plain))
+
+    def _in_thread(self, work: Callable[[], T]) -> T:
+        """Do work that may take long, such as compiling, in a thread, so that a cancel takes effect at once."""
+        results, errors = list[T](), list[BaseException]()
+
+        def attempt() -> None:
+            try:
+                results.append(work())
+            except BaseException as error:
+                errors.append(error)
+
+        thread = threading.Thread(target=attempt, name="preparation", daemon=True)
+        thread.start()
+        while thread.is_alive():
+            thread.join(0.1)
+            self._stop_if_cancelled()
+        if errors:
+            raise errors[0]
+        return results[0]
+
+    def _missing(self, sweep: Sweep, counter: ChunkCounter) -> Iterator[int]:
+        """Return the numbers of the unfinished chunks, in the order in which they are simulated."""
+        return (number for number in baseline_first(sweep, counter.plan) if number not in counter.chunks)
+
+
+class _PartialSummaries:
+    """Writes partial summaries in the background while chunks are simulated, using at most a tenth of the time."""
+
+    MIN_INTERVAL_S = 2.0
+    UNWATCHED_S = 20.0
+    """The delay before the first summary if nobody is waiting for it. That summary may take two seconds."""
+    INTERVAL_FACTOR = 10.0
+
+    def __init__(self, job: Job, summarise: Callable[[], None], counter: ChunkCounter) -> None:
+        self._summarise, self._counter = summarise, counter
+        self._first_s = self.MIN_INTERVAL_S if job.is_watched else self.UNWATCHED_S
+        self._stopped = threading.Event()
+        self._thread = job.session.thread(self._work, f"{job.tag} summaries")
+
+    def _work(self) -> None:
+        """Write a summary after each interval in which more runs have finished, unless the end is near."""
+        interval, summarised_runs, started = self._first_s, self._counter.done, time.monotonic()
+        while not self._stopped.wait(interval):
+            # Slow runs finish too rarely for an estimate, so assume that the rest takes as long as the time so far.
+            if (left_s := self._counter.progress().left_s) is None:
+                left_s = time.monotonic() - started
+            if self._counter.done == summarised_runs or left_s < SHORT_S:
+                continue
+            summarised_runs, begin = self._counter.done, time.monotonic()
+            try:
+                self._summarise()
+            except Exception:
+                return  # the job or the final summary will report the same error
+            # Pause much longer than the summary took, so that summaries hardly slow down the simulation.
+            interval = max(self.MIN_INTERVAL_S, self.INTERVAL_FACTOR * (time.monotonic() - begin))
+
+    def __enter__(self) -> None:
+        self._thread.start()
+
+    def __exit__(self, *_: object) -> None:
+        self._stopped.set()
+        self._thread.join()
+
+
+def _extend_folder(folder: Folder, sweep: Sweep) -> None:
+    """If the folder holds the same sweep with fewer repetitions, convert it so that `sweep` reuses its finished runs.
+
+    Raises: ScenarioError
+
+    Call this only after Spark has started, so that a failed start leaves a complete sweep complete.
+    """
+    if extension.extends(sweep, folder.sweep()):
+        check_disk(sweep, folder)
+        with owned(folder, "job") as ownership:
+            extension.extend(folder, sweep, ownership.check)
+
+
+def _last_repetition(sweep: Sweep) -> Sweep:
+    """Return a copy of the sweep with only its last seed, for timing runs that an extended sweep has not done yet."""
+    last_seed = sweep.seed(sweep.runs - 1)
+    return replace(sweep, plain=sweep.plain | {"first_seed": last_seed, "repetitions": 1})
+
+
+def check_disk(sweep: Sweep, folder: Folder) -> None:
+    """Raise ScenarioError if the results that are still missing do not fit on the local disk."""
+    if not folder.local:
+        return
+    finished_runs = 0
+    # Count the runs in the chunks that exist and belong to the plan. With a damaged plan, no run counts as finished.
+    with suppress(DamagedFile):
+        if (plan := folder.plan(sweep.runs)) is not None:
+            planned_chunks = filter(range(plan.chunks).__contains__, folder.chunks())
+            finished_runs = sum(end - first for first, end in map(plan.chunk, planned_chunks))
+    needed_bytes = disk_bytes(sweep) * (sweep.runs - finished_runs) // sweep.runs
+    free_bytes = shutil.disk_usage(folder.path).free
+    if needed_bytes + SPARE_BYTES > free_bytes:
+        allowed = f"about {needed_bytes / 1e6:,.0f} MB of free space"
+        raise ScenarioError(
+            "out", f"{free_bytes / 1e6:,.0f} MB free", allowed, f"not enough disk for {sweep.runs:,} runs"
+        )

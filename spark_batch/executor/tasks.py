@@ -1,0 +1,138 @@
+"""Defines the functions that run in Spark's Python workers.
+
+Workers on other machines get this module by value, before the program. So functions import our modules only after
+`install`.
+"""
+
+import sys
+from collections.abc import Callable, Iterator, Sequence
+from typing import Any
+
+from spark_batch.executor.plugins import pack
+from spark_batch.executor.shipping import Program, install, program_for
+
+ROWS_SCHEMA = "chunk long, parquet binary"
+Task = Callable[[Iterator[Any]], Iterator[Any]]
+"""A function for mapInArrow."""
+
+
+def ship(document: str) -> Program:
+    """Return the packed program for a sweep document, and make Spark pickle this module and `shipping` by value."""
+    from pyspark import cloudpickle
+
+    for name in (__name__, install.__module__):
+        cloudpickle.register_pickle_by_value(sys.modules[name])  # type: ignore[no-untyped-call]
+    return program_for(document)
+
+
+def rows_task(document: str, program: Program | None, origin: str = "") -> Callable[..., Task]:
+    """Return a factory for tasks that simulate chunks of a sweep, each chunk given as (number, first run, end).
+
+    A task takes indices into its chunks, and yields a row of ROWS_SCHEMA for each chunk. `program` is None if the workers
+    have Ringcast installed. The sweep's plug-ins travel with the task. For `origin`, see `Folder.origin`.
+    """
+    plugins = pack(document)
+
+    def task(chunks: Sequence[tuple[int, int, int]], earlier: Sequence[bytes] = ()) -> Task:
+        """Return the task that simulates these chunks. `earlier` has the rows that are known already, for each chunk."""
+
+        def run(batches: Iterator[Any]) -> Iterator[Any]:
+            """Simulate each chunk whose index is in the batches, and yield its number and its Parquet file."""
+            # On another machine, Ringcast's modules can be imported only after its code has been unpacked.
+            if program is not None:
+                install(program)
+            import pyarrow as pa
+
+            from spark_batch.executor.chunks import play_runs, to_parquet
+            from spark_batch.executor.plugins import adopt
+            from spark_batch.executor.worker_state import load_code, parse_sweep
+
+            adopt(plugins)
+            for batch in batches:
+                for index in batch.column(0).to_pylist():
+                    number, first, end = chunks[index]
+                    sweep = load_code(parse_sweep(document))
+                    table = play_runs(sweep, first, end, earlier[index] if earlier else b"")
+                    yield pa.RecordBatch.from_pydict(
+                        {"chunk": [number], "parquet": [to_parquet(table, origin)]}
+                    )
+
+        return run
+
+    return task
+
+
+def _table_task(table: str, document: str, program: Program | None, runs: Sequence[int] | None) -> Task:
+    """Return a task that takes positions in `runs`, simulates these runs, and yields their rows of the table.
+
+    None stands for all runs in their `run_order`, which may be too many for a list.
+    """
+    plugins = pack(document)
+
+    def run(batches: Iterator[Any]) -> Iterator[Any]:
+        if program is not None:
+            install(program)
+        from spark_batch.executor.plugins import adopt
+        from spark_batch.executor.run_order import run_order
+        from spark_batch.executor.table_rows import batches_of
+        from spark_batch.executor.worker_state import load_code, parse_sweep
+
+        adopt(plugins)
+        sweep = load_code(parse_sweep(document))
+        positions = (position for batch in batches for position in batch.column(0).to_pylist())
+        run_at = run_order(sweep) if runs is None else runs.__getitem__
+        yield from batches_of(table, sweep, map(run_at, positions))
+
+    return run
+
+
+def warm_up_task(document: str) -> Task:
+    """Return a task that only preloads the modules of other tasks, on workers that have Ringcast installed.
+
+    Unless `document` is empty, the task also loads the compiled code of that sweep.
+    """
+    plugins = pack(document)
+
+    def run(batches: Iterator[Any]) -> Iterator[Any]:
+        """Preload the code on this worker, and pass the batches through."""
+        from contextlib import suppress
+
+        with suppress(ImportError):
+            import pyarrow as pa
+
+            from spark_batch.executor.chunks import to_parquet
+            from spark_batch.executor.plugins import adopt
+            from spark_batch.executor.worker_state import load_code, parse_sweep
+
+            to_parquet(pa.table({"run": [0]}))  # pyarrow imports pandas for its first table
+            if document:
+                adopt(plugins)
+                load_code(parse_sweep(document))
+        yield from batches
+
+    return run
+
+
+def call_task(function: str, arguments: tuple[str, ...], program: Program | None) -> Task:
+    """Return a task that calls `function` (module:name) with each JSON object in `arguments` as keyword arguments.
+
+    Input: indices into `arguments`. Output: a row for each call with its index and its result as JSON.
+    """
+
+    def run(batches: Iterator[Any]) -> Iterator[Any]:
+        """Make each call whose index is in the batches, and yield the indices with the results as JSON."""
+        if program is not None:
+            install(program)
+        import json
+        from importlib import import_module
+
+        import pyarrow as pa
+
+        module, _, name = function.partition(":")
+        call = getattr(import_module(module), name)
+        for batch in batches:
+            indices = batch.column(0).to_pylist()
+            results = [json.dumps(call(**json.loads(arguments[k]))) for k in indices]
+            yield pa.RecordBatch.from_pydict({"call": indices, "result": pa.array(results, pa.string())})
+
+    return run

@@ -1,0 +1,143 @@
+"""Starts Spark for a user's program, which goes on to run its own queries on the session.
+
+The session has Spark's defaults instead of the tuning in `launch`. The few settings that are made here only fill gaps in
+the user's configuration. Java alone knows all of that configuration, so it is started first, and then asked.
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+import warnings
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from pathlib import Path
+from typing import TYPE_CHECKING
+
+from engine.core.errors import ScenarioError
+from spark_batch.spark import launch
+from spark_batch.spark.java import class_archive, quoted, spark_home
+from spark_batch.spark.masters import check_master, is_local, is_on_this_machine
+from spark_batch.spark.session import DEFAULT_MASTER, Session, connect
+
+if TYPE_CHECKING:
+    from pyspark.sql import SparkSession
+
+LOOPBACK = ("127.0.0.1", "localhost", "::1")
+
+
+def start_for_user() -> Session:
+    """Start a session on the master that the user has configured for Spark, or else locally. Raises: ScenarioError"""
+    if (remote := os.environ.get("SPARK_REMOTE", "")).startswith("sc://"):
+        session = connect(remote)  # PySpark sets a variable that the session needs, so nothing is restored
+    else:
+        with _environment_restored():
+            session = connect(launch.submitted_master() or _start_java(), _start=_create)
+    session.configurable = False
+    return session
+
+
+def _answers(master: str) -> bool:
+    """Whether a configured master answers. If it does not, warn, because the program then gets a local session."""
+    try:
+        check_master(master)
+    except ScenarioError as error:
+        warnings.warn(f"Ringcast starts a local Spark instead of the configured Spark: {error}", stacklevel=2)
+        return False
+    return True
+
+
+@contextmanager
+def _environment_restored() -> Iterator[None]:
+    """Undo the block's changes to the environment variables, which belong to the user's process."""
+    saved = dict(os.environ)
+    try:
+        yield
+    finally:
+        for name in os.environ.keys() - saved.keys():
+            del os.environ[name]
+        os.environ.update(saved)
+
+
+def _start_java() -> str:
+    """Start Java unless it is running, and return its master. Raises: ScenarioError"""
+    from pyspark import SparkConf, SparkContext
+    from pyspark.errors import PySparkException
+
+    must_find_address = SparkContext._gateway is None and "SPARK_LOCAL_IP" not in os.environ
+    launch.set_environment(DEFAULT_MASTER)
+    os.environ["SPARK_SUBMIT_OPTS"] = f"{_java_options()} {os.environ.get('SPARK_SUBMIT_OPTS', '')}"
+    os.environ.pop("MASTER", None)  # Spark's launcher would read it, but scripts set it for other purposes
+    try:
+        SparkContext._ensure_initialized()
+    except PySparkException as error:
+        allowed = "valid settings in PYSPARK_SUBMIT_ARGS and spark-defaults.conf"
+        raise ScenarioError("master", DEFAULT_MASTER, allowed, f"Spark did not start: {error}") from None
+    master = SparkConf().get("spark.master", DEFAULT_MASTER)
+    if not _answers(master):
+        return DEFAULT_MASTER
+    # Java was confined to loopback, where the executors of a cluster could not reach it. Only a restart changes that.
+    if must_find_address and not is_on_this_machine(master):
+        _stop_java()
+        del os.environ["SPARK_LOCAL_IP"]
+        SparkContext._ensure_initialized()
+    return master
+
+
+def _stop_java() -> None:
+    """End the Java process that PySpark has started, before it has a session."""
+    from pyspark import SparkContext
+
+    gateway = SparkContext._gateway
+    assert gateway is not None
+    SparkContext._gateway = SparkContext._jvm = None
+    gateway.shutdown()
+    gateway.proc.communicate()  # Java ends when its input is closed
+
+
+def _java_options() -> str:
+    """Return options that make Java start quietly and sooner. Spark puts the user's options and settings after them."""
+    options = ["-Dspark.ui.showConsoleProgress=false"]  # a sweep has its own progress bar
+    if not any(Path(os.environ.get("SPARK_CONF_DIR") or spark_home() / "conf").glob("log4j2*")):
+        log_config = Path(__file__).absolute().with_name("log4j2.properties")
+        options.append(f"-Dlog4j2.configurationFile={log_config.as_uri()}")
+    if class_archive().exists():
+        options += ["-Xlog:cds*=off", quoted(f"-XX:SharedArchiveFile={class_archive()}")]
+    return " ".join(options)
+
+
+def _create(master: str, settings: Mapping[str, str]) -> SparkSession:
+    """Create the session in the running Java."""
+    from pyspark import SparkConf, SparkContext
+    from pyspark.sql import SparkSession
+
+    assert SparkContext._jvm is not None
+    conf, address = (
+        SparkConf().setAll(list(settings.items())),
+        SparkContext._jvm.System.getenv("SPARK_LOCAL_IP"),
+    )
+    is_submitted = launch.submitted_master() is not None
+    defaults = dict(launch.YARN_DEFAULTS) if master == "yarn" else {}
+    # The UI has no password, and listens on Java's SPARK_LOCAL_IP, or else on every interface.
+    if not (is_on_this_machine(master) and address in LOOPBACK):
+        defaults["spark.ui.enabled"] = "false"
+    if is_local(master) and not is_submitted:
+        defaults["spark.python.daemon.module"] = "spark_batch.executor.daemon"
+        # The workers may import from the working folder, unless something there would hide that module.
+        if any(Path().glob("spark_batch*")):
+            defaults["spark.executorEnv.PYTHONSAFEPATH"] = "1"
+        if address in (None, "127.0.0.1") and not conf.contains("spark.driver.bindAddress"):
+            defaults["spark.driver.host"] = "127.0.0.1"
+    for name, value in defaults.items():
+        conf.setIfMissing(name, value)
+    # Spark has filled in the next two settings already if the user gave none.
+    if conf.get("spark.app.name", "pyspark-shell") == "pyspark-shell":
+        conf.setAppName("ringcast")
+    if master == DEFAULT_MASTER and not is_submitted:
+        conf.setMaster(f"local[*,{launch.MAX_TRIES}]")  # otherwise the death of a worker fails the sweep
+    has_our_python = is_local(master) or not (is_submitted or master.startswith("k8s://"))
+    python = os.environ.get("PYSPARK_PYTHON") or (sys.executable if has_our_python else "python3")
+    os.environ["PYSPARK_PYTHON"] = (
+        conf.get("spark.pyspark.python") or python
+    )  # PySpark reads only the variable
+    return SparkSession.builder.config(conf=conf).getOrCreate()

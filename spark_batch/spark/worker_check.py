@@ -1,0 +1,214 @@
+"""Waits until a cluster provides workers, and checks that their Python and its packages can run a sweep.
+
+The check is a plain Python function on every slot: `mapInArrow` would itself need the packages that it looks for. Where
+Python does not start or has another version, Spark fails before the function runs, and its error tells why.
+"""
+
+from __future__ import annotations
+
+import json
+import re
+import sys
+import threading
+import time
+from collections import defaultdict
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
+
+from engine.core.errors import ScenarioError
+from spark_batch.spark.errors import Cancelled
+from spark_batch.spark.masters import check_master
+from spark_batch.spark.session import WAITING, Session, spark_name
+
+PACKAGES = {
+    "defusedxml": ("defusedxml", "0.7.1"),
+    "filelock": ("filelock", "3.30"),
+    "numba": ("numba", "0.61"),
+    "numpy": ("numpy", "1.26"),
+    "pandas": ("pandas", "2.2"),
+    "platformdirs": ("platformdirs", "4"),
+    "pyarrow": ("pyarrow", "18"),
+    "pydantic": ("pydantic", "2.12"),
+    "pyyaml": ("yaml", "6.0.1"),
+}
+"""What workers need: the module of each package, and its lowest version as in pyproject.toml."""
+CHECKING = "checking the workers"
+CHECK_S = 20.0
+"""A Connect server does not tell whether it has executors. A check that takes longer there waits for one."""
+MASTER_INTERVAL_S = 10.0
+POLL_S = 0.1
+MAX_HOSTS = 3
+OTHER_PYTHON = "name it with PYSPARK_PYTHON or spark.pyspark.python; with Spark Connect, on the server"
+
+
+class WorkerError(ScenarioError):
+    """Workers cannot run a sweep. `problem` says which workers and why, and `allowed` says what to do."""
+
+    def __init__(self, problem: str, remedy: str) -> None:
+        super().__init__("workers", "", remedy, problem)
+
+    def __str__(self) -> str:
+        return f"{self.problem}. {self.allowed}."
+
+
+def check_workers(  # noqa: C901
+    session: Session,
+    tag: str,
+    report: Callable[[str], None],
+    is_cancelled: Callable[[], bool],
+    *,
+    sweep_name: str = "",
+) -> None:
+    """Wait without a time limit until workers accept tasks, and check their Python. `report` gets each new status.
+
+    Raises: Cancelled, WorkerError, ScenarioError if the master goes away, and Spark's errors.
+    """
+    if session.local:
+        return
+    errors, ended = list[Exception](), threading.Event()
+    title = spark_name("checking the workers", sweep_name)
+
+    def work() -> None:
+        """Check all task slots, again if their number has grown meanwhile, and record any error."""
+        try:
+            checked_slots = 0
+            while checked_slots < (slots := session.count_slots() or 1):
+                session.run_tagged(tag, lambda: _check_slots(session, tag, slots), title=title)
+                checked_slots = slots
+        except Exception as error:
+            errors.append(error)
+        finally:
+            ended.set()
+
+    # The check blocks until the cluster runs its tasks. So it gets a thread, while this thread reports the status,
+    # passes on a cancel, and watches the master.
+    session.thread(work, f"{tag} check").start()
+    state = ""
+    began_at = master_seen_at = time.monotonic()
+    while not ended.wait(POLL_S):
+        now = time.monotonic()
+        if is_cancelled():
+            session.cancel(tag)
+            continue
+        # Spark Connect does not tell whether it has executors, so a slow check is taken to mean that it has none.
+        waiting = now - began_at > CHECK_S if session.connect else session.is_waiting
+        latest = WAITING if waiting else CHECKING
+        if latest != state:
+            report(state := latest)
+        if session.master.startswith("spark://") and now - master_seen_at > MASTER_INTERVAL_S:
+            master_seen_at = now
+            try:
+                check_master(session.master)  # Spark would wait for it for ever
+            except ScenarioError:
+                session.cancel(tag)
+                raise
+    if is_cancelled():
+        raise Cancelled
+    if errors:
+        raise errors[0]
+
+
+def _check_slots(session: Session, tag: str, slots: int) -> None:
+    """Inspect the workers with one task for each slot, and raise WorkerError if a Python or a package is unsuitable."""
+    from pyspark.sql.functions import udf
+
+    inspect = udf(
+        _inspector({name: module for name, (module, _) in PACKAGES.items()}), "string", useArrow=False
+    )
+    try:
+        rows = session.spark.range(0, slots, 1, slots).select(inspect("id")).collect()
+    except Exception as error:
+        if problem := python_problem(error, lambda: session.failed_hosts(tag)):
+            raise problem from error
+        raise
+    check_packages(json.loads(row[0]) for row in rows)
+
+
+def _inspector(modules: Mapping[str, str]) -> Callable[[int], str]:
+    """Return a function that describes a worker's host, Python and package versions as JSON.
+
+    The function is pickled by value, and imports nothing from Ringcast.
+    """
+
+    def inspect(_: int) -> str:
+        import importlib
+        import json
+        import socket
+        import sys
+
+        versions, faults = {}, {}
+        for name, module in modules.items():
+            try:
+                versions[name] = str(getattr(importlib.import_module(module), "__version__", ""))
+            except Exception as error:
+                # An empty text means that the package is not installed; any other text says why its import failed.
+                missing = isinstance(error, ModuleNotFoundError) and error.name == module
+                faults[name] = "" if missing else " ".join(str(error).split())[:150] or repr(error)
+        place = {"host": socket.gethostname(), "python": sys.executable}
+        return json.dumps({**place, "versions": versions, "faults": faults})
+
+    return inspect
+
+
+def check_packages(workers: Iterable[Mapping[str, Any]]) -> None:
+    """Raise WorkerError if the description of a worker shows a package that is missing, broken or too old."""
+    hosts_by_problem: dict[str, set[str]] = defaultdict(set)
+    packages_to_install: set[str] = set()
+    for worker in workers:
+        # `faults` maps a package to its import error, or to "" if it is not installed. An entry of PACKAGES is a pair
+        # of a module and its lowest version.
+        faults = worker["faults"]
+        outdated = {
+            name: version
+            for name, version in worker["versions"].items()
+            if version and _numbers(version) < _numbers(PACKAGES[name][1])
+        }
+        missing = [name for name, fault in faults.items() if not fault]
+        problems = [f"lacks {', '.join(missing)}"] if missing else []
+        problems += [f"cannot import {name} ({fault})" for name, fault in faults.items() if fault]
+        problems += [f"has {name} {version}, which is too old" for name, version in outdated.items()]
+        if problems:
+            hosts_by_problem[f"{worker['python']} {' and '.join(problems)}"].add(worker["host"])
+            packages_to_install |= {*faults, *outdated}
+    if hosts_by_problem:
+        problem = "; ".join(
+            f"on {_workers(host_names)}, {text}"
+            for text, host_names in list(hosts_by_problem.items())[:MAX_HOSTS]
+        )
+        requirements = " ".join(f"'{name}>={PACKAGES[name][1]}'" for name in sorted(packages_to_install))
+        raise WorkerError(
+            problem, f"Run pip install {requirements} there, or take another Python: {OTHER_PYTHON}"
+        )
+
+
+def _numbers(version: str) -> list[int]:
+    """Return the first three numbers of a version string, for comparing versions."""
+    return [int(number) for number in re.findall(r"\d+", version)[:3]]
+
+
+def _workers(hosts: set[str]) -> str:
+    """Name the hosts for an error message, as in "workers a, b, c and 2 more"."""
+    more = f" and {len(hosts) - MAX_HOSTS} more" if len(hosts) > MAX_HOSTS else ""
+    return f"worker{'s' * (len(hosts) > 1)} {', '.join(sorted(hosts)[:MAX_HOSTS])}{more}"
+
+
+def python_problem(error: Exception, failed_hosts: Callable[[], set[str]]) -> WorkerError | None:
+    """Return a WorkerError if Spark's error shows that a worker's Python is missing, broken or of another version.
+
+    `failed_hosts` is asked if the error does not name the host.
+    """
+    # PySpark keeps the underlying Java exception in `_origin`.
+    text = f"{error}\n{getattr(error, '_origin', None) or ''}"
+    # Spark names the host of a failed task as "(HOST executor ID)".
+    hosts = set(re.findall(r"\((\S+) executor \w+\)", text)) or failed_hosts()
+    place = f"on {_workers(hosts)}" if hosts else "on a worker"
+    wanted = f"Python {sys.version_info.major}.{sys.version_info.minor}"
+    remedy = f"Install {wanted} there, and {OTHER_PYTHON}"
+    if match := re.search(r'Cannot run program "([^"]*)"', text):
+        return WorkerError(f"{place}, there is no Python {match[1]} that can be run", remedy)
+    if match := re.search(r"Python in worker has different version\D+(\d+\.\d+)\D+(\d+\.\d+)", text):
+        return WorkerError(f"{place}, Python is {match[1]}, but the driver has Python {match[2]}", remedy)
+    if match := re.search(r"Error from python worker:\n(.*?)\nPYTHONPATH was", text, re.DOTALL):
+        last_line = match[1].strip().rpartition("\n")[2].strip()[:300]
+        return WorkerError(f"{place}, Python cannot start Spark's worker: {last_line}", remedy)
+    return None
