@@ -9,7 +9,7 @@ from hypothesis import HealthCheck, settings
 from engine.registry import PROTOCOLS, protocols
 from tools.selection import COVERS, left_out
 
-pytest.register_assert_rewrite("tests.engine.run.witnesses")
+pytest.register_assert_rewrite("tests.engine.run.measure.witnesses")
 
 # A busy machine is slow, not broken. The examples are the same in every run; `./test long` draws random examples.
 settings.register_profile(

@@ -14,7 +14,7 @@ from engine.registry import register
 from engine.run.report import run_report
 from engine.run.run import Run
 from ringcast import Protocol, Publication, message
-from tests.engine.run.test_air import RADIOS, placed, recorded
+from tests.engine.run.air.test_air import RADIOS, placed, recorded
 from tests.engine.support import document_of, play, publish, subscribe
 
 

@@ -40,7 +40,7 @@ _COMPILED = [
 _RESEARCH = ["tests/backend/research"]
 
 _QUICK = [
-    "tests/engine/core/test_event_queue.py",
+    "tests/engine/interpreted/test_event_queue.py",
     "tests/engine/protocols/test_locality.py",
     "tests/engine/run/test_minimal.py",
     "tests/engine/layers/test_neighbourhood.py",
@@ -53,7 +53,7 @@ _QUICK = [
     "tests/backend/http/test_http.py",
     "tests/backend/test_protocols.py",
     "tests/backend/test_settings.py",
-    "tests/backend/test_store.py",
+    "tests/backend/storage/test_store.py",
 ]
 """Files that take seconds: engine rules, the papers' worked examples, documents and HTTP."""
 

@@ -1,1 +1,1 @@
-"""Contains what both engines share: their interface, protocol declarations, the radio medium, random numbers and the trace."""
+"""Contains what both engines share: their interface, declarations, the radio medium, random numbers and the trace."""

@@ -10,7 +10,7 @@ from backend.catalogue import networks
 from backend.cli import main
 from engine.core.errors import ScenarioError
 from engine.scenario.share_link import decode
-from tests.engine.networks.test_device_evidence import SECTIONS, node, printed
+from tests.engine.networks.formats.test_device_evidence import SECTIONS, node, printed
 
 
 @pytest.fixture

@@ -14,7 +14,7 @@ from backend.live.tracks.compared_tracks import Follower
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, load_scenario
-from tests.backend.live.test_past import ask, play_to, shown
+from tests.backend.live.timeline.test_past import ask, play_to, shown
 from tests.backend.support import Serving, Viewer, kind, scenario, wait_for
 
 pytestmark = pytest.mark.hosts("local", "processes")

@@ -17,8 +17,8 @@ from engine.networks.device import Device
 from engine.networks.formats.format import Content
 from engine.scenario.read_file import all_formats, open_file
 from engine.scenario.scenario import load_scenario
-from tests.engine.networks.test_device_evidence import APP, MESHCORE_APP, SECTIONS, printed
-from tests.engine.networks.test_node_lists import MESHTASTIC
+from tests.engine.networks.formats.test_device_evidence import APP, MESHCORE_APP, SECTIONS, printed
+from tests.engine.networks.formats.test_node_lists import MESHTASTIC
 
 SECRET = "Zq9Z"
 NODES = json.dumps(MESHTASTIC, indent=2)

@@ -19,7 +19,7 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, load_sweep
 from spark_batch.commands.cluster import Cluster
 from spark_batch.spark import java
-from tests.backend import test_static_page
+from tests.backend.http import test_static_page
 from tests.backend.support import LINE
 from tools import install, wheel
 

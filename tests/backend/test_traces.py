@@ -16,8 +16,8 @@ from engine.run.batch import play_one
 from engine.run.run import Run
 from engine.sweeps.document import load_sweep
 from ringcast._documents import read_sweep_document
-from tests.engine.networks.test_traces import measured_testbed
-from tests.engine.run.test_link_traces import scenario as traced
+from tests.engine.networks.formats.test_traces import measured_testbed
+from tests.engine.run.environment.test_link_traces import scenario as traced
 
 WEAK = "Some links are weak, so automatic link selection has set"
 SCENARIO = {

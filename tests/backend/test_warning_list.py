@@ -20,8 +20,8 @@ from ringcast.declare import SUBSCRIPTIONS, ProtocolSpec
 from spark_batch.commands.sweep import _print_outcome
 from tests.backend import sweep_worker
 from tests.backend.support import wait_for
-from tests.engine.run.test_radio_budget import one_percent
-from tests.engine.run.test_untraced import BATCHES
+from tests.engine.run.measure.test_radio_budget import one_percent
+from tests.engine.run.records.test_untraced import BATCHES
 from tests.engine.support import document_of, play, publish, subscribe
 from tests.impostors import FrozenTree
 from tests.spark_batch.support import folder

@@ -6,7 +6,7 @@ from engine.registry import protocol
 from engine.scenario.scenario import load_scenario
 from tests.engine import bounds, cases
 from tests.engine.random_scenarios import NAMES, has_medium, lora_cases, name_of, sleeping_cases
-from tests.engine.run.test_full_tables import CASES, WAYS, at_once, start, stop
+from tests.engine.run.simulation.test_full_tables import CASES, WAYS, at_once, start, stop
 from tests.pinned.runs import RADIOS, document, outcome, pins
 
 # Rules are the same on every radio. These protocols reach the medium's code for lists, far nodes and returned messages.

@@ -10,7 +10,7 @@ from random import Random
 
 import pytest
 
-from tests.backend.real.brokers import Lab, Link, mosquitto, until
+from tests.backend.real.mqtt.brokers import Lab, Link, mosquitto, until
 from tests.long import apt
 
 QUEUE_LIMIT = 2000

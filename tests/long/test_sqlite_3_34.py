@@ -17,8 +17,8 @@ import sqlite3
 sys.setdlopenflags(flags)
 """
 TESTS = [
-    "tests/backend/test_store.py",
-    "tests/backend/test_old_sqlite.py",
+    "tests/backend/storage/test_store.py",
+    "tests/backend/storage/test_old_sqlite.py",
     "tests/released/test_stored_data.py",
 ]
 """The last one opens databases with STRICT tables."""

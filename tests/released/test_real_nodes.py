@@ -18,7 +18,7 @@ from msgspec import msgpack
 
 from backend.real.mqtt.claim import Claimant
 from backend.real.versions import MESSAGE_VERSION
-from tests.backend.real.brokers import Lab, mosquitto, until
+from tests.backend.real.mqtt.brokers import Lab, mosquitto, until
 from tests.backend.support import scenario, wait_for
 from tests.released.support import COMMAND, HERE, each_version, frozen, paths, within
 

@@ -11,7 +11,7 @@ from engine.run.measure.figures import figures
 from engine.sweeps import load_sweep
 from engine.sweeps.metrics import metrics_of
 from engine.sweeps.rows import Rows
-from tests.engine.run.metric_cases import CASES, END_S, FAULT_S, document
+from tests.engine.run.measure.metric_cases import CASES, END_S, FAULT_S, document
 from tests.engine.support import play, subscribe
 
 pytestmark = pytest.mark.filterwarnings(

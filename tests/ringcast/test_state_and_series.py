@@ -10,8 +10,8 @@ from engine.core.trace import SEND
 from engine.run.batch import play_one
 from engine.run.measure.columns import with_ratios
 from ringcast import _series as series_module
-from tests.engine.run.test_energy import size
-from tests.engine.run.test_warmup import ENGINES, PLAIN, WARM, WARMUP_S, records, traced
+from tests.engine.run.measure.test_warmup import ENGINES, PLAIN, WARM, WARMUP_S, records, traced
+from tests.engine.run.simulation.test_energy import size
 from tests.engine.support import play
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*link_selection")

@@ -12,7 +12,7 @@ import pytest
 
 import ringcast
 from spark_batch.spark.java import java_home, java_options
-from tests.engine.run.test_warmup import PLAIN
+from tests.engine.run.measure.test_warmup import PLAIN
 from tests.spark_batch.support import BASE, plain_loop, sweep
 
 SWEEP = sweep(repetitions=2, method="interpreted")

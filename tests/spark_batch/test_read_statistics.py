@@ -11,7 +11,7 @@ from backend.jobs import results
 from backend.jobs.earlier import _with_reach, stored_rows
 from engine.sweeps import Folder, extension, load_sweep
 from tests.released.test_old_sweeps import FOLDERS, name_of
-from tests.spark_batch.test_extension import DOCUMENT
+from tests.spark_batch.driver.test_extension import DOCUMENT
 
 pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::UserWarning")]
 INTERVAL = ["n", "mean", "ci95_low", "ci95_high"]

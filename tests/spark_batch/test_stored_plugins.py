@@ -15,8 +15,8 @@ from engine.sweeps import Folder, load_sweep
 from tests.engine.plain.classes_for_runs import on_a_line
 from tests.engine.plugins.support import DELIVER, GRID, SOURCE, written
 from tests.ringcast.test_classes import CELL
+from tests.spark_batch.driver.test_extension import play, simulated  # noqa: F401
 from tests.spark_batch.support import unequal_reach
-from tests.spark_batch.test_extension import play, simulated  # noqa: F401
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("own_registry", "simulated")]
 

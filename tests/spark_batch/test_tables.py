@@ -1,4 +1,4 @@
-"""Tests `ringcast.sweep_deliveries` and `ringcast.sweep_nodes`. `tests/engine/run/test_tables.py` tests their values."""
+"""Tests `ringcast.sweep_deliveries` and `ringcast.sweep_nodes`. The tests of the engine check their values."""
 
 import csv
 import linecache
@@ -19,7 +19,7 @@ from engine.sweeps import load_sweep
 from spark_batch import table_frame
 from spark_batch.executor import play
 from spark_batch.executor.table_rows import arrow_schema, batches_of
-from tests.engine.run.test_tables import aggregated, line
+from tests.engine.run.measure.test_tables import aggregated, line
 from tests.engine.support import publish, subscribe
 from tests.spark_batch import support
 from tests.spark_batch.support import plain_loop

@@ -14,7 +14,7 @@ import psutil
 import pytest
 
 from tests.backend.support import wait_for
-from tests.backend.test_lifeline import has_ended
+from tests.backend.system.test_lifeline import has_ended
 from tools import steps
 from tools.console import ROOT, run_logged
 

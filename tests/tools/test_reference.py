@@ -21,8 +21,8 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.scenario.schemas import schema
-from tests.engine.run import measuring
-from tests.engine.run.test_radio_budget import one_percent
+from tests.engine.run.measure import measuring
+from tests.engine.run.measure.test_radio_budget import one_percent
 from tools.console import ROOT
 
 WRITTEN = (ROOT / "docs" / "reference.md").read_text("utf-8")

@@ -24,7 +24,7 @@ from engine.registry import protocols
 from engine.run.measure.report_types import Report
 from engine.scenario import share_link
 from tests.backend.support import scenario
-from tests.engine.run.test_radio_budget import one_percent
+from tests.engine.run.measure.test_radio_budget import one_percent
 
 Call = Callable[..., tuple[int, str, str]]
 

@@ -3,7 +3,7 @@
 import os
 
 from backend.http import static_page
-from tests.backend import test_static_page
+from tests.backend.http import test_static_page
 
 page = test_static_page.page
 

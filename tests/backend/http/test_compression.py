@@ -7,7 +7,7 @@ from unittest.mock import Mock
 import pytest
 
 from backend.http import static_files, static_page
-from tests.backend.test_static_page import page  # noqa: F401
+from tests.backend.http.test_static_page import page  # noqa: F401
 
 TEXT = b"<head><title>Ringcast</title></head>" + b"publish and subscribe\n" * 9_000
 FILES = [

@@ -7,7 +7,7 @@ import pytest
 
 import ringcast
 from tests.backend.http.test_http import refused
-from tests.engine.networks.random_tables import as_workbook
+from tests.engine.networks.formats.random_tables import as_workbook
 
 BOTH_SIZES = b"0 10 20 1 5 30 40 2 9 50 60 3\n"
 JUMP = "# Hütte\r\n0 0 0 0\r\n1 0 20 0\r\n1 40 400 0\r\n"

@@ -7,10 +7,10 @@ from backend.workbench.answers import Code
 from backend.workbench.edited import Edited
 from engine.plugins.starting_point import copy_of
 from engine.registry import BUILT_IN, add, register
-from tests.backend.live.test_past import after, play_to
+from tests.backend.live.timeline.test_past import after, play_to
 from tests.backend.support import kind
 from tests.engine.plugins.support import GRID, SOURCE, written
-from tests.engine.run.test_code import FLOODING, LINE, ROOT, SQUARE, texts
+from tests.engine.run.code.test_code import FLOODING, LINE, ROOT, SQUARE, texts
 
 
 def latest(server, id):

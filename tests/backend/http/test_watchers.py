@@ -41,7 +41,7 @@ IN_PATH = {"number": "2", "node": "2", "layer": "tree", "name": "why-a-ring"}
 CHEAP_MESSAGES = {"hello", "ping", "select", "show", "follow", "vote", "more"}
 """These messages simulate nothing, and the socket limits their rate."""
 QUEUED_MESSAGES = {"preview"}
-"""See tests/backend/live/test_previews.py."""
+"""See tests/backend/live/previews/test_previews.py."""
 
 
 def paused(server):

@@ -22,7 +22,7 @@ from spark_batch.executor.chunks import to_parquet, to_table
 from tests import known_rows
 from tests.backend.jobs.test_sweeps import SCRIPT, job, until
 from tests.backend.support import serving, settings_for
-from tests.spark_batch.test_command import ringcast
+from tests.spark_batch.commands.test_command import ringcast
 
 ID = "5220bb464c5ff1a1"
 RELEASED = Path(__file__).parents[2] / "released/2.0.1/data/sweeps" / ID

@@ -13,7 +13,7 @@ from engine.run.batch import play_one
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.lessons.test_general_statements import event
-from tests.engine.run.test_air import recorded
+from tests.engine.run.air.test_air import recorded
 
 NAME = "the-first-battery"
 DAYS, MEAN, MOST = "least_battery_days", "mean_radio_on_share", "most_radio_on_share"

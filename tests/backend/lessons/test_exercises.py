@@ -19,7 +19,7 @@ from engine.check.stated_limits import Limits
 from engine.core.promises import Promise
 from engine.plugins import load
 from ringcast import declare
-from tests.engine.run.test_intervals import READY_S, amber, random_network, scenario_of, watched
+from tests.engine.run.intervals.test_intervals import READY_S, amber, random_network, scenario_of, watched
 from tests.engine.support import long_unless, publish
 
 FLOOD, ONCE, RULE, LEASES = NAMES = ["write-flooding", "stop-duplicates", "mend-the-rule", "add-leases"]

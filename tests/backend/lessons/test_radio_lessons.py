@@ -10,7 +10,7 @@ from backend import lessons
 from backend.lessons.play import merged
 from engine.run.run import Run
 from tests.backend.lessons.test_general_statements import event
-from tests.engine.run.test_air import placed, recorded
+from tests.engine.run.air.test_air import placed, recorded
 
 # Long Fast with the default path loss: a link ends at the sensitivity, and carrier sense 3 dB below it.
 RANGE_M, SENSED_M, DB_PER_DECADE = 1_340, 1_560, 44.9

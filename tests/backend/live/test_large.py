@@ -8,7 +8,7 @@ import pytest
 
 from engine.run.run import BRIEF, Run
 from engine.scenario.scenario import load_scenario
-from tests.backend.live.test_past import after, ask, moment, play_to, shown
+from tests.backend.live.timeline.test_past import after, ask, moment, play_to, shown
 from tests.backend.support import Serving, kind, scenario, serving, settings_for
 
 pytestmark = pytest.mark.slow

@@ -6,7 +6,7 @@ from backend.live.streaming.state_frames import IN_BATCH
 from backend.live.timeline.snapshots import Snapshots
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
-from tests.backend.live.test_past import play_to, shown
+from tests.backend.live.timeline.test_past import play_to, shown
 from tests.engine.plain.test_tools import BATCHER, LINE, line_of, loaded
 
 pytestmark = pytest.mark.usefixtures("own_registry")

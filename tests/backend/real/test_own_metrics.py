@@ -7,7 +7,7 @@ from engine.registry import register
 from engine.run.measure.window import counters
 from engine.scenario.scenario import load_scenario
 from tests.backend.real.test_processes import until
-from tests.engine.run.measuring import CLASS, DECLARED
+from tests.engine.run.measure.measuring import CLASS, DECLARED
 
 pytestmark = [pytest.mark.slow, pytest.mark.timeout(120), pytest.mark.usefixtures("own_registry")]
 

@@ -23,7 +23,7 @@ from engine.run.run import Run
 from engine.run.why.without import Memories
 from ringcast import Protocol, Publication, message
 from tests.engine.plain.test_interface import Logging, nodes
-from tests.engine.run.test_code import traced
+from tests.engine.run.code.test_code import traced
 from tests.engine.support import document_of, play, publish, subscribe
 
 pytestmark = pytest.mark.usefixtures("own_registry")

@@ -23,7 +23,7 @@ from engine.run.run import Run
 from engine.run.why.answer import why
 from engine.run.why.origin import facts, in_words, origin
 from engine.run.why.plain import as_plain
-from tests.engine.run.test_code import next_call, played, traced, values
+from tests.engine.run.code.test_code import next_call, played, traced, values
 
 pytestmark = pytest.mark.usefixtures("own_registry")
 

@@ -24,7 +24,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why.answer import why
 from engine.scenario.scenario import load_scenario
-from tests.engine.run.test_why import again
+from tests.engine.run.why.test_why import again
 from tests.engine.support import FakeNet, document_of, play, publish, subscribe
 
 LINE = {"kind": "line", "n": 3}

@@ -14,7 +14,7 @@ To find a rule, start from the step that it belongs to:
 
 The examples in the docstrings give one line of a file in each argument. `table`, `rows` and `content` parse these lines,
 `ends` takes two of their columns as `Ends`, and `show` prints the format, fit and columns of readings.
-tests/engine/networks/test_rule_examples.py defines these helpers and runs the examples.
+tests/engine/networks/formats/test_rule_examples.py defines these helpers and runs the examples.
 
 In names, `titles` are column names, `divider` is the delimiter, and a `place` is a latitude with a longitude.
 `is_placed` and `places_or_links` refer to positions of any kind. The "ends" of a link are its two nodes.

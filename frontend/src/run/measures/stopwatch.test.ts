@@ -1,4 +1,4 @@
-/** Tests how the cause of a reading is named. tests/engine/run/test_recovery_reading.py covers its phases and times. */
+/** Tests how the cause of a reading is named. tests/engine/run/measure/test_recovery_reading.py covers its phases and times. */
 import { expect, it } from 'vitest'
 import type { RecoveryReading } from '../../wire/messages.gen'
 import type { ScenarioEvent } from '../scenario'

@@ -22,7 +22,7 @@ from engine.sweeps.earlier.formats import format_numbered
 from engine.sweeps.rows import row_columns
 from engine.sweeps.versions import FORMAT
 from ringcast import read_sweep
-from tests.engine.run.test_wholly_judged import UNDECLARED
+from tests.engine.run.records.test_wholly_judged import UNDECLARED
 
 BASE = {"version": 1, "topology": {"kind": "line", "n": 3}, "protocol": {"name": "psvr"}, "duration_s": 100}
 METRICS = ["healed_s", "stabilised_s.tree", "stabilised_rounds.tree", "legitimate_s.tree", "bytes_for.upkeep"]

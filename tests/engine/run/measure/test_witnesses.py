@@ -1,0 +1,82 @@
+"""Tests that the metrics of energy, air time, utilisation, delay and recovery mean the same on every radio and MAC."""
+
+import pytest
+
+from engine.run.measure.metrics import METRICS
+from tests.engine.run.measure.witness_runs import RADIOS, Runs
+from tests.engine.run.measure.witnesses import WITNESSES
+from tests.engine.support import play
+
+OTHER_FAMILIES = {
+    "deliveries": "delivery_ratio delivery_of_published delivery_of_routed publications unfinished kept missed "
+    "on_its_way out_of_reach cut_off expected delivered subscribed received routed duplicates",
+    "routes": "hops hops_per_delivery most_hops",
+    "messages": "messages sent sent_by travel dropped transmissions transmissions_per_publication upkeep upkeep_per_s "
+    "all_messages_per_publication messages_per_publication transmissions_per_delivery subscription_upkeep_per_s "
+    "transmissions_per_subscription all_transmissions",
+    "bytes": "bytes bytes_for most_bytes",
+    "memory": "memory records overflows",
+    "other counts": "briefly_on events count mean",
+}
+"""The metrics that need no witness, because they count things, and the radio does not decide what a count means."""
+WITNESSED = {name for names in WITNESSES.values() for name in names}
+
+
+def needs_witness(metric):
+    """Whether the declaration shows a time, an energy, a share of time or a recovery."""
+    is_share_of_time = metric.unit == "%" and metric.ratio is None
+    return metric.unit not in ("", "%", "B") or is_share_of_time or metric.group == "Healing"
+
+
+def test_each_metric_has_a_witness_or_belongs_to_another_family():
+    others = {name for names in OTHER_FAMILIES.values() for name in names.split()}
+    assert {metric.name for metric in METRICS} - others == WITNESSED
+    assert {metric.name for metric in METRICS if needs_witness(metric)} <= WITNESSED
+
+
+def flattering(metric):
+    """Return a function that makes the metric ten times as good in a row, or else a share perfect."""
+
+    def better(x):
+        if metric.better != "more":
+            return x / 10
+        return 1.0 if metric.unit == "%" else 10 * x
+
+    return lambda row: {
+        name: better(x) if name.split(".")[0] == metric.name and x is not None else x
+        for name, x in row.items()
+    }
+
+
+def objects(check, runs):
+    try:
+        check(runs)
+    except AssertionError:
+        return True
+    return False
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("check", WITNESSES, ids=lambda check: check.__name__)
+@pytest.mark.parametrize("radio", RADIOS)
+def test_each_witness_agrees_on_every_radio(radio, check):
+    check(Runs(radio))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("radio", RADIOS)
+def test_a_witness_objects_if_its_metric_looks_too_good(radio):
+    def is_noticed(metric):
+        runs = Runs(radio, flattering(metric))
+        return any(objects(check, runs) for check, names in WITNESSES.items() if metric.name in names)
+
+    unnoticed = [metric.name for metric in METRICS if metric.name in WITNESSED and not is_noticed(metric)]
+    assert unnoticed == ([] if "battery_mah" in RADIOS[radio] else ["least_battery_days"])
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("radio", ["lora", "unit-disk low-power-listening"])
+def test_both_engines_charge_clients_the_same_time(radio):
+    document = Runs(radio).clients("rb").document
+    slow, fast = (play(document, engine=x).simulation.sim.meter() for x in ("interpreted", "compiled"))
+    assert slow == fast

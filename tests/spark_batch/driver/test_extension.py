@@ -1,0 +1,305 @@
+"""Tests that raising `repetitions` extends a sweep, simulates only the missing runs, and survives being killed."""
+
+import json
+import shutil
+import sys
+import threading
+import warnings
+from argparse import ArgumentParser
+from itertools import count
+from types import SimpleNamespace
+
+import pyarrow as pa
+import pytest
+from pyarrow import fs
+
+import ringcast
+from backend.jobs import worker_process
+from engine.core.errors import ScenarioError
+from engine.registry import register
+from engine.sweeps import Folder, extension, load_sweep
+from ringcast._sweep_rows import read_rows
+from spark_batch import data_frame
+from spark_batch.commands import sweep as sweep_command
+from spark_batch.driver import job, summary
+from spark_batch.executor.play import Player
+from spark_batch.spark import session as sessions
+from spark_batch.store.s3 import S3Files
+from spark_batch.store.s3_address import S3Address
+from tests.backend.jobs.test_sweeps import SCRIPT, until
+from tests.backend.support import serving, settings_for
+from tests.engine.plugins.support import GRID, written
+from tests.spark_batch import support
+from tests.spark_batch.store.test_s3_folder import Store
+
+pytestmark = pytest.mark.slow
+
+DOCUMENT = {
+    "version": 1,
+    "base": {
+        "version": 1,
+        "topology": {"kind": "line", "n": 3},
+        "protocol": {"name": "flooding"},
+        "workload": {"publishers": 1, "subscribers": 2, "rate_per_s": 2, "start_s": 0.5},
+        "duration_s": 3,
+    },
+    "axes": [{"path": "radio.loss", "values": [0.2, 0.4]}],
+    "compare": "radio.loss",
+    "first_seed": 7,
+    "method": "interpreted",
+    "metrics": ["messages", "delivery_ratio"],
+}
+
+
+def sweep(repetitions, **changes):
+    return load_sweep(DOCUMENT | {"repetitions": repetitions} | changes)
+
+
+class InProcess:
+    """Stands in for a Spark session, and runs the tasks of a job one after the other in this process."""
+
+    slots, local, is_waiting, connect = 1, True, False, False
+
+    def thread(self, work, name):
+        return threading.Thread(target=work) if name.endswith("summaries") else SimpleNamespace(start=work)
+
+    def run_tagged(self, tag, action, title):
+        return action()
+
+    def collect(self, task, size, schema):
+        batches = task(iter([pa.RecordBatch.from_pydict({"id": range(size)})]))
+        return [tuple(row.values()) for batch in batches for row in batch.to_pylist()]
+
+    def compile_queries(self, wanted):
+        pass
+
+    def cancel(self, tag):
+        pass
+
+    def stop(self, exiting):
+        pass
+
+
+@pytest.fixture
+def simulated(monkeypatch):
+    """Run sweeps without Java and without statistics. The list collects the point and seed of each simulated run."""
+    runs, row = [], Player.row
+
+    def recorded(player, run):
+        result = row(player, run)
+        runs.append((result["point"], result["seed"]))
+        return result
+
+    monkeypatch.setattr(Player, "row", recorded)
+    monkeypatch.setattr(job, "check_workers", lambda *_, sweep_name: None)
+    monkeypatch.setattr(summary.Summaries, "_compute", lambda *_, **__: (None, []))
+    monkeypatch.setattr(sessions, "connect", lambda *_: InProcess())
+    monkeypatch.setattr(data_frame, "_session", lambda _: InProcess())
+    monkeypatch.setattr(data_frame, "_folder", lambda folder: folder)
+    monkeypatch.setattr(data_frame, "_rows", lambda *_: SimpleNamespace(orderBy=str))
+    return runs
+
+
+class Killed(Exception):
+    pass
+
+
+def opened(path, kind="local", before_change=lambda: None):
+    """Open a local folder or a fake S3 folder that calls `before_change` before it writes or deletes a result file."""
+    store = Store(str(path.parent.parent), fs.LocalFileSystem())
+    folder = Folder(
+        path if kind == "local" else S3Files(store, S3Address(path.parent.name, path.name), "out")
+    )
+
+    def announced(change):
+        def call(name, *data):
+            if not name.startswith("."):
+                before_change()
+            change(name, *data)
+
+        return call
+
+    folder.files.write, folder.files.remove = announced(folder.files.write), announced(folder.files.remove)
+    return folder
+
+
+def play(folder, of):
+    data_frame.play_sweep(of, None, folder)
+
+
+def play_until(path, kind, of, changes):
+    """Run the sweep, and kill it after so many changes of files. Return whether it has finished."""
+    made = count()
+
+    def die():
+        if next(made) >= changes:
+            raise Killed
+
+    try:
+        play(opened(path, kind, die), of)
+    except (Killed, RuntimeError) as error:
+        assert isinstance(error.__cause__ or error, Killed)  # noqa: PT017
+        return False
+    return True
+
+
+def stored(folder):
+    """Return the digest of each run that a reader finds, by point and seed."""
+    with warnings.catch_warnings():
+        warnings.filterwarnings("ignore", ".* is unfinished")
+        of, table = read_rows(folder)
+    rows = table.to_pylist()
+    assert [row["run"] for row in rows] == [row["point"] * of.repetitions + row["seed"] - 7 for row in rows]
+    return {(row["point"], row["seed"]): row["digest"] for row in rows}
+
+
+@pytest.mark.parametrize("kind", ["local", pytest.param("s3", marks=pytest.mark.long)])
+@support.unequal_reach
+def test_adding_repetitions_to_a_sweep_loses_no_row_if_killed_at_any_moment(kind, simulated, tmp_path):
+    play(first := opened(tmp_path / "first", kind), sweep(2))
+    had, expected = stored(first), {n: support.plain_loop(sweep(n)) for n in (3, 4)}
+    for changes in count():
+        path = shutil.copytree(tmp_path / "first", tmp_path / str(changes))
+        if play_until(path, kind, sweep(3), changes):
+            break
+        kept = stored(opened(path, kind))
+        assert had.items() <= kept.items()
+        had, repetitions = kept, 3 + changes % 2  # an unfinished extension can be continued or extended
+        simulated.clear()
+        play(opened(path, kind), sweep(repetitions))
+        assert support.rows(Folder(path)) == expected[repetitions]
+        missing = {(row["point"], row["seed"]) for row in expected[repetitions]} - kept.keys()
+        assert set(simulated) == missing
+        assert Folder(path).done
+        assert not extension.earlier_files(Folder(path))
+    assert changes > 15
+    assert len(had) == 6
+
+
+def test_a_reader_gets_all_rows_while_adding_repetitions_moves_the_result_files(simulated, tmp_path):
+    play(Folder(tmp_path / "first"), sweep(1))
+    for reads in count():
+        path = shutil.copytree(tmp_path / "first", tmp_path / str(reads))
+        reader, made = Folder(path), count()
+
+        def read(name, path=path, made=made, reads=reads):
+            if next(made) == reads:
+                extension.extend(Folder(path), sweep(3), lambda: None)
+            return (path / name).read_bytes()
+
+        reader.files.read = read
+        assert stored(reader).keys() == {(0, 7), (1, 7)}
+        if next(made) <= reads:
+            break
+    assert reads > 3
+
+
+@support.unequal_reach
+def test_an_extended_sweep_on_spark_equals_a_sweep_that_had_all_seeds_from_the_start(session, tmp_path):
+    earlier = ringcast.sweep(DOCUMENT, repetitions=2, spark=session.spark, out=tmp_path / "extended")
+    assert earlier.cache().count() == sweep(2).runs  # Spark must not return these rows for the extension
+    frames = [
+        ringcast.sweep(DOCUMENT, repetitions=5, spark=session.spark, out=tmp_path / name)
+        for name in ("extended", "fresh")
+    ]
+    for frame in frames:
+        assert [row.asDict() for row in frame.collect()] == support.plain_loop(sweep(5))
+    with pytest.raises(Exception, match=r"has been extended|FAILED_READ_FILE"):
+        earlier.unpersist().select("seed").collect()
+    extended, fresh = Folder(tmp_path / "extended"), Folder(tmp_path / "fresh")
+    assert sorted(extended.files.entries()) == sorted(fresh.files.entries())
+    for name in ("sweep.json", "summary.json", "summary.parquet/part-000000.parquet"):
+        assert extended.read(name) == fresh.read(name)
+
+
+def test_the_command_extends_a_sweep_without_resume_and_refuses_fewer_repetitions(
+    simulated, tmp_path, capsys
+):
+    def command(repetitions):
+        (tmp_path / "in.json").write_text(json.dumps(DOCUMENT | {"repetitions": repetitions}))
+        sweep_command.add_options(parser := ArgumentParser())
+        return sweep_command.run(
+            parser.parse_args([str(tmp_path / "in.json"), "--out", str(tmp_path / "out")])
+        )
+
+    play(Folder(tmp_path / "out"), sweep(1))
+    simulated.clear()
+    assert command(3) == 0
+    assert "extending the sweep from 1 to 3 repetitions" in capsys.readouterr().err
+    assert set(simulated) == {(0, 8), (0, 9), (1, 8), (1, 9)}
+    with pytest.raises(ScenarioError, match=r"differs in repetitions.*repetitions of 3 or more"):
+        command(2)
+    assert support.rows(Folder(tmp_path / "out")) == support.plain_loop(sweep(3))
+
+
+@pytest.mark.usefixtures("own_registry")
+def test_extending_a_sweep_is_refused_and_changes_no_file_if_its_settings_engine_or_plugin_differ(
+    simulated, tmp_path
+):
+    def refused(message, **changes):
+        before = {path: path.read_bytes() for path in out.path.rglob("*") if path.is_file()}
+        with pytest.raises(ScenarioError, match=message):
+            play(Folder(out.path), sweep(3, base=GRID, **changes))
+        assert before == {path: path.read_bytes() for path in out.path.rglob("*") if path.is_file()}
+
+    register(written(tmp_path))
+    play(out := Folder(tmp_path / "out"), sweep(1, base=GRID))
+    refused("differs in first_seed, repetitions", first_seed=8)
+    register(written(tmp_path, "% 256", "% 128"))
+    refused("the plug-in my-flood has changed")
+    register(written(tmp_path))
+    out.write("sweep.json", json.dumps(sweep(3, base=GRID).plain).encode())
+    refused("raise repetitions in a copy")
+    out.write("sweep.json", json.dumps(sweep(1, base=GRID).plain).encode())
+    out.write("versions.json", b'{"format": 3, "engine": "2.2.0"}')
+    refused(r"simulated by engine 2\.2\.0")
+
+
+def test_extending_a_sweep_refuses_an_edited_sweep_json_and_simulates_damaged_rows_again(
+    simulated, tmp_path, capsys
+):
+    play(out := Folder(tmp_path), sweep(1))
+    extension.extend(out, sweep(2), lambda: None)
+    document, edited = out.read("sweep.json"), sweep(2, first_seed=1)
+    out.write("sweep.json", json.dumps(edited.plain).encode())
+    for use in (lambda: ringcast.read_sweep(tmp_path), lambda: play(Folder(tmp_path), edited)):
+        with pytest.raises(ScenarioError, match="does not belong to the sweep"):
+            use()
+    out.write("sweep.json", document)
+    name, _ = extension.earlier_files(out)
+    out.write(name, out.read(name)[:-9])
+    with pytest.raises(ScenarioError, match=f"{name} is damaged"):
+        ringcast.read_sweep(tmp_path)
+    simulated.clear()
+    play(Folder(tmp_path), sweep(2))
+    assert f"{name} in {tmp_path} is damaged" in capsys.readouterr().err
+    assert (len(set(simulated)), support.rows(Folder(tmp_path))) == (3, support.plain_loop(sweep(2)))
+
+
+def test_a_sweep_resubmitted_with_more_repetitions_reuses_the_runs_of_the_earlier_sweep(
+    simulated, tmp_path, monkeypatch
+):
+    monkeypatch.setattr(worker_process, "command_of", lambda _: [sys.executable, str(SCRIPT)])
+    with serving(settings_for(tmp_path, max_sweeps=3)) as server:
+
+        def post(repetitions, visitor, **changes):
+            server.http.cookies.clear()
+            document = DOCUMENT | {"repetitions": repetitions} | changes
+            return server.http.post("/api/sweeps", json=document, headers={"ringcast-visitor": 32 * visitor})
+
+        first = post(2, "a").json()["id"]
+        until(server, first, "done")
+        rows = server.http.get(f"/api/sweeps/{first}/rows.csv").text
+        monkeypatch.setattr(server.server.state.jobs.scheduler, "_start_jobs", lambda: None)
+        extended, other = post(3, "b").json(), post(3, "b", first_seed=8).json()
+        assert post(4, "b").status_code == 503
+        assert (extended["yours"], server.http.get(f"/api/sweeps/{first}/rows.csv").text) == (True, rows)
+        assert (
+            server.http.delete(f"/api/sweeps/{first}", headers={"ringcast-visitor": 32 * "b"}).status_code
+            == 403
+        )
+        root = server.settings.data / "sweeps"
+    assert not extension.earlier_files(Folder(root / other["id"]))
+    job.Job(InProcess(), folder := Folder(root / extended["id"]), "extended").play()
+    assert set(simulated) == {(0, 9), (1, 9)}
+    assert support.rows(folder) == support.plain_loop(sweep(3))
