@@ -125,6 +125,11 @@ extra:
     comparison.md#everybody-walks: comparison.md#all-nodes-mobile
     comparison.md#play-it-again: comparison.md#reproduce-the-results
     comparison.md#what-is-played: comparison.md#the-simulated-settings
+    compatibility.md#deprecated-names: compatibility.md#what-programs-can-rely-on
+    compatibility.md#exceptions: compatibility.md#what-programs-can-rely-on
+    compatibility.md#interfaces: compatibility.md#what-programs-can-rely-on
+    compatibility.md#modules-that-have-moved: compatibility.md#what-programs-can-rely-on
+    compatibility.md#names-in-stored-pickles: compatibility.md#stored-code
     data.md#mit-licence-of-meshnet-lab: data.md#built-in-networks
     data.md#which-readings-fit-a-table: tables.md#which-readings-fit-a-table
     embedding.md: share.md#embed-a-run

@@ -197,7 +197,7 @@ _SUITES = [
     ),
     _pytest_suite(
         "released",
-        "names, flags, routes and data of earlier releases",
+        "documented names and programs, and the data of earlier releases",
         _RELEASED,
         ignores=("e2e/*",),
         needs_page=True,
