@@ -147,7 +147,7 @@ class Run:
         return show(self._played.fragment(), wait)
 
     def __repr__(self) -> str:
-        links = self._played.run._direct_links()
+        links = self._played.run.direct_links()
         of_links = f" {links['note']}" if links else ""
         return f"<Run {self.digest}: {self._played.title()}. {self._played.outcome()}{of_links}>"
 

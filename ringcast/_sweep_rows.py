@@ -33,7 +33,7 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     ).to_pydict()
     reaches = Reaches(sweep)
     reaches.add(columns)
-    summary = Problems.of_rows(columns)._as_summary(sweep, table.num_rows) | {
+    summary = Problems.of_rows(columns).as_summary(sweep, table.num_rows) | {
         "reach_warning": reaches.warning()
     }
     for warning in _sweep_warnings(sweep, summary, definitions_warning(sweep, table)):

@@ -85,7 +85,7 @@ def _check(sweep: Sweep) -> None:
         allowed = "auto, compiled or interpreted"
         raise ScenarioError("method", "routes", allowed, "this method simulates no deliveries and no radios")
     for c in sweep.columns:
-        if c._cell_type == "string" and any(len(c._cell(j) or "") > LONGEST_CELL for j in range(c.size)):
+        if c.cell_type == "string" and any(len(c.cell(j) or "") > LONGEST_CELL for j in range(c.size)):
             allowed = f"labels for this axis, or values of up to {LONGEST_CELL} characters"
             raise ScenarioError("axes", c.path, allowed, "every row would repeat a long value")
 

@@ -226,7 +226,7 @@ def sample_traffic() -> dict[str, Any]:
 
 def radio_facts() -> list[dict[str, Any]]:
     """Return the facts about each radio model with each of its MACs."""
-    return [facts._asdict() for model in get_args(Models) for facts in model._facts()]
+    return [facts._asdict() for model in get_args(Models) for facts in model.facts()]
 
 
 def field_titles() -> dict[str, Any]:

@@ -61,13 +61,13 @@ def waiting_note(made: Setup) -> list[str]:
 
 def is_out_of_range(made: Setup) -> bool:
     """Return whether the range of a radio that keeps its realistic power is too short to connect the nodes."""
-    has_range = made.scenario.radio.usual_range_m is not None and made.scenario._own_mesh() is None
+    has_range = made.scenario.radio.usual_range_m is not None and made.scenario.own_mesh() is None
     return has_range and len(radio_partitions(made.first_network)) > 1
 
 
 def _measurement_note(made: Setup) -> list[str]:
     """Return a note on how the links' signals were measured, because the set-up panel fills in these settings."""
-    own = made.scenario._own_mesh()
+    own = made.scenario.own_mesh()
     if own is None or not own.is_measured:
         return []
     hertz = getattr(own.radio, "measured_bandwidth_hz", None)

@@ -158,13 +158,13 @@ def _power(scenario: Scenario, radio: Propagation, network: Network) -> float:
     A radio with a usual range keeps its realistic power, unless a generated network needs more to be connected.
     The powers of a mesh with signals or with values of single nodes are facts, and always stay.
     """
-    if scenario._own_mesh() is not None:
+    if scenario.own_mesh() is not None:
         return radio.tx_dbm
     if radio.usual_range_m is None:
         return suitable_power(radio, network, scenario.seed)
     if scenario.mobility.moves or isinstance(scenario.topology, Explicit | Builtin):
         return radio.tx_dbm
-    if spacing_m := scenario._spacing_m:
+    if spacing_m := scenario.spacing_m:
         network = replace(scenario.topology.spaced(spacing_m), range_m=spacing_m)
     return max(radio.tx_dbm, suitable_power(radio, network, scenario.seed))
 

@@ -167,7 +167,7 @@ def _for_mobility(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> R
     If the user has just `chosen` a network, a radio or a protocol, that choice stays and the nodes become static.
     So does a mesh with its own signals or powers.
     """
-    if chosen != "other" or scenario._own_mesh() is not None:
+    if chosen != "other" or scenario.own_mesh() is not None:
         reason = f"The nodes cannot move in this run: {error.problem}."
         events = [e.model_dump(mode="json", by_alias=True, exclude_none=True) for e in scenario.events]
         # The commands `halt` and `go` stop and start mobile nodes, so they are dropped.

@@ -27,7 +27,7 @@ def adapted(document: dict[str, Any], scenario: Scenario) -> tuple[dict[str, Any
     is_default = (
         isinstance(topology, Geometric) and topology.side_m == Geometric.model_fields["side_m"].default
     )
-    if is_default and not scenario.mobility.moves and (side_m := scenario._default_side_m):
+    if is_default and not scenario.mobility.moves and (side_m := scenario.default_side_m):
         change["topology"] = {**document["topology"], "side_m": side_m}
         notes.append(f"The network is {side_m / 1000:.1f} km wide, to suit the range of this radio.")
     if workload is not None and _is_sample(workload) and workload.rate_per_s > RATE_PER_S / scale:

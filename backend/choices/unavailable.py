@@ -81,7 +81,7 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
 def _check_radio(scenario: Scenario, network: Network) -> None:
     """Raise ScenarioError if the network lacks the positions or measured link losses that the scenario's radio needs."""
     has_signals = not set(SIGNALS).isdisjoint(used_fields(scenario.radio, scenario.topology))
-    if scenario._spacing_m is None and not has_signals:
+    if scenario.spacing_m is None and not has_signals:
         scenario.radio.check_network(network)
     check_measured(scenario.radio, network)
 

@@ -314,7 +314,7 @@ def read_scenario(
     # Periods that a document has written are never scaled.
     if scenario.radio.period_scale > 1 and (name is None or protocol is not None):
         scenario = _with_longer_timers(scenario)
-    return scenario._with_default_side()
+    return scenario.with_default_side()
 
 
 def _with_longer_timers(scenario: Scenario) -> Scenario:

@@ -276,4 +276,4 @@ def _with_statistics(folder: Folder) -> dict[str, Any] | None:
     # Add the fields about failed and warned runs that an older summary lacks.
     if "warnings" in summary:
         return summary
-    return Problems.of_summary(summary)._as_summary(None, summary.get("runs_done", 0)) | summary
+    return Problems.of_summary(summary).as_summary(None, summary.get("runs_done", 0)) | summary

@@ -70,7 +70,7 @@ def play_sample(document: Mapping[str, Any], max_s: float) -> Sample | None:
     started_at = time.perf_counter()
     try:
         run = Run(load_scenario(dict(document)), trace="none", drawn=False)
-        warnings = run._warnings()
+        warnings = run.warnings()
         set_up_at = time.perf_counter()
         duration_s = run.scenario.duration_s
         # Simulate in short slices, until the run is complete or the time is used up.

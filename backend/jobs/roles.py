@@ -28,7 +28,7 @@ def roles_of(scenario: Scenario) -> Roles:
     is_drawn = False
     if (workload := scenario.workload) is not None:
         network = scenario.network(drawn=False)
-        chosen = workload._nodes(network, scenario.seed)
+        chosen = workload.chosen_nodes(network, scenario.seed)
         # A publisher of the workload keeps its role with a seed that happens to give it no publication.
         publishers.update(network.ids[v] for v in chosen["publishers"])
         if chosen["publishers"]:

@@ -131,7 +131,7 @@ class StoredRows:
                 points.append(self._point(point, columns))
                 pairs.add(point, columns)
         return {
-            **problems._as_summary(sweep, runs_done),
+            **problems.as_summary(sweep, runs_done),
             "points": points,
             "differences": [
                 {name: x for name, x in pair.items() if name != "sd"} for pair in pairs.differences()

@@ -20,13 +20,13 @@ def commands_from(run: Run, publication: Publication) -> list[Command]:
         is_its_command = isinstance(command, Publish) and command.node == run.network.ids[publication.node]
         return command.t < publication.t or (command.t == publication.t and not is_its_command)
 
-    executed = (run._executed(index) for index in run.applied)
+    executed = (run.executed_command(index) for index in run.applied)
     return list(dropwhile(is_earlier, executed))
 
 
 def _during(run: Run, publication: Publication) -> list[Command]:
     """Return the commands from this publication until its last copy can have arrived."""
-    end = publication.last + run._scaled(run.protocol.promised.deliver_s) + run.scenario.radio.slow_hop_s
+    end = publication.last + run.scaled_time(run.protocol.promised.deliver_s) + run.scenario.radio.slow_hop_s
     return [command for command in commands_from(run, publication) if command.t <= end]
 
 

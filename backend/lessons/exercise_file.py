@@ -72,9 +72,7 @@ class ExerciseFile(LessonFile):
         task_text = [paragraph for section in self._sections("task") for paragraph in section]
         if not task_text or "start" not in self.code:
             remedy = "`## Task` with a text, and `## Start` with a block ```python"
-            raise self.error(
-                len(self._lines), "no task" if not task_text else "no code to start from", remedy
-            )
+            raise self.error(len(self.lines), "no task" if not task_text else "no code to start from", remedy)
         self.warning = settings.ignored()
         # `rules` is a hash of the settings, so that stored results expire when the task changes.
         # `from_s` opens the scenario a second before its first publication.
@@ -116,40 +114,40 @@ class ExerciseFile(LessonFile):
             raise self.error(line, "too few cases", "at least one for each promise")
         return task
 
-    def _format(self, text: str) -> None:
+    def read_format(self, text: str) -> None:
         """Read the line above the title, which must name a format of exercises."""
         match = _FORMAT.match(text)
         if match is None:
-            raise self.error(self._at, "not the start of an exercise", "`Format: 4`, then `# Title`")
+            raise self.error(self.line_number, "not the start of an exercise", "`Format: 4`, then `# Title`")
         self.format = EXERCISE_FORMATS[match[1]]
 
-    def _heading(self, found: Text) -> None:
+    def read_heading(self, found: Text) -> None:
         """Begin a section, and raise ScenarioError unless its heading is Task, Hint, Start or Solution."""
-        super()._heading(found)
+        super().read_heading(found)
         step = self.steps[-1]
         if len(self.steps) > 1 and (step.question or step.title.text.lower() not in SECTIONS):
             allowed = ", ".join(f"`## {title.capitalize()}`" for title in SECTIONS)
             raise self.error(found.line, "this heading has no meaning in an exercise", allowed)
 
-    def _block(self, fence: str, language: str) -> None:
+    def read_block(self, fence: str, language: str) -> None:
         """Read a fenced block: the JSON scenario in the introduction, or the Python code of Start or Solution."""
         if len(self.steps) == 1:
-            super()._block(fence, language)
+            super().read_block(fence, language)
             return
-        section, first = self.steps[-1].title.text.lower(), self._at
+        section, first = self.steps[-1].title.text.lower(), self.line_number
         if language.lower() != "python" or section not in ("start", "solution") or section in self.code:
             allowed = "one block ```python below `## Start`, and one below `## Solution`"
             raise self.error(first, "this block has no meaning here", allowed)
-        self.code[section] = Text(first, "\n".join(self._fenced(fence)) + "\n")
+        self.code[section] = Text(first, "\n".join(self.read_fenced(fence)) + "\n")
 
-    def _key(self, key: str, value: Text, line: str) -> None:
+    def read_key(self, key: str, value: Text, line: str) -> None:
         """Store a line `Key: value` of the introduction as a setting. In a later section, or as a sentence, it is text."""
         if len(self.steps) > 1:
-            self._line_of_text(line)
+            self.read_text_line(line)
         elif key in KEYS and (self.format.has_limits or key not in _LIMIT_KEYS):
             self._given[key] = value
         elif value.text.endswith((".", "!", "?")):
-            self._line_of_text(line)
+            self.read_text_line(line)
         elif key in KEYS:
             raise self.error(
                 value.line, f"{self.format.name} has no setting {key}", "`Format: 4` above the title"

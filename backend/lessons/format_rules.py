@@ -44,5 +44,5 @@ class FormatRules:
         """Create or resume a run with the judges that these rules need."""
         run = Run(scenario, saved=saved)
         if self.accepts_unused_links:
-            run.simulation._expect_links(None)
+            run.simulation.expect_links(None)
         return run

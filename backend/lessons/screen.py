@@ -91,7 +91,7 @@ def _ids(target: str, run: Run) -> list[str]:
         allowed = " or ".join(f'"{a}"–"{b}"' for a, b in node_pairs[:2])
         raise ScenarioError("Label", target, allowed, "this can mean more than one link")
     a, b = map(network.index, node_pairs[0])
-    if network.link(a, b) is None and not run.schedule.registry._is_left_out(*node_pairs[0]):
+    if network.link(a, b) is None and not run.schedule.registry.is_left_out(*node_pairs[0]):
         links = [f"{network.ids[a]}–{network.ids[peer]}" for peer in network.peers()[a]]
         raise ScenarioError("Label", target, one_of(target, links), "there is no such link")
     return node_pairs[0]

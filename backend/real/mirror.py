@@ -276,7 +276,7 @@ class Mirror(Simulator):
 
     def _count_if_empty(self, v: int, kind: int, m: Any) -> None:
         """Move the bytes of a frame without a publication to the control overhead, because the totals are by kind."""
-        if (row := self._traffic_row(kind, m)) != (row_of_kind := self.sizes[kind][0]):
+        if (row := self.traffic_row(kind, m)) != (row_of_kind := self.sizes[kind][0]):
             size = self.frame_bytes(kind, m)
             self.traffic[row_of_kind][v] -= size
             self.traffic[row][v] += size
@@ -289,7 +289,7 @@ class Mirror(Simulator):
 
     # --- commands
 
-    def _start_object(self, v: int) -> None:
+    def start_object(self, v: int) -> None:
         """Do nothing, because each process starts its node's object itself."""
 
     def inject(self, v: int, m: Any, slot: int = NONE) -> None:

@@ -41,7 +41,7 @@ class RealSimulation(InterpretedSimulation):
             allowed = f"at most {MOST_PROCESSES} nodes, because each is a process"
             raise ScenarioError("topology", nodes, allowed, "too many nodes for a testbed")
         super().__init__(model, model.new_engine(Mirror))
-        self._power_on()
+        self.power_on()
 
     def pending_messages(self, kinds: Collection[int]) -> list[Any]:
         return [m for _, m in self.sim.travelling.values() if self.sim.kinds[type(m)] in kinds]

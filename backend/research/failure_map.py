@@ -97,7 +97,7 @@ def losses(protocol: dict[str, Any], seed: int) -> Iterator[float]:
     """Yield the share of the deliveries that each node's failure costs."""
     start = _before_failure(protocol, seed)
     for node in NODES:
-        run = start._copy()
+        run = start.copy()
         run.command({"do": "fail-node", "node": node})
         run.advance(END_S)
         yield _loss(books_of(run).measured)
@@ -147,7 +147,7 @@ def outcomes(params: dict[str, float], seed: int) -> Iterator[Outcome]:
     """Yield the outcome of each node's failure."""
     start = _before_failure({"name": "psvr", "params": params}, seed)
     for node in NODES:
-        run, numbering, settled_s = start._copy(), _numbering(start), 0
+        run, numbering, settled_s = start.copy(), _numbering(start), 0
         run.command({"do": "fail-node", "node": node})
         for seconds in range(1, END_S - FAILURE_S + 1):
             run.advance(FAILURE_S + seconds)

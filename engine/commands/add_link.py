@@ -28,7 +28,7 @@ class AddLink(Command):
 
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         _check_ends(registry, self.link, f"{path}.link")
-        registry._check_can_grow(f"{path}.do", self.do)
+        registry.check_can_grow(f"{path}.do", self.do)
         if registry.link_quality is not None:
             allowed = "a radio without signal strength, such as unit-disk; or move a node closer"
             raise ScenarioError(

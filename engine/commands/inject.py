@@ -39,7 +39,7 @@ class Inject(Command):
         return True
 
     @property
-    def _target_link(self) -> tuple[str, str]:
+    def target_link(self) -> tuple[str, str]:
         return self.from_, self.to
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
@@ -55,8 +55,8 @@ class Inject(Command):
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         registry.check_node(self.to, f"{path}.to")
         registry.check_node(self.from_, f"{path}.from")
-        link = self._target_link
-        if self.to == self.from_ or not (registry.linked(*link) or registry._is_left_out(*link)):
+        link = self.target_link
+        if self.to == self.from_ or not (registry.linked(*link) or registry.is_left_out(*link)):
             allowed, problem = registry.neighbours_of(self.to), f"not a neighbour of {self.to!r}"
             raise ScenarioError(f"{path}.from", self.from_, allowed, problem)
 

@@ -39,7 +39,7 @@ class MoveNode(Command):
         simulation.check_room(path)
 
     def follow(self, registry: NodeRegistry) -> None:
-        registry._place(self.node, self.x, self.y)
+        registry.place(self.node, self.x, self.y)
 
     def apply(self, simulation: World, index: int) -> None:
         simulation.move_node(simulation.network.index(self.node), self.x, self.y)

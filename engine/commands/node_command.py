@@ -88,7 +88,7 @@ class NodeCommand(Command):
         entries = (self.nodes,) if isinstance(self.nodes, str) else self.nodes
         # Unlike a fault storm or a burst of loss, these commands do not take an empty list to mean all nodes.
         if isinstance(entries, tuple) and all(
-            is_role(x) and not registry.has(x) and _is_vacant(x, registry._roles().values()) for x in entries
+            is_role(x) and not registry.has(x) and _is_vacant(x, registry.roles().values()) for x in entries
         ):
             return self.model_copy(update={"nodes": ()})
         if not isinstance(self.nodes, NodesByRole):

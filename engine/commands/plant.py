@@ -43,15 +43,15 @@ class Plant(Command):
 
     @property
     def promises(self) -> tuple[Promise, ...]:
-        return self._command().promises
+        return self.ordinary_command().promises
 
     @property
     def corrupts(self) -> bool:
         return self.fault == "wrong-table"
 
     @property
-    def _target_link(self) -> tuple[str, str] | None:
-        return self._command()._target_link
+    def target_link(self) -> tuple[str, str] | None:
+        return self.ordinary_command().target_link
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
         if self.fault == "wrong-table" and not _table_layer(spec):
@@ -62,12 +62,12 @@ class Plant(Command):
         _check_location(self.where, registry, path)
 
     def follow(self, registry: NodeRegistry) -> None:
-        self._command().follow(registry)
+        self.ordinary_command().follow(registry)
 
     def apply(self, simulation: World, index: int) -> None:
-        self._command(_table_layer(simulation.spec)).apply(simulation, index)
+        self.ordinary_command(_table_layer(simulation.spec)).apply(simulation, index)
 
-    def _command(self, table_layer: str = "") -> Command:
+    def ordinary_command(self, table_layer: str = "") -> Command:
         """Return the ordinary command that causes the same fault."""
         match self.fault:
             case "one-way-link":

@@ -102,7 +102,7 @@ class Storm(Command):
     def check_network(self, registry: NodeRegistry, path: str) -> None:
         super().check_network(registry, path)
         if self.joins_per_s:
-            registry._check_can_grow(f"{path}.joins_per_s", self.joins_per_s)
+            registry.check_can_grow(f"{path}.joins_per_s", self.joins_per_s)
 
     def check_protocol(self, spec: ProtocolSpec, path: str) -> None:
         """Raise ScenarioError if the storm moves subscriptions or corrupts state, but the protocol allows no such fault."""

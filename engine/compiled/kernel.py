@@ -410,7 +410,7 @@ def hops_made(net: Any, v: int, publication: int, subscriber: int = NONE) -> Int
     """Return the number of hops over which a publication has reached node v, or UNTRACED if it has not.
 
     The frame that is being handled counts first, then v's latest copy for `subscriber`, and then v's first reception.
-    This mirrors `engine.run.records.deliveries.DeliveryLog._hops`.
+    This mirrors `engine.run.records.deliveries.DeliveryLog.hops_to`.
     """
     if net.k[PUBLICATION] == publication:
         return net.k[HOPS]

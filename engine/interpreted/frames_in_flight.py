@@ -71,9 +71,9 @@ class FramesInFlight:
         self.alive, self.traffic, self.radio_s = sim.alive, sim.traffic, sim.radio_s
         self.bit_hazards, self.ratio_index = given.bit_hazards, given.ratio_index
         self.decay, self.fades, self.air_s = medium.DECAY, given.fades, given.air_s
-        self._noise_floor_mw, self._phase_seed = given.noise_floor_mw, given.phase_seed
+        self.noise_floor_mw, self._phase_seed = given.noise_floor_mw, given.phase_seed
         self._arrived = NONE, NONE  # the sequence number and the sender of the latest frame that has ended
-        self._watch: Any = None  # a `MediumWatch`, while somebody watches
+        self.watch: Any = None  # a `MediumWatch`, while somebody watches
         self.fade_base = stream_base(sim.seed, "fading")
         self.chance = sim.streams[P_LOSS].next
         """The next random number of a node's radio, in [0, 1)."""
@@ -200,14 +200,14 @@ class FramesInFlight:
         The transmission lasts from `begin` to `end`. For an ACK, `begin` may be later than `now`. The loop has the effect
         of `meter.occupy`, but is faster for an idle radio.
         """
-        if self._watch is not None:
-            self._watch.transmitted(x, v, begin, end)
+        if self.watch is not None:
+            self.watch.transmitted(x, v, begin, end)
         sim = self.sim
         radio_s, early = sim.radio_s, begin > now
         until, pause_begin, pause_end = radio_s[BUSY_UNTIL], radio_s[PAUSE_BEGIN], radio_s[PAUSE_END]
         # The message in frame x selects the row of `traffic`: control overhead or publications.
         if (row := sim.sizes[kind][0]) != UPKEEP and x != NONE:
-            row = sim._traffic_row(kind, self.messages[x])
+            row = sim.traffic_row(kind, self.messages[x])
         sim.traffic[row][v] += bits // BYTE
         if self.air_s:
             seconds = self.air_s[bits // BYTE]
@@ -253,11 +253,11 @@ class FramesInFlight:
         The result is None if v is handling anything else, or if the radio has no powers.
         """
         sim, (seq, sender) = self.sim, self._arrived
-        if self._noise_floor_mw is None or sim.cause != seq or w != sender:
+        if self.noise_floor_mw is None or sim.cause != seq or w != sender:
             return None
-        return 10.0 * log(self._power_mw(sender, v, sim.now) / self._noise_floor_mw) / LN10
+        return 10.0 * log(self.power_mw(sender, v, sim.now) / self.noise_floor_mw) / LN10
 
-    def _power_mw(self, v: int, w: int, t: float) -> float:
+    def power_mw(self, v: int, w: int, t: float) -> float:
         """Return the faded power of node v's signal at node w at time t."""
         signal = self.signal_index(v, w)
         if signal == NONE:
@@ -272,8 +272,8 @@ class FramesInFlight:
         """
         is_occupied = self.mac[STANDARD] and vars(self)["transceiver"][v][ieee802154.IDLE_AT] > self.sim.now
         is_busy = bool(is_occupied) or medium.channel_busy(self, v, self.sim.now)
-        if is_busy and self._watch is not None:
-            self._watch.found_busy(v)
+        if is_busy and self.watch is not None:
+            self.watch.found_busy(v)
         return is_busy
 
     # --- for the simulator

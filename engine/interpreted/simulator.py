@@ -165,14 +165,14 @@ class Simulator(SimulatorState):
             ratios[v][j] *= quality
         return ratios
 
-    def _start_object(self, v: int) -> None:
+    def start_object(self, v: int) -> None:
         """Send node v the message that creates its object, if the protocol is written in ordinary Python."""
         if (at_start := self.spec.nodes.at_start) is not None:
             self.inject(v, at_start)
 
     def _start_timers(self, v: int) -> None:
         """Start node v: create its object if any, and schedule each periodic timer at a random time in its first period."""
-        self._start_object(v)
+        self.start_object(v)
         for k, period in enumerate(self.periods):
             self.event_queue.push(
                 (self.now + period * self.streams[P_TIMER].next(v), self.seq, v, TIMER, k, None)
@@ -234,7 +234,7 @@ class Simulator(SimulatorState):
                         receivers = self._receivers_of(t, seq, v, j, kind, m)
                         events += 1 if j != NONE else len(receivers_of[v]) + len(unreachable[v])
                     if traced[kind]:
-                        self._record_receptions(t, seq, v, kind, receivers)
+                        self.record_receptions(t, seq, v, kind, receivers)
                     if j == NONE and (handle_all := fused[kind]) is not None:
                         handle_all(st, net, receivers, m)
                     else:
@@ -266,7 +266,7 @@ class Simulator(SimulatorState):
                     else:
                         event_queue.pop()
                         if j == FRAME_DUE and self.radio is not None:
-                            events += (self.radio._watch or self.radio).play(kind, t)
+                            events += (self.radio.watch or self.radio).play(kind, t)
                         else:
                             self._handle_local(v, j, kind, m)
                     if len(words) >= most_words:
@@ -357,7 +357,7 @@ class Simulator(SimulatorState):
     def _retry(self, v: int, j: int, kind: int, m: Any, reason: int) -> int:
         """Send a lost frame to slot j again until it arrives; returns why the last try was lost, or NONE."""
         # Each retry adds the frame's bytes to the sender's counter in this row of `traffic`.
-        row, size = self._traffic_row(kind, m), self.frame_bytes(kind, m)
+        row, size = self.traffic_row(kind, m), self.frame_bytes(kind, m)
         for _ in range(self.tries - 1):
             if self.alive[v]:
                 self.traffic[row][v] += size
@@ -375,7 +375,7 @@ class Simulator(SimulatorState):
         if self.delayed:
             self.note_overtaking(seq, v, kind, receivers)
         if self.traced[kind]:
-            self._record_receptions(t, seq, v, kind, receivers)
+            self.record_receptions(t, seq, v, kind, receivers)
         handler = self.handlers[kind]
         if (fused := self.fused[handler]) is not None and len(receivers) > 1:
             fused(self.st, self.net, receivers, m)
@@ -415,7 +415,7 @@ class Simulator(SimulatorState):
             addressed = 1 if j != NONE else len(self.in_reach[v])
             self.events += addressed - len(self.pending_receivers)
             if self.traced[kind]:
-                self._record_receptions(t, seq, v, kind, self.pending_receivers)
+                self.record_receptions(t, seq, v, kind, self.pending_receivers)
         if self.pending_receivers:
             w, i = self.pending_receivers.pop(0)
             self.events += 1
@@ -447,7 +447,7 @@ class Simulator(SimulatorState):
         if not alive:
             self.crash_seq[v] = self.seq
         elif not self.alive[v]:
-            self._start_object(v)
+            self.start_object(v)
         self.alive[v] = alive
         self.update_receivers_around(v)
 

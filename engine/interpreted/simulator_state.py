@@ -97,7 +97,7 @@ class SimulatorState:
         # This gets the node, the publication's number and the reason whenever a class calls `self.withhold`.
         self.on_withheld: Callable[[int, int, str], None] | None = None
         self.traced = [False] * len(spec.messages)
-        self._traces_for_log = False  # whether only the delivery log reads the trace
+        self.traces_for_log = False  # whether only the delivery log reads the trace
         self.receivers: list[list[tuple[int, int]]] = [[] for _ in peers]
         self.receiver_nodes: list[list[int]] = [[] for _ in peers]
         self.unreachable: list[list[tuple[int, int]]] = [[] for _ in peers]
@@ -143,7 +143,7 @@ class SimulatorState:
             return int(size + entry * m.fields + self.payload_bytes * m.payloads)
         return size + entry * len(m[-1]) if self.listed[kind] else size
 
-    def _traffic_row(self, kind: int, m: Any) -> int:
+    def traffic_row(self, kind: int, m: Any) -> int:
         """Return the row of `traffic` in which the frame with message m counts, with its retries and ACKs."""
         return PUBLISHED if self.sizes[kind][0] == PUBLISHED and carries_publication(m) else UPKEEP
 
@@ -164,11 +164,11 @@ class SimulatorState:
         if self.traced[kind]:
             self.trace.append((DROP, t, seq, w, v, kind, reason))
 
-    def _record_receptions(
+    def record_receptions(
         self, t: float, seq: int, v: int, kind: int, receivers: list[tuple[int, int]]
     ) -> None:
         """Trace that these (node, slot) pairs receive a frame of v."""
-        if self._traces_for_log:
+        if self.traces_for_log:
             # `update_receivers` replaces its lists and never changes them, so the record can share a list.
             nodes = self.receiver_nodes[v] if receivers is self.receivers[v] else [w for w, _ in receivers]
             self.trace.append((_RECEIVERS, t, seq, nodes))

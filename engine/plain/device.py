@@ -33,7 +33,7 @@ class Device:
         """Whether the code mentions a reading that it neither assigns, nor defines without building on `super()`."""
         is_defined = any(name in vars(base) for base in self._cls.__mro__ if base not in Protocol.__mro__)
         is_extended = any(
-            x.code.co_name == name and "super" in x.code.co_names for x in self._own._accesses(name)
+            x.code.co_name == name and "super" in x.code.co_names for x in self._own.accesses(name)
         )
         return name in self._mentioned and not self.assignment_of(name) and (is_extended or not is_defined)
 
@@ -42,7 +42,7 @@ class Device:
         # A function that catches AttributeError may create the attribute of a node at its first use.
         places = [
             (PurePath(x.code.co_filename).name, x.line)
-            for x in self._own._accesses(name)
+            for x in self._own.accesses(name)
             if x.is_assigned and (x.owner == "self" or "AttributeError" in x.code.co_names)
         ]
         return "{}:{}".format(*min(places)) if places else ""
@@ -68,7 +68,7 @@ class Device:
 
     def _calls_hook(self) -> bool:
         """Whether code outside `send_failed` uses that method, directly or with `getattr`. The method may call `super`."""
-        users = [x.code for x in self._own._reads_of_node(HOOK, ("self", "node"))]
+        users = [x.code for x in self._own.reads_of_node(HOOK, ("self", "node"))]
         users += [code for code in self._own.codes if "getattr" in code.co_names and HOOK in code.co_consts]
         return any(code.co_name != HOOK for code in users)
 

@@ -107,7 +107,7 @@ class OwnCode:
         """The classes other than the protocol and its bases."""
         return [cls for cls in self.classes if cls not in self._bases]
 
-    def _accesses(self, name: str) -> list[_Access]:
+    def accesses(self, name: str) -> list[_Access]:
         """Return each `x.name` in the code. The owner is "self" only in the methods of the protocol."""
         scopes = tuple(f"{base.__qualname__}." for base in self._bases)
         helper_scopes = tuple(f"{cls.__qualname__}." for cls in self._helpers)
@@ -119,13 +119,13 @@ class OwnCode:
             ]
         return found
 
-    def _reads_of_node(self, name: str, owners: Sequence[str]) -> list[_Access]:
+    def reads_of_node(self, name: str, owners: Sequence[str]) -> list[_Access]:
         """Return the reads of an attribute that surely concern a node.
 
         Any `x.name` counts, unless other objects have that attribute too, such as the entries of a table. Then x must
         be among `owners`.
         """
-        accesses = self._accesses(name)
+        accesses = self.accesses(name)
         is_taken = any(x.is_assigned for x in accesses) or any(
             hasattr(cls, name) or name in getattr(cls, "__dataclass_fields__", ()) for cls in self._helpers
         )
@@ -133,11 +133,11 @@ class OwnCode:
 
     def reads(self, name: str) -> bool:
         """Whether any function reads an attribute with this name."""
-        return any(not x.is_assigned for x in self._accesses(name))
+        return any(not x.is_assigned for x in self.accesses(name))
 
     def needs_neighbours(self) -> bool:
         """Return whether the protocol uses a node's `neighbours`, so that it needs the neighbourhood layer."""
-        reads = self._reads_of_node("neighbours", ["self"])
+        reads = self.reads_of_node("neighbours", ["self"])
         # `graph.neighbours(v)` is the method of another object.
         is_read = any(x.owner == "self" or not x.is_called for x in reads)
         return is_read or (self.confined is not self and self.confined.needs_neighbours())

@@ -168,7 +168,7 @@ def _at_run_time(error: BaseException, at: TracebackType, objects: NodeObjects |
         case AttributeError(name=str(name), obj=Protocol()) if (
             name in READINGS
             and isinstance(objects, Objects)
-            and (place := objects._device.assignment_of(name))
+            and (place := objects.device.assignment_of(name))
         ):
             return _hidden(name, place)
         case AttributeError() if error.name:

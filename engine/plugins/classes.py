@@ -140,7 +140,7 @@ def _converted(cls: type[Protocol], *, is_built_in: bool) -> ProtocolSpec:
         check=_Warnings(without_source),
         promises=_promises(cls, stabilises),
         profile=vars(cls).get("profile"),
-        own_backoff=objects._device.has_setting("own_backoff")
+        own_backoff=objects.device.has_setting("own_backoff")
         and not any(p.name == "own_backoff" for p in parameters.declared),
     )
     if len(code.functions) > len(code.confined.functions):  # the other modules cause no refusal

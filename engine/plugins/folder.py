@@ -78,7 +78,7 @@ class Folder(Importer):
 
     def run(self) -> None:
         """Execute the plug-in's own file."""
-        self._execute(self.main, self._path, self._text)
+        self.execute(self.main, self._path, self._text)
 
     def close(self) -> None:
         """Read no further files, because they would be neither hashed nor sent."""
@@ -113,14 +113,14 @@ class Folder(Importer):
         module = self.modules[name] = ModuleType(f"{self.main.__name__}.{name}")
         module.__package__ = name if file.endswith("/__init__.py") else package
         try:
-            self._execute(module, str(self._folder / file), self._texts[file])
+            self.execute(module, str(self._folder / file), self._texts[file])
         except BaseException:
             del self.modules[name]
             raise
         setattr(self.modules[package], last, module)
         return module
 
-    def _execute(self, module: ModuleType, path: str, text: str) -> None:
+    def execute(self, module: ModuleType, path: str, text: str) -> None:
         """Run a source so that `print` shows nodes by name and, if requested, so that loops count their iterations."""
         vars(module).update(self._globals, __file__=path)
         sys.modules[module.__name__] = module

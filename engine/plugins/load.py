@@ -94,7 +94,7 @@ def from_source(
     except (Exception, SystemExit) as error:
         # The plug-in's code runs here for such an import, and because Python 3.14 evaluates annotations when they are read.
         codes = (frame.f_code for frame, _ in walk_tb(error.__traceback__))
-        if not any(code is Folder._execute.__code__ or code.co_name == "__annotate__" for code in codes):
+        if not any(code is Folder.execute.__code__ or code.co_name == "__annotate__" for code in codes):
             raise
         raise _while_loading(error, folder) from error
     if not specs:

@@ -23,8 +23,8 @@ class IdealRadio(Radio):
     """Every link has the same delay and loses messages independently."""
 
     title = "Ideal"
-    _phrase = "an ideal radio"
-    _phrases = tuple(Phrase("order", order, "an unfair scheduler") for order in ORDERS if order != "fifo")
+    phrase = "an ideal radio"
+    phrases = tuple(Phrase("order", order, "an unfair scheduler") for order in ORDERS if order != "fifo")
     presets = (
         Preset(
             "Ideal",

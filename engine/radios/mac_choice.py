@@ -85,7 +85,7 @@ class HintsByMac(ProtocolHints):
     """The `protocol_hints` of a class, which each of its radios sees with the changes of its own MAC."""
 
     def __get__(self, radio: "MacChoice | None", owner: type) -> ProtocolHints:
-        return radio._mac.hints_on(self) if radio else ProtocolHints(*self)
+        return radio.mac_settings.hints_on(self) if radio else ProtocolHints(*self)
 
 
 class MacChoice(SharedMedium):
@@ -96,30 +96,34 @@ class MacChoice(SharedMedium):
     mac: str = SIMPLE
 
     @property
-    def _mac(self) -> MacSettings:
+    def mac_settings(self) -> MacSettings:
         return self.macs[self.mac]
 
     @property
     def sleeps(self) -> bool:
         """Whether the radio is off between short wake-ups."""
-        return self._mac.sleeps
+        return self.mac_settings.sleeps
 
     @property
     def hop_scale(self) -> int:
         """The factor by which the MAC slows a publication down."""
-        return self._mac.hop_scale
+        return self.mac_settings.hop_scale
 
     @property
     def period_scale(self) -> int:
         """The factor by which a protocol's periods must be longer with this MAC."""
-        return self._mac.period_scale
+        return self.mac_settings.period_scale
 
-    def _fixed_by(self, setting: str) -> str:
-        return self._mac.title if setting in (*self._mac.fixed, *self._mac.refused) else ""
+    def fixed_by(self, setting: str) -> str:
+        return (
+            self.mac_settings.title
+            if setting in (*self.mac_settings.fixed, *self.mac_settings.refused)
+            else ""
+        )
 
-    def _with_mac(self, medium: Medium, seed: int) -> Medium:
+    def with_mac(self, medium: Medium, seed: int) -> Medium:
         """Return the medium with the rules and the own settings of the MAC."""
-        mac, own = self._mac, {name: getattr(self, name) for name in self._mac.own}
+        mac, own = self.mac_settings, {name: getattr(self, name) for name in self.mac_settings.own}
         physical = {name: value for name, value in own.items() if name in Physical._fields}
         counts = {name: int(value) for name, value in own.items() if name not in physical}
         counts |= {"standard": int(mac.rules is ieee802154), "sleeps": int(mac.sleeps)}
@@ -141,7 +145,7 @@ class MacChoice(SharedMedium):
     @model_validator(mode="after")
     def _check_mac(self) -> Self:
         """Check that the MAC has the given settings, and allows their values."""
-        mac = self._mac
+        mac = self.mac_settings
         for name in mac.refused:
             if name in self.model_fields_set:
                 others = [key for key, x in self.macs.items() if name not in (*x.refused, *x.fixed)]
@@ -164,7 +168,7 @@ class MacChoice(SharedMedium):
     @model_serializer(mode="wrap")
     def _written(self, write: SerializerFunctionWrapHandler, info: SerializationInfo) -> Any:
         """Serialise the radio without the settings that its MAC fixes or refuses."""
-        written, mac = write(self), self._mac
+        written, mac = write(self), self.mac_settings
         for name in (*mac.fixed, *mac.refused):
             written.pop(name, None)
         # Pydantic omits values that equal the class's defaults, but the MAC has other defaults for these settings.
@@ -188,8 +192,8 @@ class MacChoice(SharedMedium):
         return super().hints() | chain
 
     @classmethod
-    def _facts(cls) -> list[RadioFacts]:
-        (radio,) = super()._facts()
+    def facts(cls) -> list[RadioFacts]:
+        (radio,) = super().facts()
         return [
             radio._replace(
                 mac=name,

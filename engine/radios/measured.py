@@ -16,8 +16,8 @@ class Measured(Radio):
     """Every link loses in each direction what was measured there; links without transmit qualities lose nothing."""
 
     title = "As measured"
-    _label = "Measured radio"
-    _phrase = "measured link losses"
+    label = "Measured radio"
+    phrase = "measured link losses"
     presets = (
         Preset(
             "As measured",

@@ -151,12 +151,12 @@ class Modelled(OwnMesh):
         """
         dx, dy, dz = (x - y for x, y in zip(p, q, strict=True))
         squared_m = number.at_least(dx * dx + dy * dy + dz * dz, 1.0)
-        return one[0] + other[0] - self.radio._raised_loss_db(squared_m, one[1], other[1], number)
+        return one[0] + other[0] - self.radio.raised_loss_db(squared_m, one[1], other[1], number)
 
     def dbm(self, a: str, b: str, p: Position, q: Position) -> tuple[float, float]:
         one, other, cells = self.sites.of(a), self.sites.of(b), (_cell(p), _cell(q))
         db = self._path_db(p, q, one.antenna, other.antenna, scalar)
-        db += self.radio._shadowing(self.seed, (min(cells), max(cells)), scalar)
+        db += self.radio.shadowing(self.seed, (min(cells), max(cells)), scalar)
         return one.tx_dbm + db, other.tx_dbm + db
 
     def _reach_m(self, best_antenna: Sequence[float], least_db: float) -> float:
@@ -190,7 +190,7 @@ class Modelled(OwnMesh):
         is_near = np.maximum(tx_dbm[a], tx_dbm[b]) + db >= least_dbm
         a, b, db = a[is_near], b[is_near], db[is_near]
         cell = np.array(list(map(_cell, positions)), np.uint64)
-        db += radio._shadowing(
+        db += radio.shadowing(
             self.seed, (np.minimum(cell[a], cell[b]), np.maximum(cell[a], cell[b])), vectorised
         )
         parts: list[Sequence[Any]] = [(a, b, tx_dbm[a] + db), (b, a, tx_dbm[b] + db)]
@@ -212,8 +212,8 @@ def measurement(radio: Propagation, topology: Explicit) -> tuple[float, float | 
 
     Raises ScenarioError if the radio's settings leave a value unclear.
     """
-    noise_dbm = radio._measured_noise_dbm() if topology.snr else 0.0
-    return noise_dbm, None if has_all_powers(topology) else radio._measured_power_dbm()
+    noise_dbm = radio.measured_noise_dbm() if topology.snr else 0.0
+    return noise_dbm, None if has_all_powers(topology) else radio.measured_power_dbm()
 
 
 def unusable(topology: Source, key: str) -> str:
@@ -224,7 +224,7 @@ def unusable(topology: Source, key: str) -> str:
 
 def node_fields(radio: Propagation) -> list[str]:
     """Return the values of nodes that this radio uses where the links follow from positions."""
-    return ["tx_dbm", "gain_dbi", *["antenna_height_m"] * radio._uses_heights]
+    return ["tx_dbm", "gain_dbi", *["antenna_height_m"] * radio.uses_heights]
 
 
 def used_fields(radio: Radio, topology: Source) -> list[str]:
@@ -243,7 +243,7 @@ def own_mesh(radio: Radio, topology: Source, seed: int, used: Sequence[str]) -> 
     if not isinstance(radio, Propagation) or not used:
         return None
     is_measured = used[0] in SIGNALS
-    latest: list[OwnMesh] = radio._latest_mesh
+    latest: list[OwnMesh] = radio.latest_mesh
     for mesh in latest:
         is_same = mesh.radio is radio and mesh.topology is topology
         if is_same and (mesh.seed, mesh.is_measured) == (seed, is_measured):

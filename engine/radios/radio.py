@@ -46,14 +46,14 @@ class Radio(Variant):
     kind: str
     loss: Fraction = Field(default=0.0, description="the probability that a receiver misses a frame")
 
-    _label: ClassVar[str] = ""
+    label: ClassVar[str] = ""
     """Names the model in the title of a compared run. The default is its title, followed by "radio"."""
-    _family: ClassVar[str] = "Without collisions"
+    family: ClassVar[str] = "Without collisions"
     """The heading under which the set-up panel lists the presets. A MAC may have a family of its own."""
-    _phrase: ClassVar[str] = ""
+    phrase: ClassVar[str] = ""
     """Ends the sentence "PSVR on a grid with …". The default names the `kind`."""
-    _phrases: ClassVar[Sequence[Phrase]] = ()
-    """The first of these phrases that matches the settings replaces `_phrase`."""
+    phrases: ClassVar[Sequence[Phrase]] = ()
+    """The first of these phrases that matches the settings replaces `phrase`."""
     shares_medium: ClassVar[bool] = False
     """Whether frames can disturb each other, so that each node has to find out which links are good."""
     needs_metres: ClassVar[bool] = False
@@ -119,7 +119,7 @@ class Radio(Variant):
         """The factor for fixed times that must allow for both hops and periods, such as deadlines."""
         return self.hop_scale * self.period_scale
 
-    def _fixed_by(self, setting: str) -> str:
+    def fixed_by(self, setting: str) -> str:
         """Return the title of the MAC if it fixes or refuses this setting, or "" if the user can change the setting."""
         return ""
 
@@ -185,15 +185,15 @@ class Radio(Variant):
         }
 
     @classmethod
-    def _facts(cls) -> list[RadioFacts]:
+    def facts(cls) -> list[RadioFacts]:
         """Return what the web UI asks about this model, for each of its MACs. The default MAC comes first."""
         (kind,) = get_args(cls.model_fields["kind"].annotation)
         facts = RadioFacts(
             kind=kind,
-            label=cls._label or f"{cls.title} radio",
-            family=cls._family,
-            phrase=cls._phrase or f"the {kind} radio",
-            phrases=cls._phrases,
+            label=cls.label or f"{cls.title} radio",
+            family=cls.family,
+            phrase=cls.phrase or f"the {kind} radio",
+            phrases=cls.phrases,
             shares_medium=cls.shares_medium,
             is_lossless=not (cls.shares_medium or cls.needs_quality),
             has_weak_links=bool(cls.protocol_hints.values),

@@ -18,7 +18,7 @@ Seconds = Annotated[float, Number(0.0, 10.0, "seconds")]
 class SharedMedium(Radio):
     """A radio on which all nodes share one channel."""
 
-    _family = "One shared channel"
+    family = "One shared channel"
     shares_medium = True
     sample_s = 0.5  # little settles faster, and links come and go
 

@@ -39,4 +39,4 @@ class UnitDisk(MaySleep):
         physical = Physical(noise_mw=1e-3, sensitivity_mw=0.5, carrier_sense_mw=0.5)
         gain = [[(w, 1.0) for w in row] for row in peers]
         # The error table has one step: a frame is lost if its signal is less than twice the noise plus interference.
-        return self._with_mac(self.shared(physical, gain, ratios=[2.0], bit_hazards=[1e6, 0.0]), seed)
+        return self.with_mac(self.shared(physical, gain, ratios=[2.0], bit_hazards=[1e6, 0.0]), seed)

@@ -20,7 +20,7 @@ MOST_NAMED = 3
 
 def ignored_warnings(scenario: Scenario) -> list[RunWarning]:
     """Return a warning for each kind of data that the radio leaves out."""
-    radio, use = scenario.radio, scenario._mesh_use()
+    radio, use = scenario.radio, scenario.mesh_use()
     found = [*use.given_up, *_heights(scenario, use)]
     if isinstance(topology := scenario.topology, Explicit):
         found += [*_of_links(scenario, topology, use), *_of_nodes(scenario, topology, use)]
@@ -31,7 +31,7 @@ def ignored_warnings(scenario: Scenario) -> list[RunWarning]:
 
 def given_up_warnings(scenario: Scenario) -> list[RunWarning]:
     """Return only the warnings about data that the radio would use, were it not for the rest of the scenario."""
-    return _as_warnings(scenario._mesh_use().given_up)
+    return _as_warnings(scenario.mesh_use().given_up)
 
 
 def _as_warnings(found: list[Ignored]) -> list[RunWarning]:
@@ -44,14 +44,14 @@ def _as_warnings(found: list[Ignored]) -> list[RunWarning]:
 
 def _heights(scenario: Scenario, use: MeshUse) -> Iterator[Ignored]:
     radio = scenario.radio
-    if not scenario._sites().has(HEIGHT):
+    if not scenario.sites().has(HEIGHT):
         return
     if use.has_signals:
         yield Ignored(
             "heights",
             f"{titled(HEIGHT)} is ignored, because the links' signals include the heights. {NEW_SITE}",
         )
-    elif not getattr(radio, "_uses_heights", False):
+    elif not getattr(radio, "uses_heights", False):
         text = f"The radio {titled(radio.kind)} ignores {titled(HEIGHT)}. Only {titled('lora')} uses it"
         yield Ignored("heights", text, OTHER_RADIO)
 
@@ -71,7 +71,7 @@ def _of_nodes(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[
                 f"unusable-{key}", f"Nodes with an unusable {titled(key)} get the default value: {reason}"
             )
     is_projected = topology.origin is not None and topology.origin.globe  # z is then the earth's curvature
-    if getattr(radio, "_uses_heights", False) and not is_projected and any(node.z for node in topology.nodes):
+    if getattr(radio, "uses_heights", False) and not is_projected and any(node.z for node in topology.nodes):
         as_distance = (
             f"z only lengthens distances. For an antenna's height above the ground, use {titled(HEIGHT)}"
         )
@@ -115,7 +115,7 @@ def _of_links(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[
             f"({_named(topology, unknown)}). To keep them, give them a measured or estimated {key} in the file",
         )
     try:
-        own = scenario._own_mesh()
+        own = scenario.own_mesh()
     except ScenarioError:  # the run reports this error, and listing the warnings must not raise it
         return
     if own and own.too_weak:

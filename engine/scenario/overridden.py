@@ -28,7 +28,7 @@ def overridden(scenario: Scenario, radio: Propagation, use: MeshUse) -> Iterator
             f"{titled('radio.preset')} has no effect, because {titled('spreading_factor')}, {titled('bandwidth_hz')} "
             f"and {titled('coding_rate')} replace its values. To use the preset, remove these settings",
         )
-    sites, has_power = scenario._sites(), _is_set(radio, "tx_dbm") and "tx_dbm" in use.fields
+    sites, has_power = scenario.sites(), _is_set(radio, "tx_dbm") and "tx_dbm" in use.fields
     if not (radio.nodes[1:] or (has_power and sites.has("tx_dbm"))):
         return
     ids = _ids(scenario)

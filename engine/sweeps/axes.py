@@ -102,7 +102,7 @@ class Column:
     """The values of one field: `at(j)` for the scenario, `shown(j)` for rows and tables.
 
     `type` is the type of the shown values. Objects and mixed lists are shown by their labels, except that the stored
-    rows have `_cell(j)`, of the type `_cell_type`.
+    rows have `cell(j)`, of the type `cell_type`.
     """
 
     path: str
@@ -123,7 +123,7 @@ class Column:
             return self.labels[j]
         return float(self.at(j)) if self.type == "double" else self.at(j)
 
-    def _cell(self, j: int) -> Any:
+    def cell(self, j: int) -> Any:
         """Return value number `j` as it is stored in a result row, which unlike JSON can hold an infinity."""
         if self._nullable_type is None:
             return self.shown(j)
@@ -131,7 +131,7 @@ class Column:
         return float(value) if value is not None and self._nullable_type == "double" else value
 
     @property
-    def _cell_type(self) -> RowType:
+    def cell_type(self) -> RowType:
         return self._nullable_type or self.type
 
     @cached_property
@@ -166,14 +166,14 @@ class Column:
     def rounded(self, at: str) -> Column:
         """Return the column with its range rounded to whole numbers. Listed values are not rounded, but 4.0 becomes 4.
 
-        `at` is the axis's path in the sweep document. Rounding may give a number twice, which `_repeats` detects.
+        `at` is the axis's path in the sweep document. Rounding may give a number twice, which `repeats` detects.
         """
         if self.steps.values is not None:
             steps = self.steps.model_copy(update={"values": tuple(map(as_whole, self.steps.values))})
             return column(steps, at, first=False)
         return replace(self, type="int64")
 
-    def _repeats(self) -> bool:
+    def repeats(self) -> bool:
         """Return whether this is a range of whole numbers in which rounding gives a number twice."""
         if self.steps.values is not None or self.type != "int64":
             return False

@@ -105,7 +105,7 @@ def check(sweep: Sweep) -> None:
 def _check_distinct(axis: Axis, at: str) -> None:
     """Raise ScenarioError at the document path `at` if a range of the axis gives a whole number twice."""
     for c in axis.columns:
-        if c._repeats():
+        if c.repeats():
             first, last = c.at(0), c.at(c.size - 1)
             allowed = (
                 f"fewer values: {c.path} takes whole numbers, and from {first} to {last} some come twice"
@@ -119,7 +119,7 @@ def _try(sweep: Sweep, values: Mapping[str, Any], networks: Networks) -> None:
         scenario = load_checked(varied(sweep.base, {**values, "seed": sweep.first_seed}))
         if sweep.method == "routes":
             check_routes(scenario)
-        scenario._own_mesh()  # this refuses signals that cannot be converted to the radio's settings
+        scenario.own_mesh()  # this refuses signals that cannot be converted to the radio's settings
         networks.check(scenario)
     except ScenarioError as error:
         # Without axis values, the error must be in the part `base` of the sweep document.
@@ -181,7 +181,7 @@ def _at_start(sweep: Sweep, *, dry_run: bool) -> tuple[list[str], list[RunWarnin
                 nodes_left -= nodes
                 run = Run(scenario, trace="none", drawn=False, judged=False)
                 notes += [run.selection_note] if run.selected else []
-                found += run._warnings()
+                found += run.warnings()
                 continue
             unchecked += 1
             if scenario.may_have_weak_links:

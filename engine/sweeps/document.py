@@ -89,7 +89,7 @@ def _has_own_mesh(sweep: Sweep) -> bool:
     documents = (sweep.document(number) for number in (0, sweep.runs - 1))
     with suppress(ScenarioError):
         # The default radio has no powers, so its scenarios need not be loaded.
-        return any("radio" in x and load_scenario(x)._own_mesh() for x in documents)
+        return any("radio" in x and load_scenario(x).own_mesh() for x in documents)
     return False
 
 

@@ -101,7 +101,7 @@ class Sweep:
     @property
     def types(self) -> dict[str, RowType]:
         """The type of each axis's column in the result rows, by axis path."""
-        return {c.path: c._cell_type for c in self.columns}
+        return {c.path: c.cell_type for c in self.columns}
 
     @property
     def labels(self) -> dict[str, tuple[str, ...]]:
@@ -156,7 +156,7 @@ class Sweep:
             point = point * axis.size + digit
         return point
 
-    def _indices(self, point: int) -> Iterator[tuple[Column, int]]:
+    def indices(self, point: int) -> Iterator[tuple[Column, int]]:
         """Yield each column with the index of its value at this point."""
         for axis, digit in zip(self.axes, self.digits(point), strict=True):
             for c in axis.columns:
@@ -164,11 +164,11 @@ class Sweep:
 
     def point(self, point: int) -> dict[str, Any]:
         """Return the values that a point sets in the scenario, by axis path."""
-        return {c.path: c.at(j) for c, j in self._indices(point)}
+        return {c.path: c.at(j) for c, j in self.indices(point)}
 
     def shown(self, point: int) -> dict[str, Any]:
         """Return a point's values as they appear in JSON, by axis path. Objects are replaced by their labels."""
-        return {c.path: c.shown(j) for c, j in self._indices(point)}
+        return {c.path: c.shown(j) for c, j in self.indices(point)}
 
     def seed(self, run: int) -> int:
         """The seed of a run."""

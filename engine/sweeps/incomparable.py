@@ -101,7 +101,7 @@ class _Rivals:
                 document["duration_s"] - document.get("warmup_s", 0),
                 has_clients,
                 _has_far_messages(document["protocol"]),
-                self._scenario(point, document, radio)._mesh_use().keeps_signals if may_give_up else None,
+                self._scenario(point, document, radio).mesh_use().keeps_signals if may_give_up else None,
                 self._powers_dbm(point, document, radio),
             )
         except (ScenarioError, AttributeError, KeyError, TypeError):
@@ -113,14 +113,14 @@ class _Rivals:
         if not any(isinstance(x, Mapping) and "tx_dbm" in x for x in (*listed, *entries)):
             return None
         scenario = self._scenario(point, document, radio)
-        if "tx_dbm" not in scenario._mesh_use().fields:
+        if "tx_dbm" not in scenario.mesh_use().fields:
             return None
         if isinstance(scenario.topology, Explicit):
             ids = [node.id for node in scenario.topology.nodes]
         else:
             # To avoid generating the network, each entry stands for the nodes that it matches, and "" for the rest.
             ids = ["", *(entry["match"].removesuffix("*") for entry in entries)]
-        sites = scenario._sites()
+        sites = scenario.sites()
         return {node: sites.of(node).tx_dbm for node in ids}
 
     def _scenario(self, point: int, document: Mapping[str, Any], radio: Radio) -> Scenario:

@@ -55,7 +55,7 @@ class Problems:
             self.first_warning or later.first_warning,
         )._with_kinds(merged([*self._kinds.items(), *later._kinds.items()]))
 
-    def _as_summary(self, sweep: Sweep | None, runs: int) -> dict[str, Any]:
+    def as_summary(self, sweep: Sweep | None, runs: int) -> dict[str, Any]:
         """Return the fields of summary.json about the problems of `runs` finished runs. Only kinds need `sweep`."""
         warnings: list[dict[str, Any]] = [
             {"kind": kind, "runs": x.runs, "points": x.points, "message": x.message(kind, sweep, runs)}
@@ -87,11 +87,11 @@ class Problems:
 def _sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | None = None) -> list[str]:
     """Return what the command line, `ringcast.sweep` and `ringcast.read_sweep` say about the results of a sweep.
 
-    `summary` is summary.json of any format, or the result of `Problems._as_summary`. `outdated` warns about old metrics.
+    `summary` is summary.json of any format, or the result of `Problems.as_summary`. `outdated` warns about old metrics.
     """
     problems, runs = Problems.of_summary(summary), summary.get("runs_done", sweep.runs)
     failures = Problems(problems.runs_failed, problems.first_error).warnings(runs)
-    of_runs = summary.get("warnings") or problems._as_summary(sweep, runs)["warnings"]
+    of_runs = summary.get("warnings") or problems.as_summary(sweep, runs)["warnings"]
     messages = [
         outdated,
         *failures,

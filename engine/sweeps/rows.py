@@ -30,7 +30,7 @@ class Rows:
         # Consecutive runs mostly share their point (combination of axis values), so its values are cached.
         if point != self._point:
             self._point = point
-            self._shown = {self._axes[c.path]: c._cell(j) for c, j in self.sweep._indices(point)}
+            self._shown = {self._axes[c.path]: c.cell(j) for c, j in self.sweep.indices(point)}
         row = {"run": run, "point": point, "seed": self.sweep.seed(run), **self._shown}
         return row | {
             name: _convert(values.get(name), kind) for name, kind in self.columns.items() if name not in row

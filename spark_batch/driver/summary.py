@@ -257,7 +257,7 @@ class Summaries:
         summary = {
             "format": FORMAT,
             "engine": ENGINE_VERSION,
-            **problems._as_summary(self.sweep, done),
+            **problems.as_summary(self.sweep, done),
             "runs_failed": failed,  # also of the points that a partial summary leaves out
             "reach_warning": self._reaches.warning(),
             "incomparable": self._incomparable,

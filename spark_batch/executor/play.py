@@ -34,9 +34,9 @@ class Player:
 
     def row(self, run: int) -> Row:
         """Simulate the run with this number, and return its row."""
-        return self._rows.of(run, self._play(run))
+        return self._rows.of(run, self.compute(run))
 
-    def _play(self, run: int, read: Callable[[Run], Row] | None = None) -> Row:
+    def compute(self, run: int, read: Callable[[Run], Row] | None = None) -> Row:
         """Compute a run with the sweep's method, and return its error, or else its results or what `read` takes from it."""
         try:
             if self.sweep.method == "routes":

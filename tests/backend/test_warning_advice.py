@@ -100,7 +100,7 @@ def test_a_node_keeps_a_name_that_is_also_the_name_of_a_radio_or_a_field():
     nodes = [{"id": "a", "name": "lora"}, {"id": "b", "name": "my tx_dbm"}]
     topology = {"kind": "explicit", "nodes": nodes, "links": [["a", "b"]], "snr": [[-19, -19]]}
     run = play(line("flooding", topology=topology, radio={"kind": "lora"}))
-    text = " ".join(x.text for x in details(run._warnings(), run.protocol))
+    text = " ".join(x.text for x in details(run.warnings(), run.protocol))
     assert "The link lora–my tx_dbm, measured" in text
     assert "check Preset and" in text
 
@@ -109,7 +109,7 @@ def test_a_field_gets_its_title_beside_a_node_of_the_same_name():
     nodes = [{"id": "a", "name": "tx_dbm", "tx_dbm": 14}, {"id": "b"}]
     topology = {"kind": "explicit", "nodes": nodes, "links": [["a", "b"]]}
     run = play(line("flooding", topology=topology))
-    (sent,) = details(run._warnings(), run.protocol)
+    (sent,) = details(run.warnings(), run.protocol)
     assert "so it ignores Transmit power. Choose LoRa" in sent.text
 
 
@@ -123,7 +123,7 @@ def test_only_the_parameters_of_a_warning_get_their_titles():
 def test_a_key_ignores_a_rising_count_but_not_a_further_command():
     def sent(document):
         run = play(document)
-        (detail,) = details(run._warnings(), run.protocol)
+        (detail,) = details(run.warnings(), run.protocol)
         return detail
 
     few, many = (sent(CASES[Kind.OVERFLOW] | {"events": [publish("0", 4)] * n}) for n in (9, 20))

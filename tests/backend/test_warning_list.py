@@ -10,6 +10,7 @@ from backend.cli import main
 from backend.jobs import folders, results
 from backend.live.streaming import warning_cache
 from engine.core.warning_kinds import WarningKind as Kind
+from engine.core.warning_kinds import texts
 from engine.run.batch import results as row_of
 from engine.run.measure import warning_list
 from engine.run.measure.figures import figures
@@ -309,5 +310,5 @@ def test_a_protocol_without_a_recovery_time_is_not_warned_that_it_is_not_final()
 def test_the_form_and_the_run_agree_about_routes_over_weak_links(metric, count):
     document = line("hash", topology=GRID, radio={"kind": "log-distance"}, params={"route_metric": metric})
     run = play(document)
-    assert [x.text for x in weak_routes(run._setup)] == run.warnings()
-    assert len(run.warnings()) == count
+    assert [x.text for x in weak_routes(run.setup)] == texts(run.warnings())
+    assert len(texts(run.warnings())) == count

@@ -30,7 +30,7 @@ def watched(document):
     run = play(document, 0, trace="all")
     run.watch("all", [0])
     for share in (0.6, 1):
-        run._warnings(is_live=True)
+        run.warnings(is_live=True)
         run.advance(share * document["duration_s"])
         run.drain()
     return run

@@ -7,6 +7,7 @@ from functools import cache
 import pytest
 
 from engine.core.errors import ScenarioError
+from engine.core.warning_kinds import texts
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from tests.backend.test_compare import Two
@@ -31,7 +32,7 @@ def without_it(**params):
 def test_the_removed_aodv_parameter_is_ignored_with_a_warning(subscribers):
     old, new = played("aodv", subscribers=subscribers, hello_s=2), without_it(hello_s=2)
     assert (old.digest, old.params["hello_s"]) == (new.digest, 2)
-    (warning,) = set(old.warnings()) - set(new.warnings())
+    (warning,) = set(texts(old.warnings())) - set(texts(new.warnings()))
     assert warning.startswith("subscribers has no effect")
 
 

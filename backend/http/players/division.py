@@ -55,11 +55,11 @@ class Players(SessionHost[PlayerProcess]):
     def viewers_by_session(self) -> dict[str, int]:
         return {id: process.viewers for id, process in self.live.items()}
 
-    def _left_at(self, live: PlayerProcess) -> float | None:
+    def left_at(self, live: PlayerProcess) -> float | None:
         """Return when the process last had a viewer or a request, or None while it has an open WebSocket."""
         return None if live.sockets else live.left_at
 
-    async def _wake(self, id: str) -> PlayerProcess:
+    async def wake(self, id: str) -> PlayerProcess:
         """Assign a process to a stored session. Raises Refusal if it is unknown or keeps failing, or if no slot is free."""
         if not await asyncio.to_thread(self.store.has_session, id):
             raise unknown(id)
@@ -73,21 +73,21 @@ class Players(SessionHost[PlayerProcess]):
 
     def _admit(self, id: str, process: PlayerProcess) -> PlayerProcess:
         """Register the process as the host of this session, and restart its idle timer."""
-        self._hold(id, process)
+        self.hold(id, process)
         process.left_at = self.clock()
         return process
 
-    async def _park(self, id: str, live: PlayerProcess) -> None:
+    async def park_live(self, id: str, live: PlayerProcess) -> None:
         """Have the process save its session to disk and exit. If the write fails, keep the process running."""
         if not await live.park():
             self._admit(id, live)
 
-    async def _end(self, live: PlayerProcess, reason: str) -> None:
+    async def end_live(self, live: PlayerProcess, reason: str) -> None:
         """Kill the session's process without saving, tell its viewers the reason, and wait until it has exited."""
         live.end(reason, Close.ENDED)
         await asyncio.wait([live.task])
 
-    async def _save(self, now: float) -> None:
+    async def save_changes(self, now: float) -> None:
         """Register this server in the database if that is still pending, and forget old failures of session processes.
 
         The processes write their sessions themselves, once the database knows their server.
@@ -96,7 +96,7 @@ class Players(SessionHost[PlayerProcess]):
             await asyncio.to_thread(self.store.take_over)
         self._faults = {id: faults for id, faults in self._faults.items() if now - faults[-1][0] <= FORGIVE_S}
 
-    async def _park_all(self) -> None:
+    async def park_all(self) -> None:
         """Wait until the spare process has started, and then have every process save its session and exit."""
         await asyncio.wait([self._next])
         await asyncio.gather(*(process.stop() for process in list(self._all)))
@@ -138,7 +138,7 @@ class Players(SessionHost[PlayerProcess]):
         A copy leaves the spare process to other sessions. Only a few copies open at a time, so that another session never
         waits behind a whole class for the fork server or the database.
         """
-        async with self._place(copy, returning=returning):
+        async with self.reserve_slot(copy, returning=returning):
             if not copy:
                 yield await self._take_process()
                 return
@@ -147,7 +147,7 @@ class Players(SessionHost[PlayerProcess]):
             turn.callback(self._opening_copies.release)
             turn.callback(asyncio.get_running_loop().call_later(COPY_TURN_S, turn.close).cancel)
             with closing(turn):
-                self._check_open()
+                self.check_open()
                 process = await self._start()
                 process.lower_priority()
                 yield process
@@ -212,7 +212,7 @@ class Players(SessionHost[PlayerProcess]):
         so each is repeated alone.
         """
         await request.body()  # the process may end while a slow sender is sending
-        async with self._lock("shared"):
+        async with self.lock_of("shared"):
             # Replace the shared process if there is none, if it has exited, or if it is being killed.
             if self._shared is None or self._shared not in self._all or self._shared.fault:
                 self._shared = await self._take_process()
@@ -228,7 +228,7 @@ class Players(SessionHost[PlayerProcess]):
 
     async def _ask_alone(self, request: Request) -> Response:
         """Return the response of a process that handles only this request. One such request runs at a time."""
-        lock = self._lock("alone")
+        lock = self.lock_of("alone")
         try:
             async with asyncio.timeout(self.settings.answer_s):
                 await lock.acquire()
@@ -236,7 +236,7 @@ class Players(SessionHost[PlayerProcess]):
             message = "the server is busy with the large requests of other visitors"
             raise Refusal(503, "server", None, "another attempt in a few seconds", message, RETRY_S) from None
         try:
-            self._check_open()
+            self.check_open()
             process = await self._take_process()
             response = await process.request(request)
             # The process has survived the request, so it can be used again.

@@ -36,7 +36,7 @@ async def find(session: Session, asked: Find) -> None:
         session.playback.check(Trigger.STEP)
     time_controls.play(session, playing=False)
     origin, past = _origin(session, track, asked), Past(track.present.scenario, track.snapshots)
-    until = min(origin.t + track.run._scaled(AHEAD_S), session.playback.end_s)
+    until = min(origin.t + track.run.scaled_time(AHEAD_S), session.playback.end_s)
     events_per_s = track.run.events_per_s
 
     def search() -> Outcome:

@@ -60,7 +60,7 @@ class Sessions(SessionHost[Session]):
     def viewers_by_session(self) -> dict[str, int]:
         return {id: len(session.viewers) for id, session in self.live.items()}
 
-    def _left_at(self, live: Session) -> float | None:
+    def left_at(self, live: Session) -> float | None:
         """Return when the session was last watched or requested. Return None if it has a viewer or shows a testbed."""
         return None if live.playback.viewers or live.real_commands else live.playback.left_at
 
@@ -85,7 +85,7 @@ class Sessions(SessionHost[Session]):
                 403, "testbed", self._testbed, allowed, message
             )  # the web UI then opens this session
         id = (session_copies.PREFIX if copy else "") + secrets.token_hex(8)
-        async with self._place(copy):
+        async with self.reserve_slot(copy):
             session = await self.builder.build(id, secrets.token_urlsafe(24), scenario, start, example)
             await self.saving.everything(session.record)
             return self._admit(session)
@@ -95,7 +95,7 @@ class Sessions(SessionHost[Session]):
 
         Raises ScenarioError or Refusal, and then keeps the present run.
         """
-        async with self._lock(id):
+        async with self.lock_of(id):
             if (old := self.live.get(id)) is None or old.real_commands:
                 raise unknown(id)
             session = self._admit(await self.builder.build(id, old.token, scenario, start, example))
@@ -109,13 +109,13 @@ class Sessions(SessionHost[Session]):
         self._testbed = session.id
         self._admit(session).record.saving = None
 
-    async def _wake(self, id: str) -> Session:
+    async def wake(self, id: str) -> Session:
         """Load a stored session into a free slot and start it. Raises Refusal if it is unknown or the server is full."""
         parked = await asyncio.to_thread(self.store.load, id)
         if parked is None:
             raise unknown(id)
         copy = session_copies.is_copy(id)
-        async with self._place(copy, returning=True):
+        async with self.reserve_slot(copy, returning=True):
             with self.answers.queue.watchdog(
                 self.settings.answer_s * (session_copies.PATIENCE if copy else 1)
             ):
@@ -194,7 +194,7 @@ class Sessions(SessionHost[Session]):
 
     def _admit(self, session: Session) -> Session:
         """Put a session into `live` and start its task, which runs until the session is parked or fails."""
-        self._check_open()
+        self.check_open()
 
         def forget(task: asyncio.Task[None]) -> None:
             """Remove the session from `live` if its task has failed, and note whether it ran out of memory."""
@@ -204,25 +204,25 @@ class Sessions(SessionHost[Session]):
             if session.failed and self.live.get(session.id) is session:
                 del self.live[session.id]  # the next visit brings it back from its document
 
-        self._hold(session.id, session)
+        self.hold(session.id, session)
         session.record.saving = self.saving
         session.start().add_done_callback(forget)
         return session
 
     # --- from memory to disk
 
-    async def _park(self, id: str, live: Session) -> None:
+    async def park_live(self, id: str, live: Session) -> None:
         """Stop a session and write it to disk with a snapshot. If the write fails, start the session again in memory."""
         await live.stop("the session was saved to disk; open it again to continue", Close.GOING_AWAY)
         if not await self.saving.park(live.record, snapshot=True):
             live.notice()  # better in memory than lost; the next try is a while off
             self._admit(live)
 
-    async def _end(self, live: Session, reason: str) -> None:
+    async def end_live(self, live: Session, reason: str) -> None:
         """Stop a session without saving it, and disconnect its viewers with this reason."""
         await live.stop(reason, Close.ENDED)
 
-    async def _save(self, now: float) -> None:
+    async def save_changes(self, now: float) -> None:
         """Store the virtual time of each session, and every SAVE_S seconds store the changed sessions completely."""
         await self.saving.progress([session.record for session in self.live.values()])
         if now - self._saved_at >= SAVE_S:
@@ -231,12 +231,12 @@ class Sessions(SessionHost[Session]):
                 if session.main.changed:
                     await self.saving.everything(session.record)
 
-    async def _park_all(self) -> None:
+    async def park_all(self) -> None:
         """Park all sessions, small networks first. After `stop_s` seconds, write them without snapshots."""
         deadline = time.monotonic() + self.settings.stop_s
         # A session that shows a testbed of real processes cannot be restored, so it is ended instead.
         for id in [id for id, session in self.live.items() if session.real_commands]:
-            await self._end(self.live.pop(id), "the operator has stopped the testbed")
+            await self.end_live(self.live.pop(id), "the operator has stopped the testbed")
         sessions = sorted(self.live.values(), key=lambda s: len(s.run.network.ids))
         self.live.clear()
         await asyncio.gather(*(session.stop(_farewell(session), Close.RESTARTING) for session in sessions))

@@ -49,27 +49,27 @@ class SessionHost(ABC, Generic[Live]):
         """Return the number of viewers of each session in memory, by session id."""
 
     @abstractmethod
-    def _left_at(self, live: Live) -> float | None:
+    def left_at(self, live: Live) -> float | None:
         """Return when the session was last watched or requested, or None while it has a viewer."""
 
     @abstractmethod
-    async def _wake(self, id: str) -> Live:
-        """Load a session from disk into `live`, within a slot that `_place` reserves. Raises Refusal."""
+    async def wake(self, id: str) -> Live:
+        """Load a session from disk into `live`, within a slot that `reserve_slot` reserves. Raises Refusal."""
 
     @abstractmethod
-    async def _park(self, id: str, live: Live) -> None:
+    async def park_live(self, id: str, live: Live) -> None:
         """Write a session to disk and free its memory. If the write fails, put the session back into `live`."""
 
     @abstractmethod
-    async def _end(self, live: Live, reason: str) -> None:
+    async def end_live(self, live: Live, reason: str) -> None:
         """Stop a session without saving it, and tell its viewers why."""
 
     @abstractmethod
-    async def _save(self, now: float) -> None:
+    async def save_changes(self, now: float) -> None:
         """Write the pending changes of the sessions to disk. This is called every `JANITOR_S` seconds."""
 
     @abstractmethod
-    async def _park_all(self) -> None:
+    async def park_all(self) -> None:
         """Put all sessions on disk within about `Settings.stop_s`."""
 
     def start(self, prune: bool = True) -> None:
@@ -79,36 +79,36 @@ class SessionHost(ABC, Generic[Live]):
     async def visit(self, id: str) -> Live:
         """Return the session with this id or compared run (`ID.1`), loading it from disk if needed. Raises Refusal."""
         id = id.partition(".")[0]
-        async with self._lock(id):
-            return self.live[id] if id in self.live else await self._wake(id)
+        async with self.lock_of(id):
+            return self.live[id] if id in self.live else await self.wake(id)
 
     async def park(self, id: str) -> None:
         """Put a session on disk and out of memory; the next visit brings it back."""
-        async with self._lock(id):
+        async with self.lock_of(id):
             if (live := self.live.pop(id, None)) is not None:
-                await self._park(id, live)
+                await self.park_live(id, live)
 
     async def delete(self, id: str, reason: str) -> None:
         """End a session, tell its viewers the reason, and delete it from disk. Raises Refusal if it stays on disk."""
-        async with self._lock(id):
-            self._check_open()
+        async with self.lock_of(id):
+            self.check_open()
             if (live := self.live.pop(id, None)) is not None:
-                await self._end(live, reason)
-                self._check_open()  # the writer thread may have ended meanwhile
+                await self.end_live(live, reason)
+                self.check_open()  # the writer thread may have ended meanwhile
             await self.saving.delete(id)
 
     async def close(self) -> None:
         """Put all sessions on disk, and refuse new ones."""
         self._closing = True
         self._janitor.cancel()
-        await self._park_all()
+        await self.park_all()
         await asyncio.to_thread(self.saving.close)
 
-    def _lock(self, id: str) -> asyncio.Lock:
+    def lock_of(self, id: str) -> asyncio.Lock:
         """Return the lock for this session id, and create it if nobody holds or awaits it."""
         return self._locks.setdefault(id, asyncio.Lock())
 
-    def _check_open(self) -> None:
+    def check_open(self) -> None:
         """Raise Refusal if the server is stopping."""
         if self._closing:
             message = "the server is stopping"
@@ -116,10 +116,10 @@ class SessionHost(ABC, Generic[Live]):
 
     def _unwatched(self) -> list[tuple[float, str]]:
         """Return (unwatched since, id) for each session without a viewer, the longest unwatched first."""
-        entries = ((self._left_at(live), id) for id, live in self.live.items())
+        entries = ((self.left_at(live), id) for id, live in self.live.items())
         return sorted((since, id) for since, id in entries if since is not None)
 
-    def _hold(self, id: str, live: Live) -> None:
+    def hold(self, id: str, live: Live) -> None:
         """Put a session into `live`, and count its slot against the visitor who opened or woke it."""
         self.live[id] = live
         self._holders.setdefault(live, VISITOR.get())
@@ -172,13 +172,13 @@ class SessionHost(ABC, Generic[Live]):
         return chosen
 
     @asynccontextmanager
-    async def _place(self, copy: bool = False, *, returning: bool = False) -> AsyncIterator[None]:
+    async def reserve_slot(self, copy: bool = False, *, returning: bool = False) -> AsyncIterator[None]:
         """Reserve a slot for one more session, parking other sessions if necessary. Raises Refusal if that fails.
 
         A `copy` gets only a spare slot: see `backend.live.hosting.session_copies`. If it is `returning` from disk and its
         visitor has no other copy in memory, it may also take one of the slots that new copies leave free.
         """
-        self._check_open()
+        self.check_open()
         slots, tried = self.settings.max_sessions, set[str]()  # parking may fail on a full disk
         newcomer, most = VISITOR.get(), slots
         if copy:
@@ -219,7 +219,7 @@ class SessionHost(ABC, Generic[Live]):
                 # The first entry is (unwatched since, id) of the session that has had no viewer for longest.
                 while (unwatched := self._unwatched()) and now - unwatched[0][0] > settings.park_s:
                     await self.park(unwatched[0][1])
-                await self._save(now)
+                await self.save_changes(now)
             except Exception as error:  # the next iteration may succeed
                 log.error("looking after the sessions failed", exc_info=error)
             await asyncio.sleep(JANITOR_S)

@@ -174,7 +174,7 @@ class Broadcast:
         self.trace()
         self._descriptions.emit()
         viewer.send_frame(self.frames.for_newcomers(), full=True)
-        self._emit_routes()
+        self.emit_routes()
 
     def leave(self, viewer: Viewer) -> None:
         """Remove a viewer, so that it is sent nothing more."""
@@ -355,7 +355,7 @@ class Broadcast:
         self.meter.emit(self.viewers, now, at_once=True)
         self._inspector.emit(self.viewers, now, at_once=True)
         self._routes.forget()
-        self._emit_routes()
+        self.emit_routes()
 
     def send_document(self, common: int) -> None:
         """Send the current scenario's events after the first `common`, which viewers already have, and the branches."""
@@ -413,9 +413,9 @@ class Broadcast:
             self._run_state_due = now + RUN_STATE_S
         self.meter.emit(self.viewers, now, at_once)
         self._inspector.emit(self.viewers, now, at_once)
-        self._emit_routes(None if at_once else now)
+        self.emit_routes(None if at_once else now)
 
-    def _emit_routes(self, now: float | None = None) -> None:
+    def emit_routes(self, now: float | None = None) -> None:
         """Send viewers their `routes` message if it has changed. With the wall time `now`, it is throttled."""
         if not self.replaying:
             current_hunt = hunt_of(self.present)
@@ -453,7 +453,7 @@ class Broadcast:
                 command = self.run.scenario.events[index]  # as written, even if it has become a note
                 source = "owner" if index >= self.first_command else "scenario"
             event = command.model_dump(mode="json", by_alias=True, exclude_none=True)
-            named = self.run._named(index)
+            named = self.run.named_command(index)
             self.send(
                 EventMessage(
                     index=event_index, event=event, by=source, named=None if named == event else named

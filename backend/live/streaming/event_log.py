@@ -96,7 +96,7 @@ def of_past(run: Run, samples: Iterable[tuple[float, Sequence[int]]], since: flo
     lines = [line for sample in samples for line in layers.read([sample])][-MAX_LOG:]
     for p in reversed(run.publications):
         # Stop at a publication that is too old to have deliveries after `since`, or when there are enough lines.
-        if p.t < since - run._scaled(LONGEST_S) or len(lines) > 2 * MAX_LOG:
+        if p.t < since - run.scaled_time(LONGEST_S) or len(lines) > 2 * MAX_LOG:
             break
         lines.append(of_publication(p, run.channels[p.channel]))
         lines += [DeliveryLine(t=t, node=v, publication=p.id) for v, (t, _) in p.delivered.items()]

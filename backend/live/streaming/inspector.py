@@ -41,7 +41,7 @@ class Inspector:
             "messages": self._reader.node_lines(v),
             "radio_use": self._meter.of(v),
             "budget": self._meter.budget_of(v),
-            "sleep": self._meter._sleep(),
+            "sleep": self._meter.sleep_summary(),
         }
         return Inspect.model_validate(
             {**views.inspect(self.run.simulation, v, channel), **fields}

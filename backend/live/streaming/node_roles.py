@@ -152,5 +152,5 @@ def special_nodes(run: Run) -> list[SpecialNode]:
 def workload_nodes(run: Run) -> dict[str, list[str]]:
     """Return the ids of the workload's `publishers` and first `subscribers`, which may depend on the run's seed."""
     workload, network = run.scenario.workload, run.schedule.registry.network
-    chosen = {} if workload is None else workload._nodes(network, run.scenario.seed)
+    chosen = {} if workload is None else workload.chosen_nodes(network, run.scenario.seed)
     return {name: [network.ids[v] for v in nodes] for name, nodes in chosen.items()}

@@ -9,7 +9,7 @@ from engine.run.run import Run
 
 def has_own_values(run: Run) -> bool:
     """Return whether the radio uses signals or values of single nodes, or whether any node has a role."""
-    return run.network.own is not None or run.scenario._sites().has("role")
+    return run.network.own is not None or run.scenario.sites().has("role")
 
 
 def own_values(run: Run) -> OwnValues | None:
@@ -18,10 +18,10 @@ def own_values(run: Run) -> OwnValues | None:
         return None
     network, scenario = run.network, run.scenario
     own, ids = network.own, network.ids
-    sites = own.sites if own else scenario._sites()
+    sites = own.sites if own else scenario.sites()
     nodes = list(map(sites.of, ids))
     values = OwnValues(roles=[node.role for node in nodes])
-    if used := scenario._mesh_use().fields:
+    if used := scenario.mesh_use().fields:
         values.tx_dbm = [node.tx_dbm for node in nodes]
         values.gain_dbi = [node.gain_dbi for node in nodes]
         values.uses_heights = "antenna_height_m" in used

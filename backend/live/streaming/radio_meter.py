@@ -68,7 +68,7 @@ class RadioMeter:
     def _sleeps(self) -> bool:
         return self.run.simulation.radio.sleeps
 
-    def _sleep(self) -> SleepingRadios | None:
+    def sleep_summary(self) -> SleepingRadios | None:
         """Return how long the radios have been on, if they sleep."""
         if not self._sleeps:
             return None
@@ -81,7 +81,7 @@ class RadioMeter:
             has_traffic_gap=traffic_gap(self.run) is not None,
         )
 
-    def _lasting(self, found: list[RunWarning]) -> list[RunWarning]:
+    def lasting_warnings(self, found: list[RunWarning]) -> list[RunWarning]:
         """Return the warnings without that of an overload which may be only a busy beginning."""
         return [
             x
@@ -89,7 +89,7 @@ class RadioMeter:
             if x.kind is not WarningKind.SLEEP_OVERLOAD or is_overloaded(self.run, self._budget())
         ]
 
-    def _limited_budget(self) -> RadioBudget | None:
+    def limited_budget(self) -> RadioBudget | None:
         """Return the budget if the radio `has_budget` and the warm-up is over. Otherwise return None, and count nothing."""
         scenario = self.run.scenario
         return self._budget() if has_budget(scenario.radio) and self.run.now >= scenario.warmup_s else None
@@ -127,7 +127,7 @@ class RadioMeter:
         """Return the `radio-use` message: the totals, the busiest node, and each node's value of the metric `tint`."""
         t, use = self._count()
         busiest, budget = use.busiest(), self._budget()
-        warnings = self._lasting(budget.warnings(self.run.network.names)) + of_traffic_gap(self.run)
+        warnings = self.lasting_warnings(budget.warnings(self.run.network.names)) + of_traffic_gap(self.run)
         return RadioUse(
             t=t,
             total=Usage.model_validate(use.total()),
@@ -139,5 +139,5 @@ class RadioMeter:
             first_empty=self.budget_of(budget.first_empty),
             warnings=texts(warnings),
             warning_details=details(warnings, self.run.protocol),
-            sleep=self._sleep(),
+            sleep=self.sleep_summary(),
         )

@@ -16,10 +16,10 @@ def recovery(run: Run, present: Run | None = None) -> Recovery:
     """
     last, origin, reading = run.recoveries.last, origin_of(run, run.recoveries.last), reading_of(run)
     seconds, current_hunt = last.seconds(), hunt_of(present or run)
-    is_hidden = current_hunt is not None and current_hunt._is_hidden(run)
+    is_hidden = current_hunt is not None and current_hunt.is_hidden(run)
     # Errors are the normal state of a mobile network, so only a fault makes their steps worth telling.
     only_moves = run.simulation.movement is not None and run.recoveries.last_fault.kind == "start"
-    has_steps = not (is_hidden or only_moves or reading["phase"] == "unjudged" or run._step_log.has_gap)
+    has_steps = not (is_hidden or only_moves or reading["phase"] == "unjudged" or run.step_log.has_gap)
     return Recovery(
         t=last.t,
         caused_by=last.caused_by,

@@ -34,15 +34,15 @@ class WarningCache:
             simulation.changes,
             len(scenario.events),
             scheduling_count,
-            len(self.run.schedule._notes),
+            len(self.run.schedule.notes),
             events_reached,
             self.run.overflows(),
-            len(self.run._code_warnings),
+            len(self.run.code_warnings),
             # The load of a shared medium is estimated again whenever the run's time has doubled.
             scenario.radio.shares_medium and int(self.run.now).bit_length(),
         )
         if cache_key != self._warned_of:
-            self._warned_of, self._warnings = cache_key, self.run._warnings(horizon_s, is_live=True)
+            self._warned_of, self._warnings = cache_key, self.run.warnings(horizon_s, is_live=True)
         untraced = why_untraced(self.run.protocol, self.run.publications[-LATEST_PUBLICATIONS:])
-        found = current_warnings(self.run, untraced, self._meter._limited_budget(), self._warnings)
-        return self._meter._lasting(found)
+        found = current_warnings(self.run, untraced, self._meter.limited_budget(), self._warnings)
+        return self._meter.lasting_warnings(found)

@@ -33,7 +33,7 @@ def world_message(run: Run, epoch: int) -> World:
         quality=[round(q, 3) for pair in run.link_quality() for q in pair],
         unit_m=network.scale_m,
         own=own_values(run),
-        direct_links=run._direct_links(),
+        direct_links=run.direct_links(),
     )
 
 

@@ -127,7 +127,7 @@ def history(run: Run, curves: Curves, log: list[Line]) -> History:
     played, events = run.schedule.played, enumerate(run.scenario.events)
     choosers = (k for k, event in events if played.get(k, event) is not event and played[k] != event)
     return History(
-        named={k: run._named(k) for k in choosers},
+        named={k: run.named_command(k) for k in choosers},
         t=[t for t, _ in curves.rows],
         wrong=[[row[k] for _, row in curves.rows] for k in range(len(run.layers))],
         since=list(run.since),

@@ -18,7 +18,7 @@ MAX_TEXT = 300
 
 def _could_use_signals(scenario: Scenario) -> bool:
     """Return whether the scenario would use its links' signals if no event added a node."""
-    return scenario.model_copy(update={"events": ()})._mesh_use().has_signals
+    return scenario.model_copy(update={"events": ()}).mesh_use().has_signals
 
 
 class AdaptedDocument:
@@ -31,7 +31,7 @@ class AdaptedDocument:
         self._spec = protocol(compared_scenario.protocol.name)
         # A new node would make the run give up its signals, and then its snapshots would have other links. The run
         # gives them up only together with the main run, whose events have then added nodes from the start.
-        main_gives_up = _could_use_signals(scenario) and not scenario._mesh_use().has_signals
+        main_gives_up = _could_use_signals(scenario) and not scenario.mesh_use().has_signals
         self._keeps_signals = _could_use_signals(compared_scenario) and not main_gives_up
         self._notes: dict[
             int, tuple[AnyCommand, Note]

@@ -46,7 +46,7 @@ class Browser:
         data = None if body is None else json.dumps(body).encode()
         return json.loads(await asyncio.to_thread(self._fetch, self.url + path, data))
 
-    async def _status(self, path: str, token: str = "") -> int:
+    async def status(self, path: str, token: str = "") -> int:
         """Send a GET request, and return its status. Unlike in `ask`, cancelling withdraws the request. Raises OSError."""
         url, cookies = urlsplit(self.url), "; ".join(f"{c.name}={c.value}" for c in self._cookies)
         port = url.port or (443 if self.tls else 80)

@@ -73,13 +73,13 @@ class Questions:
         """Ask after the viewers, and return the seconds until the answer. Raises OSError."""
         await asyncio.sleep(AGAIN_S)
         begin = time.monotonic()
-        if (status := await presenter._status(self.own, self.token)) != 200:
+        if (status := await presenter.status(self.own, self.token)) != 200:
             raise OSError(f"the presenter's question got the status {status}")
         return time.monotonic() - begin
 
 
 async def _status(viewer: Browser, path: str) -> int:
     """Ask until the server is no longer busy, as the web UI does, and return the final status."""
-    while (status := await viewer._status(path)) in (429, 503):
+    while (status := await viewer.status(path)) in (429, 503):
         await asyncio.sleep(AGAIN_S)
     return status

@@ -54,13 +54,13 @@ class Points:
 
     def ratios(self, a: str, b: str, metric: str) -> list[float]:
         """Return the mean of series `a` divided by the mean of series `b`, at each x value."""
-        return [x.mean for x in self._ratios(a, b, metric)]
+        return [x.mean for x in self.ratio_estimates(a, b, metric)]
 
-    def _ratios(self, a: str, b: str, metric: str) -> list[Estimate]:
+    def ratio_estimates(self, a: str, b: str, metric: str) -> list[Estimate]:
         """Return the `ratios` with their confidence intervals."""
         return [ratio(*pair) for pair in zip(self.line(a, metric), self.line(b, metric), strict=True)]
 
-    def _always_less(self, a: str, b: str, metric: str) -> Outcome:
+    def always_less(self, a: str, b: str, metric: str) -> Outcome:
         """Return whether series `a` is below series `b` at every x value."""
         return all_less(self.line(a, metric), self.line(b, metric))
 

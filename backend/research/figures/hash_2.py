@@ -30,7 +30,7 @@ def verdicts(points: Points) -> list[Verdict]:
             f"total messages with {points.places} zones per side: "
             + points.in_words("messages", "hash", "hash-copies", "spine", "sb"),
             (
-                all_of(points._always_less(name, "sb", "messages") for name in (counted, "spine"))
+                all_of(points.always_less(name, "sb", "messages") for name in (counted, "spine"))
                 for counted in ("hash", "hash-copies")
             ),
             f"SB floods only subscriptions. Hash would need more messages than SB with over {break_even:.0f} "
@@ -43,7 +43,7 @@ def verdicts(points: Points) -> list[Verdict]:
             if points.where_less("hash", "spine", "messages") == points.x
             else "Hash does not need fewer messages than SPINE in every network",
             (
-                all_of(points._always_less(counted, name, "messages") for name in ("spine", "sb"))
+                all_of(points.always_less(counted, name, "messages") for name in ("spine", "sb"))
                 for counted in ("hash", "hash-copies")
             ),
             "This excludes the copies that Hash sends to a broker's neighbours. With these copies, the claim holds "

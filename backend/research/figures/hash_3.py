@@ -17,7 +17,7 @@ def play(count: int, plan: Plan) -> Samples:
 def verdicts(points: Points) -> list[Verdict]:
     """Judge the claim that Hash needs fewer subscription messages than SPINE."""
     # The series "hash-copies" also counts the copies that Hash sends to a broker's neighbours.
-    always_fewer = [points._always_less(name, "spine", "messages") for name in ("hash", "hash-copies")]
+    always_fewer = [points.always_less(name, "spine", "messages") for name in ("hash", "hash-copies")]
     ratio, ratio_with_copies = (
         points.last(name, "messages") / points.last("spine", "messages") for name in ("hash", "hash-copies")
     )

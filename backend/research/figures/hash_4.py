@@ -44,7 +44,7 @@ def verdicts(points: Points) -> list[Verdict]:
             "Hash §IV.B, Fig. 4",
             f"publication messages for {points.places} publications: "
             f"{points.in_words('publishing', 'hash', 'spine')}; Hash needs {ratio:.2f} times as many as SPINE",
-            [all_of(within(x, 0.9, 1.1) for x in points._ratios("hash", "spine", "publishing"))],
+            [all_of(within(x, 0.9, 1.1) for x in points.ratio_estimates("hash", "spine", "publishing"))],
             "The claim agrees if the counts differ by less than a tenth at every data point. They include the route "
             "to the broker in Hash, and the route along the column in SPINE.",
         ),

@@ -38,7 +38,7 @@ def verdicts(points: Points) -> list[Verdict]:
             "Hash §IV.B, Fig. 5",
             f"total messages with {points.places} zones per side: {points.in_words('messages', 'hash', 'spine')}; "
             f"in the largest network, Hash needs {hash_total / spine_total:.2f} times as many as SPINE",
-            [all_of(within(x, 0.9, 1.1) for x in points._ratios("hash", "spine", "messages"))],
+            [all_of(within(x, 0.9, 1.1) for x in points.ratio_estimates("hash", "spine", "messages"))],
             "The claim agrees if the counts differ by less than a tenth at every data point. The two protocols "
             f"need equally many messages with an average of {break_even_attributes:.1f} attributes.",
             cause="The claim contradicts the paper's own algorithm, which publishes to one broker for each attribute "

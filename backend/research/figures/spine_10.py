@@ -28,7 +28,13 @@ def verdicts(points: Points) -> list[Verdict]:
             "SPINE §4.1.2, Fig. 10",
             f"messages between peers with {points.places} subscriptions per subscriber: "
             + points.in_words("overlay", "sf", "spine", "rb"),
-            [all_of(less(2, x) for name in ("spine", "rb") for x in points._ratios("sf", name, "overlay"))],
+            [
+                all_of(
+                    less(2, x)
+                    for name in ("spine", "rb")
+                    for x in points.ratio_estimates("sf", name, "overlay")
+                )
+            ],
             "The claim agrees if SF needs more than twice as many messages at every data point. SF sends every "
             "subscription to all nodes. If it sent equal subscriptions over a link only once, it would need "
             f"{sf_with_covering / spine:.1f} times as many messages as SPINE at the last data point.",
@@ -37,7 +43,7 @@ def verdicts(points: Points) -> list[Verdict]:
             "RB is more efficient than SPINE in messages between peers",
             "SPINE §4.1.2, Fig. 10",
             f"SPINE needs {spine / rb:.2f} times as many messages as RB",
-            [points._always_less("rb", "spine", "overlay")],
+            [points.always_less("rb", "spine", "overlay")],
             "However, RB's peers are more hops apart; see spine-11.",
         ),
     ]

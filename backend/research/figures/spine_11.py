@@ -17,7 +17,7 @@ def play(attributes: int, plan: Plan) -> Samples:
 def verdicts(points: Points) -> list[Verdict]:
     """Judge whether SPINE beats RB from two attributes on. Its own cost is constant by construction."""
     # The metric "underlay" counts hops between routers. The x values are numbers of attributes, beginning with 1.
-    with_one, *with_several = (less(x, 1) for x in points._ratios("spine", "rb", "underlay"))
+    with_one, *with_several = (less(x, 1) for x in points.ratio_estimates("spine", "rb", "underlay"))
     one_attribute = {
         True: "SPINE needs fewer messages too",
         False: "SPINE needs more messages",

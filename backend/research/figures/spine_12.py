@@ -32,7 +32,7 @@ def compare(points: Points, figure: str, what: str) -> list[Verdict]:
         f"{min(x):.2f} to {max(x):.2f} times as many as SF with {tree}" for tree, x in spine_over_sf.items()
     )
     rb_over_spine = points.ratios("rb", "spine", "underlay")
-    is_larger = [less(1.5, x) for x in points._ratios("rb", "spine", "underlay")]
+    is_larger = [less(1.5, x) for x in points.ratio_estimates("rb", "spine", "underlay")]
     holds_at = ", ".join(f"{x:g}" for x, holds in zip(points.x, is_larger, strict=True) if holds)
     # RB's messages per unit of x, at the first and at the last data point.
     first, last = (points.line("rb", "underlay")[k].mean / points.x[k] for k in (0, -1))
@@ -43,7 +43,7 @@ def compare(points: Points, figure: str, what: str) -> list[Verdict]:
             f"messages from router to router with {points.places} {what}: "
             + points.in_words("underlay", "sf", "sf, shortest tree", "spine", "rb"),
             (
-                all_of(less(x, 1.33) for x in points._ratios("spine", name, "underlay"))
+                all_of(less(x, 1.33) for x in points.ratio_estimates("spine", name, "underlay"))
                 for name in trees.values()
             ),
             "The claim holds for a tree if SPINE needs less than 1.33 times as many messages as SF at every data "

@@ -66,7 +66,7 @@ def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unus
     if viz_position is not None and (point := point_in(dict(viz_position.attrib))):
         position, position_keys = [point[0], -point[1]], ()  # in Gephi y grows upwards
         draft.is_drawing = True
-    draft._drawing_signs |= styles_in(values)
+    draft.drawing_signs |= styles_in(values)
     lat_lon = place_in(values)
     node_id = draft.node(node.get("id"), where, node.get("label"), position, lat_lon)
     draft.radio.node(node_id, values, where)

@@ -84,7 +84,7 @@ def _add_nodes(nodes: list[tuple[dict[str, Any], str]], draft: Draft, unused: Un
         unused.node(node, ("id", "label", "name", *OWN_KEYS, *position_keys), has_place=lat_lon is not None)
         # A position from the `graphics` block belongs to a drawing, and is not in metres.
         draft.is_drawing |= position_keys == ("graphics",)
-        draft._drawing_signs |= styles_in(node)
+        draft.drawing_signs |= styles_in(node)
         name = node.get("name") if isinstance(node.get("name"), str) else node.get("label")
         ids[file_id] = draft.node(
             node["label"] if labels_are_ids else file_id, where, name, position, lat_lon

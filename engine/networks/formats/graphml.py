@@ -126,7 +126,7 @@ def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unus
     draft.radio.node(node_id, values, where)
     draft.is_drawing |= bool(shape_centre) and not position
     non_empty = {key: value for key, value in values.items() if value}
-    draft._drawing_signs |= styles_in(non_empty)
+    draft.drawing_signs |= styles_in(non_empty)
     unused.node(non_empty, (*_NAMES, *OWN_KEYS, *position_keys), has_place=lat_lon is not None)
 
 

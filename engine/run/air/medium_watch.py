@@ -31,72 +31,78 @@ class MediumWatch:
     """Adds notes about the frames of these `kinds` of message to the trace. `radio` is a `FramesInFlight`."""
 
     def __init__(self, radio: Any, kinds: Collection[int]) -> None:
-        self._radio, self._sim, self._kinds = radio, radio.sim, kinds
-        self._power_mw: Callable[[int, int, float], float] = radio._power_mw
+        self.radio, self.sim, self.kinds = radio, radio.sim, kinds
+        self._power_mw: Callable[[int, int, float], float] = radio.power_mw
         self._is_standard = bool(radio.mac[medium.STANDARD])
         self._recent = deque(self._already_on_air())
 
     def _already_on_air(self) -> Iterator[Transmission]:
         """Yield the transmissions that are going on. Those that are no node's current frame are ACKs."""
-        radio, air = self._radio, transmissions.plain(self._radio)
+        radio, air = self.radio, transmissions.plain(self.radio)
         frames = {(frame[M_NODE], radio.start_s[x]): frame for x, frame in enumerate(radio.frames)}
         for v, (start, end) in zip(air["tx_node"], air["tx_time"], strict=True):
             frame = frames.get((v, start))
-            if end >= self._sim.now:
-                yield self._of(frame, start, end) if frame else Transmission(NONE, NONE, v, NONE, start, end)
+            if end >= self.sim.now:
+                yield (
+                    self.transmission_of(frame, start, end)
+                    if frame
+                    else Transmission(NONE, NONE, v, NONE, start, end)
+                )
 
-    def _of(self, frame: list[int], start: float, end: float) -> Transmission:
+    def transmission_of(self, frame: list[int], start: float, end: float) -> Transmission:
         v, slot = frame[M_NODE], frame[M_SLOT]
-        to = NONE if slot == NONE else self._sim.peers[v][slot]
-        fragment = int(self._radio.transceiver[v][ieee802154.FRAGMENT]) if self._is_standard else 0
+        to = NONE if slot == NONE else self.sim.peers[v][slot]
+        fragment = int(self.radio.transceiver[v][ieee802154.FRAGMENT]) if self._is_standard else 0
         return Transmission(frame[M_SEQ], frame[M_KIND], v, to, start, end, frame[M_RETRIES], fragment)
 
     # --- for the radio
 
     def transmitted(self, x: int, v: int, start: float, end: float) -> None:
         """Note that node v transmits frame x or its ACK."""
-        frame, recent = self._radio.frames[x], self._recent
-        while recent and recent[0].end < self._radio.tx_since[0]:
+        frame, recent = self.radio.frames[x], self._recent
+        while recent and recent[0].end < self.radio.tx_since[0]:
             recent.popleft()
         if v != frame[M_NODE]:
             recent.append(Transmission(frame[M_SEQ], NONE, v, frame[M_NODE], start, end))
             return
-        recent.append(self._of(frame, start, end))
-        if frame[M_KIND] in self._kinds:
-            self._sim.trace.append((NOTE, start, recent[-1]))
+        recent.append(self.transmission_of(frame, start, end))
+        if frame[M_KIND] in self.kinds:
+            self.sim.trace.append((NOTE, start, recent[-1]))
 
     def found_busy(self, v: int, seq: int = NONE) -> None:
         """Note the strongest frame that node v senses now."""
-        now, radio = self._sim.now, self._radio.radio
+        now, radio = self.sim.now, self.radio.radio
         since = now - (ieee802154.CCA * radio[medium.BIT_S] if self._is_standard and seq != NONE else 0.0)
-        heard = self._heard(v, self._between(since, now - radio[medium.DETECTION_S]), now)
+        heard = self._heard(v, self.sent_between(since, now - radio[medium.DETECTION_S]), now)
         if heard:
-            self._sim.trace.append((NOTE, now, Busy(v, seq, heard[0][0])))
+            self.sim.trace.append((NOTE, now, Busy(v, seq, heard[0][0])))
 
     def play(self, x: int, t: float) -> int:
         """Let the radio simulate the next step of frame x, and note what became of the frame."""
-        frame, trace = self._radio.frames[x], self._sim.trace
+        frame, trace = self.radio.frames[x], self.sim.trace
         state, backoffs, first = frame[M_STATE], frame[M_BACKOFFS], len(trace)
-        events: int = self._radio.play(x, t)
-        if frame[M_KIND] not in self._kinds:
+        events: int = self.radio.play(x, t)
+        if frame[M_KIND] not in self.kinds:
             return events
-        if state == medium.WAITING and self._was_busy(frame, backoffs):
+        if state == medium.WAITING and self.was_busy(frame, backoffs):
             self.found_busy(frame[M_NODE], frame[M_SEQ])
         elif state in (medium.ON_AIR, medium.AWAITING_ACK, medium.ACK_ON_AIR):
-            ended = next(self._ended(frame[M_SEQ], state, t), None)
+            ended = next(self.ended(frame[M_SEQ], state, t), None)
             if ended is not None:
                 losses = list(self._losses(frame, ended, trace[first:] if events else None))
-                others = [one for one in self._between(ended.start, t) if one is not ended] if losses else []
-                trace[first:first] = [(NOTE, t, self._measured(frame, miss, others)) for miss in losses]
+                others = (
+                    [one for one in self.sent_between(ended.start, t) if one is not ended] if losses else []
+                )
+                trace[first:first] = [(NOTE, t, self.measured(frame, miss, others)) for miss in losses]
         elif state == medium.CANCELLED:
             trace += [(NOTE, t, miss) for miss in self._aborted(frame[M_SEQ], t)]
         return events
 
-    def _was_busy(self, frame: list[int], backoffs: int) -> bool:
+    def was_busy(self, frame: list[int], backoffs: int) -> bool:
         """Whether the attempt that the frame has just made, after so many `backoffs`, found the channel busy."""
         return frame[M_BACKOFFS] > backoffs or frame[M_REASON] == BUSY
 
-    def _ended(self, seq: int, state: int, t: float) -> Iterator[Transmission]:
+    def ended(self, seq: int, state: int, t: float) -> Iterator[Transmission]:
         """Yield the transmission of a message, or its ACK, that a step from this state has ended."""
         return (one for one in self._recent if one.end == t and one.seq == seq)
 
@@ -104,7 +110,7 @@ class MediumWatch:
 
     def _losses(self, frame: list[int], ended: Transmission, records: list[Record] | None) -> Iterator[Miss]:
         """Yield the losses of a transmission that has just ended. `records` is None before a message's last fragment."""
-        radio = self._radio
+        radio = self.radio
         if ended.to != NONE and radio.mac[medium.ACKS]:
             if self._is_standard:
                 is_lost = frame[M_STATE] == medium.AWAITING_ACK
@@ -124,21 +130,21 @@ class MediumWatch:
         """Yield the losses of a frame that would have ended now, but whose sender has failed."""
         for one in self._recent:
             if (one.seq, one.end) == (seq, t) and one.kind != NONE:
-                for w in self._sim.receiver_nodes[one.sender] if one.to == NONE else [one.to]:
+                for w in self.sim.receiver_nodes[one.sender] if one.to == NONE else [one.to]:
                     yield Miss(one, w, DEAD_NODE, is_retried=True)
 
-    def _measured(self, frame: list[int], miss: Miss, others: list[Transmission]) -> Miss:
+    def measured(self, frame: list[int], miss: Miss, others: list[Transmission]) -> Miss:
         """Return the loss with its power, and a collision with its rivals among the `others`."""
         lost = miss.frame
         start, end = miss.judged or (lost.start, lost.end)
         heard = self._heard(miss.node, others, start) if miss.reason == COLLISION else []
         rivals = [Rival(one, self._dbm(mw), self._are_hidden(lost, one)) for one, mw in heard[:MOST_RIVALS]]
         if self._is_standard and miss.reason == COLLISION:
-            receiver = self._radio.transceiver[miss.node]
+            receiver = self.radio.transceiver[miss.node]
             miss = miss._replace(locked_on=(int(receiver[ieee802154.FOLLOWED]), receiver[ieee802154.SINCE]))
         return miss._replace(dbm=self._dbm(self._power_mw(lost.sender, miss.node, end)), rivals=rivals)
 
-    def _between(self, start: float, end: float) -> list[Transmission]:
+    def sent_between(self, start: float, end: float) -> list[Transmission]:
         """Return the transmissions that began before `end` and ended after `start`."""
         return [one for one in self._recent if one.start < end and one.end > start]
 
@@ -151,7 +157,7 @@ class MediumWatch:
     def _are_hidden(self, one: Transmission, other: Transmission) -> bool:
         """Whether the earlier transmission alone was too weak for the later sender to sense it."""
         earlier, later = (one, other) if one.start <= other.start else (other, one)
-        radio = self._radio.radio
+        radio = self.radio.radio
         least_mw = radio[medium.CARRIER_SENSE]
         if self._is_standard:  # its channel is also busy while the radio follows a frame
             followed_mw = max(ieee802154.FOLLOW_RATIO * radio[medium.NOISE], radio[medium.SENSITIVITY])
@@ -160,4 +166,4 @@ class MediumWatch:
         return one.sender != other.sender and mw < least_mw
 
     def _dbm(self, mw: float) -> float | None:
-        return None if self._radio._noise_floor_mw is None or mw <= 0.0 else round(10.0 * log10(mw), 2)
+        return None if self.radio.noise_floor_mw is None or mw <= 0.0 else round(10.0 * log10(mw), 2)

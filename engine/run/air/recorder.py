@@ -35,7 +35,7 @@ class Recorder:
 
         sim.on_withheld = note
         if sim.radio is not None and sim.shares_medium:
-            sim.radio._watch = (SleepWatch if run.scenario.radio.sleeps else MediumWatch)(
+            sim.radio.watch = (SleepWatch if run.scenario.radio.sleeps else MediumWatch)(
                 sim.radio, self._kinds
             )
 
@@ -43,7 +43,7 @@ class Recorder:
         """Stop observing the run."""
         self.sim.on_withheld = None
         if self.sim.radio is not None:
-            self.sim.radio._watch = None
+            self.sim.radio.watch = None
 
     def follow(self, number: int) -> Description:
         """Describe this publication, whose records have not been read yet."""

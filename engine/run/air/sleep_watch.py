@@ -30,36 +30,36 @@ class SleepWatch(MediumWatch):
         super().__init__(radio, kinds)
 
     def _frame_s(self, frame: list[int]) -> float:
-        return float(frame[M_BITS] * self._radio.radio[BIT_S])
+        return float(frame[M_BITS] * self.radio.radio[BIT_S])
 
-    def _of(self, frame: list[int], start: float, end: float) -> Transmission:
+    def transmission_of(self, frame: list[int], start: float, end: float) -> Transmission:
         """Count only earlier trains as retries, because this MAC also spends retries on a busy channel."""
-        one, on_s = super()._of(frame, start, end), awake_s(self._frame_s(frame))
+        one, on_s = super().transmission_of(frame, start, end), awake_s(self._frame_s(frame))
         before = self._latest.get(one.sender)
-        neighbours = self._sim.receiver_nodes[one.sender] if one.kind in self._kinds else ()
-        wake_ups = ((w, next_wake_up(self._radio, w, start)) for w in neighbours)
+        neighbours = self.sim.receiver_nodes[one.sender] if one.kind in self.kinds else ()
+        wake_ups = ((w, next_wake_up(self.radio, w, start)) for w in neighbours)
         self._latest[one.sender] = one._replace(
             retry=before.retry + 1 if before and before.seq == one.seq else 0,
             woken=tuple((w, t, t + on_s) for w, t in wake_ups if t < end),
         )
         return self._latest[one.sender]
 
-    def _was_busy(self, frame: list[int], backoffs: int) -> bool:
+    def was_busy(self, frame: list[int], backoffs: int) -> bool:
         return frame[M_STATE] != ON_AIR
 
-    def _ended(self, seq: int, state: int, t: float) -> Iterator[Transmission]:
+    def ended(self, seq: int, state: int, t: float) -> Iterator[Transmission]:
         """Tell a train from its ACK, which ends at the same time."""
-        return (one for one in super()._ended(seq, state, t) if (one.kind != NONE) == (state == ON_AIR))
+        return (one for one in super().ended(seq, state, t) if (one.kind != NONE) == (state == ON_AIR))
 
-    def _between(self, start: float, end: float) -> list[Transmission]:
+    def sent_between(self, start: float, end: float) -> list[Transmission]:
         """Leave out the ACKs, which take no time and disturb no frame."""
-        return [one for one in super()._between(start, end) if one.start < one.end]
+        return [one for one in super().sent_between(start, end) if one.start < one.end]
 
-    def _measured(self, frame: list[int], miss: Miss, others: list[Transmission]) -> Miss:
+    def measured(self, frame: list[int], miss: Miss, others: list[Transmission]) -> Miss:
         """Consider only the copy for which the receiver was awake."""
         lost = miss.frame
         if lost.kind != NONE:
-            start, end = judged_frame(self._radio, miss.node, self._frame_s(frame), lost.start, lost.end)
+            start, end = judged_frame(self.radio, miss.node, self._frame_s(frame), lost.start, lost.end)
             miss = miss._replace(judged=(start, end))
             others = [one for one in others if one.start < end and one.end > start]
-        return super()._measured(frame, miss, others)
+        return super().measured(frame, miss, others)

@@ -41,7 +41,7 @@ class ChosenNodes:
         joining = {e.id for e in scenario.events if isinstance(e, AddNode)}
         entries, known = choice if isinstance(choice, tuple) else (), {*network.ids, *joining}
         patterns = [choice] if isinstance(choice, str) else [x for x in entries if is_pattern(x, known)]
-        self._patterns, self._sites = patterns, scenario._sites()
+        self._patterns, self._sites = patterns, scenario.sites()
         candidates = network.ids if isinstance(choice, int) and choice > len(routers) else routers
 
         roles = [self._sites.role(node) for node in known] if any(map(is_role, patterns)) else []

@@ -92,7 +92,7 @@ class Environment(ABC):
     """The operations that commands use. Each updates both the live network and the engine; `Simulation` adds measuring."""
 
     def __init__(self, model: Model, sim: Engine) -> None:
-        self._model, self.sim = model, sim
+        self.model, self.sim = model, sim
         self.spec, self.network, self.par, self.seed = model.spec, model.network, model.par, model.seed
         self.radio, self.topics, self.movement = model.radio, model.topics, model.movement
         self.nodes_meet = model.nodes_meet
@@ -102,7 +102,7 @@ class Environment(ABC):
         self.corrupted: set[int] = set()  # by a fault, and still wrong
         self.interventions = Interventions()
 
-    def _power_on(self) -> None:
+    def power_on(self) -> None:
         """Give a new engine its inputs, link losses and radio reach, and start the broadcasts of routing tables."""
         self.sync_inputs(range(self.sim.n))
         if self.losses.measured:
@@ -128,7 +128,7 @@ class Environment(ABC):
     def world_changed(self) -> None:
         """Record that a node or link has failed, recovered or been added, so that the ground truth is computed again."""
 
-    def _ratios_changed(self) -> None:  # noqa: B027
+    def ratios_changed(self) -> None:  # noqa: B027
         """Record that losses or signals have changed, and with them the delivery ratios of links."""
 
     # --- queries for commands
@@ -356,7 +356,7 @@ class Environment(ABC):
     def _apply_losses(self) -> None:
         """Give the engine the current loss of every link."""
         self.losses.apply(self.sim, self.network.links)
-        self._ratios_changed()
+        self.ratios_changed()
 
     def corrupt_messages(self, stream: Stream, share: float) -> None:
         """Give this share of the messages in flight random fields."""
@@ -492,9 +492,9 @@ class Environment(ABC):
 
     def update_signals(self) -> None:
         """Recompute the radio's signal strengths and reach after nodes or links were added or moved."""
-        if (medium := self._model.medium()) is not None:
+        if (medium := self.model.medium()) is not None:
             self.sim.update_signals(medium)
-            self._ratios_changed()
+            self.ratios_changed()
         if self.nodes_meet:
             self.update_reach()
 

@@ -243,7 +243,7 @@ class LiveNetwork:
         """Where node v is, in metres if the network is in metres."""
         return self.x[v], self.y[v], 0.0 if self.z is None else self.z[v]
 
-    def _x_and_y(self, v: int) -> tuple[float, float]:
+    def x_and_y(self, v: int) -> tuple[float, float]:
         """Where node v is in the plane, in metres if the network has any unit."""
         x, y = self.x[v], self.y[v]
         if (

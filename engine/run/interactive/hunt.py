@@ -55,7 +55,7 @@ class Hunt:
         flags, links = self.hide(run, columns["flags"], links)
         columns = columns | {"flags": flags}
         # A failed node or link would also show in the partitions and in the lists. A wrong routing table would not.
-        if self._is_hidden(run) and self.plant.fault != "wrong-table":
+        if self.is_hidden(run) and self.plant.fault != "wrong-table":
             where = set(self._nodes(run))
             columns["part"] = _rejoined(run, columns, links, where)
             lists = _with_remembered(run, flags, lists, where)
@@ -66,7 +66,7 @@ class Hunt:
 
         What the nodes themselves believe, such as being the root or using a link, remains visible.
         """
-        if not self._is_hidden(run):
+        if not self.is_hidden(run):
             return flags, links
         network, cut, fault_nodes = run.network, run.simulation.cut, self._nodes(run)
         flags, shown = [bits & VISIBLE for bits in flags], bytearray(links)
@@ -85,7 +85,7 @@ class Hunt:
                 shown[k] |= works(a, b) | works(b, a) << 1
         return flags, bytes(shown)
 
-    def _is_hidden(self, run: Run) -> bool:
+    def is_hidden(self, run: Run) -> bool:
         """Return whether the fault has happened, and the viewers have neither found it nor given up."""
         return self.state == "open" and run.now >= self.plant.t
 
@@ -146,7 +146,7 @@ def hunt_of(run: Run) -> Hunt | None:
     for index, event in _moves(run):
         if event.t > run.now:
             break
-        if index in run.schedule._notes:  # the radio leaves out the link, so no fault is hidden
+        if index in run.schedule.notes:  # the radio leaves out the link, so no fault is hidden
             continue
         if event.do == "plant":
             hunt = Hunt(event)

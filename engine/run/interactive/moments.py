@@ -56,8 +56,8 @@ _LAST_HOP_S = 0.5
 
 def _of(results: Results, p: Publication, cause: str, detail: str) -> MetricMoment:
     """Return the moment of a publication. If possible, it is over before the next publication."""
-    later = (q.t for q in results._books.publications[p.number :] if q.t > p.last)
-    over_s = min(p.last + results.run._scaled(_LAST_HOP_S), (p.last + 9 * next(later, inf)) / 10)
+    later = (q.t for q in results.books.publications[p.number :] if q.t > p.last)
+    over_s = min(p.last + results.run.scaled_time(_LAST_HOP_S), (p.last + 9 * next(later, inf)) / 10)
     return _at(p.t, cause, detail) | {"publication": p.number, "over_s": over_s}
 
 
@@ -99,7 +99,7 @@ def _first_undelivered(results: Results, pairs: Sequence[Pair]) -> MetricMoment 
     """Return the moment of the first of these pairs, none of which was delivered."""
     if not pairs:
         return None
-    states = [results._books.state(*pair) for pair in pairs]
+    states = [results.books.state(*pair) for pair in pairs]
     verb = "missed" if set(states) == {DeliveryState.MISSED} else "did not receive"
     is_cut_off = pairs[0][1] in pairs[0][0].out_of_reach
     cause = _OUT_OF_REACH if is_cut_off else _UNDELIVERED[states[0]]
@@ -114,7 +114,7 @@ def _undelivered(
 
     def search(results: Results, _: str) -> MetricMoment | None:
         pairs = _pairs(results.published, lambda p: subscribers(p) - p.delivered.keys())
-        return _first_undelivered(results, [x for x in pairs if state in (None, results._books.state(*x))])
+        return _first_undelivered(results, [x for x in pairs if state in (None, results.books.state(*x))])
 
     return search
 
@@ -163,7 +163,7 @@ def _slowest(results: Results, _: str) -> MetricMoment | None:
 
 def _longest(results: Results, _: str) -> MetricMoment | None:
     pair = max(_received(results), key=lambda x: x[0].delivered[x[1]][1] or 0, default=None)
-    if pair is None or results._books.untraced:
+    if pair is None or results.books.untraced:
         return None
     return _delivery(results, pair, "The longest route took the {publication} to node {node}.")
 
@@ -175,7 +175,7 @@ def _publication(
 
 
 def _costliest(results: Results, _: str) -> MetricMoment | None:
-    p = None if results._books.untraced else max(results.published, key=lambda p: p.messages, default=None)
+    p = None if results.books.untraced else max(results.published, key=lambda p: p.messages, default=None)
     cause = "The {} was the costliest."
     return _publication(
         results, p, cause, lambda p: f"That publication took {plural(p.messages, 'transmission')}."
@@ -191,7 +191,7 @@ def _duplicate(results: Results, _: str) -> MetricMoment | None:
 
 
 def _unfinished(results: Results, _: str) -> MetricMoment | None:
-    p = next((p for p in results.published if p.number in results._books._unfinished), None)
+    p = next((p for p in results.published if p.number in results.books.unfinished), None)
     return _publication(results, p, "The {} was still on its way at the end.", lambda _: "")
 
 
@@ -213,10 +213,10 @@ def _healing(results: Results, layer: str) -> MetricMoment | None:
     )
     moment = _at(t) | {"from_s": recovery.t, "to_s": to_s, "healed": end_s is not None}
     if recovery.kind == "fault" and recovery.command is not None:
-        moment |= {"fault": run._named(recovery.command), "more": recovery.faults - 1}
+        moment |= {"fault": run.named_command(recovery.command), "more": recovery.faults - 1}
     else:
         moment["cause"] = "No fault occurred, so the start-up is measured."
-    meanwhile = made_between(results._books.publications, recovery.t, to_s)
+    meanwhile = made_between(results.books.publications, recovery.t, to_s)
     if missed := _first_undelivered(results, _pairs(meanwhile, Publication.missing)):
         detail = f"Meanwhile, node{missed['detail'].removeprefix('Node')}"
         moment |= {"detail": detail, "publication": missed["publication"], "node": missed["node"]}
@@ -238,7 +238,7 @@ def _missed_while_healing(results: Results, _: str) -> MetricMoment | None:
     run = results.run
     if (healing := _healing(results, "")) is None:
         return None
-    meanwhile = run.recoveries.last_fault.publications(run.protocol, results._books.publications)
+    meanwhile = run.recoveries.last_fault.publications(run.protocol, results.books.publications)
     missed = _first_undelivered(results, _pairs(meanwhile, Publication.missing))
     shown = missed or _at(run.recoveries.last_fault.t)
     return healing | {"t": shown["t"], "over_s": shown["over_s"], "healed": None}

@@ -50,7 +50,7 @@ def effect_of_move(run: Run, v: int, x: float, y: float) -> MoveEffect | None:
     after: dict[int, Signal | None] = dict.fromkeys(powers)
     if isinstance(radio, Propagation):
         # Noise can end a link well above the configured sensitivity, as it does with IEEE 802.15.4.
-        least_mw = max(radio.sensitivity_mw, radio._least_power(radio.least_quality, TYPICAL_BYTES))
+        least_mw = max(radio.sensitivity_mw, radio.least_power(radio.least_quality, TYPICAL_BYTES))
         after = {w: Signal(10 * log10(mw), 10 * log10(mw / least_mw)) for w, mw in powers.items()}
     old = _partitions(len(network.ids), links)
     new = _partitions(len(network.ids), [link for link in links if v not in link] + [(v, w) for w in after])

@@ -116,7 +116,7 @@ class Trial:
                 may_arrive = p.missing() and (
                     may_change(run, p.number, p.number - 1) or held.waiting(run, [p])
                 )
-                if not (may_arrive or is_travelling(run, p)) or run.now >= p.t + run._scaled(MOST_S):
+                if not (may_arrive or is_travelling(run, p)) or run.now >= p.t + run.scaled_time(MOST_S):
                     return
                 until = run.now + max(FIRST_STEP_S, STEP_SHARE * (run.now - p.t))
             run.advance(until, SLICE_EVENTS)

@@ -73,7 +73,7 @@ class Books:
         """Simulate a copy of `run` for at most about `most_events` events, and keep what the counts and warnings need."""
         self._end_s, self._warmup_s = run.now, run.scenario.warmup_s
         # Note what is in transit now, and then simulate a copy of the run to learn the outcome.
-        self._unfinished = {
+        self.unfinished = {
             p.number for p in run.publications if DeliveryState.ON_ITS_WAY in pending(run, p).values()
         }
         continued, self._stopped, self._held = _continued(run, most_events)
@@ -82,7 +82,7 @@ class Books:
         has_ended = workload is not None and (workload.end_s or run.scenario.duration_s) <= run.now
         self._load_ends = has_ended and run.scenario.radio.shares_medium
         # Count the requests that failed nodes have ignored since the warm-up.
-        ignored_earlier = (run._warmup_reading or {}).get("ignored_requests", 0)
+        ignored_earlier = (run.warmup_reading or {}).get("ignored_requests", 0)
         self._ignored = run.simulation.interventions.ignored_requests - ignored_earlier
         # Publications that were first made during the continuation are left out.
         self.publications = continued.publications[: len(run.publications)]
@@ -93,16 +93,16 @@ class Books:
         self._unknown = unknown_metrics(after_warmup(run).counters) if run.protocol.own_metrics else []
         if run.protocol.nodes.object_fields:  # a copy in an attribute shows only when it is delivered
             late = (p for p in self.publications if p.missing() != run.publications[p.number - 1].missing())
-            self._unfinished.update(p.number for p in late)
+            self.unfinished.update(p.number for p in late)
         self._pending = {
             p.number: pending_states for p in self.publications if (pending_states := pending(continued, p))
         }
         self._idle_advice = idle_advice(continued.simulation) if self._pending else ""
         # Overflows of tables that happened only in the continuation get a warning of their own.
-        earlier_overflows = run._overflow_warnings()
+        earlier_overflows = run.overflow_warnings()
         self._later_overflows = [
             warning._replace(wording=f"While the simulation was continued after its end, {warning.wording}.")
-            for table, warning in continued._overflow_warnings().items()
+            for table, warning in continued.overflow_warnings().items()
             if table not in earlier_overflows
         ]
         self.untraced = why_untraced(run.protocol, self.publications)
@@ -126,7 +126,7 @@ class Books:
             after_end += sum(t > self._end_s and v in p.expected for v, (t, _) in p.delivered.items())
         return {
             "publications": len(chosen),
-            "unfinished": sum(p.number in self._unfinished for p in chosen),
+            "unfinished": sum(p.number in self.unfinished for p in chosen),
             "expected": expected.total(),
             **_by_name(expected),
             "after_end": after_end,
@@ -238,13 +238,13 @@ def may_change(run: RunState, count: int, skip: int = 0) -> bool:
     published, spec = run.publications[skip:count], run.protocol
     # Ringcast may not see a plug-in's copies, so it waits for a while after each publication's last activity.
     if published and not is_built_in(spec):
-        patience_s = run._scaled(HIDDEN_S) + run.sizes.demand.latest_copy_s
+        patience_s = run.scaled_time(HIDDEN_S) + run.sizes.demand.latest_copy_s
         if any(run.now < p.last + patience_s for p in published):
             return True
     if not any(copies.kept for number, copies in run.copies.items() if skip < number <= count):
         return False
     # Some copies are stored. A store that is being emptied pauses between bursts, so a recent delivery suggests more.
-    since = run.now - run._scaled(spec.promised.deliver_s) - run.round_s
+    since = run.now - run.scaled_time(spec.promised.deliver_s) - run.round_s
     return any(t > since for p in published for t, _ in p.arrivals())
 
 
@@ -257,7 +257,7 @@ def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str, s
     if most_events == 0:
         return run, "", ""
     continued, count, step_s, held = run, len(run.publications), FIRST_STEP_S, HeldPublications()
-    time_limit_s = run.now + run._scaled(MOST_S) + run._scaled(run.protocol.promised.deliver_s)
+    time_limit_s = run.now + run.scaled_time(MOST_S) + run.scaled_time(run.protocol.promised.deliver_s)
     event_limit = run.events + (most_events or MOST_EVENTS + MOST_EVENTS_PER_NODE * len(run.network.ids))
     # This reason applies if the loop never starts. The steps double in length, and the first step copies the run.
     reason = "a run of real processes cannot be continued"
@@ -268,9 +268,9 @@ def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str, s
             if continued.now >= time_limit_s or continued.events >= event_limit:
                 reason = f"its continuation reached the limit after {continued.now - run.now:g} s"
                 break
-            continued = run._copy() if continued is run else continued
+            continued = run.copy() if continued is run else continued
             continued.advance(continued.now + step_s, event_limit - continued.events)
-            step_s = min(2 * step_s, run._scaled(LONGEST_STEP_S))
+            step_s = min(2 * step_s, run.scaled_time(LONGEST_STEP_S))
     except (ScenarioError, ProtocolBug) as error:
         reason = f"its continuation failed ({error})"
     if _any_travels(continued, count):

@@ -148,7 +148,7 @@ def copies_of(run: RunState, publication: Publication) -> Copies:
     visible_copies = run.copies.get(publication.number, _NOWHERE)
     if _may_hide_copies(run):
         # The plug-in may hold copies unseen, so assume a copy in transit until the publication has long been inactive.
-        quiet_s = run._scaled(run.protocol.promised.deliver_s) + run.round_s
+        quiet_s = run.scaled_time(run.protocol.promised.deliver_s) + run.round_s
         quiet_s += run.scenario.radio.slow_hop_s
         if run.now < publication.last + quiet_s and not _is_given_up(run, publication):
             return Copies(visible_copies.travelling | {ANYBODY}, visible_copies.kept)
@@ -171,4 +171,4 @@ def _is_given_up(run: RunState, publication: Publication) -> bool:
     if run.protocol.nodes.declares_state or run.scenario.radio.time_scale == 1 or run.simulation.is_real:
         return False
     # A class that sends only the fields of a publication probably also stores only these.
-    return publication.messages > 0 and publication.number not in run._held_by_nodes()
+    return publication.messages > 0 and publication.number not in run.held_by_nodes()

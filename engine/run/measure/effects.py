@@ -34,7 +34,7 @@ from engine.run.simulation.simulation import Simulation
 
 def takes_effect(command: Command, simulation: Simulation, index: int) -> bool:
     """Apply a command, and return False if it has certainly changed nothing for the nodes that work."""
-    ordinary = command._command() if isinstance(command, Plant) else command
+    ordinary = command.ordinary_command() if isinstance(command, Plant) else command
     has_target, before = _has_target(ordinary, simulation), _state(ordinary, simulation)
     command.apply(simulation, index)
     has_effect = has_target and (before is None or before != _state(ordinary, simulation))
@@ -98,9 +98,9 @@ def _judged_links(simulation: Simulation, v: int) -> object:
     """Return the links of node v that matter to the judges. Where nodes select links, these are good or in use."""
     peers = simulation.peers(v)
     working = _losses(simulation, [(v, w) for w in peers])
-    if simulation._good is None or (up := simulation.overlay("neighbourhood", "up")) is None:
+    if simulation.good is None or (up := simulation.overlay("neighbourhood", "up")) is None:
         return working
-    good = simulation._good_links(simulation._good)
+    good = simulation.good_links(simulation.good)
     slots = [
         (j, w, back)
         for j, w in enumerate(peers)

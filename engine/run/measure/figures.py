@@ -70,7 +70,7 @@ def _rival(run: RunState) -> Rival:
         run.scenario.protocol,
         has_clients=network.home is not None,
         has_far_messages=run.protocol.has_far_messages,
-        keeps_signals=run.scenario._mesh_use().keeps_signals,
+        keeps_signals=run.scenario.mesh_use().keeps_signals,
         powers_dbm=dict(zip(network.ids, powers_dbm, strict=True)) if powers_dbm else None,
     )
 
@@ -186,13 +186,13 @@ def _healings(run: RunState, pending: set[tuple[float, int]]) -> Iterator[Healin
         yield {
             "t": t,
             "cause": None if cause is None else _plain(run.event(cause)[1]),
-            "named": None if cause is None else run._named(cause),
+            "named": None if cause is None else run.named_command(cause),
             "more": 0 if cause is None else recovery.faults - 1,
             "healed": healed_s is not None if is_judged else None,
             # Without a recovery so far, this says whether the protocol promises to recover.
             "promised": None if healed_s is not None else outlook(run, t).state != "unpromised",
             "seconds": min(next_fault_s, run.now) - t if healed_s is None else healed_s,
-            "final": next_fault_s < run.now or (is_judged and run._is_final(recovery)),
+            "final": next_fault_s < run.now or (is_judged and run.is_final(recovery)),
             "interrupted": is_judged and t in overlapped,
             "pending": sum((p.t, p.node) in pending for p in published),
             "expected": counts["expected"],

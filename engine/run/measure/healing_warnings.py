@@ -72,7 +72,7 @@ def _overlap(run: RunState, fault: Recovery) -> str:
 
 def _not_final(run: RunState, fault: Recovery) -> str:
     """Describe a recovery that seems complete, although the run ends too soon to be sure."""
-    if fault.end is None or run._is_final(fault):
+    if fault.end is None or run.is_final(fault):
         return ""
     return (
         f"The recovery time of {fault.end - fault.t:.3g} s is not final, because the run ends {run.now - fault.t:.3g} s "
@@ -82,7 +82,7 @@ def _not_final(run: RunState, fault: Recovery) -> str:
 
 def _harmless(run: RunState, fault: Recovery) -> str:
     """Describe a last fault that caused no error, and whose time of 0 s has replaced the time of an earlier fault."""
-    if fault.end != fault.t or not run._is_final(fault):
+    if fault.end != fault.t or not run.is_final(fault):
         return ""
     episodes = run.recoveries.of_faults
     k = max((k for k, episode in enumerate(episodes) if episode.end != episode.t), default=0)

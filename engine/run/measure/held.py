@@ -29,7 +29,7 @@ class HeldPublications:
             or not (missing := [p for p in publications if p.missing()])
         ):
             return 0
-        held_numbers = run._held_by_nodes()
+        held_numbers = run.held_by_nodes()
         held = [p for p in missing if p.number in held_numbers]
         # After each further transmission or delivery, wait until all timers that are pending at that point have fired.
         if (last_activity_s := max((p.last for p in held), default=-1.0)) > self._last_s:

@@ -11,4 +11,4 @@ LEAST_PERIOD_S = 30.0
 def is_overloaded(run: RunState, budget: RadioBudget) -> bool:
     """Return whether the load after the warm-up is too high. At the scenario's end, this agrees with the report."""
     least_s = min(LEAST_PERIOD_S, run.scenario.duration_s - run.scenario.warmup_s)
-    return bool(budget.of_load(run.network.names)) and max(budget._trains_s) > VALIDATED_LOAD * least_s
+    return bool(budget.of_load(run.network.names)) and max(budget.trains_s) > VALIDATED_LOAD * least_s

@@ -62,7 +62,7 @@ def _is_starting(run: RunState) -> bool:
 
 def _unsettled_from_s(run: RunState) -> float:
     """Return the time of the first recent publication that is on its way or kept for a subscriber, or infinity."""
-    recent = made_between(run.publications, max(run.scenario.warmup_s, run.now - run._scaled(PATIENCE_S)))
+    recent = made_between(run.publications, max(run.scenario.warmup_s, run.now - run.scaled_time(PATIENCE_S)))
     return next((p.t for p in recent if pending(run, p)), inf)
 
 
@@ -76,7 +76,9 @@ def _reach(run: RunState, until_s: float) -> tuple[Reach, SettledDeliveries]:
     if share is not None:
         share = min(share, (total["received"] + len(waiting)) / total["subscribed"])
     # Traffic always has some deliveries in flight, so they count as postponed only once any of them is late.
-    received = total["received"] + len(waiting) * (min(waiting, default=inf) < run.now - run._scaled(LATE_S))
+    received = total["received"] + len(waiting) * (
+        min(waiting, default=inf) < run.now - run.scaled_time(LATE_S)
+    )
     timing = received_since(run.publications, run.scenario.warmup_s)
     # Who subscribes and who is reachable is known as soon as a publication is made.
     return Reach.of(received, total["subscribed"], total["expected"], *timing)._replace(share=share), {

@@ -68,7 +68,7 @@ class Results:
         return self.run.simulation.delivery_log()
 
     @cached_property
-    def _books(self) -> Books:
+    def books(self) -> Books:
         """The run's final delivery accounting."""
         return self._given_books or books_of(self.run)
 
@@ -80,12 +80,12 @@ class Results:
     @cached_property
     def published(self) -> list[Publication]:
         """The publications that the metrics cover, including what happened to them after the end of the run."""
-        return self._books.measured if self._published is None else self._published
+        return self.books.measured if self._published is None else self._published
 
     @cached_property
     def tallies(self) -> dict[str, Any]:
         """Sums over the publications; None where a sum is unknown."""
-        return self._books.sums(self.published)
+        return self.books.sums(self.published)
 
     @cached_property
     def finished(self) -> list[Publication]:
@@ -307,7 +307,7 @@ def _records(results: Results) -> Mapping[str, float | None]:
 def _overhead(results: Results, purpose: str = "", nodes: float = 1) -> float | None:
     """Return the control transmissions per second, for one purpose or for all, divided by `nodes`; None if unknown."""
     sent, seconds = results.transmissions, nodes * results.window.seconds
-    if results._books.untraced or not seconds or (purpose == "subscriptions" and not results.knows_purposes):
+    if results.books.untraced or not seconds or (purpose == "subscriptions" and not results.knows_purposes):
         return None
     counts = {"subscriptions": sent["subscription"], "structure": sent["structure"]}
     return (counts[purpose] if purpose else sum(counts.values())) / seconds
@@ -331,7 +331,7 @@ def _healing_tally(results: Results) -> dict[str, int] | None:
     spec, recovery = results.run.protocol, results.run.recoveries.last_fault
     if not recovery.is_judged(spec):
         return None
-    return tally(recovery.publications(spec, results._books.publications))
+    return tally(recovery.publications(spec, results.books.publications))
 
 
 def _missed_while_healing(results: Results) -> int | None:
@@ -361,7 +361,7 @@ def _mean_delay(results: Results) -> float | None:
 
 def _most_hops(results: Results) -> int | None:
     """Return the hops of the longest route of any delivery, or None if there is none or hops are unknown."""
-    books = results._books
+    books = results.books
     found = (hops or 0 for p in results.published for _, hops in p.arrivals())
     return None if books.untraced else max(found, default=None)
 
@@ -374,7 +374,7 @@ def _cut_off(results: Results) -> int | None:
 
 def _late(results: Results) -> float | None:
     """Return the share of deliveries that took longer than the radio's LATE_S, or None without deliveries."""
-    delays_s, late_s = results.delays_s, results.run._scaled(LATE_S)
+    delays_s, late_s = results.delays_s, results.run.scaled_time(LATE_S)
     return sum(delay_s > late_s for delay_s in delays_s) / len(delays_s) if delays_s else None
 
 
@@ -401,7 +401,7 @@ def _sent_by(results: Results) -> Mapping[str, float | None]:
 def _bytes_for(results: Results) -> Mapping[str, int | None]:
     """Return the bytes sent for publications and for control overhead, or None for both if they cannot be told apart."""
     use = results.radio_use
-    if results._books.untraced:
+    if results.books.untraced:
         return dict.fromkeys(("publications", "upkeep"))
     return {"publications": sum(use.publication_bytes), "upkeep": sum(use.upkeep_bytes)}
 

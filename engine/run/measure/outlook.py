@@ -166,7 +166,7 @@ def _needed(run: RunState, commands: list[Command], *, by_parts: bool) -> Iterat
     if moving := run.schedule.registry.moving:
         only_clients = all(_is_client(run, node) for node in moving)
         yield from (Promise.CLIENT_MOVES,) if only_clients else MoveNode.covered_by
-    closed_directions = run.schedule.registry._closed()
+    closed_directions = run.schedule.registry.closed_directions()
     # A link that is closed in only one direction is a one-way link.
     if any((b, a) not in closed_directions for a, b in closed_directions):
         yield Promise.ONE_WAY
@@ -229,7 +229,7 @@ def _parts(registry: NodeRegistry) -> int:
     routers = (node for node in registry.ids() if node not in registry.failed and registry.home(node) == node)
     index = {node: v for v, node in enumerate(routers)}
     neighbours: list[list[int]] = [[] for _ in index]
-    closed = registry._closed()
+    closed = registry.closed_directions()
     for a, b in registry.links():
         if a in index and b in index and closed.isdisjoint({(a, b), (b, a)}):
             neighbours[index[a]].append(index[b])

@@ -57,7 +57,7 @@ class RadioBudget:
             used_s = [min(trains - overlap, on) for trains, overlap, on in around]
         self.utilisations = self._shares_of(used_s)
         self.battery_days = [self._days(v) for v in range(len(self.shares))]
-        self._period_s, self._air_time_s, self._trains_s = period_s, use.air_time_s, trains_s
+        self._period_s, self._air_time_s, self.trains_s = period_s, use.air_time_s, trains_s
         least_s = round(least_on_s(period_s), 9)
         self.briefly_on = [v for v, on in enumerate(self._on_s) if 0 < round(on, 9) < least_s]
         self.busiest = self._first_with(max, self.shares)
@@ -151,11 +151,11 @@ class RadioBudget:
 
     def of_load(self, names: Sequence[str]) -> list[RunWarning]:
         """Return a warning if the trains of sleeping radios around a node exceed `VALIDATED_LOAD`."""
-        most_s = max(self._trains_s, default=0.0)
+        most_s = max(self.trains_s, default=0.0)
         if not 0.0 < VALIDATED_LOAD * self._period_s < most_s:
             return []
         return WarningKind.SLEEP_OVERLOAD.of(
-            f"The channel around node {names[self._trains_s.index(most_s)]} is overloaded: its load is "
+            f"The channel around node {names[self.trains_s.index(most_s)]} is overloaded: its load is "
             f"{most_s / self._period_s:.3g}, which is the summed share of time for which it and its neighbours transmit. "
             f"Above {VALIDATED_LOAD:g}, the radio times and delays of sleeping radios are not validated. "
             f"Send less, or shorten {titled('wake_interval_s')}."

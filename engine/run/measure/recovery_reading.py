@@ -93,7 +93,7 @@ def reading_of(run: RunState) -> RecoveryReading:
     phase, wrong_since_s = _phase(run, episode, origin) if is_judged else ("unjudged", None)
     end = episode.end if phase in ("legitimate", "relapse") else None
     judged_layers = range(1, len(run.layers) + 1) if is_judged else ()
-    final_layers = sum(run._is_final(episode, k) for k in judged_layers)
+    final_layers = sum(run.is_final(episode, k) for k in judged_layers)
     return RecoveryReading(
         phase=phase,
         kind=episode.kind,

@@ -87,7 +87,7 @@ class RepairSteps(TypedDict):
 
 def steps_of(run: RunState) -> RepairSteps:
     """Return the steps of the repair since the latest fault, for a run with judges."""
-    fault, log, no_errors = run.recoveries.last_fault, run._step_log, len(run.layers)
+    fault, log, no_errors = run.recoveries.last_fault, run.step_log, len(run.layers)
     end = fault.end
     changed_s, current, _ = log.changes[-1] if log.changes else (fault.t, no_errors, False)
     # The time after the last error counts only until the healing time has ended.
@@ -102,7 +102,7 @@ def steps_of(run: RunState) -> RepairSteps:
         totals=_totals(log.sums_at(until_s)),
         healing=_totals(log.healing or log.sums_at(until_s)),
         correct_since_s=end,
-        final=run._is_final(fault),
+        final=run.is_final(fault),
         current=None if current == no_errors else current,
         returned=any(log.sums[current:-1]),
         relapses=0 if end is None else sum(r.t >= end for r in run.recoveries.relapses.after(fault.t)),

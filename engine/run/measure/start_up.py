@@ -38,12 +38,12 @@ def start_up_s(run: RunState) -> float:
     elif not any(x.state is not Hood and (x.judge or (is_plugin and x.needs_judge)) for x in layers):
         # Without routes, only the neighbours must be found, which all nodes do at the same time.
         hellos_s = [float(run.params[name]) for x in layers if x.state is Hood for name in x.every.values()]
-        return accepting_s(run._setup) + (1 + JITTER) * HANDSHAKE * max(hellos_s) if hellos_s else 0.0
-    near = run._setup.first_network.adjacency
+        return accepting_s(run.setup) + (1 + JITTER) * HANDSHAKE * max(hellos_s) if hellos_s else 0.0
+    near = run.setup.first_network.adjacency
     works = [[True] * len(row) for row in near]
     depth = max(structure(near, works, [True] * len(near), root=run.root, most=len(near)).dist)
     # The median ignores the long periods of leases, which only repeat what has already spread.
-    return accepting_s(run._setup) + (1 + JITTER) * median_low(periods) * steps * (depth + 1)
+    return accepting_s(run.setup) + (1 + JITTER) * median_low(periods) * steps * (depth + 1)
 
 
 def of_start_up(run: RunState, books: Books) -> list[RunWarning]:

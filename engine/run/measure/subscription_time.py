@@ -22,8 +22,10 @@ def subscription_seconds(run: RunState, begin_s: float | None = None) -> float:
     held = Counter[str]()  # the number of subscriptions by node
     for index in run.applied:
         # The schedule has the document's commands with the nodes that their selections have chosen.
-        command, change = run._executed(index), 0
-        command = command._command() if isinstance(command, Plant) and not command.corrupts else command
+        command, change = run.executed_command(index), 0
+        command = (
+            command.ordinary_command() if isinstance(command, Plant) and not command.corrupts else command
+        )
         if isinstance(command, Subscribe | Unsubscribe):
             subscribers = registry.subscribers.setdefault(command.subject, {})
             before = len(subscribers)

@@ -33,10 +33,10 @@ def current_warnings(
     """Return the warnings that are cheap to know while the run goes on.
 
     `untraced` is the result of `why_untraced`. `budget` may be None if the radio has no duty cycle. `of_state` is the
-    result of `run._warnings`, if the caller has cached it.
+    result of `run.warnings`, if the caller has cached it.
     """
     found = [
-        *(run._warnings() if of_state is None else of_state),
+        *(run.warnings() if of_state is None else of_state),
         *WarningKind.UNTRACED.of(untraced),
         *of_traffic_gap(run),
         *(budget.of_duty_cycle(run.network.names) if budget else ()),

@@ -103,7 +103,7 @@ class Window:
 
 def warmup_reading(run: RunState) -> Reading | None:
     """Return what the run has counted during its warm-up so far, or None if it has no warm-up."""
-    return (run._warmup_reading or read(run)) if run.scenario.warmup_s else None
+    return (run.warmup_reading or read(run)) if run.scenario.warmup_s else None
 
 
 def after_warmup(run: RunState) -> Window:

@@ -53,7 +53,7 @@ class Publication:
         """
         return [first for v, first in self.delivered.items() if v in self.expected or v in self.out_of_reach]
 
-    def _copy(self) -> "Publication":
+    def copy(self) -> "Publication":
         """Return an entry with the same contents, which another run can extend without changing this entry."""
         growing = ("expected", "out_of_reach", "routed", "delivered", "sends", "hops")
         return replace(self, **{name: getattr(self, name).copy() for name in growing})
@@ -113,7 +113,7 @@ class DeliveryLog:
     def __init__(
         self, kinds: set[int], *, all_carry: bool = True, only_for: Mapping[int, str] | None = None
     ) -> None:
-        self._all_carry, self._only_for = all_carry, only_for or {}
+        self._all_carry, self.only_for = all_carry, only_for or {}
         self.kinds = kinds  # message kinds that carry publications
         self.all: list[Publication] = []
         self.frames: dict[int, tuple[int, int]] = {}  # by sequence number: publication, hops
@@ -121,7 +121,7 @@ class DeliveryLog:
         self._batched: dict[int, dict[int, int]] = {}
         self._frame_for: dict[int, int] = {}  # by sequence number: the one subscriber, if the frame has one
         # By publication, node and subscriber: the hops of the latest copy for that subscriber that the node received.
-        self._copy_hops: dict[tuple[int, int, int], int] = {}
+        self.copy_hops: dict[tuple[int, int, int], int] = {}
 
     def published(
         self,
@@ -146,32 +146,32 @@ class DeliveryLog:
         """Sums over all publications, whether finished or not."""
         return tally(self.all)
 
-    def _note_frame(self, seq: int, number: int, hops: int, subscriber: int) -> None:
+    def note_frame(self, seq: int, number: int, hops: int, subscriber: int) -> None:
         """Record that frame `seq` carries publication `number` at this hop count, for `subscriber` (NONE: anybody)."""
         if self.frames.setdefault(seq, (number, hops))[0] != number:
             self._batched.setdefault(seq, {})[number] = hops
         if subscriber != NONE:
             self._frame_for[seq] = subscriber
 
-    def _set_frames(self, frames: Iterable[Sequence[int]]) -> None:
-        """Replace all frames. Each is given by the arguments of `_note_frame`."""
+    def set_frames(self, frames: Iterable[Sequence[int]]) -> None:
+        """Replace all frames. Each is given by the arguments of `note_frame`."""
         self.frames, self._batched, self._frame_for = {}, {}, {}
         for frame in frames:
-            self._note_frame(*frame)
+            self.note_frame(*frame)
 
-    def _keep_frames(self, in_flight: set[int]) -> None:
+    def keep_frames(self, in_flight: set[int]) -> None:
         """Forget all frames except those with these sequence numbers."""
         kept = in_flight & self.frames.keys()
-        self._set_frames([(seq, *carried) for seq in kept for carried in self._frame(seq)])
+        self.set_frames([(seq, *carried) for seq in kept for carried in self.carried_by(seq)])
 
-    def _frame(self, seq: int) -> list[tuple[int, int, int]]:
+    def carried_by(self, seq: int) -> list[tuple[int, int, int]]:
         """Return (publication, hops, addressed subscriber or NONE) for each publication in frame `seq`."""
         found = [(*self.frames[seq], self._frame_for.get(seq, NONE))]
         if seq in self._batched:
             found += [(number, hops, NONE) for number, hops in self._batched[seq].items()]
         return found
 
-    def _hops(self, entry: Publication, v: int, cause: int, subscriber: int, counted: int | None) -> int:
+    def hops_to(self, entry: Publication, v: int, cause: int, subscriber: int, counted: int | None) -> int:
         """Return how many hops a copy of the publication `entry` has made to node v, or UNTRACED if that is unknown.
 
         `subscriber` is the copy's addressee (NONE: anybody), and `cause` the sequence number of the event that v handles.
@@ -188,7 +188,7 @@ class DeliveryLog:
             return hops
         if entry.number in self._batched.get(cause, ()):
             return self._batched[cause][entry.number]
-        return self._copy_hops.get((entry.number, v, subscriber), entry.hops.get(v, UNTRACED))
+        return self.copy_hops.get((entry.number, v, subscriber), entry.hops.get(v, UNTRACED))
 
     def note_first(self, entry: Publication, v: int, t: float, hops: int) -> None:
         """Record the first delivery of a publication to node v."""
@@ -199,9 +199,9 @@ class DeliveryLog:
 
         Hops that a copy has counted itself, in its message or in `delivered_hops`, replace those that the trace suggests.
         """
-        self._feed_all((record,), delivered_hops or {}, {})
+        self.feed_all((record,), delivered_hops or {}, {})
 
-    def _feed_all(
+    def feed_all(
         self,
         records: Iterable[Record],
         delivered_hops: Mapping[tuple[int, int], int],
@@ -216,7 +216,7 @@ class DeliveryLog:
                 # each other, so its frame is looked up only once.
                 if record[2] != seq:
                     seq = record[2]
-                    carried = self._frame(seq) if seq in self.frames else []
+                    carried = self.carried_by(seq) if seq in self.frames else []
                 self._note_receptions(carried, (record[3],) if code == RECV else record[3])
             elif code == SEND and record[6] in self.kinds:
                 self._note_send(record, last_send)
@@ -233,9 +233,9 @@ class DeliveryLog:
         for number, on_arrival in (hops_in(m) or dict.fromkeys(publications_in(m), UNTRACED)).items():
             if (entry := self.get(number)) is None:
                 continue
-            subscriber = max(getattr(m, self._only_for[kind]), NONE) if kind in self._only_for else NONE
+            subscriber = max(getattr(m, self.only_for[kind]), NONE) if kind in self.only_for else NONE
             counted = on_arrival - 1 if 0 < on_arrival < UNTRACED else None
-            self._note_frame(seq, number, self._hops(entry, v, cause, subscriber, counted) + 1, subscriber)
+            self.note_frame(seq, number, self.hops_to(entry, v, cause, subscriber, counted) + 1, subscriber)
             entry.messages += 1
             entry.last = t
             if len(entry.sends) < KEPT_SENDS:
@@ -244,13 +244,13 @@ class DeliveryLog:
                 last_send[v] = number
 
     def _note_receptions(self, carried: list[tuple[int, int, int]], receivers: Sequence[int]) -> None:
-        """Note the hops with which these nodes got each publication in a frame. `carried` is the result of `_frame`."""
+        """Note the hops with which these nodes got each publication in a frame. `carried` is the result of `carried_by`."""
         for number, hops, subscriber in carried:
             first_hops = self.all[number - 1].hops
             for w in receivers:
                 first_hops.setdefault(w, hops)
                 if subscriber != NONE:
-                    self._copy_hops[number, w, subscriber] = hops
+                    self.copy_hops[number, w, subscriber] = hops
 
     def _note_delivery(self, record: Record, delivered_hops: Mapping[tuple[int, int], int]) -> None:
         """Count the delivery in a DELIVER record as a node's first delivery of the publication, or as a duplicate."""
@@ -262,7 +262,7 @@ class DeliveryLog:
             entry.duplicates += 1
         else:
             counted = delivered_hops.get((v, number)) or None
-            self.note_first(entry, v, t, self._hops(entry, v, cause, v, counted))
+            self.note_first(entry, v, t, self.hops_to(entry, v, cause, v, counted))
 
 
 def _without_list(m: Any, previous: Any) -> Any:

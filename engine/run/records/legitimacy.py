@@ -31,7 +31,7 @@ class Legitimacy:
         self.wrong = [0] * len(self.layers)
         self.bits: list[int] = []
         self.truth: Any = None
-        self._good_links: Sequence[Sequence[int]] | None = None  # as in `Truth`; the simulation sets it
+        self.good_links: Sequence[Sequence[int]] | None = None  # as in `Truth`; the simulation sets it
         self._most = spec.name_of(Role.MOST_NEIGHBOURS)
         self._judged = [(layer, layer.judge) for layer in spec.judged if layer.judge is not None]
         self._rows = [_Rows(spec, layer, judge) for layer, judge in self._judged]
@@ -64,7 +64,7 @@ class Legitimacy:
         if self.truth is None:
             most_neighbours = getattr(st.par, self._most, st.env.n)
             network_truth = structure(
-                peers, works, alive, root=st.env.root, most=most_neighbours, good_links=self._good_links
+                peers, works, alive, root=st.env.root, most=most_neighbours, good_links=self.good_links
             )
             # A judge's `truth` is either a named tuple of declared fields to allocate, or a function of the common truth.
             layer_truths = {

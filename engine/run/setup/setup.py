@@ -54,8 +54,8 @@ class Setup:
         network, values, subscriptions = checked(scenario, drawn=drawn)
         self.protocol = spec = protocol(scenario.protocol.name)
         ways = scenario.mobility.ways(network, scenario.seed)
-        self._survey = LinkSurvey(network, scenario.radio, scenario.duration_s)
-        self.selected = select_links(scenario, spec, self._survey, values, len(ways.legs))
+        self.survey = LinkSurvey(network, scenario.radio, scenario.duration_s)
+        self.selected = select_links(scenario, spec, self.survey, values, len(ways.legs))
         values |= self.selected
         # Choose the root of the spanning tree and the limit on its depth.
         self.root = NONE
@@ -73,7 +73,7 @@ class Setup:
         # Build the network. If nodes with a radio move, every pair of nodes gets a link.
         self.reported_quality = dict(zip(network.links, network.quality or (), strict=False))
         self._measured = scenario.radio.link_losses(network)
-        quality = scenario._link_quality()
+        quality = scenario.link_quality()
         movement, initial_network = None, network
         if scenario.mobility.moves:
             # This imports numpy, which only mobile networks need.
@@ -90,7 +90,7 @@ class Setup:
             self.network = LiveNetwork.of(initial_network, quality)
         else:
             self.network = snapshot.network(state["simulation"], quality)
-        self.network.scale_m, self.network.own = network.scale_m, scenario._own_mesh()
+        self.network.scale_m, self.network.own = network.scale_m, scenario.own_mesh()
         has_layout = drawn or knows_places(spec) or scenario.mobility.moves
         self.network.drawing = None if has_layout else cache(scenario.network)
         self.network.chosen = {

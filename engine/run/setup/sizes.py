@@ -249,7 +249,7 @@ class Sizes:
         needs = (size.needed(self.demand) for p, size in self._declared if p.name == kind.parameter)
         return all(self._values[kind.parameter] >= needed for needed in needs)
 
-    def _of_overflow(self, kind: Overflows, count: int) -> RunWarning:
+    def overflow_warning(self, kind: Overflows, count: int) -> RunWarning:
         """Return the warning that a table or a rate limit has overflowed `count` times, with the remedy."""
         name, times = kind.parameter, "once" if count == 1 else f"{count:,} times"
         text = f"a table of fixed size was too small {times}: {kind.label}. Enlarge it in the protocol's code"
@@ -263,7 +263,7 @@ class Sizes:
             text = f"{parameter(name)} = {value} was too small {times}: {label}. {remedy}"
         return WarningKind.OVERFLOW.of(text, subject=name, case=kind.label, advice=advice)[0]
 
-    def _of_small_tables(self) -> list[RunWarning]:
+    def small_table_warnings(self) -> list[RunWarning]:
         """A warning for each table that is smaller than the scenario may need. A size of 0 turns a table off."""
         values, found = self._values, []
         for p, size in self._declared:

@@ -51,7 +51,7 @@ class TreeSetup:
         wrong = simulation.judged()[:judged_below]
         # A tree over the links in use is enough, so unused good links, which count in one layer, must not delay it.
         if simulation.by_use and sum(map(bool, wrong)) == 1:
-            wrong = simulation._judged_by_use()[:judged_below]
+            wrong = simulation.judged_by_use()[:judged_below]
         return not any(wrong)
 
     def _waits(self, simulation: Simulation) -> Any:

@@ -41,12 +41,12 @@ class CompiledSimulation(Simulation):
         self._overlays: dict[
             tuple[str, str], list[Any] | None
         ] = {}  # cached as lists until the state changes
-        self._power_on()
+        self.power_on()
         # The judges, which count the wrong variables of each layer, run in compiled code if they can be compiled too.
         self._counts_compiled = bool(self.legitimacy.layers) and self.sim.sample_layers(
             self.legitimacy.layers, sample_s
         )
-        self.sim.by_use, self.sim._good = self.by_use, self._good
+        self.sim.by_use, self.sim.good = self.by_use, self.good
         if self._counts_compiled:
             self.sim.legitimate_structure()  # compiles it now
         self._logged_deliveries = self._logged_events = 0  # of the engine's own logs
@@ -100,8 +100,8 @@ class CompiledSimulation(Simulation):
             self.corrupted = {v for v in self.corrupted if net.never_right[v]}
         return samples
 
-    def _lost_at_samples(self) -> list[int]:
-        return self.sim._lost_at_samples() if self._samples_in_run else []
+    def lost_at_samples(self) -> list[int]:
+        return self.sim.lost_at_samples() if self._samples_in_run else []
 
     def judged(self) -> tuple[int, ...]:
         """Count the wrong variables of each layer now, with compiled judges if possible and in Python otherwise."""
@@ -110,7 +110,7 @@ class CompiledSimulation(Simulation):
             wrong = self.sim.count_wrong()
             self.legitimacy.bits = self.sim.net.bits.tolist()
             return wrong
-        sim, counted_links = self.sim, self._counted()
+        sim, counted_links = self.sim, self.counted_links()
         # Judging in Python is slow, so the previous result is reused while the state and the ground truth are unchanged.
         if self._state.changed() or self.legitimacy.truth is not self._judged_truth:
             state = self._state.state()
@@ -118,16 +118,16 @@ class CompiledSimulation(Simulation):
             self._judged_truth = self.legitimacy.truth
         return self._wrong
 
-    def _links_in_use(self) -> list[list[int]]:
+    def links_in_use(self) -> list[list[int]]:
         """Return a flag for each node and neighbour slot that says whether the ground truth counts that link."""
         return self._by_node(self.sim.judged_links())
 
-    def _good_links(self, good: GoodLinks) -> list[list[int]]:
-        return self._by_node(self.sim._good_links())
+    def good_links(self, good: GoodLinks) -> list[list[int]]:
+        return self._by_node(self.sim.good_links())
 
-    def _expect_links(self, good: GoodLinks | None) -> None:
-        self.sim._good = good
-        super()._expect_links(good)
+    def expect_links(self, good: GoodLinks | None) -> None:
+        self.sim.good = good
+        super().expect_links(good)
 
     def _by_node(self, flags: Any) -> list[list[int]]:
         """Split an array with an entry for each directed link into a list for each node."""
@@ -298,23 +298,21 @@ class CompiledSimulation(Simulation):
 
     def interpreted(self) -> InterpretedSimulation:
         """Convert this simulation, with its delivery log, to the interpreted engine."""
-        converted = InterpretedSimulation(
-            self._model._replace(par=self.par), convert.to_interpreted(self.sim)
-        )
+        converted = InterpretedSimulation(self.model._replace(par=self.par), convert.to_interpreted(self.sim))
         converted.losses, converted.cut, converted.corrupted = self.losses, self.cut, self.corrupted
         converted.changes, converted.interventions = self.changes, self.interventions
-        converted.legitimacy.bits, converted._good = self.legitimacy.bits, self._good
+        converted.legitimacy.bits, converted.good = self.legitimacy.bits, self.good
         converted.deliveries = self.delivery_log()
         self.list_sends(converted.deliveries.all)
         converted.last_send = self.sim.last_sent(range(self.sim.n))
         # The compiled engine packs two numbers of a frame into one: hops + (addressed subscriber + 1) * FOR_ONE.
-        converted.deliveries._set_frames(
+        converted.deliveries.set_frames(
             (seq, number, packed % kernel.FOR_ONE, packed // kernel.FOR_ONE - 1)
             for seq, (number, packed) in convert.publication_frames(self.sim).items()
         )
         # This table has the hops of the copies for single subscribers. Its first cell counts the rows that follow.
         copies = self.sim.net.copies[1 : self.sim.net.copies[0, 0] + 1].tolist()
-        converted.deliveries._copy_hops = {
+        converted.deliveries.copy_hops = {
             (number, v, subscriber): hops for number, v, subscriber, hops, _ in copies
         }
         # The array `received` holds the hops plus 1, so that 0 can mean that the node has not received the publication.

@@ -29,7 +29,7 @@ def failed_part(command: Command, simulation: Simulation) -> FailedPart | None:
 
     The result is None for other commands, and for a protocol without a tree.
     """
-    command = command._command() if isinstance(command, Plant) else command
+    command = command.ordinary_command() if isinstance(command, Plant) else command
     if "parent" not in simulation.spec.overlays.get("tree", {}):
         return None
     if isinstance(command, FailLink | RemoveLink):

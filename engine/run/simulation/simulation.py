@@ -34,7 +34,7 @@ _SPARE_FRAMES = 1_000
 @lru_cache(maxsize=256)
 def _least_mw(radio: Propagation, ratio: float) -> float:
     """Return the lowest mean power with this delivery ratio. The search is slow, and each run of a sweep needs it."""
-    return radio._least_power(ratio, TYPICAL_BYTES)
+    return radio.least_power(ratio, TYPICAL_BYTES)
 
 
 class Trees(NamedTuple):
@@ -77,7 +77,7 @@ class Simulation(Environment):
         measures_links = self.radio.shares_medium or quality_in > 0.0
         self.by_use = measures_links and "up" in spec.overlays.get("neighbourhood", {})
         least_mw = partial(_least_mw, self.radio) if isinstance(self.radio, Propagation) else None
-        self._good = GoodLinks(quality_in, least_mw) if self.by_use else None
+        self.good = GoodLinks(quality_in, least_mw) if self.by_use else None
         self._used: list[list[int]] = []
         self.changes = 0  # of the network or the links in use, so far
 
@@ -118,54 +118,54 @@ class Simulation(Environment):
     def truth(self) -> Any:
         """Return the ground truth, such as the correct spanning tree, with which the nodes' variables are compared."""
         sim = self.sim
-        return self.legitimacy.look(sim.st, sim.peers, self._counted(), sim.alive)
+        return self.legitimacy.look(sim.st, sim.peers, self.counted_links(), sim.alive)
 
     def trees(self) -> Trees:
         """Return each node's partition, root and depth according to the ground truth."""
         truth = self.truth()
         return Trees(truth.part, truth.root, truth.dist)
 
-    def _counted(self) -> Sequence[Sequence[int]]:
+    def counted_links(self) -> Sequence[Sequence[int]]:
         """Return the links from which the ground truth is computed: all working links, or those that the nodes choose."""
         if not (self.by_use or self.is_crowded):
             return self.sim.works
-        used = self._links_in_use()
+        used = self.links_in_use()
         # When the nodes choose other links, the ground truth must be computed again.
         if used is not self._used and used != self._used:
             self._used = used
             self.changes += 1
             self.legitimacy.network_changed()
-        if self._good is not None and self.legitimacy._good_links is None:
-            self.legitimacy._good_links = self._good_links(self._good)
+        if self.good is not None and self.legitimacy.good_links is None:
+            self.legitimacy.good_links = self.good_links(self.good)
         return self._used
 
     @abstractmethod
-    def _good_links(self, good: GoodLinks) -> Sequence[Sequence[int]]:
+    def good_links(self, good: GoodLinks) -> Sequence[Sequence[int]]:
         """Return for each node and slot whether that direction of the link is good now."""
 
-    def _expect_links(self, good: GoodLinks | None) -> None:
+    def expect_links(self, good: GoodLinks | None) -> None:
         """Choose which links the neighbourhood's judge expects to be in use. With None, no unused link is an error."""
-        self._good = good
+        self.good = good
         if self.by_use:
             self.world_changed()
 
-    def _judged_by_use(self) -> tuple[int, ...]:
+    def judged_by_use(self) -> tuple[int, ...]:
         """Count the wrong variables like `judged`, but without the good links that are still unused."""
-        good = self._good
-        self._expect_links(None)
+        good = self.good
+        self.expect_links(None)
         wrong = self.judged()
-        self._expect_links(good)
+        self.expect_links(good)
         self.judged()  # restores the nodes that are shown as wrong
         return wrong
 
-    def _ratios_changed(self) -> None:
+    def ratios_changed(self) -> None:
         """Discard the ground truth if other links are good now, which most changes of a loss do not cause."""
-        known = self.legitimacy._good_links
-        if self._good is not None and (known is None or known != self._good_links(self._good)):
+        known = self.legitimacy.good_links
+        if self.good is not None and (known is None or known != self.good_links(self.good)):
             self.world_changed()
 
     @abstractmethod
-    def _links_in_use(self) -> list[list[int]]:
+    def links_in_use(self) -> list[list[int]]:
         """Return for each node and slot whether the ground truth includes that link.
 
         With `by_use`, the link must work and both ends must use it. Otherwise `engine.layers.truth.completed` decides.
@@ -193,7 +193,7 @@ class Simulation(Environment):
         """Count a change of the nodes or links, and discard the ground truth that was computed for the old network."""
         self.changes += 1
         self.legitimacy.network_changed()
-        self.legitimacy._good_links = None
+        self.legitimacy.good_links = None
 
     def run(self, until: float, budget: int | None = None) -> bool:
         """Simulate until time `until`. Return False if the `budget` of events ran out first."""
@@ -225,11 +225,11 @@ class Simulation(Environment):
         """Return the samples that the engine took itself since the last call, as (time, wrong variables, messages sent)."""
         return []
 
-    def _lost_at_samples(self) -> list[int]:
-        """Return `_lost_by_chance` for each sample that `taken` will return."""
+    def lost_at_samples(self) -> list[int]:
+        """Return `lost_by_chance` for each sample that `taken` will return."""
         return []
 
-    def _lost_by_chance(self) -> int:
+    def lost_by_chance(self) -> int:
         """Count the frames that were lost at random so far."""
         dropped = self.sim.dropped
         return sum(dropped[reason] for reason in CHANCE_CODES)
@@ -238,7 +238,7 @@ class Simulation(Environment):
         """Count the wrong variables of each judged layer now."""
         sim = self.sim
         self.changes += self.is_crowded  # groups may have settled
-        return tuple(self.legitimacy.judge(sim.st, sim.peers, self._counted(), sim.alive))
+        return tuple(self.legitimacy.judge(sim.st, sim.peers, self.counted_links(), sim.alive))
 
     def publish(self, v: int, topic: int, data: str) -> None:
         """Log a new publication, and let node v's application publish it."""
@@ -369,7 +369,7 @@ class InterpretedSimulation(Simulation):
 
     def __init__(self, model: Model, sim: Simulator | None = None) -> None:
         super().__init__(model, sim or model.new_engine(Simulator))
-        self.sim.names, self.sim.position_of = self.network.names, self.network._x_and_y
+        self.sim.names, self.sim.position_of = self.network.names, self.network.x_and_y
         self.sim.channel_names = self.topics.names
         self.sim.air_time_of, self.sim.radio_slot_s = self.radio.air_time_s, self.radio.slot_s
         # Of links: first node, its slot, second node, its slot.
@@ -380,7 +380,7 @@ class InterpretedSimulation(Simulation):
         self._alive: list[bool] = []
         self._most_frames = _SPARE_FRAMES
         if sim is None:
-            self._power_on()
+            self.power_on()
 
     def reshape(self, change: Callable[[Simulator], object]) -> None:
         """Apply `change` directly to the engine."""
@@ -390,7 +390,7 @@ class InterpretedSimulation(Simulation):
         """Trace all messages if any `nodes` are watched, and otherwise the given `kinds` or only publications."""
         publications = [m.shape == "publication" for m in self.spec.messages]
         self.sim.traced = [True] * len(publications) if nodes else kinds or publications
-        self.sim._traces_for_log = kinds is None and not nodes
+        self.sim.traces_for_log = kinds is None and not nodes
 
     def receivers(self, v: int) -> list[int]:
         """Return the nodes that currently receive node v's frames."""
@@ -486,11 +486,11 @@ class InterpretedSimulation(Simulation):
     def log_deliveries(self, records: Iterable[Record]) -> None:
         """Feed new trace records into the delivery log, and note the publication that each node has sent last."""
         log = self.deliveries
-        log._feed_all(records, self.sim.delivered_hops, self.last_send)
+        log.feed_all(records, self.sim.delivered_hops, self.last_send)
         self.sim.delivered_hops.clear()
         # The log needs a frame only until it has arrived. Which frames of real processes are under way is unknown.
         if len(log.frames) > self._most_frames and not self.is_real:
-            log._keep_frames(pending := self._pending_numbers())
+            log.keep_frames(pending := self._pending_numbers())
             self._most_frames = 2 * len(pending) + _SPARE_FRAMES
 
     def _pending_numbers(self) -> set[int]:
@@ -500,13 +500,13 @@ class InterpretedSimulation(Simulation):
         numbers = {event[1] for event in (*sim.event_queue, *sim.frames_in_flight, *sim.delayed)}
         return numbers if sim.radio is None else numbers | {frame[M_SEQ] for frame in sim.radio.frames}
 
-    def _good_links(self, good: GoodLinks) -> Sequence[Sequence[int]]:
+    def good_links(self, good: GoodLinks) -> Sequence[Sequence[int]]:
         sim = self.sim
         return good.of_rows(
             sim.works, sim.loss if sim.lossy else None, sim.radio.mean_mw if sim.radio else ()
         )
 
-    def _links_in_use(self) -> list[list[int]]:
+    def links_in_use(self) -> list[list[int]]:
         """Return for each node and slot whether the ground truth includes that link, cached while nothing changes."""
         sim, up = self.sim, self.overlay("neighbourhood", "up") or []
         if up == self._up and sim.works == self._works and sim.alive == self._alive:

@@ -65,12 +65,12 @@ def save(simulation: Simulation, *, publications: bool = True) -> dict[str, Any]
         "frames": [
             [k, *frame_entry]
             for k in sorted(_in_flight(sim) & log.frames.keys())
-            for frame_entry in log._frame(k)
+            for frame_entry in log.carried_by(k)
         ]
         if is_interpreted
         else [],
         "copy_hops": sorted(
-            [*key, h] for key, h in simulation.deliveries._copy_hops.items() if is_interpreted
+            [*key, h] for key, h in simulation.deliveries.copy_hops.items() if is_interpreted
         ),
         "compiled": simulation.compiled,
     }
@@ -134,7 +134,7 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
         entry.hops, entry.routed = dict(hops), set(routed)
         entry.is_by_subscriber = number in by_subscribers
         entry.cut_off = cut_off.get(number) if out_of_reach else frozenset()
-    simulation.deliveries._set_frames(saved["frames"])
-    simulation.deliveries._copy_hops = {(number, v, s): hops for number, v, s, hops in saved["copy_hops"]}
+    simulation.deliveries.set_frames(saved["frames"])
+    simulation.deliveries.copy_hops = {(number, v, s): hops for number, v, s, hops in saved["copy_hops"]}
     if simulation.nodes_meet:
         simulation.update_reach()

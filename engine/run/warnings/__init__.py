@@ -1,1 +1,1 @@
-"""This package builds the warnings about a run's links and radio. `RunState._warnings` collects them."""
+"""This package builds the warnings about a run's links and radio. `RunState.warnings` collects them."""

@@ -59,7 +59,7 @@ def _setting(name: str, value: Any) -> str:
 def _of_power(device: Device, scenario: Scenario, radio: LoRa) -> list[RunWarning]:
     """Compare the power of the device's own node, because the file does not know the powers of the other nodes."""
     wanted = device.radio.tx_dbm if device.radio else None
-    present = radio.tx_dbm if device.node is None else scenario._sites().of(device.node).tx_dbm
+    present = radio.tx_dbm if device.node is None else scenario.sites().of(device.node).tx_dbm
     if wanted is None or wanted == present:
         return []
     of_node = f"tx_dbm = {wanted:g} for {device.node} in radio.nodes"

@@ -56,7 +56,7 @@ def direct_links(scenario: Scenario, network: Network) -> DirectLinks | None:
     device = lora_device(scenario)
     if device is None or device.node is None or scenario.mobility.moves:
         return None
-    if (own := scenario._own_mesh()) is not None and own.is_measured:
+    if (own := scenario.own_mesh()) is not None and own.is_measured:
         return None
     working = set(network.ids) - _off_at_start(scenario, network)
     if not (heard := device.heard_among(working)):

@@ -16,7 +16,7 @@ def of_left_out_links(
     if not indices:
         return []
     first, *others = indices
-    ends = (sorted(network.index_by_id[node] for node in events[k]._target_link or ()) for k in indices)
+    ends = (sorted(network.index_by_id[node] for node in events[k].target_link or ()) for k in indices)
     links = list(dict.fromkeys(f"{network.names[a]}–{network.names[b]}" for a, b in ends))
     subject = f"{command_at(first)}: " + either(events[first].do, f"“{events[first].title}”")
     if others:

@@ -24,7 +24,7 @@ def feature_warnings(spec: ProtocolSpec, radio: Radio) -> list[RunWarning]:
 def _is_off(setting: str, radio: Radio) -> str:
     """Say that a feature of the radio is off, and how to turn it on."""
     field, remedy = titled(f"radio.{setting}"), either("Set it to true", "Turn it on")
-    if mac := radio._fixed_by(setting):
+    if mac := radio.fixed_by(setting):
         remedy = f"Choose another {titled('radio.mac')}, because {mac} does not let you set {either(setting, field)}"
     return f"{field} is {either('false', 'off')}. {remedy}"
 
@@ -33,7 +33,7 @@ def suited_to_mac(warnings: list[RunWarning], radio: Radio) -> list[RunWarning]:
     """Return the warnings. If the MAC does not allow the advised field, the advice leads to the choice of the MAC."""
     return [
         warning._replace(advice=Advice("radio", "mac"))
-        if warning.advice.form == "radio" and radio._fixed_by(warning.advice.field)
+        if warning.advice.form == "radio" and radio.fixed_by(warning.advice.field)
         else warning
         for warning in warnings
     ]

@@ -34,7 +34,7 @@ def fit_warnings(scenario: Scenario, survey: LinkSurvey) -> list[RunWarning]:
         )
     if scenario.mobility.moves:
         return found
-    if (own := scenario._own_mesh()) is not None:
+    if (own := scenario.own_mesh()) is not None:
         return found + _of_own_mesh(scenario, survey, own)
     reach, parts = f"This radio reaches about {radio.range_m() or 0:,.0f} m", survey.partitions()
     if len(parts) > 1:

@@ -29,14 +29,14 @@ def usable(made: Setup, quality_in: float | None = None) -> Network:
     """
     if quality_in is None:
         quality_in = made.params.get(made.protocol.name_of(Role.QUALITY_IN), 0.0)
-    return made._survey.accepted(quality_in)
+    return made.survey.accepted(quality_in)
 
 
 def _selectable(made: Setup) -> dict[str, Any]:
     """Return the parameters that automatic link selection has set, or would set if no node were mobile."""
     if not made.scenario.mobility.moves:
         return made.selected
-    return select_links(made.scenario, made.protocol, made._survey, made.params, mobile=0)
+    return select_links(made.scenario, made.protocol, made.survey, made.params, mobile=0)
 
 
 def selection_note(made: Setup) -> str:
@@ -71,7 +71,7 @@ def longer_wait(made: Setup) -> str:
     Nodes accept such a link only when its measured quality exceeds the threshold by chance.
     """
     threshold = made.selected.get(made.protocol.name_of(Role.QUALITY_IN))
-    if threshold is None or not made._survey.needs_weak_link(threshold):
+    if threshold is None or not made.survey.needs_weak_link(threshold):
         return ""
     wait = "an hour" if made.scenario.radio.period_scale > 1 else "a minute"
     return f" The network needs a weak link, and nodes can take {wait} or more to accept it."
@@ -138,7 +138,7 @@ def weak_routes(made: Setup) -> list[RunWarning]:
     if spec.has_routing and made.params[ROUTE_METRIC.name] == "etx":
         return []
     # Routes take only links that work in both directions, so a one-way link, whose ratio is 0, does no harm.
-    weak_links = sum(0 < ratio < USABLE for _, _, ratio in made._survey.ratios)
+    weak_links = sum(0 < ratio < USABLE for _, _, ratio in made.survey.ratios)
     if not weak_links:
         return []
     remedy = f' Set "{ROUTE_METRIC.title}" to the expected number of transmissions.' * spec.has_routing
@@ -173,7 +173,7 @@ def _unreachable(made: Setup) -> list[RunWarning]:
         or not (network.quality or network.has_lossy_trace)
     ):
         return []
-    return _hopeless(network, made._survey.cut_off(HOPELESS))
+    return _hopeless(network, made.survey.cut_off(HOPELESS))
 
 
 def _hopeless(network: Network, nodes: list[int]) -> list[RunWarning]:
@@ -190,9 +190,9 @@ def _hopeless(network: Network, nodes: list[int]) -> list[RunWarning]:
 def _left_out(made: Setup, name: str) -> list[RunWarning]:
     """Return warnings about the nodes that the automatically selected threshold parameter `name` cuts off."""
     network, least = made.first_network, max(HOPELESS, made.params[name] - LUCK)
-    left_out = made._survey.cut_off(least, net=True)
+    left_out = made.survey.cut_off(least, net=True)
     # No threshold would help these nodes.
-    hopeless = set(made._survey.cut_off(HOPELESS, net=True) if left_out else ())
+    hopeless = set(made.survey.cut_off(HOPELESS, net=True) if left_out else ())
     hopeless_warnings = _hopeless(network, [v for v in left_out if v in hopeless])
     if not (nodes := [v for v in left_out if v not in hopeless]):
         return hopeless_warnings

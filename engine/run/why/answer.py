@@ -211,7 +211,7 @@ def _may_withhold(recorder: Recorder, p: Publication) -> bool:
     run = recorder.run
     if not recorder.described[p.number].is_broadcast or run.protocol.nodes.declares_state:
         return False
-    return is_travelling(run, p) and (p.number in run.copies or p.number in run._held_by_nodes())
+    return is_travelling(run, p) and (p.number in run.copies or p.number in run.held_by_nodes())
 
 
 def _replay_publication(
@@ -262,7 +262,7 @@ def _replay_publication(
                 or read(records, kinds, publication.number).under_way()
             ):
                 break
-            end = min(now, end + run._scaled(SETTLE_S))
+            end = min(now, end + run.scaled_time(SETTLE_S))
     return departures
 
 

@@ -103,7 +103,7 @@ def _latest_movement(
     ) - halted_s  # the paths have a clock of their own, which `halt` stops
     legs = sorted(
         (leg.begin_s, min(leg.end_s, until), v)
-        for v, path in run.scenario.mobility.ways(run._setup.first_network, run.scenario.seed).legs.items()
+        for v, path in run.scenario.mobility.ways(run.setup.first_network, run.scenario.seed).legs.items()
         for leg in takewhile(lambda leg: leg.begin_s < until, path)
         if (leg.x, leg.y) != (leg.to_x, leg.to_y)
     )
@@ -230,7 +230,7 @@ class Events:
             self._run.publications[: self._search.replays.publication.number - 1],
         )
         is_new = not any(v in p.delivered and v != p.node for p in publications)
-        forming_s = self._run._scaled(FORMING_S if self._is_lossy else RECENT_S)
+        forming_s = self._run.scaled_time(FORMING_S if self._is_lossy else RECENT_S)
         if is_new and self._t <= forming_s and not (was_right and (self._is_lossy or self.latest(self._t))):
             text = "The nodes start without any knowledge of the network."
             phrase = f"only {span(self._t)} after the network started"

@@ -86,7 +86,7 @@ def _arrived(answer: Answer, v: int) -> WhyRow:
             if v in story.delivered
             else "The replay stopped before this delivery, because it would take too long."
         )
-    elif v in story._tied_arrivals or any(story.hops[k].seq in story._tied_frames for k in way):
+    elif v in story.tied_arrivals or any(story.hops[k].seq in story.tied_frames for k in way):
         row["kind"], row["title"] = "route-tied", "Another route of the same length is possible."
         row["text"] = "A node had several copies with equal hop counts, and may have used any of them."
     return row

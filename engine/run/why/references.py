@@ -66,7 +66,7 @@ def _until_publication(replays: Replays, first_fault_s: float | None) -> Run | N
         is_over |= index == replays.publish_index
         return is_over or (first_fault_s is not None and command.effect in ("fault", "repair"))
 
-    run._leaves_out = leaves_out
+    run.leaves_out = leaves_out
     if first_fault_s is not None:
         run.simulation.set_loss(0.0, None)
     if not replays.advance(run, replays.publication.t, MOST_EVENTS):
@@ -85,7 +85,7 @@ def _reference(replays: Replays, run: Run, v: int, ahead_s: float, commands: dic
     source = Source(run.simulation, run.now - publication.t)
     if replays.can_copy_nodes:
         run = replays.copier(run)()
-        run._leaves_out = lambda *_: True
+        run.leaves_out = lambda *_: True
     run.watch("publications")
     run.drain()
     commands[index].apply(run.simulation, index)

@@ -144,7 +144,7 @@ class Replays:
                 self.publish_index = index
             return False
 
-        run._leaves_out = note
+        run.leaves_out = note
         with suppress(PluginError):
             self.advance(run, self.publication.t)
 
@@ -188,7 +188,7 @@ class Replays:
         # A rule may fail on the corrected state, and a later command may not fit this other course of the run.
         with suppress(PluginError, ScenarioError):
             self.advance(run, self.publication.t)
-            self._restore_until(run, corrections, self.publication.last + run._scaled(LONGER_S))
+            self._restore_until(run, corrections, self.publication.last + run.scaled_time(LONGER_S))
             self.spread(run, self.publication.number, subscribers)
         return Outcome(story_of(run, self.publication.number), saved)
 
@@ -207,7 +207,7 @@ class Replays:
         if number > len(run.publications):
             return
         publication, step_s = run.publications[number - 1], FIRST_STEP_S
-        end = publication.t + self.publication.last - self.publication.t + run._scaled(LONGER_S)
+        end = publication.t + self.publication.last - self.publication.t + run.scaled_time(LONGER_S)
         while run.now < end and not pending(run, publication).keys().isdisjoint(subscribers):
             self.advance(run, min(end, run.now + step_s))
             step_s *= 1.5
@@ -234,7 +234,7 @@ class Replays:
             is_left_out = index in left_out or self.sources.get(index) in left_out
             return is_left_out or (bool(left_out) and _is_obsolete(command, run, left_out.values()))
 
-        run._leaves_out = leaves_out
+        run.leaves_out = leaves_out
         with suppress(PluginError, ScenarioError):
             for t, index in moved:
                 self.advance(run, t)

@@ -26,7 +26,7 @@ class Routes(DeliveryLog):
     """
 
     def __init__(self, kinds: Collection[int], number: int, log: DeliveryLog | None) -> None:
-        super().__init__(set(kinds), only_for=log._only_for if log else None)
+        super().__init__(set(kinds), only_for=log.only_for if log else None)
         self._entry = Publication(number, 0.0, NONE, NONE, None, set(), set())
         self.all = [self._entry] * number
         self._delivered_hops: dict[tuple[int, int], int] = {}
@@ -51,14 +51,14 @@ class Routes(DeliveryLog):
         """Return the publication if it has this number, so that the other publications of a batch are ignored."""
         return self._entry if number == self._entry.number else None
 
-    def _note_frame(self, seq: int, number: int, hops: int, subscriber: int) -> None:
+    def note_frame(self, seq: int, number: int, hops: int, subscriber: int) -> None:
         marked = _FrameHops(hops)
         marked.seq = seq
-        super()._note_frame(seq, number, marked, subscriber)
+        super().note_frame(seq, number, marked, subscriber)
 
-    def _hops(self, entry: Publication, v: int, cause: int, subscriber: int, counted: int | None) -> int:
+    def hops_to(self, entry: Publication, v: int, cause: int, subscriber: int, counted: int | None) -> int:
         """Return the same count as the log, and note the frame that brought v a copy with that count."""
-        copy = super()._hops(entry, v, cause, subscriber, None)
+        copy = super().hops_to(entry, v, cause, subscriber, None)
         if counted is not None:
             fitting = self._received[v, counted]
             self.is_tied = len(fitting) > 1

@@ -51,7 +51,7 @@ class Search:
     def __init__(self, replays: Replays, case: Case, run: Run, v: int) -> None:
         self.replays, self.case, self.v, self._id = replays, case, v, run.network.ids[v]
         self.recent_s = in_periods(run, RECENT_S)
-        self.commands: dict[int, Command] = {k: run._executed(k) for k in run.applied}
+        self.commands: dict[int, Command] = {k: run.executed_command(k) for k in run.applied}
         """The commands of the run so far, by index."""
         for index in self.commands:
             replays.note_source(run, index)

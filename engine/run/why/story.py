@@ -55,8 +55,8 @@ class Story:
     delivered: dict[int, float] = field(default_factory=dict)  # by subscriber: the time of the delivery
     received: dict[tuple[int, int], int] = field(default_factory=dict)  # by sequence number and receiver
     # The frames, and the subscribers, whose copy is any of several received copies with equal hop counts.
-    _tied_frames: set[int] = field(default_factory=set)
-    _tied_arrivals: set[int] = field(default_factory=set)
+    tied_frames: set[int] = field(default_factory=set)
+    tied_arrivals: set[int] = field(default_factory=set)
 
     def way(self, hop: int) -> list[int]:
         """Return the route from the publisher up to and including this hop, as indices into `hops`."""
@@ -101,7 +101,7 @@ def read(  # noqa: C901
             sent[seq] = in_flight[seq] = record
             parents[seq] = parent_hop = received.get((routes.follow(record) if number else cause, v), NONE)
             if routes.is_tied:
-                story._tied_frames.add(seq)
+                story.tied_frames.add(seq)
             # The hop that brought the publication to this sender was not ignored after all.
             if parent_hop != NONE and story.hops[parent_hop].outcome == IGNORED:
                 story.hops[parent_hop].outcome = PASSED_ON
@@ -131,7 +131,7 @@ def read(  # noqa: C901
                 hop, outcome = received.get((routes.follow(record), v), NONE), DELIVERED
                 story.delivered[v], story.arrivals[v] = t, hop
                 if routes.is_tied:
-                    story._tied_arrivals.add(v)
+                    story.tied_arrivals.add(v)
             if hop != NONE and story.hops[hop].outcome != DELIVERED:
                 story.hops[hop].outcome = outcome
     # Frames without an outcome are still in flight.

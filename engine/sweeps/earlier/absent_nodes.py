@@ -83,7 +83,9 @@ def _absences(timeline: Timeline) -> Iterator[_Absence]:
     """Yield the periods in which nodes may be off, or may not have joined yet."""
     off: dict[str | int, _Absence] = {}
     removed: dict[str | int, _Absence] = {}
-    commands = (x._command() if isinstance(x, Plant) and not x.corrupts else x for x in timeline.events)
+    commands = (
+        x.ordinary_command() if isinstance(x, Plant) and not x.corrupts else x for x in timeline.events
+    )
     events = [(k, event) for k, event in enumerate(commands) if event.t <= timeline.duration_s]
     for k, event in sorted(events, key=lambda item: item[1].t):
         if isinstance(event, FailNode | Leave):

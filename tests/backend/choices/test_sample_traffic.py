@@ -4,6 +4,7 @@ import pytest
 
 from backend.choices.proposal import propose
 from backend.settings import Settings
+from engine.core.warning_kinds import texts
 from engine.run.run import Run
 from engine.scenario.proposal import proposed_workload
 from engine.scenario.scenario import load_scenario
@@ -25,7 +26,7 @@ def test_the_proposed_run_has_no_warning_about_early_publications(hello_s, is_po
     """The web UI doubles the hello period on this radio, so links are accepted after 46 s instead of 23 s."""
     change = propose(document(hello_s), "radio", Settings()).change
     assert ("workload" in change) == is_postponed
-    assert Run(load_scenario(document(hello_s) | change)).warnings() == []
+    assert texts(Run(load_scenario(document(hello_s) | change)).warnings()) == []
 
 
 @pytest.mark.parametrize("traffic", [{"start_s": 10}, {"end_s": 60}])

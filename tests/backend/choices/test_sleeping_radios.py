@@ -9,6 +9,7 @@ from backend.choices.proposal import propose
 from backend.cli import main
 from backend.live.playback.fast_start_up import Hurry, hurrying_speed
 from backend.live.timeline.session_start import usual_speed
+from engine.core.warning_kinds import texts
 from engine.registry import BUILT_IN
 from engine.run.batch import results
 from engine.run.run import Run
@@ -36,7 +37,7 @@ def document(name, params=None, start_s=30, traffic_s=30, **radio):
 
 
 def overloads(asked):
-    return [text for text in play(asked).warnings() if "overload the channel" in text]
+    return [text for text in texts(play(asked).warnings()) if "overload the channel" in text]
 
 
 @pytest.mark.slow
@@ -85,7 +86,7 @@ def test_the_user_learns_that_traces_do_not_wait_for_the_warm_up(end_s, warns):
         {"topology": pair | {"range_m": 20}, "mobility": paths},
     ):
         asked = document("flooding", HELLOS, 2000) | change | {"workload": None}
-        found = Run(load_scenario(asked)).warnings()
+        found = texts(Run(load_scenario(asked)).warnings())
         assert any(f"trace ends at {end_s:,} s, within the warm-up" in text for text in found) == warns
         assert "do not wait" in propose(asked, "radio", SETTINGS).notes[0]
 

@@ -9,6 +9,7 @@ from backend.choices.proposal import propose
 from backend.choices.unavailable import unavailable
 from backend.cli import main
 from backend.settings import Settings
+from engine.core.warning_kinds import texts
 from engine.networks.network import depths
 from engine.run.batch import results
 from engine.run.run import Run
@@ -68,7 +69,7 @@ def test_the_side_survives_the_canonical_form(side):
     ],
 )
 def test_a_run_warns_of_what_does_not_suit_the_radio(change, words):
-    (warning,) = Run(load_scenario(document() | change)).warnings()
+    (warning,) = texts(Run(load_scenario(document() | change)).warnings())
     assert words in warning
 
 

@@ -176,7 +176,7 @@ def test_requests_are_retried_one_by_one_when_their_shared_worker_process_dies(o
 def test_a_request_that_waits_too_long_for_its_retry_gets_503(tmp_path):
     async def ask():
         players = Players(settings_for(tmp_path, answer_s=0.001), None, None, "")
-        async with players._lock("alone"):
+        async with players.lock_of("alone"):
             await players._ask_alone(None)
 
     with pytest.raises(Refusal) as refusal:

@@ -6,6 +6,7 @@ from backend import lessons
 from backend.demos import counterexamples
 from engine.core.promises import Assumption
 from engine.core.trace import RECV, SEND
+from engine.core.warning_kinds import texts
 from engine.registry import BUILT_IN
 from engine.run.interactive.in_flight import flights
 from engine.run.measure.delivery_states import missed
@@ -100,7 +101,7 @@ def test_reordered_beacons_cause_no_warning_in_the_lesson_on_message_reordering(
     player = lessons.played(NAME)
     run = player.runs[player.steps[1].run]
     assert run.simulation.interventions.reordered_s is not None  # by the beacons
-    assert run.warnings() == []
+    assert texts(run.warnings()) == []
 
 
 @pytest.mark.parametrize("last", [act("deliver", "SUB"), act("drop", "SUB"), act("delay", "SUB", by_s=1)])

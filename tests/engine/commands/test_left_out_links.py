@@ -4,6 +4,7 @@ import pytest
 
 from engine.commands.registry import COMMANDS
 from engine.core.errors import ScenarioError
+from engine.core.warning_kinds import texts
 from engine.run.interactive.hunt import hunt_of
 from engine.run.measure.outlook import outlook
 from engine.run.report import run_report
@@ -43,7 +44,7 @@ def document(*events, network="weak"):
 
 
 def without_effect(run):
-    return [warning for warning in run.warnings() if "had no effect" in warning]
+    return [warning for warning in texts(run.warnings()) if "had no effect" in warning]
 
 
 def test_the_cases_cover_every_command_that_needs_a_link():

@@ -9,6 +9,7 @@ import ringcast
 from engine.commands.set_timer import timer_names
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP, RECV, SEND, as_json
+from engine.core.warning_kinds import texts
 from engine.protocols.flooding import FLOODING, Pub
 from engine.radios.ideal import ORDERS
 from engine.registry import protocols
@@ -69,7 +70,7 @@ def test_delaying_or_dropping_a_broadcast_affects_only_the_named_receiver(events
     run = play(flood(*events))
     assert arrivals(run) == {"D": 10.25, "E": 10.25} | ({"C": at_c} if at_c else {})
     assert {hops for _, hops in run.publications[0].delivered.values()} == {1}
-    assert run.warnings() == []
+    assert texts(run.warnings()) == []
 
 
 @pytest.mark.parametrize("order", ORDERS)
@@ -102,7 +103,7 @@ def test_drop_message_gives_a_warning_if_no_such_message_is_in_flight():
     run = play(flood(act("drop", 10.25), act("drop", to="A", t=11)))
     assert arrivals(run) == dict.fromkeys("CDE", 10.25)
     expected = "events[4] (and 1 more): drop-message had no effect, because no PUB was in flight from B to C at 10.25 s"
-    assert run_report(run)["warnings"] == Run.resume(run.snapshot()).warnings() == [expected]
+    assert run_report(run)["warnings"] == texts(Run.resume(run.snapshot()).warnings()) == [expected]
 
 
 def test_a_delayed_delivery_stays_in_transit_and_a_dropped_delivery_is_missed():

@@ -7,6 +7,7 @@ import pytest
 
 from engine import registry
 from engine.core.errors import ScenarioError
+from engine.core.warning_kinds import texts
 from engine.run.run import Run
 from engine.scenario import share_link
 from engine.scenario.scenario import canonical, load_scenario
@@ -98,14 +99,14 @@ def test_an_event_after_the_end_of_the_run_causes_a_warning_unless_it_is_a_live_
         "events[1] at 50 s comes after the end of the run, so it affects only publications that are still travelling then. "
         "Raise duration_s to include it"
     ]
-    assert Run(load_scenario(late)).warnings() == expected
+    assert texts(Run(load_scenario(late)).warnings()) == expected
     sweep = {"version": 1, "base": late, "axes": [{"path": "duration_s", "values": [60, 40, 35]}]}
     _print_foreseen(load_sweep(sweep), dry_run=True)
     assert capsys.readouterr().err == f"warning: {expected[0]}\n"
     run = Run(load_scenario(LINE | {"duration_s": 1}))
     run.advance(2)
     run.command({"do": "note", "text": "later"})
-    assert run.warnings() == []
+    assert texts(run.warnings()) == []
 
 
 @pytest.mark.parametrize("encoding", ["utf-16", "utf-16-be", "utf-32", "utf-8-sig", "cp1252"])

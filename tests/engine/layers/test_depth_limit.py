@@ -8,6 +8,7 @@ from unittest.mock import patch
 import pytest
 
 from engine.core.declare import Role
+from engine.core.warning_kinds import texts
 from engine.registry import protocol, protocols
 from engine.run.run import Run
 from engine.scenario.scenario import as_document, load_scenario
@@ -134,11 +135,11 @@ def test_mobile_nodes_that_form_a_long_winding_line_build_one_tree():
 def test_an_explicit_max_depth_is_not_raised_and_causes_a_warning():
     run = play(document([HUB_FAILS], params={"max_depth": 10}))
     assert deliveries(run) == [0, 0]
-    assert "max_depth = 10 is less than the depth of the tree: 3 of the nodes" in run.warnings()[0]
+    assert "max_depth = 10 is less than the depth of the tree: 3 of the nodes" in texts(run.warnings())[0]
 
 
 def test_a_tree_that_outgrows_its_automatic_depth_limit_causes_no_warning():
-    assert play(DEEPER["root fails"], 5.5).warnings() == []
+    assert texts(play(DEEPER["root fails"], 5.5).warnings()) == []
 
 
 @pytest.mark.slow

@@ -9,6 +9,7 @@ import networkx as nx
 import pytest
 
 from engine.check.guard import Guard
+from engine.core.warning_kinds import texts
 from engine.layers.neighbourhood import NEIGHBOURHOOD
 from engine.registry import BUILT_IN
 from engine.run.memory import values_in_use
@@ -85,7 +86,7 @@ def atlas_outcomes(most: int, every: int) -> Counter[tuple[bool, bool]]:
             chosen = settled(run)
             has_room = [v for v in chosen if chosen.degree[v] < most]
             assert all(chosen.has_edge(*link) for link in graph.subgraph(has_room).edges)
-            assert bool(run.warnings()) != nx.is_connected(chosen)
+            assert bool(texts(run.warnings())) != nx.is_connected(chosen)
             outcomes[is_connectable(graph, most), nx.is_connected(chosen)] += 1
     assert not outcomes[False, True]
     return outcomes
@@ -130,14 +131,17 @@ def test_a_clique_of_eight_nodes_delivers_all_publications_with_a_limit_of_three
     assert reached(run) == [["7"]] * 10
     assert nx.is_connected(in_use(run))
     assert max(degree for _, degree in in_use(run).degree) == 3
-    assert run.warnings() == []
+    assert texts(run.warnings()) == []
     assert not any(run.samples[-1][1])
 
 
 def test_a_run_warns_that_multi_hop_routing_ignores_the_neighbour_limit() -> None:
     topology = topology_of(nx.complete_graph(5))
     runs = [play(document_of("hash", topology, [], 1, params={"max_neighbours": most})) for most in (3, 4)]
-    assert [sum("routes to distant nodes" in text for text in run.warnings()) for run in runs] == [1, 0]
+    assert [sum("routes to distant nodes" in text for text in texts(run.warnings())) for run in runs] == [
+        1,
+        0,
+    ]
 
 
 def joined(before: Any, most: int, link: tuple[int, int]) -> Any:
@@ -213,10 +217,10 @@ def test_a_network_with_a_neighbour_limit_reconnects_after_corruption_and_failur
 def test_a_neighbour_limit_that_splits_the_network_causes_a_warning_and_missed_deliveries() -> None:
     """No node of the larger side is a cut vertex, so only the run can show that two hubs cannot serve seven nodes."""
     run = run_on(nx.complete_bipartite_graph(2, 7), 3)
-    assert run.warnings() == []
+    assert texts(run.warnings()) == []
     chosen = settled(run)
     parts = nx.number_connected_components(chosen)
-    assert run.warnings() == [
+    assert texts(run.warnings()) == [
         f"max_neighbours = 3 cuts the network into {parts} partitions; without this limit there would be 1"
     ]
     for v in range(1, 9):

@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 
 from engine.core.errors import ScenarioError
+from engine.core.warning_kinds import texts
 from engine.registry import parameters, protocol, warnings
 from engine.run import views
 from engine.run.report import run_report
@@ -160,7 +161,7 @@ def test_a_neighbour_limit_that_partitions_the_network_causes_a_warning() -> Non
     assert report["warnings"] == [cut]
     for leaf in ("4", "5", "3"):  # as many as are left over
         run.command({"do": "fail-node", "node": leaf})
-    assert run.warnings() == []
+    assert texts(run.warnings()) == []
 
 
 def test_a_tree_deeper_than_max_depth_causes_a_warning() -> None:

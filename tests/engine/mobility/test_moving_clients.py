@@ -6,6 +6,7 @@ from typing import Any
 import pytest
 
 from engine.core.errors import ScenarioError
+from engine.core.warning_kinds import texts
 from engine.run.batch import results
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -68,7 +69,7 @@ def test_a_run_with_mobile_clients_warns_of_a_link_longer_than_the_radio_range(
     """The client is in range until 1 s, then 500 m away, and back after 3 s."""
 
     def has_warning(run: Run) -> bool:
-        return any("out of range" in text for text in run.warnings())
+        return any("out of range" in text for text in texts(run.warnings()))
 
     away = {"kind": "trace", "paths": {"c1": [[1, 0, 5], [2, 0, 500], [3, 0, 5]]}}
     run = play(document(protocol, away, radio={"kind": radio}), 1.0)

@@ -15,6 +15,7 @@ from engine.check.report import check, finished
 from engine.check.task import Task
 from engine.core.errors import PluginError
 from engine.core.promises import Promise, Promises
+from engine.core.warning_kinds import texts
 from engine.interpreted import checked_port
 from engine.radios.registry import Models
 from engine.run.environment import movement
@@ -489,9 +490,9 @@ def test_a_method_that_only_resembles_the_hook_causes_a_warning():
             yield
 
     for cls, words in ((Misnamed, "other arguments"), (Called, "calls it itself"), (Waiting, "yield")):
-        (warning,) = [x for x in play(document(cls), 0).warnings() if "failed unicasts" in x]
+        (warning,) = [x for x in texts(play(document(cls), 0).warnings()) if "failed unicasts" in x]
         assert words in warning
-    assert not [x for x in play(document(Sending), 0).warnings() if "failed unicasts" in x]
+    assert not [x for x in texts(play(document(Sending), 0).warnings()) if "failed unicasts" in x]
 
 
 def test_an_error_in_a_timers_call_names_its_line_in_a_class_that_reads_its_position():

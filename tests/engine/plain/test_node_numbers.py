@@ -6,6 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from engine import registry
+from engine.core.warning_kinds import texts
 from engine.plain.node_numbers import BUDGET
 from engine.run.batch import play_one
 from engine.run.report import run_report
@@ -157,17 +158,17 @@ def of_code(warnings):
 @pytest.mark.parametrize("problem", WRONG)
 def test_each_wrong_line_gets_one_warning_if_names_and_indices_differ(define, problem):
     define(WRONG[problem])
-    warnings = of_code(finished().warnings())
+    warnings = of_code(texts(finished().warnings()))
     places = [f"In mixed.py:{BODY_LINE + k}" for k in range(len(WRONG[problem]))]
     assert [text.split(",")[0] for text in warnings] == places
     assert all(problem in text and "sink: NodeId" in text for text in warnings)
-    assert of_code(finished("012").warnings()) == []
+    assert of_code(texts(finished("012").warnings())) == []
 
 
 @pytest.mark.parametrize("ids", ["312", "012"])
 def test_each_line_that_mixes_nodes_with_names_gets_a_warning_in_every_network(define, ids):
     define(BY_NAME)
-    warnings = of_code(finished(ids).warnings())
+    warnings = of_code(texts(finished(ids).warnings()))
     assert [text.split(",")[0] for text in warnings] == [
         f"In mixed.py:{BODY_LINE + k}" for k in range(len(BY_NAME))
     ]
@@ -176,13 +177,13 @@ def test_each_line_that_mixes_nodes_with_names_gets_a_warning_in_every_network(d
 
 def test_a_channel_that_is_compared_with_a_name_gets_a_warning(define):
     define(["p.channel == 'a'", "self.label != p.channel", "p.channel in ('a', 'b')"])
-    warnings = of_code(finished("012").warnings())
+    warnings = of_code(texts(finished("012").warnings()))
     assert ["self.channel_name(p.channel)" in text for text in warnings] == [True] * 3
 
 
 def test_right_code_gets_no_warning(define):
     define(RIGHT)
-    assert of_code(finished().warnings()) == []
+    assert of_code(texts(finished().warnings())) == []
 
 
 def test_a_fault_that_writes_a_number_is_not_blamed_on_the_code(define):
@@ -191,7 +192,7 @@ def test_a_fault_that_writes_a_number_is_not_blamed_on_the_code(define):
     run.advance(0.7)
     for continued in (Run.resume(run.snapshot()), run):
         continued.advance(2)
-        assert of_code(continued.warnings()) == []
+        assert of_code(texts(continued.warnings())) == []
 
 
 def test_the_warning_reaches_reports_rows_and_snapshots(define):
@@ -199,7 +200,7 @@ def test_the_warning_reaches_reports_rows_and_snapshots(define):
     run = finished()
     (warning,) = of_code(run_report(run)["warnings"])
     assert warning.startswith(f"In mixed.py:{START_LINE}, `PLACES[self.id]` looks up")
-    assert of_code(Run.resume(json.loads(json.dumps(run.snapshot()))).warnings()) == [warning]
+    assert of_code(texts(Run.resume(json.loads(json.dumps(run.snapshot()))).warnings())) == [warning]
     with ThreadPoolExecutor(2) as pool:
         rows = list(pool.map(lambda ids: play_one(document(ids), {}), ["312", "012", "231"]))
     assert [warning in (row["warnings"] or "") for row in rows] == [True, False, True]
@@ -207,7 +208,7 @@ def test_the_warning_reaches_reports_rows_and_snapshots(define):
 
 def test_an_empty_container_does_not_use_up_the_examination(define):
     define([f"for table in [{{}}] * {BUDGET // 2} + [PLACES]: sender in table"])
-    assert len(of_code(finished().warnings())) == 1
+    assert len(of_code(texts(finished().warnings()))) == 1
 
 
 def test_operands_are_evaluated_once_and_in_order(define):

@@ -12,6 +12,7 @@ from engine.check.search import Checker
 from engine.check.task import Task
 from engine.check.verdict import verdict
 from engine.core.promises import Promise, Promises
+from engine.core.warning_kinds import texts
 from engine.plugins import classes
 from engine.registry import register
 from engine.run.run import Run
@@ -132,7 +133,7 @@ def test_a_run_warns_at_the_line_and_the_check_fails(tmp_path, name):
     text, words = WRONG[name]
     (line,) = [k for k, row in enumerate(text.splitlines(), 1) if "# here" in row]
     run = run_of(tmp_path, text)
-    (warning,) = run.warnings()
+    (warning,) = texts(run.warnings())
     assert f".py:{line}, " in warning
     assert words in warning
     assert len(run.publications[0].delivered) == 1
@@ -143,7 +144,7 @@ def test_a_run_warns_at_the_line_and_the_check_fails(tmp_path, name):
 @pytest.mark.parametrize("name", RIGHT)
 def test_right_code_causes_no_warning(tmp_path, name):
     run = run_of(tmp_path, RIGHT[name])
-    assert run.warnings() == Run.resume(run.snapshot()).warnings() == []
+    assert texts(run.warnings()) == texts(Run.resume(run.snapshot()).warnings()) == []
 
 
 @pytest.mark.parametrize(

@@ -9,6 +9,7 @@ from backend.live.storage import changed_program
 from backend.live.timeline.session_start import Start
 from engine import ENGINE_VERSION, plugin_transfer, registry
 from engine.core.errors import PluginError, ScenarioError
+from engine.core.warning_kinds import texts
 from engine.plugins import found, load
 from engine.plugins.starting_point import plain_template, template
 from engine.run import sharing
@@ -27,12 +28,12 @@ def loaded(start=template, name="mpl"):
 
 @pytest.mark.parametrize("start", [template, plain_template])
 def test_a_plug_in_named_mpl_replaces_the_built_in_protocol_with_a_warning(start):
-    assert play(DOCUMENT).warnings() == []
+    assert texts(play(DOCUMENT).warnings()) == []
     (spec,) = registry.add(loaded(start))
     run = play(DOCUMENT)
     assert (run.protocol, len(run.publications[0].delivered)) == (spec, 1)
-    assert run.warnings()[0].startswith("The plug-in mpl.py replaces the built-in protocol mpl.")
-    assert "now run the plug-in, and give other results" in run.warnings()[0]
+    assert texts(run.warnings())[0].startswith("The plug-in mpl.py replaces the built-in protocol mpl.")
+    assert "now run the plug-in, and give other results" in texts(run.warnings())[0]
     assert (demos.of(spec).show, demos.of(spec).break_it, demos.of(spec).searches) == (None, None, [])
     packed = plugin_transfer.packed(spec, "numba.cloudpickle")
     registry.remove("mpl")

@@ -2,6 +2,7 @@
 
 import pytest
 
+from engine.core.warning_kinds import texts
 from engine.plugins.starting_point import template
 from engine.registry import PROTOCOLS, protocol
 from tests.engine.support import document_of, play, publish, subscribe
@@ -90,7 +91,7 @@ def test_a_duplicate_cache_lifetime_too_short_for_the_network_causes_a_warning()
     radio = {"kind": "ideal", "delay_s": 2}
     run = play(document_of("flooding", LINE, [], 1, radio=radio, params={"remember_s": 3.0}))
     assert any(
-        "remember_s = 3.0 is less than the 10" in warning.text for warning in run.sizes._of_small_tables()
+        "remember_s = 3.0 is less than the 10" in warning.text for warning in run.sizes.small_table_warnings()
     )
 
 
@@ -102,4 +103,4 @@ def test_flooding_still_suppresses_a_duplicate_that_delay_message_holds_back():
         "links": [["0", "1"], ["1", "2"], ["0", "2"]],
     }
     run = play(document_of("flooding", triangle, [subscribe("2"), publish("0", 10), delay], 120))
-    assert (deliveries(run), run.counts["PUB"], run.warnings()) == ([(1, 0)], 3, [])
+    assert (deliveries(run), run.counts["PUB"], texts(run.warnings())) == ([(1, 0)], 3, [])

@@ -12,6 +12,7 @@ from engine.check.case import Case
 from engine.check.search import Checker
 from engine.core.declare import NONE, Column
 from engine.core.errors import ProtocolBug
+from engine.core.warning_kinds import texts
 from engine.layers.application import Publish
 from engine.layers.mpl_buffer import summarise
 from engine.layers.mpl_sets import RESENDING, Mpl
@@ -256,12 +257,12 @@ def test_a_copy_with_its_own_state_class_keeps_the_counts_of_release_2_4_0(more_
     ],
 )
 def test_conflicting_mpl_parameters_cause_a_warning(params, words):
-    (warning,) = play(document_of("mpl", LINE, [], 1, params=params)).warnings()
+    (warning,) = texts(play(document_of("mpl", LINE, [], 1, params=params)).warnings())
     assert words in warning
 
 
 def test_a_slow_control_timer_causes_no_warning_if_the_buffer_lifetime_keeps_its_default():
-    assert play(document_of("mpl", LINE, [], 1, params={"control_imin_s": 30})).warnings() == []
+    assert texts(play(document_of("mpl", LINE, [], 1, params={"control_imin_s": 30})).warnings()) == []
 
 
 @pytest.mark.slow

@@ -5,6 +5,7 @@ from random import Random
 
 import pytest
 
+from engine.core.warning_kinds import texts
 from engine.layers.holdings import count, zone_at
 from engine.layers.rectangles import SIDE
 from engine.run.run import Run
@@ -129,7 +130,7 @@ def test_a_joining_peer_receives_the_subscriptions_stored_in_its_zone():
 
 def test_the_takeover_option_causes_a_warning_unless_zones_are_split_in_join_order():
     run = play(document_of("spine", complete(TEE), [], 0.1, params={"takeover": "can"}))
-    assert any("Set zones = joined" in warning for warning in run.warnings())
+    assert any("Set zones = joined" in warning for warning in texts(run.warnings()))
 
 
 # --- random churn

@@ -2,6 +2,7 @@
 
 import pytest
 
+from engine.core.warning_kinds import texts
 from engine.registry import BUILT_IN
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -51,7 +52,7 @@ def test_wildcards_match_the_same_topics_whether_given_as_channel_or_as_content(
         run = played(scenario(name, events, params))
         assert receivers(run) == list(RECEIVERS.values())
         assert [p.expected for p in run.simulation.deliveries.all] == list(RECEIVERS.values())
-        assert not any("wildcard" in warning for warning in run.warnings())
+        assert not any("wildcard" in warning for warning in texts(run.warnings()))
         digests.add(run.digest)
     assert len(digests) == 1
 
@@ -84,7 +85,7 @@ def test_both_engines_agree_on_a_wildcard_subscription_made_during_the_run():
 @pytest.mark.parametrize("field", ["channel", "content"])
 @pytest.mark.parametrize("name", BY_CHANNEL)
 def test_a_protocol_without_wildcards_warns_about_a_wildcard_subscription(name, field):
-    warning = Run(scenario(name, [request(1, "subscribe", "1", "farm/#", field)])).warnings()[0]
+    warning = texts(Run(scenario(name, [request(1, "subscribe", "1", "farm/#", field)])).warnings())[0]
     assert warning.startswith('events[0], "farm/#": this protocol has no wildcards')
 
 
@@ -99,7 +100,7 @@ def test_a_protocol_without_wildcards_warns_about_a_wildcard_subscription(name, 
     ],
 )
 def test_a_topic_that_mqtt_forbids_causes_one_warning(do, text, words, field):
-    (warning,) = Run(scenario("hash", [request(1, do, "1", text, field)] * 3)).warnings()
+    (warning,) = texts(Run(scenario("hash", [request(1, do, "1", text, field)] * 3)).warnings())
     assert words in warning
     assert "(and 2 more)" in warning
     assert len(warning) <= 190  # The socket takes 200, and counts may be longer.

@@ -10,6 +10,7 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.core.trace import AIRBORNE, RECV
+from engine.core.warning_kinds import texts
 from engine.interpreted.simulator import Simulator
 from engine.radios.lora import LoRa
 from engine.radios.registry import load_radio
@@ -275,7 +276,7 @@ def test_a_frame_of_more_than_255_bytes_is_dropped_counted_and_named():
     run = Run.resume(json.loads(json.dumps(run.snapshot())))
     assert views.dropped(run.simulation)["too-long"] == results(run)["dropped.too-long"] == 2
     assert radio_use(run.simulation).air_time_s == [0, 0]
-    (warning,) = run.warnings()
+    (warning,) = texts(run.warnings())
     assert "DATA frames of up to 256 bytes" in warning
     assert warning in results(run)["warnings"]
 
@@ -286,8 +287,8 @@ def test_a_frame_of_more_than_255_bytes_is_dropped_counted_and_named():
 )
 def test_the_simple_mac_has_no_jitter_under_a_protocol_with_its_own_backoff(radio, has_jitter):
     own, other = (Run(load_scenario(pair(name, radio))) for name in ("managed-flooding", "flooding"))
-    assert (own.simulation._model.medium().radio.jitter_s > 0) == has_jitter
-    assert other.simulation._model.medium().radio.jitter_s > 0
+    assert (own.simulation.model.medium().radio.jitter_s > 0) == has_jitter
+    assert other.simulation.model.medium().radio.jitter_s > 0
 
 
 TOWN = {"kind": "geometric", "n": 14, "side_m": 2000, "range_m": 800}

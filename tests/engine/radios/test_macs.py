@@ -66,7 +66,7 @@ def test_the_schema_gives_forms_the_title_of_each_mac():
 
 
 def test_the_family_of_a_radio_follows_from_its_model_and_its_mac():
-    families = {(x.kind, x.mac): x.family for model in MODELS.values() for x in model._facts()}
+    families = {(x.kind, x.mac): x.family for model in MODELS.values() for x in model.facts()}
     assert {
         ("ideal", ""): "Without collisions",
         ("measured", ""): "Without collisions",

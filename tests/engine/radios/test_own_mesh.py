@@ -12,6 +12,7 @@ from unittest.mock import Mock
 import pytest
 
 from engine.core.errors import ScenarioError
+from engine.core.warning_kinds import texts
 from engine.interpreted.frames_in_flight import FramesInFlight
 from engine.radios import own_mesh
 from engine.radios import sites as sites_module
@@ -92,7 +93,7 @@ def test_a_protocol_reads_the_snr_of_the_file(radio, more_db, monkeypatch):
     }
     assert read == pytest.approx({way: db + more_db for way, db in listed.items()}, abs=0.001)
     assert len(powers(run)) == 6
-    assert [x.subject for x in run._warnings()] == ["path-loss"] * ("shadowing_db" in radio)
+    assert [x.subject for x in run.warnings()] == ["path-loss"] * ("shadowing_db" in radio)
 
 
 @pytest.mark.parametrize(
@@ -119,9 +120,9 @@ def test_a_deaf_direction_disturbs_but_takes_no_receiving_time():
     assert (working(run), len(powers(run))) == ({("a", "b")}, 2)
     assert [len(p.arrivals()) for p in run.publications] == [1, 0]
     assert radio_use(run.simulation).receiving_s[0] == 0
-    direction, partitions = run.warnings()[:2]
+    direction, partitions = texts(run.warnings())[:2]
     assert ("b to a at −19 dB" in direction, "2 partitions" in partitions) == (True, True)
-    assert "exponent" not in run.warnings()[0]
+    assert "exponent" not in texts(run.warnings())[0]
 
 
 def test_why_does_not_take_a_deaf_direction_for_a_failed_link():
@@ -168,7 +169,7 @@ def test_moved_and_added_nodes_are_linked_as_if_the_file_had_them_there(x):
     fresh = play(mesh(MASTS | {"nodes": [*nodes, {"id": "summit", "x": 9000, "y": 0}]}, **radio), 0)
     for same in (run, Run.resume(json.loads(json.dumps(run.snapshot())))):
         assert (powers(same), working(same)) == (powers(fresh), working(fresh))
-        assert same.schedule.registry._closed() == fresh.schedule.registry.silent
+        assert same.schedule.registry.closed_directions() == fresh.schedule.registry.silent
     from_pocket = {b: powers(fresh)[a, b] for a, b in working(fresh) if a == "pocket"}
     assert {run.network.ids[w]: signal.dbm for w, signal in preview.after.items()} == pytest.approx(
         from_pocket
@@ -178,7 +179,7 @@ def test_moved_and_added_nodes_are_linked_as_if_the_file_had_them_there(x):
 def test_later_settings_win_field_by_field():
     nodes = [{"match": "role:ROUTER", "tx_dbm": 14, "gain_dbi": 1}, {"match": "h*", "tx_dbm": 0}]
     scenario = load_scenario(mesh(MASTS, nodes=nodes))
-    assert [scenario._sites().of(x) for x in ("hill", "tower")] == [
+    assert [scenario.sites().of(x) for x in ("hill", "tower")] == [
         (0, 1, 30, "router"),
         (14, 1, 45, "router"),
     ]
@@ -188,7 +189,7 @@ def test_ids_and_patterns_apply_in_their_order_and_an_id_is_tested_against_one_n
     monkeypatch.setattr(sites_module, "matches", matches := Mock(wraps=sites_module.matches))
     nodes = [{"match": str(v), "tx_dbm": 1} for v in range(100)]
     nodes.insert(50, {"match": "*", "tx_dbm": 2})
-    sites = load_scenario(mesh({"kind": "line", "n": 100}, nodes=nodes))._sites()
+    sites = load_scenario(mesh({"kind": "line", "n": 100}, nodes=nodes)).sites()
     assert [sites.of(str(v)).tx_dbm for v in range(100)] == [2] * 50 + [1] * 50
     assert matches.call_count == 200
 
@@ -280,7 +281,7 @@ PLACED = pair({"x": 0, "y": 0, "z": 40}, {"x": 500, "y": 0}, unit="m")
     ],
 )
 def test_a_run_names_what_its_radio_ignores(document, subjects):
-    assert [x.subject for x in play(document, 0)._warnings() if x.kind == "ignored-data"] == subjects
+    assert [x.subject for x in play(document, 0).warnings() if x.kind == "ignored-data"] == subjects
 
 
 # --- documents and engines

@@ -2,6 +2,7 @@
 
 import pytest
 
+from engine.core.warning_kinds import texts
 from tests.engine.support import document_of, play, publish, subscribe
 
 LINE = {"kind": "line", "n": 2}
@@ -14,7 +15,11 @@ def run_of(events, protocol="flooding", **more):
 
 def warned(run):
     """Return the first sentence of each of the run's warnings about mistyped channels."""
-    return [warning.partition(". The names")[0] for warning in run.warnings() if "case or spaces" in warning]
+    return [
+        warning.partition(". The names")[0]
+        for warning in texts(run.warnings())
+        if "case or spaces" in warning
+    ]
 
 
 @pytest.mark.parametrize(

@@ -30,7 +30,7 @@ def test_a_range_repeats_a_number_exactly_if_the_list_of_its_values_does(scale):
             given = Steps.model_validate({"path": "n", "from": start, "to": to, "scale": scale, **size})
             whole = column(given, "").rounded("")
             outcomes.append(len({whole.at(j) for j in range(whole.size)}) < whole.size)
-            assert whole._repeats() == outcomes[-1], given
+            assert whole.repeats() == outcomes[-1], given
     assert set(outcomes) == {False, True}
 
 

@@ -33,7 +33,7 @@ def said(sweep, chunk=1000):
         problems += Problems.of_rows(
             {name: [x[name] for x in rows[start : start + chunk]] for name in rows[0]}
         )
-    return _sweep_warnings(sweep, problems._as_summary(sweep, sweep.runs))
+    return _sweep_warnings(sweep, problems.as_summary(sweep, sweep.runs))
 
 
 @pytest.mark.slow
@@ -65,7 +65,7 @@ def test_rows_and_summaries_without_kinds_keep_their_warning():
         "The results of 1 of 2 runs come with a warning, which is in the column warnings. Run 1: Take care."
     ]
     assert _sweep_warnings(sweep, old_summary) == expected
-    assert _sweep_warnings(sweep, Problems.of_rows(old_rows)._as_summary(sweep, 2)) == expected
+    assert _sweep_warnings(sweep, Problems.of_rows(old_rows).as_summary(sweep, 2)) == expected
 
 
 @pytest.mark.slow
@@ -104,5 +104,5 @@ def test_the_kinds_are_no_field_of_problems_but_survive_a_copy():
     sweep = sweep_of(base=LATE)
     problems = Problems.of_rows({name: [value] for name, value in Player(sweep).row(0).items()})
     assert list(asdict(problems)) == ["runs_failed", "first_error", "runs_warned", "first_warning"]
-    (warning,) = deepcopy(problems)._as_summary(sweep, 1)["warnings"]
+    (warning,) = deepcopy(problems).as_summary(sweep, 1)["warnings"]
     assert warning["kind"] == "after-the-end"

@@ -18,7 +18,7 @@ class Stub:
 
 
 class Host(SessionHost):
-    _end = _save = _park_all = None
+    end_live = save_changes = park_all = None
 
     def __init__(self, slots):
         super().__init__(Settings(max_sessions=slots), None, lambda: 1e6)
@@ -26,20 +26,20 @@ class Host(SessionHost):
     def viewers_by_session(self):
         return {id: int(live.left_at is None) for id, live in self.live.items()}
 
-    def _left_at(self, live):
+    def left_at(self, live):
         return live.left_at
 
-    async def _park(self, id, live):
+    async def park_live(self, id, live):
         pass
 
-    async def _wake(self, id, returning=True):
-        async with self._place(is_copy(id), returning=returning):
-            self._hold(id, Stub())
+    async def wake(self, id, returning=True):
+        async with self.reserve_slot(is_copy(id), returning=returning):
+            self.hold(id, Stub())
 
     def admits(self, browser, id, returning=False):
         async def request():
             VISITOR.set(Visitor("192.0.2.1", str(browser)))
-            await self._wake(id, returning)
+            await self.wake(id, returning)
 
         try:
             asyncio.run(request())

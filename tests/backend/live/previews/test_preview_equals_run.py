@@ -14,6 +14,7 @@ from backend.live.streaming.publication_stream import publication
 from engine.core.contents import publications_in
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP, FILTERED, REASONS, RECV, SEND
+from engine.core.warning_kinds import texts
 from engine.registry import protocols
 from engine.run.air.losses import LossFilter
 from engine.run.interactive.preview import Trial, failure, publish_commands
@@ -60,7 +61,7 @@ def hops_of(records, kinds, number):
 
 def check(run, commands, *, later_s=0.0):
     """Preview the commands, give them to the run itself, and compare. The outcome must last for `later_s` seconds."""
-    before = run.digest, run.warnings(), run.counts, run.scenario
+    before = run.digest, texts(run.warnings()), run.counts, run.scenario
     try:
         outcome, end_s = previewed(run, commands)
     except ScenarioError as error:
@@ -69,7 +70,7 @@ def check(run, commands, *, later_s=0.0):
                 run.command(command)
             run.advance(run.now + 100)
         return None
-    assert (run.digest, run.warnings(), run.counts, run.scenario) == before
+    assert (run.digest, texts(run.warnings()), run.counts, run.scenario) == before
     run.drain()
     for command in commands:
         run.command(command)

@@ -155,7 +155,7 @@ def test_a_lagging_viewer_catches_up_and_nothing_is_recorded_without_viewers():
         stream.emit()
     assert (joined(news), len(news)) == (recorded(DOCUMENT)[1][0], 3)
     stream.watch([])
-    assert (run.simulation.sim.on_withheld, run.simulation.sim.radio._watch) == (None, None)
+    assert (run.simulation.sim.on_withheld, run.simulation.sim.radio.watch) == (None, None)
 
 
 def test_the_stream_a_preview_and_why_describe_the_same_copies_on_the_ring(server):

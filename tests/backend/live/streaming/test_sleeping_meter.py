@@ -52,7 +52,7 @@ def test_a_lasting_overload_is_announced_under_one_key_but_a_busy_second_is_not(
         run.advance(t)
         meter = RadioMeter(run)
         assert bool(meter._budget().of_load(run.network.names)) == (t > 200)
-        said += details(meter._lasting(current_warnings(run, "", meter._limited_budget(), [])), None)
+        said += details(meter.lasting_warnings(current_warnings(run, "", meter.limited_budget(), [])), None)
         found = meter._message(None)
         assert found.sleep.is_overloaded == bool(found.warnings) == ("is_overloaded" in figures(run)) == warns
     first, second = said
@@ -94,5 +94,5 @@ def test_a_session_judges_a_duty_cycle_after_the_warmup_like_its_report():
     run = play(document_of("managed-flooding", {"kind": "line", "n": 2}, events, 1000, **more), judged=False)
     meter, (reported,) = RadioMeter(run), run_report(run)["warnings"]
     assert "duty_cycle allows 1 %" in reported
-    assert [x.text for x in current_warnings(run, "", meter._limited_budget())] == [reported]
+    assert [x.text for x in current_warnings(run, "", meter.limited_budget())] == [reported]
     assert meter._message(None).warnings == [reported]

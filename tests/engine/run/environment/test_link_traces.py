@@ -9,6 +9,7 @@ import pytest
 
 from engine.core.errors import ScenarioError
 from engine.core.trace import DROP, FILTERED, RECV, SEND
+from engine.core.warning_kinds import texts
 from engine.run import batch
 from engine.run.measure.link_measurement import is_measuring
 from engine.run.measure.outlook import outlook
@@ -217,10 +218,10 @@ def test_static_route_computation_rejects_a_network_with_a_link_trace():
 
 def test_a_run_that_ends_before_the_first_change_of_its_trace_has_a_warning():
     late = {"ab": [[0, 0, 0], [9_000, 1, 1]]}
-    (warning,) = Run(scenario(late)).warnings()
+    (warning,) = texts(Run(scenario(late)).warnings())
     assert "first change at 9,000 s" in warning
     for trace in ({"speed": 300}, {"speed": 0}, {"start_s": 8_990}):
-        assert Run(scenario(late, trace=trace)).warnings() == []
+        assert texts(Run(scenario(late, trace=trace)).warnings()) == []
 
 
 def test_restore_link_is_rejected_for_a_link_that_only_the_trace_keeps_down():
@@ -233,5 +234,5 @@ def test_restore_link_is_rejected_for_a_link_that_only_the_trace_keeps_down():
 
 
 def test_a_run_that_starts_after_the_last_change_of_its_trace_has_a_warning():
-    (warning,) = Run(scenario({"ab": [[0, 1, 1], [100, 0, 0]]}, trace={"start_s": 5_000})).warnings()
+    (warning,) = texts(Run(scenario({"ab": [[0, 1, 1], [100, 0, 0]]}, trace={"start_s": 5_000})).warnings())
     assert "start_s = 5,000 s is after the last change, at 100 s" in warning

@@ -8,6 +8,7 @@ import ringcast
 from backend.cli import main
 from engine.core.promises import Assumption
 from engine.core.trace import RECV
+from engine.core.warning_kinds import texts
 from engine.radios.ideal import ORDERS
 from engine.run.measure.outlook import LOST, damage, outlook
 from engine.run.report import run_report
@@ -59,7 +60,7 @@ def test_a_radio_declares_reordering_exactly_if_its_trace_has_reordered_messages
             by_link.setdefault(record[3:5], []).append(record[2])
     assert run.counts["PUB"] > 30
     assert any(order != sorted(order) for order in by_link.values()) == run.scenario.radio.reorders
-    assert run.warnings() == []
+    assert texts(run.warnings()) == []
 
 
 @pytest.mark.slow
@@ -83,7 +84,7 @@ def test_a_protocol_that_assumes_fifo_links_keeps_its_guarantees_on_an_order_pre
     document, order
 ):
     run = play(document | {"radio": {"order": order}})
-    assert (outlook(run).state, run.warnings()) == ("promised", [])
+    assert (outlook(run).state, texts(run.warnings())) == ("promised", [])
     assert not any(p.missing() for p in run.publications)
 
 
@@ -125,7 +126,7 @@ def test_rescheduling_a_message_cancels_a_protocols_guarantees_only_if_it_reorde
         run.advance(t)
         state, reason = outlook(run)
         assert (state, NEEDS_ORDER in reason) == ("unpromised" if reorders else "promised", reorders)
-        assert run.warnings() == [reason] * reorders
+        assert texts(run.warnings()) == [reason] * reorders
         assert ("a command has reordered" in reason) == reorders  # the web UI relies on these words
     assert bool(run.publications[0].missing()) == reorders
 

@@ -91,7 +91,7 @@ def costs(document, engine="interpreted"):
     """Return the costs by purpose in the report, the comparison and a sweep's row. The run is resumed on the way."""
     first = Run(load_scenario(document), engine=engine, judged=False)
     first.advance(3.5005)
-    runs, found = (first, first._copy(), Run.resume(first.snapshot())), []
+    runs, found = (first, first.copy(), Run.resume(first.snapshot())), []
     for run in runs:
         run.advance(6)
         found.append((run_report(run)["radio_use"], Results(run).transmissions, figures(run)["upkeep_per_s"]))

@@ -305,9 +305,9 @@ def test_the_hop_count_of_a_publication_survives_a_snapshot_or_engine_switch_aft
     run.advance(3)
     a, e = map(run.network.ids.index, "ae")
     while run.publications[1].missing():
-        switched = run._copy()
+        switched = run.copy()
         switched.leave_compiled()
-        for other in (switched, run._copy(), Run.resume(run.snapshot())):
+        for other in (switched, run.copy(), Run.resume(run.snapshot())):
             other.advance(5)
             assert {v: hops for v, (_, hops) in other.publications[1].delivered.items()} == {a: 3, e: 3}
         run.step_event()

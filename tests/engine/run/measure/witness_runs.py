@@ -28,7 +28,7 @@ RADIOS = {
         if name in model.model_fields
     }
     for model in get_args(Models)
-    for facts in model._facts()
+    for facts in model.facts()
 }
 WITH_CLIENTS = [name for name, spec in protocols().items() if spec.has_far_messages]
 """The protocols whose clients have a link of their own to their router."""

@@ -36,7 +36,7 @@ def test_the_log_forgets_arrived_frames_but_counts_the_hops_of_the_others(radio,
 def test_a_copy_continues_a_publication_without_changing_the_original_run(engine):
     events = [subscribe("c"), subscribe("z"), publish("a", 10)]
     run = play(document_of("flooding", LINE, events, 11), 10.105, engine=engine)
-    before, copy = run.snapshot(), run._copy()
+    before, copy = run.snapshot(), run.copy()
     copy.advance(11)
     assert run.snapshot() == before
     (continued,) = copy.publications

@@ -7,6 +7,7 @@ from argparse import Namespace
 import pytest
 
 from engine.core.errors import ScenarioError
+from engine.core.warning_kinds import texts
 from engine.run.batch import play_one
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -188,14 +189,14 @@ def publication(t):
 )
 def test_a_run_warns_if_publications_that_count_begin_before_links_are_accepted(options, first_s):
     """A perfect link reaches 0.9 after 18 hellos, because (7/8)^17 > 0.1 > (7/8)^18."""
-    starts = [text.partition(",")[0] for text in run_on(ONE_WEAK, **options).warnings()]
+    starts = [text.partition(",")[0] for text in texts(run_on(ONE_WEAK, **options).warnings())]
     assert starts == ([] if first_s is None else [f"Publications begin at {first_s} s"])
 
 
 @pytest.mark.parametrize("params", [{}, {"hello_s": 0.5}, {"quality_in": 0.6}])
 def test_nodes_begin_to_use_their_links_soon_after_the_time_in_the_warning(params):
     run = run_on(ONE_WEAK, params=params, events=[publication(0)])
-    accepted_s = float(re.search(r"before about (\S+) s", run.warnings()[0])[1])
+    accepted_s = float(re.search(r"before about (\S+) s", texts(run.warnings())[0])[1])
     for t, is_used in ((accepted_s, False), (accepted_s + 4 * run.params["hello_s"], True)):
         run.advance(t)
         assert any(map(any, run.simulation.sim.st.hood.up)) == is_used
@@ -204,9 +205,9 @@ def test_nodes_begin_to_use_their_links_soon_after_the_time_in_the_warning(param
 def test_an_early_publication_by_hand_is_warned_of_in_the_run_and_in_a_sweeps_row():
     run = run_on(ONE_WEAK, duration_s=2)
     run.advance(1)
-    assert run.warnings() == []
+    assert texts(run.warnings()) == []
     run.command({"do": "publish", "node": "a", "channel": "x"})
-    (warning,) = run.warnings()
+    (warning,) = texts(run.warnings())
     assert warning.endswith('with warmup_s, or set link_selection to "off"')
     assert warning in play_one(as_document(run.scenario), {}, "interpreted")["warnings"]
 
@@ -215,7 +216,7 @@ def test_an_early_publication_by_hand_is_warned_of_in_the_run_and_in_a_sweeps_ro
 def test_thresholds_are_lowered_to_admit_a_weak_link_that_connects_the_network(bridge, thresholds):
     run = run_on([[1, 1], [1, 1], [bridge, bridge], [0.1, 0.1]])
     assert (run.params["quality_in"], run.params["quality_out"]) == thresholds
-    assert run.warnings() == []
+    assert texts(run.warnings()) == []
     run.advance(60)
     assert [part["nodes"] for part in run_report(run)["parts"]] == [4]
 
@@ -227,23 +228,23 @@ def test_link_selection_cuts_off_a_node_with_a_warning_only_if_its_sole_link_is_
     links = [list(link) for link in ("ab", "bc", "cd", "de", "ef", "fg", "gh", "ac")]
     run = run_on([*[[1, 1]] * 6, [ratio, ratio], [0.1, 0.1]], links=links)
     assert run.params["quality_in"] == threshold
-    assert [text[:48] for text in run.warnings()] == [
+    assert [text[:48] for text in texts(run.warnings())] == [
         "1 of 8 nodes is practically unreachable (node h)"
     ] * warnings
 
 
 @pytest.mark.parametrize("name", ["flooding", "psvr"])
 def test_a_warning_names_a_node_that_only_an_unusable_link_connects(name):
-    (warning,) = run_on([[1, 1], [1, 1], [0.49, 0.04], [1, 1]], name, traced=True).warnings()
+    (warning,) = texts(run_on([[1, 1], [1, 1], [0.49, 0.04], [1, 1]], name, traced=True).warnings())
     assert warning.startswith("1 of 4 nodes is practically unreachable (node d)")
 
 
 def test_a_threshold_that_partitions_the_network_gets_a_warning_with_better_values():
     ratios = [[1, 1], [1, 1], [0.9, 0.42], [0.1, 0.1]]
-    (warning,) = run_on(ratios, params={"quality_in": 0.9, "quality_out": 0.8}).warnings()
+    (warning,) = texts(run_on(ratios, params={"quality_in": 0.9, "quality_out": 0.8}).warnings())
     assert "about 2 partitions; the largest has 3 of 4 nodes" in warning
     assert "With quality_in = 0.4 and quality_out = 0.2" in warning
-    assert run_on(ratios, params={"quality_in": 0.4, "quality_out": 0.2}).warnings() == []
+    assert texts(run_on(ratios, params={"quality_in": 0.4, "quality_out": 0.2}).warnings()) == []
 
 
 @pytest.mark.parametrize(
@@ -284,7 +285,7 @@ def test_the_link_selection_note_warns_of_a_slow_start_if_connectivity_needs_a_w
 
 
 def test_the_warning_about_an_unusable_link_does_not_suggest_a_lower_threshold():
-    (warning,) = run_on([[1, 1], [1, 1], [0.1, 0.1], [1, 1]]).warnings()
+    (warning,) = texts(run_on([[1, 1], [1, 1], [0.1, 0.1], [1, 1]]).warnings())
     assert "less than 20 %" in warning
     assert "quality_in" not in warning
 

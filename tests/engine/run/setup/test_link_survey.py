@@ -2,6 +2,7 @@
 
 import pytest
 
+from engine.core.warning_kinds import texts
 from engine.networks.network import LinkChange, Network
 from engine.radios.measured import Measured
 from engine.run.setup import link_survey
@@ -22,7 +23,7 @@ def test_the_links_are_read_once_and_only_when_they_are_needed(protocol, at_set_
     monkeypatch.setattr(link_survey, "link_ratios", lambda *args: calls.append(args) or read(*args))
     run = play(document_of(protocol, LINE, [], 1, radio={"kind": "measured"}), 0)
     assert len(calls) == at_set_up
-    assert "practically unreachable (node d)" in " ".join([*run.warnings(), run.selection_note])
+    assert "practically unreachable (node d)" in " ".join([*texts(run.warnings()), run.selection_note])
     assert len(calls) == 1
 
 

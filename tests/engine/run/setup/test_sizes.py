@@ -2,6 +2,7 @@
 
 import pytest
 
+from engine.core.warning_kinds import texts
 from engine.layers.overflows import FORGOTTEN
 from engine.layers.zone_sizes import most_contacts
 from engine.run.run import Run
@@ -32,7 +33,7 @@ def test_each_node_broadcasts_each_of_17_simultaneous_floods_only_once():
     run = play(document("flooding", GRID, BURST))
     assert run.counts["PUB"] == 17 * 16
     assert is_exact(run)
-    assert run.warnings() == []
+    assert texts(run.warnings()) == []
 
 
 @pytest.mark.slow
@@ -46,7 +47,7 @@ def test_an_automatically_sized_duplicate_filter_prevents_rebroadcasts_on_a_slow
 def test_an_explicit_table_size_is_kept_and_warned_about_if_it_is_too_small():
     run = play(document("flooding", GRID, BURST, params={"memory": 16}))
     assert run.counts["PUB"] > 17 * 16
-    assert [text[:25] for text in run.warnings()] == ["memory = 16 was too small"]
+    assert [text[:25] for text in texts(run.warnings())] == ["memory = 16 was too small"]
 
 
 def test_an_automatic_table_size_lies_between_the_default_and_the_maximum():
@@ -54,27 +55,27 @@ def test_an_automatic_table_size_lies_between_the_default_and_the_maximum():
     assert apart.params["memory"] == 16
     at_once = play(document("flooding", GRID, [publish("0", 5)] * 1100), 0)
     assert at_once.params["memory"] == 1024
-    assert at_once.sizes._of_overflow(FORGOTTEN, 1).text.endswith("so reduce the load")
-    assert at_once.sizes._of_overflow(FORGOTTEN, 1).advice.form is None
+    assert at_once.sizes.overflow_warning(FORGOTTEN, 1).text.endswith("so reduce the load")
+    assert at_once.sizes.overflow_warning(FORGOTTEN, 1).advice.form is None
 
 
 def test_live_publications_that_overflow_a_table_get_a_warning_and_replay_exactly():
     run = play(document("flooding", GRID, []), 10)
     for _ in range(17):
-        assert run.warnings() == []
+        assert texts(run.warnings()) == []
         run.command({"do": "publish", "node": "0", "channel": "c"})
     runs = run, Run(run.scenario), Run.resume(run.snapshot())
     for each in runs:
         each.advance(12)
         assert each.digest == run.digest
-        assert each.warnings()[0].startswith("memory = 16 ")
+        assert texts(each.warnings())[0].startswith("memory = 16 ")
 
 
 def test_an_interactive_command_causes_the_same_table_size_warning_as_its_replay():
     run = play(document("flooding", GRID, [publish("0", 5)]), 5)
     run.command({"do": "delay-message", "from": "0", "to": "1", "message": "PUB", "by_s": 100})
-    assert run.warnings() == Run(run.scenario).warnings()
-    assert run.warnings()[0].startswith("remember_s = 6.0 is less than the 101 ")
+    assert texts(run.warnings()) == texts(Run(run.scenario).warnings())
+    assert texts(run.warnings())[0].startswith("remember_s = 6.0 is less than the 101 ")
 
 
 def test_automatic_table_sizes_let_psvr2s_flooding_fallback_deliver_a_burst_of_publications():

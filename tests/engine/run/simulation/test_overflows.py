@@ -8,6 +8,7 @@ import pytest
 from engine.core.declare import NONE, Overflows, TooSmall
 from engine.core.errors import ScenarioError
 from engine.core.storage import columns
+from engine.core.warning_kinds import texts
 from engine.layers.overflows import note_replaced
 from engine.plugins.load import from_source
 from engine.registry import BUILT_IN, add
@@ -136,12 +137,12 @@ def test_a_run_warns_of_overflows_with_a_too_small_table_but_not_with_the_automa
     value, document = TOO_SMALL[name, parameter]
     run = play(too_small(name, parameter), judged=False)
     assert list(run.overflows()) == [parameter]
-    *estimates, warning = run.warnings()
+    *estimates, warning = texts(run.warnings())
     assert len(estimates) == (parameter == "timeout_factor")  # a search can fail before any reply is late
     assert warning.startswith(f"{parameter} = {value} was too small ")
     assert warning.endswith(f"Raise protocol.params.{parameter}")
     run = play(document, judged=False)
-    assert (run.overflows(), run.warnings()) == ({}, [])
+    assert (run.overflows(), texts(run.warnings())) == ({}, [])
 
 
 def test_a_run_fails_if_a_nodes_own_subscriptions_exceed_its_records_table():
@@ -222,7 +223,7 @@ def test_a_plug_in_protocol_can_count_the_overflows_of_its_own_tables():
     add(from_source("mine.py", f"from ringcast.declare import Column, Overflows\n{text}", BUILT_IN.values()))
     run = play(GRID)
     assert run.overflows() == {"channels": 3}
-    assert run.warnings() == [
+    assert texts(run.warnings()) == [
         "channels = 8 was too small 3 times: news got lost. Raise protocol.params.channels"
     ]
 

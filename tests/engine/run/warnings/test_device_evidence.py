@@ -25,7 +25,7 @@ def scenario(device, radio=(), protocol="managed-flooding", events=(), **more):
 
 
 def warned(document, kind):
-    return [warning for warning in play(document)._warnings() if warning.kind is kind]
+    return [warning for warning in play(document).warnings() if warning.kind is kind]
 
 
 def counted(document):

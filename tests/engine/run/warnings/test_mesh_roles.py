@@ -23,7 +23,7 @@ def selected(run, name):
 
 
 def unused(run):
-    return {x.subject: x.text for x in run._warnings() if x.kind == "unused-role"}
+    return {x.subject: x.text for x in run.warnings() if x.kind == "unused-role"}
 
 
 @pytest.mark.parametrize(
@@ -79,7 +79,7 @@ def test_an_absent_role_selects_nobody_unless_it_is_misspelt_or_the_choice_needs
 def test_a_command_whose_roles_no_node_has_selects_nobody_with_a_warning(do, nodes):
     run = mesh(["client", "client"], events=[{"t": 0.1, "do": do, "nodes": nodes}])
     assert not run.schedule.registry.failed
-    (warning,) = (x.text for x in run._warnings() if x.kind == "no-effect")
+    (warning,) = (x.text for x in run.warnings() if x.kind == "no-effect")
     assert warning == f"events[0]: {do} selects nobody, because no node matches {json.dumps(nodes)}"
 
 

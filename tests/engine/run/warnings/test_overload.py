@@ -9,6 +9,7 @@ import pytest
 
 import ringcast
 from engine import registry
+from engine.core.warning_kinds import texts
 from engine.run.batch import results
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -84,12 +85,12 @@ def test_the_limit_is_a_quarter_of_the_air_time(bitrate_bps, is_overloaded):
 @pytest.mark.parametrize("protocol", ["psvr", "psvr2", "shen", "source-trees", "brokers", "spine", "rb"])
 def test_the_advised_periods_are_valid_and_end_the_overload(protocol):
     radio = {"kind": "unit-disk", "bitrate_bps": 5000}
-    (warning,) = grid(protocol, radio, 60).warnings()
-    assert grid(protocol, radio, 300, **advised(warning)).warnings() == []
+    (warning,) = texts(grid(protocol, radio, 60).warnings())
+    assert texts(grid(protocol, radio, 300, **advised(warning)).warnings()) == []
 
 
 def test_a_period_above_its_limit_gets_another_remedy():
-    (warning,) = overloads(grid("flooding", {"kind": "lora", "preset": "long-slow"}, 100).warnings())
+    (warning,) = overloads(texts(grid("flooding", {"kind": "lora", "preset": "long-slow"}, 100).warnings()))
     assert re.search(
         r"hello_s would have to be about \d+ s, but can be at most 60 s.*managed-flooding", warning
     )
@@ -154,7 +155,7 @@ def test_the_trickle_timers_of_mpl_cause_a_warning_only_if_they_are_fast(period_
     topology, protocol = {"kind": "grid", "n": 9}, {"name": "mpl", "params": params}
     events = [{"t": 1, "do": "publish", "node": "4", "channel": "news"}]
     document = {"version": 1, "topology": topology, "radio": {"kind": "lora"}, "protocol": protocol}
-    assert len(overloads(play(document | {"events": events, "duration_s": 30}).warnings())) == count
+    assert len(overloads(texts(play(document | {"events": events, "duration_s": 30}).warnings()))) == count
 
 
 def test_publications_are_not_blamed_on_the_hellos():
@@ -168,7 +169,7 @@ def test_publications_are_not_blamed_on_the_hellos():
     }
     run = play(document)
     assert results(run)["most_air_time_share"] > 0.1
-    assert overloads(run.warnings()) == []
+    assert overloads(texts(run.warnings())) == []
 
 
 def lora_grid(protocol, events=(), **params):
@@ -210,7 +211,7 @@ class FailsLater(Beats):
     ],
 )
 def test_the_advice_follows_from_what_a_copy_of_the_run_does(cls, advice):
-    (warning,) = overloads(lora_grid(cls).warnings())
+    (warning,) = overloads(texts(lora_grid(cls).warnings()))
     assert advice in warning
 
 
@@ -226,7 +227,7 @@ class LoudBeats(Beats):
 @pytest.mark.slow
 def test_the_observation_leaves_no_trace(capsys, recwarn):
     asked, other = lora_grid(LoudBeats), Run(lora_grid(LoudBeats).scenario)
-    assert "Raise beat_s" in overloads(asked.warnings())[0]
+    assert "Raise beat_s" in overloads(texts(asked.warnings()))[0]
     assert (tuple(capsys.readouterr()), recwarn.list) == (("", ""), [])
     for run in (asked, other):
         run.advance(30)
@@ -259,5 +260,5 @@ class Repeats(Protocol):
 @pytest.mark.slow
 @pytest.mark.parametrize("floods", [False, True])
 def test_publications_are_periodic_if_only_a_timer_sends_them(floods):
-    found = overloads(lora_grid(Repeats, [publish("4", 1)], floods=floods).warnings())
+    found = overloads(texts(lora_grid(Repeats, [publish("4", 1)], floods=floods).warnings()))
     assert ["Raise the period of self.repeat" in text for text in found] == [True] * (not floods)

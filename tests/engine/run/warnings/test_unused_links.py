@@ -10,7 +10,7 @@ LORA = {"kind": "lora", "shadowing_db": 0}
 
 
 def set_up(protocol, topology, radio, **more):
-    return play(document_of(protocol, topology, [], 1, radio=radio, **more), 0)._setup
+    return play(document_of(protocol, topology, [], 1, radio=radio, **more), 0).setup
 
 
 @pytest.mark.parametrize("own_values", [{}, {"antenna_height_m": 2}])
@@ -20,7 +20,7 @@ def set_up(protocol, topology, radio, **more):
 def test_clients_without_a_radio_link_are_no_partitions(own_values, last_m, parts):
     nodes = [{"id": str(v), "x": x, "y": 0} | own_values for v, x in enumerate([0, 100, last_m])]
     made = set_up("hash", {"kind": "explicit", "unit": "m", "nodes": nodes}, LORA, clients={"count": 2})
-    found = fit_warnings(made.scenario, made._survey)
+    found = fit_warnings(made.scenario, made.survey)
     assert [parts in x.text for x in found] == [True] * bool(parts)
     assert is_clique(made.first_network) == (parts is None)
 

@@ -164,7 +164,7 @@ def is_delivered(original: Run, publication, v: int, corrections) -> bool:
             sim.net.broadcast(w, copies[sim.cause])
 
     sim.return_message, sim.on_withheld = unless_saved, repeat
-    run._leaves_out = lambda k, _: k in skipped or run.event(k)[0] in skipped
+    run.leaves_out = lambda k, _: k in skipped or run.event(k)[0] in skipped
     run.advance(nextafter(publication.t, 0.0))
     while run.now < publication.last + 25:
         next_t = min(t for t in (sim.next_time(), run.schedule.due, run.now + 1) if t is not None)
