@@ -7,7 +7,7 @@ from pydantic import BaseModel, Field
 from engine.core.errors import ScenarioError, shown
 from engine.documents.field_types import if_set
 
-_Kind: TypeAlias = Literal["plug-in", "no-such-publication"]
+ProblemKind: TypeAlias = Literal["plug-in", "no-such-publication"]
 
 
 class Searched(BaseModel):
@@ -25,11 +25,11 @@ class Problem(BaseModel):
     value: str = Field(description="what was found there, shortened, as JSON")
     allowed: str = Field(description="what is allowed instead")
     message: str = Field(description="what is wrong, in a sentence")
-    kind: _Kind | None = if_set("only for errors on which clients act")
+    kind: ProblemKind | None = if_set("only for errors on which clients act")
     searched: Searched | None = if_set("only if `find` has found nothing")
 
 
-class _DetailedError(ScenarioError):
+class DetailedError(ScenarioError):
     """An error on which clients act. `details` are further fields of its `Problem`."""
 
     def __init__(self, path: str, value: object, allowed: str, problem: str, **details: object) -> None:

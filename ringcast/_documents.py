@@ -86,7 +86,7 @@ def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Swe
         document["axes"] = converted_axes
     converter = Converter()
     sweep = load_sweep({name: converter.value(value, f"sweep.{name}") for name, value in document.items()})
-    sys.stderr.write(checks._notice(checks._of_documents(sweep)))
+    sys.stderr.write(checks.notice(checks.of_documents(sweep)))
     imported = [spec for spec in sweep.protocols if spec.origin and not spec.origin.text]
     for path in changed_files(f for spec in imported for f in own_functions(spec)):
         warn(

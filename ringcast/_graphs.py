@@ -13,7 +13,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import is_printable
 from engine.documents.limits import MAX_ID
 from engine.networks.explicit import SIGNALS
-from engine.networks.formats.attributes import Unused, _link_advice
+from engine.networks.formats.attributes import Unused, link_advice
 from engine.networks.formats.radio_values import RadioValues
 from engine.run import views
 from engine.run.simulation.simulation import Simulation
@@ -84,7 +84,7 @@ def ignored_link_properties(graph: nx.Graph[Any]) -> list[str]:
     _radio_values(graph, notes)
     for *_, data in graph.edges(data=True):
         unused.link(_plain(data), SIGNALS)
-    return notes + _link_advice(
+    return notes + link_advice(
         unused.of_links, "networkx.to_pandas_edgelist(graph) with a column pdr or loss"
     )
 

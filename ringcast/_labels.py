@@ -76,7 +76,7 @@ class Labels:
         return self._labels.get(node_id, node_id)
 
 
-class _ByLabel(dict[Hashable, Any]):
+class ByLabel(dict[Hashable, Any]):
     """Values by the labels of their nodes. A `NodeId` finds the node of its name, although it equals its index."""
 
     def __init__(self, items: Iterable[tuple[Hashable, Any]], labels_by_name: Mapping[str, Hashable]) -> None:

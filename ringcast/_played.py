@@ -22,7 +22,7 @@ from engine.run.measure.tables import pair_columns, radio_columns
 from engine.run.measure.window import after_warmup
 from engine.run.report import run_report
 from ringcast._documents import Request
-from ringcast._labels import _ByLabel
+from ringcast._labels import ByLabel
 from ringcast._node_state import declared_states
 
 _ALLOCATIONS_PER_COLLECTION = 100_000
@@ -103,7 +103,7 @@ class Played:
         st = self.run.simulation.state()
         pairs = ((label, nodes.object_of(st, v)) for v, label in enumerate(self.nodes))
         labels_by_name = dict(zip(self.run.network.names, self.nodes, strict=True))
-        return _ByLabel(((label, node) for label, node in pairs if node is not None), labels_by_name)
+        return ByLabel(((label, node) for label, node in pairs if node is not None), labels_by_name)
 
     def over_time(self, interval_s: float, metrics: Sequence[str] | None) -> dict[str, list[Any]]:
         """Return columns of metrics with a row for each interval. Raises: ScenarioError"""

@@ -14,7 +14,7 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, extension, load_sweep, sources
 from engine.sweeps.damage import REPAIR, DamagedFile, matches_checksum
 from engine.sweeps.folder import chunk_name
-from engine.sweeps.problems import _COLUMNS, Problems, _sweep_warnings
+from engine.sweeps.problems import COLUMNS, Problems, sweep_warnings
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
 
 ALLOWED = "the folder of a sweep, or a file exported from the web UI (Export, All runs, Parquet)"
@@ -29,19 +29,19 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     is_export = folder.local and folder.path.is_file()
     sweep, table = current_rows(*(_read_export(folder.path) if is_export else _read_folder(folder)))
     columns = table.select(
-        [name for name in (*_COLUMNS, *REACH_COLUMNS) if name in table.column_names]
+        [name for name in (*COLUMNS, *REACH_COLUMNS) if name in table.column_names]
     ).to_pydict()
     reaches = Reaches(sweep)
     reaches.add(columns)
     summary = Problems.of_rows(columns).as_summary(sweep, table.num_rows) | {
         "reach_warning": reaches.warning()
     }
-    for warning in _sweep_warnings(sweep, summary, definitions_warning(sweep, table)):
+    for warning in sweep_warnings(sweep, summary, definitions_warning(sweep, table)):
         warnings.warn(warning, stacklevel=4)
     return sweep, table
 
 
-def _read_sources(folder: Folder) -> bytes:
+def read_sources(folder: Folder) -> bytes:
     """Return the stored source of the plug-ins of a folder or an exported file that `read_rows` has accepted."""
     if folder.local and folder.path.is_file():
         return bytes(pq.read_schema(folder.path).metadata.get(b"plugins", b""))

@@ -20,13 +20,13 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep
 from engine.sweeps.extension import sweep_to_claim
 from engine.sweeps.folder import chunk_name
-from engine.sweeps.problems import _sweep_warnings
-from spark_batch.driver.job import Job, _extend_folder
+from engine.sweeps.problems import sweep_warnings
+from spark_batch.driver.job import Job, extend_folder
 from spark_batch.driver.progress_bar import ProgressBar
 from spark_batch.driver.summary import is_readable, read_rows
 from spark_batch.driver.upload import upload
 from spark_batch.executor.chunks import read_runs
-from spark_batch.executor.plugins import _check_transfer
+from spark_batch.executor.plugins import check_transfer
 from spark_batch.spark.errors import reason
 from spark_batch.spark.masters import is_local
 from spark_batch.spark.session import Session, borrow, check_version
@@ -42,20 +42,20 @@ _started: list[Session] = []
 
 def play_sweep(sweep: Sweep, spark: SparkSession | None, out: str | os.PathLike[str] | None) -> DataFrame:
     """Run the sweep into the folder `out`, and return its rows in the order of the runs. See `ringcast.sweep`."""
-    _check_transfer(sweep)
+    check_transfer(sweep)
     folder = _folder(out)
     with claimed(folder, sweep_to_claim(folder, sweep)):
         folder.check_engine()
         bar = ProgressBar(sweep.name)
         try:
             bar.begin(sweep.runs)
-            session = _session(spark)
+            session = session_or_default(spark)
             # If the folder holds this sweep with fewer repetitions, keep its finished runs.
-            _extend_folder(folder, sweep)
+            extend_folder(folder, sweep)
             _play(Job(session, folder, f"sweep {uuid4().hex[:8]}", bar.show))
         finally:
             bar.close()
-        for warning in _sweep_warnings(sweep, folder.read_summary() or {}):
+        for warning in sweep_warnings(sweep, folder.read_summary() or {}):
             warnings.warn(warning, stacklevel=3)
         return _rows(session, sweep, folder).orderBy("run")
 
@@ -105,7 +105,7 @@ def _folder(out: str | os.PathLike[str] | None) -> Folder:
     return Folder(folder.path.absolute()) if folder.local else folder
 
 
-def _session(spark: SparkSession | None) -> Session:
+def session_or_default(spark: SparkSession | None) -> Session:
     """Return the given Spark session, else the active session, else a new session.
 
     The active session is looked for first, because asking Spark for a new session would change its settings.

@@ -14,9 +14,9 @@ from uuid import uuid4
 
 from engine.core.errors import ScenarioError
 from engine.sweeps import Sweep
-from spark_batch.data_frame import _session
+from spark_batch.data_frame import session_or_default
 from spark_batch.executor import tasks
-from spark_batch.executor.plugins import _check_transfer
+from spark_batch.executor.plugins import check_transfer
 from spark_batch.executor.run_order import in_run_order
 from spark_batch.executor.table_rows import arrow_schema
 from spark_batch.spark.session import WAITING, Session, spark_name
@@ -45,11 +45,11 @@ def lazy_table(
     _check(sweep)
     _check_partitions(partitions)
     numbers = chosen_runs(sweep, runs)
-    _check_transfer(sweep)
-    session, document = _session(spark), json.dumps(sweep.plain)
+    check_transfer(sweep)
+    session, document = session_or_default(spark), json.dumps(sweep.plain)
     _wait_for_workers(session, sweep)
     ordered = None if runs is None else in_run_order(sweep, numbers)
-    task = tasks._table_task(table, document, None if session.local else tasks.ship(document), ordered)
+    task = tasks.table_task(table, document, None if session.local else tasks.ship(document), ordered)
     task.__name__ = spark_name(table, sweep.name)  # query plans show this name
     count = min(int(partitions or task_count(len(numbers), session.slots)), len(numbers) or 1)
     positions = _never_broadcast(session.spark.range(0, len(numbers), 1, count))

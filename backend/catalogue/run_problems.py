@@ -10,7 +10,7 @@ from engine.core.declare import ProtocolSpec
 from engine.core.errors import PluginError, ScenarioError
 from engine.core.warning_kinds import Form, RunWarning, WarningKind
 from engine.core.warning_text import in_web_ui
-from engine.interpreted.checked_port import MessageStorm, _ManyInFlight
+from engine.interpreted.checked_port import ManyInFlight, MessageStorm
 
 StopKind = Literal["message-storm", "code-error", "scenario-error"]
 _FORM_OF_PATH: dict[str, Form] = {"protocol.params": "protocol", "radio": "radio", "workload": "traffic"}
@@ -62,7 +62,7 @@ def details(warnings: Iterable[RunWarning], spec: ProtocolSpec | None) -> list[W
 def stop_of(error: ScenarioError) -> Stop:
     """Return why a run has stopped at this error."""
     kind: StopKind = "code-error" if isinstance(error, PluginError) else "scenario-error"
-    if isinstance(error.__cause__, MessageStorm | _ManyInFlight):
+    if isinstance(error.__cause__, MessageStorm | ManyInFlight):
         kind = "message-storm"
     part, _, field = error.path.rpartition(".")
     form = _FORM_OF_PATH.get(part) if kind == "scenario-error" else None

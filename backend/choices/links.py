@@ -13,7 +13,7 @@ from engine.run.warnings.weak_links import longer_wait, usable, waiting_s
 NOTICEABLE_S = 10.0
 
 
-def _of_partitions(made: Setup, own: Network) -> list[RunWarning]:
+def of_partitions(made: Setup, own: Network) -> list[RunWarning]:
     """Return warnings if unusable links or the protocol's limit of neighbours partition the network.
 
     `made` is the set-up of the run. `own` is the network with the links of its topology, before the radio replaces them.
@@ -36,7 +36,7 @@ def _of_partitions(made: Setup, own: Network) -> list[RunWarning]:
     return messages
 
 
-def _of_range(own: Network) -> list[RunWarning]:
+def of_range(own: Network) -> list[RunWarning]:
     """Return a warning if the range that the user has chosen does not connect the nodes."""
     sizes = _sizes(own.components(), own.n)
     if own.range_m is None or len(sizes) == 1:
@@ -65,7 +65,7 @@ def is_out_of_range(made: Setup) -> bool:
     return has_range and len(radio_partitions(made.first_network)) > 1
 
 
-def _measurement_note(made: Setup) -> list[str]:
+def measurement_note(made: Setup) -> list[str]:
     """Return a note on how the links' signals were measured, because the set-up panel fills in these settings."""
     own = made.scenario.own_mesh()
     if own is None or not own.is_measured:

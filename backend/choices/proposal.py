@@ -16,10 +16,10 @@ from backend.choices.answers import Chosen, Proposal, WayOut
 from backend.choices.power import suitable_power
 from backend.choices.remedies import (
     Remedy,
-    _for_overload,
-    _for_weak_links,
-    _offered,
     check_measured,
+    for_overload,
+    for_weak_links,
+    offered,
     remedy_for,
 )
 from backend.errors import Problem
@@ -91,7 +91,7 @@ def _proposal(
         )
     proposal = Proposal(notes=links.waiting_note(setup), selected=setup.selected)
     proposal.direct_links = direct_links(setup.scenario, setup.first_network)
-    warnings = links._of_partitions(setup, network)
+    warnings = links.of_partitions(setup, network)
     if setup.selected:
         proposal.notes.insert(0, SELECTED)
     # A better transmit power is applied if the caller asks for that, and otherwise offered as a remedy for warnings.
@@ -100,7 +100,7 @@ def _proposal(
         proposal.notes.insert(0, _power_note(scenario, better_dbm))
     elif better_dbm is not None and warnings:
         more_power = Remedy("", f"with more power ({_dbm(better_dbm)})", _with_power(document, better_dbm))
-        proposal.way_out = _offered([more_power], more_power.change)
+        proposal.way_out = offered([more_power], more_power.change)
     if chosen in ("network", "radio") and (later := _with_later_traffic(document, setup)):
         proposal.change |= later
         proposal.notes.append(
@@ -109,17 +109,17 @@ def _proposal(
     proposal.change |= _after_start_up(document, setup, chosen)
     if route_warnings := weak_routes(setup):
         warnings += route_warnings
-        proposal.way_out = _way_out(document, _for_weak_links(scenario.radio), chosen, settings)
-    proposal.notes += slow_radio.single_hop(setup) + links._measurement_note(setup)
+        proposal.way_out = _way_out(document, for_weak_links(scenario.radio), chosen, settings)
+    proposal.notes += slow_radio.single_hop(setup) + links.measurement_note(setup)
     if overload := expected_overload(setup):
         warnings += overload
-        proposal.way_out = _way_out(document, _for_overload(scenario), chosen, settings)
+        proposal.way_out = _way_out(document, for_overload(scenario), chosen, settings)
     if narrower := slow_radio.narrower(document, setup):
         # A narrower network is denser, so even a protocol that has just been chosen may have to be replaced.
         proposal.way_out = _way_out(document, narrower, "radio", settings)
     # The preview of a file and the drawing editor show the partitions of an explicit network themselves.
     if chosen == "network" and not isinstance(scenario.topology, Explicit):
-        warnings += links._of_range(network)
+        warnings += links.of_range(network)
     warnings = given_up_warnings(scenario) + warnings
     proposal.warnings, proposal.warning_details = (
         texts(warnings),
@@ -192,11 +192,11 @@ def _way_out(
             remedy = remedy_for(error, scenario, chosen)
         else:
             if chosen != "protocol" and expected_overload(setup):
-                remedy = _for_overload(scenario)
+                remedy = for_overload(scenario)
                 continue
             change |= _with_later_traffic(document | change, setup)
             change |= _after_start_up(document | change, setup, chosen)
-            return _offered(applied, change | _with_power(document | change, power))
+            return offered(applied, change | _with_power(document | change, power))
     return None
 
 

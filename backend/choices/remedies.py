@@ -18,8 +18,8 @@ from engine.scenario.proposal import (
     NODES,
     PROTOCOL,
     SLOW_PROTOCOL,
-    _traffic_on,
     proposed_topology,
+    traffic_on,
 )
 from engine.scenario.scenario import Scenario
 
@@ -41,7 +41,7 @@ WITHOUT_WEAK_LINKS = Remedy("", "with the unit-disk radio", {"radio": {"kind": "
 WITHOUT_HELLOS = Remedy("", "with managed flooding", {"protocol": {"name": SLOW_PROTOCOL}})
 
 
-def _for_weak_links(radio: Radio) -> Remedy:
+def for_weak_links(radio: Radio) -> Remedy:
     """Return the remedy for routes over weak links. A MAC that the unit disk also has stays, with its battery."""
     mac = UnitDisk.macs.get(getattr(radio, "mac", SIMPLE))
     if mac is None or mac.name == SIMPLE:
@@ -50,7 +50,7 @@ def _for_weak_links(radio: Radio) -> Remedy:
     return Remedy("", "without path loss", {"radio": {"kind": "unit-disk", **kept}})
 
 
-def _for_overload(scenario: Scenario) -> Remedy:
+def for_overload(scenario: Scenario) -> Remedy:
     """Return the remedy for too many periodic messages: the periods for sleeping radios, or a protocol without hellos."""
     name, params = scenario.protocol.name, scenario.protocol.params
     if scenario.radio.period_scale > 1 and (longer := longer_timers(protocol(name), scenario.radio, params)):
@@ -71,7 +71,7 @@ def label(remedies: list[Remedy]) -> str:
     return f"Start {_phrase(remedies)}"
 
 
-def _offered(remedies: list[Remedy], change: dict[str, Any]) -> WayOut:
+def offered(remedies: list[Remedy], change: dict[str, Any]) -> WayOut:
     """Return the way out that applies these remedies by making `change`."""
     return WayOut(label=label(remedies), outcome=f"It starts {_phrase(remedies)}.", change=change)
 
@@ -196,7 +196,7 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
         "mobility": {"kind": "static"},
     }
     if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
-        workload, duration_s = _traffic_on(scenario.radio, NODES)
+        workload, duration_s = traffic_on(scenario.radio, NODES)
         change["workload"] = workload.model_dump(mode="json", exclude_defaults=True)
         change["duration_s"] = max(scenario.duration_s, duration_s)
     without_traffic = " without automatic traffic" if scenario.workload else ""

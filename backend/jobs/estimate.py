@@ -129,7 +129,7 @@ def estimate(sweep: Sweep, master: str, warm: bool, max_s: float = SAMPLE_S) -> 
         # Add the start of the batch process and one more second, and round to two significant digits.
         seconds = float(f"{seconds + (0.0 if warm else START_S) + 1.0:.2g}")
     of_samples = (warning for sample in samples if sample is not None for warning in sample.warnings)
-    of_runs = checks._first_of_each([*checks._of_documents(sweep), *of_samples]).values()
+    of_runs = checks.first_of_each([*checks.of_documents(sweep), *of_samples]).values()
     # A text may begin with the name of a field, so its first letter keeps its case.
     warnings = [f"{warning.text.removesuffix('.')}." for warning in of_runs]
     warnings += _warnings(sweep, master, seconds, interpreted, samples)

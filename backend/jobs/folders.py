@@ -33,7 +33,7 @@ def make(root: Path, id: str, sweep: Sweep) -> None:
         raise OSError(f"{root / id}: {error.problem}") from None
 
 
-def _first_extended(root: Path, ids: list[str], sweep: Sweep) -> str | None:
+def first_extended(root: Path, ids: list[str], sweep: Sweep) -> str | None:
     """Return the first of these ids whose sweep differs from `sweep` only by having fewer repetitions."""
     for id in ids:
         with suppress(OSError, ScenarioError):
@@ -42,7 +42,7 @@ def _first_extended(root: Path, ids: list[str], sweep: Sweep) -> str | None:
     return None
 
 
-def _copy_rows(root: Path, source: str, target: str) -> None:
+def copy_rows(root: Path, source: str, target: str) -> None:
     """Give a sweep the finished runs of the sweep that it extends. Runs that cannot be copied are simulated again."""
     try:
         extension.copy_rows(Folder(root / source), Folder(root / target))

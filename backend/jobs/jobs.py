@@ -220,7 +220,7 @@ class Jobs:
             self.all.pop(id, None)
             raise Refusal(503, "disk", str(self.root), "room on the disk", str(error), retry_s=60) from None
         if smaller_sweep:
-            await self._in_thread(self._readers, folders._copy_rows, self.root, smaller_sweep.id, id)
+            await self._in_thread(self._readers, folders.copy_rows, self.root, smaller_sweep.id, id)
         if job.deleted:  # while its folder was being made
             await self._remove(id)
             raise unknown_sweep(id)
@@ -242,7 +242,7 @@ class Jobs:
             if not job.outdated and (job.entry.name, job.entry.points) == (sweep.name, sweep.points)
         }
         ids = sorted(similar, key=lambda id: -similar[id].done)
-        extended_id = await self._in_thread(self._readers, folders._first_extended, self.root, ids, sweep)
+        extended_id = await self._in_thread(self._readers, folders.first_extended, self.root, ids, sweep)
         return similar[extended_id] if extended_id else None
 
     def _id_of(self, sweep: Sweep) -> str:

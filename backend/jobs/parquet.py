@@ -51,7 +51,7 @@ def chunk(folder: Folder, plan: Plan | None, number: int) -> pa.BufferReader:
     return source
 
 
-def _earlier(folder: Folder, name: str, data: bytes) -> pa.BufferReader:
+def earlier_reader(folder: Folder, name: str, data: bytes) -> pa.BufferReader:
     """Return a reader for a file of earlier rows, which `opened` would reject as foreign. Raises DamagedFile."""
     if not matches_checksum(data):
         raise DamagedFile(str(folder), name, "its checksum does not match")

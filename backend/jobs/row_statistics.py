@@ -56,7 +56,7 @@ class StoredRows:
 
         sweep = self._sweep
         for name, data in extension.read_earlier(self._folder, sweep):
-            columns = self._read(parquet._earlier(self._folder, name, data), ["point", "seed", *names])
+            columns = self._read(parquet.earlier_reader(self._folder, name, data), ["point", "seed", *names])
             for point, seed, *values in zip(*columns.values(), strict=True):
                 yield point, point * sweep.repetitions + seed - sweep.first_seed, *values
 

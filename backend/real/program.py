@@ -102,7 +102,7 @@ def configure(spec: ProtocolSpec, params: Mapping[str, Any], nodes: int) -> tupl
         elif p.size is not None and p.kind == "int" and p.name not in params:
             values[p.name] = min(max(p.default, TABLE_SIZE), int(p.hi))
     for warning in registry.warnings(spec, values):
-        log.warning("%s", warning)
+        log.warning("%s", warning.text)
     if not spec.stabilises and spec.promised.made and Promise.REBOOT not in spec.promised.made:
         log.warning(
             "%s is not self-stabilising, so a node that restarts may never regain its routes", spec.title

@@ -9,7 +9,7 @@ from engine.commands.node_registry import NodeRegistry
 from engine.core.rng import Stream
 from engine.documents.field_types import NetworkSize, NodeId, Part, invalid
 from engine.networks.network import central_node
-from engine.networks.node_choice import Ids, NodeChoiceType, ShareOfNodes, _is_vacant, draw, is_role
+from engine.networks.node_choice import Ids, NodeChoiceType, ShareOfNodes, draw, is_role, is_vacant
 
 Role = Literal["router", "centre", "failed"]
 COUNT = NetworkSize(1, "nodes")
@@ -88,7 +88,7 @@ class NodeCommand(Command):
         entries = (self.nodes,) if isinstance(self.nodes, str) else self.nodes
         # Unlike a fault storm or a burst of loss, these commands do not take an empty list to mean all nodes.
         if isinstance(entries, tuple) and all(
-            is_role(x) and not registry.has(x) and _is_vacant(x, registry.roles().values()) for x in entries
+            is_role(x) and not registry.has(x) and is_vacant(x, registry.roles().values()) for x in entries
         ):
             return self.model_copy(update={"nodes": ()})
         if not isinstance(self.nodes, NodesByRole):

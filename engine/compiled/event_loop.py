@@ -58,7 +58,6 @@ from engine.compiled.kernel import (
     TRIES,
     WORKS,
     Int,
-    _publication_in,
     add_word,
     begin_handling,
     bucket_at,
@@ -68,6 +67,7 @@ from engine.compiled.kernel import (
     is_split,
     nearly_full,
     not_inlined,
+    publication_in,
     push,
     record_drop,
     remove_first,
@@ -290,7 +290,7 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
         while reason != NONE and j != NONE and tries < k[TRIES] and not is_split(net, row[F_SEQ]):
             tries += 1
             if net.alive[v]:
-                count_frame(net, v, j, kind, row[F_SIZE], _publication_in(net, kind, row, F_FIELDS))
+                count_frame(net, v, j, kind, row[F_SIZE], publication_in(net, kind, row, F_FIELDS))
             reason = loss_reason(net, e, v, 1)
         # A gate is a lower layer's flag that tells whether the receiver accepts messages from this neighbour.
         if reason == NONE and gate >= 0 and not gate_opens(st, gate, net.link[e][L_BACK]):

@@ -46,8 +46,6 @@ from engine.compiled.kernel import (
     TRACING,
     WORKS,
     Int,
-    _publication_in,
-    _traffic_row,
     add_word,
     begin_frame,
     begin_handling,
@@ -57,10 +55,12 @@ from engine.compiled.kernel import (
     inlined,
     mix,
     not_inlined,
+    publication_in,
     push,
     record_drop,
     return_message,
     trace_message,
+    traffic_row,
     uniform,
 )
 from engine.compiled.memory import prefetch, prefetch_row, view
@@ -100,7 +100,7 @@ FIELDS = (
     *("signals_at", "signal_to", "signal_mw", "mean_mw", "link_mw", "link_hazard", "link_period"),
 )
 """Fields of `net` besides those of `kernel`; see engine.interpreted.frames_in_flight."""
-_SLEEP_FIELDS = ("wake_ups", "locks")
+SLEEP_FIELDS = ("wake_ups", "locks")
 M_PUBLICATION, M_HOPS, FRAME_WIDTH = 12, 13, 14  # of `frames`, besides those of the medium; and its width
 SENDING_ROW = 1  # behind the frames in flight and the row of a local message
 GUIDE_SHIFT = 44  # leaves the exponent of a float and eight bits of its mantissa
@@ -110,9 +110,9 @@ inlined(occupy)
 not_inlined(note_too_long)
 not_inlined(time_access)
 
-_RULES = ("enqueue", "continue_frame", "frame_loss", "finish_transmission")
+RULES = ("enqueue", "continue_frame", "frame_loss", "finish_transmission")
 _MACS = (medium, ieee802154)
-let_compile(reachable([getattr(rules, name) for rules in _MACS for name in _RULES]))
+let_compile(reachable([getattr(rules, name) for rules in _MACS for name in RULES]))
 let_compile((scheduler_delay_s, lacks_room, latest_end))
 
 
@@ -231,8 +231,8 @@ def count_transmission(
     """Count the bytes of a transmission by v, and the time for which it occupies the radios of v and its neighbours."""
     radio_s = net.radio_s
     # The message in frame x selects the row of `traffic`: control overhead or publications.
-    publication = 1 if x == NONE else _publication_in(net, kind, net.local[x], E_SIZE + 1)
-    net.traffic[_traffic_row(net, kind, publication)][v] += bits // BYTE
+    publication = 1 if x == NONE else publication_in(net, kind, net.local[x], E_SIZE + 1)
+    net.traffic[traffic_row(net, kind, publication)][v] += bits // BYTE
     occupy(radio_s, v, now, begin, end)
     for e in range(net.offset[v], net.offset[v + 1]):
         if net.link[e][L_WORKS] == WORKS:
@@ -260,7 +260,7 @@ def link_loss(net: Any, e: int, v: int) -> int:
 
 
 @inlined
-def _link_works(net: Any, e: int, v: int) -> bool:
+def link_works(net: Any, e: int, v: int) -> bool:
     """Return whether link e works, and the node at its end is switched on."""
     return bool(net.link[e][L_WORKS] == WORKS)
 

@@ -363,14 +363,14 @@ def check_size(net: Any, kind: int, size: Int, entries: int) -> None:
 
 
 @inlined
-def _publication_in(net: Any, kind: Int, row: Any, first: Int) -> Int:
+def publication_in(net: Any, kind: Int, row: Any, first: Int) -> Int:
     """Return the field `publication` of the message whose fields begin at `row[first]`, or 0 if it has no such field."""
     field = net.sizes[kind][3]
     return np.int64(0) if field == NONE else row[first + field]
 
 
 @inlined
-def _traffic_row(net: Any, kind: Int, publication: Int) -> Int:
+def traffic_row(net: Any, kind: Int, publication: Int) -> Int:
     """Return the row of `traffic` for a frame of this kind whose field `publication` has this value."""
     return net.sizes[kind][0] if publication > 0 else np.int64(UPKEEP)
 
@@ -383,7 +383,7 @@ def count_frame(net: Any, v: Int, j: Int, kind: Int, entries: Int, publication: 
     for the link between a client and its router.
     """
     sizes = net.sizes[kind]
-    row, size = _traffic_row(net, kind, publication), sizes[1] + sizes[2] * entries
+    row, size = traffic_row(net, kind, publication), sizes[1] + sizes[2] * entries
     if j < NONE:
         count_access(net, v, NONE - 1 - j, row, size)
     else:

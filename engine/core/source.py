@@ -18,7 +18,7 @@ _Stack = tuple[tuple[str, ...], ...]
 """For each value on Python's stack, the string literals that it may be."""
 
 
-class _Access(NamedTuple):
+class Access(NamedTuple):
     """An expression `owner.name`. `owner` is the variable or attribute before the dot, or "" for anything else."""
 
     code: CodeType
@@ -35,7 +35,7 @@ class _GlobalRead(NamedTuple):
     attributes: tuple[str, ...]
 
 
-class _Import(NamedTuple):
+class Import(NamedTuple):
     """An import statement, with the names after `from … import`, and the number of dots before the module."""
 
     module: str
@@ -58,7 +58,7 @@ def names(code: CodeType) -> set[str]:
 
 def global_names(code: CodeType) -> set[str]:
     """Return the global names that this code reads. Attribute names are left out: a notebook may have such variables."""
-    return {x.name for x in _references(code) if isinstance(x, _GlobalRead)}
+    return {x.name for x in references(code) if isinstance(x, _GlobalRead)}
 
 
 def reachable(functions: Iterable[Callable[..., Any]]) -> list[FunctionType]:
@@ -84,9 +84,9 @@ def _steps(code: CodeType) -> list[dis.Instruction]:
 
 
 @lru_cache(maxsize=1024)
-def _references(code: CodeType) -> Sequence[_GlobalRead | _Import]:
+def references(code: CodeType) -> Sequence[_GlobalRead | Import]:
     """Return the reads of global variables and the imports in this code and its nested code, in their order."""
-    found: list[_GlobalRead | _Import] = []
+    found: list[_GlobalRead | Import] = []
     for steps in map(_steps, nested_codes(code)):
         for k, step in enumerate(steps):
             if step.opname in _GLOBAL_READS:
@@ -94,18 +94,18 @@ def _references(code: CodeType) -> Sequence[_GlobalRead | _Import]:
                 found.append(_GlobalRead(step.argval, tuple(x.argval for x in following)))
             elif step.opname == "IMPORT_NAME":
                 # The two instructions before it load the number of dots and the names.
-                found.append(_Import(step.argval, steps[k - 1].argval, steps[k - 2].argval))
+                found.append(Import(step.argval, steps[k - 1].argval, steps[k - 2].argval))
     return found
 
 
-def _accesses(code: CodeType, name: str) -> Iterator[_Access]:
+def attribute_accesses(code: CodeType, name: str) -> Iterator[Access]:
     """Yield each read and each assignment of an attribute with this name, in this code alone."""
     for load, step in pairwise(_steps(code) if name in code.co_names else ()):
         if step.argval == name and step.opname in (*_ATTRIBUTE_READS, "STORE_ATTR"):
             line = (step.positions and step.positions.lineno) or code.co_firstlineno
             # Since Python 3.12, a flag marks the load of a method, which `dis` shows as "NULL|self".
             is_called = step.opname == "LOAD_METHOD" or "NULL|self" in step.argrepr
-            yield _Access(code, line, _owner(load), step.opname == "STORE_ATTR", is_called)
+            yield Access(code, line, _owner(load), step.opname == "STORE_ATTR", is_called)
 
 
 def _owner(load: dis.Instruction) -> str:
@@ -114,13 +114,13 @@ def _owner(load: dis.Instruction) -> str:
     return loaded if isinstance(loaded, str) else ""
 
 
-def _strings(code: CodeType) -> set[str]:
+def string_literals(code: CodeType) -> set[str]:
     """Return the string literals of this code alone, also those in tuples, such as the attributes of a `case`."""
     groups = (x if isinstance(x, tuple | frozenset) else [x] for x in code.co_consts)
     return {x for group in groups for x in group if isinstance(x, str)}
 
 
-def _first_arguments(code: CodeType, owners: Sequence[str], method: str, keyword: str) -> set[str]:
+def first_arguments(code: CodeType, owners: Sequence[str], method: str, keyword: str) -> set[str]:
     """Return the string literals that this code alone passes to `owner.method` for its first parameter, `keyword`."""
     steps = _steps(code) if method in code.co_names else []
     return {
@@ -190,7 +190,7 @@ def _named_arguments(
     return stack, code.co_consts[before.arg or 0] if before.opname == "KW_NAMES" else ()
 
 
-def _is_same(a: CodeType, b: CodeType) -> bool:
+def is_same(a: CodeType, b: CodeType) -> bool:
     """Whether two code objects have the same names, constants and operators. In a notebook, other details may differ."""
 
     def content(code: CodeType) -> list[Any]:

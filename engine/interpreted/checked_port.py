@@ -26,7 +26,7 @@ class MessageStorm(ProtocolBug):
     """Raised to stop a run in which messages keep multiplying, while the message storm is still small."""
 
 
-class _ManyInFlight(ProtocolBug):
+class ManyInFlight(ProtocolBug):
     """Raised to stop a message storm that has grown until its messages threaten the memory."""
 
 
@@ -121,7 +121,7 @@ class CheckedPort(Port):
         if j < -1 and not sim.spec.has_far_messages:  # the underlay has such slots for clients
             raise ProtocolBug(f"there is no slot {j}", remedy="Use a slot from 0 on, or net.broadcast(v, m)")
         if len(sim.frames_in_flight) > MAX_IN_FLIGHT * (sim.n + 100):
-            raise _ManyInFlight(
+            raise ManyInFlight(
                 f"messages multiply: {len(sim.frames_in_flight):,} are in flight",
                 remedy=self._storm_remedy(m),
             )

@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from engine.core.author_code.nodes import Call
-from engine.plain.protocol import Protocol, Recipients, Timer, _WithKeywords
+from engine.plain.protocol import Protocol, Recipients, Timer, WithKeywords
 
 
 def call_of(timer: Timer, arguments_of_message: Mapping[str, Sequence[str]]) -> Call:
@@ -13,7 +13,7 @@ def call_of(timer: Timer, arguments_of_message: Mapping[str, Sequence[str]]) -> 
     """
     function, node = timer._function, timer._node
     values, keywords = timer._arguments, {}
-    if isinstance(function, _WithKeywords):
+    if isinstance(function, WithKeywords):
         values, keywords = (*function.args, *values), function.keywords
         function = function.func
     name, owner = getattr(function, "__name__", type(function).__name__), getattr(function, "__self__", None)

@@ -4,7 +4,7 @@ import inspect
 from pathlib import PurePath
 from types import FunctionType
 
-from engine.core.source import _strings
+from engine.core.source import string_literals
 from engine.plain.own_code import OwnCode
 from engine.plain.protocol import Protocol
 from engine.plain.readings import HOOK, READINGS, USAGES, Usage
@@ -19,7 +19,7 @@ class Device:
 
     def __init__(self, cls: type[Protocol], own: OwnCode) -> None:
         self._cls, self._own = cls, own
-        self._strings = {text for code in own.codes for text in _strings(code)}
+        self._strings = {text for code in own.codes for text in string_literals(code)}
         self._mentioned = self._strings.union(*(code.co_names for code in own.codes))
         self.hook, self.warnings = self._find_hook()
         hidden = {name for name in READINGS if self.assignment_of(name)}

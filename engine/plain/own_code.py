@@ -8,7 +8,7 @@ from functools import cached_property, partial
 from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
-from engine.core.source import _Access, _accesses, _first_arguments, global_names, nested_codes
+from engine.core.source import Access, attribute_accesses, first_arguments, global_names, nested_codes
 from engine.plain import own_modules
 from engine.plain.protocol import Protocol
 
@@ -107,7 +107,7 @@ class OwnCode:
         """The classes other than the protocol and its bases."""
         return [cls for cls in self.classes if cls not in self._bases]
 
-    def accesses(self, name: str) -> list[_Access]:
+    def accesses(self, name: str) -> list[Access]:
         """Return each `x.name` in the code. The owner is "self" only in the methods of the protocol."""
         scopes = tuple(f"{base.__qualname__}." for base in self._bases)
         helper_scopes = tuple(f"{cls.__qualname__}." for cls in self._helpers)
@@ -115,11 +115,12 @@ class OwnCode:
         for code in self.codes:
             is_method = code.co_qualname.startswith(scopes) and not code.co_qualname.startswith(helper_scopes)
             found += [
-                x if is_method or x.owner != "self" else x._replace(owner="") for x in _accesses(code, name)
+                x if is_method or x.owner != "self" else x._replace(owner="")
+                for x in attribute_accesses(code, name)
             ]
         return found
 
-    def reads_of_node(self, name: str, owners: Sequence[str]) -> list[_Access]:
+    def reads_of_node(self, name: str, owners: Sequence[str]) -> list[Access]:
         """Return the reads of an attribute that surely concern a node.
 
         Any `x.name` counts, unless other objects have that attribute too, such as the entries of a table. Then x must
@@ -148,7 +149,7 @@ class OwnCode:
         `method` is "count" or "observe".
         """
         return sorted(
-            {x for code in self.codes for x in _first_arguments(code, ("self", "node"), method, "name")}
+            {x for code in self.codes for x in first_arguments(code, ("self", "node"), method, "name")}
         )
 
 

@@ -18,7 +18,7 @@ from types import FunctionType, ModuleType
 from typing import Any, cast
 
 from engine.core.origin import RINGCAST, STANDARD_LIBRARY
-from engine.core.source import _Import, _references
+from engine.core.source import Import, references
 
 PRIVATE = "ringcast_plugin_"
 # A Spark distribution brings PySpark and Py4J without installing them.
@@ -130,8 +130,8 @@ def uses(function: FunctionType, *, is_file: bool = False) -> list[Use]:
     These imports are executed now. A module counts whole if the bytecode does not show which attributes are read.
     """
     found = _Uses(is_file=is_file)
-    for x in _references(function.__code__):
-        if isinstance(x, _Import):
+    for x in references(function.__code__):
+        if isinstance(x, Import):
             with suppress(ImportError):  # the function may expect this, and otherwise fails when it runs
                 found.imported(function, *x)
         else:

@@ -41,7 +41,7 @@ class Fire(NamedTuple):
     publication: int
 
 
-class _WithKeywords(partial[object]):
+class WithKeywords(partial[object]):
     """A timer's function with its keyword arguments. Other timers thus need no field for them, and stay as fast."""
 
     @property
@@ -290,7 +290,7 @@ def _start_timer(
     node._ringcast_last_timer = number = node._ringcast_last_timer + 1
     values, publication_id = arguments, NONE
     if keywords:
-        function, values = _WithKeywords(function, **keywords), (*arguments, *keywords.values())
+        function, values = WithKeywords(function, **keywords), (*arguments, *keywords.values())
     for value in values if period_s is None else ():
         if type(value) is Publication:
             publication_id = python_number(value.id)

@@ -15,7 +15,7 @@ from typing import Any
 from weakref import WeakValueDictionary, finalize
 
 from engine.core.author_code.simulating import RunScope, current_scope
-from engine.plain.sets import _CHANGES, SortedFrozenSet, SortedSet, sorted_kind
+from engine.plain.sets import CHANGES, SortedFrozenSet, SortedSet, sorted_kind
 
 _DEEPEST_CONSTANT = 4
 _MOST_REMEMBERED = 1_000
@@ -53,7 +53,7 @@ def _passed_on(change: Callable[..., Any]) -> Callable[..., Any]:
     return apply
 
 
-for _name in {*_CHANGES, "__iand__", "__ior__", "__isub__", "__ixor__"} - {"pop"}:  # `pop` calls `remove`
+for _name in {*CHANGES, "__iand__", "__ior__", "__isub__", "__ixor__"} - {"pop"}:  # `pop` calls `remove`
     setattr(SetView, _name, _passed_on(getattr(set, _name)))
 SetView.__name__ = "set"  # for Python's error messages
 

@@ -16,11 +16,11 @@ from engine.plain.values import NodeId
 
 _NUMBERS = {int, NodeId, bool}
 _DEEPEST_OBJECT = 3  # objects may refer to each other in a cycle
-_OPERATIONS = (
+OPERATIONS = (
     "__and__", "__or__", "__sub__", "__xor__", "__rand__", "__ror__", "__rsub__", "__rxor__",
     "copy", "difference", "intersection", "symmetric_difference", "union",
 )  # fmt: skip
-_CHANGES = (
+CHANGES = (
     "add", "clear", "difference_update", "discard", "intersection_update", "pop", "remove",
     "symmetric_difference_update", "update",
 )  # fmt: skip
@@ -124,10 +124,10 @@ def _refuse_change(*_: Any) -> NoReturn:
     raise ProtocolBug("self.neighbours and self.subscriptions cannot be changed", remedy=remedy)
 
 
-for _name in _OPERATIONS:
+for _name in OPERATIONS:
     setattr(SortedSet, _name, _returning(SortedSet, getattr(set, _name)))
     setattr(SortedFrozenSet, _name, _returning(SortedFrozenSet, getattr(frozenset, _name)))
-for _name in _CHANGES:
+for _name in CHANGES:
     setattr(GivenSet, _name, _refuse_change)
 for _name in ("and", "or", "sub", "xor"):  # `peers -= {sender}` makes a new set, as for a frozenset
     setattr(GivenSet, f"__i{_name}__", getattr(SortedSet, f"__{_name}__"))

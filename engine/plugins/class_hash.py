@@ -27,7 +27,7 @@ from engine.plugins.loaded_source import source_of
 _WRAPPED = ("__wrapped__", "__func__", "fget", "fset", "func", "args", "keywords")
 
 
-class _Annotations:
+class Annotations:
     """Evaluates the annotations in quotes of a protocol's code. A process that gets a copy lacks the names in them."""
 
     def __init__(self, functions: Sequence[FunctionType], classes: Sequence[type]) -> None:
@@ -61,7 +61,7 @@ class _Annotations:
         return annotations
 
 
-def _is_dispatcher(value: object) -> bool:
+def is_dispatcher(value: object) -> bool:
     """Return whether the value is a function with `functools.singledispatch`."""
     return isinstance(value, FunctionType) and {"dispatch", "registry"} <= vars(value).keys()
 
@@ -87,13 +87,13 @@ def _attributes(value: Any) -> dict[str, Any]:
     }
 
 
-class _Description:
+class Description:
     """Walks through a protocol's classes and all that they refer to, and describes each value as lines of text."""
 
     def __init__(self, functions: Sequence[FunctionType], classes: Sequence[type]) -> None:
         self._modules, self._annotations = (
             {cls.__module__ for cls in classes},
-            _Annotations(functions, classes),
+            Annotations(functions, classes),
         )
         self._seen: dict[int, tuple[int, Any]] = {}  # it keeps the values alive, so their ids stay unique
         self._enclosing: list[int] = []  # the containers that directly enclose the current value
@@ -161,7 +161,7 @@ class _Description:
             yield from self._class(value) if self._is_own(value) else ()
         elif isinstance(value, NewType):
             yield from self.of((repr(value), value.__supertype__))
-        elif _is_dispatcher(value):  # its closure has a cache
+        elif is_dispatcher(value):  # its closure has a cache
             yield from self.of(value.registry)
         elif isinstance(value, FunctionType) and self._is_own(value):
             yield from self._function(value)

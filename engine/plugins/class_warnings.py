@@ -18,7 +18,7 @@ from engine.plain.protocol import HOOKS, Protocol
 from engine.plugins import set_order
 from engine.plugins.class_members import is_message
 from engine.plugins.class_source import assigned_attributes, statements_of
-from engine.plugins.determinism import _owners
+from engine.plugins.determinism import method_owners
 from engine.plugins.scope import Scope
 
 _CACHED = "{} keeps its results in a cache outside the node, so a rewound or continued run can differ"
@@ -37,7 +37,7 @@ def warnings_about(cls: type[Protocol], own: OwnCode) -> list[CodeWarning]:
     # Other hooks and messages that wait are refused.
     found = [_at(f, generators.never_runs(f.__code__), generators.REMEDY) for f in handlers if _waits(f)]
     found += [_at(f, _CACHED.format(f.__name__), _UNCACHE) for f in _cached_methods(own)]
-    owners, assigned = _owners(own.classes), assigned_attributes(own.functions)
+    owners, assigned = method_owners(own.classes), assigned_attributes(own.functions)
     for f in own.functions:
         tree = statements_of(f)
         scope = Scope(f, tree, {}, owners.get(f), assigned)

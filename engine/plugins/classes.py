@@ -27,7 +27,7 @@ from engine.plugins import blame, places
 from engine.plugins.class_members import is_message, mistakes_in
 from engine.plugins.class_source import check_statements, place_of_unsaved
 from engine.plugins.class_warnings import warnings_about
-from engine.plugins.determinism import _faults_in
+from engine.plugins.determinism import faults_in
 from engine.plugins.rewriting import rewrite
 from engine.plugins.set_order import watch_sets
 
@@ -92,7 +92,7 @@ def spec_of(cls: type[Protocol]) -> ProtocolSpec:
     return _converted(cls, is_built_in=False)
 
 
-def _built_in_spec(cls: type[Protocol]) -> ProtocolSpec:
+def built_in_spec(cls: type[Protocol]) -> ProtocolSpec:
     """Convert a built-in protocol's class without reading its source, which would delay every start of the program.
 
     The class runs as it is written. The tests load a copy as a plug-in, which must pass the checks and give the same runs.
@@ -144,7 +144,7 @@ def _converted(cls: type[Protocol], *, is_built_in: bool) -> ProtocolSpec:
         and not any(p.name == "own_backoff" for p in parameters.declared),
     )
     if len(code.functions) > len(code.confined.functions):  # the other modules cause no refusal
-        objects.code_warnings = [*objects.code_warnings, *_faults_in(spec, code)]
+        objects.code_warnings = [*objects.code_warnings, *faults_in(spec, code)]
     return spec
 
 

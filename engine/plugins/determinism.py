@@ -61,14 +61,14 @@ def check_determinism(spec: ProtocolSpec) -> None:
 
     The check reads the source, so it finds only direct uses.
     """
-    for fault in _faults_in(spec, getattr(spec.nodes, "confined", spec.nodes)):
+    for fault in faults_in(spec, getattr(spec.nodes, "confined", spec.nodes)):
         raise PluginError(*fault)
 
 
-def _faults_in(spec: ProtocolSpec, code: Any) -> Iterator[CodeWarning]:
+def faults_in(spec: ProtocolSpec, code: Any) -> Iterator[CodeWarning]:
     """Yield the sources of non-determinism in the protocol's rules, and in the `functions` and `classes` of `code`."""
     rules: list[Any] = [*spec.rules, *code.functions[::-1]]
-    owners, assigned = _owners(code.classes), assigned_attributes(spec.nodes.functions)
+    owners, assigned = method_owners(code.classes), assigned_attributes(spec.nodes.functions)
     assigned |= {p.name for p in spec.params if p.gives_nodes}  # each node gets its own set
     # Follow the calls from the rules. A function is checked once for each combination of shared values that it is passed.
     queue: deque[tuple[FunctionType, Shared]] = deque((f, {}) for f in reachable(rules))
@@ -87,7 +87,7 @@ def _faults_in(spec: ProtocolSpec, code: Any) -> Iterator[CodeWarning]:
         queue += scope.calls()
 
 
-def _owners(classes: Sequence[type]) -> dict[FunctionType, type]:
+def method_owners(classes: Sequence[type]) -> dict[FunctionType, type]:
     """Map each method to the first of these classes that defines or inherits it."""
     members = ((x, cls) for cls in classes[::-1] for base in cls.__mro__ for x in vars(base).values())
     # Unwrap class methods and static methods (`__func__`), and properties (`fget`).

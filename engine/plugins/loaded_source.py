@@ -9,7 +9,7 @@ from typing import NamedTuple
 from weakref import WeakKeyDictionary
 
 from engine.core.source import names, nested_codes
-from engine.plugins.rewriting import _REWRITTEN
+from engine.plugins.rewriting import REWRITTEN
 from engine.plugins.watched_sites import SEE, WATCHES
 
 
@@ -54,7 +54,7 @@ def _compiles_to(text: str, f: FunctionType) -> bool:
     """Return whether this text of the function's file gives the function's code."""
     code = f.__code__
     # Ringcast and pytest recompile functions from the current text. A notebook's cell is not a module's file.
-    is_recompiled = _REWRITTEN in code.co_consts or any(
+    is_recompiled = REWRITTEN in code.co_consts or any(
         name in (SEE, WATCHES) or not name.isidentifier() for name in names(code)
     )
     return is_recompiled or f.__globals__.get("__file__") != code.co_filename or code in _codes(text)

@@ -14,7 +14,7 @@ from engine.plain import own_modules
 from engine.plain.own_modules import NOT_PLUGINS
 from engine.plain.parameters import Parameters
 from engine.plain.protocol import Protocol
-from engine.plugins.class_hash import _Description
+from engine.plugins.class_hash import Description
 from engine.plugins.class_members import is_message
 from engine.plugins.loaded_source import source_of
 from engine.plugins.watched_sites import SEE, WATCHES
@@ -87,11 +87,11 @@ def digest_of(
     """
     parts = [text or _declaration(spec), *map(repr, modules)]
     if spec.objects is not None and not text:
-        classes = [cls for cls in classes or spec.objects.classes if not _is_built_in_class(cls)]
+        classes = [cls for cls in classes or spec.objects.classes if not is_built_in_class(cls)]
         # All that a built-in base contributes is in one part, which a stored subclass brings along.
-        if base_digest := base_digest or _base_digest(spec):
+        if base_digest := base_digest or digest_of_base(spec):
             parts = [base_digest, _added_declaration(spec, classes)]
-        parts += _Description(spec.objects.functions, classes).of(classes)
+        parts += Description(spec.objects.functions, classes).of(classes)
     else:
         functions = own_functions(spec)
         parts += (line for f in functions for line in _function(f, is_file=bool(text)))
@@ -104,15 +104,15 @@ def _hash(parts: Iterable[str]) -> str:
     return blake2b("\n".join(parts).encode(), digest_size=8).hexdigest()
 
 
-def _is_built_in_class(cls: type) -> bool:
+def is_built_in_class(cls: type) -> bool:
     return str(cls.__module__).startswith("engine.")
 
 
-def _base_digest(spec: ProtocolSpec) -> str:
+def digest_of_base(spec: ProtocolSpec) -> str:
     """Return the hash of the built-in classes on which a protocol's class builds, or "" if there are none."""
-    classes = list(filter(_is_built_in_class, spec.nodes.classes))
+    classes = list(filter(is_built_in_class, spec.nodes.classes))
     parameters = [repr(Parameters(cls).declared) for cls in classes if issubclass(cls, Protocol)]
-    return _hash([*parameters, *_Description(spec.nodes.functions, classes).of(classes)]) if classes else ""
+    return _hash([*parameters, *Description(spec.nodes.functions, classes).of(classes)]) if classes else ""
 
 
 def _added_declaration(spec: ProtocolSpec, classes: Sequence[type]) -> str:

@@ -27,7 +27,7 @@ from engine.core.source import global_names
 from engine.plain import own_modules
 from engine.plain.own_modules import Importer, Use
 from engine.plugins import load, loaded_source, loops, parts
-from engine.plugins.class_hash import _Annotations, _is_dispatcher
+from engine.plugins.class_hash import Annotations, is_dispatcher
 from engine.plugins.earlier.pickles import Unpickler, present_form
 from engine.plugins.relative_paths import RelativePaths
 
@@ -43,7 +43,7 @@ class Pickled:
         self.functions: list[FunctionType] = []
         self.classes: list[type] = []
         functions, classes = parts.own_functions(spec), parts.own_classes(spec)
-        self._cloudpickle, self._annotations = cloudpickle, _Annotations(functions, classes)
+        self._cloudpickle, self._annotations = cloudpickle, Annotations(functions, classes)
         self._names = {thing.__module__ for thing in (*functions, *classes)}  # they may be installed
         self._registered: list[ModuleType] = []
         self._used: dict[Use, None] = {}
@@ -71,8 +71,8 @@ class Pickled:
         if (objects := spec.objects) is None:
             pickler.dump(dataclasses.replace(spec))
         else:
-            classes = [cls for cls in objects.classes if not parts._is_built_in_class(cls)]
-            pickler.dump((objects.cls, list(_members(classes)), classes, parts._base_digest(spec)))
+            classes = [cls for cls in objects.classes if not parts.is_built_in_class(cls)]
+            pickler.dump((objects.cls, list(_members(classes)), classes, parts.digest_of_base(spec)))
         done = 0
         while used := list(self._used)[done:]:
             done += len(used)
@@ -193,7 +193,7 @@ def _special(value: Any, *, is_own: bool) -> Any:
         return _cached, (value.__wrapped__, value.cache_parameters())
     if is_own and isinstance(value, NewType):
         return NewType, (vars(value)["__name__"], value.__supertype__), vars(value)
-    if is_own and _is_dispatcher(value):
+    if is_own and is_dispatcher(value):
         return _dispatcher, (dict(value.registry),)
     return None
 

@@ -13,12 +13,12 @@ from types import CodeType, FunctionType
 from typing import Any
 from weakref import WeakKeyDictionary
 
-from engine.core.source import _is_same, names, nested_codes
+from engine.core.source import is_same, names, nested_codes
 from engine.plain.own_code import OwnCode
 from engine.plugins import loops, node_names, sorted_sets
 from engine.plugins.watched_sites import WatchedSites
 
-_REWRITTEN = "rewritten by Ringcast"  # a constant of the new code
+REWRITTEN = "rewritten by Ringcast"  # a constant of the new code
 _originals: WeakKeyDictionary[FunctionType, tuple[CodeType, Set[str]]] = WeakKeyDictionary()
 """For each function that this process has rewritten: its own code, and the names of the sets that the new code sorts."""
 
@@ -29,7 +29,7 @@ def rewrite(own: OwnCode) -> bool:
     compiled = _compiled_by_numba(own)
     for function, held in sorted_sets.names_of_sets(own).items():
         code = function.__code__
-        if _REWRITTEN in code.co_consts:
+        if REWRITTEN in code.co_consts:
             # A function is rewritten again if a further variable has become a set, as in a subclass.
             code, known = _originals.get(function, (code, held))
             if held <= known:
@@ -79,7 +79,7 @@ def _rewrite_file(
         namespace, candidates = function.__globals__, original_codes[_key(old_code)]
         # The loader has compiled a plug-in file with changes of its own, and has kept the text.
         matching = [
-            k for k, x in enumerate(candidates) if node_names.NAMED in namespace or _is_same(x, old_code)
+            k for k, x in enumerate(candidates) if node_names.NAMED in namespace or is_same(x, old_code)
         ]
         if len(matching) > 1:  # several lambdas in a line
             matching = [k for k in matching if _columns(candidates[k]) >= _columns(old_code)]
@@ -88,7 +88,7 @@ def _rewrite_file(
             continue
         new_code = rewritten_codes[_key(old_code)][matching[0]]
         # The marker constant prevents a second rewriting. The rewritten code needs the globals that are added here.
-        function.__code__ = new_code.replace(co_consts=(*new_code.co_consts, _REWRITTEN))
+        function.__code__ = new_code.replace(co_consts=(*new_code.co_consts, REWRITTEN))
         _originals[function] = old_code, all_held
         namespace |= sorted_sets.globals_for(namespace.get("__name__", "builtins"))
         for name in names(new_code) & watched.sites.keys():

@@ -15,11 +15,11 @@ from typing import Any
 from engine.core.source import global_names, names
 from engine.plain.own_code import OwnCode
 from engine.plain.set_views import created, empty, holds_set, view
-from engine.plain.sets import _OPERATIONS
+from engine.plain.sets import OPERATIONS
 
 _NEW, _VIEW = "new set", "sorted view"  # no source can have these names
 _KINDS = ("set", "frozenset")
-_GIVING_SETS = (*_OPERATIONS, "__iter__", "items", "values")  # methods whose result shows the order
+_GIVING_SETS = (*OPERATIONS, "__iter__", "items", "values")  # methods whose result shows the order
 _IGNORE_ORDER = ("len", "bool", "isinstance", "type")
 
 

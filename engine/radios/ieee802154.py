@@ -39,7 +39,7 @@ RANGES = {
 }
 """Settings with a narrower range."""
 
-_SETTINGS = MacSettings(
+SETTINGS = MacSettings(
     name=NAME,
     title="IEEE 802.15.4",
     phrase="an IEEE 802.15.4 radio",

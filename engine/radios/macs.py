@@ -6,7 +6,7 @@ from engine.documents.variant import Preset
 from engine.radios import ieee802154, simple_csma, sleep
 from engine.radios.mac_choice import SIMPLE, MacSettings
 
-MACS = (ieee802154._SETTINGS, simple_csma.SETTINGS, sleep.SETTINGS)
+MACS = (ieee802154.SETTINGS, simple_csma.SETTINGS, sleep.SETTINGS)
 """The web UI offers their presets in this order."""
 
 

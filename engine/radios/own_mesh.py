@@ -21,7 +21,7 @@ from engine.networks.explicit import SIGNALS, Explicit
 from engine.networks.network import LinkChange, Network, Position
 from engine.networks.source import Source
 from engine.radios import scalar
-from engine.radios.propagation import FARTHEST_M, PAIR_BYTES, Propagation, _cell
+from engine.radios.propagation import FARTHEST_M, PAIR_BYTES, Propagation, shadowing_cell
 from engine.radios.radio import Radio
 from engine.radios.sites import Sites
 
@@ -69,7 +69,7 @@ class OwnMesh(ABC):
         sender, receiver, dbm = self._directions(ids, positions)
         is_audible = dbm >= self.radio.weakest_dbm
         mw = vectorised.milliwatts(dbm[is_audible])
-        return vectorised._by_sender(len(ids), sender[is_audible], receiver[is_audible], mw)
+        return vectorised.by_sender(len(ids), sender[is_audible], receiver[is_audible], mw)
 
     def _working(self, ids: Sequence[str], positions: Sequence[Position]) -> dict[tuple[int, int], float]:
         """Return the delivery ratio of each direction that works, by the indices of its sender and its receiver."""
@@ -154,7 +154,7 @@ class Modelled(OwnMesh):
         return one[0] + other[0] - self.radio.raised_loss_db(squared_m, one[1], other[1], number)
 
     def dbm(self, a: str, b: str, p: Position, q: Position) -> tuple[float, float]:
-        one, other, cells = self.sites.of(a), self.sites.of(b), (_cell(p), _cell(q))
+        one, other, cells = self.sites.of(a), self.sites.of(b), (shadowing_cell(p), shadowing_cell(q))
         db = self._path_db(p, q, one.antenna, other.antenna, scalar)
         db += self.radio.shadowing(self.seed, (min(cells), max(cells)), scalar)
         return one.tx_dbm + db, other.tx_dbm + db
@@ -189,7 +189,7 @@ class Modelled(OwnMesh):
         db = self._path_db(at[:, a], at[:, b], antennas[:, a], antennas[:, b], vectorised)
         is_near = np.maximum(tx_dbm[a], tx_dbm[b]) + db >= least_dbm
         a, b, db = a[is_near], b[is_near], db[is_near]
-        cell = np.array(list(map(_cell, positions)), np.uint64)
+        cell = np.array(list(map(shadowing_cell, positions)), np.uint64)
         db += radio.shadowing(
             self.seed, (np.minimum(cell[a], cell[b]), np.maximum(cell[a], cell[b])), vectorised
         )

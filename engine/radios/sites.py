@@ -11,7 +11,7 @@ from engine.documents.field_types import Id, invalid, optional
 from engine.documents.wording import one_of
 from engine.networks.explicit import Explicit, OwnRadio
 from engine.networks.network import Network
-from engine.networks.node_choice import _is_vacant, is_pattern, is_role, matches, with_role
+from engine.networks.node_choice import is_pattern, is_role, is_vacant, matches, with_role
 from engine.networks.source import Source
 from engine.radios.radio import Radio
 
@@ -119,7 +119,7 @@ class Sites:
         roles = {node: self.role(node) for node in ids} if self._settings else {}
         used = {k for node in roles for k in self._matched[node]}
         for k, settings in enumerate(self._settings):
-            if k not in used and not _is_vacant(settings.match, roles.values()):
+            if k not in used and not is_vacant(settings.match, roles.values()):
                 path, pattern = f"radio.nodes[{k}].match", settings.match
                 if is_role(pattern):
                     with_role(pattern, roles, path)  # this raises the error that lists the roles

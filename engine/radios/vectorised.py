@@ -110,7 +110,7 @@ def milliwatts(dbm: Array) -> Array:
     return exp(dbm / 10.0 * LN10)
 
 
-def _by_sender(n: int, sender: Array, receiver: Array, mw: Array) -> list[list[tuple[int, float]]]:
+def by_sender(n: int, sender: Array, receiver: Array, mw: Array) -> list[list[tuple[int, float]]]:
     """Return for each of n senders the list of (receiver, power), sorted by receiver."""
     order = np.argsort(sender.astype(np.int64) * n + receiver)
     signals = list(zip(receiver[order].tolist(), mw[order].tolist(), strict=True))

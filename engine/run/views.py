@@ -217,25 +217,27 @@ def _declared(simulation: Simulation, layer: Layer, v: int) -> list[tuple[str, s
         if field.kind.name == "input":
             continue
         if not field.axes:
-            rows.append((label, _shown(simulation, field.kind, v, row), ""))
+            rows.append((label, shown_value(simulation, field.kind, v, row), ""))
         elif field.axes == ("pos",) and field.kind.name == "flag":
             # A field with the axis `pos` has one value for each of the node's ring positions.
             places = [str(p) for p, x in zip(ring_positions, row, strict=False) if x]
             rows.append((label, f"at {', '.join(places)}" if places else "no", "by own position"))
         elif field.axes == ("pos",):
-            shown = [_shown(simulation, field.kind, v, x) for _, x in zip(ring_positions, row, strict=False)]
+            shown = [
+                shown_value(simulation, field.kind, v, x) for _, x in zip(ring_positions, row, strict=False)
+            ]
             rows.append((label, ", ".join(shown) or "none", "by own position"))
         elif len(field.axes) == 1:
             # Any other list may be long, so show only the first entries that differ from the initial value.
             initial_value = field.kind.initial(simulation.state().env, v)
             changed = [(k, x) for k, x in enumerate(row) if x != initial_value]
-            shown = [f"[{k}] {_shown(simulation, field.kind, v, x)}" for k, x in changed[:SHOWN_ENTRIES]]
+            shown = [f"[{k}] {shown_value(simulation, field.kind, v, x)}" for k, x in changed[:SHOWN_ENTRIES]]
             text = ", ".join(shown + ["…"] * (len(changed) > SHOWN_ENTRIES)) or "as at the start"
             rows.append((label, text, "the entries that differ from their value at the start"))
     return rows
 
 
-def _shown(simulation: Simulation, kind: Kind, v: int, value: float) -> str:
+def shown_value(simulation: Simulation, kind: Kind, v: int, value: float) -> str:
     """Format the value of one of node v's variables for the inspector, according to its kind."""
     if kind.name == "flag":
         return "yes" if value else "no"
@@ -330,7 +332,7 @@ def cell(simulation: Simulation, kind: str, value: Any, owner: dict[int, int]) -
     return _as_text(value)
 
 
-def _of_limits(simulation: Simulation, fixed_depth: bool) -> list[RunWarning]:
+def of_limits(simulation: Simulation, fixed_depth: bool) -> list[RunWarning]:
     """Return warnings if the limits on a node's links or on the tree's depth cut nodes off in the current network.
 
     `fixed_depth` says that the depth limit does not rise automatically.

@@ -6,7 +6,7 @@ from engine.core.errors import ScenarioError
 from engine.core.warning_kinds import Advice, RunWarning, WarningKind
 from engine.core.warning_text import titled
 from engine.networks.explicit import Explicit
-from engine.radios.lora import LoRa, _described
+from engine.radios.lora import LoRa, described_settings
 from engine.radios.own_mesh import NEW_SITE, OwnMesh, unusable
 from engine.radios.propagation import Propagation
 from engine.scenario.mesh_use import Ignored, MeshUse
@@ -129,7 +129,7 @@ def _of_weak_links(topology: Explicit, own: OwnMesh) -> Ignored:
     one_way = [(a, b) for a, b in own.too_weak if (b, a) not in ways]
     setting = f"noise of {radio.noise_dbm:g} dBm and a sensitivity of {radio.sensitivity_dbm:.1f} dBm"
     setting, field = (
-        (_described(radio), "preset") if isinstance(radio, LoRa) else (setting, "sensitivity_dbm")
+        (described_settings(radio), "preset") if isinstance(radio, LoRa) else (setting, "sensitivity_dbm")
     )
 
     def at(a: str, b: str) -> str:

@@ -21,7 +21,7 @@ DURATION_S = 300.0
 MOST_PUBLISHERS = 3
 START_S = 30.0  # by then most networks have built their ring
 RATE_PER_S = 0.1
-_SLEEPING_RATE_PER_S = 0.05  # at the usual rate, flooding would overload sleeping radios
+SLEEPING_RATE_PER_S = 0.05  # at the usual rate, flooding would overload sleeping radios
 _SLEEPING_DURATION_S = 1_000.0  # after the warm-up; it covers two lease periods
 SLOW_PROTOCOL = "managed-flooding"
 """The protocol for a radio with a long range, whose channel is too slow for hellos."""
@@ -46,11 +46,11 @@ def proposed_workload(nodes: int, time_scale: int = 1) -> Workload:
     )
 
 
-def _traffic_on(radio: Radio, nodes: int) -> tuple[Workload, float]:
+def traffic_on(radio: Radio, nodes: int) -> tuple[Workload, float]:
     """Return the sample workload and the duration that suit a radio. Publications begin after the radio's start-up."""
     if not (start_up_s := radio.protocol_hints.start_up_s):
         return proposed_workload(nodes, radio.time_scale), DURATION_S * radio.time_scale
-    timing = {"rate_per_s": _SLEEPING_RATE_PER_S, "start_s": start_up_s + START_S}
+    timing = {"rate_per_s": SLEEPING_RATE_PER_S, "start_s": start_up_s + START_S}
     return proposed_workload(nodes).model_copy(update=timing), start_up_s + _SLEEPING_DURATION_S
 
 
@@ -76,7 +76,7 @@ def proposed_scenario(
     if radio is None:
         is_measured = measured or network.has_lossy_trace
         radio = Measured(kind="measured", delay_s=0.12) if is_measured else IdealRadio(delay_s=0.12)
-    workload, duration_s = _traffic_on(radio, network.n)
+    workload, duration_s = traffic_on(radio, network.n)
     return Scenario(
         version=1,
         topology=topology,

@@ -21,7 +21,7 @@ from engine.documents.field_types import Number, Part, Text, WholeNumber, as_who
 MAX_VALUES = 100_000
 """The largest number of values that an axis may list."""
 MAX_RUNS = 1_000_000_000
-_PARAMETERS = "protocol.params."
+PARAMETERS_PREFIX = "protocol.params."
 
 RowType = Literal["int64", "double", "bool", "string"]
 Path = Annotated[
@@ -140,7 +140,11 @@ class Column:
 
         Other fields accepted null in earlier releases, so they keep their labels.
         """
-        if self.labels is None or self.steps.labels is not None or not self.path.startswith(_PARAMETERS):
+        if (
+            self.labels is None
+            or self.steps.labels is not None
+            or not self.path.startswith(PARAMETERS_PREFIX)
+        ):
             return None
         values = [v for v in self.steps.values or () if v is not None]
         kind = _type_of(tuple(0.0 if v in ("inf", "-inf") else v for v in values)) or _type_of(tuple(values))

@@ -16,7 +16,7 @@ from engine.run.setup.checks import checked
 from engine.run.setup.setup import Setup
 from engine.run.warnings.weak_links import early_warnings, of_links, selection_note
 from engine.scenario.scenario import Scenario, load_scenario
-from engine.scenario.warnings import _of_document
+from engine.scenario.warnings import of_document
 from engine.sweeps.axes import Axis, Column
 from engine.sweeps.grid import Sweep
 from engine.sweeps.node_names import Networks
@@ -128,16 +128,16 @@ def _try(sweep: Sweep, values: Mapping[str, Any], networks: Networks) -> None:
         raise
 
 
-def _notice(foreseen: Iterable[RunWarning]) -> str:
+def notice(foreseen: Iterable[RunWarning]) -> str:
     """Return the line that names these warnings' kinds before a sweep starts, or "" if there are no warnings."""
-    kinds = ", ".join(_first_of_each(foreseen))
+    kinds = ", ".join(first_of_each(foreseen))
     return (
         kinds
         and f"note: expect warnings at the end ({kinds}); ringcast sweep --dry-run prints them at once\n"
     )
 
 
-def _first_of_each(found: Iterable[RunWarning]) -> dict[str, RunWarning]:
+def first_of_each(found: Iterable[RunWarning]) -> dict[str, RunWarning]:
     """Return the first warning of each kind, by the kind's name."""
     by_kind: dict[str, RunWarning] = {}
     for warning in found:
@@ -145,7 +145,7 @@ def _first_of_each(found: Iterable[RunWarning]) -> dict[str, RunWarning]:
     return by_kind
 
 
-def _of_documents(sweep: Sweep) -> Iterator[RunWarning]:
+def of_documents(sweep: Sweep) -> Iterator[RunWarning]:
     """Yield the warnings that follow from the scenario documents of the sweep.
 
     Of the points (combinations of axis values), only the first and those that differ from it on one axis are examined.
@@ -159,7 +159,7 @@ def _of_documents(sweep: Sweep) -> Iterator[RunWarning]:
     for point in sorted(points):
         with suppress(ScenarioError):  # Such a point becomes rows with the error.
             scenario = load_checked(sweep.document(point * sweep.repetitions))
-            yield from _of_document(scenario, protocol(scenario.protocol.name))
+            yield from of_document(scenario, protocol(scenario.protocol.name))
 
 
 def _sampled_documents(sweep: Sweep) -> list[dict[str, Any]]:
@@ -168,7 +168,7 @@ def _sampled_documents(sweep: Sweep) -> list[dict[str, Any]]:
     return [sweep.document(point * sweep.repetitions) for point in points]
 
 
-def _at_start(sweep: Sweep, *, dry_run: bool) -> tuple[list[str], list[RunWarning]]:
+def at_start(sweep: Sweep, *, dry_run: bool) -> tuple[list[str], list[RunWarning]]:
     """Return the notes and the warnings of a few points, without simulating them.
 
     A dry run builds complete runs up to a total number of nodes. Of all other points, only weak links are examined.

@@ -20,7 +20,7 @@ from engine.registry import plugins_among
 from engine.scenario.scenario import canonical_tree, dump, load_scenario
 from engine.scenario.spelling import respelt
 from engine.sweeps import checks, metrics
-from engine.sweeps.axes import _PARAMETERS, MAX_RUNS, Path, Steps, Zip, build_axes
+from engine.sweeps.axes import MAX_RUNS, PARAMETERS_PREFIX, Path, Steps, Zip, build_axes
 from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
 from engine.sweeps.metrics import LONGEST_NAME, MOST_METRICS
 
@@ -98,7 +98,7 @@ def _with_text_infinities(axes: Any) -> Any:
 
     def spelt(axis: Any) -> Any:
         match axis:
-            case {"path": str(path), "values": [*values]} if path.startswith(_PARAMETERS):
+            case {"path": str(path), "values": [*values]} if path.startswith(PARAMETERS_PREFIX):
                 return {
                     **axis,
                     "values": [str(x) if isinstance(x, float) and isinf(x) else x for x in values],

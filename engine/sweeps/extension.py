@@ -17,11 +17,11 @@ from dataclasses import replace
 from engine.core.errors import ScenarioError
 from engine.scenario.scenario import dump
 from engine.sweeps.damage import checksum
-from engine.sweeps.folder import _EARLIER, Folder
+from engine.sweeps.folder import EARLIER_ROWS, Folder
 from engine.sweeps.grid import Sweep
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
 
-_FILE = re.compile(rf"{_EARLIER}/([0-9]+)-[0-9a-f]{{32}}\.parquet")
+_FILE = re.compile(rf"{EARLIER_ROWS}/([0-9]+)-[0-9a-f]{{32}}\.parquet")
 
 
 def with_repetitions(sweep: Sweep, repetitions: int) -> Sweep:
@@ -51,7 +51,7 @@ def sweep_to_claim(folder: Folder, sweep: Sweep) -> Sweep:
 
 def earlier_files(folder: Folder) -> list[str]:
     """Return the names of the files with earlier rows."""
-    return sorted(filter(_FILE.fullmatch, folder.names(_EARLIER)))
+    return sorted(filter(_FILE.fullmatch, folder.names(EARLIER_ROWS)))
 
 
 def read_earlier(folder: Folder, sweep: Sweep) -> Iterator[tuple[str, bytes]]:
@@ -63,7 +63,7 @@ def read_earlier(folder: Folder, sweep: Sweep) -> Iterator[tuple[str, bytes]]:
     for name, data in zip(names, folder.files.read_each(names), strict=True):
         # The file's name starts with the sweep's number of repetitions at that time. Rebuild the document of that
         # time, and compare its hashes (the origin) with the hashes in the file. A file without hashes passes.
-        repetitions = int(name.removeprefix(f"{_EARLIER}/").partition("-")[0])
+        repetitions = int(name.removeprefix(f"{EARLIER_ROWS}/").partition("-")[0])
         origin = origin_of(dump(with_repetitions(sweep, repetitions).plain))
         if repetitions > sweep.repetitions or not same_origin(stored_origin(data) or origin, origin):
             allowed = "the original sweep.json; if the file was copied from another sweep, delete it"
@@ -87,7 +87,7 @@ def copy_rows(source: Folder, target: Folder) -> None:
             target.files.write_once(name, source.read(name))
     for data in source.read_chunks(list(source.chunks())):
         if not source.is_foreign(data):
-            target.files.write_once(f"{_EARLIER}/{repetitions}-{checksum(data)}.parquet", data)
+            target.files.write_once(f"{EARLIER_ROWS}/{repetitions}-{checksum(data)}.parquet", data)
 
 
 def extend(folder: Folder, sweep: Sweep, check_ownership: Callable[[], None]) -> None:
@@ -122,7 +122,7 @@ def remove_earlier(folder: Folder) -> None:
     if names := earlier_files(folder):
         for name in names:
             folder.remove(name)
-        _remove_if_empty(folder, _EARLIER)
+        _remove_if_empty(folder, EARLIER_ROWS)
 
 
 def _remove_if_empty(folder: Folder, name: str) -> None:

@@ -49,8 +49,8 @@ MAX_POINTS = 2_000
 """The largest number of points in summary.json. summary.parquet has all points."""
 MIN_FOR_QUANTILES = 5
 """Quantiles of fewer values mean little."""
-_SOURCES, _EARLIER = "plugins.json", "earlier-rows"
-_RESULTS = ("plan.json", _SOURCES, "rows", "summary.json", "summary.parquet", ".summary.parquet", "_done")
+SOURCES_FILE, EARLIER_ROWS = "plugins.json", "earlier-rows"
+_RESULTS = ("plan.json", SOURCES_FILE, "rows", "summary.json", "summary.parquet", ".summary.parquet", "_done")
 
 
 class Folder:
@@ -240,7 +240,7 @@ class Folder:
         """The engine version of the results, or the running version if there are no results yet. Raises: ScenarioError"""
         recorded = self.versions().engine
         has_results = self.exists("summary.json") or next(self.chunks(), None) is not None
-        return recorded if has_results or any(self.names(_EARLIER)) else ENGINE_VERSION
+        return recorded if has_results or any(self.names(EARLIER_ROWS)) else ENGINE_VERSION
 
     @property
     def outdated(self) -> bool:

@@ -10,7 +10,7 @@ from engine.sweeps.grid import Sweep
 from engine.sweeps.incomparable import incomparable_warnings
 from engine.sweeps.warnings import Affected, in_rows, merged
 
-_COLUMNS = ("run", "point", "error", "warnings", "warnings_by_kind")
+COLUMNS = ("run", "point", "error", "warnings", "warnings_by_kind")
 """The columns from which `Problems` are counted."""
 
 
@@ -31,7 +31,7 @@ class Problems:
 
     @staticmethod
     def of_rows(columns: Mapping[str, Sequence[Any]]) -> Problems:
-        """Count the problems in the `_COLUMNS` of rows that are sorted by run. The columns of warnings are optional."""
+        """Count the problems in the `COLUMNS` of rows that are sorted by run. The columns of warnings are optional."""
 
         def count(name: str) -> tuple[int, str | None]:
             """Return the number of runs with a text in column `name`, and the first such text with its run number."""
@@ -84,7 +84,7 @@ class Problems:
         return messages
 
 
-def _sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | None = None) -> list[str]:
+def sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | None = None) -> list[str]:
     """Return what the command line, `ringcast.sweep` and `ringcast.read_sweep` say about the results of a sweep.
 
     `summary` is summary.json of any format, or the result of `Problems.as_summary`. `outdated` warns about old metrics.

@@ -13,7 +13,7 @@ from typing import Any
 
 from engine import plugin_transfer, registry
 from engine.core.errors import ScenarioError
-from engine.sweeps.folder import _SOURCES, Folder
+from engine.sweeps.folder import SOURCES_FILE, Folder
 from engine.sweeps.grid import Sweep
 
 _PYTHON = f"{sys.version_info.major}.{sys.version_info.minor}"
@@ -31,7 +31,7 @@ def pack(sweep: Sweep) -> bytes:
 def read(folder: Folder) -> bytes:
     """Return the content of the folder's plugins.json, or nothing if there is no such file."""
     with suppress(FileNotFoundError):
-        return folder.read(_SOURCES)
+        return folder.read(SOURCES_FILE)
     return b""
 
 
@@ -107,7 +107,7 @@ def _unpack(entry: Mapping[str, Any]) -> None:
     except Exception as error:  # a pickle can raise any error
         is_other_code = isinstance(error, ScenarioError) and error.path == "protocol"
         why = "its hash differs from the hash in the sweep" if is_other_code else str(error)
-        allowed = f"an unedited {_SOURCES}, and the same versions of the modules that the plug-in imports"
+        allowed = f"an unedited {SOURCES_FILE}, and the same versions of the modules that the plug-in imports"
         raise ScenarioError(
             "plugins", entry["name"], allowed, f"the stored plug-in cannot be loaded: {why}"
         ) from error

@@ -17,7 +17,7 @@ from engine.registry import parameters, protocol
 from engine.run.measure.warning_list import as_columns
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule, check_events
-from engine.scenario.warnings import _of_document
+from engine.scenario.warnings import of_document
 from engine.sweeps.metrics import CAVEATS
 
 WAYS = {
@@ -131,7 +131,7 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
         "transmissions": totals["transmissions"],
         "hops": totals["hops"] if is_psvr else None,
         "messages": totals["transmissions"],
-        **as_columns(_of_document(scenario, spec)),  # all other warnings concern a simulation
+        **as_columns(of_document(scenario, spec)),  # all other warnings concern a simulation
     }
 
 

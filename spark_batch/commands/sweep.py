@@ -12,16 +12,16 @@ from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.text import decoded
 from engine.sweeps import Folder, Sweep, checks, load_sweep
 from engine.sweeps.extension import extends, sweep_to_claim
-from engine.sweeps.problems import Problems, _sweep_warnings
+from engine.sweeps.problems import Problems, sweep_warnings
 from engine.sweeps.rows import disk_bytes, row_columns
 from engine.sweeps.versions import other_engine
 from spark_batch.driver import repair
 from spark_batch.driver.calibration import calibrate
-from spark_batch.driver.job import Job, _extend_folder, check_disk
+from spark_batch.driver.job import Job, check_disk, extend_folder
 from spark_batch.driver.progress import Progress
 from spark_batch.driver.progress_bar import ProgressBar, duration
 from spark_batch.driver.summary import rehearse
-from spark_batch.executor.plugins import _check_transfer
+from spark_batch.executor.plugins import check_transfer
 from spark_batch.executor.worker_state import load_code
 from spark_batch.spark import session as sessions
 from spark_batch.spark.errors import reason
@@ -60,7 +60,7 @@ def run(args: Namespace) -> int:
         return 0
     if not args.out:
         raise ScenarioError("--out", "nothing", "a folder for the results", "missing")
-    _check_transfer(sweep)
+    check_transfer(sweep)
     folder = open_folder(args.out)
     with claimed(folder, sweep_to_claim(folder, sweep)):
         return _play(sweep, folder, args)
@@ -71,13 +71,13 @@ def _print_foreseen(sweep: Sweep, *, dry_run: bool) -> None:
 
     A real sweep prints its warnings at the end, with the runs that they affect, so it only names their kinds here.
     """
-    notes, of_runs = checks._at_start(sweep, dry_run=dry_run)
-    foreseen = [*checks._of_documents(sweep), *of_runs]
+    notes, of_runs = checks.at_start(sweep, dry_run=dry_run)
+    foreseen = [*checks.of_documents(sweep), *of_runs]
     sys.stderr.writelines(f"note: {note}\n" for note in notes)
     if dry_run:
-        sys.stderr.writelines(f"warning: {x.text}\n" for x in checks._first_of_each(foreseen).values())
+        sys.stderr.writelines(f"warning: {x.text}\n" for x in checks.first_of_each(foreseen).values())
     else:
-        sys.stderr.write(checks._notice(foreseen))
+        sys.stderr.write(checks.notice(foreseen))
 
 
 def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
@@ -111,7 +111,7 @@ def _play(sweep: Sweep, folder: Folder, args: Namespace) -> int:
         # Run the statistics query on dummy rows in the background, so that the real query is faster.
         if is_new and session.local and sweep.metrics:
             rehearsal = _prepare(lambda: rehearse(session, sweep))
-        _extend_folder(folder, sweep)
+        extend_folder(folder, sweep)
         job.play()
     except KeyboardInterrupt:
         bar.close()
@@ -171,7 +171,7 @@ def _print_outcome(sweep: Sweep, folder: Folder) -> None:
         sys.stderr.write(
             "warning: some runs did not heal. Mean times leave them out; the column unhealed counts them.\n"
         )
-    for warning in _sweep_warnings(sweep, summary, folder.format_warning()):
+    for warning in sweep_warnings(sweep, summary, folder.format_warning()):
         sys.stderr.write(f"warning: {warning}\n")
     failed = Problems.of_summary(summary).runs_failed
     note = f", {failed:,} of them failed (column error says why)" if failed else ""

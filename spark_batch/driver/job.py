@@ -20,7 +20,7 @@ from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, extension, sources
 from engine.sweeps.baseline import baseline_first
 from engine.sweeps.damage import DamagedFile
-from engine.sweeps.folder import _SOURCES
+from engine.sweeps.folder import SOURCES_FILE
 from engine.sweeps.rows import disk_bytes
 from spark_batch.driver import repair
 from spark_batch.driver.calibration import calibrate, plan_for
@@ -164,7 +164,7 @@ class Job:
         """Write the source of the sweep's plug-ins into the folder, unless it is there already."""
         if sweep.plugins and sources.parse(sources.read(self.folder), sweep).keys() != sweep.plugins.keys():
             ownership.check()
-            self.folder.write(_SOURCES, sources.pack(sweep))
+            self.folder.write(SOURCES_FILE, sources.pack(sweep))
 
     def _play_missing(
         self,
@@ -283,7 +283,7 @@ class _PartialSummaries:
         self._thread.join()
 
 
-def _extend_folder(folder: Folder, sweep: Sweep) -> None:
+def extend_folder(folder: Folder, sweep: Sweep) -> None:
     """If the folder holds the same sweep with fewer repetitions, convert it so that `sweep` reuses its finished runs.
 
     Raises: ScenarioError

@@ -21,14 +21,14 @@ from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps.columns import axis_columns
 from engine.sweeps.folder import MAX_POINTS, MIN_FOR_QUANTILES
 from engine.sweeps.incomparable import incomparable_points
-from engine.sweeps.problems import _COLUMNS, Problems
+from engine.sweeps.problems import COLUMNS, Problems
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
 from engine.sweeps.rows import row_columns
 from engine.sweeps.versions import FORMAT
 from spark_batch.driver.upload import is_lost, upload
 from spark_batch.executor.chunks import arrow_schema, read_runs, to_parquet
 from spark_batch.spark.session import Session, spark_name
-from spark_batch.spark.statistics import PAIR_COLUMNS, POINT_COLUMNS, _quoted, by_point, differences
+from spark_batch.spark.statistics import PAIR_COLUMNS, POINT_COLUMNS, by_point, differences, quoted
 
 if TYPE_CHECKING:
     from pyspark.sql import DataFrame, SparkSession
@@ -64,7 +64,7 @@ def is_readable(path: Path) -> bool:
 
 def read_rows(spark: SparkSession, sweep: Sweep, paths: Sequence[Path]) -> DataFrame:
     """Read these chunk files, or all chunks below these folders, as a DataFrame. Spark must run on this machine."""
-    schema = ", ".join(f"{_quoted(name)} {SPARK_TYPES[kind]}" for name, kind in row_columns(sweep).items())
+    schema = ", ".join(f"{quoted(name)} {SPARK_TYPES[kind]}" for name, kind in row_columns(sweep).items())
     # Spark treats a path as a glob pattern, so escape the special characters.
     escaped_paths = (re.sub(r"[][{}*?\\]", r"\\\g<0>", spark_path(path)) for path in paths)
     return spark.read.schema(schema).parquet(*escaped_paths, recursiveFileLookup=True)
@@ -124,7 +124,7 @@ class Summaries:
             if (first_run := table["run"][0].as_py()) not in self._problems:  # a chunk is read many times
                 counts = [name for name in ("point", *REACH_COLUMNS) if name in table.column_names]
                 self._reaches.add(table.select(counts).to_pydict())
-                self._problems[first_run] = Problems.of_rows(table.select(_COLUMNS).to_pydict())
+                self._problems[first_run] = Problems.of_rows(table.select(COLUMNS).to_pydict())
             # Statistics need to know only whether a run failed, so cut each error to "" and keep the nulls.
             error = pc.utf8_slice_codeunits(table["error"], 0, 0)
             rows = table.select(column_names).append_column("error", error)

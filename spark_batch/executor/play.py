@@ -14,7 +14,7 @@ from engine.sweeps.engine_choice import code_name
 from engine.sweeps.metrics import need_judges
 from engine.sweeps.rows import Rows
 from engine.sweeps.static_runs import play_routes
-from spark_batch.executor.worker_state import _load
+from spark_batch.executor.worker_state import load_by_run
 
 Row = dict[str, Any]
 NO_RESULT: Row = {"digest": None, "events": None, "end_s": None}
@@ -74,7 +74,7 @@ class Player:
         if self.sweep.method != "auto":
             return self.sweep.method
         name = code_name(self.sweep, run)
-        if name not in self._interpreted and _load(self.sweep, name, run):
+        if name not in self._interpreted and load_by_run(self.sweep, name, run):
             return "compiled"
         self._interpreted.add(name)
         return "auto"  # this interprets, unless the run alone is too long or too large for that

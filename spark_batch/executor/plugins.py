@@ -23,7 +23,7 @@ def pack(document: str) -> str:
     )
 
 
-def _check_transfer(sweep: Sweep) -> None:
+def check_transfer(sweep: Sweep) -> None:
     """Raise ScenarioError unless a new process, which is what a worker is, can load the sweep's plug-ins."""
     paths = [str(Path(__file__).resolve().parents[2]), *filter(None, [os.environ.get("PYTHONPATH")])]
     if packed := pack(json.dumps({"plugins": sweep.plugins})):
@@ -36,7 +36,7 @@ def _check_transfer(sweep: Sweep) -> None:
         )
         if trial.returncode:
             allowed = "code that imports only installed packages and its own modules"
-            problem = f"it cannot be sent to workers. {_cause(trial)}"
+            problem = f"it cannot be sent to workers. {failure_cause(trial)}"
             raise ScenarioError("protocol", ", ".join(sweep.plugins), allowed, problem)
 
 
@@ -52,7 +52,7 @@ def _try_to_adopt() -> None:
             sys.exit(f"\nA new process cannot load {plugin['name']}: {' '.join(why.split())}")
 
 
-def _cause(process: subprocess.CompletedProcess[bytes]) -> str:
+def failure_cause(process: subprocess.CompletedProcess[bytes]) -> str:
     """Return why a Python process has failed: the last line of its error output."""
     last_line = process.stderr.decode(errors="replace").strip().rpartition("\n")[2].removesuffix(".")
     return last_line or f"it ended with the status {process.returncode}"

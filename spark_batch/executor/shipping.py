@@ -66,7 +66,7 @@ def program_for(document: str) -> Program:
     For an empty `document`, pack only the sources.
     """
     from engine.compiled.location import home
-    from spark_batch.executor.plugins import _cause, pack
+    from spark_batch.executor.plugins import failure_cause, pack
 
     sources = pack_sources()
     folder = unpack(sources)
@@ -84,7 +84,7 @@ def program_for(document: str) -> Program:
         check=False,
     )
     if process.returncode:
-        raise RuntimeError(f"the code for the workers cannot be loaded: {_cause(process)}")
+        raise RuntimeError(f"the code for the workers cannot be loaded: {failure_cause(process)}")
     cache_folders = map(Path, json.loads(process.stdout.splitlines()[-1]))
     return Program(sources, {cache_folder.name: _zip(cache_folder) for cache_folder in cache_folders})
 

@@ -62,7 +62,7 @@ def rows_task(document: str, program: Program | None, origin: str = "") -> Calla
     return task
 
 
-def _table_task(table: str, document: str, program: Program | None, runs: Sequence[int] | None) -> Task:
+def table_task(table: str, document: str, program: Program | None, runs: Sequence[int] | None) -> Task:
     """Return a task that takes positions in `runs`, simulates these runs, and yields their rows of the table.
 
     None stands for all runs in their `run_order`, which may be too many for a list.

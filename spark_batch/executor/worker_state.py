@@ -51,13 +51,15 @@ def load_code(sweep: Sweep, on_compile: Callable[[str], None] = lambda title: No
     If the code must be compiled first, one process compiles and the others wait. `on_compile` gets the protocol's title.
     """
     for name, run in needed_code(sweep).items():
-        if name not in _loaded and _load(sweep, name, run, on_compile):
+        if name not in _loaded and load_by_run(sweep, name, run, on_compile):
             gc.collect()
             gc.freeze()  # the code stays, and Spark collects garbage after every task
     return sweep
 
 
-def _load(sweep: Sweep, name: str, run: int, on_compile: Callable[[str], None] = lambda title: None) -> bool:
+def load_by_run(
+    sweep: Sweep, name: str, run: int, on_compile: Callable[[str], None] = lambda title: None
+) -> bool:
     """Load the code `name` by setting up this run, unless the method `auto` interprets it. Return whether it is loaded."""
     if name in _loaded:
         return True

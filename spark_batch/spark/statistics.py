@@ -64,10 +64,10 @@ def column(name: str) -> Column:
     """Refer to a column whose name may contain dots and backticks."""
     from pyspark.sql import functions as f
 
-    return f.col(_quoted(name))
+    return f.col(quoted(name))
 
 
-def _quoted(name: str) -> str:
+def quoted(name: str) -> str:
     return f"`{name.replace('`', '``')}`"
 
 

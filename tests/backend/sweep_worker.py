@@ -27,7 +27,7 @@ from engine.run.batch import play_one
 from engine.sweeps import Folder, Plan, Sweep
 from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.metrics import need_judges
-from engine.sweeps.problems import _COLUMNS, Problems
+from engine.sweeps.problems import COLUMNS, Problems
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
 from engine.sweeps.rows import Rows, row_columns
 
@@ -99,7 +99,7 @@ def summarise(folder: Folder, sweep: Sweep, rows: list[dict[str, Any]]) -> None:
         here = [row for row in rows if row["point"] == point]
         metrics = {metric: spread(here, metric) for metric in sweep.metrics}
         points.append({"point": point, "values": sweep.shown(point), "metrics": metrics})
-    problems = Problems.of_rows({name: [row[name] for row in rows] for name in _COLUMNS})
+    problems = Problems.of_rows({name: [row[name] for row in rows] for name in COLUMNS})
     tree = {"engine": ENGINE_VERSION, **problems.as_summary(sweep, len(rows))}
     reaches = Reaches(sweep)
     reaches.add({name: [row.get(name) for row in rows] for name in ("point", *REACH_COLUMNS)})

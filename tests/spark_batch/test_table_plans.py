@@ -166,7 +166,7 @@ QUERIES = {
 def test_the_queries_that_the_manual_names_simulate_twice_unless_the_table_is_cached(
     session, tmp_path, monkeypatch, adaptive
 ):
-    log, table_task = tmp_path / "simulated", tasks._table_task
+    log, table_task = tmp_path / "simulated", tasks.table_task
 
     def counting_task(*arguments):
         task = table_task(*arguments)
@@ -185,7 +185,7 @@ def test_the_queries_that_the_manual_names_simulate_twice_unless_the_table_is_ca
             query(table).collect()
         return Counter(log.read_text().split())
 
-    monkeypatch.setattr(tasks, "_table_task", counting_task)
+    monkeypatch.setattr(tasks, "table_task", counting_task)
     spark = session.spark.newSession()
     spark.conf.set("spark.sql.adaptive.enabled", adaptive)
     table = ringcast.sweep_deliveries(**SMALL, repetitions=2, spark=spark)

@@ -42,7 +42,7 @@ from engine.documents.wording import one_of
 from engine.networks.builtin import CatalogueEntry, catalogue
 from engine.plugins.starting_point import TEMPLATES, copy_of
 from engine.radios.registry import load_radio
-from engine.registry import _warnings, describe, parameters, protocol, protocols
+from engine.registry import describe, parameters, protocol, protocols, warnings
 from engine.scenario.scenario import load_scenario
 
 router = Router(prefix="/api", tags=["catalogue"])
@@ -217,7 +217,7 @@ async def check_parameters(name: Name, body: ProtocolAsked) -> list[Caution]:
     Parameters that name a node are not checked, because only a scenario defines the nodes.
     """
     spec = known_protocol(name)
-    found = _warnings(spec, parameters(spec, body.params, None))
+    found = warnings(spec, parameters(spec, body.params, None))
     return [
         Caution(text=warning.text, params=list(warning.params), detail=detail)
         for warning, detail in zip(found, details(found, spec), strict=True)

@@ -13,7 +13,7 @@ from backend.live.debugger import in_flight
 from backend.live.debugger.step_trace import step_question
 from backend.live.questions.verdicts import verdict_question
 from engine.core.declare import Layer, ProtocolSpec
-from engine.run.code.files import Files, _code_place
+from engine.run.code.files import Files, code_place
 from engine.run.code.types import CodePlace, InFlight, ProtocolSource, SourceFile, StepTrace, VerdictAnswer
 
 router = Router(prefix="/api", tags=["source"])
@@ -43,7 +43,7 @@ def _start(spec: ProtocolSpec, files: Files) -> CodePlace | None:
     handler_places = [place for k in publication_kinds if (place := files.place_of_rule(spec.handler(k)))]
     # `files.texts` lists the protocol's own file first, and then the files of its layers.
     first = min(handler_places, key=lambda place: list(files.texts).index(place.file), default=None)
-    return _code_place(first)
+    return code_place(first)
 
 
 def _files_of(layer: Layer, files: Files) -> set[str]:

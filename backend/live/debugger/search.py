@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Mapping
 from math import inf, nextafter
 
-from backend.errors import _DetailedError
+from backend.errors import DetailedError
 from backend.live.playback.clock import cpu_time
 from backend.live.playback.state_machine import State, Trigger
 from backend.live.questions.why import ANSWERING, Past, shown_files
@@ -127,7 +127,7 @@ def _not_found(t: float, found: Outcome) -> ScenarioError:
         problem += ", where the search reached its time limit"
     searched = {"from_s": first, "to_s": last, "cut_short": found.cut_short}
     allowed = "another line or node, or a search from another moment"
-    return _DetailedError("find", t, allowed, problem, searched=searched)
+    return DetailedError("find", t, allowed, problem, searched=searched)
 
 
 async def _go_to_error(session: Session, t: float) -> None:

@@ -28,7 +28,7 @@ from backend.live.previews.preview_answers import (
     move_commands,
     moved,
 )
-from backend.live.questions.why import _unnoticed
+from backend.live.questions.why import unnoticed
 from backend.live.running.actor import Stopped
 from backend.live.running.session import Session
 from backend.live.streaming.viewer import Viewer
@@ -211,7 +211,7 @@ class Previews:
         if moment is not None and key in moment.answers:
             return moment, key, []
         if moment is None:
-            with _unnoticed():
+            with unnoticed():
                 moment = self._moments[track] = Moment.of(track)
         topic = message.model_dump(include={"channel", "content"}, exclude_none=True)
         commands = publish_commands(track.run, message.node, topic, message.fail)
@@ -226,7 +226,7 @@ class Previews:
         trials, resume = [], partial(Trial.resume, moment.scenario, moment.snapshot)
         changes = [*move_commands(request.message.move), *failure(request.message.fail)]
         try:
-            with _unnoticed():
+            with unnoticed():
                 for command in commands:
                     trials.append(trial := await self._session.load.build(partial(request.charge, resume)))
                     given = [*changes, command]

@@ -11,7 +11,7 @@ from math import nextafter
 from typing import TypeVar
 from weakref import ref
 
-from backend.errors import _DetailedError
+from backend.errors import DetailedError
 from backend.live.playback.clock import Load
 from backend.live.questions.question_queue import QuestionQueue
 from backend.live.timeline.snapshots import Snapshots
@@ -41,7 +41,7 @@ ANSWERING = ContextVar("answering", default=False)
 
 
 @contextmanager
-def _unnoticed() -> Iterator[None]:
+def unnoticed() -> Iterator[None]:
     """Keep what the protocol's code prints and raises out of the editor's output."""
     answering, hypothetical = ANSWERING.set(True), HYPOTHETICAL.set(True)
     try:
@@ -91,7 +91,7 @@ class Question:
         if not 1 <= number <= len(run.publications):
             allowed = f"1 to {len(run.publications)}" if run.publications else "after something was published"
             problem = "there is no such publication"
-            raise _DetailedError("publication", number, allowed, problem, kind="no-such-publication")
+            raise DetailedError("publication", number, allowed, problem, kind="no-such-publication")
         if subscriber is not None and subscriber not in run.network.ids:
             raise ScenarioError("subscriber", subscriber, "the id of a node", "there is no such node")
         v = None if subscriber is None else run.network.ids.index(subscriber)
@@ -220,7 +220,7 @@ class Answers:
 
     async def to(self, question: Question) -> Why:
         """Return the explanation of a publication, from the cache if possible. Raises ScenarioError or Refusal."""
-        with _unnoticed():  # a replay with corrections may raise errors that the run never had
+        with unnoticed():  # a replay with corrections may raise errors that the run never had
             return await self.queue.compute(lambda: self._explain(question), lambda: self._cached(question))
 
     def _explain(self, question: Question) -> Why:

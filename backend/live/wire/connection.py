@@ -4,7 +4,7 @@ from typing import Literal
 
 from pydantic import Field
 
-from backend.errors import Searched, _Kind
+from backend.errors import ProblemKind, Searched
 from backend.live.wire.base import Outgoing, Ref, Short, Strict
 from engine.documents.field_types import if_set
 
@@ -69,7 +69,7 @@ class ErrorMessage(Outgoing):
     value: str
     allowed: str
     message: str
-    kind: _Kind | None = if_set("only for errors on which clients act")
+    kind: ProblemKind | None = if_set("only for errors on which clients act")
     searched: Searched | None = if_set("only if `find` has found nothing")
 
 

@@ -19,7 +19,7 @@ from backend.research.figures.result import Cell, FigureResult, Verdict
 from backend.research.figures.walking_lines import (
     SETTINGS,
     Lines,
-    _beside_authors,
+    beside_authors,
     draw_systems,
     finish,
     in_words,
@@ -83,7 +83,7 @@ def verdicts(lines: Lines) -> list[Verdict]:
             f"{is_overstated.count(False)}, and is undecided at {is_overstated.count(None)}.",
         ),
     ]
-    return [_beside_authors(speed, _rises_and_falls, lines.over_speeds("mft" + AUTHORS, "delivered")), lead]
+    return [beside_authors(speed, _rises_and_falls, lines.over_speeds("mft" + AUTHORS, "delivered")), lead]
 
 
 def _rises_and_falls(line: Sequence[Cell]) -> Outcome:

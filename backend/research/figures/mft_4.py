@@ -9,7 +9,7 @@ from backend.research.figures.result import Cell, FigureResult, Verdict
 from backend.research.figures.walking_lines import (
     SETTINGS,
     Lines,
-    _beside_authors,
+    beside_authors,
     draw_systems,
     finish,
     in_words,
@@ -80,7 +80,7 @@ def verdicts(lines: Lines) -> list[Verdict]:
         ),
     ]
     theirs = (lines.over_sizes(series + AUTHORS, "delay_s") for series in ("mft", "aodv"))
-    return [_beside_authors(delay, _keeps_up, *theirs), stored]
+    return [beside_authors(delay, _keeps_up, *theirs), stored]
 
 
 def _keeps_up(mft: Sequence[Cell], aodv: Sequence[Cell]) -> Outcome:

@@ -10,7 +10,7 @@ from backend.research.figures.result import OPEN, Cell, FigureResult, Verdict
 from backend.research.figures.walking_lines import (
     SETTINGS,
     Lines,
-    _beside_authors,
+    beside_authors,
     draw_line,
     draw_systems,
     finish,
@@ -98,7 +98,7 @@ def verdicts(lines: Lines) -> list[Verdict]:
         ),
     ]
     theirs = (lines.over_sizes(series + AUTHORS, COUNT) for series in SYSTEMS)
-    return [smallest, constant, _beside_authors(tenth, _is_a_tenth, *theirs), roles]
+    return [smallest, constant, beside_authors(tenth, _is_a_tenth, *theirs), roles]
 
 
 def _is_flat(line: Sequence[Cell]) -> Outcome:

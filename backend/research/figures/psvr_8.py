@@ -13,7 +13,7 @@ from statistics import fmean
 from typing import Any, NamedTuple
 
 from backend.research.figures import psvr_8_claims as claims
-from backend.research.figures.psvr_8_plot import _SIZE, draw
+from backend.research.figures.psvr_8_plot import SIZE, draw
 from backend.research.figures.radio_runs import SETTLED, connected_networks, delivery_columns, network_of
 from backend.research.figures.result import FigureResult, cell
 from engine.networks.network import Network, central_node, hops_from
@@ -138,7 +138,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
                     samples[f"PSVR, {setting}"][metric], samples[f"Shen, {setting}"][metric], strict=True
                 )
                 cells.append(cell(f"PSVR - Shen, {setting}", axes, difference, [a - b for a, b in pairs]))
-    return FigureResult(cells, claims.verdicts(cells), draw, _SIZE)
+    return FigureResult(cells, claims.verdicts(cells), draw, SIZE)
 
 
 def _samples(columns: dict[str, list[Any]]) -> dict[str, list[float]]:

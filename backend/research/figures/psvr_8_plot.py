@@ -14,7 +14,7 @@ PANELS = {
 }
 COLOURS = {"PSVR": "#0072B2", "Shen": "#D55E00"}
 DASHES = ("-", "--", ":")
-_SIZE = (11.5, 5.6)
+SIZE = (11.5, 5.6)
 
 
 def draw(figure: Figure, cells: list[Cell]) -> None:

@@ -69,7 +69,7 @@ def speed_cause(lines: Lines) -> str:
     )
 
 
-def _beside_authors(verdict: Verdict, test: Callable[..., Outcome], *theirs: Sequence[Cell]) -> Verdict:
+def beside_authors(verdict: Verdict, test: Callable[..., Outcome], *theirs: Sequence[Cell]) -> Verdict:
     """Begin the cause of a verdict by saying that the authors' data support the claim, if they pass the same `test`.
 
     `theirs` are the lines of the authors' data that `test` takes.

@@ -6,7 +6,7 @@ from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
 from engine.core.origin import RINGCAST, STANDARD_LIBRARY
-from engine.core.source import _Import, _references, global_names
+from engine.core.source import Import, global_names, references
 
 
 def may_use_numpy(rules: Iterable[Any]) -> bool:
@@ -38,7 +38,7 @@ def _package_of(value: Any) -> str:
 
 def _imports_library(code: CodeType) -> bool:
     """Whether the code or nested code imports a module that is neither Python's nor Ringcast's."""
-    packages = {x.module.partition(".")[0] for x in _references(code) if isinstance(x, _Import)}
+    packages = {x.module.partition(".")[0] for x in references(code) if isinstance(x, Import)}
     return bool(packages - RINGCAST - STANDARD_LIBRARY)
 
 

@@ -16,7 +16,7 @@ POSITIONS = ("pos", "position", "coords", "coordinates", "xy")
 """Attributes that hold all coordinates of a node."""
 PLACES = ("location", "position", "geo")
 """Attributes that hold a node's latitude and longitude."""
-_PLACING = frozenset(("x", "y", *POSITIONS, *PLACES, *LATITUDE, *LONGITUDE))
+PLACING = frozenset(("x", "y", *POSITIONS, *PLACES, *LATITUDE, *LONGITUDE))
 
 _NUMBER = re.compile(r"[+-]?(?:\d++\.?\d*+|\.\d++)(?:[eE][+-]?\d{1,3})?", re.ASCII)
 _WRAPPING = re.compile(r"np\.(?:float|int)\d\d|array|[\[\](),;!]", re.IGNORECASE)
@@ -82,7 +82,7 @@ class Unused:
         """
         known = (*used, *LATITUDE, *LONGITUDE) if has_place else used
         self.of_nodes.update((key, None) for key in fields if key.lower() not in known)
-        self._placing.update(key for key in fields if key.lower() in known and key.lower() in _PLACING)
+        self._placing.update(key for key in fields if key.lower() in known and key.lower() in PLACING)
 
     def link(self, fields: Mapping[str, Any], used: Collection[str] = ()) -> None:
         """Record a link's unused attributes. A weight of 1 does not count, because programs write it by default."""
@@ -108,13 +108,13 @@ class Unused:
             for kind, names in kinds.items()
             if names
         ]
-        notes += _link_advice(self.of_links)
+        notes += link_advice(self.of_links)
         if self.is_directed and not self.has_signals:
             notes.insert(0, "directions left out: every link works both ways")
         return notes
 
 
-def _link_advice(
+def link_advice(
     names: Collection[str], table: str = "a table with the columns source, target, and pdr or loss"
 ) -> list[str]:
     """Return notes that say what to do instead of ignored link attributes that look like losses, delays or costs.

@@ -9,7 +9,7 @@ from engine.documents.field_types import as_printable
 from engine.documents.public_fields import MY_INFO, NODES, PREFERENCES
 from engine.documents.wording import listed, plural
 from engine.networks.device import SNR, Device
-from engine.networks.formats.attributes import _PLACING, number_in
+from engine.networks.formats.attributes import PLACING, number_in
 from engine.networks.formats.device_settings import is_valid, meshtastic_settings
 from engine.networks.formats.doubtful_nodes import SILENT_DAYS, cell_height_m, long_silent
 from engine.networks.formats.draft import NetworkFile
@@ -72,7 +72,7 @@ def _is_of_app(tree: Any) -> bool:
 
 def _is_placed_as_in_app(node: dict[str, Any]) -> bool:
     """Return whether the node has no coordinates other than `latitude` and `longitude` in its `position`."""
-    outer, inner = ({key for key in x if key.lower() in _PLACING} for x in (node, part_of(node, "position")))
+    outer, inner = ({key for key in x if key.lower() in PLACING} for x in (node, part_of(node, "position")))
     return outer <= {"position"} and inner <= {*_AXES} and isinstance(node.get("position"), dict | None)
 
 

@@ -11,7 +11,7 @@ from engine.networks.formats.device_settings import meshcore_settings
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
-from engine.networks.formats.json_nodes import _are_ids, plain_id
+from engine.networks.formats.json_nodes import are_ids, plain_id
 from engine.networks.formats.json_shapes import graph_in
 from engine.networks.formats.meshtastic import is_meshtastic, read_meshtastic
 from engine.networks.formats.placed_nodes import ALTITUDES, Node, network_of, part_of
@@ -93,7 +93,7 @@ def _read_geojson(content: Content) -> NetworkFile:
     # RFC 7946 puts the id beside the properties, but many programs write it among them.
     sources = ((points, "id"), (properties, "id"), (properties, "name"))
     choices = ([plain_id(entry.get(key)) for entry in entries] for entries, key in sources)
-    ids = next((ids for ids in choices if _are_ids(ids) and not any(is_blank(str(x)) for x in ids)), None)
+    ids = next((ids for ids in choices if are_ids(ids) and not any(is_blank(str(x)) for x in ids)), None)
     nodes, unused = [], Unused()
     counts = {"features that are not points left out": len(features) - len(points), ALTITUDES: 0}
     for k, (point, fields) in enumerate(zip(points, properties, strict=True)):

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 from engine.core.declare import ProtocolSpec
 from engine.plugins.earlier.added_state import with_holding
 from engine.plugins.earlier.names import present_module, present_name
-from engine.plugins.parts import _is_built_in_class
+from engine.plugins.parts import is_built_in_class
 
 
 class Unpickler(pickle.Unpickler):
@@ -40,6 +40,6 @@ def present_form(first: Any) -> ProtocolSpec | PickledClass:
     # but listed such a base and its members among the author's.
     cls, members, *later = first
     classes, base_digest = (*later, None, None)[:2]
-    if classes and base_digest is None and any(map(_is_built_in_class, classes)):
+    if classes and base_digest is None and any(map(is_built_in_class, classes)):
         classes = None
-    return PickledClass(cls, [x for x in members if not _is_built_in_class(x[0])], classes, base_digest or "")
+    return PickledClass(cls, [x for x in members if not is_built_in_class(x[0])], classes, base_digest or "")

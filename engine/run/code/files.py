@@ -25,7 +25,7 @@ class Place(NamedTuple):
     line: int
 
 
-def _code_place(place: Place | None) -> CodePlace | None:
+def code_place(place: Place | None) -> CodePlace | None:
     """Convert a source line to JSON data."""
     return None if place is None else {"file": place.file, "function": place.function, "line": place.line}
 

@@ -18,7 +18,7 @@ from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.run.code import words
 from engine.run.code.attributes import ObjectState
-from engine.run.code.files import Files, Place, _code_place
+from engine.run.code.files import Files, Place, code_place
 from engine.run.code.lines import recorded, unfused, whole_statements
 from engine.run.code.outputs import Output, watch_outputs
 from engine.run.code.tables import changed_first, tables
@@ -261,7 +261,7 @@ class _Calls:
             "message": trigger.message,
             "slot": trigger.slot,
             "neighbours": trigger.neighbours,
-            "rule": _code_place(rule),
+            "rule": code_place(rule),
             "values": line_values,
             "lines_without_values": lines_without_values,
             "lines": [
@@ -273,7 +273,7 @@ class _Calls:
                     "how": output.how,
                     "to": self._id(output.to),
                     "message": words.message(self.simulation, v, output.message),
-                    "place": _code_place(output.place),
+                    "place": code_place(output.place),
                 }
                 for output in outputs[:MOST_LISTED]
             ],

@@ -7,7 +7,7 @@ from engine.commands.add_node import AddNode
 from engine.core.declare import ProtocolSpec
 from engine.core.rng import Stream
 from engine.networks.network import Network, central_node
-from engine.networks.node_choice import ShareOfNodes, _is_vacant, choose, is_pattern, is_role, matches
+from engine.networks.node_choice import ShareOfNodes, choose, is_pattern, is_role, is_vacant, matches
 from engine.run.environment.live_network import LiveNetwork
 from engine.scenario.parameters import is_one_name, names_in, renamed
 from engine.scenario.scenario import Scenario
@@ -45,7 +45,7 @@ class ChosenNodes:
         candidates = network.ids if isinstance(choice, int) and choice > len(routers) else routers
 
         roles = [self._sites.role(node) for node in known] if any(map(is_role, patterns)) else []
-        vacant = [x for x in patterns if _is_vacant(x, roles)]
+        vacant = [x for x in patterns if is_vacant(x, roles)]
         skipped = vacant if may_be_empty or len(vacant) < len(entries) else []
 
         def at_start(pattern: str) -> list[str]:

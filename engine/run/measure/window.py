@@ -86,7 +86,7 @@ class Window:
     @cached_property
     def radio_use(self) -> energy.RadioUse:
         """The bytes, air time and energy of each node."""
-        return energy._use_of(self._radio, self._meter, self._powers_dbm)
+        return energy.use_of(self._radio, self._meter, self._powers_dbm)
 
     @cached_property
     def radio_budget(self) -> RadioBudget:

@@ -66,7 +66,7 @@ def sending_ma(radio: Radio, powers_dbm: list[float] | None, n: int) -> list[flo
 
 def radio_use(simulation: Simulation) -> RadioUse:
     """Compute the bytes, times and energy of each node's radio so far."""
-    return _use_of(simulation.radio, read_meter(simulation), simulation.network.powers_dbm())
+    return use_of(simulation.radio, read_meter(simulation), simulation.network.powers_dbm())
 
 
 def read_meter(simulation: Simulation) -> dict[str, list[Any]]:
@@ -116,7 +116,7 @@ def _times_asleep(radio: Radio, meter: dict[str, list[Any]]) -> list[list[float]
     return [*times, left_s]
 
 
-def _use_of(radio: Radio, meter: dict[str, list[Any]], powers_dbm: list[float] | None) -> RadioUse:
+def use_of(radio: Radio, meter: dict[str, list[Any]], powers_dbm: list[float] | None) -> RadioUse:
     """Convert radio counters to bytes, times and energy under this radio model."""
     send_w = [SUPPLY_V * ma / 1000 for ma in sending_ma(radio, powers_dbm, len(meter["on_s"]))]
     receive_w = SUPPLY_V * radio.currents.receive_ma / 1000

@@ -11,7 +11,7 @@ from typing import Any
 from engine.core.warning_kinds import PROTOCOL, Advice, RunWarning, WarningKind
 from engine.core.warning_text import either, parameter, titled
 from engine.networks.device import Device, DeviceRadio
-from engine.radios.lora import LoRa, Modulation, _described, _title_of
+from engine.radios.lora import LoRa, Modulation, described_settings, preset_title
 from engine.run.warnings.direct_links import lora_device
 from engine.scenario.scenario import Scenario
 
@@ -44,7 +44,7 @@ def _of_modulation(settings: DeviceRadio, radio: LoRa) -> list[RunWarning]:
             changes[name] = round(wanted) if wanted == round(wanted) else wanted
     values = ", ".join(_setting(name, value) for name, value in changes.items())
     return WarningKind.DEVICE_SETTINGS.of(
-        _differs(f"uses {_described(device)}", f"uses {_described(radio)}", values),
+        _differs(f"uses {described_settings(device)}", f"uses {described_settings(radio)}", values),
         subject="preset",
         advice=Advice("radio", next(iter(changes))),
     )
@@ -52,7 +52,7 @@ def _of_modulation(settings: DeviceRadio, radio: LoRa) -> list[RunWarning]:
 
 def _setting(name: str, value: Any) -> str:
     """Return the wording for a value of the radio. The web UI calls a preset as the firmware does."""
-    worded = either(json.dumps(value), _title_of(value)) if name == "preset" else json.dumps(value)
+    worded = either(json.dumps(value), preset_title(value)) if name == "preset" else json.dumps(value)
     return f"{titled(f'radio.{name}')} = {worded}"
 
 

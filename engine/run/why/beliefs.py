@@ -212,7 +212,7 @@ class _Words:
         if field.kind.name in ("node", "slot"):
             nodes = self.real.sim.peers[self.v] if field.kind.name == "slot" else range(len(self.names))
             return self.names[nodes[value]] if 0 <= value < len(nodes) else "none"
-        return _at([value]) if is_position else views._shown(self.real, field.kind, self.v, value)
+        return _at([value]) if is_position else views.shown_value(self.real, field.kind, self.v, value)
 
     # --- attributes of a class
 

@@ -5,7 +5,7 @@ from typing import Any
 
 from engine.core.declare import NONE
 from engine.run import views
-from engine.run.code.files import _code_place
+from engine.run.code.files import code_place
 from engine.run.measure.delivery_states import DeliveryState
 from engine.run.simulation.simulation import Simulation
 from engine.run.why.answer import Answer
@@ -128,7 +128,7 @@ def _hop(answer: Answer, k: int, place: dict[int, int]) -> WhyHop:
         **hop_as_plain(hop, answer.simulation, answer.publication.t, place.get(hop.parent)),
         "positions": None if None in positions else positions,
         "entry": None if entry is None else _entry(answer, *entry),
-        "rule": _code_place(answer.sent_at.get(hop.seq)),
+        "rule": code_place(answer.sent_at.get(hop.seq)),
     }
 
 

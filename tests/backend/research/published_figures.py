@@ -18,7 +18,7 @@ from backend.settings import ROOT
 
 FOLDER = ROOT / "docs" / "figures"
 JUDGED = [name for name in FIGURES if name != "systems"]
-PLOTS = {"psvr-7": (psvr_7._SIZE, psvr_7._draw), "psvr-8": (psvr_8_plot._SIZE, psvr_8_plot.draw)}
+PLOTS = {"psvr-7": (psvr_7._SIZE, psvr_7._draw), "psvr-8": (psvr_8_plot.SIZE, psvr_8_plot.draw)}
 
 
 def coordinate(text):

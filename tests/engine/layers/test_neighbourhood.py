@@ -147,7 +147,7 @@ def test_invalid_parameter_combinations_are_rejected_with_their_path(
 def test_risky_parameters_cause_a_warning_instead_of_an_error(params: dict[str, Any], word: str) -> None:
     spec = protocol("psvr")
     assert warnings(spec, parameters(spec, {}, [])) == []
-    found = warnings(spec, parameters(spec, params, []))
+    found = texts(warnings(spec, parameters(spec, params, [])))
     assert len(found) == 1
     assert word in found[0]
 

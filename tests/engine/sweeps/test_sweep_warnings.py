@@ -10,7 +10,7 @@ import pytest
 from backend.jobs.estimate import estimate
 from engine.core.errors import ScenarioError
 from engine.sweeps import checks, load_sweep
-from engine.sweeps.problems import Problems, _sweep_warnings
+from engine.sweeps.problems import Problems, sweep_warnings
 from spark_batch.commands import sweep as sweep_command
 from spark_batch.executor.play import Player
 from tests.engine.support import document_of, publish, subscribe
@@ -33,7 +33,7 @@ def said(sweep, chunk=1000):
         problems += Problems.of_rows(
             {name: [x[name] for x in rows[start : start + chunk]] for name in rows[0]}
         )
-    return _sweep_warnings(sweep, problems.as_summary(sweep, sweep.runs))
+    return sweep_warnings(sweep, problems.as_summary(sweep, sweep.runs))
 
 
 @pytest.mark.slow
@@ -64,8 +64,8 @@ def test_rows_and_summaries_without_kinds_keep_their_warning():
     expected = [
         "The results of 1 of 2 runs come with a warning, which is in the column warnings. Run 1: Take care."
     ]
-    assert _sweep_warnings(sweep, old_summary) == expected
-    assert _sweep_warnings(sweep, Problems.of_rows(old_rows).as_summary(sweep, 2)) == expected
+    assert sweep_warnings(sweep, old_summary) == expected
+    assert sweep_warnings(sweep, Problems.of_rows(old_rows).as_summary(sweep, 2)) == expected
 
 
 @pytest.mark.slow

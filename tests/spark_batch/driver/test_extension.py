@@ -94,7 +94,7 @@ def simulated(monkeypatch):
     monkeypatch.setattr(job, "check_workers", lambda *_, sweep_name: None)
     monkeypatch.setattr(summary.Summaries, "_compute", lambda *_, **__: (None, []))
     monkeypatch.setattr(sessions, "connect", lambda *_: InProcess())
-    monkeypatch.setattr(data_frame, "_session", lambda _: InProcess())
+    monkeypatch.setattr(data_frame, "session_or_default", lambda _: InProcess())
     monkeypatch.setattr(data_frame, "_folder", lambda folder: folder)
     monkeypatch.setattr(data_frame, "_rows", lambda *_: SimpleNamespace(orderBy=str))
     return runs

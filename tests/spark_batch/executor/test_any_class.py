@@ -90,7 +90,7 @@ def test_axes_of_nodes_enums_nulls_and_infinities_give_columns_of_their_own_type
 def test_a_protocol_that_cannot_be_sent_is_refused_with_the_cause_before_spark_is_used(
     tmp_path, monkeypatch, kind
 ):
-    monkeypatch.setattr(data_frame, "_session", lambda spark: pytest.fail("Spark is used"))
+    monkeypatch.setattr(data_frame, "session_or_default", lambda spark: pytest.fail("Spark is used"))
     with ExitStack() as stack:
         if kind == "lock":
             text = source("bool(LOCK)", top="import threading\nLOCK = threading.Lock()")
