@@ -13,7 +13,7 @@ Records are plain tuples, the code first (times in virtual seconds, nodes as ind
     (RESCHEDULE, t, seq, until, v, to, kind, message, was)   a command ends the flight of this receiver's copy at `until`
                                                    instead of `was`; not part of the digest
 
-If only the delivery log reads receptions, one record (RECEIVERS, t, seq, nodes) replaces the RECV records of a frame.
+If only the delivery log reads receptions, one record (RECV_ALL, t, seq, nodes) replaces the RECV records of a frame.
 
 The digest is a hash over all records in order, whether they are kept or not. Each record adds a few whole numbers, the
 words. Every `CHUNK` of them is hashed together with the previous value, so the state of the digest is plain data.
@@ -29,7 +29,7 @@ from engine.core.value_text import json_of
 
 Record: TypeAlias = tuple[Any, ...]
 
-SEND, RECV, DROP, DELIVER, COMMAND, AIRBORNE, ROUTE, RESCHEDULE, RECEIVERS = range(9)
+SEND, RECV, DROP, DELIVER, COMMAND, AIRBORNE, ROUTE, RESCHEDULE, RECV_ALL = range(9)
 LOSS, DEAD_LINK, DEAD_NODE, FILTERED, FADING, COLLISION, BUSY, BY_COMMAND, TOO_LONG = range(9)
 REASONS = ("loss", "dead-link", "dead-node", "filtered", "fading", "collision", "busy", "command", "too-long")
 BY_CHANCE = ("loss", "fading", "collision", "busy")

@@ -20,7 +20,7 @@ from engine.core.medium.meter import (
 )
 from engine.core.own_metrics import new_totals
 from engine.core.rng import P_LOSS, PURPOSES, Streams
-from engine.core.trace import DEAD_LINK, DEAD_NODE, DROP, LOSS, REASONS, RECEIVERS, RECV, Digest, Record
+from engine.core.trace import DEAD_LINK, DEAD_NODE, DROP, LOSS, REASONS, RECV, RECV_ALL, Digest, Record
 from engine.core.underlay import Underlay
 from engine.interpreted.event_queue import Event, EventQueue
 from engine.interpreted.held_copies import HeldCopies
@@ -171,7 +171,7 @@ class SimulatorState:
         if self.traces_for_log:
             # `update_receivers` replaces its lists and never changes them, so the record can share a list.
             nodes = self.receiver_nodes[v] if receivers is self.receivers[v] else [w for w, _ in receivers]
-            self.trace.append((RECEIVERS, t, seq, nodes))
+            self.trace.append((RECV_ALL, t, seq, nodes))
         else:
             self.trace += [(RECV, t, seq, w, v, kind) for w, _ in receivers]
 

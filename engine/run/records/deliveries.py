@@ -9,7 +9,7 @@ from typing import Any
 
 from engine.core.contents import hops_in, publications_in
 from engine.core.declare import NONE
-from engine.core.trace import DELIVER, RECEIVERS, RECV, ROUTE, SEND, UNTRACED, Record
+from engine.core.trace import DELIVER, RECV, RECV_ALL, ROUTE, SEND, UNTRACED, Record
 
 KEPT_SENDS = 10_000  # the most sends that are listed for one publication; further sends are only counted
 
@@ -211,7 +211,7 @@ class DeliveryLog:
         seq, carried = NONE, []
         for record in records:
             code = record[0]
-            if code in (RECV, RECEIVERS):
+            if code in (RECV, RECV_ALL):
                 # The record is (code, time, frame number, receiver or receivers, …). The receptions of a broadcast follow
                 # each other, so its frame is looked up only once.
                 if record[2] != seq:
