@@ -5,7 +5,7 @@ import os
 from typing import Any
 
 from backend.cli.commands import add_command
-from backend.http.players import fork_server
+from backend.http.session_processes import fork_server
 from backend.server.address import add_address
 
 

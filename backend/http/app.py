@@ -11,14 +11,14 @@ from backend.http import errors
 from backend.http.browser_cookies import BrowserCookies
 from backend.http.escaped_links import EscapedLinks
 from backend.http.guard import WASM, Guard, policy
-from backend.http.policy import Dispatcher, Router
 from backend.http.precompile import Precompiler
 from backend.http.rate_limits import Rates
+from backend.http.route_policy import Dispatcher, Router
 from backend.http.routes import catalogue, lessons, links, operator, page, sessions, socket, source, sweeps
 from backend.http.services import State
 from backend.http.sweep_key import GUESS_BURST, GUESS_RATE
 from backend.jobs.jobs import Jobs
-from backend.live.hosting.local_host import Sessions
+from backend.live.hosting.in_process_host import Sessions
 from backend.settings import Settings
 from backend.storage.store import Store
 from engine import ENGINE_VERSION
@@ -94,7 +94,7 @@ def create_app(
         app.router.routes.extend(router.api.routes)
     forward = None
     if settings.processes:
-        from backend.http.players.division import Players  # not importable in a browser
+        from backend.http.session_processes.process_host import Players  # not importable in a browser
 
         state.session_host = players = Players(settings, store, app, host)
         forward = players.forward

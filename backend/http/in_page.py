@@ -4,7 +4,7 @@ from pathlib import Path
 
 from backend.http.app import create_app, state_of
 from backend.http.inside import MessageServer, Reply
-from backend.http.policy import Router
+from backend.http.route_policy import Router
 from backend.http.services import State
 from backend.settings import Settings
 

@@ -6,11 +6,11 @@ import signal
 from importlib import import_module
 
 from backend import examples
-from backend.http import player
+from backend.http import session_program
 from engine.interpreted.loop_fusion import fuse
 from engine.registry import BUILT_IN
 
-__all__ = ["player"]
+__all__ = ["session_program"]
 
 # At shutdown all processes get SIGTERM. The fork server must stay to report the exit codes of its children.
 signal.signal(signal.SIGTERM, signal.SIG_IGN)

@@ -14,7 +14,7 @@ from backend.http.preview import Card
 from backend.http.rate_limits import Rates
 from backend.http.static_files import StaticFiles
 from backend.jobs.jobs import Jobs
-from backend.live.hosting.local_host import Sessions
+from backend.live.hosting.in_process_host import Sessions
 from backend.live.hosting.session_host import SessionHost
 from backend.settings import Settings
 from backend.storage.store import Store

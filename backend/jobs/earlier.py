@@ -24,7 +24,7 @@ from engine.core.errors import ScenarioError
 from engine.run.measure.columns import declaration
 from engine.sweeps import Folder, Plan, Sweep, extension
 from engine.sweeps.columns import AXIS_PREFIX, axis_columns
-from engine.sweeps.earlier.definitions import OF_DELIVERIES, format_warning
+from engine.sweeps.earlier.definition_warnings import OF_DELIVERIES, format_warning
 from engine.sweeps.earlier.formats import UNRECORDED_ENGINE, Format, format_written_by
 from engine.sweeps.earlier.old_defaults import with_old_defaults
 from engine.sweeps.earlier.total_energy import PARTS, TOTAL, with_total_energy

@@ -7,7 +7,7 @@ other settings never becomes a neighbour.
 
 Each neighbour has one unicast frame in flight at a time, which keeps the order. Messages that wait meanwhile share the
 next frame. After the last try, the frame's messages and all waiting messages return to the host. Broadcasts are not
-acknowledged, and can overtake unicasts. A node with long queues answers BUSY instead of ACK (`queue`).
+acknowledged, and can overtake unicasts. A node with long queues answers BUSY instead of ACK (`backlogs`).
 """
 
 import asyncio

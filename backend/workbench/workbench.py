@@ -5,7 +5,7 @@ from contextlib import contextmanager
 
 from backend.catalogue.protocols import Protocol
 from backend.errors import Refusal
-from backend.live.hosting.local_host import Sessions
+from backend.live.hosting.in_process_host import Sessions
 from backend.workbench.answers import Code, Loaded, Mistake, Output
 from backend.workbench.checking import Checking
 from backend.workbench.edited import Edited

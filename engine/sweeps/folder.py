@@ -31,7 +31,7 @@ from engine.documents.locations import local_path
 from engine.scenario.scenario import dump
 from engine.sweeps.damage import DamagedFile, checksum, matches_checksum
 from engine.sweeps.document import load_sweep, sweep_id
-from engine.sweeps.earlier.definitions import format_warning
+from engine.sweeps.earlier.definition_warnings import format_warning
 from engine.sweeps.earlier.detection import detect_versions
 from engine.sweeps.earlier.formats import Format, format_numbered
 from engine.sweeps.earlier.old_defaults import with_old_defaults

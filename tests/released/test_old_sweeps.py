@@ -16,7 +16,7 @@ from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.plugin_transfer import unpack
 from engine.sweeps import Folder, load_sweep
-from engine.sweeps.earlier.definitions import format_warning
+from engine.sweeps.earlier.definition_warnings import format_warning
 from engine.sweeps.earlier.formats import format_numbered
 from ringcast import read_sweep, register
 from tests.released.support import (

@@ -10,7 +10,7 @@ from engine.layers.on_ring import SHORTCUTS
 from engine.plugins.parts import digest_of
 from engine.registry import BUILT_IN, as_tuple, parameters
 from engine.sweeps import load_sweep
-from engine.sweeps.earlier.definitions import format_warning
+from engine.sweeps.earlier.definition_warnings import format_warning
 from engine.sweeps.earlier.formats import format_numbered
 
 MINE = ("mine", "a rule of my own")

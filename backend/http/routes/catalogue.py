@@ -29,7 +29,7 @@ from backend.http.bodies import (
     ScenarioAsked,
 )
 from backend.http.errors import refusals
-from backend.http.policy import Cost, Router, Where
+from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.http.static_page import docs
 from backend.live.tracks.size_limits import build

@@ -8,7 +8,7 @@ from fastapi import Path
 from backend import gallery, lessons
 from backend.http.bodies import FragmentBody
 from backend.http.errors import refusals
-from backend.http.policy import Cost, Router, Where
+from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.lessons.answers import Lesson, LessonTitle, Reordering, Result
 from backend.lessons.exercise_task import Exercise, ExerciseTitle

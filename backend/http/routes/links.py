@@ -10,7 +10,7 @@ from backend.errors import Refusal
 from backend.http import share_links
 from backend.http.bodies import FragmentBody, MomentAsked, SharedLink, ShortLink, StoredLink, Unlinked
 from backend.http.errors import refusals
-from backend.http.policy import Cost, Router, Where
+from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.settings import Settings
 from backend.storage.store import DAY

@@ -9,7 +9,7 @@ from pydantic import BaseModel
 
 from backend.errors import Refusal
 from backend.http.errors import refusals
-from backend.http.policy import Cost, Router, Where
+from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
 
 

@@ -14,8 +14,8 @@ from backend.errors import Refusal
 from backend.http import preview
 from backend.http.bodies import FragmentBody
 from backend.http.guard import WASM, policy
-from backend.http.policy import Cost, Router, Where
 from backend.http.root_path import with_root_path
+from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server, State
 from backend.http.static_files import accepts_gzip, compress, in_chunks
 from backend.http.static_page import docs, publish, with_values

@@ -20,7 +20,7 @@ from backend.http.bodies import (
     SharedLink,
 )
 from backend.http.errors import refusals
-from backend.http.policy import Cost, Router, Where
+from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.live.hosting.session_host import unknown
 from backend.live.questions.metric_moment import moment_search

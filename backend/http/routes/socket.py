@@ -11,8 +11,8 @@ from starlette.websockets import WebSocketDisconnect
 
 from backend.errors import Refusal
 from backend.http.errors import first_problem
-from backend.http.policy import Cost, Router, Where
 from backend.http.rate_limits import Bucket
+from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.live.control import dispatch
 from backend.live.running.session import Session

@@ -5,7 +5,7 @@ from typing import Annotated
 from fastapi import Query
 
 from backend.http.errors import refusals
-from backend.http.policy import Cost, Router, Where
+from backend.http.route_policy import Cost, Router, Where
 from backend.http.routes.catalogue import Name, known_protocol
 from backend.http.routes.sessions import Id
 from backend.http.services import Server

@@ -14,7 +14,7 @@ from starlette.websockets import WebSocketDisconnect
 from backend.errors import Refusal
 from backend.http.browser_id import Visitor, ensure_id
 from backend.http.errors import refusals
-from backend.http.policy import Cost, Router, Where
+from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.http.sweep_key import NEEDS_KEY, REFUSED, MaySweep
 from backend.jobs import estimate as estimates

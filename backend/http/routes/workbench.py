@@ -2,8 +2,8 @@
 
 from backend.http.bodies import NewSession
 from backend.http.check_bodies import CheckAsked, CheckState
-from backend.http.policy import Cost, Router, Where
-from backend.live.hosting.local_host import Sessions
+from backend.http.route_policy import Cost, Router, Where
+from backend.live.hosting.in_process_host import Sessions
 from backend.workbench.answers import Code, Loaded, Output
 from backend.workbench.checking import Checking
 from backend.workbench.workbench import Workbench

@@ -9,9 +9,9 @@ from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
 
+from backend.live.autosave import changed_program
 from backend.live.playback.clock import Load
 from backend.live.running.session import Session
-from backend.live.storage import changed_program
 from backend.live.timeline.session_start import Start, from_stored, usual_speed
 from backend.live.timeline.snapshot_cache import Prepared, key_of
 from backend.live.tracks import size_limits

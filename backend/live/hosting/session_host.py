@@ -1,8 +1,8 @@
 """Defines the session host, which keeps a server's sessions and decides which of them stay in memory.
 
 A session is in memory (`live`) or parked on disk, never both: code that moves it holds the session's lock.
-`backend.live.hosting.local_host` hosts sessions in this process, and `backend.http.players` hosts each in a session
-process.
+`backend.live.hosting.in_process_host` hosts sessions in this process, and `backend.http.session_processes` hosts each in
+a session process.
 """
 
 import asyncio
@@ -15,9 +15,9 @@ from typing import Generic, TypeVar
 from weakref import WeakKeyDictionary, WeakValueDictionary
 
 from backend.errors import Refusal
+from backend.live.autosave.saving import Saving
 from backend.live.hosting.session_copies import LAST_SLOTS, is_copy, most_slots
 from backend.live.hosting.slots import VISITOR, Shares, Visitor
-from backend.live.storage.saving import Saving
 from backend.settings import Settings
 from backend.storage.store import Store
 

@@ -19,12 +19,12 @@ from typing import Any, Protocol
 
 from backend.catalogue.run_problems import stop_of
 from backend.errors import Refusal
+from backend.live.autosave.saving import Record
 from backend.live.classroom.audience import Audience
 from backend.live.playback.clock import MAX_LAG_S, Load
 from backend.live.playback.fast_start_up import Hurry, hurrying_speed
 from backend.live.playback.state_machine import Playback, State, Trigger
 from backend.live.running.actor import Action, Actor, T
-from backend.live.storage.saving import Record
 from backend.live.streaming.viewer import Viewer
 from backend.live.timeline.session_start import Start
 from backend.live.timeline.snapshot_cache import Prepared

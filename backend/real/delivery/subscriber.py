@@ -5,9 +5,9 @@ from typing import TypeAlias
 
 from backend.real.context import Context, printable, put_bounded
 from backend.real.delivery.inbox import Position
-from backend.real.delivery.incoming import GIVE_UP_RESTARTED_S, GIVE_UP_S, Incoming
 from backend.real.delivery.records import EVERYBODY, Ask, Part, Receipt, Record, Skip
 from backend.real.delivery.store import KEEP_S, NEVER
+from backend.real.delivery.stream_state import GIVE_UP_RESTARTED_S, GIVE_UP_S, Incoming
 
 ASK_EVERY_S = 0.25
 ASKED_AT_ONCE = 512

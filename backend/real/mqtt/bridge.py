@@ -1,7 +1,7 @@
 """Bridges a node and the MQTT 5 broker on its machine, of which the node is an ordinary client.
 
-Everything that the broker's other clients publish goes into the network (`mqtt_export`), and everything that the node
-receives goes to the broker (`mqtt_import`). The subscription's option No Local keeps these messages from coming back.
+Everything that the broker's other clients publish goes into the network (`from_broker`), and everything that the node
+receives goes to the broker (`to_broker`). The subscription's option No Local keeps these messages from coming back.
 This module keeps the connection and the session, and hands each event to the part that it concerns.
 
 Mosquitto numbers the messages for a client before it decides to drop them. A gap in its packet ids therefore reveals a
@@ -18,11 +18,11 @@ from backend.real.delivery.retained import warn_of_conflict
 from backend.real.mqtt import claim as mqtt_claim
 from backend.real.mqtt import session_memory
 from backend.real.mqtt.client import Connection
-from backend.real.mqtt.exporter import Exporter, Receipt
-from backend.real.mqtt.importer import Importer
+from backend.real.mqtt.from_broker import Exporter, Receipt
 from backend.real.mqtt.packets import Delivery
 from backend.real.mqtt.retained_copies import RetainedCopies, Verdict
 from backend.real.mqtt.session_memory import Memory
+from backend.real.mqtt.to_broker import Importer
 from backend.real.node import Node
 from engine.core.errors import ScenarioError
 

@@ -27,7 +27,7 @@ class Format:
     unjudged_protocols: tuple[str, ...] = ()  # they had no judge then, so their runs have no healing time
     warning_column: str = "format_warning"  # where the CSV export of rows warns about old definitions
 
-    # The old definitions, which `definitions` explains. Only simulating the sweep again corrects them.
+    # The old definitions, which `definition_warnings` explains. Only simulating the sweep again corrects them.
     counts_unfinished_as_lost: bool = False
     leaves_out_unfinished: bool = False
     heals_from_subscriptions: bool = False

@@ -142,7 +142,7 @@ def test_the_number_of_requests_waiting_for_a_replay_is_limited(
     server: Serving, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.setattr("backend.live.running.session.MOST_WAITING", 1)
-    monkeypatch.setattr("backend.live.hosting.local_host.REPLAY_WAIT_S", 0.1)
+    monkeypatch.setattr("backend.live.hosting.in_process_host.REPLAY_WAIT_S", 0.1)
     session = server.create({"link": link_to(3_000.0)})
     with server.viewer(session) as viewer:
         viewer.send(type="step", what="event")
@@ -158,7 +158,7 @@ def test_the_number_of_requests_waiting_for_a_replay_is_limited(
 def test_a_replay_is_suspended_until_a_viewer_or_a_request_needs_the_run(
     own_server: Callable[..., Serving], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr("backend.live.hosting.local_host.REPLAY_WAIT_S", 0.1)
+    monkeypatch.setattr("backend.live.hosting.in_process_host.REPLAY_WAIT_S", 0.1)
     server = own_server(pause_s=0.2)
     session = server.create({"link": link_to(50_000.0)})
     replay, load = server.sessions.live[session["id"]], server.sessions.load

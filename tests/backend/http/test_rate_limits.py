@@ -5,7 +5,7 @@ import re
 import pytest
 
 from backend.http.app import ROUTERS
-from backend.http.policy import Cost, Where
+from backend.http.route_policy import Cost, Where
 
 pytestmark = pytest.mark.hosts("local", "processes")
 

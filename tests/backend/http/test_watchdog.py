@@ -7,8 +7,8 @@ from types import SimpleNamespace
 import psutil
 import pytest
 
-from backend.http.players import process as module
-from backend.http.players.process import Ended, PlayerProcess
+from backend.http.session_processes import process as module
+from backend.http.session_processes.process import Ended, PlayerProcess
 from backend.settings import Settings
 
 

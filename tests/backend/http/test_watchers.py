@@ -11,8 +11,8 @@ from types import SimpleNamespace
 import pytest
 
 from backend.http.app import ROUTERS
-from backend.http.players.process import PlayerProcess
-from backend.http.policy import Where
+from backend.http.route_policy import Where
+from backend.http.session_processes.process import PlayerProcess
 from backend.live.questions import verdicts
 from backend.live.questions.question_queue import QuestionQueue, busy
 from backend.live.questions.why import Question

@@ -28,7 +28,7 @@ time.sleep(600)
 """
 SESSION = """
 import asyncio
-from backend.http.players.process import PlayerProcess
+from backend.http.session_processes.process import PlayerProcess
 from backend.settings import Settings
 
 async def serve():

@@ -7,7 +7,7 @@ from dataclasses import replace
 import pytest
 
 import ringcast
-from backend.live.storage import changed_program
+from backend.live.autosave import changed_program
 from backend.live.timeline.session_start import Start
 from engine import ENGINE_VERSION, plugin_transfer, registry
 from engine.check.failure import Kind

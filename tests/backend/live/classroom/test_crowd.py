@@ -5,9 +5,9 @@ import socket
 
 import pytest
 
-from backend.http.players.pipe import MAX_BATCH, Pipe
+from backend.http.session_processes.pipe import MAX_BATCH, Pipe
+from backend.live.autosave.saving import Saving
 from backend.live.running import session as sessions
-from backend.live.storage.saving import Saving
 from backend.live.streaming.viewer import Viewer
 from tests.backend.live.tracks.test_tracks import OTHERS, watch
 from tests.backend.support import kind

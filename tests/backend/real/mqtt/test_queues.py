@@ -10,9 +10,7 @@ import ringcast
 from backend.cli import main
 from backend.real.delivery import inbox
 from backend.real.mqtt import claim as mqtt_claim
-from backend.real.mqtt import exporter as mqtt_export
-from backend.real.mqtt import importer as mqtt_import
-from backend.real.mqtt import retained_copies
+from backend.real.mqtt import from_broker, retained_copies, to_broker
 from backend.real.mqtt.bridge import Bridge
 from backend.real.mqtt.client import Limits
 from backend.real.mqtt.packets import Delivery, Publication, packed_properties, read_publish
@@ -47,7 +45,7 @@ def export(messages):
     async def run():
         acknowledged = []
         async with ringcast.Node(listen=0) as node:
-            exporter = mqtt_export.Exporter(node)
+            exporter = from_broker.Exporter(node)
             exporter.on_connect(SimpleNamespace(acknowledge=acknowledged.append), has_session=False)
             for packet_id, m in enumerate(messages, 1):
                 exporter.add(m, exporter.register(Delivery(m, packet_id, False, 0)), stored=False)
@@ -60,7 +58,7 @@ def export(messages):
 
 def test_a_full_bridge_queue_drops_its_oldest_messages_and_both_acknowledges_and_counts_them(monkeypatch):
     m = Publication("t", bytes(50_000), 1, False)
-    monkeypatch.setattr(mqtt_export, "MOST_BYTES", 160_000)
+    monkeypatch.setattr(from_broker, "MOST_BYTES", 160_000)
     assert export([m] * 5) == ([1, 2], {"lost: queue full": 2})
 
 
@@ -131,7 +129,7 @@ def test_a_bridge_warns_only_when_restoring_a_retained_value_that_may_have_been_
         async with ringcast.Node(listen=0) as node:
             copies, sent = retained_copies.RetainedCopies(), asyncio.Queue()
             copies.remember(Publication("present", b"x", 1, True))
-            importer = mqtt_import.Importer(node, copies)
+            importer = to_broker.Importer(node, copies)
             importer.left_s = 10.0
             importer.on_ready(SimpleNamespace(limits=Limits(), publish=sent.put_nowait))
             for topic, published_s in ("deleted", 5.0), ("present", 5.0), ("recent", 15.0), ("live", None):
@@ -161,7 +159,7 @@ def test_a_redelivered_message_counts_as_a_duplicate_only_if_the_broker_uses_seq
 ):
     async def run():
         async with ringcast.Node(listen=0) as node:
-            exporter, m = mqtt_export.Exporter(node), Publication("t", b"on", 1, False)
+            exporter, m = from_broker.Exporter(node), Publication("t", b"on", 1, False)
             exporter.has_serial_ids = has_serial_ids
             exporter.on_connect(SimpleNamespace(acknowledge=lambda _: None), has_session=True)
             exporter.register(Delivery(m, 1, False, 0))
@@ -174,7 +172,7 @@ def test_a_redelivered_message_counts_as_a_duplicate_only_if_the_broker_uses_seq
 def test_an_invalid_topic_from_the_network_is_counted_and_blocks_no_message():
     async def run():
         async with ringcast.Node(listen=0) as node:
-            importer, sent = mqtt_import.Importer(node, retained_copies.RetainedCopies()), asyncio.Queue()
+            importer, sent = to_broker.Importer(node, retained_copies.RetainedCopies()), asyncio.Queue()
             importer.on_ready(SimpleNamespace(limits=Limits(), publish=sent.put_nowait))
             for topic in "a/#", "a":
                 node._arrived(inbox.Delivery(inbox.Message(topic, b"", "faulty", 1)))
@@ -230,7 +228,7 @@ def test_unconfirmed_retained_messages_keep_their_age_across_a_restart(most, age
 
     async def run():
         async with ringcast.Node(listen=0) as node:
-            before, after = mqtt_export.Exporter(node), mqtt_export.Exporter(node)
+            before, after = from_broker.Exporter(node), from_broker.Exporter(node)
             for packet_id, age_s in ((1, 30), (2, 20)):
                 before.add(m, before.register(Delivery(m, packet_id, False, 0)), stored=False, waited_s=age_s)
             old, new = mqtt_claim.Claimant("n", ""), mqtt_claim.Claimant("n", "")

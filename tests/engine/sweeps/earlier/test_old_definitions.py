@@ -17,7 +17,7 @@ from engine.protocols.flooding import FLOODING
 from engine.protocols.psvr import PSVR
 from engine.registry import PROTOCOLS
 from engine.sweeps import Folder, Plan, load_sweep
-from engine.sweeps.earlier.definitions import format_warning
+from engine.sweeps.earlier.definition_warnings import format_warning
 from engine.sweeps.earlier.formats import format_numbered
 from engine.sweeps.rows import row_columns
 from engine.sweeps.versions import FORMAT

@@ -17,7 +17,7 @@ from typing import Any
 import httpx2
 import pytest
 
-from backend.live.storage.saving import Saving
+from backend.live.autosave.saving import Saving
 from backend.storage.store import Progress, Store
 from backend.system import awake
 from tests.backend.decode import Frame

@@ -12,8 +12,8 @@ from starlette.types import ASGIApp, Receive, Scope, Send
 
 from backend.errors import Problem, Refusal
 from backend.http.errors import answer
-from backend.http.players.process import Ended, PlayerProcess, TookTooLong, say_bye
-from backend.http.policy import Where
+from backend.http.route_policy import Where
+from backend.http.session_processes.process import Ended, PlayerProcess, TookTooLong, say_bye
 from backend.live.hosting.session_copies import is_copy
 from backend.live.hosting.session_host import SessionHost, unknown
 from backend.live.wire.connection import Close

@@ -15,9 +15,9 @@ from contextlib import suppress
 from functools import partial
 
 from backend.errors import Refusal
+from backend.live.autosave import changed_program
 from backend.live.classroom.audience import Audience
 from backend.live.playback.state_machine import State
-from backend.live.storage import changed_program
 from backend.live.timeline import stored_branches
 from backend.live.timeline.session_start import Start, to_stored
 from backend.live.tracks.track import Track

@@ -46,4 +46,4 @@ def _play(lifeline: Any, *arguments: Any) -> None:
     signal.signal(signal.SIGINT, signal.SIG_IGN)
     if sys.platform == "win32":
         signal.signal(signal.SIGBREAK, signal.SIG_IGN)
-    import_module(PRELOADED).player.main(*arguments)
+    import_module(PRELOADED).session_program.main(*arguments)

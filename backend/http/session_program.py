@@ -18,7 +18,7 @@ from typing import Any, NoReturn
 
 from backend.http.app import create_app, state_of
 from backend.http.inside import MessageServer
-from backend.http.players.pipe import EXIT_NO_MEMORY, Pipe
+from backend.http.session_processes.pipe import EXIT_NO_MEMORY, Pipe
 from backend.settings import Settings
 from backend.system.priority import lower_priority
 

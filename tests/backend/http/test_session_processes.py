@@ -15,7 +15,7 @@ import psutil
 import pytest
 
 from backend.errors import Refusal
-from backend.http.players.division import Players
+from backend.http.session_processes.process_host import Players
 from backend.live.wire.connection import Close
 from backend.storage.store import Store
 from tests.backend.decode import Frame

@@ -17,8 +17,8 @@ from starlette.responses import Response
 from starlette.types import Receive, Scope, Send
 
 from backend.http.asking import disconnection, forwarded_headers
-from backend.http.players.fork_server import start_player
-from backend.http.players.pipe import EXIT_NO_MEMORY, Pipe
+from backend.http.session_processes.fork_server import start_player
+from backend.http.session_processes.pipe import EXIT_NO_MEMORY, Pipe
 from backend.live.hosting.session_copies import PATIENCE
 from backend.live.questions.question_queue import busy
 from backend.live.streaming.viewer import close_reason
