@@ -167,7 +167,7 @@ def _ready_spark(lock: Path) -> None:
     def archive() -> None:
         run_logged("lay out Spark's classes", [PYTHON, "-m", "spark_batch", "archive"], made, environment())
 
-    key = f"{digest([lock, ROOT / 'spark_batch' / 'archive.py'])} {os.environ.get('JAVA_HOME', '')}"
+    key = f"{digest([lock, ROOT / 'spark_batch/commands/archive.py'])} {os.environ.get('JAVA_HOME', '')}"
     step(
         "Preparing Spark for fast starts (half a minute, once)",
         key,
