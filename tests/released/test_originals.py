@@ -8,7 +8,9 @@ import pytest
 
 import ringcast
 from backend.workbench import originals
+from engine.layers import zone_state, zones
 from engine.plugins import starting_point
+from engine.plugins.folder import Folder
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -87,3 +89,14 @@ def test_archiving_source_code_is_refused_if_its_checksum_collides_with_an_archi
 def test_an_unknown_version_of_original_code_is_refused(server_of, path, status):
     answer = server_of("2.0.1").http.get(f"/api/originals/{path}")
     assert (answer.status_code, bool(answer.json()["error"]["message"])) == (status, True)
+
+
+def test_a_stored_text_imports_moved_and_unmoved_names_in_one_statement():
+    """The copy of SPINE from 2.0.1 has this import."""
+    folder = Folder(
+        "mine.py", "from engine.layers.zones import REPORTING_ZONES, leads", None, {}, stop_loops=False
+    )
+    folder.run()
+    assert (folder.main.REPORTING_ZONES, folder.main.leads) == (zones.REPORTING_ZONES, zone_state.leads)
+    with pytest.raises(ImportError, match="cannot import name 'lead'"):
+        Folder("mine.py", "from engine.layers.zones import leads, lead", None, {}, stop_loops=False).run()

@@ -11,12 +11,17 @@ from types import ModuleType
 _MPL_SCANS = "bitmap clear_entry find_entry forget_if_expired lowest_entry make_room offers_news summarise"
 MOVED = {
     **{f"engine.layers.mpl_sets:{x}": f"engine.plugins.earlier.mpl_scans:{x}" for x in _MPL_SCANS.split()},
+    "backend.python.checks": "ringcast._checks",
+    "backend.real._inbox": "backend.real.delivery.inbox",
+    "engine.compat._mpl_scans": "engine.plugins.earlier.mpl_scans",
     "engine.core._own_metrics": "engine.core.own_metrics",
     "engine.layers._good_links": "engine.layers.good_links",
     "engine.layers._index_lists": "engine.layers.index_lists",
     "engine.layers._shortcuts": "engine.layers.shortcuts",
     "engine.layers._shown": "engine.layers.shown",
     "engine.layers._slices": "engine.layers.slices",
+    "engine.layers.on_ring:NON_TREE": "engine.layers.shortcuts:NON_TREE",
+    "engine.layers.zones:leads": "engine.layers.zone_state:leads",
     "engine.plain._node_numbers": "engine.plain.node_numbers",
     "engine.plain._set_views": "engine.plain.set_views",
     "engine.plugin_transfer:_cached": "engine.plugins.pickles:_cached",
