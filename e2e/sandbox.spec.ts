@@ -30,11 +30,9 @@ LAYER = Layer("quiet", state=Quiet, on={Publish: on_publish})
 PROTOCOL = ProtocolSpec("quiet", title="${MARKUP}", layers=(SUBSCRIPTIONS, LAYER))
 `
 
-/** Imports from a moved module, and names that have left their modules, of which the last has only bytecode. */
+/** Imports a function that has left its module, as an old copy of MPL does. Its new module has only bytecode. */
 const OLD_NAMES = `
-from engine.core.medium import FIELD_BITS
-from engine.layers.on_tree import MESSAGES
-from engine.run.run import CHANNELS
+from engine.layers.mpl_sets import find_entry
 `
 
 /** Returns code that tries each network and storage API in a new worker, where only the browser restricts it. */

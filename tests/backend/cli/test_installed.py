@@ -53,8 +53,9 @@ def test_an_installed_command_says_how_to_install_its_missing_optional_dependenc
 
 
 @pytest.mark.covers("released")
-def test_the_installed_package_supports_the_import_paths_of_earlier_versions(installed: Environment) -> None:
+def test_the_installed_package_loads_an_original_of_an_earlier_version(installed: Environment) -> None:
     code = (
-        "import engine.batch, engine.world.scenario; from engine.api import Run; print(Run.report.__name__)"
+        "from backend.workbench import originals; from engine.plugins.load import from_source; "
+        "print(from_source('mine.py', originals.read('mpl', 0x56C14341), ())[-1].name)"
     )
-    assert installed.run(installed.python, "-c", code) == "report\n"
+    assert installed.run(installed.python, "-c", code) == "mpl\n"

@@ -138,9 +138,9 @@ def test_under_spark_submit_the_ui_is_on_only_if_java_is_confined_to_loopback(tm
 
 
 ELSEWHERE = """
-from spark_batch import _user_session
-_user_session.is_on_this_machine = lambda master: False  # a test has no other machine
-spark = _user_session.start_for_user().spark
+from spark_batch.spark import user_session
+user_session.is_on_this_machine = lambda master: False  # a test has no other machine
+spark = user_session.start_for_user().spark
 """
 
 

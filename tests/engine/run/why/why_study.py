@@ -118,7 +118,7 @@ def check_event(run: Run, publication, v: int, event, sentence: str) -> None:
     """Assert that "because" leads to an event only if an edited scenario delivers, and that "after" leads to any other."""
     if event.is_cause:
         assert "publication because" in sentence
-        # Without changes, the cause is the radio's losses, which test_why_hindered.py verifies.
+        # Without changes, the cause is the radio's losses, which test_hindered.py verifies.
         assert is_delivered(run, publication, v, event.changes or event.hindered), sentence
     else:
         assert re.search(
