@@ -24,7 +24,7 @@ def _in_order(names: Iterable[str]) -> list[ScreenPart]:
 
 
 def usual_parts(scenarios: Iterable[Scenario]) -> list[ScreenPart]:
-    """The parts for a step that declares none: the whole playground, as lessons showed it before format 5."""
+    """The parts for a step that declares none: the whole playground."""
     schedules = any(event.do.endswith("-message") for scenario in scenarios for event in scenario.events)
     return _in_order([*_USUAL, "messages"] if schedules else _USUAL)
 

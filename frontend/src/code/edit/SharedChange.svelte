@@ -99,7 +99,7 @@
       <Warning
         text="The change was made for another version of the original. {shared.fits
           ? 'It applies to this version too, but the run may differ.'
-          : 'Open the link in a newer Ringcast.'}"
+          : 'Open the link in a newer Ringcast, or ask its author for the file.'}"
       />
     {:else if shared.before !== shared.original}
       <p data-testid="earlier-original">
