@@ -1,4 +1,4 @@
-/** Tests that a new run speeds through its start-up. tests/backend/live/playback/test_hurry.py checks this for every protocol. */
+/** Tests that a new run speeds through its start-up. tests/backend/live/playback/test_fast_start_up.py checks this for every protocol. */
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import { MESH, expect, openCondition, openNetworks, openSession, until } from './page.ts'

@@ -2,7 +2,7 @@
 
 import pytest
 
-from tests.backend.live.debugger.test_find import find
+from tests.backend.live.debugger.test_search import find
 from tests.backend.live.timeline.test_past import ask, moment, play_to, shown
 from tests.backend.support import kind
 from tests.engine.commands.test_scheduling import flood

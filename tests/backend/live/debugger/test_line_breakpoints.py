@@ -5,7 +5,7 @@ from math import inf
 import pytest
 
 from backend.live.debugger import line_breakpoints
-from tests.backend.live.debugger.test_find import at
+from tests.backend.live.debugger.test_search import at
 from tests.backend.live.timeline.test_past import play_to
 from tests.backend.support import kind
 from tests.engine.run.code.test_code import FLOODING, LINE

@@ -4,7 +4,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from tests.backend.live.classroom.test_hall import result, vote
+from tests.backend.live.classroom.test_audience import result, vote
 from tests.backend.live.timeline.test_past import ask, play_to, shown
 from tests.backend.support import LINE, Viewer, kind, scenario, wait_for
 
