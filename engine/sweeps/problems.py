@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import asdict, dataclass, fields
-from typing import Any, ClassVar
+from dataclasses import dataclass, field
+from typing import Any
 
 from engine.sweeps.grid import Sweep
 from engine.sweeps.incomparable import incomparable_warnings
@@ -12,6 +12,8 @@ from engine.sweeps.warnings import Affected, in_rows, merged
 
 COLUMNS = ("run", "point", "error", "warnings", "warnings_by_kind")
 """The columns from which `Problems` are counted."""
+_IN_SUMMARY = ("runs_failed", "first_error", "runs_warned", "first_warning")
+"""The fields of `Problems` that summary.json has under the same name."""
 
 
 @dataclass(frozen=True)
@@ -22,12 +24,7 @@ class Problems:
     first_error: str | None = None
     runs_warned: int = 0
     first_warning: str | None = None
-    _kinds: ClassVar[Mapping[str, Affected]] = {}  # not a field, so that `asdict` gives only the counts
-
-    def _with_kinds(self, kinds: Mapping[str, Affected]) -> Problems:
-        """Give this new instance the runs and points that each kind of warning affects, and return it."""
-        object.__setattr__(self, "_kinds", kinds)
-        return self
+    kinds: Mapping[str, Affected] = field(default_factory=dict)  # what each kind of warning affects
 
     @staticmethod
     def of_rows(columns: Mapping[str, Sequence[Any]]) -> Problems:
@@ -39,12 +36,12 @@ class Problems:
             indices = [k for k, text in enumerate(texts) if text is not None]
             return len(indices), f"Run {columns['run'][indices[0]]}: {texts[indices[0]]}" if indices else None
 
-        return Problems(*count("error"), *count("warnings"))._with_kinds(in_rows(columns))
+        return Problems(*count("error"), *count("warnings"), in_rows(columns))
 
     @staticmethod
     def of_summary(summary: Mapping[str, Any]) -> Problems:
         """Read the problems from summary.json. A field that it lacks keeps its default."""
-        return Problems(**{f.name: summary[f.name] for f in fields(Problems) if f.name in summary})
+        return Problems(**{name: summary[name] for name in _IN_SUMMARY if name in summary})
 
     def __add__(self, later: Problems) -> Problems:
         """Add up the counts of two groups of runs, and keep the earliest error and the earliest warning."""
@@ -53,20 +50,22 @@ class Problems:
             self.first_error or later.first_error,
             self.runs_warned + later.runs_warned,
             self.first_warning or later.first_warning,
-        )._with_kinds(merged([*self._kinds.items(), *later._kinds.items()]))
+            merged([*self.kinds.items(), *later.kinds.items()]),
+        )
 
     def as_summary(self, sweep: Sweep | None, runs: int) -> dict[str, Any]:
         """Return the fields of summary.json about the problems of `runs` finished runs. Only kinds need `sweep`."""
         warnings: list[dict[str, Any]] = [
             {"kind": kind, "runs": x.runs, "points": x.points, "message": x.message(kind, sweep, runs)}
-            for kind, x in self._kinds.items()
+            for kind, x in self.kinds.items()
             if sweep is not None
         ]
         if self.runs_warned and not warnings:  # the rows name no kinds
             warnings = [
                 {"kind": None, "runs": self.runs_warned, "points": None, "message": self.warnings(runs)[-1]}
             ]
-        return {"runs_done": runs, **asdict(self), "warnings": warnings}
+        counts = {name: getattr(self, name) for name in _IN_SUMMARY}
+        return {"runs_done": runs, **counts, "warnings": warnings}
 
     def warnings(self, runs: int) -> list[str]:
         """A message about the failed runs and a message about the runs with warnings, if there are such runs."""

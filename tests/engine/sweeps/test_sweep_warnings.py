@@ -2,8 +2,6 @@
 
 import json
 from argparse import Namespace
-from copy import deepcopy
-from dataclasses import asdict
 
 import pytest
 
@@ -98,11 +96,3 @@ def test_only_a_dry_run_builds_runs_and_only_up_to_a_number_of_nodes(dry_run, ex
     assert built == expected
     assert "automatic link selection has set" in printed
     assert ("1 of 3 sampled runs were checked only" in printed) == dry_run
-
-
-def test_the_kinds_are_no_field_of_problems_but_survive_a_copy():
-    sweep = sweep_of(base=LATE)
-    problems = Problems.of_rows({name: [value] for name, value in Player(sweep).row(0).items()})
-    assert list(asdict(problems)) == ["runs_failed", "first_error", "runs_warned", "first_warning"]
-    (warning,) = deepcopy(problems).as_summary(sweep, 1)["warnings"]
-    assert warning["kind"] == "after-the-end"
