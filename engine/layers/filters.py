@@ -51,7 +51,7 @@ class Filters(NamedTuple):
     heard: Annotated[Table[float], "records", Seconds("renewed")]
     waits: Annotated[Column[int], Input("waits for the first tree (only SF)", 0, 1)]
     handled: Annotated[Table[int], "recent", HANDLED]
-    memory_overflows: Annotated[Column[int], FORWARDED_AGAIN] = []  # noqa: RUF012 (older callers omit it)
+    memory_overflows: Annotated[Column[int], FORWARDED_AGAIN]
 
 
 class Sub(NamedTuple):
