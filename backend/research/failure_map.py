@@ -81,7 +81,7 @@ def document() -> dict[str, Any]:
 
 
 def _loss(publications: list[Publication]) -> float:
-    cut_off, counts = sum(len(p.cut_off or ()) for p in publications), tally(publications)
+    cut_off, counts = sum(len(p.cut_off) for p in publications), tally(publications)
     return 1 - counts["delivered"] / (counts["expected"] + cut_off)
 
 

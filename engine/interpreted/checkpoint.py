@@ -4,7 +4,6 @@ from typing import Any
 
 from engine.core import storage
 from engine.core.medium.medium import FRAME_DUE
-from engine.core.medium.meter import Meter
 from engine.core.message_copy import MessageCopy
 from engine.core.trace import Digest
 from engine.interpreted.simulator import Simulator
@@ -71,8 +70,7 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
         return (t, seq, v, slot, kind, m)
 
     sim.alive[:] = saved["alive"]
-    # Older checkpoints lack some keys, which get defaults here.
-    sim.crash_seq[:] = saved.get("crash_seq") or [0 if alive else saved["seq"] for alive in sim.alive]
+    sim.crash_seq[:] = saved["crash_seq"]
     sim.works[:] = saved["works"]
     sim.loss[:] = saved["loss"]
     sim.lossy = saved["lossy"]
@@ -80,8 +78,8 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
     sim.digest = Digest(saved["digest"][0], saved["digest"][1])
     sim.counts[:] = saved["counts"]
     sim.sent_by[:] = saved["sent_by"]
-    sim.traffic[:], sim.radio_s[:] = saved.get("meter") or Meter.starting(sim.now, sim.alive)
-    sim.dropped[: len(saved["dropped"])] = saved["dropped"]
+    sim.traffic[:], sim.radio_s[:] = saved["meter"]
+    sim.dropped[:] = saved["dropped"]
     sim.travel[:] = saved["travel"]
     sim.empty_frames = saved.get("empty_frames", 0)
     for streams, drawn in zip(sim.streams, saved["drawn"], strict=True):
@@ -89,8 +87,8 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
     sim.event_queue.replace(map(event, saved["event_queue"]))
     sim.frames_in_flight.clear()
     sim.frames_in_flight.extend(event(e) for e in saved["frames_in_flight"])
-    sim.held.replace(MessageCopy.from_plain(sim.spec, copy) for copy in saved.get("delayed", ()))
-    sim.split = set(saved.get("split", ()))
+    sim.held.replace(MessageCopy.from_plain(sim.spec, copy) for copy in saved["delayed"])
+    sim.split = set(saved["split"])
     sim.addressees = dict(saved.get("addressees", ()))
     if sim.radio is not None:
         sim.radio.load(saved["radio"])

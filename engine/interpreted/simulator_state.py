@@ -78,7 +78,7 @@ class SimulatorState:
         self.delivered_hops: dict[tuple[int, int], int] = {}
         self.sent_by = [0] * self.n
         self.empty_frames = 0
-        self.traffic, self.radio_s = Meter.starting(0.0, self.alive)
+        self.traffic, self.radio_s = Meter.starting(self.n)
         self.travel = [[0, 0, 0] for _ in spec.messages]
         self.dropped = [0] * len(REASONS)
         own_timers = 0 if spec.nodes.declares_timers else 1  # a guess, which affects only the speed

@@ -1,7 +1,10 @@
 """Programs that follow the manual of an earlier version, as far as today's manual still shows what they use."""
 
+import gzip
 import json
 import os
+import pickle
+import re
 import runpy
 import subprocess
 import sys
@@ -12,6 +15,7 @@ import pytest
 from backend import cli
 from backend.research import bench
 from engine import ENGINE_VERSION
+from engine.core.errors import ScenarioError
 from engine.registry import PROTOCOLS
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -21,6 +25,8 @@ from tests.released.support import HERE, case, frozen, versions
 
 EXAMPLES = HERE / "1.0.0" / "examples"
 command_parser, spark_parser = cache(cli.parser), cache(spark_main.parser)
+RESUMES_OLD_SNAPSHOT = re.compile(r" +with warnings\.catch_warnings.*?continues, or warns[^\n]*\n", re.DOTALL)
+"""The lines that the upgrade to 3.0.0 removes from a program. It then only runs the snapshot's scenario again."""
 
 
 @pytest.mark.slow
@@ -34,7 +40,9 @@ command_parser, spark_parser = cache(cli.parser), cache(spark_main.parser)
 def test_a_released_program_that_uses_the_whole_public_api_gets_the_same_results(
     files_of, tmp_path, version, spark
 ):
-    command = [sys.executable, files_of(version) / "program.py", tmp_path / "results"]
+    program = files_of(version) / "program.py"
+    program.write_text(RESUMES_OLD_SNAPSHOT.sub("", program.read_text("utf-8")), "utf-8")
+    command = [sys.executable, program, tmp_path / "results"]
     env = os.environ | {"RINGCAST_DATA": str(tmp_path / "data")}
     done = subprocess.run(
         command + ([] if spark else ["--no-spark"]), env=env, capture_output=True, text=True, check=False
@@ -45,6 +53,7 @@ def test_a_released_program_that_uses_the_whole_public_api_gets_the_same_results
         then["engine"]["version"] = ENGINE_VERSION
     # Only the engine version that took a snapshot accepts it.
     then["engine"] |= {name: False for name in then["engine"] if name.endswith(" is accepted")}
+    then["always"] = {k: x for k, x in then["always"].items() if not k.endswith(" continues, or warns")}
     if sys.version_info[:2] != (3, 11):  # the program then skips the pickle that Python 3.11 wrote
         then["always"].pop("script-sweep, the stored plug-in runs", None)
         then["engine"].pop("script-sweep", None)
@@ -55,6 +64,15 @@ def test_a_released_program_that_uses_the_whole_public_api_gets_the_same_results
     for name, entries in then["names"].items():
         removed = {"messages_per_publication"} if name == "over_time" else set()  # no default since 3.0.0
         assert set(entries) - removed <= set(now["names"][name]), name
+
+
+@pytest.mark.parametrize(
+    "file", sorted(HERE.glob("*/snapshots/*.pickle.gz")), ids=lambda file: f"{file.parts[-3]}-{file.name}"
+)
+def test_a_released_snapshot_is_rejected_with_its_version(file):
+    saved, *_ = pickle.loads(gzip.decompress(file.read_bytes()))  # noqa: S301
+    with pytest.raises(ScenarioError, match=f"{file.parts[-3]}.*{ENGINE_VERSION}"):
+        Run.resume(saved)
 
 
 @pytest.mark.slow

@@ -19,7 +19,7 @@ def recovery(run: Run, present: Run | None = None) -> Recovery:
     is_hidden = current_hunt is not None and current_hunt.is_hidden(run)
     # Errors are the normal state of a mobile network, so only a fault makes their steps worth telling.
     only_moves = run.simulation.movement is not None and run.recoveries.last_fault.kind == "start"
-    has_steps = not (is_hidden or only_moves or reading["phase"] == "unjudged" or run.step_log.has_gap)
+    has_steps = not (is_hidden or only_moves or reading["phase"] == "unjudged")
     return Recovery(
         t=last.t,
         caused_by=last.caused_by,

@@ -45,12 +45,9 @@ class Meter(NamedTuple):
     radio_s: list[list[float]]
 
     @classmethod
-    def starting(cls, t: float, alive: list[bool]) -> "Meter":
-        """A meter that counts from time t on."""
-        radio_s = [[0.0] * len(alive) for _ in range(RADIO_ROWS)]
-        # SWITCHED sums the off times minus the on times, so a live node counts as switched on at time t.
-        radio_s[SWITCHED] = [0.0 - t * on for on in alive]
-        return cls([[0] * len(alive) for _ in range(TRAFFIC_ROWS)], radio_s)
+    def starting(cls, n: int) -> "Meter":
+        """The meter of n nodes at the start of a run."""
+        return cls([[0] * n for _ in range(TRAFFIC_ROWS)], [[0.0] * n for _ in range(RADIO_ROWS)])
 
 
 def further_rows(spec: ProtocolSpec, medium: Medium | None) -> tuple[int, int]:

@@ -299,7 +299,7 @@ class LiveNetwork:
         made.cables = {(a, b) for a, b in saved["cables"]}
         made.removed = {(a, b) for a, b in saved["removed"]}
         made.removed_nodes = set(saved["removed_nodes"])
-        made.ratios = {(v, w): ratio for v, w, ratio in saved.get("ratios", ())}
+        made.ratios = {(v, w): ratio for v, w, ratio in saved["ratios"]}
         return made
 
 

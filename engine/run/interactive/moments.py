@@ -280,7 +280,7 @@ _SEARCHES: dict[str, Search] = {
     "kept": _undelivered(_expected, DeliveryState.KEPT),
     "on its way": _undelivered(_expected, DeliveryState.ON_ITS_WAY),
     "out of reach": _out_of_reach(lambda p: p.out_of_reach),
-    "cut off": _out_of_reach(lambda p: set(p.cut_off or ())),
+    "cut off": _out_of_reach(lambda p: set(p.cut_off)),
     "slowest": _slowest,
     "longest": _longest,
     "costliest": _costliest,

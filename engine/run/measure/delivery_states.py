@@ -68,11 +68,8 @@ def subscriber_groups(
 
 
 def _why_unexpected(publication: Publication, v: int) -> SubscriberState:
-    """Return why no delivery to subscriber v was expected at the time of publication.
-
-    An old snapshot does not say which subscribers were working. All of them then count as out of reach.
-    """
-    return "out-of-reach" if publication.cut_off is None or v in publication.cut_off else "switched-off"
+    """Return why no delivery to subscriber v was expected at the time of publication."""
+    return "out-of-reach" if v in publication.cut_off else "switched-off"
 
 
 def states(run: RunState, publication: Publication) -> dict[int, DeliveryState]:

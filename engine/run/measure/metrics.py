@@ -366,10 +366,9 @@ def _most_hops(results: Results) -> int | None:
     return None if books.untraced else max(found, default=None)
 
 
-def _cut_off(results: Results) -> int | None:
-    """Return the pairs out of reach whose subscriber was working, or None if an older snapshot does not say which."""
-    known = [p.cut_off for p in results.published if p.cut_off is not None]
-    return sum(map(len, known)) if len(known) == len(results.published) else None
+def _cut_off(results: Results) -> int:
+    """Return the number of pairs out of reach whose subscriber was working."""
+    return sum(len(p.cut_off) for p in results.published)
 
 
 def _late(results: Results) -> float | None:

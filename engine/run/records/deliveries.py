@@ -34,8 +34,7 @@ class Publication:
     hops: dict[int, int] = field(default_factory=dict)  # node: over how many hops it first received it
     last: float = 0.0  # the time of its latest transmission or delivery
     is_by_subscriber: bool = False  # whether the publisher subscribed to it when it published
-    # The subscribers out of reach that were working. None if the entry comes from a snapshot that does not say so.
-    cut_off: frozenset[int] | None = frozenset()
+    cut_off: frozenset[int] = frozenset()  # the subscribers out of reach that were working
 
     @property
     def id(self) -> str:

@@ -62,12 +62,13 @@ class Setup:
         root, depth = spec.name_of(Role.ROOT), spec.name_of(Role.MAX_DEPTH)
         if root and values.get(spec.name_of(Role.LEADER)) != "smallest":
             # Searching for the centre of a large network is slow, so a snapshot has the result.
-            centre = None if values[root] or state is None else state.get("root")
+            centre = None if values[root] or state is None else state["root"]
             self.root = index_of(values[root], network) if centre is None else centre
         self.automatic_depth = depth if values.get(depth) == 0 else ""  # the name of the parameter
         if self.automatic_depth:
             most = values.get(spec.name_of(Role.MOST_NEIGHBOURS), network.n)
-            values[depth] = (state or {}).get("depth_limit") or first_limit(network, self.root, most, ways)
+            saved_limit = None if state is None else state["depth_limit"]
+            values[depth] = saved_limit or first_limit(network, self.root, most, ways)
         self.room = values.get(spec.name_of(Role.CHANNELS), CHANNELS if spec.services else 0)
         self.params = values
         # Build the network. If nodes with a radio move, every pair of nodes gets a link.
@@ -107,7 +108,7 @@ class Setup:
             if state is not None:
                 steps, stands = state["walked"]
                 movement.go_on(steps, stands, state["simulation"]["sim"]["peers"])
-                movement.left_range = state.get("left_range", False)
+                movement.left_range = state["left_range"]
             movement.put(self.network)
         self.movement, self.first_network = movement, network
         # Choose the sampling interval, schedule the commands, and size the tables for them.

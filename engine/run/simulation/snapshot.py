@@ -57,9 +57,7 @@ def save(simulation: Simulation, *, publications: bool = True) -> dict[str, Any]
         ],
         "by_subscribers": [p.number for p in (log.all if publications else ()) if p.is_by_subscriber],
         "cut_off": [
-            [p.number, sorted(p.cut_off)]
-            for p in (log.all if publications else ())
-            if p.out_of_reach and p.cut_off is not None
+            [p.number, sorted(p.cut_off)] for p in (log.all if publications else ()) if p.out_of_reach
         ],
         # These are the publications and hop counts of the frames that are still in flight, by sequence number.
         "frames": [
@@ -99,7 +97,7 @@ def unloaded(model: Model, saved: dict[str, Any]) -> InterpretedSimulation:
     """
     # The outer lists are copied, so that `load` undoes what a new run writes into them, such as the wait for a tree.
     columns = {path: list(column) for path, column in saved["sim"]["columns"].items()}
-    # An older snapshot may lack fields, and mobile radios get their first reach at power-on.
+    # A changed plug-in may have new fields, and mobile radios get their first reach at power-on.
     is_complete = all(f"{key}.{field.name}" in columns for key, field in storage.columns(model.spec))
     if model.nodes_meet or not is_complete:
         return InterpretedSimulation(model)
@@ -118,10 +116,10 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
     }
     simulation.topics.restore(saved["topics"])
     simulation.corrupted = set(saved["corrupted"])
-    simulation.interventions = Interventions(**saved.get("interventions", {}))
+    simulation.interventions = Interventions(**saved["interventions"])
     message_types = {m.name: m.type for m in simulation.spec.messages}
-    by_subscribers = set(saved.get("by_subscribers", ()))
-    cut_off = {number: frozenset(nodes) for number, nodes in saved.get("cut_off", ())}
+    by_subscribers = set(saved["by_subscribers"])
+    cut_off = {number: frozenset(nodes) for number, nodes in saved["cut_off"]}
     # Rebuild the delivery log, which has one flat list for each publication.
     for number, t, node, channel, data, expected, *results, out_of_reach, routed in saved["books"]:
         entry = simulation.deliveries.published(
@@ -133,7 +131,7 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
         entry.sends = [(when, a, b, message_types[name](*m)) for when, a, b, name, m in sends]
         entry.hops, entry.routed = dict(hops), set(routed)
         entry.is_by_subscriber = number in by_subscribers
-        entry.cut_off = cut_off.get(number) if out_of_reach else frozenset()
+        entry.cut_off = cut_off[number] if out_of_reach else frozenset()
     simulation.deliveries.set_frames(saved["frames"])
     simulation.deliveries.copy_hops = {(number, v, s): hops for number, v, s, hops in saved["copy_hops"]}
     if simulation.nodes_meet:

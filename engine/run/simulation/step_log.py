@@ -9,7 +9,6 @@ from copy import copy
 from dataclasses import dataclass, field
 from typing import Any
 
-from engine.run.records.recoveries import Recovery
 from engine.run.simulation.failed_part import FailedPart
 
 KEPT = 101
@@ -38,7 +37,6 @@ class StepLog:
     was_wrong: bool = False  # whether the last sample before the fault had errors
     failed: FailedPart | None = None
     from_s: float = 0.0
-    has_gap: bool = False  # whether it was rebuilt from samples that do not reach back to the fault
 
     @classmethod
     def empty(cls, layers: int) -> "StepLog":
@@ -94,17 +92,3 @@ class StepLog:
         fields = {name: copy(value) for name, value in saved.items()}
         fields["wrong"] = tuple(saved["wrong"])
         return cls(**fields)
-
-    @classmethod
-    def from_samples(
-        cls, samples: Sequence[tuple[float, tuple[int, ...]]], fault: Recovery, sample_s: float
-    ) -> "StepLog":
-        """Rebuild the log of a snapshot that has none, from the episode of its latest fault."""
-        log, from_s, end = cls.empty(len(fault.since)), fault.t, fault.end
-        log.wrong = next((wrong for t, wrong in reversed(samples) if t < from_s), ())
-        log = log.after_fault(from_s, None)
-        log.has_gap = bool(samples) and samples[0][0] > max(from_s, sample_s)
-        for t, wrong in samples:
-            if t >= from_s:
-                log.note(t, wrong, has_healed=end is not None and t >= end)
-        return log

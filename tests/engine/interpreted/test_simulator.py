@@ -7,6 +7,8 @@ from typing import Any
 
 import pytest
 
+from engine import ENGINE_VERSION
+from engine.core.errors import ScenarioError
 from engine.run import views
 from engine.run.report import run_report
 from engine.run.run import Run
@@ -86,11 +88,11 @@ def test_a_snapshot_resumes_with_its_scenario_as_json_text():
     assert Run.resume(saved).scenario == run.scenario
 
 
-def test_resuming_a_snapshot_of_another_engine_version_warns_the_caller():
+def test_a_snapshot_of_another_engine_version_is_rejected_with_both_versions():
     saved = Run(load_scenario(DOCUMENT)).snapshot() | {"engine": "2.3.0"}
-    with pytest.warns(UserWarning, match="another version") as caught:
+    assert not Run.can_resume(saved)
+    with pytest.raises(ScenarioError, match=rf"2\.3\.0.*{ENGINE_VERSION}.*`scenario` again"):
         Run.resume(saved)
-    assert [warning.filename for warning in caught] == [__file__]
 
 
 @pytest.mark.slow

@@ -120,8 +120,9 @@ def test_a_snapshot_is_outdated_after_its_plug_in_changes(tmp_path):
     assert Run.can_resume(saved)
     register(written(tmp_path, "% 256", "% 128"))
     assert not Run.can_resume(saved)
-    with pytest.warns(UserWarning, match="another version"):
+    with pytest.warns(UserWarning, match="another version") as caught:
         Run.resume(saved)
+    assert [warning.filename for warning in caught] == [__file__]
 
 
 def test_a_share_link_records_the_file_and_hash_of_a_plug_in_used_only_for_comparison(tmp_path):

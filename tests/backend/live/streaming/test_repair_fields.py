@@ -11,7 +11,6 @@ from engine.registry import BUILT_IN
 from engine.run.measure import link_losses as losses_module
 from engine.run.measure.layer_timers import layer_steps, timer_names
 from engine.run.measure.link_losses import link_losses
-from engine.run.run import Run
 from tests.engine.support import document_of, play, scenario, walkers
 
 LINE = {"kind": "line", "n": 4}
@@ -107,15 +106,4 @@ def test_a_session_that_discards_its_samples_has_the_steps_of_a_plain_run(monkey
         run.advance(t)
         reader.read()
     assert len(run.samples) == 1
-    assert recovery(run).steps == recovery(play(document)).steps
-
-
-def test_an_old_snapshot_without_the_samples_of_its_fault_has_no_steps_until_the_next_fault():
-    events = [{"t": t, "do": "fail-node", "node": node} for t, node in ((15, "3"), (25, "0"))]
-    document = scenario(LINE, events, 30)
-    saved = play(document, 20).snapshot()
-    del saved["step_log"], saved["samples"][:-1]
-    run = Run.resume(saved)
-    assert recovery(run).steps is None
-    run.advance(30)
     assert recovery(run).steps == recovery(play(document)).steps

@@ -52,8 +52,6 @@ def test_the_clients_of_a_failed_router_are_cut_off_but_a_failed_client_is_not()
     assert [with_clients(node) for node in ("1", "c1", "0", "c0")] == [(1, 1), (0, 1), (2, 0), (0, 0)]
 
 
-def test_a_snapshot_keeps_the_count_and_an_older_snapshot_leaves_it_unknown():
+def test_a_snapshot_keeps_the_count():
     snapshot = json.loads(json.dumps(play(failing("d", "a")).snapshot()))
     assert row_of(Run.resume(snapshot))["cut_off"] == 3  # f, i and y, but not d itself
-    del snapshot["simulation"]["cut_off"]
-    assert row_of(Run.resume(snapshot))["cut_off"] is None

@@ -183,13 +183,6 @@ def test_a_run_that_resumes_without_its_old_samples_has_the_same_steps(t):
     assert steps_of(resumed)["failed"] is not None
 
 
-@pytest.mark.parametrize("t", [10, 100])
-def test_a_snapshot_without_the_log_gets_its_steps_from_its_samples(t):
-    run = lossy(t)
-    saved = {key: value for key, value in run.snapshot().items() if key != "step_log"}
-    assert steps_of(Run.resume(saved)) == steps_of(run)
-
-
 def test_the_failed_link_or_node_is_judged_by_the_tree_before_the_fault():
     start = play(scenario(RING, [], 15, params={"root": "0"}))
     ids, parents = start.network.ids, start.simulation.parents(range(4))

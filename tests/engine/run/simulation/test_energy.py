@@ -192,20 +192,6 @@ def test_reading_the_counters_or_resuming_a_snapshot_does_not_change_the_radio_u
         assert radio_use(each.simulation) == radio_use(play(document).simulation)
 
 
-def test_a_snapshot_without_radio_counters_fails_can_resume_and_restarts_them_at_zero_if_resumed():
-    document = document_of("flooding", LINE, [], 8)
-    saved = play(document, 5).snapshot()
-    assert Run.can_resume(saved)
-    del saved["simulation"]["sim"]["meter"]
-    assert not Run.can_resume(saved)
-    with pytest.warns(UserWarning, match="another version"):
-        run = Run.resume(saved)
-    run.advance(8)
-    assert run.digest == play(document).digest
-    total = radio_use(run.simulation).total()
-    assert total["air_time_s"] + total["receiving_s"] + total["listening_s"] == pytest.approx(3 * 3)
-
-
 def test_report_and_metrics_give_the_total_radio_use_and_that_of_the_busiest_node():
     document = document_of("flooding", LINE, [publish("0", 3)], 5)
     report, row = run_report(play(document))["radio_use"], play_one(document, {})

@@ -16,14 +16,6 @@ def test_a_resumed_run_does_not_search_for_the_centre_again(monkeypatch):
     assert (resumed.root, resumed.digest) == (3, play(LINE).digest)
 
 
-def test_a_snapshot_without_the_root_still_resumes():
-    saved = play(LINE, 3).snapshot()
-    del saved["root"]
-    resumed = Run.resume(saved)
-    resumed.advance(10)
-    assert (resumed.root, resumed.digest) == (3, play(LINE).digest)
-
-
 def test_a_root_that_the_scenario_names_takes_precedence_over_the_snapshot():
     saved = play(LINE, 3).snapshot()
     saved["scenario"]["protocol"]["params"]["root"] = "0"
