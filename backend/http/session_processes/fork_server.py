@@ -27,7 +27,7 @@ def start() -> None:
 
 
 def start_player(*arguments: Any, lifeline: Any = None) -> BaseProcess:
-    """Start a session process that calls `player.main` with these arguments. See also `backend.system.lifeline`."""
+    """Start a session process that calls `session_program.main` with the arguments. See also `backend.system.lifeline`."""
     start()
     if sys.platform == "linux":
         context = multiprocessing.get_context("forkserver")
@@ -39,7 +39,7 @@ def start_player(*arguments: Any, lifeline: Any = None) -> BaseProcess:
 
 
 def _play(lifeline: Any, *arguments: Any) -> None:
-    """Run in the new session process: tie its life to the server's, ignore Ctrl-C, and call `player.main`."""
+    """Run in the new session process: tie its life to the server's, ignore Ctrl-C, and call `session_program.main`."""
     if lifeline is not None:
         end_with_parent(lifeline)
     # Ctrl-C is for the server, which then stops this process. It may come while the program loads.

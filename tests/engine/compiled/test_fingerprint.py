@@ -54,7 +54,9 @@ def unchanged(tmp_path_factory):
     ("edits", "compiled_again"),
     [
         (
-            dict.fromkeys(["networks/formats/gml.py", "interpreted/simulator.py", "layers/truth.py"], "UNUSED = 1")
+            dict.fromkeys(
+                ["networks/formats/gml.py", "interpreted/simulator.py", "layers/truth.py"], "UNUSED = 1"
+            )
             | {"protocols/spine.py": "UNUSED = 1", "compiled/simulator.py": ""},
             set(),
         ),
