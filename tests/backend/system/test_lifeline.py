@@ -38,8 +38,8 @@ async def serve():
 if __name__ == "__main__":
     asyncio.run(serve())
 else:  # in the process of the session
-    from backend.http import player
-    player.main = lambda *_: exec(open("stuck.py").read())
+    from backend.http import session_program
+    session_program.main = lambda *_: exec(open("stuck.py").read())
 """
 WITHOUT_HELP = """
 from multiprocessing import Pipe
