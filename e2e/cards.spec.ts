@@ -7,7 +7,6 @@ import {
   clickBetween,
   clickNode,
   closeDrawer,
-  cutSelectedLink,
   drawer,
   expect,
   menuItem,
@@ -121,12 +120,19 @@ test('a card opens beside what was clicked, and Details opens the drawer @slow @
     await checkInBothThemes(page, 'the card of a node')
   })
 
-  await test.step('the second click fails the link, and the button stays under the pointer', async () => {
+  await test.step('an error without a value names no value', async () => {
+    await page.keyboard.press('Control+z')
+    await expect(page.getByRole('alert').getByText('There is nothing to undo.')).toBeVisible()
+  })
+
+  await test.step('a double click cuts the link once, and the button stays under the pointer', async () => {
     await clickBetween(page, ['0', '1'])
     await expect(items(page)).toHaveText(['Cut', 'Details', 'Lose some messages…'])
-    await cutSelectedLink(page)
+    await items(page).first().dblclick({ delay: 150 })
     await expect(card(page).locator(':hover').last()).toHaveText('Restore')
     await runTo(page, 1)
+    const commands = await page.evaluate(() => window.ringcast.commands)
+    expect(commands.filter((name) => name.endsWith('-link'))).toEqual(['fail-link'])
     await expect(card(page)).toContainText('cut 1.0 s ago')
     await page.mouse.move(0, 0)
     await expect(items(page)).toHaveText(['Restore', 'Details'])

@@ -11,7 +11,8 @@
   /** "Unknown node: nobody." */
   const message = $derived.by(() => {
     const text = capitalise(problem?.message ?? '')
-    const short = value && value.length <= 40 && !text.includes(value) ? `${text}: ${value}` : text
+    const isNamed = value && value !== 'null' && value.length <= 40 && !text.includes(value)
+    const short = isNamed ? `${text}: ${value}` : text
     return /[.!?]$/.test(short) ? short : `${short}.`
   })
 </script>
