@@ -58,4 +58,4 @@ def test_the_installed_package_loads_an_original_of_an_earlier_version(installed
         "from backend.workbench import originals; from engine.plugins.load import from_source; "
         "print(from_source('mine.py', originals.read('mpl', 0x56C14341), ())[-1].name)"
     )
-    assert installed.run(installed.python, "-c", code) == "mpl\n"
+    assert installed.run(installed.python, "-c", code) == "my-mpl\n"
