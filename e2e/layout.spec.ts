@@ -542,7 +542,10 @@ test('nothing is covered in the form and the result of a sweep @slow @covers:lay
   await test.step('the chart and the chosen run have at least 60 % of the window', async () => {
     await page.setViewportSize({ width: 1440, height: 900 })
     let area = 0
-    for (const part of [page.getByTestId('sweep-chart'), page.getByRole('region', { name: 'Chosen run' })]) {
+    for (const part of [
+      page.getByTestId('sweep-chart'),
+      page.getByRole('region', { name: 'Chosen run', exact: true }),
+    ]) {
       await expect(part).toBeInViewport({ ratio: 0.99 })
       const box = await part.boundingBox()
       area += (box?.width ?? 0) * (box?.height ?? 0)
