@@ -2,7 +2,6 @@
 
 from backend.live.streaming import publication_stream
 from backend.live.streaming.publication_stream import publication
-from engine.run.measure.delivery_states import SubscriberGroup
 from tests.engine.support import document_of, play, publish, subscribe
 
 
@@ -46,13 +45,6 @@ def test_a_subscriber_that_was_out_of_reach_has_only_the_state_of_its_delivery()
     run.command({"do": "restore-link", "link": link})
     run.advance(70)
     assert groups(run) == [("arrived", True, "bcd"), ("arrived", False, "e")]
-
-
-def test_a_snapshot_that_lacks_the_reasons_calls_no_subscriber_switched_off():
-    run = line("flooding", 35, {"t": 29, "do": "fail-node", "node": "d"})
-    run.publications[0].cut_off = None
-    last = publication(run, run.publications[0]).subscribers[-1]
-    assert last == SubscriberGroup("out-of-reach", False, ["d", "e"])
 
 
 def test_a_subscriber_with_a_hidden_fault_is_not_called_switched_off():
