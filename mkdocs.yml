@@ -186,8 +186,8 @@ extra:
     source/engine/check/exhaustive/__init__.py.html: source/engine/check/exhaustive/private__init__.py.html
     source/engine/run/inputs.py.html: source/engine/run/environment/inputs.py.html
     source/engine/run/private_environment/inputs.py.html: source/engine/run/environment/inputs.py.html
-    source/engine/run/link_selection.py.html: source/engine/run/setup/link_selection.py.html
-    source/engine/run/private_setup/link_selection.py.html: source/engine/run/setup/link_selection.py.html
+    source/engine/run/link_selection.py.html: source/engine/scenario/automatic/link_selection.py.html
+    source/engine/run/private_setup/link_selection.py.html: source/engine/scenario/automatic/link_selection.py.html
     source/engine/run/outlook.py.html: source/engine/run/measure/outlook.py.html
     source/engine/run/private_measure/outlook.py.html: source/engine/run/measure/outlook.py.html
     sources.md: systems/README.md#papers

@@ -47,7 +47,8 @@ class Request(NamedTuple):
     """The scenario to simulate, the time at which to stop, and the caller's labels for the nodes."""
 
     scenario: Scenario
-    end_s: float
+    end_s: float | None
+    """None: the scenario's duration."""
     labels: Labels
 
 
@@ -64,9 +65,7 @@ def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
     # A replaced topology may bring its own movements, so the converter decides whether the source's mobility stays.
     inherited = given.pop("mobility", None) if "topology" in fields and "mobility" not in fields else None
     scenario = load_scenario(converter.scenario(given, inherited))
-    if end_s is None or "duration_s" in fields:
-        end_s = scenario.duration_s
-    return Request(scenario, end_s, converter.labels)
+    return Request(scenario, None if "duration_s" in fields else end_s, converter.labels)
 
 
 def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Sweep:

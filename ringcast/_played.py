@@ -71,6 +71,7 @@ class Played:
         with by_memory(self._memory), _rare_collections():
             scenario, end_s, self._labels = read()
             run = start_run(scenario, "none", engine, "engine", end_s)
+            end_s = run.scenario.duration_s if end_s is None else end_s
             with progress_bar(run.protocol.title, end_s) as bar:
                 self.run = play_to_end(
                     run,

@@ -39,7 +39,7 @@ from engine.run.code import types as code_types
 from engine.run.measure import figure_types
 from engine.run.measure.metrics import METRICS
 from engine.run.why import types as why_types
-from engine.scenario.proposal import SLEEPING_RATE_PER_S, proposed_workload
+from engine.scenario.proposal import proposed_workload
 
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
 
@@ -219,7 +219,6 @@ def sample_traffic() -> dict[str, Any]:
         sizes.setdefault((workload.subscribers, workload.publishers), {"from_nodes": nodes, **counts})
     return {
         "workload": proposed_workload(1).model_dump(exclude_unset=True),
-        "sleeping_rate_per_s": SLEEPING_RATE_PER_S,
         "sizes": list(sizes.values()),
     }
 

@@ -8,12 +8,9 @@ from engine.networks.device import Device
 from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats.draft import NetworkFile
 from engine.networks.mesh import ANY_FIRMWARE, mesh_with
-from engine.radios.lora import LoRa, Modulation
-from engine.scenario.proposal import RATE_PER_S, SLOW_PROTOCOL
+from engine.radios.lora import Modulation
+from engine.scenario.proposal import SLOW_PROTOCOL
 from engine.scenario.read_file import OpenedFile
-
-AT_ONCE = {"publications": "periodic-at-once", "subscribe_s": 0.0, "start_s": 1.0}
-"""Managed flooding builds no routes, so its traffic need not wait for a start-up."""
 
 
 class MeshProposal(BaseModel):
@@ -54,8 +51,7 @@ def proposed_mesh(opened: OpenedFile) -> MeshProposal | None:
         unsuited=dict(mesh.unsuited),
         protocol=SLOW_PROTOCOL,
         roles={name: list(roles) for name, roles in of_roles.roles.items()},
-        # All presets get the rate of the default preset, so that their runs can be compared.
-        workload={"rate_per_s": RATE_PER_S / LoRa(kind="lora").time_scale, **AT_ONCE},
+        workload={},
     )
 
 

@@ -4,11 +4,11 @@ from engine.core.declare import Role
 from engine.core.warning_kinds import Advice, RunWarning, WarningKind
 from engine.layers.neighbourhood import Hood
 from engine.networks.network import Network
-from engine.run.setup.link_survey import radio_partitions
 from engine.run.setup.setup import Setup
 from engine.run.warnings.link_limit import likely_parts, must_cut
 from engine.run.warnings.radio_fit import counted_partitions
 from engine.run.warnings.weak_links import longer_wait, usable, waiting_s
+from engine.scenario.link_survey import radio_partitions
 
 NOTICEABLE_S = 10.0
 
@@ -61,7 +61,7 @@ def waiting_note(made: Setup) -> list[str]:
 
 def is_out_of_range(made: Setup) -> bool:
     """Return whether the range of a radio that keeps its realistic power is too short to connect the nodes."""
-    has_range = made.scenario.radio.usual_range_m is not None and made.scenario.own_mesh() is None
+    has_range = made.scenario.radio.has_long_range and made.scenario.own_mesh() is None
     return has_range and len(radio_partitions(made.first_network)) > 1
 
 

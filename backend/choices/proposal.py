@@ -1,24 +1,20 @@
 """Predicts what would happen if a scenario were started. One proposal checks at most `MOST_REMEDIES` + 1 scenarios.
 
 With `fit_power`, the proposal changes the transmit power if good links would not connect the network, or if a node would
-have more than about 40 neighbours. After a choice of the network or the radio, it postpones a workload that begins at the
-default 30 s, if nodes measure their links for longer than that.
+have more than about 40 neighbours.
 """
 
 from dataclasses import replace
-from math import inf
 from typing import Any, NamedTuple
 
-from backend.catalogue.mesh import AT_ONCE
 from backend.catalogue.run_problems import details
-from backend.choices import links, slow_radio
+from backend.choices import links
 from backend.choices.answers import Chosen, Proposal, WayOut
 from backend.choices.power import suitable_power
 from backend.choices.remedies import (
     Remedy,
     check_measured,
     for_overload,
-    for_weak_links,
     offered,
     remedy_for,
 )
@@ -36,9 +32,8 @@ from engine.registry import protocol
 from engine.run.setup.setup import Setup
 from engine.run.warnings.direct_links import direct_links
 from engine.run.warnings.overload import expected_overload
-from engine.run.warnings.weak_links import accepting_s, traffic_start_s, weak_routes
+from engine.scenario import automatic_area
 from engine.scenario.ignored import given_up_warnings
-from engine.scenario.proposal import START_S
 from engine.scenario.scenario import Scenario, load_scenario
 
 MOST_REMEDIES = 3
@@ -66,20 +61,6 @@ def propose(
         scenario = load_scenario(document)
     except ScenarioError as error:
         return Proposal(problem=Problem(**error.as_dict()))
-    change, notes = slow_radio.adapted(document, scenario) if chosen in ("network", "radio") else ({}, [])
-    if change:
-        scenario = load_scenario(document := document | change)
-    proposal = _proposal(document, scenario, chosen, settings, fit_power=fit_power)
-    proposal.change, proposal.notes = change | proposal.change, notes + proposal.notes
-    if proposal.way_out is not None:
-        proposal.way_out.change = change | proposal.way_out.change
-    return proposal
-
-
-def _proposal(
-    document: dict[str, Any], scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power: bool
-) -> Proposal:
-    """Return the proposal for a valid document that already suits the speed and the range of its radio."""
     try:
         setup, network, better_dbm = _accept(scenario, chosen, settings, fit_power=fit_power)
     except ScenarioError as error:
@@ -101,22 +82,10 @@ def _proposal(
     elif better_dbm is not None and warnings:
         more_power = Remedy("", f"with more power ({_dbm(better_dbm)})", _with_power(document, better_dbm))
         proposal.way_out = offered([more_power], more_power.change)
-    if chosen in ("network", "radio") and (later := _with_later_traffic(document, setup)):
-        proposal.change |= later
-        proposal.notes.append(
-            f"Publications begin at {traffic_start_s(setup):g} s, when the links are in use."
-        )
-    proposal.change |= _after_start_up(document, setup, chosen)
-    if route_warnings := weak_routes(setup):
-        warnings += route_warnings
-        proposal.way_out = _way_out(document, for_weak_links(scenario.radio), chosen, settings)
-    proposal.notes += slow_radio.single_hop(setup) + links.measurement_note(setup)
+    proposal.notes += links.measurement_note(setup)
     if overload := expected_overload(setup):
         warnings += overload
         proposal.way_out = _way_out(document, for_overload(scenario), chosen, settings)
-    if narrower := slow_radio.narrower(document, setup):
-        # A narrower network is denser, so even a protocol that has just been chosen may have to be replaced.
-        proposal.way_out = _way_out(document, narrower, "radio", settings)
     # The preview of a file and the drawing editor show the partitions of an explicit network themselves.
     if chosen == "network" and not isinstance(scenario.topology, Explicit):
         warnings += links.of_range(network)
@@ -136,6 +105,7 @@ def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power
     `chosen` is the part of the scenario that the user has just changed.
     """
     size_limits.check_node_count(scenario, settings)
+    scenario = scenario.with_area()
     topology = scenario.topology.for_moving_nodes() if scenario.mobility.moves else scenario.topology
     network, radio, power = topology.build(scenario.seed, drawn=False), scenario.radio, None
     if not radio.needs_metres or not network.metric:  # else the links that count are the radio's
@@ -160,11 +130,11 @@ def _power(scenario: Scenario, radio: Propagation, network: Network) -> float:
     """
     if scenario.own_mesh() is not None:
         return radio.tx_dbm
-    if radio.usual_range_m is None:
+    if not radio.has_long_range:
         return suitable_power(radio, network, scenario.seed)
     if scenario.mobility.moves or isinstance(scenario.topology, Explicit | Builtin):
         return radio.tx_dbm
-    if spacing_m := scenario.spacing_m:
+    if spacing_m := automatic_area.spacing_m(scenario.topology, radio):
         network = replace(scenario.topology.spaced(spacing_m), range_m=spacing_m)
     return max(radio.tx_dbm, suitable_power(radio, network, scenario.seed))
 
@@ -194,8 +164,6 @@ def _way_out(
             if chosen != "protocol" and expected_overload(setup):
                 remedy = for_overload(scenario)
                 continue
-            change |= _with_later_traffic(document | change, setup)
-            change |= _after_start_up(document | change, setup, chosen)
             return offered(applied, change | _with_power(document | change, power))
     return None
 
@@ -203,29 +171,6 @@ def _way_out(
 def _with_power(document: dict[str, Any], power: float | None) -> dict[str, Any]:
     """Return the change to the document that sets the radio's transmit power; it is empty if `power` is None."""
     return {} if power is None else {"radio": {**document["radio"], "tx_dbm": power}}
-
-
-def _with_later_traffic(document: dict[str, Any], made: Setup) -> dict[str, Any]:
-    """Return the change that postpones a workload with the default start until links are accepted, or {}."""
-    workload, start_s = made.scenario.workload, traffic_start_s(made)
-    if workload is None or workload.start_s != START_S or accepting_s(made) <= START_S:
-        return {}
-    if start_s >= min(made.scenario.duration_s, workload.end_s or inf):
-        return {}
-    return {"workload": {**document["workload"], "start_s": start_s}}
-
-
-def _after_start_up(document: dict[str, Any], made: Setup, chosen: Chosen) -> dict[str, Any]:
-    """Return the change that postpones the immediate traffic of a mesh for a protocol that needs hellos first, or {}."""
-    if chosen == "other":  # the user may just have entered these times
-        return {}
-    workload, start_s = made.scenario.workload, max(START_S, traffic_start_s(made))
-    if workload is None or any(getattr(workload, name) != value for name, value in AT_ONCE.items()):
-        return {}
-    end_s = min(made.scenario.duration_s, workload.end_s or inf)
-    if "neighbourhood" not in made.protocol.overlays or start_s >= end_s:
-        return {}
-    return {"workload": {**document["workload"], "publications": "periodic", "start_s": start_s}}
 
 
 def _power_note(scenario: Scenario, power: float) -> str:

@@ -8,18 +8,15 @@ from engine.core.errors import ScenarioError
 from engine.networks.network import Network
 from engine.networks.random_networks import Geometric
 from engine.radios.ideal import IdealRadio
-from engine.radios.mac_choice import SIMPLE
 from engine.radios.radio import Radio
-from engine.radios.unit_disk import UnitDisk
 from engine.registry import protocol
-from engine.run.setup.suited_timers import longer_timers
+from engine.scenario.automatic.parameters import timers
 from engine.scenario.proposal import (
     MEAN_DEGREE,
     NODES,
     PROTOCOL,
     SLOW_PROTOCOL,
-    proposed_topology,
-    traffic_on,
+    proposed_workload,
 )
 from engine.scenario.scenario import Scenario
 
@@ -37,23 +34,13 @@ class Remedy(NamedTuple):
     change: dict[str, Any]
 
 
-WITHOUT_WEAK_LINKS = Remedy("", "with the unit-disk radio", {"radio": {"kind": "unit-disk"}})
 WITHOUT_HELLOS = Remedy("", "with managed flooding", {"protocol": {"name": SLOW_PROTOCOL}})
-
-
-def for_weak_links(radio: Radio) -> Remedy:
-    """Return the remedy for routes over weak links. A MAC that the unit disk also has stays, with its battery."""
-    mac = UnitDisk.macs.get(getattr(radio, "mac", SIMPLE))
-    if mac is None or mac.name == SIMPLE:
-        return WITHOUT_WEAK_LINKS
-    kept = radio.model_dump(include={"mac", "battery_mah", "board_ma", *mac.own})
-    return Remedy("", "without path loss", {"radio": {"kind": "unit-disk", **kept}})
 
 
 def for_overload(scenario: Scenario) -> Remedy:
     """Return the remedy for too many periodic messages: the periods for sleeping radios, or a protocol without hellos."""
     name, params = scenario.protocol.name, scenario.protocol.params
-    if scenario.radio.period_scale > 1 and (longer := longer_timers(protocol(name), scenario.radio, params)):
+    if scenario.radio.period_scale > 1 and (longer := timers(protocol(name), scenario.radio, {})):
         return Remedy("", "with longer periods", {"protocol": {"name": name, "params": params | longer}})
     return WITHOUT_HELLOS
 
@@ -196,15 +183,14 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
         "mobility": {"kind": "static"},
     }
     if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
-        workload, duration_s = traffic_on(scenario.radio, NODES)
-        change["workload"] = workload.model_dump(mode="json", exclude_defaults=True)
-        change["duration_s"] = max(scenario.duration_s, duration_s)
+        change["workload"] = proposed_workload(NODES).model_dump(mode="json", exclude_unset=True)
     without_traffic = " without automatic traffic" if scenario.workload else ""
     traffic_phrase = " with sample traffic" if change["workload"] else without_traffic
     mobility = scenario.mobility.model_dump(mode="json")
+    topology = {"kind": "geometric", "n": NODES, "mean_degree": MEAN_DEGREE}
     # Choose the new network: within the area of movement, a measured mesh, or scaled to the radio's range.
     if keeps_mobility and "width_m" in mobility:
-        side_m = min(mobility["width_m"], mobility["height_m"])
+        topology["side_m"] = min(mobility["width_m"], mobility["height_m"])
         # A list of mobile nodes names nodes of the old network, so all nodes ("*") move instead.
         change["mobility"] = (
             mobility if not isinstance(mobility["nodes"], list) else {**mobility, "nodes": "*"}
@@ -212,8 +198,5 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
     elif scenario.radio.needs_quality:
         phrase = f"a new run on the {MEASURED_NETWORK['name']}{traffic_phrase}"
         return Remedy(reason, phrase, change | MEASURED_NETWORK)
-    else:
-        side_m = ceil(proposed_topology(scenario.radio).side_m)
-    topology = {"kind": "geometric", "n": NODES, "mean_degree": MEAN_DEGREE, "side_m": side_m}
     phrase = f"a new run on a random network{traffic_phrase}"
     return Remedy(reason, phrase, change | {"name": Geometric.title, "topology": topology})

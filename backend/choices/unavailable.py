@@ -22,6 +22,7 @@ from engine.radios.own_mesh import used_fields
 from engine.radios.registry import Models
 from engine.registry import protocol, protocols
 from engine.run.setup.checks import check_workload
+from engine.scenario.automatic_area import spacing_m
 from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
 
 Check = Callable[[], None]
@@ -62,7 +63,7 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
             kind, with_radio, "radio", [partial(_check_radio, with_radio, topology_network)]
         )
         # Whether a slow radio also needs another protocol depends on the network that the remedy creates.
-        if kind in obstacles.radios and model.usual_range_m:
+        if kind in obstacles.radios and model.has_long_range:
             way_out = propose(document | {"radio": {"kind": kind}}, "radio", settings).way_out
             if way_out is not None:
                 obstacles.radios[kind].way_out = way_out.label
@@ -81,7 +82,7 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
 def _check_radio(scenario: Scenario, network: Network) -> None:
     """Raise ScenarioError if the network lacks the positions or measured link losses that the scenario's radio needs."""
     has_signals = not set(SIGNALS).isdisjoint(used_fields(scenario.radio, scenario.topology))
-    if scenario.spacing_m is None and not has_signals:
+    if spacing_m(scenario.topology, scenario.radio) is None and not has_signals:
         scenario.radio.check_network(network)
     check_measured(scenario.radio, network)
 

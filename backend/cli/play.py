@@ -28,7 +28,6 @@ from backend.inputs.inputs import Input, load_movements, load_network, without_o
 from backend.system.memory import available_bytes
 from backend.system.outputs import FILE, is_stream, output_file
 from backend.system.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
-from engine import registry
 from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.json_reader import parse_json
@@ -37,15 +36,13 @@ from engine.documents.text import decoded
 from engine.documents.validation import load_part
 from engine.documents.wording import one_of
 from engine.networks.builtin import catalogue
-from engine.radios.ideal import IdealRadio
 from engine.radios.registry import load_radio
 from engine.run.measure.radio_budget import percent
 from engine.run.measure.report_types import Report
 from engine.run.report import run_report
 from engine.run.run import Run
-from engine.run.setup.suited_timers import longer_timers
 from engine.scenario.migrations import expectation_of
-from engine.scenario.proposal import proposed_scenario, proposed_topology
+from engine.scenario.proposal import PROPOSED_TOPOLOGY, proposed_scenario
 from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
 
 SILENT_S = 1.0
@@ -159,8 +156,8 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
         scenario = read_scenario(
             args.file, args.topology, args.mobility, args.options, protocol=args.protocol, radio=args.radio
         )
-        end_s = args.until or scenario.duration_s
-        run = start_run(scenario, "all" if args.trace else "none", args.engine, "--engine", end_s)
+        run = start_run(scenario, "all" if args.trace else "none", args.engine, "--engine", args.until)
+        end_s = args.until or run.scenario.duration_s
         write_trace = _ignore
         if args.trace:
             out = files.enter_context(open_output(args.trace))
@@ -257,8 +254,8 @@ def _link(args: argparse.Namespace) -> int:
     from backend.http import share_links  # its models take a while to load
 
     scenario = read_scenario(args.file)
-    end_s = args.until or scenario.duration_s
-    run = _play(start_run(scenario, "none", "auto", "--engine", end_s), end_s, auto=True)
+    run = start_run(scenario, "none", "auto", "--engine", args.until)
+    run = _play(run, args.until or run.scenario.duration_s, auto=True)
     link = share_links.make_link(run)
     if args.question is not None:
         link = share_links.moment_link(link.fragment, args.question)
@@ -288,7 +285,7 @@ def read_scenario(
     scenario = None if name is None else _read_document(name)
     model = None if radio is None else load_radio(_settings(radio, "--radio", "kind"))
     if scenario is None and topology is None:
-        scenario = proposed_scenario(proposed_topology(model or IdealRadio()), radio=model)
+        scenario = proposed_scenario(PROPOSED_TOPOLOGY, radio=model)
     elif scenario is not None and model is not None:
         scenario = scenario.model_copy(update={"radio": model})
     # The topology comes first, because a movement file refers to its nodes.
@@ -301,30 +298,15 @@ def read_scenario(
         in_use = model if scenario is None else scenario.radio
         print_notes(without_offer(loaded.notes) if in_use and in_use.needs_metres else loaded.notes)
         if scenario is None:
-            # The delivery ratios in an edge list count as measured link qualities.
-            has_ratios = loaded.format == "edgelist" and bool(getattr(loaded.topology, "quality", None))
-            scenario = proposed_scenario(loaded.topology, loaded.mobility, measured=has_ratios, radio=model)
+            scenario = proposed_scenario(loaded.topology, loaded.mobility, radio=model)
         else:
-            moves = loaded.mobility or scenario.mobility
-            scenario = scenario.model_copy(update={"topology": loaded.topology, "mobility": moves})
+            moves = {"mobility": loaded.mobility} if loaded.mobility else {}
+            scenario = scenario.model_copy(update={"topology": loaded.topology, **moves})
     assert scenario is not None
     if protocol is not None:
         choice = load_part(ProtocolChoice, _settings(protocol, "--protocol", "name"), "protocol")
         scenario = scenario.model_copy(update={"protocol": choice})
-    # Periods that a document has written are never scaled.
-    if scenario.radio.period_scale > 1 and (name is None or protocol is not None):
-        scenario = _with_longer_timers(scenario)
-    return scenario.with_default_side()
-
-
-def _with_longer_timers(scenario: Scenario) -> Scenario:
-    """Return the scenario with the timers that suit its radio instead of the defaults, and print them."""
-    name, given = scenario.protocol.name, scenario.protocol.params
-    suited = longer_timers(registry.protocol(name), scenario.radio, {})
-    params = {key: value for key, value in suited.items() if key not in given}
-    values = ", ".join(f"{key} = {value:g}" for key, value in params.items())
-    print_notes([f"The radios sleep, so {name} runs with {values}."] if params else [])
-    return scenario.model_copy(update={"protocol": ProtocolChoice(name=name, params={**params, **given})})
+    return scenario.with_radio()
 
 
 def _read_document(name: str) -> Scenario:

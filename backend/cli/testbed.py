@@ -21,6 +21,7 @@ from backend.system.outputs import output_file
 from backend.system.terminal import clear_progress, seconds, show_progress
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import Scenario
 
 LATE_S = 0.5
@@ -56,7 +57,7 @@ def _testbed(args: argparse.Namespace) -> int:
     """Run the scenario on real processes, write the report, and print a comparison with the simulator."""
     from backend.real import testbed
 
-    scenario = read_scenario(args.file)
+    scenario, _ = settled(read_scenario(args.file))
     testbed.check(scenario)
     survive_closed_pipes()
     stop_as_with_ctrl_c()

@@ -7,6 +7,7 @@ from typing import NamedTuple
 from engine.commands.command import Command
 from engine.commands.publish import Publish
 from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import Scenario
 from engine.scenario.workload import expand
 
@@ -22,12 +23,12 @@ class Roles(NamedTuple):
 
 def roles_of(scenario: Scenario) -> Roles:
     """Return the roles that the workload and the events give. Raises ScenarioError."""
+    scenario, network = settled(scenario)
     commands: list[Command] = [event for event in scenario.events if event.t <= scenario.duration_s]
     published = [c for c in commands if isinstance(c, Publish)]
     publishers, begin_s = {c.node for c in published}, min((c.t for c in published), default=inf)
     is_drawn = False
     if (workload := scenario.workload) is not None:
-        network = scenario.network(drawn=False)
         chosen = workload.chosen_nodes(network, scenario.seed)
         # A publisher of the workload keeps its role with a seed that happens to give it no publication.
         publishers.update(network.ids[v] for v in chosen["publishers"])

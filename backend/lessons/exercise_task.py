@@ -16,6 +16,7 @@ from engine.commands.command import Command
 from engine.core.errors import ScenarioError
 from engine.core.promises import CHECKED_NODES, Assumption, Promise, Promises
 from engine.radios.ideal import IdealRadio
+from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.workload import expand
 
@@ -128,7 +129,7 @@ def _as_case(scenario: Scenario) -> Case:
     radio = scenario.radio
     if scenario.clients or not isinstance(radio, IdealRadio) or scenario.mobility.kind != "static":
         raise _unusable("it has clients, a realistic radio or mobile nodes", "a scenario without these")
-    network = scenario.topology.build(scenario.seed, drawn=False)
+    scenario, network = settled(scenario)
     if network.n > CHECKED_NODES:
         raise _unusable(f"it has {network.n:,} nodes", f"at most {CHECKED_NODES}")
     commands: list[Command] = [*scenario.events]

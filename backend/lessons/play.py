@@ -220,7 +220,7 @@ class Player:
 
     def _complete_parts(self) -> None:
         """Give the default screen parts to the steps without a line `Show:`. The default depends on all commands."""
-        scenarios = [run.scenario for run in self.runs]
+        scenarios: list[Scenario] = [run.scenario for run in self.runs]
         if self.challenge is not None:
             scenarios.append(load_scenario(self.challenge.solution))
         usual = usual_parts(scenarios)

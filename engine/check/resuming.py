@@ -16,7 +16,7 @@ from engine.core.trace import DELIVER, SEND, Record
 from engine.core.value_text import text_of
 from engine.documents.wording import called
 from engine.run.run import Run
-from engine.scenario.scenario import Scenario
+from engine.scenario.scenario import Settled
 
 MOST_SNAPSHOTS = 6
 IN_FLIGHT_S = 1 / 256  # so soon after an event, its messages are still in flight
@@ -27,7 +27,7 @@ ADVICE = (
 )
 
 
-def difference(scenario: Scenario, check_time: Callable[[], None] | None = None) -> Failure | None:
+def difference(scenario: Settled, check_time: Callable[[], None] | None = None) -> Failure | None:
     """Return the first difference that snapshots make in a scenario which is known to run to its end, or None.
 
     The scenario alone determines the times of the snapshots, so a counterexample need not store them.
@@ -62,7 +62,7 @@ def difference(scenario: Scenario, check_time: Callable[[], None] | None = None)
     return None
 
 
-def _snapshot_times(scenario: Scenario) -> list[float]:
+def _snapshot_times(scenario: Settled) -> list[float]:
     """Return the middle of the run, and moments just after a few evenly chosen events."""
     end_s = scenario.duration_s
     moments = sorted({event.t + IN_FLIGHT_S for event in scenario.events if event.t + IN_FLIGHT_S < end_s})

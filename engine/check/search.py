@@ -31,6 +31,7 @@ from engine.core.errors import ScenarioError
 from engine.core.promises import Promise, Promises
 from engine.registry import protocol
 from engine.run.run import Run
+from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import load_scenario
 
 AFTERMATH_S = 1.0  # how long a brief case goes on after its last event
@@ -199,7 +200,7 @@ class Checker:
         self.excused = self.excused or found.excused
         failure = _gravest(found.failures)
         if failure is None and sought is Kind.DIVERGES:
-            failure = difference(load_scenario(document))
+            failure = difference(settled(load_scenario(document))[0])
         elif failure is None and sought is Kind.SPOILT:
             failure = spoilt(case, self._wrong_deliveries(model, seen, GRACE_S), self._has_converged)
         return failure, found.owed

@@ -47,7 +47,6 @@ class WarningKind(StrEnum):
     # The protocol
     CODE = "code", NO_FORM
     PROTOCOL_CHECK = "protocol-check", PROTOCOL
-    UNUSED_ROLE = "unused-role", PROTOCOL
     REPLACED_PROTOCOL = "replaced-protocol", NO_FORM
     SMALL_TABLE = "small-table", PROTOCOL
     OVERFLOW = "overflow", BY_CASE
@@ -58,10 +57,8 @@ class WarningKind(StrEnum):
     UNREACHABLE_NODES = "unreachable-nodes", BY_CASE
     STRICT_THRESHOLD = "strict-threshold", PROTOCOL
     NO_LINK_SELECTION = "no-link-selection", PROTOCOL
-    WEAK_ROUTES = "weak-routes", BY_CASE
     EARLY_PUBLICATIONS = "early-publications", BY_CASE
     CLIENT_OUT_OF_RANGE = "client-out-of-range", BY_CASE
-    DEFAULT_RATE = "default-rate", Advice("traffic", "rate_per_s")
     RADIO_RANGE = "radio-range", BY_CASE
     MISSING_LINKS = "missing-links", Advice("radio", "antenna_height_m")
     DEVICE_SETTINGS = "device-settings", BY_CASE

@@ -97,6 +97,12 @@ class Builtin(Source):
         description="use only this many nodes, drawn with the seed; for the networks that have positions only",
     )
 
+    @property
+    def has_losses(self) -> bool:
+        """Whether the network's links have transmit qualities."""
+        entry = _ENTRIES.get(self.name)
+        return entry is not None and entry.range_m is None and _linked(self.name).quality is not None
+
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
         """Return the network. If `n` is given, the seed determines which nodes are used.
 

@@ -1,6 +1,7 @@
 """Defines what a node list says about the device that made it: the nodes that it heard, and its public settings.
 
-These values are evidence with which a run is compared. They make no links, and set nothing in the simulation.
+The nodes that it heard are evidence with which a run is compared, and make no links. Its settings are the automatic
+values of a run on LoRa.
 """
 
 from collections.abc import Container

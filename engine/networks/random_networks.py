@@ -73,7 +73,7 @@ class Geometric(Source):
     )
     side_m: Metres = Field(
         default=1000.0,
-        description="side of the square; with `mean_degree`, a long-range radio has a larger default",
+        description="side of the square; automatic with `mean_degree` on a radio that has a range",
     )
     allow_disconnected: Boolean = Field(
         default=False,
@@ -89,6 +89,11 @@ class Geometric(Source):
     def count(self) -> int:
         """The number of nodes."""
         return sum(self.groups.values()) if self.groups is not None else self.n or 0
+
+    @property
+    def has_losses(self) -> bool:
+        """Whether weak links are added."""
+        return bool(self.weak_links)
 
     @model_validator(mode="after")
     def _one_density(self) -> Geometric:

@@ -22,6 +22,11 @@ class Source(Variant):
     regular: ClassVar[bool] = False
     """Whether linked nodes are the nearest nodes, so that a radio gives a similar network if `spaced` places them."""
 
+    @property
+    def has_losses(self) -> bool:
+        """Whether some link has a measured delivery ratio below 1. The network is not built to find out."""
+        return False
+
     def check(self, at: str) -> None:
         """Raise ScenarioError for errors that the field types cannot express. `at` is the path in the document."""
 

@@ -64,6 +64,8 @@ SETTINGS = MacSettings(
     fixed=FIXED,
     defaults=DEFAULTS,
     ranges=RANGES,
+    # The short backoffs cope with the declared periods, but weak links often miss several hellos in a row.
+    protocol_hints={"period_factor": 1.0, "timeout_factor": 3.0},
 )
 
 

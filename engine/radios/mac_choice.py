@@ -6,7 +6,7 @@ from types import ModuleType
 from typing import Any, ClassVar, NamedTuple, Self
 
 from pydantic import (
-    SerializationInfo,
+    ModelWrapValidatorHandler,
     SerializerFunctionWrapHandler,
     ValidationError,
     model_serializer,
@@ -54,8 +54,6 @@ class MacSettings(NamedTuple):
     ranges: Mapping[str, WholeNumber] = {}
     protocol_hints: Mapping[str, Any] = {}
     """The fields of `ProtocolHints` that differ from the radio's."""
-    weak_link_hints: Mapping[str, Any] = {}
-    """The fields that differ further on a radio with link selection."""
     hop_scale: int = 1
     period_scale: int = 1
     """`Radio` explains the two scales."""
@@ -69,8 +67,7 @@ class MacSettings(NamedTuple):
 
     def hints_on(self, radio: ProtocolHints) -> ProtocolHints:
         """Return the hints of a radio with this MAC's changes."""
-        changes = {**self.protocol_hints, **(self.weak_link_hints if radio.values else {})}
-        return ProtocolHints(*radio)._replace(**changes)
+        return ProtocolHints(*radio)._replace(**self.protocol_hints)
 
     def schemas(self) -> dict[str, Any]:
         """Return the JSON Schema of each setting that changes. The schema `false` allows no value."""
@@ -134,13 +131,20 @@ class MacChoice(SharedMedium):
             mac_rules="" if mac.rules in (simple_csma, ieee802154) else mac.rules.__name__,
         )
 
-    @model_validator(mode="before")
     @classmethod
-    def _with_defaults_of_mac(cls, data: Any) -> Any:
-        """Fill in the MAC's fixed values and defaults for missing settings."""
-        if isinstance(data, dict) and isinstance(name := data.get("mac"), str) and name in cls.macs:
-            return {**cls.macs[name].fixed, **cls.macs[name].defaults, **data}
-        return data
+    def default_mac(cls) -> str:
+        return next(iter(cls.macs))
+
+    @model_validator(mode="wrap")
+    @classmethod
+    def _with_defaults_of_mac(cls, data: Any, validate: ModelWrapValidatorHandler[Self]) -> Self:
+        """Fill in the MAC's fixed values and defaults for missing settings, which do not count as written."""
+        name = data.get("mac", cls.default_mac()) if isinstance(data, dict) else None
+        if not isinstance(name, str) or name not in cls.macs:
+            return validate(data)
+        radio = validate({**cls.macs[name].fixed, **cls.macs[name].defaults, **data})
+        radio.model_fields_set.intersection_update(data)
+        return radio
 
     @model_validator(mode="after")
     def _check_mac(self) -> Self:
@@ -153,7 +157,7 @@ class MacChoice(SharedMedium):
                 raise self._refusal(name, f"not a setting of {mac.title}", allowed)
         for name, value in mac.fixed.items():
             if getattr(self, name) != value:
-                allowed = f"{json.dumps(value).removesuffix('.0')}: leave it out, or leave out mac"
+                allowed = f'{json.dumps(value).removesuffix(".0")}: leave it out, or set mac to "{SIMPLE}"'
                 raise self._refusal(name, f"fixed by {mac.title}", allowed)
         for name, allowed_range in mac.ranges.items():
             if not allowed_range.low <= getattr(self, name) <= allowed_range.high:
@@ -166,27 +170,23 @@ class MacChoice(SharedMedium):
         return ValidationError.from_exception_data(self.title, [details])
 
     @model_serializer(mode="wrap")
-    def _written(self, write: SerializerFunctionWrapHandler, info: SerializationInfo) -> Any:
-        """Serialise the radio without the settings that its MAC fixes or refuses."""
+    def _written(self, write: SerializerFunctionWrapHandler) -> Any:
+        """Serialise the radio without the omitted settings that its MAC fixes or refuses."""
         written, mac = write(self), self.mac_settings
         for name in (*mac.fixed, *mac.refused):
-            written.pop(name, None)
-        # Pydantic omits values that equal the class's defaults, but the MAC has other defaults for these settings.
-        for name, default in mac.defaults.items() if info.exclude_defaults else ():
-            written[name] = getattr(self, name)
-            if written[name] == default:
-                del written[name]
+            if name not in self.model_fields_set:
+                written.pop(name, None)
         return written
 
     @classmethod
     def hints(cls) -> dict[str, Any]:
         """Extend the JSON schema with a chain of `if`, `then` and `else` that describes what each MAC changes."""
-        chain: dict[str, Any] = {"properties": cls.macs[SIMPLE].schemas()}
-        for name, mac in reversed([item for item in cls.macs.items() if item[0] != SIMPLE]):
-            hints = mac.hints_on(cls.protocol_hints)._asdict()
+        default, *others = cls.macs.values()
+        chain: dict[str, Any] = {"properties": default.schemas()}
+        for mac in reversed(others):
             chain = {
-                "if": {"properties": {"mac": {"const": name}}, "required": ["mac"]},
-                "then": {"properties": mac.schemas(), "protocol_hints": hints},
+                "if": {"properties": {"mac": {"const": mac.name}}, "required": ["mac"]},
+                "then": {"properties": mac.schemas()},
                 "else": chain,
             }
         return super().hints() | chain
@@ -197,11 +197,10 @@ class MacChoice(SharedMedium):
         return [
             radio._replace(
                 mac=name,
-                is_default_mac=name == SIMPLE,
+                is_default_mac=name == cls.default_mac(),
                 family=mac.family or radio.family,
                 mac_label=mac.label or mac.title,
-                phrase=radio.phrase if name == SIMPLE else mac.phrase or mac.label or mac.title,
-                has_weak_links=bool(mac.hints_on(cls.protocol_hints).values),
+                phrase=radio.phrase if name == cls.default_mac() else mac.phrase or mac.label or mac.title,
                 carrier_sense={**mac.defaults, **mac.fixed}.get("carrier_sense", radio.carrier_sense),
                 sleeps=mac.sleeps,
                 has_long_periods=mac.period_scale > 1,

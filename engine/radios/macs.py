@@ -4,10 +4,10 @@ from typing import Any
 
 from engine.documents.variant import Preset
 from engine.radios import ieee802154, simple_csma, sleep
-from engine.radios.mac_choice import SIMPLE, MacSettings
+from engine.radios.mac_choice import MacSettings
 
 MACS = (ieee802154.SETTINGS, simple_csma.SETTINGS, sleep.SETTINGS)
-"""The web UI offers their presets in this order."""
+"""The web UI offers their presets in this order. The first MAC that a radio model has is its default."""
 
 
 def macs_of(kind: str) -> dict[str, MacSettings]:
@@ -15,17 +15,17 @@ def macs_of(kind: str) -> dict[str, MacSettings]:
     own = dict.fromkeys(name for mac in MACS for name in mac.own)
     return {
         mac.name: mac._replace(refused=(*(name for name in own if name not in mac.own), *mac.refused))
-        for mac in sorted(MACS, key=lambda mac: mac.name != SIMPLE)
+        for mac in MACS
         if kind in mac.presets
     }
 
 
 def presets_of(kind: str) -> tuple[Preset, ...]:
-    """Return the presets of all MACs of a radio model. Each preset selects its MAC."""
+    """Return the presets of all MACs of a radio model. Each preset selects its MAC, unless that is the default."""
     return tuple(
-        preset if mac.name == SIMPLE else preset._replace(settings={"mac": mac.name, **preset.settings})
-        for mac in MACS
-        for preset in mac.presets.get(kind, ())
+        preset._replace(settings={"mac": mac.name, **preset.settings}) if k else preset
+        for k, mac in enumerate(macs_of(kind).values())
+        for preset in mac.presets[kind]
     )
 
 

@@ -27,17 +27,12 @@ LinkQuality: TypeAlias = Callable[[Position, Position], float]
 
 
 class ProtocolHints(NamedTuple):
-    """Recommended changes to a protocol's parameters on this radio, compared with the ideal radio.
-
-    The web UI offers the factors when a radio is chosen. The values are the thresholds of
-    `engine.run.setup.link_selection`.
-    """
+    """The changes to a protocol's declared defaults that this radio needs. `engine.scenario.automatic` applies them."""
 
     period_factor: float = 1.0  # for all periods, so that frames collide less often
     timeout_factor: float = 1.0  # for parameters with the role `timeout`
     values: dict[str, float] = {}  # noqa: RUF012 (by the role of the parameter)
     factors: dict[str, float] = {}  # noqa: RUF012 (by name, for parameters that need another factor)
-    start_up_s: float = 0.0  # the warm-up that proposed scenarios get, because the periods are so long
 
 
 class Radio(Variant):
@@ -65,11 +60,17 @@ class Radio(Variant):
     protocol_hints: ClassVar[ProtocolHints] = ProtocolHints()
     currents: ClassVar[Currents] = CC2420
     """The currents from which energy and battery life are computed."""
-    usual_range_m: ClassVar[float | None] = None
-    """The range for which generated networks are spaced; None: they keep their own size.
+    has_long_range: ClassVar[bool] = False
+    """Whether it reaches kilometres, so that its power is a fact of the hardware, which is not fitted to a network."""
 
-    It does not follow the settings, so that runs with different settings have the same network.
-    """
+    @property
+    def spacing_m(self) -> float | None:
+        """The length of the links of a regular network, such as a grid; None: this radio needs no positions.
+
+        With the default settings, such a link is about 10 dB stronger than it must be, so shadowing rarely breaks it. The
+        length does not follow the settings, so that runs with different settings have the same network.
+        """
+        return None
 
     @property
     def constant_delay_s(self) -> float | None:
@@ -175,13 +176,12 @@ class Radio(Variant):
 
     @classmethod
     def hints(cls) -> dict[str, Any]:
-        """Extend the JSON schema with what the radio needs from a network, and with its hints for protocols."""
+        """Extend the JSON schema with what the radio needs from a network."""
         return {
             **super().hints(),
             "needs_metres": cls.needs_metres,
             "needs_quality": cls.needs_quality,
-            "usual_range_m": cls.usual_range_m,
-            "protocol_hints": cls.protocol_hints._asdict(),
+            "has_long_range": cls.has_long_range,
         }
 
     @classmethod
@@ -196,6 +196,6 @@ class Radio(Variant):
             phrases=cls.phrases,
             shares_medium=cls.shares_medium,
             is_lossless=not (cls.shares_medium or cls.needs_quality),
-            has_weak_links=bool(cls.protocol_hints.values),
+            has_weak_links=cls.needs_metres or cls.needs_quality,
         )
         return [facts]

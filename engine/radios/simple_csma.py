@@ -1,4 +1,4 @@
-"""Declares the simple CSMA, which is the default MAC. Its rules are in `engine.core.medium.medium`."""
+"""Declares the simple CSMA, which is the default MAC of the unit disk. Its rules are in `engine.core.medium.medium`."""
 
 from engine.documents.variant import Preset
 from engine.radios.mac_choice import SIMPLE, MacSettings
@@ -7,6 +7,7 @@ SETTINGS = MacSettings(
     name=SIMPLE,
     title="the simple CSMA",
     label="simple CSMA",
+    phrase="a simple CSMA radio",
     presets={
         "unit-disk": [
             Preset(

@@ -12,7 +12,6 @@ from engine.radios.mac_choice import MacChoice, MacSettings
 
 TIME_SCALE = 50  # for every interval, so that a sweep over the interval changes nothing else
 SLOW_HOP_INTERVALS = 12  # an estimate
-START_UP_S = 2_000.0
 VALIDATED_LOAD = 0.5
 """The load up to which the times of sleeping radios agree with firmware."""
 _BATTERY = {"battery_mah": 2_500.0}
@@ -51,10 +50,7 @@ SETTINGS = MacSettings(
         "timeout_factor": 2.0 * TIME_SCALE,
         # The brokers' silence is a timeout without that role, and AODV's timeouts are not given in seconds.
         "factors": {"silence_s": 2.0 * TIME_SCALE, "timeout_factor": float(TIME_SCALE)},
-        "start_up_s": START_UP_S,
     },
-    # Link selection lengthens the start-up, because nodes first measure their links for over 20 hello periods.
-    weak_link_hints={"start_up_s": 3_000.0},
     period_scale=TIME_SCALE,  # the hops stay quick, because a train lasts a fraction of a second
     arrival_s=15.0,  # a longer silence would overstate the battery life
 )

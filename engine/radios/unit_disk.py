@@ -31,7 +31,6 @@ class UnitDisk(MaySleep):
         default=SIMPLE,
         description=help_of("unit-disk"),
         json_schema_extra=titles_of("unit-disk"),
-        exclude_if=lambda mac: mac == SIMPLE,  # documents without it stay readable for older versions
     )
 
     def medium(self, seed: int, peers: Sequence[Sequence[int]], positions: Sequence[Position]) -> Medium:

@@ -123,6 +123,7 @@ class _SearchSpace:
         run = Run(scenario, trace="none", drawn=False)
         if not run.protocol.nodes.declares_state and layer not in run.layers:
             raise _without_domains(run)
+        scenario = run.scenario
         self.t = run.last_fault_s(scenario.duration_s)
         if self.t >= scenario.duration_s:
             allowed = f"a duration_s beyond {self.t:g} s, when the last fault of the document happens"

@@ -91,7 +91,7 @@ def expectation_of(scenario: Scenario) -> Expectation | None:
     """
     kind = scenario.name.removeprefix(NAME)
     if scenario.expect is None and scenario.name.startswith(NAME) and kind in _EXPECTED_BY_KIND:
-        return Expectation(what=_EXPECTED_BY_KIND[kind], by_s=scenario.duration_s)
+        return Expectation(what=_EXPECTED_BY_KIND[kind], by_s=scenario.duration_s or 0.0)
     return scenario.expect
 
 

@@ -2,7 +2,7 @@
 
 A fragment is `s1.` and base64url of raw deflate of canonical JSON, with a checksum at the end:
 
-    {"s": scenario without its defaults, "e": engine version, "d": digest, "t": virtual time of the digest,
+    {"s": scenario as written, "e": engine version, "d": digest, "t": virtual time of the digest,
      "b": start so many seconds before t, "q": a question about that moment,
      "p": the plug-ins that it needs, as {protocol: [name of its file, hash of its source]}}
 
@@ -30,7 +30,7 @@ from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.validation import explain
 from engine.scenario.migrations import as_simulated_by
-from engine.scenario.scenario import Scenario, canonical_tree, dump, load_scenario
+from engine.scenario.scenario import Scenario, as_document, dump, load_scenario
 
 PREFIX = "s1."
 COMPLETE = "the complete link as it was shared; ask for it again"
@@ -85,7 +85,7 @@ class _About(Part):
 
 def encode(shared: Shared) -> str:
     """Return the URL fragment for `shared`, without the `#`. Raises ScenarioError for a field that a link cannot hold."""
-    tree: dict[str, Any] = canonical_tree(shared.scenario)
+    tree: dict[str, Any] = as_document(shared.scenario)
     # The link's prefix implies the document's version.
     del tree["version"]
     metadata = {

@@ -15,6 +15,7 @@ from engine.run.run import Run
 from engine.run.setup.checks import checked
 from engine.run.setup.setup import Setup
 from engine.run.warnings.weak_links import early_warnings, of_links, selection_note
+from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import of_document
 from engine.sweeps.axes import Axis, Column
@@ -159,7 +160,7 @@ def of_documents(sweep: Sweep) -> Iterator[RunWarning]:
     for point in sorted(points):
         with suppress(ScenarioError):  # Such a point becomes rows with the error.
             scenario = load_checked(sweep.document(point * sweep.repetitions))
-            yield from of_document(scenario, protocol(scenario.protocol.name))
+            yield from of_document(settled(scenario)[0], protocol(scenario.protocol.name))
 
 
 def _sampled_documents(sweep: Sweep) -> list[dict[str, Any]]:
@@ -187,7 +188,7 @@ def at_start(sweep: Sweep, *, dry_run: bool) -> tuple[list[str], list[RunWarning
             if scenario.may_have_weak_links:
                 setup = Setup(scenario, None, drawn=False, judged=False)
                 notes += [selection_note(setup)] if setup.selected else []
-                found += of_links(setup) + early_warnings(setup, scenario)
+                found += of_links(setup) + early_warnings(setup, setup.scenario)
     notes = list(dict.fromkeys(notes))[:MAX_WARNINGS]
     if dry_run and unchecked:
         notes.append(

@@ -17,7 +17,7 @@ from engine.documents.limits import MAX_SEED
 from engine.documents.validation import explain
 from engine.documents.wording import one_of
 from engine.registry import plugins_among
-from engine.scenario.scenario import canonical_tree, dump, load_scenario
+from engine.scenario.scenario import as_document, dump, load_scenario
 from engine.scenario.spelling import respelt
 from engine.sweeps import checks, metrics
 from engine.sweeps.axes import MAX_RUNS, PARAMETERS_PREFIX, Path, Steps, Zip, build_axes
@@ -185,7 +185,7 @@ def _canonical(document: SweepDocument) -> dict[str, Any]:
     """Return the document as JSON data that is equal for equal sweeps: no defaults, 10 for 10.0, and a canonical base."""
     tree = document.model_dump(mode="json", by_alias=True, exclude_defaults=True)
     with suppress(ScenarioError):  # the base may be valid only with values of the axes
-        tree["base"] = canonical_tree(load_scenario(document.base))
+        tree["base"] = as_document(load_scenario(document.base))
         values = {
             x.path: x.values
             for axis in document.axes

@@ -73,6 +73,6 @@ def _events(sweep: Sweep, run: int) -> float:
     scenario = load_scenario(sweep.document(run))
     setup = Setup(scenario, None, drawn=False, judged=False)
     commands, network = len(setup.schedule.planned) + len(scenario.events), setup.first_network
-    return setup.events_per_s * scenario.duration_s + COMMAND_WEIGHT * commands * (
+    return setup.events_per_s * setup.scenario.duration_s + COMMAND_WEIGHT * commands * (
         network.n + 2 * len(network.links)
     )

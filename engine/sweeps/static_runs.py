@@ -15,7 +15,8 @@ from engine.core.errors import ScenarioError
 from engine.networks.network import central_node
 from engine.registry import parameters, protocol
 from engine.run.measure.warning_list import as_columns
-from engine.scenario.scenario import Scenario
+from engine.scenario.automatic.traffic import settled
+from engine.scenario.scenario import Scenario, Settled
 from engine.scenario.schedule import Schedule, check_events
 from engine.scenario.warnings import of_document
 from engine.sweeps.metrics import CAVEATS
@@ -86,7 +87,7 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
     from engine.kernels.studies import messages  # imports numba, which takes half a second
 
     check_routes(scenario)
-    network = scenario.network(drawn=False)
+    scenario, network = settled(scenario)
     check_events(scenario, network)
     spec = protocol(scenario.protocol.name)
     params = parameters(spec, scenario.protocol.params, network.ids)
@@ -135,7 +136,7 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
     }
 
 
-def _by_channel(scenario: Scenario, network: Any) -> Mapping[str, tuple[set[int], list[int]]]:
+def _by_channel(scenario: Settled, network: Any) -> Mapping[str, tuple[set[int], list[int]]]:
     """Return, for each channel, its subscribers and the publisher of each publication after the warm-up, as indices."""
     channels: dict[str, tuple[set[int], list[int]]] = defaultdict(lambda: (set(), []))
     schedule = Schedule(scenario, network)

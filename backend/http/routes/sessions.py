@@ -39,6 +39,7 @@ from engine.run.measure.window import after_warmup
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why.types import LayerMessages, Origin, Why
+from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import Scenario, load_scenario
 
 _REPORT_EVENTS = 50_000
@@ -105,7 +106,8 @@ async def _beginning(server: Server, body: NewSession) -> tuple[Scenario, Start,
         # `goal` is the virtual time up to which the session first simulates at full speed.
         start = Start(goal=from_s(start_s, server.settings.max_virtual_s), play=True)
         if body.digest is not None:
-            start.expected_digest = ExpectedDigest(body.digest, scenario.duration_s)
+            end_s = scenario.duration_s or (await asyncio.to_thread(settled, scenario))[0].duration_s
+            start.expected_digest = ExpectedDigest(body.digest, end_s)
     if body.play is not None:
         start.play = body.play
     start.hurry = body.hurry

@@ -6,7 +6,7 @@ from math import ceil
 from engine.run import sharing
 from engine.run.run import Run
 from engine.scenario import share_link
-from engine.scenario.scenario import Scenario
+from engine.scenario.scenario import Settled
 from engine.scenario.share_link import Shared
 
 
@@ -21,7 +21,7 @@ def shared_run(run: Run, first_command: int | None = None, present_s: float = 0.
     return sharing.shared(_including_later_events(scenario, run.now, present_s))
 
 
-def _including_later_events(scenario: Scenario, now: float, present_s: float) -> Scenario:
+def _including_later_events(scenario: Settled, now: float, present_s: float) -> Settled:
     """Return the scenario with `duration_s` extended to the last event that the session has reached, if necessary.
 
     A session continues beyond `duration_s`. A link that opens earlier must not warn that those events come too late.

@@ -10,9 +10,9 @@ With sleeping radios, all waits and speeds are stretched, and the start-up inclu
 from engine.commands.change_links import ChangeLinks
 from engine.commands.publish import Publish
 from engine.commands.subscribe import Subscribe, Unsubscribe
-from engine.radios.sleep import START_UP_S, TIME_SCALE
 from engine.run.measure.link_measurement import measured_at, required_quality
 from engine.run.run import Run
+from engine.scenario.automatic.traffic import start_up_s
 
 SETTLE_S = 60.0
 """The longest wait for correct layers on the ideal radio, in virtual seconds."""
@@ -32,7 +32,7 @@ _SLEEPING_SPEED = 1_000.0
 
 def _starts_slowly(run: Run) -> bool:
     """Return whether the radio needs a long start-up, or the run has such a warm-up, as in a comparison with that radio."""
-    return run.scenario.radio.protocol_hints.start_up_s > 0 or run.scenario.warmup_s >= START_UP_S
+    return run.scenario.radio.time_scale > 1
 
 
 def hurrying_speed(run: Run) -> float:
@@ -63,8 +63,8 @@ class Hurry:
             deadline = max(SETTLE_S, deadline)
         earliest, scale = measurement_end, run.scenario.radio.time_scale
         if _starts_slowly(run):
-            deadline = run.scenario.warmup_s or run.scenario.radio.protocol_hints.start_up_s
-            earliest, scale = run.scenario.warmup_s or earliest, TIME_SCALE
+            deadline = run.scenario.warmup_s or start_up_s(run.scenario, run.setup.first_network)
+            earliest = run.scenario.warmup_s or earliest
         # While nodes move, the layers may never be correct. `run.since` has None for each layer that is incorrect.
         is_correct = run.scenario.mobility.moves or (run.now > 0 and None not in run.since)
         self._has_started |= run.now >= (earliest if is_correct else deadline)

@@ -23,7 +23,7 @@ from backend.live.wire.controls import MAX_COMPARED
 from backend.live.wire.welcome import Compared, ComparedInfo
 from engine.core.errors import ScenarioError
 from engine.run.simulation.plugin_mistakes import has_stopped
-from engine.scenario.scenario import Scenario, Variant
+from engine.scenario.scenario import Settled, Variant
 
 
 class Follower:
@@ -297,7 +297,7 @@ class Comparison:
             runs.insert(index, (run.number, run.variant))
         return runs
 
-    def note_in(self, scenario: Scenario) -> Scenario:
+    def note_in(self, scenario: Settled) -> Settled:
         """Return the scenario with its field `compare` set to the variants that are compared now."""
         variants = tuple(variant for _, variant in self._all())
         return scenario if scenario.compare == variants else scenario.model_copy(update={"compare": variants})

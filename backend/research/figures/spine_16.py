@@ -83,7 +83,7 @@ def delivered(hello_s: float, seed: int, variant: str = OURS) -> list[float]:
     """Simulate one run with churn, and return for each publication the share of live subscribers that received it."""
     scenario = load_scenario(document(hello_s, seed, variant))
     run = Run(scenario, trace="none", engine="compiled", drawn=False, judged=False)
-    run.advance(scenario.duration_s)
+    run.advance(run.scenario.duration_s)
     return [len(p.expected & p.delivered.keys()) / len(p.expected) for p in run.publications]
 
 

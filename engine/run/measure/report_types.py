@@ -475,7 +475,16 @@ class Report(Part):
     engine: Annotated[str, Field(description="the version of the engine")]
     scenario: Annotated[
         dict[str, Any],
-        Field(description="the document with its defaults, and with every command given during the run"),
+        Field(
+            description="the document with its defaults and automatic values, and with every command given during the "
+            "run; it repeats the run"
+        ),
+    ]
+    automatic: Annotated[
+        dict[str, Any],
+        Field(
+            description="the values that Ringcast has chosen for omitted settings, by their paths in `scenario`"
+        ),
     ]
     link_selection: NotRequired[
         Annotated[

@@ -11,6 +11,7 @@ from engine.commands.request import Request
 from engine.core.engine import JITTER
 from engine.core.warning_kinds import RunWarning, WarningKind
 from engine.core.warning_text import titled
+from engine.documents.written import written
 from engine.layers.neighbourhood import Hood
 from engine.layers.truth import structure
 from engine.run.measure.books import Books
@@ -48,7 +49,9 @@ def start_up_s(run: RunState) -> float:
 
 def of_start_up(run: RunState, books: Books) -> list[RunWarning]:
     """Return a warning if the radio has a long start-up, and notably more deliveries are missed during it than later."""
-    if not run.scenario.radio.protocol_hints.start_up_s:
+    if (
+        written(run.scenario, "warmup_s") is None and run.scenario.warmup_s
+    ) or run.scenario.radio.time_scale == 1:
         return []
     total = books.counts()
     if total["missed"] <= FEW_MISSED * total["expected"]:

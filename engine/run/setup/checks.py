@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from math import inf
-from typing import Any
+from typing import Any, NamedTuple
 
 from engine.commands.add_node import AddNode
 from engine.commands.command import Command
@@ -13,31 +13,47 @@ from engine.networks.network import Network
 from engine.registry import parameters, protocol
 from engine.run.environment.chosen_nodes import with_ids
 from engine.run.environment.inputs import knows_places
-from engine.run.setup.link_selection import select_links
-from engine.run.setup.link_survey import LinkSurvey
-from engine.scenario.scenario import Scenario
+from engine.scenario.automatic.link_selection import select_links
+from engine.scenario.automatic.parameters import automatic_parameters
+from engine.scenario.automatic.traffic import settled
+from engine.scenario.link_survey import LinkSurvey
+from engine.scenario.scenario import Scenario, Settled
 from engine.scenario.schedule import check_events
 
 
-def checked(scenario: Scenario, *, drawn: bool = True) -> tuple[Network, dict[str, Any], int]:
-    """Validate a scenario, and return its network, all parameter values, and the peak number of subscriptions.
+class Checked(NamedTuple):
+    """A valid scenario with its automatic values. `params` has all parameters before automatic link selection."""
+
+    scenario: Settled
+    network: Network
+    params: dict[str, Any]
+    automatic_params: dict[str, Any]
+    subscriptions: int
+    """The peak number of simultaneous subscriptions."""
+
+
+def checked(scenario: Scenario, *, drawn: bool = True) -> Checked:
+    """Choose the settings that a scenario omits, and validate it.
 
     For `drawn`, see Run. Raises ScenarioError if protocol, network, parameters and events are incompatible.
     """
     spec = protocol(scenario.protocol.name)
-    network = scenario.network(drawn=drawn or knows_places(spec))
+    scenario, network = settled(scenario, drawn=drawn or knows_places(spec))
     if spec.has_far_messages:
         network = network.without_access_links()
-    values = _parameters(spec, scenario, network)
+    automatic = automatic_parameters(scenario, spec, network)
+    values = _parameters(spec, scenario, network, automatic)
     subscriptions = most_subscriptions(spec, values, network, scenario)
     for k, event in enumerate(scenario.events):
         event.check_protocol(spec, f"events[{k}]")
         event.check_radio(scenario.radio, f"events[{k}]")
     check_workload(scenario, spec)
-    return network, values, subscriptions
+    return Checked(scenario, network, values, automatic, subscriptions)
 
 
-def _parameters(spec: ProtocolSpec, scenario: Scenario, network: Network) -> dict[str, Any]:
+def _parameters(
+    spec: ProtocolSpec, scenario: Scenario, network: Network, automatic: dict[str, Any]
+) -> dict[str, Any]:
     """Return the validated values of all protocol parameters, before automatic link selection.
 
     A node accepts a link at the quality `quality_in`, and drops it below `quality_out`. If only `quality_out` is given, it
@@ -45,7 +61,7 @@ def _parameters(spec: ProtocolSpec, scenario: Scenario, network: Network) -> dic
     """
     joining = [event.id for event in scenario.events if isinstance(event, AddNode)]
     given, quality_in, quality_out = (
-        with_ids(spec, scenario.protocol.params, network, joining),
+        with_ids(spec, automatic | scenario.protocol.params, network, joining),
         spec.name_of(Role.QUALITY_IN),
         spec.name_of(Role.QUALITY_OUT),
     )
@@ -71,7 +87,7 @@ def _parameters(spec: ProtocolSpec, scenario: Scenario, network: Network) -> dic
 
 
 def most_subscriptions(
-    spec: ProtocolSpec, values: dict[str, Any], network: Network, scenario: Scenario
+    spec: ProtocolSpec, values: dict[str, Any], network: Network, scenario: Settled
 ) -> int:
     """Return the peak number of simultaneous subscriptions. Raises ScenarioError for events that do not fit the network."""
     # A broker that misses an unsubscription keeps the record.
@@ -109,7 +125,7 @@ def check_channels(scenario: Scenario, spec: ProtocolSpec, room: int) -> None:
                 raise ScenarioError(f"events[{k}].channel", name, allowed, "too many channels")
 
 
-def check_later_events(grown: Scenario, event: Command, network: Network, now: float) -> None:
+def check_later_events(grown: Settled, event: Command, network: Network, now: float) -> None:
     """Raise ScenarioError if the live command `event` makes a later event of the scenario impossible.
 
     `grown` is the scenario with the command appended. Such a scenario could be neither simulated nor opened again.

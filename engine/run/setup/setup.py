@@ -26,11 +26,11 @@ from engine.run.memory import check_memory, parts_of
 from engine.run.setup.checks import checked, most_subscriptions
 from engine.run.setup.depth_limit import first_limit
 from engine.run.setup.engine_choice import Code
-from engine.run.setup.link_selection import select_links
-from engine.run.setup.link_survey import LinkSurvey
 from engine.run.setup.sizes import ScenarioDemand, Sizes
 from engine.run.simulation import snapshot
 from engine.run.simulation.simulation import InterpretedSimulation, Simulation
+from engine.scenario.automatic.link_selection import select_links
+from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule
 
@@ -48,15 +48,16 @@ class Setup:
     """
 
     def __init__(
-        self, scenario: Scenario, state: dict[str, Any] | None, *, drawn: bool, judged: bool
+        self, document: Scenario, state: dict[str, Any] | None, *, drawn: bool, judged: bool
     ) -> None:
+        scenario, network, values, automatic, subscriptions = checked(document, drawn=drawn)
         self.scenario = scenario
-        network, values, subscriptions = checked(scenario, drawn=drawn)
         self.protocol = spec = protocol(scenario.protocol.name)
         ways = scenario.mobility.ways(network, scenario.seed)
         self.survey = LinkSurvey(network, scenario.radio, scenario.duration_s)
         self.selected = select_links(scenario, spec, self.survey, values, len(ways.legs))
         values |= self.selected
+        self.automatic_params = automatic | self.selected
         # Choose the root of the spanning tree and the limit on its depth.
         self.root = NONE
         root, depth = spec.name_of(Role.ROOT), spec.name_of(Role.MAX_DEPTH)

@@ -33,7 +33,7 @@ from engine.core.warning_text import parameter, with_parameters
 from engine.networks.network import Network, depths
 from engine.radios.shared_medium import SharedMedium
 from engine.run.environment.live_network import LiveNetwork
-from engine.scenario.scenario import Scenario
+from engine.scenario.scenario import Settled
 from engine.scenario.schedule import Schedule
 
 MORE_RECORDS = 64  # room for subscriptions that are yet to come
@@ -50,16 +50,16 @@ class ScenarioDemand:
 
     def __init__(
         self,
-        scenario: Scenario,
+        scenario: Settled,
         network: Network,
         params: Mapping[str, Any],
         workload: Sequence[Command],
-        count_subscriptions: Callable[[Scenario], int],
+        count_subscriptions: Callable[[Settled], int],
     ) -> None:
         self._scenario, self._network, self._workload = scenario, network, workload
         self.params, self.nodes, self._count_subscriptions = dict(params), network.n, count_subscriptions
 
-    def after(self, grown: Scenario) -> "ScenarioDemand":
+    def after(self, grown: Settled) -> "ScenarioDemand":
         """Return the demand of `grown`, which is this scenario with a live command appended."""
         return ScenarioDemand(grown, self._network, self.params, self._workload, self._count_subscriptions)
 
@@ -223,7 +223,7 @@ class Sizes:
             if _is_open(p, given)
         }
 
-    def written_into(self, scenario: Scenario) -> Scenario:
+    def written_into(self, scenario: Settled) -> Settled:
         """Return the scenario with the automatic sizes as explicit parameters, except defaults that have room to spare."""
         choice = scenario.protocol
         spare = {

@@ -13,10 +13,8 @@ from engine.core.warning_text import either, parameter, titled
 from engine.networks.device import Device, DeviceRadio
 from engine.radios.lora import LoRa, Modulation, described_settings, preset_title
 from engine.run.warnings.direct_links import lora_device
+from engine.scenario.automatic.parameters import OF_MANAGED_FLOODING
 from engine.scenario.scenario import Scenario
-
-_OF_MANAGED_FLOODING = {"hop_limit", "routers", "mute"}
-"""These parameters identify managed flooding and its subclasses. PSVR's `hop_limit` has another meaning."""
 
 
 def of_device_settings(scenario: Scenario, params: Mapping[str, Any]) -> list[RunWarning]:
@@ -73,7 +71,7 @@ def _of_power(device: Device, scenario: Scenario, radio: LoRa) -> list[RunWarnin
 
 def _of_hop_limit(device: Device, params: Mapping[str, Any]) -> list[RunWarning]:
     wanted = device.hop_limit
-    if wanted is None or not params.keys() >= _OF_MANAGED_FLOODING or params["hop_limit"] == wanted:
+    if wanted is None or not params.keys() >= OF_MANAGED_FLOODING or params["hop_limit"] == wanted:
         return []
     return WarningKind.DEVICE_SETTINGS.of(
         _differs(

@@ -19,7 +19,7 @@ from engine.networks.explicit import Explicit
 from engine.networks.network import Network
 from engine.radios.lora import LoRa
 from engine.radios.own_mesh import Modelled
-from engine.scenario.scenario import Scenario
+from engine.scenario.scenario import Scenario, Settled
 from engine.scenario.schedule import Schedule
 
 LOWEST_M = 1.0  # of an antenna
@@ -48,7 +48,7 @@ def lora_device(scenario: Scenario) -> Device | None:
     return topology.device if isinstance(topology, Explicit) and isinstance(scenario.radio, LoRa) else None
 
 
-def direct_links(scenario: Scenario, network: Network) -> DirectLinks | None:
+def direct_links(scenario: Settled, network: Network) -> DirectLinks | None:
     """Return the comparison, or None if nothing was measured or the links do not follow from the file's positions.
 
     `network` has the links that the radio makes at the start.
@@ -90,7 +90,7 @@ def direct_links(scenario: Scenario, network: Network) -> DirectLinks | None:
     }
 
 
-def of_direct_links(scenario: Scenario, network: Network) -> list[RunWarning]:
+def of_direct_links(scenario: Settled, network: Network) -> list[RunWarning]:
     """Return a warning if the run lacks many of the measured links."""
     links = direct_links(scenario, network)
     if links is None or not links["lacks_many"]:
@@ -107,7 +107,7 @@ def _lacks_many(found: int, measured: int) -> bool:
     return 3 * (measured - found) > measured
 
 
-def _found_at_lowest(scenario: Scenario, network: Network, node: str, heard: Iterable[str]) -> int:
+def _found_at_lowest(scenario: Settled, network: Network, node: str, heard: Iterable[str]) -> int:
     """Return how many of these nodes the node hears if the entries for all nodes have the lowest height.
 
     Heights of single nodes are known, and stay. Shadowing is left out, so that the result is the same for each seed.
@@ -135,7 +135,7 @@ def _reaches(network: Network, sender: int, receiver: int) -> bool:
     return network.quality is None or network.quality[k][sender > receiver] > 0
 
 
-def _off_at_start(scenario: Scenario, network: Network) -> set[str]:
+def _off_at_start(scenario: Settled, network: Network) -> set[str]:
     """Return the nodes that the events at 0 s switch off, such as a router that is only planned."""
     schedule = Schedule(scenario.model_copy(update={"workload": None}), network)
     while schedule.due == 0:

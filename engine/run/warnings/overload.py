@@ -21,13 +21,11 @@ from engine.radios.radio import Radio
 from engine.radios.shared_medium import SharedMedium
 from engine.radios.sleep import VALIDATED_LOAD
 from engine.run.setup.setup import Setup
-from engine.run.setup.suited_timers import longer_timers
 from engine.run.simulation.energy import RadioUse, radio_use, read_meter
 from engine.run.simulation.simulation import Simulation
 from engine.run.warnings.periodic_sends import Period, Periods
+from engine.scenario.automatic.parameters import OVERLOAD, timers
 
-OVERLOAD = 0.25
-"""Periodic messages overload the channel if they need more than this share of the air time around a node."""
 TARGET = 0.05
 """The advice aims at this share, because hidden terminals collide well below `OVERLOAD`, and hellos grow as links form."""
 NOTICEABLE = 0.2
@@ -170,16 +168,11 @@ def _sleeping_advice(
 
     It names all timers, because upper layers hardly send while hellos fill the channel, and would overload it next.
     """
-    longer = (
-        longer_timers(spec, radio, params) if radio.period_scale > 1 and spec.nodes.declares_timers else {}
-    )
+    suited = timers(spec, radio, {}) if radio.sleeps and spec.nodes.declares_timers else {}
+    longer = {name: x for name, x in suited.items() if (params[name] or 0.0) < x}
     if not longer or (periods and not any(period.name in longer for period in periods)):
         return None
-    raising = _raising(spec, longer)
-    return raising._replace(
-        text=f"{raising.text}. The start-up then takes up to {radio.protocol_hints.start_up_s:g} s, "
-        f"so set {titled('warmup_s')} to that time, and publish after it"
-    )
+    return _raising(spec, longer)
 
 
 def _advice(

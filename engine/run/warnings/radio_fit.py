@@ -1,4 +1,4 @@
-"""Warns if a network or a workload does not suit a slow radio with a long range."""
+"""Warns if a network does not suit a radio with a long range."""
 
 from collections.abc import Iterable
 
@@ -7,35 +7,21 @@ from engine.core.warning_text import either, titled
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network
 from engine.radios.own_mesh import OwnMesh
-from engine.run.setup.link_survey import LinkSurvey, radio_partitions, without_radio
 from engine.scenario.ignored import links_without_signal
-from engine.scenario.proposal import RATE_PER_S
+from engine.scenario.link_survey import LinkSurvey, radio_partitions, without_radio
 from engine.scenario.scenario import Scenario
-from engine.scenario.workload import Workload
 
 CLIQUE_NODES = 10
 """A smaller network in which all nodes hear each other is probably meant to be so."""
 
 
 def fit_warnings(scenario: Scenario, survey: LinkSurvey) -> list[RunWarning]:
-    """Return the warnings for a radio that has a `usual_range_m`."""
-    radio, workload, found = scenario.radio, scenario.workload, []
-    if radio.usual_range_m is None:
+    """Return the warnings for a radio with a long range."""
+    radio, found = scenario.radio, []
+    if not radio.has_long_range or scenario.mobility.moves:
         return []
-    # A link leaves out a default that was written, so only the value can tell.
-    if (
-        workload
-        and workload.rate_per_s == Workload.model_fields["rate_per_s"].default
-        and radio.time_scale > 1
-    ):
-        found += WarningKind.DEFAULT_RATE.of(
-            f"{titled('workload.rate_per_s')} has its default of {workload.rate_per_s:g}, which is high for this "
-            f"radio. Set it to about {RATE_PER_S / radio.time_scale:g}"
-        )
-    if scenario.mobility.moves:
-        return found
     if (own := scenario.own_mesh()) is not None:
-        return found + _of_own_mesh(scenario, survey, own)
+        return _of_own_mesh(scenario, survey, own)
     reach, parts = f"This radio reaches about {radio.range_m() or 0:,.0f} m", survey.partitions()
     if len(parts) > 1:
         field, power = "tx_dbm", titled("radio.tx_dbm")

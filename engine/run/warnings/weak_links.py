@@ -1,21 +1,18 @@
 """Builds the notes and warnings about weak links: what link selection chose, and which deliveries it prevents."""
 
-from math import ceil, log
+from math import ceil
 from typing import Any
 
 from engine.commands.publish import Publish
 from engine.core.declare import Role
-from engine.core.underlay import ROUTE_METRIC
 from engine.core.warning_kinds import NO_FORM, PROTOCOL, Advice, RunWarning, WarningKind
 from engine.core.warning_text import either, in_report, parameter, titled
-from engine.layers.good_links import USABLE
-from engine.layers.neighbourhood import STEP
 from engine.networks.network import Network
-from engine.run.setup.link_selection import STEPS, select_links
-from engine.run.setup.link_survey import HOPELESS, LUCK, radio_partitions
 from engine.run.setup.setup import Setup
 from engine.run.warnings.radio_fit import counted_partitions
-from engine.scenario.scenario import Scenario
+from engine.scenario.automatic.link_selection import STEPS, accepting_periods, select_links
+from engine.scenario.link_survey import HOPELESS, LUCK, radio_partitions
+from engine.scenario.scenario import Settled
 
 ROUTES_FACTOR = 2.5
 """Imperfect links take longer to be accepted than perfect links, and then routes form and subscriptions spread."""
@@ -85,13 +82,12 @@ def waiting_s(made: Setup) -> int:
 def accepting_s(made: Setup) -> float:
     """Return the time from the start until the measured quality of a perfect link reaches the threshold."""
     quality_in = made.params.get(made.protocol.name_of(Role.QUALITY_IN), 0.0)
-    # The measured quality starts at 0, and each hello closes 1 / STEP of its gap to 1.
-    periods = ceil(log(max(1.0 - quality_in, 0.005)) / log(1.0 - 1.0 / STEP))
+    periods = accepting_periods(quality_in)
     # Without the neighbourhood layer there is no threshold, and a class may have its own `hello_s` of any type.
     return periods * float(made.params.get("hello_s", 0.0)) if periods else 0.0
 
 
-def early_warnings(made: Setup, scenario: Scenario) -> list[RunWarning]:
+def early_warnings(made: Setup, scenario: Settled) -> list[RunWarning]:
     """Return a warning if publications that count in the metrics begin before nodes can have accepted any link.
 
     `scenario` includes the commands that were given since the set-up.
@@ -126,33 +122,10 @@ def traffic_start_s(made: Setup) -> float:
     return 10.0 * ceil(ROUTES_FACTOR * accepting_s(made) / 10)
 
 
-def weak_routes(made: Setup) -> list[RunWarning]:
-    """Return a warning if the protocol routes along shortest paths and the radio has weak links, or else an empty list.
-
-    Shortest paths prefer long links, which lose most frames. Routing by ETX avoids them, so it gets no warning.
-    """
-    network, spec = made.first_network, made.protocol
-    # The warning concerns only protocols that route messages to distant nodes, and radios that use distances.
-    if not spec.has_far_messages or not made.scenario.radio.needs_metres:
-        return []
-    if spec.has_routing and made.params[ROUTE_METRIC.name] == "etx":
-        return []
-    # Routes take only links that work in both directions, so a one-way link, whose ratio is 0, does no harm.
-    weak_links = sum(0 < ratio < USABLE for _, _, ratio in made.survey.ratios)
-    if not weak_links:
-        return []
-    remedy = f' Set "{ROUTE_METRIC.title}" to the expected number of transmissions.' * spec.has_routing
-    return WarningKind.WEAK_ROUTES.of(
-        f"{spec.title} sends along shortest paths, even over weak links. With this radio, {weak_links:,} of "
-        f"{len(network.links):,} links lose most frames, so many publications will be lost.{remedy}",
-        advice=Advice("protocol", ROUTE_METRIC.name) if spec.has_routing else NO_FORM,
-    )
-
-
 def of_links(made: Setup) -> list[RunWarning]:
     """Return the warnings about nodes that weak links make unreachable, and about weak links that stay in use."""
     not_selected = "" if made.selected or not made.scenario.mobility.moves else _selection_wording(made)
-    return [*_of_threshold(made), *WarningKind.NO_LINK_SELECTION.of(not_selected), *weak_routes(made)]
+    return [*_of_threshold(made), *WarningKind.NO_LINK_SELECTION.of(not_selected)]
 
 
 def _of_threshold(made: Setup) -> list[RunWarning]:

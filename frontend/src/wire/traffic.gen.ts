@@ -6,11 +6,8 @@ export const TRAFFIC = {
     "publishers": 1,
     "subscribers": 1,
     "subscribe_s": 2.0,
-    "publications": "periodic",
-    "rate_per_s": 0.1,
-    "start_s": 30.0
+    "publications": "periodic"
   },
-  "sleeping_rate_per_s": 0.05,
   "sizes": [
     {
       "from_nodes": 1,

@@ -173,7 +173,7 @@ def play(case: Case, seed: int, engine: str, radio: Radio | None = None) -> Outc
         run = Run(scenario, trace="none", engine=engine, drawn=False, judged=False)
         run.advance(0.0)
         ready = time.process_time()
-        run.advance(scenario.duration_s)
+        run.advance(run.scenario.duration_s)
         end = time.process_time()
     finally:
         del registry.PROTOCOLS[TRAFFIC.name]

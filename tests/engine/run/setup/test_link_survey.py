@@ -5,8 +5,8 @@ import pytest
 from engine.core.warning_kinds import texts
 from engine.networks.network import LinkChange, Network
 from engine.radios.measured import Measured
-from engine.run.setup import link_survey
-from engine.run.setup.link_survey import LinkSurvey
+from engine.scenario import link_survey
+from engine.scenario.link_survey import LinkSurvey
 from tests.engine.support import document_of, play
 
 LINE = {

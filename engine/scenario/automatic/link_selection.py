@@ -18,13 +18,14 @@ measurements behind the values.
 """
 
 from collections.abc import Mapping
-from math import floor
+from math import ceil, floor, log
 from typing import Any
 
 from engine.core.declare import ProtocolSpec, Role
+from engine.layers.neighbourhood import STEP
 from engine.radios.measured import Measured
 from engine.radios.radio import Radio
-from engine.run.setup.link_survey import LUCK, LinkSurvey
+from engine.scenario.link_survey import LUCK, LinkSurvey
 from engine.scenario.scenario import Scenario
 
 MOST_TIMEOUTS = 0.02
@@ -50,9 +51,10 @@ def select_links(
     ):
         return {}
     bottlenecks = survey.bottlenecks
-    chosen: dict[str, Any] = {}
-    if bottlenecks:
-        chosen = _thresholds(spec, radio, min(bottlenecks), survey.weakest)
+    chosen: dict[str, Any] = {spec.name_of(role): x for role, x in thresholds(survey, radio).items()}
+    # Sticky parents keep the tree from changing while nodes accept their links one by one.
+    if chosen and any(p.name == "parent" and "sticky" in dict(p.choices) for p in spec.all_params()):
+        chosen["parent"] = "sticky"
     # The timeout must suit the links that the thresholds admit, or all links if there are no thresholds.
     in_use = [
         [ratio for ratio in mean.values() if not chosen or ratio >= min(bottlenecks)] for mean in survey.means
@@ -74,22 +76,27 @@ def _builds_routes(spec: ProtocolSpec) -> bool:
     return has_routes and bool(spec.name_of(Role.QUALITY_IN))
 
 
-def _thresholds(spec: ProtocolSpec, radio: Radio, bottleneck: float, weakest: float) -> dict[str, Any]:
-    """Return quality thresholds that soon admit the bottleneck link and then keep it, and sticky parents if available.
+def thresholds(survey: LinkSurvey, radio: Radio) -> dict[Role, float]:
+    """Return quality thresholds that soon admit the bottleneck link and then keep it.
 
     The result is empty if the thresholds would admit even the weakest link.
     """
+    if not survey.bottlenecks:
+        return {}
+    bottleneck = min(survey.bottlenecks)
     hinted = radio.protocol_hints.values or Measured.protocol_hints.values
     # A link is accepted at `quality_in` and dropped below `quality_out`. Its measured quality varies by about LUCK.
     quality_in = min(hinted[Role.QUALITY_IN], _rounded_down(bottleneck + 1 / STEPS))
-    if weakest >= quality_in - LUCK - 1e-9:
+    if survey.weakest >= quality_in - LUCK - 1e-9:
         return {}
     quality_out = min(hinted[Role.QUALITY_OUT], max(1 / STEPS, _rounded_down(bottleneck - 2 * LUCK)))
-    # Sticky parents keep the tree from changing while nodes accept their links one by one.
-    sticky = {
-        p.name: "sticky" for p in spec.all_params() if p.name == "parent" and "sticky" in dict(p.choices)
-    }
-    return {spec.name_of(Role.QUALITY_IN): quality_in, spec.name_of(Role.QUALITY_OUT): quality_out, **sticky}
+    return {Role.QUALITY_IN: quality_in, Role.QUALITY_OUT: quality_out}
+
+
+def accepting_periods(quality_in: float) -> int:
+    """Return the hello periods until the measured quality of a perfect link reaches this threshold."""
+    # The measured quality starts at 0, and each hello closes 1 / STEP of its gap to 1.
+    return ceil(log(max(1.0 - quality_in, 0.005)) / log(1.0 - 1.0 / STEP))
 
 
 def _rounded_down(share: float) -> float:

@@ -1,0 +1,115 @@
+"""Chooses the protocol's omitted parameters that depend on the radio, the network or other parameters.
+
+`link_selection.py` chooses the thresholds for weak links afterwards.
+"""
+
+from collections.abc import Mapping
+from math import inf
+from typing import Any
+
+from engine.core.declare import Param, ProtocolSpec, Role
+from engine.core.errors import ScenarioError
+from engine.core.underlay import ROUTE_METRIC
+from engine.documents.limits import MAX_TIME_S
+from engine.networks.explicit import Explicit
+from engine.networks.mesh import mesh_with
+from engine.networks.network import Network
+from engine.networks.node_choice import ROLE, is_pattern, matches
+from engine.radios.lora import LoRa
+from engine.radios.radio import Radio
+from engine.radios.shared_medium import SharedMedium
+from engine.scenario.scenario import Scenario
+
+OVERLOAD = 0.25
+"""Periodic messages overload the channel if they need more than this share of the air time around a node."""
+OF_MANAGED_FLOODING = {"hop_limit", "routers", "mute"}
+"""These parameters identify managed flooding and its subclasses. PSVR's `hop_limit` has another meaning."""
+
+
+def automatic_parameters(scenario: Scenario, spec: ProtocolSpec, network: Network) -> dict[str, Any]:
+    """Return the values of the omitted parameters that differ from their declared defaults.
+
+    Raises: ScenarioError if even the longest periods overload the radio.
+    """
+    if scenario.protocol_defaults == "declared":
+        return {}
+    given, declared = scenario.protocol.params, {p.name: p for p in spec.all_params()}
+    chosen: dict[str, Any] = timers(spec, scenario.radio, given)
+    _check_periods(spec, scenario.radio, network, given, chosen)
+    if spec.has_routing:
+        chosen[ROUTE_METRIC.name] = "etx"
+    if declared.keys() >= OF_MANAGED_FLOODING:
+        chosen |= _of_mesh(scenario, network, declared)
+    return {name: x for name, x in chosen.items() if name not in given and x != declared[name].default}
+
+
+def timers(spec: ProtocolSpec, radio: Radio, given: Mapping[str, Any]) -> dict[str, float]:
+    """Return the times that are longer than their defaults, because of the radio or of a time in `given`."""
+    hints, declared = radio.protocol_hints, {p.name: p for p in spec.all_params()}
+    times = {
+        name: p
+        for name, p in declared.items()
+        if p.kind == "float" and p.default and (p.unit == "s" or name in hints.factors)
+    }
+    values = {}
+    for name, p in times.items():
+        usual = hints.timeout_factor if p.role is Role.TIMEOUT else hints.period_factor
+        values[name] = p.default * hints.factors.get(name, usual)
+    # A timeout must span as many periods as it does by default, so the omitted one of the two follows the written one.
+    for name, p in times.items():
+        if (period := times.get(p.multiple_of)) is not None:
+            periods = p.default / period.default
+            values[name] = max(values[name], periods * _seconds(given, period.name, 0.0))
+            values[period.name] = min(values[period.name], _seconds(given, name, inf) / periods)
+    rounded = {name: min(times[name].hi, float(f"{x:.6g}")) for name, x in values.items()}
+    return {name: x for name, x in rounded.items() if name not in given and x > times[name].default}
+
+
+def _seconds(given: Mapping[str, Any], name: str, otherwise: float) -> float:
+    """Return a written time. An invalid value counts as omitted here, because validation follows."""
+    value = given.get(name)
+    return value if isinstance(value, int | float) and 0 < value <= MAX_TIME_S else otherwise
+
+
+def _check_periods(
+    spec: ProtocolSpec, radio: Radio, network: Network, given: Mapping[str, Any], chosen: Mapping[str, float]
+) -> None:
+    """Raise ScenarioError if a slow radio cannot carry the periodic messages, although the author has set no period."""
+    # The first timer of a layer sends its periodic message, and further timers only tidy up.
+    names = [next(iter(layer.every.values())) for layer in spec.layers if layer.every]
+    if not isinstance(radio, SharedMedium) or radio.hop_scale == 1 or not given.keys().isdisjoint(names):
+        return
+    defaults = {p.name: p.default for p in spec.all_params()}
+    frames_per_s = sum(1 / chosen.get(name, defaults[name]) for name in names)
+    frame_s = radio.channel_time_s(radio.overhead_bytes + radio.payload_bytes)
+    load = (1 + 2 * len(network.links) / network.n) * frames_per_s * frame_s
+    if load > OVERLOAD:
+        problem = f"even with long periods, its control messages need about {100 * load:,.0f} % of this radio's air time"
+        allowed = (
+            "a protocol without periodic messages, such as managed-flooding or mpl, or a faster radio.preset. "
+            f"To simulate the overload, set protocol.params.{names[0]}"
+        )
+        raise ScenarioError("protocol.name", spec.name, allowed, problem)
+
+
+def _of_mesh(scenario: Scenario, network: Network, declared: Mapping[str, Param]) -> dict[str, Any]:
+    """Return the parameters of managed flooding that follow from the nodes' roles and from the network's device."""
+    chosen: dict[str, Any] = {}
+    topology = scenario.topology
+    device = topology.device if isinstance(topology, Explicit) and isinstance(scenario.radio, LoRa) else None
+    if device is not None and device.hop_limit is not None:
+        chosen["hop_limit"] = device.hop_limit
+    if not scenario.sites().has("role"):
+        return chosen
+    # A mute node does not repeat even if it is a router, so a role of the written routers must not become mute.
+    routers = scenario.protocol.params.get("routers")
+    entries = [x for x in (routers if isinstance(routers, list) else [routers]) if isinstance(x, str)]
+    of_routers = {
+        role.lower()
+        for node, role in zip(network.ids, network.roles, strict=False)
+        if role and any(x == node or (is_pattern(x, ()) and matches(x, node, role)) for x in entries)
+    }
+    for name, roles in mesh_with(network.roles).roles.items():
+        if declared[name].chooses_nodes and not declared[name].default:
+            chosen[name] = [ROLE + role for role in roles if role not in of_routers]
+    return chosen

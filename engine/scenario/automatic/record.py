@@ -1,0 +1,51 @@
+"""Lists the automatic values of a run, and writes such a list into a document.
+
+Reports, links, sessions and the rows of sweeps keep this list beside their document. A later version of Ringcast may
+choose other values, and repeats the run by writing the recorded ones into the document.
+"""
+
+from collections.abc import Mapping
+from typing import Any, TypeAlias
+
+from engine.documents.written import written
+from engine.radios.lora import LoRa
+from engine.radios.mac_choice import MacChoice
+from engine.scenario.automatic_area import side_m
+from engine.scenario.automatic_radio import device_settings
+from engine.scenario.scenario import Settled
+
+Automatic: TypeAlias = dict[str, Any]
+"""Values by their paths in a document, such as `workload.start_s` or `protocol.params.hello_s`."""
+
+
+def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
+    """Return all values that Ringcast has chosen for a scenario. `params` are its automatic parameters."""
+    radio, workload = scenario.radio, scenario.workload
+    found: Automatic = {}
+    if written(scenario, "radio") is None:
+        found |= {f"radio.{name}": x for name, x in radio.model_dump(mode="json", exclude_unset=True).items()}
+    if isinstance(radio, MacChoice) and written(radio, "mac") is None:
+        found["radio.mac"] = radio.mac
+    if isinstance(radio, LoRa):
+        found |= {f"radio.{name}": x for name, x in device_settings(scenario.topology, radio).items()}
+    if side := side_m(scenario.topology, radio, scenario.seed, moves=scenario.mobility.moves):
+        found["topology.side_m"] = side
+    found |= {f"protocol.params.{name}": x for name, x in params.items()}
+    for name in ("rate_per_s", "start_s"):
+        if workload is not None and written(workload, name) is None:
+            found[f"workload.{name}"] = getattr(workload, name)
+    omitted = (name for name in ("warmup_s", "duration_s") if written(scenario, name) is None)
+    return found | {name: getattr(scenario, name) for name in omitted}
+
+
+def written_into(document: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a copy of the document in which these values are written. Parts that do not change are shared."""
+    result = dict(document)
+    for path, value in values.items():
+        *parents, name = path.split(".")
+        part = result
+        for parent in parents:
+            inner = part.get(parent)
+            part[parent] = part = dict(inner) if isinstance(inner, Mapping) else {}
+        part[name] = value
+    return result

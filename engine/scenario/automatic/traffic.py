@@ -1,0 +1,137 @@
+"""Chooses the rate and the start of the traffic, the warm-up and the duration.
+
+The choices depend on the network and the radio, and never on the protocol, so that rivals get the same publications.
+Times are counted in *periods*: the hello period that `parameters.py` gives the built-in protocols on this radio.
+"""
+
+from itertools import count
+from math import ceil
+from typing import Any, cast
+
+from engine.commands.command import Command
+from engine.commands.note import Note
+from engine.commands.registry import AnyCommand
+from engine.commands.subscribe import Subscribe
+from engine.core.declare import Role
+from engine.core.errors import ScenarioError
+from engine.documents.limits import MAX_TIME_S
+from engine.documents.written import with_automatic, written
+from engine.networks.network import Network, central_node, depths
+from engine.radios.radio import Radio
+from engine.radios.shared_medium import SharedMedium
+from engine.scenario.automatic.link_selection import accepting_periods, thresholds
+from engine.scenario.link_survey import LinkSurvey
+from engine.scenario.scenario import Scenario, Settled
+from engine.scenario.workload import Workload
+
+RATE_PER_S = 0.1
+SLEEPING_RATE_PER_S = 0.05
+"""A broadcast of a sleeping radio lasts a whole wake-up interval."""
+MOST_LOAD, NEIGHBOURS = 0.2, 10
+"""Flooding all publications may take this share of the air time around a node with this many neighbours."""
+PUBLICATIONS, LEASES_PERIODS = 30, 20
+"""The measured span has this many publications of each publisher at the radio's usual rate, and two lease periods."""
+SETTLING_PERIODS, PERIODS_PER_HOP = 30, 1.8
+"""PSVR starts most slowly: it builds its ring hop by hop, and then waits until the leases of earlier rings expire."""
+ACCEPTING_FACTOR = 1.5
+"""Imperfect links take longer to be accepted than perfect links."""
+
+
+def settled(scenario: Scenario, *, drawn: bool = False) -> tuple[Settled, Network]:
+    """Return the scenario with all automatic values but the protocol's parameters, and its initial network.
+
+    For `drawn`, see Source.build. Raises ScenarioError, also if the run or its traffic ends before the automatic start.
+    """
+    scenario = scenario.with_radio().with_area()
+    network = scenario.network(drawn=drawn)
+    return _with_traffic(scenario, network), network
+
+
+def _with_traffic(scenario: Scenario, network: Network) -> Settled:
+    radio, workload = scenario.radio, scenario.workload
+    duration_s, warmup_s = written(scenario, "duration_s"), written(scenario, "warmup_s")
+    start_s: Any = written(workload, "start_s") if workload else None
+    # A slow radio has a warm-up even without traffic, because its start-up would dominate the energy.
+    has_warmup = start_s is None and (workload is not None or radio.time_scale > 1)
+    if start_s is None and (has_warmup or duration_s is None):
+        start_s = start_up_s(scenario, network)
+        if workload is not None:
+            _check_start(start_s, {"workload.end_s": workload.end_s, "duration_s": duration_s})
+    if duration_s is None:
+        duration_s = _duration_s(scenario, max(start_s, warmup_s or 0.0))
+    if warmup_s is None:
+        is_measured = has_warmup and any(e.t < start_s and _ends_warmup(e) for e in scenario.events)
+        warmup_s = start_s if has_warmup and start_s < duration_s and not is_measured else 0.0
+    if workload is not None:
+        rate_per_s = written(workload, "rate_per_s") or _rate_per_s(workload, network, radio)
+        workload = with_automatic(workload, start_s=start_s, rate_per_s=rate_per_s)
+    return cast(
+        Settled, with_automatic(scenario, workload=workload, duration_s=duration_s, warmup_s=warmup_s)
+    )
+
+
+def with_live_command(scenario: Settled, event: AnyCommand) -> Settled:
+    """Return the scenario with a live command appended, such that a new set-up repeats the run so far."""
+    if scenario.workload is not None and event.t >= scenario.duration_s:
+        # A later command would lengthen an automatic duration, and with it traffic that has already ended.
+        scenario = scenario.model_copy(update={"duration_s": scenario.duration_s})
+    if written(scenario, "warmup_s") is None and event.t < scenario.warmup_s and _ends_warmup(event):
+        scenario = with_automatic(scenario, warmup_s=0.0)
+    return scenario.with_event(event)
+
+
+def _ends_warmup(event: Command) -> bool:
+    """Return whether a command is something to measure, so that a run in whose start-up it lies gets no warm-up."""
+    return not isinstance(event, Subscribe | Note)
+
+
+def _check_start(start_s: float, ends_s: dict[str, float | None]) -> None:
+    for path, end_s in ends_s.items():
+        if end_s is not None and end_s <= start_s:
+            problem = f"too early: on this network and radio, protocols are ready and traffic starts at {start_s:,g} s"
+            allowed = f"more than {start_s:,g}, or leave it out; or set workload.start_s to publish earlier"
+            raise ScenarioError(path, end_s, allowed, problem)
+
+
+def start_up_s(scenario: Scenario, network: Network) -> float:
+    """Return a round time at which the built-in protocols, with their automatic timers, deliver to all subscribers."""
+    radio, periods = scenario.radio, float(SETTLING_PERIODS)
+    if scenario.may_have_weak_links and not scenario.mobility.moves:
+        survey = LinkSurvey(network, radio)
+        quality_in = thresholds(survey, radio).get(Role.QUALITY_IN, 0.0)
+        periods += ACCEPTING_FACTOR * accepting_periods(quality_in)
+        network = survey.accepted(quality_in)
+    periods += PERIODS_PER_HOP * max(depths(network.adjacency, [central_node(network)]))
+    period_s = radio.protocol_hints.period_factor
+    # Subscriptions that come after the start-up need at most half as long to spread.
+    subscribe_s = scenario.workload.subscribe_s if scenario.workload else 0.0
+    periods = max(periods, subscribe_s / period_s + periods / 2)
+    return min(MAX_TIME_S, 10 * ceil(periods / 10) * period_s)
+
+
+def _duration_s(scenario: Scenario, begin_s: float) -> float:
+    """Return the end of the measured span that begins at `begin_s`, or at the last command if that lies beyond it."""
+    radio, workload = scenario.radio, scenario.workload
+    span_s = round(
+        max(PUBLICATIONS / usual_rate_per_s(radio), LEASES_PERIODS * radio.protocol_hints.period_factor)
+    )
+    last_s = max((event.t for event in scenario.events), default=0.0)
+    end_s = begin_s + span_s if last_s < begin_s + span_s else ceil(last_s) + span_s
+    return float(min(MAX_TIME_S, max(end_s, (workload.end_s or 0.0) if workload else 0.0)))
+
+
+def usual_rate_per_s(radio: Radio) -> float:
+    """Return how often each of a few publishers publishes on this radio."""
+    return SLEEPING_RATE_PER_S if radio.sleeps else RATE_PER_S / radio.hop_scale
+
+
+def _rate_per_s(workload: Workload, network: Network, radio: Radio) -> float:
+    """Return the radio's usual rate, or a lower round rate if that many publishers would overload the channel."""
+    usual = usual_rate_per_s(radio)
+    if not isinstance(radio, SharedMedium):
+        return usual
+    publishers = len(workload.chosen_nodes(network, 0)["publishers"]) or 1
+    frame_s = radio.channel_time_s(radio.overhead_bytes + radio.payload_bytes)
+    most = MOST_LOAD / (NEIGHBOURS * frame_s * publishers)
+    rates = (float(f"{digit}e{-k}") for k in count(1) for digit in (5, 2, 1))
+    return usual if usual <= most else next(rate for rate in rates if rate <= most)
