@@ -22,7 +22,7 @@ from engine.run.measure.percentiles import check_percentile
 from engine.run.measure.window import Window, counters, just_before
 from engine.run.records.deliveries import made_between
 from engine.run.run import Run
-from engine.sweeps.metrics import metrics_of
+from engine.sweeps.metrics import measured, metrics_of
 from ringcast._labels import builtin
 from ringcast._messages import warn
 
@@ -39,14 +39,14 @@ def over_time(run: Run, books: Books, interval_s: float, names: Sequence[str] | 
     starts, names = _starts(run.now, interval_s), _chosen(run, names)
     ends = [*starts[1:], inf]  # the last interval includes the last instant of the run
     # The counts of wrong variables come from the run's samples, and need no second simulation.
-    measured = [name for name in names if declaration(name).name != "wrong"]
-    is_recorded = all(metric.covers == "publications" for metric in parts_of(measured))
+    computed = [name for name in names if declaration(name).name != "wrong"]
+    is_recorded = all(metric.covers == "publications" for metric in parts_of(computed))
     intervals = ((run, None) for _ in starts) if is_recorded else _replayed(run, starts, ends, names)
     rows = []
     for start_s, end_s, (source, window) in zip(starts, ends, intervals, strict=True):
         published = made_between(books.publications, start_s, end_s)
         results = Results(source, published=published, window=window, books=books)
-        rows.append(measure(results, measured) | _wrong_before(run, end_s))
+        rows.append(measure(results, computed) | _wrong_before(run, end_s))
     columns = {name: [row.get(name) for row in rows] for name in names}
     return {"start_s": starts, "end_s": [*starts[1:], run.now], **columns}
 
@@ -62,18 +62,20 @@ def _starts(end_s: float, interval_s: float) -> list[float]:
 
 
 def _chosen(run: Run, names: Sequence[str] | None) -> list[str]:
-    """Return the requested metrics, by default all offered ones that are quick to compute. Raises: ScenarioError"""
+    """Return the requested metrics, by default all that are quick to compute. Raises: ScenarioError"""
     # Metrics that cover only a whole run have no value for an interval.
     offered = [name for name in metrics_of([run.protocol]) if declaration(name).covers != "run"]
     if names is None:
-        return [name for name in offered if declaration(name).is_offered and not declaration(name).on_request]
-    names = [names] if isinstance(names, str) else list(names)
+        return [name for name in offered if not declaration(name).on_request]
+    names, notes = measured([names] if isinstance(names, str) else list(names))
     for k, name in enumerate(names):
         if str(name).startswith("delay_s."):
             check_percentile(f"metrics[{k}]", name)
         elif name not in offered:
             problem = "not a metric that this protocol has for an interval of time"
             raise ScenarioError(f"metrics[{k}]", name, alternatives(name, offered), problem)
+    for note in notes:
+        warn(note)
     return names
 
 

@@ -40,6 +40,7 @@ from engine.run.measure import figure_types
 from engine.run.measure.metrics import METRICS
 from engine.run.why import types as why_types
 from engine.scenario.proposal import proposed_workload
+from engine.sweeps.earlier.removed_metrics import REMOVED
 
 WIRE = Path(__file__).resolve().parent.parent / "frontend" / "src" / "wire"
 
@@ -238,11 +239,18 @@ def generate() -> dict[Path, str]:
     """The text of each file."""
     commands = {command.name(): command.describe() for command in COMMANDS}
     metrics = {metric.name: metric.describe() for metric in METRICS}
+    removed = {
+        name: x.stored.describe() | {"successor": x.successor, "of_routes": x.of_routes}
+        for name, x in REMOVED.items()
+    }
     return {
         WIRE / "messages.gen.ts": messages_ts(),
         WIRE / "shapes.gen.ts": shapes_ts(),
         WIRE / "commands.gen.ts": declarations_ts("engine/commands", "COMMANDS", commands),
         WIRE / "metrics.gen.ts": declarations_ts("engine/run/measure/metrics.py", "METRICS", metrics),
+        WIRE / "removedMetrics.gen.ts": declarations_ts(
+            "engine/sweeps/earlier/removed_metrics.py", "REMOVED_METRICS", removed
+        ),
         WIRE / "radios.gen.ts": declarations_ts("engine/radios", "RADIOS", radio_facts()),
         WIRE / "titles.gen.ts": declarations_ts(
             "backend/catalogue/field_titles.py", "TITLES", field_titles()

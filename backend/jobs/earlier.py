@@ -21,15 +21,15 @@ from typing import TYPE_CHECKING, Any
 
 from backend.jobs.row_statistics import StoredRows
 from engine.core.errors import ScenarioError
-from engine.run.measure.columns import declaration
 from engine.sweeps import Folder, Plan, Sweep, extension
 from engine.sweeps.columns import AXIS_PREFIX, axis_columns
 from engine.sweeps.earlier.definition_warnings import OF_DELIVERIES, format_warning
 from engine.sweeps.earlier.formats import UNRECORDED_ENGINE, Format, format_written_by
-from engine.sweeps.earlier.old_defaults import with_old_defaults
+from engine.sweeps.earlier.stored_metrics import with_stored_metrics
 from engine.sweeps.earlier.total_energy import PARTS, TOTAL, with_total_energy
 from engine.sweeps.folder import MAX_POINTS
 from engine.sweeps.incomparable import incomparable_points
+from engine.sweeps.metrics import declaration
 from engine.sweeps.problems import Problems
 from engine.sweeps.reach import REACH_COLUMNS, Reaches, with_metric_standings
 
@@ -79,9 +79,9 @@ def current_rows(sweep: Sweep, table: pa.Table) -> tuple[Sweep, pa.Table]:
     """Return a sweep with the metrics that its stored rows have, and these rows with the current names of the axes."""
     names = _current_names(table.column_names, axis_columns(sweep).values())
     table = table.rename_columns(list(names.values()))
-    if "all_transmissions" not in table.column_names:
-        sweep = with_old_defaults(sweep)
-    if _format_of(table).lacks_total_energy:
+    stored = _format_of(table)
+    sweep = with_stored_metrics(sweep, stored)
+    if stored.lacks_total_energy:
         return with_total_energy(sweep), _with_total_column(table)
     return sweep, table
 

@@ -21,7 +21,7 @@ from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep, checks
 from engine.sweeps.engine_choice import uses_compiled_code
-from engine.sweeps.metrics import ROUTE_METRICS, metrics_of
+from engine.sweeps.metrics import ROUTE_METRICS, metrics_of, replacement_notes
 from engine.sweeps.rows import disk_bytes
 
 SAMPLE_S = 0.9
@@ -162,7 +162,7 @@ def _answer(
         workers=workers_of(master),
         metrics=list(sweep.metrics),
         measurable=list(ROUTE_METRICS) if sweep.method == "routes" else metrics_of(sweep.protocols),
-        warnings=warnings,
+        warnings=[*warnings, *replacement_notes(sweep)],
     )
 
 

@@ -9,10 +9,9 @@ from typing import TYPE_CHECKING, Any, TypeAlias
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.run.measure.columns import declaration
 from engine.sweeps import Folder, Plan, extension
 from engine.sweeps.folder import MAX_POINTS
-from engine.sweeps.metrics import null_is_unhealed
+from engine.sweeps.metrics import declaration, null_is_unhealed
 from engine.sweeps.problems import Problems
 from engine.sweeps.statistics import Pairs, distribution
 

@@ -72,7 +72,9 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
     # Normalise the spelling of protocol names first, so that equal sweeps get equal documents.
     document = _respelt(_validate(tree))
     axes = build_axes(document.axes)
-    sweep = Sweep(_canonical(document), checks.round_ranges(document.base, axes), document.metrics)
+    # The document keeps the names of removed metrics, because the id of a stored sweep is its hash.
+    measured, _ = metrics.measured(document.metrics, routes=document.method == "routes")
+    sweep = Sweep(_canonical(document), checks.round_ranges(document.base, axes), tuple(measured))
     if not checked:
         _check(sweep, document)
     if not document.metrics:
@@ -122,7 +124,9 @@ def _with_plugins(sweep: Sweep) -> Sweep:
     """
     plain = {key: value for key, value in sweep.plain.items() if key != "plugins"}
     if plugins := plugins_among(spec.name for spec in sweep.protocols):
-        plain = json.loads(dump({**plain, "plugins": plugins, "metrics": sweep.metrics}))
+        plain = json.loads(
+            dump({**plain, "plugins": plugins, "metrics": plain.get("metrics") or sweep.metrics})
+        )
     return replace(sweep, plain=plain)
 
 

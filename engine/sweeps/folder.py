@@ -34,7 +34,7 @@ from engine.sweeps.document import load_sweep, sweep_id
 from engine.sweeps.earlier.definition_warnings import format_warning
 from engine.sweeps.earlier.detection import detect_versions
 from engine.sweeps.earlier.formats import Format, format_numbered
-from engine.sweeps.earlier.old_defaults import with_old_defaults
+from engine.sweeps.earlier.stored_metrics import with_stored_metrics
 from engine.sweeps.earlier.total_energy import with_total_energy
 from engine.sweeps.files import Files, LocalFiles
 from engine.sweeps.grid import Sweep
@@ -292,8 +292,8 @@ class Folder:
                 sweep = replace(sweep, metrics=tuple(points[0]["metrics"]))  # the defaults may have changed
                 return with_total_energy(sweep) if self.format.exports_total_energy else sweep
         with suppress(ScenarioError):  # the document stays readable beside a damaged versions.json
-            if self.exists("plan.json") and self.format.lacks_all_transmissions:
-                return with_old_defaults(sweep)
+            if self.exists("plan.json"):
+                return with_stored_metrics(sweep, self.format)
         return sweep
 
     def plan(self, runs: int | None = None) -> Plan | None:

@@ -23,7 +23,7 @@ PROTOCOL_PATHS = ("protocol", "protocol.name")
 
 @dataclass(frozen=True)
 class Sweep:
-    """A validated sweep. `plain` is its canonical document, and `metrics` are the document's metrics or the defaults."""
+    """A validated sweep. `plain` is its canonical document, and `metrics` are the metrics of its results."""
 
     plain: dict[str, Any]
     axes: tuple[Axis, ...]

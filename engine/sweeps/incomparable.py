@@ -21,6 +21,7 @@ from engine.run.measure.columns import incomparable
 from engine.run.measure.comparability import Rival
 from engine.scenario.scenario import Scenario
 from engine.sweeps.grid import Sweep
+from engine.sweeps.metrics import is_removed
 
 _SWITCHING = ("add-node", "remove-node", "leave", "fail-node", "restore-node", "restore-all", "storm")
 """The commands that can change which radios are switched on."""
@@ -39,10 +40,11 @@ def incomparable_points(sweep: Sweep, end: int) -> list[dict[str, Any]]:
     """Return the points before `end` that a metric cannot compare along an axis, as summary.json lists them."""
     found = defaultdict[tuple[str, str, str, str | None], list[int]](list)
     rival_at = cache(_Rivals(sweep).at)
+    metrics = [name for name in sweep.metrics if not is_removed(name)]
     for k, axis in enumerate(sweep.axes):
         for points in _lines(sweep, k, end):
             rivals = [rival for point in points if (rival := rival_at(point))]
-            for metric, why in incomparable(sweep.metrics, rivals).items():
+            for metric, why in incomparable(metrics, rivals).items():
                 key = metric, axis.columns[0].path, why["reason"], why["instead"]
                 found[key] += (point for point in points if point < end)
     return [

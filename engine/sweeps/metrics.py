@@ -4,9 +4,12 @@ from collections.abc import Iterable, Sequence
 
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
-from engine.run.measure.columns import RATIOS, alternatives, declaration
-from engine.run.measure.metrics import METRICS
+from engine.run.measure.columns import RATIOS, alternatives
+from engine.run.measure.columns import declaration as present_declaration
+from engine.run.measure.metrics import METRICS, Metric
 from engine.run.measure.percentiles import USUAL, check_percentile
+from engine.sweeps.earlier.removed_metrics import REMOVED, successor, successor_notes, with_successors
+from engine.sweeps.grid import Sweep
 
 MOST_METRICS, LONGEST_NAME = 100, 100
 TALLIES = (
@@ -17,10 +20,29 @@ CAVEATS = ("unfinished", "kept", "on_its_way", "out_of_reach", "overflows")
 ROUTE_METRICS = (
     *TALLIES,
     *(name for name, of in RATIOS.items() if {*of} <= {*TALLIES}),
-    "messages_per_publication",
-    "messages",
 )
-"""The metrics of the static kernels. Their `messages` are those of publications only."""
+"""The metrics of the static kernels."""
+
+
+def is_removed(name: str) -> bool:
+    """Return whether only stored sweeps have this metric."""
+    return name in REMOVED
+
+
+def declaration(name: str) -> Metric:
+    """Return the declaration of a sweep's column, which in a stored sweep may be a removed metric. Raises: KeyError"""
+    return REMOVED[name].stored if name in REMOVED else present_declaration(name)
+
+
+def measured(names: Sequence[str], *, routes: bool = False) -> tuple[list[str], list[str]]:
+    """Return the metrics that a request for these names gets, and a note for each removed metric that it names."""
+    return with_successors(names, routes=routes), successor_notes(names, routes=routes)
+
+
+def replacement_notes(sweep: Sweep) -> list[str]:
+    """Return a note for each removed metric that the sweep's document names, and that its results therefore lack."""
+    replaced = [name for name in sweep.plain.get("metrics", ()) if name not in sweep.metrics]
+    return successor_notes(replaced, routes=sweep.method == "routes")
 
 
 def null_is_unhealed(name: str, spec: ProtocolSpec) -> bool:
@@ -48,8 +70,8 @@ def metrics_of(specs: Iterable[ProtocolSpec]) -> list[str]:
 def default_metrics(specs: Sequence[ProtocolSpec], *, routes: bool) -> list[str]:
     """Return the names of the metrics for a sweep that lists none.
 
-    They are the delivery metrics (if a protocol can publish), the stabilisation time of each layer, the numbers of
-    transmissions and messages, and the protocols' own metrics. With `routes`, nothing is simulated, so only the
+    They are the delivery metrics (if a protocol can publish), the stabilisation time of each layer, the number of
+    transmissions, and the protocols' own metrics. With `routes`, nothing is simulated, so only the
     delivery metrics remain.
     """
     names = ["delivery_ratio", "hops_per_delivery", "transmissions_per_delivery", "duplicates"]
@@ -62,10 +84,7 @@ def default_metrics(specs: Sequence[ProtocolSpec], *, routes: bool) -> list[str]
         metric.column(name) for spec in specs for name, metric in spec.own_metrics
     )
     names += (f"stabilised_s.{layer}" for layer in layers)
-    # The protocols' own metrics may need the last free column.
-    if len(names) + len(protocol_metrics) + 1 != MOST_METRICS:
-        names.append("all_transmissions")
-    return [*names, "messages", *protocol_metrics]
+    return [*names, "all_transmissions", *protocol_metrics]
 
 
 def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool) -> None:
@@ -78,7 +97,7 @@ def check(metrics: Sequence[str], specs: Sequence[ProtocolSpec], *, routes: bool
         # The delay can be requested at other percentiles than those in the list of known names.
         if name.startswith("delay_s.") and not routes:
             check_percentile(f"metrics[{k}]", name)
-        elif name not in known_names:
+        elif successor(name, routes=routes) not in known_names:
             where = "a metric of method routes" if routes else "a metric of these protocols"
             raise ScenarioError(f"metrics[{k}]", name, alternatives(name, known_names), f"not {where}")
         if name in metrics[:k]:

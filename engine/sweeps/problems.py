@@ -8,6 +8,7 @@ from typing import Any
 
 from engine.sweeps.grid import Sweep
 from engine.sweeps.incomparable import incomparable_warnings
+from engine.sweeps.metrics import replacement_notes
 from engine.sweeps.warnings import Affected, in_rows, merged
 
 COLUMNS = ("run", "point", "error", "warnings", "warnings_by_kind")
@@ -93,6 +94,7 @@ def sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | Non
     of_runs = summary.get("warnings") or problems.as_summary(sweep, runs)["warnings"]
     messages = [
         outdated,
+        *replacement_notes(sweep),
         *failures,
         *(warning["message"] for warning in of_runs),
         summary.get("reach_warning"),

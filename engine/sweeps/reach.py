@@ -11,9 +11,10 @@ from math import isnan, nan, prod
 from typing import Any
 
 from engine.documents.wording import plural
-from engine.run.measure.columns import declaration, metric_standings
+from engine.run.measure.columns import metric_standings
 from engine.run.measure.reach import Bar, Reach, Standing, recovery_standings, standing_for, standings
 from engine.sweeps.grid import Sweep
+from engine.sweeps.metrics import declaration
 
 REACH_COLUMNS = (
     "received", "subscribed", "expected", "delivered", "out_of_reach", "delivery_of_published", "delivery_ratio",
@@ -128,7 +129,9 @@ def with_metric_standings(point: Mapping[str, Any], metrics: Iterable[str]) -> d
     found, names = defaultdict[str, dict[str, Standing]](dict), list(metrics)
     for axis, usual in point.get("standings", {}).items():
         of_recovery = point.get("recovery_standings", {}).get(axis)
-        for name, standing in metric_standings(names, usual, of_recovery).items():
+        for name, standing in metric_standings(
+            {x: declaration(x) for x in names}, usual, of_recovery
+        ).items():
             found[name][axis] = standing
     return {**point, **({"metric_standings": dict(found)} if found else {})}
 

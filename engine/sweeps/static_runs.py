@@ -131,7 +131,6 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
         "duplicates": totals["duplicates"],
         "transmissions": totals["transmissions"],
         "hops": totals["hops"] if is_psvr else None,
-        "messages": totals["transmissions"],
         **as_columns(of_document(scenario, spec)),  # all other warnings concern a simulation
     }
 

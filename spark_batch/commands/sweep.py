@@ -12,6 +12,7 @@ from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.text import decoded
 from engine.sweeps import Folder, Sweep, checks, load_sweep
 from engine.sweeps.extension import extends, sweep_to_claim
+from engine.sweeps.metrics import replacement_notes
 from engine.sweeps.problems import Problems, sweep_warnings
 from engine.sweeps.rows import disk_bytes, row_columns
 from engine.sweeps.versions import other_engine
@@ -76,6 +77,7 @@ def _print_foreseen(sweep: Sweep, *, dry_run: bool) -> None:
     sys.stderr.writelines(f"note: {note}\n" for note in notes)
     if dry_run:
         sys.stderr.writelines(f"warning: {x.text}\n" for x in checks.first_of_each(foreseen).values())
+        sys.stderr.writelines(f"warning: {note}\n" for note in replacement_notes(sweep))
     else:
         sys.stderr.write(checks.notice(foreseen))
 

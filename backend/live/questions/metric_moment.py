@@ -12,7 +12,7 @@ from engine.run.measure.columns import alternatives
 from engine.run.measure.figure_types import MetricMoment
 from engine.run.measure.metrics import Results
 from engine.run.measure.percentiles import check_percentile
-from engine.sweeps.metrics import metrics_of
+from engine.sweeps.metrics import measured, metrics_of
 
 MOST_CPU_S = 5.0
 SLICE = 5_000
@@ -27,7 +27,9 @@ def moment_search(
     """Return a function for a worker thread that finds the moment. Both raise ScenarioError.
 
     A sweep may measure a metric that only some of its protocols have, so the metrics of the `others` are valid too.
+    A removed metric of a stored sweep has the moment of its successor.
     """
+    [metric], _ = measured([metric])
     if metric.startswith("delay_s."):
         check_percentile("metric", metric)
     elif metric not in (known := metrics_of([track.present.protocol, *others])):

@@ -1,6 +1,6 @@
 """Computes metrics by the names of their columns, such as `delay_s.p95`, for comparisons, time series and sweeps."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import Any
 
@@ -22,7 +22,7 @@ def declaration(name: str) -> Metric:
 
 def alternatives(name: str, known: Sequence[str]) -> str:
     """Return the phrase of an error message that suggests known columns instead of `name`."""
-    return one_of(name, [column for column in known if declaration(column).is_offered], 40)
+    return one_of(name, known, 40)
 
 
 def incomparable(names: Sequence[str], rivals: Sequence[Rival]) -> dict[str, Incomparable]:
@@ -44,10 +44,10 @@ def incomparable(names: Sequence[str], rivals: Sequence[Rival]) -> dict[str, Inc
 
 
 def metric_standings(
-    names: Iterable[str], usual: Standing, of_recovery: Standing | None
+    declared: Mapping[str, Metric], usual: Standing, of_recovery: Standing | None
 ) -> dict[str, Standing]:
     """Return a value's standing for each of these columns, unless it equals the `usual` standing."""
-    found = {name: standing_for(declaration(name).barred_by, usual, of_recovery) for name in names}
+    found = {name: standing_for(metric.barred_by, usual, of_recovery) for name, metric in declared.items()}
     return {name: standing for name, standing in found.items() if standing != usual}
 
 
@@ -64,10 +64,8 @@ def measure(results: Results, names: Sequence[str]) -> dict[str, Any]:
 
 
 def with_ratios(row: Mapping[str, Any]) -> dict[str, Any]:
-    """Return a row of `run_batch` extended by the total `messages` and the ratio metrics."""
-    sent = [count for name, count in row.items() if name.startswith("sent.")]
+    """Return a row of `run_batch` extended by the ratio metrics."""
     result = dict(row)
-    result.setdefault("messages", sum(sent) if sent else None)
     for name, (numerator, denominator) in RATIOS.items():
         dividend, divisor = result.get(numerator), result.get(denominator)
         result[name] = dividend / divisor if dividend is not None and divisor else None

@@ -7,7 +7,7 @@ from typing import Any
 from engine.core.own_metrics import own_columns
 from engine.documents.field_types import Part
 from engine.run.measure.books import books_of
-from engine.run.measure.columns import incomparable, measure, metric_standings, with_ratios
+from engine.run.measure.columns import declaration, incomparable, measure, metric_standings, with_ratios
 from engine.run.measure.comparability import Rival
 from engine.run.measure.delivery_states import DeliveryState, awaited, is_at_rest, states
 from engine.run.measure.figure_types import Figures, HealingFigures, OwnMetricFigure
@@ -54,8 +54,8 @@ def compared_figures(runs: Sequence[RunState]) -> list[Figures]:
         unranked = incomparable(ranked, list(map(_rival, rivals)))
         for run, standing in zip(rivals, live_standings(rivals), strict=True):
             found[run] = _figures(run, shown, pending, standing)
-            names = [*ranked, *(found[run].get("own_metrics") or ())]
-            if by_metric := metric_standings(names, standing.usual, standing.of_recovery):
+            declared = {x: declaration(x) for x in (*ranked, *(found[run].get("own_metrics") or ()))}
+            if by_metric := metric_standings(declared, standing.usual, standing.of_recovery):
                 found[run]["metric_standings"] = by_metric
             if unranked:
                 found[run]["incomparable"] = unranked

@@ -191,8 +191,6 @@ class Metric(NamedTuple):
     publications: the publications that were made in the window, with everything that happened to them later.
     time: what happened in the window. state: the state at the window's end. run: the whole run, whatever the window.
     """
-    is_offered: bool = True
-    """Whether users can choose the metric. A name that is not offered still works in documents and programs."""
     moment: str = ""
     """The search in `engine.run.interactive.moments` that finds the moment of a run that the metric is about.
 
@@ -249,7 +247,6 @@ class Metric(NamedTuple):
             "help",
             "family",
             "of_delivered",
-            "is_offered",
             "says",
             "covers",
             "what_is_sent",
@@ -421,12 +418,6 @@ _BY_REACH: tuple[Bar, ...] = ("reach",)
 _BY_REACHABILITY: tuple[Bar, ...] = ("reach", "reachability")
 _BY_CONNECTIVITY: tuple[Bar, ...] = ("reach", "connectivity")
 
-_ALL_MESSAGES = Metric(
-    "all_messages_per_publication", "messages of all kinds per publication", "Cost", "less",
-    ratio=("messages", "publications"), of_delivered=True, obstacles=_OF_HOPS,
-    help="All messages, including control messages, divided by the publications. A multi-hop message counts once.",
-)  # fmt: skip
-
 METRICS = (
     Metric(
         "delivery_ratio", "delivery ratio", "Outcome", "more", ratio=("delivered", "expected"), unit="%",
@@ -483,19 +474,16 @@ METRICS = (
         "and a broadcast once.",
         of_delivered=True, obstacles=(*_TOTAL, *_OF_TRANSMISSIONS),
     ),
-    _ALL_MESSAGES,
-    # The comparison has a field of this name, which holds `transmissions_per_publication`.
-    _ALL_MESSAGES._replace(name="messages_per_publication", is_offered=False),
+    Metric(
+        "all_messages_per_publication", "transmissions of all kinds per publication", "Cost", "less",
+        ratio=("all_transmissions", "publications"), of_delivered=True, obstacles=_OF_TRANSMISSIONS,
+        help="The transmissions of publications and control messages, divided by the publications.",
+    ),
     Metric(
         "transmissions_per_delivery", "transmissions per delivery", "Cost", "less",
         ratio=("transmissions", "received"), help="Only transmissions of publications count, without retries.",
         covers="publications", moment="costliest", of_delivered=True, obstacles=_OF_TRANSMISSIONS,
         barred_by=_BY_REACH,
-    ),
-    Metric(
-        "messages", "messages", "Cost", "less", lambda r: sum(r.window.counts.values()),
-        help="All messages sent, of every kind. A multi-hop message counts once.", of_delivered=True,
-        what_is_sent="messages", obstacles=(*_OF_HOPS, *_OF_MESSAGES),
     ),
     Metric(
         "sent_by", "messages sent by {}", "Cost", "less", _sent_by, family="senders",

@@ -1,7 +1,8 @@
 """Knows the earlier formats of sweep folders and of exported Parquet files. This package is their only door.
 
 `formats` has a record of what each format lacks, and `detection` finds the format of a folder. Rows cannot be converted
-where the definition of a metric has changed, so `definition_warnings` warns about such metrics instead. The other modules
+where the definition of a metric has changed, so `definition_warnings` warns about such metrics instead.
+`removed_metrics` has the successors of the metrics that only stored rows still have. The other modules
 restore a stored sweep's list of metrics, or tell from its document whether an old definition affects it.
 
 Converting rows and summaries needs Arrow, which the engine must not import, so `backend.jobs.earlier` is the second half

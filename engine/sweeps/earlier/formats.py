@@ -22,6 +22,7 @@ class Format:
     lacks_metric_standings: bool = False  # its list of incomparable points is also missing or incomplete
 
     # How the rows are read and exported.
+    has_removed_metrics: bool = False  # see `removed_metrics`
     lacks_all_transmissions: bool = False  # among the default metrics
     exports_total_energy: bool = False  # as the sum of its parts, although the document does not list it
     unjudged_protocols: tuple[str, ...] = ()  # they had no judge then, so their runs have no healing time
@@ -44,7 +45,7 @@ class Format:
 
 CURRENT = Format()
 # Each format is described by its differences from the next format.
-_8 = CURRENT  # only the module names in its pickled plug-ins differ, and loading a plug-in translates them
+_8 = replace(CURRENT, has_removed_metrics=True)
 _7 = replace(
     _8,
     lacks_metric_standings=True,

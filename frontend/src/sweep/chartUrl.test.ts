@@ -87,3 +87,16 @@ it.each([
   expect(formatView({ ...own, fixed }, own, dims, null)).toBe(hash)
   expect(parseView(hash, own, dims, metrics).view.fixed).toEqual(fixed)
 })
+
+it('a removed metric is shown if the sweep has stored it, and else its successor with a note', () => {
+  expect(parseView('y=messages', first, dims, ['all_transmissions', 'messages'])).toEqual({
+    view: expect.objectContaining({ metric: 'messages' }),
+    run: null,
+  })
+  const { view, note } = parseView('y=messages', first, dims, ['delivery_ratio', 'all_transmissions'])
+  expect(view.metric).toBe('all_transmissions')
+  expect(note).toContain('“messages”, which was removed')
+  expect(parseView('y=messages', first, dims, ['transmissions'], '', 'routes').view.metric).toBe(
+    'transmissions',
+  )
+})

@@ -1,6 +1,7 @@
 /** Keeps the settings of a chart in the fragment of its address, so that a link shows the same chart. */
 import { CHARTS } from './results'
 import { valueKey, type Dimension } from './dimensions'
+import { measureOf, successorOf } from './measures'
 import type { View } from './results'
 
 /**
@@ -49,7 +50,7 @@ function indexOfName({ values, protocols = [] }: Dimension, name: string): numbe
 
 /**
  * Reads the fragment; missing and unknown settings have their initial values. A fragment without any setting of the chart
- * stands for the fragment `preset`. `note` says if the reference was not found.
+ * stands for the fragment `preset`. `note` says if the reference was not found, or if a removed metric was replaced.
  */
 export function parseView(
   hash: string,
@@ -57,6 +58,7 @@ export function parseView(
   dims: readonly Dimension[],
   metrics: readonly string[],
   preset = '',
+  method?: string,
 ): { view: View; run: number | null; note?: string } {
   const given = new URLSearchParams(hash.replace(/^#/, ''))
   const parts = [...given.keys()].some((key) => key !== 'run') ? given : new URLSearchParams(preset)
@@ -78,6 +80,17 @@ export function parseView(
   const unknown = relative ? undefined : [...parts].find(([key]) => key.startsWith('relative.'))
   const log = parts.get('log') ?? textsOf(first)['log'] ?? ''
   const run = Number(given.get('run') ?? NaN)
+  const named = parts.get('y') ?? ''
+  const metric = [named, successorOf(named, method)].find((name) => metrics.includes(name))
+  const note = [
+    metric &&
+      metric !== named &&
+      `The address names the metric “${named}”, which was removed. The chart shows its successor, the ${measureOf(metric).title}.`,
+    unknown &&
+      `The address has “${unknown.join('=')}”, but this sweep has no such reference. The chart shows the recorded values.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
   return {
     view: {
       chart: among(
@@ -86,7 +99,7 @@ export function parseView(
         CHARTS.map(([kind]) => kind).filter((kind) => kind !== 'map' || first.chart === 'map'),
         first.chart,
       ),
-      metric: among('y', metrics, first.metric),
+      metric: metric ?? first.metric,
       x: among('x', keys, first.x),
       series: among('series', ['', ...keys], first.series),
       facet: among('facet', ['', ...keys], first.facet),
@@ -97,8 +110,6 @@ export function parseView(
       relative,
     },
     run: Number.isInteger(run) && run >= 0 ? run : null,
-    ...(unknown && {
-      note: `The address has “${unknown.join('=')}”, but this sweep has no such reference. The chart shows the recorded values.`,
-    }),
+    ...(note && { note }),
   }
 }

@@ -12,7 +12,14 @@ import type { Axis, PlainAxis, SweepDocument, ZipAxis } from './document'
 import { failureAxisOf } from './failures/axis'
 import { fieldsToVary, isComposite, SEEDS, titleOfPath } from './fields'
 import type { SweepField } from './fields'
-import { ALL_TRANSMISSIONS, measureOf, defaultMeasures, importantFirst, withDeliveryRatio } from './measures'
+import {
+  ALL_TRANSMISSIONS,
+  measureOf,
+  defaultMeasures,
+  importantFirst,
+  successorOf,
+  withDeliveryRatio,
+} from './measures'
 import { candidates, editable, inProportion, proposal } from './proposals'
 import { defaultTitle, FAILURE_QUESTION } from './title'
 import { missingTraffic, withTimeToArrive } from './traffic'
@@ -82,7 +89,9 @@ export class Draft {
   )
   private serverDefaults = $state.raw<string[]>([])
   readonly measured = $derived(
-    this.metrics.length ? this.metrics : importantFirst(defaultMeasures(this.protocol), this.serverDefaults),
+    this.metrics.length
+      ? [...new Set(this.metrics.map((name) => successorOf(name, this.rest.method)))]
+      : importantFirst(defaultMeasures(this.protocol), this.serverDefaults),
   )
   /** The first fields of the axes that have several values. */
   private readonly varied = $derived(this.axes.filter((axis) => lengthOf(axis) > 1).map(pathOf))

@@ -13,7 +13,7 @@ it('a revised sweep keeps its title for more seeds, but not for another metric',
   )
   draft.repetitions = 10
   expect(draft.document).toMatchObject({ name: 'Who delivers?', repetitions: 10 })
-  draft.lead('bytes')
+  draft.lead('air_time_s')
   expect(draft.document?.name).toBe('How much do runs differ in bytes sent?')
 })
 
@@ -28,8 +28,8 @@ function copied(axes: object[]): Draft {
 it('a copied title goes with its question, and a typed title stays', () => {
   const draft = copied([{ path: 'topology', values: [BASE.topology] }, LOSS])
   expect(draft.name).toBe('Copied')
-  draft.lead('messages')
-  expect(draft.document?.name).toBe('How does loss change messages?')
+  draft.lead('air_time_s')
+  expect(draft.document?.name).toBe('How does loss change air time?')
   draft.name = 'Mine'
   draft.remove(LOSS.path)
   expect(draft.name).toBe('Mine')

@@ -230,11 +230,7 @@ describe('the metrics of a sweep', () => {
   it('omit delivery metrics for a protocol without publications, before the server replies', () => {
     const names = (of: Protocol): string[] => measuresOf(of).map((m) => m.name)
     expect(names(psvr)).toContain('delivery_ratio')
-    expect(names(protocol('token', 'Token', { services: [] }))).toEqual([
-      'all_transmissions',
-      'messages',
-      'events',
-    ])
+    expect(names(protocol('token', 'Token', { services: [] }))).toEqual(['all_transmissions', 'events'])
   })
 
   it('include the delivery ratio if another metric depends on deliveries', () => {
@@ -250,7 +246,6 @@ describe('the metrics of a sweep', () => {
       'transmissions_per_delivery',
       'duplicates',
       'all_transmissions',
-      'messages',
       'stabilised_s.tree',
       'stabilised_s.pubsub',
     ])

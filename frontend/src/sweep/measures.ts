@@ -3,6 +3,7 @@ import { capitalise, ordinal } from '../util/format'
 import { unitFor, type Unit } from '../util/units'
 import type { Protocol } from '../wire/messages.gen'
 import { METRICS } from '../wire/metrics.gen'
+import { REMOVED_METRICS } from '../wire/removedMetrics.gen'
 import { isObject, formatNumber, plainAxes } from './document'
 import type { SweepDocument } from './document'
 
@@ -24,8 +25,6 @@ export interface Measure {
   ranks: boolean
   /** `publications`: it also counts what happens to the publications after the end of the run. */
   covers: 'publications' | 'time' | 'state' | 'run'
-  /** False for an older name of another metric. */
-  is_offered: boolean
   /** A sentence about one run, in which {} stands for the value, or empty. */
   says: string
   /** A quotient, such as hops per delivery, keeps its decimals. */
@@ -40,6 +39,8 @@ export interface Measure {
 
 type Declared = Omit<Measure, 'name'> & { family: string }
 const DECLARED: Readonly<Record<string, Declared>> = METRICS
+/** The metrics that only stored sweeps have. */
+const REMOVED: Readonly<Record<string, Declared & { successor: string; of_routes: string }>> = REMOVED_METRICS
 const UNKNOWN: Declared = {
   title: '{}',
   group: 'Cost',
@@ -52,7 +53,6 @@ const UNKNOWN: Declared = {
   barred_by: [],
   ranks: true,
   covers: 'time',
-  is_offered: true,
   says: '',
 }
 
@@ -65,14 +65,14 @@ export function measuresOf(
   const serves = protocol?.services.includes('publish') ?? true
   const declared = serves
     ? Object.keys(DECLARED).filter((name) => !DECLARED[name]?.family)
-    : [ALL_TRANSMISSIONS, 'messages', 'events']
+    : [ALL_TRANSMISSIONS, 'events']
   return (names.length ? names : declared)
     .filter((name) => name !== 'end_s')
     .map((name) => measureOf(name, protocol, others))
 }
 
 /**
- * The measure of a column, by its name: "messages", "wrong.tree" (a member of the family "wrong"), or "delay_s.p95"
+ * The measure of a column, by its name: "bytes", "wrong.tree" (a member of the family "wrong"), or "delay_s.p95"
  * (a percentile). A protocol's own metric takes its title and unit from `protocol`, or else from the `others`.
  */
 export function measureOf(
@@ -81,7 +81,7 @@ export function measureOf(
   others: readonly Protocol[] = [],
 ): Measure {
   const [family = '', member = ''] = name.split(/\.(.*)/s)
-  const { family: members, title, ...rest } = DECLARED[family] ?? UNKNOWN
+  const { family: members, title, ...rest } = DECLARED[family] ?? REMOVED[family] ?? UNKNOWN
   if (!members && member)
     return { ...rest, name, says: '', ...percentileWords(Number(member.slice(1)), title) }
   const own = [protocol, ...others].map((p) => p?.metrics?.[name]).find(Boolean)
@@ -99,6 +99,10 @@ export function measureOf(
     after_unit: filled(rest.after_unit),
   }
 }
+
+/** Returns the metric that replaces a removed metric, in a sweep with this method, and any other name as it is. */
+export const successorOf = (name: string, method?: string): string =>
+  (method === 'routes' && REMOVED[name]?.of_routes) || (REMOVED[name]?.successor ?? name)
 
 function percentileWords(percent: number, title: string): Pick<Measure, 'title' | 'help'> {
   const rank = !Number.isInteger(percent) ? `${percent}th` : percent === 50 ? '' : ordinal(percent)
@@ -154,12 +158,7 @@ export function defaultMeasures(protocol: Protocol | null): string[] {
   if (!protocol) return []
   const outcome = [DELIVERY_RATIO, 'hops_per_delivery', 'transmissions_per_delivery', 'duplicates']
   const healing = protocol.layers.map(({ name }) => `stabilised_s.${name}`)
-  return [
-    ...(protocol.services.includes('publish') ? outcome : []),
-    ALL_TRANSMISSIONS,
-    'messages',
-    ...healing,
-  ]
+  return [...(protocol.services.includes('publish') ? outcome : []), ALL_TRANSMISSIONS, ...healing]
 }
 
 /** Orders the `available` metrics with the `important` metrics first. Returns `important` while `available` is empty. */

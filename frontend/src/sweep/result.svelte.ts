@@ -23,7 +23,7 @@ import { FailureMaps } from './failures/maps.svelte'
 import { fieldsToVary, titleOfPath } from './fields'
 import type { Progress } from './finding'
 import { sweepPage } from '../state/sweepPage.svelte'
-import { measureOf, defaultMeasures, importantFirst, protocolsOnAxes } from './measures'
+import { measureOf, defaultMeasures, importantFirst, successorOf, protocolsOnAxes } from './measures'
 import type { Measure } from './measures'
 import { dimensionsOf } from './dimensions'
 import { cellsOf, summaryOfDots, defaultView, fixedAxes, rolesOf } from './results'
@@ -102,7 +102,10 @@ export class Result {
   readonly metrics = $derived.by(() => {
     const there = Object.keys(this.summary?.points[0]?.metrics ?? {})
     const wanted = this.document?.metrics.length ? this.document.metrics : defaultMeasures(this.protocol)
-    return importantFirst(wanted, there)
+    return importantFirst(
+      wanted.map((name) => (there.includes(name) ? name : successorOf(name, this.document?.method))),
+      there,
+    )
   })
   private readonly compared = $derived(protocolsOnAxes(this.document?.axes ?? [], this.protocols))
   /** The chart's metric as the sweep recorded it, with the server's summary or a summary of the first runs. */
@@ -305,7 +308,7 @@ export class Result {
       view,
       run,
       note = '',
-    } = parseView(sweepPage.chart, first, this.dims, this.metrics, this.paper?.chart)
+    } = parseView(sweepPage.chart, first, this.dims, this.metrics, this.paper?.chart, this.document?.method)
     this.addressNote = note
     this.view = view
     if (run !== null) void this.select(run)

@@ -118,7 +118,7 @@ def test_every_obstacle_of_every_metric_is_tested_and_names_a_metric_that_users_
         (metric.name, obstacle.reason) for metric in METRICS for obstacle, _ in metric.obstacles
     }
     alternatives = [declaration(name) for metric in METRICS for _, name in metric.obstacles if name]
-    assert all(metric.is_offered and not metric.family for metric in alternatives)
+    assert all(not metric.family for metric in alternatives)
 
 
 def test_messages_compare_the_networks_of_one_protocol_with_far_messages_but_not_two_protocols():

@@ -18,9 +18,7 @@
   let open = $state(false)
   const compared = $derived(protocolsOnAxes(draft.axes, draft.protocols))
   const listed = $derived(
-    measuresOf(draft.protocol, draft.measurable, compared).filter(
-      ({ name, is_offered }) => !recorded.includes(name) && (is_offered || draft.measured.includes(name)),
-    ),
+    measuresOf(draft.protocol, draft.measurable, compared).filter(({ name }) => !recorded.includes(name)),
   )
   const groups = $derived(
     [

@@ -1,0 +1,19 @@
+"""Gives a stored sweep the metrics with which its rows were written, where its document now selects others."""
+
+from dataclasses import replace
+
+from engine.sweeps.earlier.formats import Format
+from engine.sweeps.grid import Sweep
+
+
+def with_stored_metrics(sweep: Sweep, stored: Format) -> Sweep:
+    """Return the sweep with the removed metrics that it lists, or with the default metrics of the format `stored`."""
+    if not stored.has_removed_metrics:
+        return sweep
+    if listed := sweep.plain.get("metrics"):
+        return sweep if {*listed} <= {*sweep.metrics} else replace(sweep, metrics=tuple(listed))
+    if "messages" in sweep.metrics or "all_transmissions" not in sweep.metrics:
+        return sweep
+    k = sweep.metrics.index("all_transmissions")
+    totals = ("messages",) if stored.lacks_all_transmissions else ("all_transmissions", "messages")
+    return replace(sweep, metrics=(*sweep.metrics[:k], *totals, *sweep.metrics[k + 1 :]))

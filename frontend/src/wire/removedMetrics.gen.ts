@@ -1,0 +1,49 @@
+// Written by tools/gen_wire.py from engine/sweeps/earlier/removed_metrics.py. Do not edit.
+/* eslint-disable */
+
+export const REMOVED_METRICS = {
+  "messages": {
+    "title": "messages",
+    "group": "Cost",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "All messages that the protocol handed to the radio. A multi-hop message counts once.",
+    "family": "",
+    "of_delivered": true,
+    "says": "",
+    "covers": "time",
+    "what_is_sent": "messages",
+    "after_unit": "",
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": false,
+    "ranks": true,
+    "successor": "all_transmissions",
+    "of_routes": "transmissions"
+  },
+  "messages_per_publication": {
+    "title": "messages of all kinds per publication",
+    "group": "Cost",
+    "better": "less",
+    "unit": "",
+    "counted": true,
+    "help": "All messages, including control messages, divided by the publications. A multi-hop message counts once.",
+    "family": "",
+    "of_delivered": true,
+    "says": "",
+    "covers": "time",
+    "what_is_sent": "",
+    "after_unit": "",
+    "barred_by": [
+      "reach",
+      "postponement"
+    ],
+    "is_ratio": true,
+    "ranks": true,
+    "successor": "all_messages_per_publication",
+    "of_routes": "transmissions_per_publication"
+  }
+} as const;
