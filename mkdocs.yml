@@ -43,6 +43,7 @@ nav:
       - python.md
       - command-line.md
       - Scenario and report: reference.md
+      - defaults.md
       - data.md
       - tables.md
       - traces.md

@@ -30,8 +30,8 @@ def print_rows(rows: Iterable[Row]) -> None:
     for label, text, is_command in rows:
         # A name that the terminal cannot show must not fail a run whose report has been written.
         text = as_printable(text).encode(encoding, "replace").decode(encoding)
-        # A number stays on one line with its unit.
-        text = text.replace(" s ", "\0s ").replace(" s,", "\0s,").replace(" %", "\0%")
+        # A number stays on one line with its unit, and a value with its name.
+        text = text.replace(" s ", "\0s ").replace(" s,", "\0s,").replace(" %", "\0%").replace(" = ", "\0=\0")
         lines = [text] if is_command else textwrap.wrap(text, width, break_on_hyphens=False)
         for k, line in enumerate(lines):
             print(f"{'' if k else label:<{_LABEL_WIDTH}}" + line.replace("\0", " "))
@@ -58,21 +58,35 @@ def _seconds(value: float) -> str:
     return f"{value:.3g} s" if value < 1 else f"{value:,.3f}".rstrip("0").rstrip(".") + " s"
 
 
+def _value(value: object) -> str:
+    """Format the value of a setting."""
+    if isinstance(value, list):
+        return f"[{', '.join(value)}]"
+    return f"{value:.10g}" if isinstance(value, float) else str(value)
+
+
 def _setting(report: Report, protocol: ProtocolSpec) -> Iterator[Row]:
     """Yield the rows that say what ran."""
     scenario = report["scenario"]
     if scenario.get("name"):
         yield Row("Scenario", scenario["name"])
-    params = [f"{key} = {value}" for key, value in scenario["protocol"]["params"].items()]
-    params += ["automatic link selection"] if report.get("link_selection") else []
+    automatic = report["automatic"]
+    params = [
+        f"{key} = {value}"
+        for key, value in scenario["protocol"]["params"].items()
+        if f"protocol.params.{key}" not in automatic
+    ]
     yield Row("Protocol", f"{protocol.title} with {', '.join(params) or 'its default parameters'}")
 
     radio, mobility = scenario["radio"], scenario["mobility"]["kind"]
     network = [plural(len(report["radio_use"]["nodes"]["node"]), "node"), f"radio {radio['kind']}"]
-    network += [f"MAC {radio['mac']}"] if radio.get("mac", "simple") != "simple" else []
+    network += [f"MAC {radio['mac']}"] if "mac" in radio else []
     network += [f"loss {radio['loss']:g}"] if radio.get("loss") else []
     network += [f"mobility {mobility}"] if mobility != "static" else []
     yield Row("Network", ", ".join(network))
+    if automatic:
+        values = (f"{path.removeprefix('protocol.params.')} = {_value(x)}" for path, x in automatic.items())
+        yield Row("Automatic", ", ".join(values))
 
     time = _seconds(report["end_s"])
     if report["end_s"] < round(scenario["duration_s"], 9):
