@@ -33,8 +33,8 @@ class Proposal(BaseModel):
         default=[], description="why the run would probably not be what the user wants"
     )
     warning_details: list[WarningDetail] = Field(default=[], description="`warnings` with their kinds")
-    selected: dict[str, float | str] = Field(
-        default={}, description="the parameters that automatic link selection would set"
+    automatic: dict[str, Any] = Field(
+        default={}, description="the values that Ringcast would choose, by paths such as `workload.start_s`"
     )
     direct_links: DirectLinks | None = Field(
         default=None, description="how many measured links the run would have; null: none were measured"

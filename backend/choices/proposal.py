@@ -33,6 +33,7 @@ from engine.run.setup.setup import Setup
 from engine.run.warnings.direct_links import direct_links
 from engine.run.warnings.overload import expected_overload
 from engine.scenario import automatic_area
+from engine.scenario.automatic.record import automatic_values
 from engine.scenario.ignored import given_up_warnings
 from engine.scenario.scenario import Scenario, load_scenario
 
@@ -70,7 +71,8 @@ def propose(
             reason=remedy.reason if remedy else "",
             way_out=_way_out(document, remedy, chosen, settings),
         )
-    proposal = Proposal(notes=links.waiting_note(setup), selected=setup.selected)
+    automatic = automatic_values(setup.scenario, setup.automatic_params)
+    proposal = Proposal(notes=links.waiting_note(setup), automatic=automatic)
     proposal.direct_links = direct_links(setup.scenario, setup.first_network)
     warnings = links.of_partitions(setup, network)
     if setup.selected:

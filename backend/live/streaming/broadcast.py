@@ -20,6 +20,7 @@ from backend.live.streaming.description_stream import DescriptionStream
 from backend.live.streaming.inspector import Inspector
 from backend.live.streaming.log_stream import LogStream
 from backend.live.streaming.node_roles import listed_nodes, special_nodes, waiting_nodes, workload_nodes
+from backend.live.streaming.omitted import OmittedValues
 from backend.live.streaming.preview_limits import previewers
 from backend.live.streaming.publication_stream import PublicationStream
 from backend.live.streaming.radio_meter import RadioMeter
@@ -83,6 +84,7 @@ class Broadcast:
         self.frames = Frames()
         self.jumps = 0
         self.saved = True
+        self._omitted = OmittedValues(run)
         self.replace_run(run)
 
     def replace_run(self, run: Run) -> None:
@@ -141,6 +143,7 @@ class Broadcast:
         # Bring the existing viewers up to date first, so that the same delta frames suit them and the new viewer.
         if not self.viewers or self._emitted != (run.now, run.events):  # one frame serves many joins
             self.emit(self._run_state_due)
+        self._send_automatic()
         # Without viewers, `emit` has captured no state for the frame.
         if not self.viewers:
             self.frames.take()
@@ -154,7 +157,8 @@ class Broadcast:
                 engine=ENGINE_VERSION,
                 first_command=self.first_command,
                 protocol=Protocol.model_validate(describe(run.protocol)),
-                selected=run.selected,
+                automatic=self._omitted.automatic,
+                defaults=self._omitted.defaults(),
                 has_air_time=run.scenario.radio.shares_medium,
                 time_scale=run.scenario.radio.time_scale,
                 hop_scale=run.scenario.radio.hop_scale,
@@ -364,7 +368,12 @@ class Broadcast:
             for event in self.present.scenario.events[common:]
         ]
         self.send(Document(common=common, events=events))
+        self._send_automatic()
         self.send_branches()
+
+    def _send_automatic(self) -> None:
+        if news := self._omitted.news(self.present):
+            self.send(news)
 
     def send_branches(self) -> None:
         """Send the list of branches to every viewer, after a branch was added, deleted or renamed."""
@@ -384,6 +393,7 @@ class Broadcast:
             self.meter.forget()
             self._publications.mark_sent()
             return
+        self._send_automatic()
         # While the past is shown, commands and log lines are not sent, because they are already in the history.
         if self.looks_back:
             if self.replaying:

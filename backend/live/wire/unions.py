@@ -50,7 +50,7 @@ from backend.live.wire.publications import AirNews, IntervalNews, Publication, R
 from backend.live.wire.radio_use import RadioUse
 from backend.live.wire.status import RunState
 from backend.live.wire.timeline import Branches, Document, EventMessage, History
-from backend.live.wire.welcome import Compared, Welcome
+from backend.live.wire.welcome import AutomaticChanged, Compared, Welcome
 from backend.live.wire.world import World
 
 ClientMessage: TypeAlias = Annotated[
@@ -100,6 +100,7 @@ ServerMessage: TypeAlias = Annotated[
     | Document
     | Branches
     | Compared
+    | AutomaticChanged
     | EventMessage
     | Publication
     | AirNews

@@ -1,4 +1,4 @@
-"""Defines the `welcome` message with all that a new viewer needs, and the `compared` message that updates a part of it."""
+"""Defines the `welcome` message with all that a new viewer needs, and the messages that update parts of it."""
 
 from typing import Any, Literal
 
@@ -41,6 +41,13 @@ class Compared(Outgoing):
     runs: list[ComparedInfo]
 
 
+class AutomaticChanged(Outgoing):
+    """A command or its undoing has changed automatic values, such as the warm-up."""
+
+    type: Literal["automatic"] = "automatic"
+    values: dict[str, Any] = Field(description="the values that replace those in `automatic` of `welcome`")
+
+
 class Welcome(Outgoing):
     """Everything a viewer needs to start; replaces whatever it knew."""
 
@@ -49,14 +56,19 @@ class Welcome(Outgoing):
     session: str = Field(description="the session's id")
     role: Literal["owner", "watcher"]
     engine: str = Field(description="the engine version")
-    scenario: dict[str, Any] = Field(description="the scenario, including all commands given so far")
+    scenario: dict[str, Any] = Field(
+        description="the written fields of the scenario, including all commands given so far"
+    )
+    automatic: dict[str, Any] = Field(
+        description="the values that Ringcast has chosen, by paths such as `workload.start_s`"
+    )
+    defaults: dict[str, Any] = Field(
+        description="the other omitted fields by their paths, except protocol parameters and fields of events"
+    )
     first_command: int = Field(
         description="the events of `scenario` from this index on are the owner's commands"
     )
     protocol: Protocol
-    selected: dict[str, float | str] = Field(
-        default={}, description="the parameters that automatic link selection has set"
-    )
     has_air_time: bool = Field(default=False, description="whether frames occupy a shared medium")
     time_scale: int = Field(
         default=1, description="the radio's factor for times that assume hops of milliseconds"

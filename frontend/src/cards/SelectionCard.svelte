@@ -79,7 +79,7 @@
 </script>
 
 {#snippet own()}
-  {#if shown.world.own || sleeps(radioOf(shown.scenario))}
+  {#if shown.world.own || sleeps(radioOf(shown.effective))}
     <OwnFacts {target} {shown} brief={media.phone} showsSleep={!media.phone} />
   {/if}
 {/snippet}

@@ -36,7 +36,7 @@
   const awaitsFirstRun = $derived(openFile.editing && isExercise(draft.origin) && !run.edited)
 
   const idle = $derived(
-    idleChanges(run.protocol?.params ?? [], run.scenario?.protocol.params, draft.original, draft.text),
+    idleChanges(run.protocol?.params ?? [], run.effective?.protocol.params, draft.original, draft.text),
   )
 
   /** Between two steps the panel keeps its height, so that the code does not jump. */

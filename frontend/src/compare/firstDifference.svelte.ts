@@ -97,7 +97,7 @@ export function watchDifference(): () => Comparing | null {
       comparison.runs.map((one) => ({ title: comparison.titleOf(one), publication: shownPublication(one) })),
     ),
   )
-  const sleeps = $derived(anySleeps(run.scenario))
+  const sleeps = $derived(anySleeps(run.effective))
   // An audience asks less often, because the server counts again for each request.
   const everyMs = $derived(EVERY_MS * (session.owner ? 1 : Math.ceil((run.state?.viewers || 1) / 10)))
   $effect(() => (sleeps && !waiting ? watchFigures(everyMs) : undefined))

@@ -60,7 +60,7 @@
 
   <section>
     <h2 class="subheading">Messages sent</h2>
-    {#if run.scenario?.warmup_s}<p class="mute">
+    {#if run.effective?.warmup_s}<p class="mute">
         {shown.radioUse?.sleep ? 'These counts' : 'The totals below'} include the warm-up.
       </p>{/if}
     <ul class={['bars', Object.keys(travel).length && 'parts']}>

@@ -74,7 +74,7 @@
       answer,
       answer ? unlabelled : 0,
       shown.builds('neighbourhood'),
-      !world.own?.has_signals && hasShadowing(radioOf(shown.scenario)),
+      !world.own?.has_signals && hasShadowing(radioOf(shown.effective)),
     ),
   )
 

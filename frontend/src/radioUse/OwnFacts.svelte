@@ -16,7 +16,7 @@
     ...meshFacts(target, shown.world, shown.inspect),
     ...(showsSleep && 'node' in target
       ? sleepFacts(
-          radioOf(shown.scenario),
+          radioOf(shown.effective),
           shown.inspect?.node === shown.world.ids[target.node] ? shown.inspect?.budget : null,
         )
       : []),

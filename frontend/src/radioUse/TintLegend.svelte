@@ -15,11 +15,11 @@
 
   let { tint: chosen }: { tint: Tint } = $props()
 
-  const tint = $derived(chosen === 'energy_j' && anySleeps(run.scenario) ? 'radio_on_share' : chosen)
+  const tint = $derived(chosen === 'energy_j' && anySleeps(run.effective) ? 'radio_on_share' : chosen)
   const values = $derived(
     new Map(comparison.runs.map((one) => [one, one.radioUse?.tint === tint ? one.radioUse.values : []])),
   )
-  const measured_s = $derived((run.radioUse?.t ?? 0) - (run.scenario?.warmup_s ?? 0))
+  const measured_s = $derived((run.radioUse?.t ?? 0) - (run.effective?.warmup_s ?? 0))
   const scale = $derived(scaleOf(tint, [...values.values()], measured_s))
   const counted = $derived([...values.values()].some(({ length }) => length))
   const period = $derived(comparison.runs.map((one) => periodText(one.radioUse?.sleep)).find(Boolean))

@@ -31,6 +31,7 @@ import type {
 import { Socket, type Link } from '../wire/socket'
 import { withIntervals, withNews } from './airs'
 import { Attachments } from './attachments'
+import { filledIn, type Automatic } from './automatic'
 import { hasShown } from './counterexample'
 import { divideLayers } from './measures/healing'
 import { factsOf, topicOf, type Ranked } from './measures/headline'
@@ -99,10 +100,16 @@ export class Run {
   link = $state.raw<Link>({ state: 'connecting' })
   welcomed = $state(false)
   session = $state('')
+  /** The written document, from which every edit, link, download and sweep starts. */
   scenario = $state.raw<Scenario | null>(null)
+  /** The values that Ringcast has chosen for this run. */
+  automatic = $state.raw<Automatic>({})
+  #defaults = $state.raw<Automatic>({})
+  /** The scenario with all values: written, else automatic, else the default. `paramValue` adds those of parameters. */
+  readonly effective = $derived(
+    this.scenario && filledIn(this.scenario, { ...this.#defaults, ...this.automatic }),
+  )
   protocol = $state.raw<Protocol | null>(null)
-  /** The parameters that automatic link selection has set. */
-  selected = $state.raw<Welcome['selected']>({})
   /** The phrase and the timers of each judged layer's step. */
   layerSteps = $state.raw<NonNullable<Welcome['layer_steps']>>([])
   /** The factor by which the radio stretches all times that assume hops of milliseconds. */
@@ -358,7 +365,8 @@ export class Run {
     this.session = message.session
     this.scenario = asScenario(message.scenario)
     this.protocol = message.protocol
-    this.selected = message.selected
+    this.automatic = message.automatic
+    this.#defaults = message.defaults
     this.layerSteps = message.layer_steps ?? []
     this.timeScale = this.measures.deliveryRatio.timeScale = message.time_scale
     this.hopScale = message.hop_scale
@@ -396,7 +404,7 @@ export class Run {
     }
     this.restoreDeliveries()
     if (this.selection || this.channel) this.select(this.selection)
-    if (!again) this.lossesShown = !radioFacts(radioOf(this.scenario)).is_lossless
+    if (!again) this.lossesShown = !radioFacts(radioOf(this.effective)).is_lossless
     const isWanted = Object.values(this.wanted).some(Boolean)
     if (this.shownMessages.length || this.lossesShown || isWanted) this.show(this.shownMessages)
     this.measures.summarise()
@@ -463,6 +471,9 @@ export class Run {
       case 'document':
         this.setEvents([...this.#written.slice(0, message.common), ...message.events.map(asEvent)])
         return this.measures.replay()
+      case 'automatic':
+        this.automatic = { ...this.automatic, ...message.values }
+        return
       case 'compared':
         if (this.scenario) this.scenario = { ...this.scenario, compare: message.runs.map((r) => r.variant) }
         return

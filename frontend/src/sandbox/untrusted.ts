@@ -16,6 +16,7 @@ const MESSAGES = new Map<ServerMessage['type'], Model>([
   ['compared', 'Compared'],
   ['deferred', 'Deferred'],
   ['document', 'Document'],
+  ['automatic', 'AutomaticChanged'],
   ['done', 'Done'],
   ['error', 'ErrorMessage'],
   ['event', 'EventMessage'],

@@ -24,7 +24,7 @@ const NO_OBJECTION: Proposal = {
   notes: [],
   warnings: [],
   warning_details: [],
-  selected: {},
+  automatic: {},
   direct_links: null,
   problem: null,
   reason: '',

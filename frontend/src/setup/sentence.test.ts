@@ -15,7 +15,7 @@ const AS_PRINTED = { protocol: { name: 'psvr', params: { rule: 'as-printed' } } 
 
 const runOf = (title: string, change: Partial<Scenario> = {}): Described => ({
   protocol: { title, params: [RULE] } as Protocol,
-  scenario: { ...FIG5, ...change },
+  effective: { ...FIG5, ...change },
 })
 
 function read(runs: Described[], isEdited = false): string {
@@ -32,7 +32,7 @@ describe('the sentence in the header', () => {
     ['2 protocols on Fig. 5 with an ideal radio', [runOf('PSVR'), runOf('Subscription forwarding (SF)')]],
     ['PSVR (2 variants) on Fig. 5 with an ideal radio', [runOf('PSVR'), runOf('PSVR', AS_PRINTED)]],
     ['PSVR on Fig. 5 with 2 radios', [runOf('PSVR'), runOf('PSVR', { radio: { kind: 'measured' } })]],
-    ['PSVR on Fig. 5 with an ideal radio', [runOf('PSVR'), { protocol: null, scenario: null }]],
+    ['PSVR on Fig. 5 with an ideal radio', [runOf('PSVR'), { protocol: null, effective: null }]],
   ])('reads "%s"', (sentence, runs) => expect(read(runs)).toBe(sentence))
 
   it('marks edited code', () => {
@@ -40,7 +40,7 @@ describe('the sentence in the header', () => {
   })
 
   it('is missing without a run', () => {
-    expect(sentenceOf([{ protocol: null, scenario: null }], 0, false)).toBeNull()
+    expect(sentenceOf([{ protocol: null, effective: null }], 0, false)).toBeNull()
   })
 
   it.each([

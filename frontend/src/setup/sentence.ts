@@ -48,9 +48,9 @@ export function radioPhrase(radio: Radio): string {
 }
 
 /** Names the protocol's variant after its first parameter with choices. Returns an empty string if that has its default. */
-function variantOf({ protocol, scenario }: Described): string {
+function variantOf({ protocol, effective }: Described): string {
   const param = protocol?.params.find(({ kind }) => kind === 'choice')
-  const value = param && scenario?.protocol.params?.[param.name]
+  const value = param && effective?.protocol.params?.[param.name]
   if (!param || value === undefined || value === param.default) return ''
   return param.name === 'rule'
     ? `${String(value)} rule`
@@ -64,19 +64,19 @@ const distinct = <T>(values: readonly T[]): T[] => [...new Set(values)]
 
 /** Returns the phrases of the sentence, or null if no run is known yet. `runs` has the main run, then the compared runs. */
 export function sentenceOf(runs: readonly Described[], nodes: number, isEdited: boolean): Sentence | null {
-  const known = runs.filter(({ protocol, scenario }) => protocol && scenario)
+  const known = runs.filter(({ protocol, effective }) => protocol && effective)
   const [first] = known
-  if (!first?.scenario) return null
+  if (!first?.effective) return null
   const titles = distinct(known.map(({ protocol }) => protocol?.title))
-  const radios = distinct(known.map(({ scenario }) => JSON.stringify(radioOf(scenario))))
-  const phrases = distinct(known.map(({ scenario }) => radioPhrase(radioOf(scenario))))
+  const radios = distinct(known.map(({ effective }) => JSON.stringify(radioOf(effective))))
+  const phrases = distinct(known.map(({ effective }) => radioPhrase(radioOf(effective))))
   const differsInParams = known.length > 1 && titles.length === 1 && radios.length === 1
   const variant = differsInParams ? `${known.length} variants` : known.length > 1 ? '' : variantOf(first)
   const isListed = titles.length === 1 || (titles.length === 2 && titles.join('').length <= LONGEST_PAIR)
   return {
     protocol: isListed ? titles.join(' and ') : `${titles.length} protocols`,
     variant: isEdited ? (titles.length > 1 ? 'with your code' : 'your code') : variant,
-    network: networkPhrase(first.scenario, nodes),
+    network: networkPhrase(first.effective, nodes),
     radio: phrases.length > 1 ? `${radios.length} radios` : phrases.join(),
   }
 }

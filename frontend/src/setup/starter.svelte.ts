@@ -1,4 +1,5 @@
 /** Starts the run of a draft, or adds a compared run to it. */
+import { valuesBelow } from '../run/automatic'
 import { fits } from '../run/commands'
 import { run } from '../run/run.svelte'
 import { radioOf } from '../run/scenario'
@@ -58,8 +59,8 @@ export class Starter {
     $effect(() => {
       // The earlier values stay while the server is asked, so that the form does not flicker.
       const { pending, verdict } = this.preflight
-      if (!draft.changed.length) draft.protocol.automatic = run.selected
-      else if (!pending) draft.protocol.automatic = verdict?.selected ?? {}
+      if (!draft.changed.length) draft.protocol.automatic = valuesBelow(run.automatic, 'protocol.params')
+      else if (!pending) draft.protocol.automatic = valuesBelow(verdict?.automatic ?? {}, 'protocol.params')
     })
   }
 

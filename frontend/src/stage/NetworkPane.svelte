@@ -87,7 +87,7 @@
   let hadAir = false
   const hasAir = $derived(
     (hadAir ||=
-      !radioFacts(radioOf(shown.scenario)).is_lossless ||
+      !radioFacts(radioOf(shown.effective)).is_lossless ||
       Boolean(sketches.of(shown)?.onMap) ||
       shown.publications.some((p) => p.is_broadcast)),
   )

@@ -119,7 +119,7 @@ const view = {
     return run.protocol?.name ?? null
   },
   get radio() {
-    return radioOf(run.scenario).kind
+    return radioOf(run.effective).kind
   },
   get commands() {
     return run.events.map((event) => event.do)

@@ -10,7 +10,7 @@ import { run } from '../run/run.svelte'
 /** Returns whether the network has measured losses that the run ignores. The losses of a trace apply on every radio. */
 export const losesTooLittle = (): boolean =>
   run.world.quality !== null &&
-  radioFacts(radioOf(run.scenario)).is_lossless &&
+  radioFacts(radioOf(run.effective)).is_lossless &&
   !(run.scenario && 'trace' in run.scenario.topology)
 
 /** Restarts the present run on the radio with the measured losses. */

@@ -15,7 +15,7 @@ const FLOODING = { name: 'flooding', title: 'Flooding', params: [] } as unknown 
 
 const described = (protocol: Protocol, params = {}, radio = {}): Described => ({
   protocol,
-  scenario: { version: 1, topology: { kind: 'line' }, protocol: { name: protocol.name, params }, radio },
+  effective: { version: 1, topology: { kind: 'line' }, protocol: { name: protocol.name, params }, radio },
 })
 
 test('compared runs are titled by their protocol and by the settings that differ', () => {

@@ -6,12 +6,12 @@ import type { Protocol } from '../wire/messages.gen'
 
 export interface Described {
   protocol: Protocol | null
-  scenario: Scenario | null
+  effective: Scenario | null
 }
 
 const same = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
 
-const factsOfRun = ({ scenario }: Described): RadioFacts => radioFacts(radioOf(scenario))
+const factsOfRun = ({ effective }: Described): RadioFacts => radioFacts(radioOf(effective))
 
 /** Names the radio model, the MAC or both, as far as the other runs have another. A MAC can stand for its model. */
 function radioNames(run: Described, others: readonly Described[]): string[] {
@@ -27,17 +27,17 @@ function radioNames(run: Described, others: readonly Described[]): string[] {
 /** Words the settings that differ from those of the other runs with the same radio and MAC, such as "loss 0.1". */
 function settings(run: Described, others: readonly Described[]): string[] {
   const alike = others.filter((other) => factsOfRun(other) === factsOfRun(run))
-  const differing = Object.entries(radioOf(run.scenario)).filter(([name, value]) =>
-    alike.some(({ scenario }) => !same(radioOf(scenario)[name], value)),
+  const differing = Object.entries(radioOf(run.effective)).filter(([name, value]) =>
+    alike.some(({ effective }) => !same(radioOf(effective)[name], value)),
   )
   return differing.map(([name, value]) => `${name.replace(/_s$/, '').replaceAll('_', ' ')} ${String(value)}`)
 }
 
 /** Words the protocol parameters that differ from those of the other runs, such as "lease 5 s". */
-function parameters({ protocol, scenario }: Described, others: readonly Described[]): string[] {
+function parameters({ protocol, effective }: Described, others: readonly Described[]): string[] {
   return (protocol?.params ?? []).flatMap((p) => {
-    const own = paramValue(scenario?.protocol.params, p)
-    const differs = others.some((other) => !same(paramValue(other.scenario?.protocol.params, p), own))
+    const own = paramValue(effective?.protocol.params, p)
+    const differs = others.some((other) => !same(paramValue(other.effective?.protocol.params, p), own))
     return differs
       ? [`${p.title.toLowerCase()} ${own === null ? 'none' : paramText(own)}${p.unit && ` ${p.unit}`}`]
       : []

@@ -61,7 +61,8 @@ class Upload {
 /** Tells the user if links are selected automatically, because a file does not say whether it was written for that. */
 async function tellSelection(): Promise<void> {
   await opening.settled()
-  if (!run.welcomed || !Object.keys(run.selected).length) return
+  const threshold = run.protocol?.params.find(({ role }) => role === 'quality_in')
+  if (!run.welcomed || !(`protocol.params.${threshold?.name}` in run.automatic)) return
   const text = 'Some links are weak. Under Protocol you can see the chosen values, or turn the selection off.'
   notices.warn('Links are selected automatically', text, {
     label: 'Protocol',

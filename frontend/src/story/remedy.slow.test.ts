@@ -34,7 +34,8 @@ function panelOf(scenario: Scenario): string {
   draftAfter(offers, scenario, [])
   Object.assign(run, {
     events: [],
-    selected: {},
+    automatic: {},
+    defaults: {},
     direct_links: null,
     world: { ...run.world, names: [], x: [], y: [], from: [], to: [] },
   })

@@ -2,6 +2,7 @@
 import { api, asProblem } from '../wire/api'
 import { debounce } from '../util/debounce'
 import { checkNumber, SEED } from '../util/numberRange'
+import { valuesBelow } from '../run/automatic'
 import { run } from '../run/run.svelte'
 import type { CatalogueEntry, Job, Problem, Protocol, SweepEstimate } from '../wire/messages.gen'
 import { sweepsApi } from './api'
@@ -83,7 +84,7 @@ export class Draft {
           this.protocols,
           this.networks,
           this.scenario.ofThisRun ? run.world.ids : [],
-          this.scenario.ofThisRun ? run.selected : {},
+          this.scenario.ofThisRun ? valuesBelow(run.automatic, 'protocol.params') : {},
         )
       : [],
   )

@@ -162,6 +162,13 @@ export interface Attached {
   broker: number[];
 }
 
+/** A command or its undoing has changed automatic values, such as the warm-up. */
+export interface AutomaticChanged {
+  type: 'automatic';
+  /** the values that replace those in `automatic` of `welcome` */
+  values: Record<string, unknown>;
+}
+
 /** Another branch of the run, compared with the current branch. */
 export interface Branch {
   id: number;
@@ -2028,8 +2035,8 @@ export interface Proposal {
   warnings: string[];
   /** `warnings` with their kinds */
   warning_details: WarningDetail[];
-  /** the parameters that automatic link selection would set */
-  selected: Record<string, number | string>;
+  /** the values that Ringcast would choose, by paths such as `workload.start_s` */
+  automatic: Record<string, unknown>;
   /** how many measured links the run would have; null: none were measured */
   direct_links: DirectLinks | null;
   /** why the scenario cannot start; null: it can start */
@@ -3335,13 +3342,15 @@ export interface Welcome {
   role: 'owner' | 'watcher';
   /** the engine version */
   engine: string;
-  /** the scenario, including all commands given so far */
+  /** the written fields of the scenario, including all commands given so far */
   scenario: Record<string, unknown>;
+  /** the values that Ringcast has chosen, by paths such as `workload.start_s` */
+  automatic: Record<string, unknown>;
+  /** the other omitted fields by their paths, except protocol parameters and fields of events */
+  defaults: Record<string, unknown>;
   /** the events of `scenario` from this index on are the owner's commands */
   first_command: number;
   protocol: Protocol;
-  /** the parameters that automatic link selection has set */
-  selected: Record<string, number | string>;
   /** whether frames occupy a shared medium */
   has_air_time: boolean;
   /** the radio's factor for times that assume hops of milliseconds */
@@ -3633,6 +3642,7 @@ export type ServerMessage =
   | Document
   | Branches
   | Compared
+  | AutomaticChanged
   | EventMessage
   | Publication
   | AirNews

@@ -30,6 +30,8 @@ export const SHAPES = {
 
   Attached: {"t": {"list": "number"}, "node": {"list": "number"}, "broker": {"list": "number"}},
 
+  AutomaticChanged: {"type": {"is": ["automatic"]}, "values": {"map": "unknown"}},
+
   Branch: {"id": "number", "name": "string", "leaves": "number", "t": "number", "only_there": "Difference", "only_here": "Difference", "expected": "number", "reached": "number"},
 
   Branches: {"type": {"is": ["branches"]}, "id": "number", "name": "string", "others": {"list": "Branch"}},
@@ -336,7 +338,7 @@ export const SHAPES = {
 
   PromiseResult: {"promise": "string", "title": "string", "state": {"is": ["ok", "failed", "not promised", "not tested"]}, "cases": "number", "deliveries": "number", "reason": "string", "reconstructed": "boolean"},
 
-  Proposal: {"change": {"map": "unknown"}, "notes": {"list": "string"}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}, "selected": {"map": {"any": ["number", "string"]}}, "direct_links": {"any": ["DirectLinks", "null"]}, "problem": {"any": ["Problem", "null"]}, "reason": "string", "way_out": {"any": ["WayOut", "null"]}},
+  Proposal: {"change": {"map": "unknown"}, "notes": {"list": "string"}, "warnings": {"list": "string"}, "warning_details": {"list": "WarningDetail"}, "automatic": {"map": "unknown"}, "direct_links": {"any": ["DirectLinks", "null"]}, "problem": {"any": ["Problem", "null"]}, "reason": "string", "way_out": {"any": ["WayOut", "null"]}},
 
   Protocol: {"name": "string", "title": "string", "summary": "string", "source": "string", "short_title": "string", "published": "string", "full_name": "string", "family": "string", "how": "string", "assumes": {"list": "string"}, "weaknesses": {"map": "string"}, "stabilises": "boolean", "wholly_judged": "boolean", "compiled": "boolean", "corruptible": "boolean", "services": {"list": {"is": ["subscribe", "unsubscribe", "publish"]}}, "has_table": "boolean", "timers": {"list": "string"}, "by_content": "boolean", "losses": {"list": "number"}, "replaceable": "boolean", "metrics": {"any": ["undefined", {"any": [{"map": "OwnMetric"}, "null"]}]}, "layers": {"list": "DeclaredLayer"}, "messages": {"list": "DeclaredMessage"}, "params": {"list": "Param"}, "overlays": {"map": {"map": "string"}}},
 
@@ -528,7 +530,7 @@ export const SHAPES = {
 
   WayOut: {"label": "string", "change": {"map": "unknown"}, "outcome": "string"},
 
-  Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "first_command": "number", "protocol": "Protocol", "selected": {"map": {"any": ["number", "string"]}}, "has_air_time": "boolean", "time_scale": "number", "hop_scale": "number", "workload_nodes": {"map": {"list": "string"}}, "columns": {"list": "string"}, "layers": {"list": "string"}, "layer_steps": {"any": ["undefined", {"list": "LayerStep"}]}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}, "poll": {"any": ["Poll", "null"]}, "closed_questions": {"list": "string"}, "real_commands": {"any": [{"list": "string"}, "null"]}},
+  Welcome: {"type": {"is": ["welcome"]}, "v": "number", "session": "string", "role": {"is": ["owner", "watcher"]}, "engine": "string", "scenario": {"map": "unknown"}, "automatic": {"map": "unknown"}, "defaults": {"map": "unknown"}, "first_command": "number", "protocol": "Protocol", "has_air_time": "boolean", "time_scale": "number", "hop_scale": "number", "workload_nodes": {"map": {"list": "string"}}, "columns": {"list": "string"}, "layers": {"list": "string"}, "layer_steps": {"any": ["undefined", {"list": "LayerStep"}]}, "world": "World", "run": "RunState", "history": "History", "branches": "Branches", "publications": {"list": "Publication"}, "expected_digest": {"any": ["string", "null"]}, "note": {"any": ["string", "null"]}, "moment": {"any": ["SharedMoment", "null"]}, "set_back": {"any": ["number", "null"]}, "compared": {"list": "ComparedInfo"}, "poll": {"any": ["Poll", "null"]}, "closed_questions": {"list": "string"}, "real_commands": {"any": [{"list": "string"}, "null"]}},
 
   Why: {"id": "string", "channel": "string", "t": "number", "node": "string", "until": "number", "expected": "number", "out_of_reach": "number", "ring": {"any": ["number", "null"]}, "failed_nodes": {"list": "string"}, "failed_links": {"list": {"list": "string"}}, "network": "WhyNetwork", "rows": {"list": "WhyRow"}, "hops": {"list": "WhyHop"}, "air": {"any": ["Air", "null"]}, "intervals": {"any": ["Intervals", "null"]}, "cause": {"any": ["WhyCause", "null"]}},
 

@@ -70,7 +70,7 @@
   }
 
   const hint = $derived.by(() => {
-    const radio = radioOf(shown.scenario)
+    const radio = radioOf(shown.effective)
     const drawn = moment?.air ?? airs.find(({ number }) => number === current)
     const moved = drawn && movesSince(drawn, shown).text
     if (moved) return moved

@@ -17,10 +17,10 @@ export interface Said {
   text: string
 }
 
-export const tellingOf = (air: Air, { world, scenario }: Run): Telling => ({
+export const tellingOf = (air: Air, { world, effective }: Run): Telling => ({
   air,
   names: world.names,
-  listens: Boolean(radioOf(scenario)['carrier_sense'] ?? radioFacts(radioOf(scenario)).carrier_sense),
+  listens: Boolean(radioOf(effective)['carrier_sense'] ?? radioFacts(radioOf(effective)).carrier_sense),
 })
 
 /** Names nodes inside a sentence, each once. */
