@@ -212,6 +212,14 @@ export async function speed(page: Page, value: number): Promise<void> {
   await page.getByRole('combobox', { name: 'Speed' }).selectOption(String(value))
 }
 
+/**
+ * Waits until the canvases are painted again. A click on a canvas hits what was painted last. Playwright's own waiting does
+ * not cover that, because it counts the browser's frames and not the slower ones of fixtures.ts.
+ */
+export async function repainted(page: Page): Promise<void> {
+  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+}
+
 /** Waits until the camera rests: every node stays where it is for five frames. */
 export async function rested(page: Page): Promise<void> {
   await page.evaluate(async () => {

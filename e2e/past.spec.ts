@@ -2,12 +2,13 @@
 import type { Page } from '@playwright/test'
 import { test } from './fixtures.ts'
 import {
-  clickNode,
   clickable,
+  clickNode,
   expect,
   grown,
   menuItem,
   openMesh,
+  repainted,
   speed,
   switchOff,
   until,
@@ -77,7 +78,7 @@ test(
     await pointAt(now.t - 5)
     // The scale grows with the drawn time, which may lag. It is final once a moment of the past has been painted.
     await until(page, () => window.ringcast.present !== null)
-    await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+    await repainted(page)
     await pointAt(before - 1)
     await page.mouse.up()
     await looksBack(page, before - 1.5, before - 0.5)

@@ -1,7 +1,7 @@
 /** Opens the example scenarios, and reads what the pictures draw. */
 import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import { legitimate, openSession } from './page.ts'
+import { legitimate, openSession, repainted } from './page.ts'
 
 /** Opens the scenario of an example in a new page, paused at its start. `changes` replace fields of the scenario. */
 export async function openExampleFile(page: Page, name: string, changes: object = {}): Promise<void> {
@@ -25,7 +25,7 @@ export async function caughtUp(page: Page): Promise<void> {
       !window.ringcast.replaying &&
       Math.abs(window.ringcast.drawn - window.ringcast.t) < 1e-6,
   )
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+  await repainted(page)
 }
 
 /** Waits until a running network is correct, and the pictures, which lag behind the run, show that too. */
@@ -33,7 +33,7 @@ export async function drawnHealed(page: Page): Promise<void> {
   await legitimate(page)
   const healed = await page.evaluate(() => window.ringcast.t)
   await page.waitForFunction((t) => window.ringcast.drawn > t, healed)
-  await page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))))
+  await repainted(page)
 }
 
 /** Returns the texts that a saved copy of a picture has, with their positions in the viewport. */

@@ -4,6 +4,7 @@ import { checkInBothThemes } from './axe.ts'
 import { test } from './fixtures.ts'
 import { clickNode, cutLink, expect, live, openSession, switchOff, watcherOf } from './page.ts'
 import { runCommand } from './palette.ts'
+import { caughtUp } from './pictures.ts'
 import {
   backToNow,
   latestPublication,
@@ -141,6 +142,7 @@ test('a healing time becomes final and outlasts a relapse, also after rewinding 
   await expect(story(page)).toHaveAttribute('data-phase', 'legitimate')
   await expect(lane).toHaveText('3.0 s, 3 rounds')
 
+  await caughtUp(page) // the scale grows with the drawn time
   const x = await page.evaluate(() => window.ringcast.timeX(33.7))
   const { y, height } = (await slider(page).boundingBox())!
   await page.mouse.click(x!, y + height / 2)

@@ -1,6 +1,6 @@
 /** Operates the row of time controls, and the timeline that it opens into. */
 import type { Locator, Page } from '@playwright/test'
-import { expect } from './fixtures.ts'
+import { expect, repainted } from './page.ts'
 
 export const timeButton = (
   page: Page,
@@ -35,6 +35,7 @@ export async function openTimeline(page: Page): Promise<Locator> {
 export async function clickMark(page: Page, t: number): Promise<void> {
   await openTimeline(page)
   await slider(page).hover()
+  await repainted(page) // the closed timeline may lack the mark
   const { x, y } = (await slider(page).boundingBox())!
   const left = await page.evaluate((time) => window.ringcast.timeX(time), t)
   await page.mouse.click(left ?? x, y + 14)
