@@ -41,7 +41,7 @@ from engine.run.measure.radio_budget import percent
 from engine.run.measure.report_types import Report
 from engine.run.report import run_report
 from engine.run.run import Run
-from engine.scenario.migrations import expectation_of
+from engine.scenario.earlier.counterexamples import expectation_of
 from engine.scenario.proposal import PROPOSED_TOPOLOGY, proposed_scenario
 from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
 

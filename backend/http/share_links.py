@@ -1,6 +1,7 @@
 """Converts between share link fragments and the server's runs, sessions and response bodies."""
 
 import asyncio
+from collections.abc import Sequence
 from dataclasses import replace
 
 from backend.http.bodies import SharedLink, Unlinked
@@ -10,6 +11,7 @@ from engine.core.errors import ScenarioError
 from engine.run import sharing
 from engine.run.run import Run
 from engine.scenario import share_link
+from engine.scenario.automatic.record import Automatic
 from engine.scenario.scenario import Scenario, as_document
 from engine.scenario.share_link import Shared
 
@@ -19,9 +21,14 @@ LEAD_S = 3.0
 """A link to a moment starts its run this many seconds before that moment."""
 
 
-def make_link(run: Run, first_command: int | None = None, present_s: float = 0.0) -> SharedLink:
-    """Return the run so far as a share link. The events from `first_command` on were given during the run."""
-    return _as_link(shared_run(run, first_command, present_s), run.digest, run.now)
+def make_link(
+    run: Run,
+    first_command: int | None = None,
+    present_s: float = 0.0,
+    compared: Sequence[Automatic] | None = None,
+) -> SharedLink:
+    """Return the run so far as a share link. `shared_run` explains the arguments."""
+    return _as_link(shared_run(run, first_command, present_s, compared), run.digest, run.now)
 
 
 def moment_link(text: str, question: str) -> SharedLink:

@@ -11,7 +11,7 @@ from backend.jobs.schemas import SweepNetwork, SweepPicture
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
-from engine.scenario.migrations import document_of_row
+from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.scenario import load_scenario
 
 MAX_NODES, MAX_LINKS = 1_000, 12_000

@@ -23,7 +23,7 @@ from backend.jobs.schemas import SweepDots, SweepFailure, SweepRun
 from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.registry import REPLACEABLE
-from engine.scenario.migrations import document_of_row
+from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Plan, sources
 from engine.sweeps.columns import axis_columns

@@ -19,8 +19,8 @@ from engine.core.errors import ScenarioError
 from engine.documents.wording import called
 from engine.run.records.deliveries import Publication
 from engine.run.run import Run
+from engine.scenario.earlier.counterexamples import expectation_of
 from engine.scenario.expectation import Expectation
-from engine.scenario.migrations import expectation_of
 from engine.scenario.scenario import Scenario, as_document
 
 MOST_NODES = 64  # a larger network is no counterexample, and would take long to test

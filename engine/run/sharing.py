@@ -1,19 +1,48 @@
-"""Records the engine version and the plug-ins in a share link, and checks whether this Ringcast can reproduce its run."""
+"""Records in a share link what its run depends on, and checks whether this Ringcast can reproduce that run."""
+
+from collections.abc import Sequence
 
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
 from engine.registry import digest_of, lacks_plugin, protocols
+from engine.run.setup.setup import Setup
+from engine.scenario.automatic.record import Automatic, automatic_values, with_compared_runs
 from engine.scenario.scenario import Scenario
 from engine.scenario.share_link import Shared
 
 
-def shared(scenario: Scenario) -> Shared:
-    """Return the content of a share link to the start of this scenario, with the engine version and the needed plug-ins."""
+def shared(
+    scenario: Scenario, automatic: Automatic | None = None, compared: Sequence[Automatic] | None = None
+) -> Shared:
+    """Return the content of a share link to the start of this scenario, with all that its runs depend on.
+
+    `automatic` has the automatic values of its main run, and `compared` those of each compared run. Finding them takes
+    as long as building the networks, so pass them if the runs exist.
+    """
+    if automatic is None:
+        automatic = _automatic(scenario)
+    if compared is None:
+        # A compared run leaves out the commands that it cannot execute, and its own values depend on no command.
+        joins = tuple(
+            event for event in scenario.events if event.do == "add-node"
+        )  # settings may name these nodes
+        plain = scenario.model_copy(update={"events": joins})
+        compared = [_automatic(plain.of(variant)) for variant in scenario.compare]
     known = protocols()
     choices = [scenario.protocol, *(variant.protocol for variant in scenario.compare)]
     specs = [known.get(choice.name) for choice in choices if choice]
     plugins = {spec.name: (spec.origin.file, spec.origin.digest) for spec in specs if spec and spec.origin}
-    return Shared(scenario, ENGINE_VERSION, plugins=plugins)
+    recorded = with_compared_runs(automatic, scenario.compare, compared)
+    return Shared(scenario, ENGINE_VERSION, plugins=plugins, automatic=recorded)
+
+
+def _automatic(scenario: Scenario) -> Automatic:
+    """Return the automatic values of a scenario's run, or no values if it cannot be simulated."""
+    try:
+        setup = Setup(scenario, None, drawn=False, judged=False)
+    except ScenarioError:
+        return {}
+    return automatic_values(setup.scenario, setup.automatic_params)
 
 
 def require_plugins(link: Shared) -> None:

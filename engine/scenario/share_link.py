@@ -3,6 +3,7 @@
 A fragment is `s1.` and base64url of raw deflate of canonical JSON, with a checksum at the end:
 
     {"s": scenario as written, "e": engine version, "d": digest, "t": virtual time of the digest,
+     "a": the automatic values by their paths, with which another engine version repeats the run,
      "b": start so many seconds before t, "q": a question about that moment,
      "p": the plug-ins that it needs, as {protocol: [name of its file, hash of its source]}}
 
@@ -22,14 +23,14 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Annotated, Any
 
-from pydantic import Field, ValidationError
+from pydantic import Field, JsonValue, ValidationError
 
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import Name, Part, Text, Time
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.validation import explain
-from engine.scenario.migrations import as_simulated_by
+from engine.scenario.earlier.stored_runs import as_simulated_by
 from engine.scenario.scenario import Scenario, as_document, dump, load_scenario
 
 PREFIX = "s1."
@@ -57,6 +58,7 @@ class Shared:
     """The content of a share link: a scenario, the version of the engine, and the digest of the run at `end_s`.
 
     The link opens the run `lead_s` seconds before `end_s` and lets it continue. If `lead_s` is None, it pauses at `end_s`.
+    `automatic` has the values that the engine has chosen, or is None if they are not recorded.
     """
 
     scenario: Scenario
@@ -66,6 +68,7 @@ class Shared:
     lead_s: float | None = None
     question: str = ""
     plugins: Mapping[str, tuple[str, str]] = field(default_factory=dict)
+    automatic: Mapping[str, Any] | None = None
 
 
 MAX_QUESTION = 160
@@ -81,6 +84,7 @@ class _About(Part):
     b: Time | None = None
     q: Question = ""
     p: dict[Name, tuple[Annotated[str, Text(255, printable=True)], Name]] = Field(default={}, max_length=4)
+    a: dict[Annotated[str, Text(200, 1)], JsonValue] | None = Field(default=None, max_length=500)
 
 
 def encode(shared: Shared) -> str:
@@ -95,6 +99,7 @@ def encode(shared: Shared) -> str:
         "b": shared.lead_s,
         "q": shared.question,
         "p": dict(shared.plugins),
+        "a": shared.automatic,
     }
     packet = {"s": tree, **_read_about(metadata).model_dump(exclude_defaults=True)}
     text = dump(packet)
@@ -133,10 +138,12 @@ def decode(fragment: str) -> Shared:
     if not isinstance(packet, dict) or not isinstance(packet.get("s"), dict):
         raise ScenarioError("link", _shortened(fragment), "a share link of a scenario", "no scenario inside")
     # "s" is the scenario. The other keys are the engine version (e), digest (d), end time (t), lead time (b),
-    # question (q) and plug-ins (p).
+    # question (q), plug-ins (p) and automatic values (a).
     metadata = _read_about({k: v for k, v in packet.items() if k != "s"})
-    scenario = as_simulated_by(metadata.e, load_scenario({"version": 1, **packet["s"]}, "link"))
-    return Shared(scenario, metadata.e, metadata.d, metadata.t, metadata.b, metadata.q, metadata.p)
+    scenario = load_scenario(as_simulated_by(metadata.e, {"version": 1, **packet["s"]}, metadata.a), "link")
+    return Shared(
+        scenario, metadata.e, metadata.d, metadata.t, metadata.b, metadata.q, metadata.p, metadata.a
+    )
 
 
 def _read_about(fields: dict[str, Any]) -> _About:

@@ -22,6 +22,7 @@ from backend.http.bodies import (
 from backend.http.errors import refusals
 from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
+from backend.live.hosting.session_builder import stored_scenario
 from backend.live.hosting.session_host import unknown
 from backend.live.questions.metric_moment import moment_search
 from backend.live.questions.why import Question, what_was_said, who_set
@@ -161,7 +162,9 @@ async def info(server: Server, id: Id) -> SessionInfo:
 async def scenario(server: Server, id: Id) -> Document:
     """The scenario document with every command so far. This does not load a parked session from disk."""
     session = await server.sessions.look(id)
-    return session.document if isinstance(session, Track) else session.scenario
+    return (
+        session.document if isinstance(session, Track) else await asyncio.to_thread(stored_scenario, session)
+    )
 
 
 @router.get("/{id}/report", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
@@ -225,7 +228,7 @@ async def link(
     return await server.sessions.on(
         id,
         lambda track: share_links.make_link(
-            track.share(stay=stay), track.shared.first_command, track.present.now
+            track.share(stay=stay), track.shared.first_command, track.present.now, track.of_compared_runs
         ),
     )
 

@@ -6,7 +6,7 @@ from engine.core.errors import ScenarioError
 from engine.core.origin import Origin
 from engine.registry import BUILT_IN, REPLACEABLE, lacks_plugin, protocols
 from engine.run.run import Run
-from engine.scenario.migrations import has_plugin_changed, meant_plugin
+from engine.scenario.earlier.plugins import has_plugin_changed, meant_plugin
 
 
 def plugin_hashes(run: Run) -> dict[str, str]:

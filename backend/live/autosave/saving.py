@@ -24,6 +24,7 @@ from backend.live.tracks.track import Track
 from backend.storage.store import Parked, Progress, Store, pack
 from engine import ENGINE_VERSION
 from engine.core.errors import PluginError, ProtocolBug
+from engine.scenario.automatic.record import with_compared_runs
 
 log = logging.getLogger("ringcast")
 
@@ -86,6 +87,7 @@ class Record:
             branches=stored_branches.store(main.branches),
             tracks=self.tracks,
             plugins=self._plugins | changed_program.plugin_hashes(run),
+            automatic=with_compared_runs(run.automatic, run.scenario.compare, main.of_compared_runs or ()),
             unknown=self._unknown,
         )
         packed_snapshot = None

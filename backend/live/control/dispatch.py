@@ -161,7 +161,10 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
                 session.audience.point(viewer, x, y, node)
             case Link():
                 first_command, present_s = track.shared.first_command, session.main.present.now
-                viewer.send(Linked(fragment=link_to_current_moment(session.run, first_command, present_s)))
+                compared = session.main.of_compared_runs
+                viewer.send(
+                    Linked(fragment=link_to_current_moment(session.run, first_command, present_s, compared))
+                )
             case Look(box=box, pane=pane, selected=selected, lesson=lesson):
                 session.audience.look(viewer, box, pane=pane, selected=selected, lesson=lesson)
             case Follow(value=follows):

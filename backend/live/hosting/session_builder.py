@@ -8,6 +8,7 @@ import logging
 from collections.abc import Callable
 from dataclasses import dataclass, replace
 from functools import partial
+from typing import Any
 
 from backend.live.autosave import changed_program
 from backend.live.playback.clock import Load
@@ -18,10 +19,15 @@ from backend.live.tracks import size_limits
 from backend.settings import Settings
 from backend.storage.store import Parked, unpack
 from engine.run.run import Run
-from engine.scenario.migrations import as_simulated_by
+from engine.scenario.earlier.stored_runs import as_simulated_by
 from engine.scenario.scenario import Scenario, load_scenario
 
 log = logging.getLogger("ringcast")
+
+
+def stored_scenario(parked: Parked) -> dict[str, Any]:
+    """Return the document that repeats the runs of a stored session, whichever engine version has stored it."""
+    return as_simulated_by(parked.engine, parked.scenario, parked.extra.get("automatic"))
 
 
 @dataclass
@@ -84,13 +90,8 @@ class SessionBuilder:
         run = await self._resume(parked)
         replayed = run is None
         if run is None:
-            # Build the run at time 0, with the scenario adapted to the engine version that stored it.
             run = await self.load.build(
-                lambda: Run(
-                    as_simulated_by(parked.engine, load_scenario(parked.scenario)),
-                    trace="none",
-                    engine="live",
-                )
+                lambda: Run(load_scenario(stored_scenario(parked)), trace="none", engine="live")
             )
             start.goal = parked.t
         # Tell the viewers if the engine or a plug-in has changed since the session was stored.

@@ -56,7 +56,8 @@ class Start:
     `hurry`: simulate the start-up faster; a session that returns from disk does not.
     `moment`: what the session is about. `first_command`: how many events the scenario had before the owner gave
     commands; None: all of them. `led`: the session to which the owner has moved. `plugins`: by protocol name, the hash of
-    each plug-in that its runs were simulated with. `unknown`: stored fields that this version does not know, but keeps.
+    each plug-in that its runs were simulated with. `automatic`: the automatic values of its runs, with which another
+    engine version repeats them. `unknown`: stored fields that this version does not know, but keeps.
     """
 
     note: str | None = None
@@ -72,6 +73,7 @@ class Start:
     branches: StoredBranches = field(default_factory=StoredBranches)
     tracks: TrackNumbers = field(default_factory=TrackNumbers)
     plugins: dict[str, str] = field(default_factory=dict)
+    automatic: dict[str, Any] | None = None
     unknown: dict[str, Any] = field(default_factory=dict)
 
 

@@ -307,6 +307,10 @@ class Comparison:
         self._numbers.compared = [number for number, _ in self._all()]
         for run in {self.main.run, self.main.present}:
             run.scenario = self.note_in(run.scenario)
+        records = [follower.track.present.automatic for follower in self.followers]
+        for index in self._unavailable:
+            records.insert(index, {})
+        self.main.of_compared_runs = records
 
     # --- following
 

@@ -25,6 +25,7 @@ from backend.live.wire.welcome import ComparedInfo
 from backend.settings import Settings
 from engine.run.measure.delivery_states import is_final
 from engine.run.run import Run
+from engine.scenario.automatic.record import Automatic
 from engine.scenario.scenario import as_document
 
 RECENT = 10
@@ -54,6 +55,7 @@ class Track:
         self, id: str, run: Run, shared: Shared, start: Start, main: Broadcast | None = None
     ) -> None:
         self.id, self.shared = id, shared
+        self.of_compared_runs: list[Automatic] | None = None  # their automatic values, once they are built
         settings, first = shared.settings, shared.first_command
         self.branches = Branches(Branch(run.scenario, run.now, first, curves=start.curves))
         stored_branches.restore(self.branches, start.branches)

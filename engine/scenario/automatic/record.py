@@ -4,7 +4,7 @@ Reports, links, sessions and the rows of sweeps keep this list beside their docu
 choose other values, and repeats the run by writing the recorded ones into the document.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any, TypeAlias
 
 from engine.documents.written import written
@@ -12,7 +12,7 @@ from engine.radios.lora import LoRa
 from engine.radios.mac_choice import MacChoice
 from engine.scenario.automatic_area import side_m
 from engine.scenario.automatic_radio import device_settings
-from engine.scenario.scenario import Settled
+from engine.scenario.scenario import Settled, Variant
 
 Automatic: TypeAlias = dict[str, Any]
 """Values by their paths in a document, such as `workload.start_s` or `protocol.params.hello_s`."""
@@ -36,6 +36,26 @@ def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
             found[f"workload.{name}"] = getattr(workload, name)
     omitted = (name for name in ("warmup_s", "duration_s") if written(scenario, name) is None)
     return found | {name: getattr(scenario, name) for name in omitted}
+
+
+def with_compared_runs(
+    automatic: Automatic, variants: Sequence[Variant], records: Sequence[Automatic]
+) -> Automatic:
+    """Return a run's values together with those of its compared runs, which get paths such as `compare.0.radio.mac`.
+
+    A compared run has only its own parameters, and its own radio if it names a radio. It shares all other values.
+    """
+    found = dict(automatic)
+    for k, (variant, record) in enumerate(zip(variants, records, strict=False)):
+        own = ("protocol.", "radio.") if variant.radio else ("protocol.",)
+        found |= {f"compare.{k}.{path}": x for path, x in record.items() if path.startswith(own)}
+    return found
+
+
+def of_compared_run(automatic: Mapping[str, Any], k: int) -> Automatic:
+    """Return the values that `with_compared_runs` has added for the k-th compared run, by their paths in that run."""
+    prefix = f"compare.{k}."
+    return {path.removeprefix(prefix): x for path, x in automatic.items() if path.startswith(prefix)}
 
 
 def written_into(document: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:

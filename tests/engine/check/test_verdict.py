@@ -15,7 +15,7 @@ from engine.check.search import Checker
 from engine.check.verdict import verdict
 from engine.core.promises import Assumption, Promise
 from engine.registry import BUILT_IN
-from engine.scenario.migrations import expectation_of
+from engine.scenario.earlier.counterexamples import expectation_of
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import decode
 

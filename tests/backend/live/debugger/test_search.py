@@ -7,7 +7,7 @@ import pytest
 from backend.live.debugger import search as finding
 from engine import registry
 from engine.plugins import load
-from engine.scenario.migrations import expectation_of
+from engine.scenario.earlier.counterexamples import expectation_of
 from engine.scenario.share_link import decode
 from tests.backend.http.test_source import latest
 from tests.backend.live.timeline.test_past import ask, play_to

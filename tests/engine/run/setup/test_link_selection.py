@@ -12,7 +12,7 @@ from engine.run.batch import play_one
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario import share_link
-from engine.scenario.migrations import correction_note, document_of_row
+from engine.scenario.earlier.stored_runs import correction_note, document_of_row
 from engine.scenario.scenario import as_document, load_scenario
 from engine.sweeps.checks import load_checked
 from spark_batch.commands import sweep as sweep_command

@@ -1,0 +1,58 @@
+"""Writes the defaults of the versions before 3.0 into a stored document, where today's choice could differ."""
+
+from typing import Any
+
+from engine.networks.random_networks import Geometric
+from engine.radios.ideal import IdealRadio
+from engine.radios.shared_medium import SharedMedium
+from engine.scenario.earlier.pinned import (
+    Document,
+    from_runs,
+    part_of,
+    pinned,
+    radios_of,
+    runs_of,
+    topology_of,
+    with_omitted,
+)
+
+_SIDE_M, _LORA_RANGE_M = 1_000, 1_300
+_START_S, _RATE_PER_S = 30, 0.1
+
+
+def with_old_defaults(document: Document) -> Document:
+    """Return a copy of the document that gives the run of version 2.7.0."""
+    document = pinned(from_runs([_with_simple_mac(run) for run in runs_of(document)]))
+    return with_omitted(document, _area(document) | _traffic(document))
+
+
+def _with_simple_mac(run: Document) -> Document:
+    is_log_distance = part_of(run, "radio").get("kind") == "log-distance"
+    return with_omitted(run, {"radio.mac": "simple"}) if is_log_distance else run
+
+
+def _area(document: Document) -> dict[str, Any]:
+    """Return the side of a random network. Only LoRa enlarged it, and only as the main run's radio."""
+    if not any(radio.needs_metres for radio in radios_of(document)):
+        return {}
+    if not isinstance(topology := topology_of(document), Geometric) or topology.mean_degree is None:
+        return {}
+    is_lora = part_of(document, "radio").get("kind") == "lora"
+    return {"topology.side_m": topology.side_for(_LORA_RANGE_M) if is_lora else _SIDE_M}
+
+
+def _traffic(document: Document) -> dict[str, Any]:
+    radios, workload = radios_of(document), document.get("workload")
+    if not isinstance(workload, dict):
+        return {"warmup_s": 0} if any(radio.time_scale > 1 for radio in radios) else {}
+    values: dict[str, Any] = {"workload.start_s": _START_S}
+    if any(isinstance(radio, SharedMedium) for radio in radios):
+        values["workload.rate_per_s"] = _RATE_PER_S
+    # The traffic ended with the run. Further traffic changes the last deliveries if frames or subscribers can get lost.
+    if workload.get("churn_per_s") or any(
+        not isinstance(radio, IdealRadio) or radio.loss for radio in radios
+    ):
+        times = document.get("duration_s"), workload.get("start_s", _START_S)
+        if len(numbers := [t for t in times if isinstance(t, int | float)]) == len(times):
+            values["workload.end_s"] = max(numbers)
+    return values

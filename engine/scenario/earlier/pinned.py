@@ -1,0 +1,119 @@
+"""Keeps today's rules from choosing settings for a stored run, by writing the values that apply without these rules.
+
+A value is written only where today's choice could differ, so that the opened document stays easy to edit. The document has
+not been validated yet, so any part of it may be missing or have the wrong type.
+"""
+
+from collections.abc import Mapping
+from contextlib import suppress
+from typing import Any, TypeAlias
+
+from engine.core.errors import ScenarioError
+from engine.documents.validation import load_part
+from engine.networks.source import Source
+from engine.networks.topology import Topology
+from engine.radios.ideal import IdealRadio
+from engine.radios.lora import LoRa, Modulation
+from engine.radios.radio import ProtocolHints, Radio
+from engine.radios.registry import load_radio
+from engine.scenario.automatic.record import written_into
+from engine.scenario.automatic_radio import device_settings, radio_for
+from engine.scenario.scenario import load_scenario
+
+Document: TypeAlias = dict[str, Any]
+
+_LORA = {"preset": "long-fast", "tx_dbm": 22, "measured_tx_dbm": 22, "measured_bandwidth_hz": 250_000}
+"""The settings of LoRa that apply without those of a network's device."""
+_WITHOUT_CHOICES = (
+    *("psvr", "psvr2", "ringps", "shen", "single-tree", "source-trees", "flooding", "token-ring"),
+    *("sb", "sf", "brokers", "simple-routing", "phoenix", "mft", "aodv"),
+)
+"""Protocols that have neither a route metric nor roles, and whose names no plug-in can take."""
+
+
+def with_omitted(document: Document, values: Mapping[str, Any]) -> Document:
+    """Return a copy of the document with those of the values, by their paths, that it omits."""
+    return written_into(document, {path: x for path, x in values.items() if _omits(document, path)})
+
+
+def _omits(part: Any, path: str) -> bool:
+    for name in path.split("."):
+        if not isinstance(part, dict):
+            return False
+        if (part := part.get(name)) is None:
+            return True
+    return False
+
+
+def part_of(document: Document, name: str) -> Document:
+    """Return the object in this field, or an empty object if the field has none."""
+    part = document.get(name)
+    return part if isinstance(part, dict) else {}
+
+
+def runs_of(document: Document) -> list[Document]:
+    """Return the document and the entries of its field `compare`. Each of them may have a radio and a protocol."""
+    compared = document.get("compare")
+    are_valid = isinstance(compared, list) and all(isinstance(run, dict) for run in compared)
+    return [document, *(document["compare"] if are_valid else ())]
+
+
+def from_runs(runs: list[Document]) -> Document:
+    """Return the document whose `runs_of` are `runs`."""
+    document, *compared = runs
+    return document | {"compare": compared} if compared else document
+
+
+def radios_of(document: Document) -> list[Radio]:
+    """Return the valid radios that the document and its compared runs name."""
+    radios: list[Radio] = []
+    for run in runs_of(document):
+        with suppress(ScenarioError):
+            radios += [load_radio(run["radio"])] if part_of(run, "radio") else []
+    return radios
+
+
+def topology_of(document: Document) -> Source | None:
+    """Return the document's topology, or None if it is invalid."""
+    with suppress(ScenarioError):
+        topology: Source = load_part(Topology, part_of(document, "topology"), "topology")
+        return topology
+    return None
+
+
+def pinned(document: Document) -> Document:
+    """Return the document with the ideal radio, LoRa's own settings and the declared parameters, where it omits them."""
+    if (topology := topology_of(document)) is None:
+        return document
+    if not isinstance(radio_for(topology, None), IdealRadio):
+        document = with_omitted(document, {"radio": {"kind": "ideal"}})
+    document = from_runs([_without_device(run, topology) for run in runs_of(document)])
+    has_hints = any(radio.protocol_hints != ProtocolHints() for radio in radios_of(document))
+    if has_hints or any(_has_choices(part_of(run, "protocol")) for run in runs_of(document)):
+        document = with_omitted(document, {"protocol_defaults": "declared"})
+    return document
+
+
+def _without_device(run: Document, topology: Source) -> Document:
+    for radio in radios_of({"radio": run.get("radio")}):
+        chosen = device_settings(topology, radio) if isinstance(radio, LoRa) else {}
+        # A written preset replaces the device's whole modulation.
+        names = ("preset" if name in Modulation._fields else name for name in chosen)
+        run = with_omitted(run, {f"radio.{name}": _LORA[name] for name in names})
+    return run
+
+
+def _has_choices(protocol: Document) -> bool:
+    """Return whether a parameter may be chosen on any radio. A timeout follows a written period."""
+    is_known = protocol.get("name") in _WITHOUT_CHOICES
+    return bool(protocol) and (
+        not is_known or any(name.endswith("_s") for name in part_of(protocol, "params"))
+    )
+
+
+def without_link_selection(document: Document) -> Document:
+    """Return the document with `link_selection` off, unless none of its runs can have weak links."""
+    with suppress(ScenarioError):
+        if load_scenario(document).without_link_selection().link_selection == "off":
+            return document | {"link_selection": "off"}
+    return document
