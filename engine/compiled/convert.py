@@ -107,6 +107,8 @@ def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
         "root": sim.env.root,
         "peers": sim.peers,
         "alive": sim.alive,
+        "on_since": net.on_since.tolist(),
+        "out_of_range": net.out_of_range.astype(bool).tolist(),
         "crash_seq": net.crash_seq.tolist(),
         "works": sim.works,
         "loss": sim.loss,
@@ -219,6 +221,7 @@ def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     net.traffic[:], net.radio_s[:] = other.meter()
     net.drawn[:] = [streams.drawn for streams in other.streams]
     net.alive[:], net.crash_seq[:] = sim.alive, other.crash_seq
+    net.on_since[:], net.out_of_range[:] = other.on_since, other.out_of_range
     for v, row in enumerate(other.loss):
         net.loss[sim.links.offset[v] : sim.links.offset[v + 1]] = row
         sim.update_receivers(v)

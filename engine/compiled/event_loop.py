@@ -79,7 +79,7 @@ from engine.core.engine import JITTER
 from engine.core.medium.medium import FRAME_DUE
 from engine.core.rng import P_LOSS, P_TIMER
 from engine.core.trace import DEAD_LINK, DEAD_NODE, FILTERED, LOSS
-from engine.core.underlay import access_slot
+from engine.core.underlay import access_slot, access_works
 
 FAR = False  # whether the protocol has messages to far nodes
 ONLY_FOR = False  # whether it has messages for one subscriber
@@ -278,7 +278,10 @@ def receive_frame(st: Any, net: Any, f: int) -> None:
         k[EVENTS] += 1 - last + first
         last = first
         w = access_slot(j)
-        count = record_outcome(net, frame, w, np.int64(NONE), NONE if net.alive[w] else DEAD_NODE, count)
+        lost = DEAD_LINK if net.alive[w] else DEAD_NODE
+        count = record_outcome(
+            net, frame, w, np.int64(NONE), NONE if access_works(net, v, w) else lost, count
+        )
     for e in range(first, last):
         # A mobile neighbour that is out of range counts neither as a receiver nor as a drop.
         if j == NONE and net.link[e][L_WORKS] == AWAY:

@@ -23,10 +23,13 @@ from engine.compiled.snapshot import compilable
 from engine.core.medium.meter import PUBLISHED, UPKEEP, count_access
 from engine.core.rng import GOLD, UNIT
 from engine.core.trace import DELIVER, DROP, FILTERED, RECV, ROUTE, SEND, UNTRACED
+from engine.core.underlay import access_works
 
 FIELDS = (
     *("k", "clock", "periods", "streams", "drawn"),  # numbers and clock
     *("offset", "link", "alive", "loss", "gates"),  # the radio: slots, what works
+    "on_since",  # by node: when it was last switched on
+    "out_of_range",  # by node: see engine.core.underlay
     "crash_seq",  # by node: the sequence number at its latest crash, which discards its earlier entries
     "returned",  # by kind of message: the kind under which it comes back if nobody acknowledged it, or NONE
     *("frame_t", "frame", "lists", "receivers"),  # frames in flight
@@ -97,6 +100,7 @@ inlined = compilable(forceinline=True)
 not_inlined = compilable(forceinline=False)
 """For long functions that are seldom called: inlined, they would only make the code larger."""
 
+inlined(access_works)
 not_inlined(count_access)
 
 

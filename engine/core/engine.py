@@ -109,6 +109,9 @@ class Engine(Protocol):
     def attach(self, v: int, router: int) -> None:
         """Attach client v to another router."""
 
+    def set_out_of_range(self, v: int, is_out: bool) -> None:
+        """Set whether client v is out of its router's range, where the link of `engine.core.underlay` loses every frame."""
+
     def update_signals(self, medium: Medium) -> None:
         """Use the signal strengths of a changed network."""
 

@@ -11,7 +11,8 @@ and its ACK both arrive: 1 / (forward ratio × backward ratio). Costs are rounde
 depend on the order of addition, and links of equal quality give the same routes as the default.
 
 A client has no radio link. `home[v]` is the router that it is attached to; a router is its own home. Between the two a
-message takes as long as a frame on an ideal radio, and does not get lost. Such a frame has the slot `access_slot(w)`.
+message takes as long as a frame on an ideal radio, and gets lost only while the client is out of its router's range.
+Such a frame has the slot `access_slot(w)`.
 """
 
 from array import array
@@ -56,6 +57,11 @@ def access_slot(w: int) -> int:
     The function is its own inverse, so it also turns such a slot into its node.
     """
     return NONE - 1 - w
+
+
+def access_works(net: Any, v: int, w: int) -> bool:
+    """Whether a frame from v reaches w on the link between a client and its router. `net` has either engine's tables."""
+    return bool(net.alive[w] and (v == w or not (net.out_of_range[v] or net.out_of_range[w])))
 
 
 class _Search(NamedTuple):

@@ -58,7 +58,6 @@ class WarningKind(StrEnum):
     STRICT_THRESHOLD = "strict-threshold", PROTOCOL
     NO_LINK_SELECTION = "no-link-selection", PROTOCOL
     EARLY_PUBLICATIONS = "early-publications", BY_CASE
-    CLIENT_OUT_OF_RANGE = "client-out-of-range", BY_CASE
     RADIO_RANGE = "radio-range", BY_CASE
     MISSING_LINKS = "missing-links", Advice("radio", "antenna_height_m")
     DEVICE_SETTINGS = "device-settings", BY_CASE

@@ -30,6 +30,8 @@ def save(sim: Simulator) -> dict[str, Any]:
         "root": sim.st.env.root,
         "peers": sim.peers,
         "alive": sim.alive,
+        "on_since": sim.on_since,
+        "out_of_range": sim.out_of_range,
         "crash_seq": sim.crash_seq,
         "works": sim.works,
         "loss": sim.loss,
@@ -70,6 +72,8 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
         return (t, seq, v, slot, kind, m)
 
     sim.alive[:] = saved["alive"]
+    sim.on_since[:] = saved["on_since"]
+    sim.out_of_range[:] = saved["out_of_range"]
     sim.crash_seq[:] = saved["crash_seq"]
     sim.works[:] = saved["works"]
     sim.loss[:] = saved["loss"]

@@ -45,7 +45,7 @@ from engine.core.medium.meter import (
 from engine.core.medium.reach import SlotChange
 from engine.core.portable_math import LN10, log
 from engine.core.rng import GOLD, MASK, P_LOSS, mix, stream_base
-from engine.core.trace import AIRBORNE, FADING, FILTERED
+from engine.core.trace import AIRBORNE, DEAD_NODE, FADING, FILTERED
 from engine.interpreted.event_queue import Event
 from engine.interpreted.simulator_state import SimulatorState
 
@@ -69,6 +69,7 @@ class FramesInFlight:
         if given.mac_rules:
             self.rules = import_module(given.mac_rules)
         self.alive, self.traffic, self.radio_s = sim.alive, sim.traffic, sim.radio_s
+        self.on_since, self.out_of_range = sim.on_since, sim.out_of_range
         self.bit_hazards, self.ratio_index = given.bit_hazards, given.ratio_index
         self.decay, self.fades, self.air_s = medium.DECAY, given.fades, given.air_s
         self.noise_floor_mw, self._phase_seed = given.noise_floor_mw, given.phase_seed
@@ -406,12 +407,14 @@ class FramesInFlight:
                 self._probability(v, self.offset[v] + slot, bits, period) for slot in sim.in_reach[v]
             ]
         words.append(seq)
-        reached = []
+        reached, on_since, begin = [], self.on_since, self.start_s[x]
         for receiver, probability in zip(sim.receivers[v], probabilities, strict=True):
             w, i = receiver
             if probability == ALWAYS or (probability != NEVER and chance(v) < probability):
+                if on_since[w] > begin:
+                    sim.record_drop(t, seq, v, kind, w, DEAD_NODE)
                 # The frame has arrived, but node w accepts it only if its gate flag for the sender's slot i is set.
-                if gate is None or gate[w][i]:
+                elif gate is None or gate[w][i]:
                     reached.append(receiver)
                     words.append(w)
                 else:

@@ -39,8 +39,8 @@ from engine.core.medium.meter import (
 )
 from engine.core.medium.reach import Reach, SlotChange
 from engine.core.rng import P_TIMER, Stream
-from engine.core.trace import CHUNK, DEAD_NODE, FILTERED
-from engine.core.underlay import access_slot, uses_etx
+from engine.core.trace import CHUNK, DEAD_LINK, DEAD_NODE, FILTERED
+from engine.core.underlay import access_slot, access_works, uses_etx
 from engine.interpreted.checked_port import CheckedPort
 from engine.interpreted.event_queue import Event
 from engine.interpreted.frames_in_flight import FramesInFlight
@@ -322,16 +322,16 @@ class Simulator(SimulatorState):
         reached: list[tuple[int, int]] = []
         if observing:
             self.digest.words.append(seq)
-        # A slot below NONE is the link between a client and its router, which loses a frame only if the receiver is down.
+        # A slot below NONE is the link between a client and its router, which loses no frame by chance.
         if j < NONE:
             w = access_slot(j)
-            if self.alive[w]:
+            if access_works(self, v, w):
                 if observing:
                     self.digest.words.append(w)
                 if self.delayed:
                     self.note_overtaking(seq, v, kind, [(w, NONE)])
                 return [(w, NONE)]
-            self.record_drop(t, seq, v, kind, w, DEAD_NODE)
+            self.record_drop(t, seq, v, kind, w, DEAD_LINK if self.alive[w] else DEAD_NODE)
             return []
         # The slot NONE is a broadcast. Below, w is the receiver, and i is its slot for the sender v.
         for slot in self.in_reach[v] if j == NONE else (j,):
@@ -447,6 +447,7 @@ class Simulator(SimulatorState):
         if not alive:
             self.crash_seq[v] = self.seq
         elif not self.alive[v]:
+            self.on_since[v] = self.now
             self.start_object(v)
         self.alive[v] = alive
         self.update_receivers_around(v)
@@ -487,6 +488,8 @@ class Simulator(SimulatorState):
         ):
             table.append([])
         self.alive.append(True)
+        self.on_since.append(self.now)
+        self.out_of_range.append(False)
         self.crash_seq.append(0)
         self.sent_by.append(0)
         for sizes in self.traffic:
@@ -554,6 +557,9 @@ class Simulator(SimulatorState):
 
     def attach(self, v: int, router: int) -> None:
         self.underlay.home[v] = router
+
+    def set_out_of_range(self, v: int, is_out: bool) -> None:
+        self.out_of_range[v] = is_out
 
     def clear_queue(self, v: int) -> None:
         if self.radio is not None:

@@ -56,6 +56,8 @@ class SimulatorState:
         self.radio_slot_s = delay_s
         self.reverse_slots = [[peers[w].index(v) for w in row] for v, row in enumerate(peers)]
         self.alive = [True] * self.n
+        self.on_since = [0.0] * self.n  # when each node was last switched on
+        self.out_of_range = [False] * self.n  # of clients: see engine.core.underlay
         self.works = [[True] * len(row) for row in peers]
         # The slots whose nodes are in reach: all, unless nodes move.
         self.in_reach: list[Sequence[int]] = [range(len(row)) for row in peers]

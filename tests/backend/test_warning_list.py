@@ -91,7 +91,7 @@ PLUGINS["batches"] = ProtocolSpec("batches", layers=(SUBSCRIPTIONS, BATCHES))
 ONE_DELIVERY = [subscribe("2"), publish("0", 4)]
 LOAD = {"publishers": ["0"], "subscribers": ["2"], "subscribe_s": 0, "start_s": 3}
 LORA, SLOW = {"kind": "lora", "shadowing_db": 0}, {"kind": "unit-disk", "bitrate_bps": 20_000}
-LEAVES = {"kind": "trace", "paths": {"c0": [[0, 0, 5], [0.5, 0, 500]]}}
+
 MOVES = {"kind": "trace", "paths": {"2": [[0, 20, 0], [100, 21, 0]]}}
 ROUTERS = {"kind": "explicit", "nodes": explicit(10)["nodes"], "range_m": 12}
 GRID = {
@@ -128,9 +128,6 @@ CASES = {
     Kind.NO_LINK_SELECTION: line("psvr", topology=ROUTERS, radio={"loss": 0.3}, mobility=MOVES),
     Kind.WEAK_ROUTES: line("hash", topology=GRID, radio={"kind": "log-distance"}),
     Kind.EARLY_PUBLICATIONS: measured(1, events=[publish("0", 0.5)], params={"quality_in": 0.9}),
-    Kind.CLIENT_OUT_OF_RANGE: line(
-        "hash", topology=ROUTERS, clients={"at": ["0"], "count": 1}, mobility=LEAVES, duration_s=2
-    ),
     Kind.DEFAULT_RATE: line(
         "silent", topology=explicit(300, unit="m", links=[]), radio=LORA, workload=LOAD, duration_s=4
     ),

@@ -16,10 +16,8 @@ from tests.backend.choices.pickers import served
 from tests.backend.test_warning_list import (
     CASES,
     GRID,
-    LEAVES,
     LOAD,
     LORA,
-    ROUTERS,
     explicit,
     line,
     measured,
@@ -62,9 +60,6 @@ OTHER_CASES = {
     ),
     (Kind.EARLY_PUBLICATIONS, "selected"): line(
         "psvr", [publish("0", 0.5)], topology=GRID, radio={"kind": "log-distance"}
-    ),
-    (Kind.CLIENT_OUT_OF_RANGE, "radio"): line(
-        "mft", topology=ROUTERS, clients={"at": ["0"], "count": 1}, mobility=LEAVES, duration_s=2
     ),
     (Kind.RADIO_RANGE, "generated"): line(
         "silent", topology={"kind": "geometric", "n": 12, "mean_degree": 6, "side_m": 20_000}, radio=LORA

@@ -7,7 +7,8 @@ Theory of operation. A sender repeats its frame until the receiver has woken. A 
 the *train* of all copies is one transmission on the medium. A broadcast lasts until every neighbour has woken. A unicast
 ends with its receiver's ACK, which tells the sender when that neighbour wakes (*phase lock*), so that later trains begin
 just before. Each neighbour that wakes during a train stays on for two copies, and reception is judged on one frame in that
-time. Handlers run at the train's end.
+time. Handlers run at the train's end. A node that is switched on during a train receives it only if it then wakes before
+the last frame begins.
 
 Wake-ups and copies are calculated, and cost no events. The meter gets the times of a train when the train begins, and
 `engine.run.simulation.energy` adds the idle wake-ups.
@@ -56,7 +57,7 @@ from engine.core.medium.medium import (
 )
 from engine.core.medium.meter import HEARD_S, LISTENED_S, SENT_S, TRAINS_S
 from engine.core.rng import stream_key
-from engine.core.trace import BUSY
+from engine.core.trace import BUSY, DEAD_NODE
 
 GAP_S = 0.0004  # between two copies
 MIN_PAUSE_S, MAX_PAUSE_S = 0.002, 0.004  # before every attempt
@@ -90,9 +91,14 @@ def awake_s(frame_s: float) -> float:
     return 2.0 * (frame_s + GAP_S)
 
 
+def train_wake_up(net: Any, w: int, begin: float) -> float:
+    """Return node w's first wake-up since a train began at `begin`, and since the node was last switched on."""
+    return next_wake_up(net, w, max(begin, net.on_since[w]))
+
+
 def judged_frame(net: Any, w: int, frame_s: float, begin: float, end: float) -> tuple[float, float]:
     """Return the start and the end of the frame that node w tries to receive, of a train from `begin` to `end`."""
-    frame_end = min(next_wake_up(net, w, begin) + 0.5 * (frame_s + GAP_S) + frame_s, end)
+    frame_end = min(train_wake_up(net, w, begin) + 0.5 * (frame_s + GAP_S) + frame_s, end)
     return frame_end - frame_s, frame_end
 
 
@@ -242,6 +248,8 @@ def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
     frame = net.frames[x]
     begin, end = judged_frame(net, w, frame[M_BITS] * net.radio[BIT_S], net.start_s[x], t)
     reason = reception_loss(net, frame[M_NODE], w, e, begin, end, frame[M_BITS])
+    if reason == NONE and train_wake_up(net, w, net.start_s[x]) > begin:
+        return DEAD_NODE
     if reason == NONE and frame[M_SLOT] == NONE:
         net.wake_ups[w][FRAME_END], net.wake_ups[w][TRAIN_END] = end, t
     return reason

@@ -12,7 +12,7 @@ receiver's signal to interference and noise ratio is worked out for every stretc
 send. A bit is wrong with probability ½·erfc √(ratio · bandwidth / bit rate). The hazard of a bit is -ln(1 - that
 probability); the hazards of a frame's bits add up to h, and the frame survives with probability e^-h. A unicast frame
 is answered by an ACK, which can be lost like any frame. Without an ACK the frame is sent again. A node that sends
-receives nothing.
+receives nothing, and neither does a node that was switched on after the frame began (`on_since`).
 
 `ieee802154` and `low_power_listening` have other rules for the same queues and signals. An unfair scheduler on an ideal
 radio needs none of this: each receiver gets a frame of its own, delayed by itself.
@@ -35,7 +35,7 @@ from engine.core.medium.transmissions import (
     search_all,
 )
 from engine.core.portable_math import exp
-from engine.core.trace import BUSY, COLLISION, FADING, TOO_LONG
+from engine.core.trace import BUSY, COLLISION, DEAD_NODE, FADING, TOO_LONG
 
 FRAME_DUE = -3  # a pseudo-slot in the event queue, which means that `continue_frame` is due
 
@@ -316,7 +316,8 @@ def channel_busy(net: Any, v: int, t: float) -> bool:
 def frame_loss(net: Any, x: int, w: int, e: int, t: float) -> int:
     """Return why w, at the other end of link e, missed frame x, which ends now, or NONE if it was received."""
     frame = net.frames[x]
-    return reception_loss(net, frame[M_NODE], w, e, net.start_s[x], t, frame[M_BITS])
+    reason = reception_loss(net, frame[M_NODE], w, e, net.start_s[x], t, frame[M_BITS])
+    return DEAD_NODE if reason == NONE and net.on_since[w] > net.start_s[x] else reason
 
 
 def reception_loss(net: Any, v: int, w: int, e: int, begin: float, end: float, bits: int) -> int:

@@ -18,6 +18,7 @@ from typing import Any, NamedTuple
 from engine.core.contents import Packed, publications_in
 from engine.core.declare import ProtocolSpec, int_fields
 from engine.core.medium.medium import BIT_S, FIFO, M_BITS, M_KIND, M_NODE, Medium
+from engine.core.underlay import access_works
 
 BYTE = 8  # bits
 OVERHEAD_BYTES, FIELD_BYTES, PAYLOAD_BYTES, BITRATE_BPS = 17, 2, 20, 250_000.0
@@ -128,7 +129,7 @@ def count_access(net: Any, v: int, w: int, row: int, size: int) -> None:
         net.traffic[row][v] += size
         # Marking the bytes as settled keeps `settle` from adding them to v's radio neighbours.
         net.traffic[SETTLED][v] += size
-        if net.alive[w]:
+        if access_works(net, v, w):
             net.traffic[HEARD][w] += size
 
 
@@ -142,16 +143,16 @@ def time_access(net: Any, v: int, w: int, size: int) -> None:
         return
     seconds = BYTE * size * net.radio[BIT_S]
     if len(net.air_s) > 0:
-        # This link loses nothing, so a frame that is too long for the table takes the time of several frames.
+        # This link takes any size, so a frame that is too long for the table takes the time of several frames.
         longest = len(net.air_s) - 1
         full = max(0, size - 1) // longest
         seconds = full * net.air_s[longest] + net.air_s[size - full * longest]
     radio_s[SENT_S][v] += seconds
-    if net.alive[w]:
+    if access_works(net, v, w):
         radio_s[HEARD_S][w] += seconds
     if len(radio_s) > TRAINS_S:
         radio_s[TRAINS_S][v] += seconds
-        if net.alive[w]:
+        if access_works(net, v, w):
             radio_s[TRAINS_S][w] += seconds
 
 

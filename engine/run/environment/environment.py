@@ -64,7 +64,10 @@ class Model(NamedTuple):
             gain = own.gain(self.network.ids, self.network.positions())
             medium = self.radio.medium(self.seed, [[]], [(0.0, 0.0, 0.0)])._replace(gain=gain)
         else:
-            medium = self.radio.medium(self.seed, self.network.peers(), self.network.positions())
+            peers, away = self.network.peers(), self.network.out_of_range
+            if away:  # a client that is out of range disturbs no router either
+                peers = [[w for w in row if away.isdisjoint((v, w))] for v, row in enumerate(peers)]
+            medium = self.radio.medium(self.seed, peers, self.network.positions())
         if self.spec.own_backoff and not medium.mac.standard:
             return medium._replace(radio=medium.radio._replace(jitter_s=0.0))
         return medium
@@ -111,7 +114,16 @@ class Environment(ABC):
             self._apply_ratios(self.network.ratios)
         if self.nodes_meet:
             self._hear()
+        elif self.movement is not None and self.movement.steps == 0:
+            self._start_clients(self.movement.nodes)
         self._start_route_tables(range(self.sim.n))
+
+    def _start_clients(self, clients: Sequence[int]) -> None:
+        """Break the links of the mobile clients whose paths begin out of range, or at another router."""
+        if moved := self.network.moved.intersection(clients):
+            self.refresh_links([(v, w) for v in moved for w in self.sim.peers[v]])
+        if self._update_ranges(clients):
+            self.update_signals()
 
     def _start_route_tables(self, nodes: Iterable[int]) -> None:
         """Make the routers among these newly started nodes broadcast their routing tables, if the protocol does that."""
@@ -433,6 +445,9 @@ class Environment(ABC):
         self.network.move(v, x, y)
         self.connect(v, [w for w in self.possible_neighbours(v) if self.network.link(v, w) is None])
         self._update_one_way(v)
+        self._update_ranges(
+            w for w, router in enumerate(self.network.home) if w != router and v in (w, router)
+        )
         self.refresh_links([(v, w) for w in self.sim.peers[v]])
         self.update_signals()
 
@@ -440,6 +455,7 @@ class Environment(ABC):
         """Attach client v to another router."""
         self.network.attach(v, router)
         self.hand_over(v, router)
+        self._update_ranges([v])
         self.update_signals()
 
     def set_standing(self, stands: bool) -> None:
@@ -462,6 +478,7 @@ class Environment(ABC):
             for v, router in self.movement.new_routers(self.network, self.sim.alive):
                 self.network.set_home(v, router)
                 self.hand_over(v, router)
+            self._update_ranges(self.movement.nodes)
             if not self.spec.has_far_messages:  # these clients have a radio
                 self.update_signals()
             return has_moved
@@ -483,6 +500,18 @@ class Environment(ABC):
             self.connect(v, [router] if self.network.link(v, router) is None else [])
             self.refresh_links([(v, w) for w in self.sim.peers[v]])
         self.sync_inputs([v])
+
+    def _update_ranges(self, clients: Iterable[int]) -> bool:
+        """Break or restore the link of each of these clients by its distance. Return whether any link has changed."""
+        network, has_radio = self.network, not self.spec.has_far_messages
+        away = network.out_of_range
+        changed = [v for v in clients if network.is_out_of_range(v, has_radio=has_radio) != (v in away)]
+        if changed:
+            away.symmetric_difference_update(changed)
+            for v in changed:
+                self.sim.set_out_of_range(v, v in away)
+            self.refresh_links([(v, w) for v in changed for w in self.sim.peers[v]])
+        return bool(changed)
 
     def possible_neighbours(self, v: int) -> list[int]:
         """Return the nodes that v needs links to: the nodes in range, or all nodes if nodes with a radio are mobile."""

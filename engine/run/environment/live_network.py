@@ -55,6 +55,7 @@ class LiveNetwork:
         self.own: OwnMesh | None = None
         """The powers, if links have signals or nodes have their own values. The scenario gives them too."""
         self.moved: set[int] = set()  # only the links of these nodes can be out of range
+        self.out_of_range: set[int] = set()  # the clients whose link to their router is broken by distance
         self.cables: set[tuple[int, int]] = set()  # links that hold at any distance
         self.removed: set[tuple[int, int]] = set()  # links that a command has removed
         self.removed_nodes: set[int] = set()
@@ -173,7 +174,7 @@ class LiveNetwork:
         Failures by commands and by the link trace are not considered.
         """
         pair = (min(a, b), max(a, b))
-        if self.is_removed(pair):
+        if self.is_removed(pair) or not self.out_of_range.isdisjoint(pair):
             return False
         # The range needs checking only if one of the two nodes has moved.
         return pair in self.cables or self.moved.isdisjoint(pair) or self.in_reach(a, b)
@@ -194,10 +195,25 @@ class LiveNetwork:
         self.epoch += 1
 
     def attach(self, v: int, router: int) -> None:
-        """Attach client v to another router, and move it so that it keeps its offset from its router."""
-        before = self.home[v]
+        """Attach client v to another router, and move it so that it keeps its offset from its router.
+
+        A client that was out of range moves to the router's own position instead.
+        """
+        before = v if v in self.out_of_range else self.home[v]
         self.set_home(v, router)
         self.move(v, self.x[v] + self.x[router] - self.x[before], self.y[v] + self.y[router] - self.y[before])
+
+    def is_out_of_range(self, v: int, *, has_radio: bool) -> bool:
+        """Return whether the distance from its router breaks the link of client v, by `link_quality` or `range_m`.
+
+        If the client `has_radio` and the radio has powers, the link stays, and the medium loses its weak frames.
+        `range_m` is compared with the distance in the plane, by which a mobile client also chooses its router.
+        """
+        router = self.home[v]
+        if self.link_quality is not None:
+            return not has_radio and not any(self.qualities(v, router))
+        here, there = ((self.x[w], self.y[w], 0.0) for w in (v, router))
+        return self.range_m is not None and not is_within(here, there, self.range_m)
 
     def is_peer(self, v: int) -> bool:
         """Whether node v takes part in an overlay: clients do, or else, where there are none, routers."""
@@ -271,6 +287,7 @@ class LiveNetwork:
             "range_m": self.range_m,
             "epoch": self.epoch,
             "moved": sorted(self.moved),
+            "out_of_range": sorted(self.out_of_range),
             "cables": sorted(map(list, self.cables)),
             "removed": sorted(map(list, self.removed)),
             "removed_nodes": sorted(self.removed_nodes),
@@ -295,6 +312,7 @@ class LiveNetwork:
         }
         made = cls(*columns, links, saved["range_m"], saved["z"], **more)
         made.epoch, made.moved = saved["epoch"], set(saved["moved"])
+        made.out_of_range = set(saved["out_of_range"])
         made.unit_m = saved.get("unit_m", 1.0)
         made.cables = {(a, b) for a, b in saved["cables"]}
         made.removed = {(a, b) for a, b in saved["removed"]}

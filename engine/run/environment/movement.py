@@ -55,7 +55,6 @@ class Movement:
         self.step_s, self.corners = ways.step_s, ways.corners
         self.steps = 0  # the number of movement steps so far
         self.stands = False  # whether a command has paused the movement
-        self.left_range = False  # whether a client has been out of range of all working routers
         # The range is widened slightly to tolerate rounding errors in the coordinates.
         coordinates = (*network.x, *network.y, *(network.z or ()), *ways.corners[0], *ways.corners[1])
         self._reach_m = None if network.range_m is None else widened(network.range_m, coordinates)
@@ -68,6 +67,11 @@ class Movement:
         if network.n > SLOTS_FOR_ALL and not self.of_clients:
             links = Counter(v for link in network.links for v in link)
             self.slots = NeighbourSlots.free(network.n, max(links.values(), default=0))
+
+    @property
+    def nodes(self) -> Sequence[int]:
+        """The mobile nodes."""
+        return self._places.nodes
 
     def go_on(self, steps: int, stands: bool, peers: Sequence[Sequence[int]]) -> None:
         """Resume the movement from a snapshot. `peers` has the neighbour in each slot of each node."""
@@ -112,6 +116,21 @@ class Movement:
         pairs, used = self.slots.pairs, self.slots.used
         return Reach(near[pairs] & used, works[pairs] & used, mean_mw[pairs] * used, mean_mw, changes)
 
+    def start(self, network: LiveNetwork, *, has_radio: bool) -> None:
+        """Put the mobile nodes at the start of their paths. `has_radio`: whether clients have radio links.
+
+        A client that begins out of its router's range is attached to the nearest router in range, if there is any.
+        """
+        self.put(network)
+        if not self.of_clients:
+            return
+        for v, router in self.new_routers(network, [True] * len(network.ids)):
+            if network.is_out_of_range(v, has_radio=has_radio):
+                network.set_home(v, router)
+                if has_radio:
+                    network.moved.add(v)
+                    network.add_link(v, router)
+
     def new_routers(self, network: LiveNetwork, alive: Sequence[bool]) -> list[tuple[int, int]]:
         """Return (client, router) for each client whose nearest working router has changed.
 
@@ -131,7 +150,6 @@ class Movement:
         in_range = squared_distances.min(axis=1) <= (
             inf if self._reach_m is None else self._reach_m * self._reach_m
         )
-        self.left_range |= not in_range.all()
         changes_router = in_range & (nearest != home[clients])
         return list(zip(clients[changes_router].tolist(), nearest[changes_router].tolist(), strict=True))
 

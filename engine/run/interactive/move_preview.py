@@ -1,7 +1,7 @@
 """Computes the links that a node would have at another position, and how the partitions would change.
 
 This needs no copy of the run, so it also works where the preview of a publication would take too long. A link counts if it
-works in both directions. Clients are left out, because they stay attached to their routers at any distance.
+works in both directions. Clients are left out, because they connect no other nodes.
 """
 
 from copy import copy

@@ -84,7 +84,7 @@ def _state(command: Command, simulation: Simulation) -> object:
         case MoveNode() | Attach():
             v = network.index(command.node)
             position = network.position(v) if knows_places(simulation.spec) else None
-            return position, network.home[v], _judged_links(simulation, v)
+            return position, network.home[v], set(network.out_of_range), _judged_links(simulation, v)
         case Halt() | Go():
             return simulation.movement is not None and simulation.movement.stands
         case Reschedule():

@@ -106,11 +106,12 @@ class Setup:
                 v = index_of(values[p.name], network)
                 self._given_nodes[p.name] = v, network.names[v]
         if movement is not None:
-            if state is not None:
+            if state is None:
+                movement.start(self.network, has_radio=not spec.has_far_messages)
+            else:
                 steps, stands = state["walked"]
                 movement.go_on(steps, stands, state["simulation"]["sim"]["peers"])
-                movement.left_range = state["left_range"]
-            movement.put(self.network)
+                movement.put(self.network)
         self.movement, self.first_network = movement, network
         # Choose the sampling interval, schedule the commands, and size the tables for them.
         radio, sample_factor = scenario.radio, min(ceil(network.n / NODES_PER_SAMPLE), RAREST_SAMPLES)

@@ -248,13 +248,24 @@ class Simulation(Environment):
 
     def expect(self, v: int, channel: int, data: str | None, number: int) -> None:
         """Log that node v publishes, with the subscribers that it can reach now and the subscribers that it cannot."""
-        part, alive = self.part(), self.sim.alive
+        part, alive = self._part_in_range(), self.sim.alive
         subscribers = self.topics.matching(channel)
         others = subscribers - {v}
         expected = {w for w in others if alive[w] and part[w] == part[v] != NONE}
         entry = self.deliveries.published(self.sim.now, v, channel, data, expected, others - expected, number)
         entry.is_by_subscriber = v in subscribers
         entry.cut_off = frozenset(w for w in entry.out_of_reach if alive[w])
+
+    def _part_in_range(self) -> list[int]:
+        """Return `part` as if every client were in its router's range, because its deliveries remain expected."""
+        part, network = self.part(), self.network
+        if network.out_of_range:
+            part = list(part)
+            for v in network.out_of_range:
+                router = network.home[v]
+                if NONE not in (part[v], part[router]) and self.cut.isdisjoint(((v, router), (router, v))):
+                    part[v] = part[router]
+        return part
 
     def delivery_log(self) -> DeliveryLog:
         """Return the up-to-date log of all publications. Call `list_sends` before reading their `sends`."""

@@ -25,7 +25,11 @@ class NetworkMap:
             pairs = [(v, sim.peers[v][j]) for v, slots in enumerate(sim.in_reach) for j in slots]
         else:
             pairs = [link for link in network.links if network.can_link(*link)]
-            pairs += [(v, router) for v, router in enumerate(network.home) if v != router]
+            pairs += [
+                (v, router)
+                for v, router in enumerate(network.home)
+                if v != router and v not in network.out_of_range
+            ]
         ordered = {(min(pair), max(pair)) for pair in pairs}
         links = frozenset(link for link in ordered if not network.is_absent(link))
         return cls(tuple(network.x), tuple(network.y), links, frozenset(network.removed_nodes))
