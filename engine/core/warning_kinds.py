@@ -80,7 +80,6 @@ class WarningKind(StrEnum):
     IGNORED_REQUESTS = "ignored-requests", NO_FORM
     UNFINISHED = "unfinished", NO_FORM
     KEPT = "kept", NO_FORM
-    LOAD_ENDED = "load-ended", Advice("traffic", "end_s")
     HEALING_NOT_FINAL = "healing-not-final", NO_FORM
     HEALING_OVERLAPS = "healing-overlaps", NO_FORM
     HARMLESS_FAULT = "harmless-fault", NO_FORM

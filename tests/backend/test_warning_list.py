@@ -171,7 +171,6 @@ CASES = {
         events=[{"t": k // 2 / 4, "do": "publish", "node": "02"[k % 2], "channel": "c"} for k in range(80)],
         duration_s=10,
     ),
-    Kind.LOAD_ENDED: line(radio=SLOW, workload=LOAD | {"rate_per_s": 40}, duration_s=4),
     Kind.HEALING_NOT_FINAL: line(events=[{"t": 8, "do": "set-loss", "loss": 1}], duration_s=9),
     Kind.HEALING_OVERLAPS: line("flooding", [fail("3", 8), fail("2", 9)], 20, n=4),
     Kind.HARMLESS_FAULT: line("flooding", [fail("2", 8), {"t": 20, "do": "set-loss", "loss": 1e-9}], 40),
@@ -180,7 +179,7 @@ CASES = {
 }
 OF_FINAL_RESULTS = {
     Kind.BRIEFLY_ON, Kind.BATTERY_CURRENT, Kind.WARMUP, Kind.UNKNOWN_METRIC, Kind.OUT_OF_REACH,
-    Kind.IGNORED_REQUESTS, Kind.UNFINISHED, Kind.KEPT, Kind.LOAD_ENDED, Kind.HEALING_NOT_FINAL,
+    Kind.IGNORED_REQUESTS, Kind.UNFINISHED, Kind.KEPT, Kind.HEALING_NOT_FINAL,
     Kind.HEALING_OVERLAPS, Kind.HARMLESS_FAULT, Kind.RELAPSE,
 }  # fmt: skip
 """A session has no end, so the web UI shows these warnings beside its report, and does not announce them."""

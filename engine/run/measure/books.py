@@ -5,6 +5,10 @@ its outcome or its age. Counting pairs that are still on their way as lost would
 would raise it, because failures usually take longer than successes. A copy of the run therefore continues until no
 publication travels any more, which also completes the counts of transmissions and duplicates.
 
+The workload goes on meanwhile unless it has an `end_s`, because a quiet medium would favour the last publications. Its
+further publications are only load, and are never counted. A table cannot grow, so if that load overflows a table whose
+size was automatic, the run is simulated again with room for the load, and that run is continued if it has the same digest.
+
 The continuation does not wait for a stored event that its subscriber already has, so a longer run can have a few more
 transmissions and duplicates. In a declared protocol, a copy that has waited at a node continues with the hops of the
 latest copy for the same subscriber, or else of the first copy that reached the node.
@@ -13,7 +17,7 @@ latest copy for the same subscriber, or else of the first copy that reached the 
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from typing import Any
 from weakref import WeakKeyDictionary
 
@@ -22,6 +26,7 @@ from engine.core.errors import ProtocolBug, ScenarioError
 from engine.core.own_metrics import unknown_metrics, unknown_warning
 from engine.core.warning_kinds import RunWarning, WarningKind
 from engine.core.warning_text import titled
+from engine.documents.limits import MAX_TIME_S
 from engine.documents.wording import plural
 from engine.registry import is_built_in
 from engine.run.measure.delivery_states import DeliveryState, is_travelling, pending
@@ -38,8 +43,6 @@ MOST_S = 300.0
 """How long a copy continues at most, in addition to the protocol's `deliver_s`."""
 MOST_EVENTS, MOST_EVENTS_PER_NODE = 1_000_000, 1_000
 """A copy also stops after about this many events, as in a message storm."""
-LARGE_SHARE = 0.1
-"""On a shared medium, a run warns if more than this share of its deliveries took place after the workload had ended."""
 HIDDEN_S = 30.0
 """How long a plug-in may hold a copy unseen, in addition to the time that the copy needs to pass every node."""
 
@@ -77,10 +80,6 @@ class Books:
             p.number for p in run.publications if DeliveryState.ON_ITS_WAY in pending(run, p).values()
         }
         continued, self._stopped, self._held = _continued(run, most_events)
-        # Once the workload has ended, a shared medium is less busy, which favours the deliveries after the end.
-        workload = run.scenario.workload
-        has_ended = workload is not None and (workload.end_s or run.scenario.duration_s) <= run.now
-        self._load_ends = has_ended and run.scenario.radio.shares_medium
         # Count the requests that failed nodes have ignored since the warm-up.
         ignored_earlier = (run.warmup_reading or {}).get("ignored_requests", 0)
         self._ignored = run.simulation.interventions.ignored_requests - ignored_earlier
@@ -184,12 +183,6 @@ class Books:
                 f"The results count {plural(stored, 'pair')} of a stored publication and a subscriber as not delivered. "
                 f"{outlook}"
             )
-        if self._load_ends and counts["after_end"] > LARGE_SHARE * counts["delivered"]:
-            messages += WarningKind.LOAD_ENDED.of(
-                f"{counts['after_end']:,} of {counts['delivered']:,} deliveries to reachable subscribers took place after "
-                "the end of the run, when the workload no longer loaded the medium. "
-                f"For a lasting load, set {titled('workload.end_s')} later than {titled('duration_s')}."
-            )
         return messages
 
     def _warmup_warnings(self) -> list[str]:
@@ -256,8 +249,54 @@ def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str, s
     """
     if most_events == 0:
         return run, "", ""
+    result = _continue(run, lambda: _copy_under_load(run), most_events)
+    if most_events is None and _keeps_load(run) and result[0] is not run:
+        overflowed = result[0].overflows().keys() - run.overflows().keys()
+        if not overflowed.isdisjoint(run.sizes.automatic) and (roomy := _with_room_for_load(run)):
+            return _continue(run, lambda: roomy, most_events)
+    return result
+
+
+def _keeps_load(run: RunState) -> bool:
+    """Return whether the workload goes on in the continuation. In a run beyond its `duration_s`, it has already ended."""
+    workload = run.scenario.workload
+    return workload is not None and workload.end_s is None and run.now <= run.scenario.duration_s
+
+
+def _copy_under_load(run: RunState) -> RunState:
+    copy = run.copy()
+    if _keeps_load(run):
+        copy.schedule.prolong_workload(run.scenario)
+    return copy
+
+
+def _with_room_for_load(run: RunState) -> RunState | None:
+    """Return the same run with a workload, and tables, for the longest continuation; None if it would be another run."""
+    scenario, choice = run.scenario, run.scenario.protocol
+    assert scenario.workload is not None
+    # Automatic times and factors stay as they are, because they change what the nodes do.
+    kept = {name: x for name, x in run.sizes.automatic.items() if isinstance(x, float)}
+    longer = {
+        "workload": scenario.workload.model_copy(update={"end_s": min(_time_limit_s(run), MAX_TIME_S)}),
+        "protocol": choice.model_copy(update={"params": {**choice.params, **kept}}),
+    }
+    try:
+        again = run.rerun(scenario.model_copy(update=longer))
+    except ScenarioError:  # too many commands, or too little memory
+        return None
+    return again if again.digest == run.digest else None
+
+
+def _time_limit_s(run: RunState) -> float:
+    return run.now + run.scaled_time(MOST_S) + run.scaled_time(run.protocol.promised.deliver_s)
+
+
+def _continue(
+    run: RunState, copy: Callable[[], RunState], most_events: int | None
+) -> tuple[RunState, str, str]:
+    """Do the work of `_continued` on the run that `copy` returns. It is called only if something is left to simulate."""
     continued, count, step_s, held = run, len(run.publications), FIRST_STEP_S, HeldPublications()
-    time_limit_s = run.now + run.scaled_time(MOST_S) + run.scaled_time(run.protocol.promised.deliver_s)
+    time_limit_s = _time_limit_s(run)
     event_limit = run.events + (most_events or MOST_EVENTS + MOST_EVENTS_PER_NODE * len(run.network.ids))
     # This reason applies if the loop never starts. The steps double in length, and the first step copies the run.
     reason = "a run of real processes cannot be continued"
@@ -268,7 +307,7 @@ def _continued(run: RunState, most_events: int | None) -> tuple[RunState, str, s
             if continued.now >= time_limit_s or continued.events >= event_limit:
                 reason = f"its continuation reached the limit after {continued.now - run.now:g} s"
                 break
-            continued = run.copy() if continued is run else continued
+            continued = copy() if continued is run else continued
             continued.advance(continued.now + step_s, event_limit - continued.events)
             step_s = min(2 * step_s, run.scaled_time(LONGEST_STEP_S))
     except (ScenarioError, ProtocolBug) as error:
