@@ -6,7 +6,6 @@ from engine.sweeps.rows import row_columns
 
 MORE_IS_BETTER = {
     "delivery_ratio",
-    "delivery_while_healing",
     "delivery_of_published",
     "delivery_of_routed",
     "delivered",

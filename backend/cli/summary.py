@@ -143,21 +143,28 @@ def _healing(report: Report, protocol: ProtocolSpec) -> Iterator[str]:
         yield "not measured, because no layer of this protocol has a judge"
         return
     stabilisation = report["stabilisation"]
-    *earlier, last = (episode for episode in stabilisation["faults"] if episode["kind"] != "subscription")
-    time = last["layers"]["all"]["seconds"]
+    healing = stabilisation["healing"]
+    faults = [episode for episode in stabilisation["faults"] if episode["kind"] != "subscription"]
+    k = max(k for k, episode in enumerate(faults) if episode["t"] == healing["t"])
+    earlier, last, later = faults[:k], faults[k], faults[k + 1 :]
+    time = healing["layers"]["all"]["seconds"]
     if not protocol.is_wholly_judged:
         yield f"not measured, because the top layer has no judge; the layers' times after {_cause(last)}:"
     elif time is None:
         yield f"not healed within {_seconds(report['end_s'] - last['t'])} after {_cause(last)}"
     else:
         yield f"{_seconds(time)}{'' if stabilisation['final'] else ' (not final)'} after {_cause(last)}"
-    times = {name: last["layers"][name]["seconds"] for name in report["legitimacy"]}
+    times = {name: healing["layers"][name]["seconds"] for name in report["legitimacy"]}
     yield ", ".join(f"{name} {'not healed' if s is None else _seconds(s)}" for name, s in times.items())
     if last["kind"] == "fault" and (joined := last.get("joined")):
         yield f"the recovery includes later changes of subscriptions ({_commands(joined)})"
+    if healing["missed"]:
+        yield f"missed meanwhile: {healing['missed']:,} of the expected deliveries"
     yield from _earlier_faults(earlier)
+    if later:
+        yield f"not counted: {plural(len(later), 'later fault')} without visible harm"
     if (
-        (latest := stabilisation["faults"][-1]) is not last
+        (latest := stabilisation["faults"][-1]) is not faults[-1]
         and protocol.is_wholly_judged
         and latest["layers"]["all"]["seconds"] is None
     ):

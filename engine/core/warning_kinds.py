@@ -82,8 +82,6 @@ class WarningKind(StrEnum):
     KEPT = "kept", NO_FORM
     HEALING_NOT_FINAL = "healing-not-final", NO_FORM
     HEALING_OVERLAPS = "healing-overlaps", NO_FORM
-    HARMLESS_FAULT = "harmless-fault", NO_FORM
-    RELAPSE = "relapse", NO_FORM
 
     def of(
         self,

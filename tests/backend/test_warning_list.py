@@ -173,14 +173,12 @@ CASES = {
     ),
     Kind.HEALING_NOT_FINAL: line(events=[{"t": 8, "do": "set-loss", "loss": 1}], duration_s=9),
     Kind.HEALING_OVERLAPS: line("flooding", [fail("3", 8), fail("2", 9)], 20, n=4),
-    Kind.HARMLESS_FAULT: line("flooding", [fail("2", 8), {"t": 20, "do": "set-loss", "loss": 1e-9}], 40),
-    Kind.RELAPSE: line("flooding", [fail("2", 10)], 300, radio={"loss": 0.15}, link_selection="off"),
     None: CLEAN,
 }
 OF_FINAL_RESULTS = {
     Kind.BRIEFLY_ON, Kind.BATTERY_CURRENT, Kind.WARMUP, Kind.UNKNOWN_METRIC, Kind.OUT_OF_REACH,
     Kind.IGNORED_REQUESTS, Kind.UNFINISHED, Kind.KEPT, Kind.HEALING_NOT_FINAL,
-    Kind.HEALING_OVERLAPS, Kind.HARMLESS_FAULT, Kind.RELAPSE,
+    Kind.HEALING_OVERLAPS,
 }  # fmt: skip
 """A session has no end, so the web UI shows these warnings beside its report, and does not announce them."""
 

@@ -17,7 +17,7 @@ START_UP = line(
     "single-tree", [subscribe("2"), publish("0", 30)], 40, radio=SLEEPING, params=slowed("single-tree", 50)
 )
 CASES = ALL_CASES | {(Kind.WARMUP, "start-up"): START_UP}
-OF_JUDGED_METRICS = {Kind.HEALING_NOT_FINAL, Kind.HEALING_OVERLAPS, Kind.HARMLESS_FAULT, Kind.RELAPSE}
+OF_JUDGED_METRICS = {Kind.HEALING_NOT_FINAL, Kind.HEALING_OVERLAPS}
 """These warnings concern a recovery time, which a run without judges does not report."""
 
 

@@ -54,7 +54,7 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
     *_, interval = whole.where(whole.notna(), None).to_dict("records")
     assert interval == of_row(interval)
 
-    *_, fault = (entry for entry in report["stabilisation"]["faults"] if entry["kind"] == "fault")
+    fault = report["stabilisation"]["healing"]
     total, layers = report["radio_use"]["total"], fault["layers"]
     measured = [p for p in report["publications"] if p["t"] >= scenario["warmup_s"]]
     is_judged = simulated.protocol.is_wholly_judged
@@ -67,10 +67,7 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
         **{f"sent.{name}": count for name, count in report["messages"].items()},
         **{f"stabilised_s.{name}": layers[name]["seconds"] for name in simulated.layers},
         "healed_s": layers["all"]["seconds"],
-        "missed_while_healing": fault["expected"] - fault["delivered"] if is_judged else None,
-        "delivery_while_healing": fault["delivered"] / fault["expected"]
-        if fault["expected"] and is_judged
-        else None,
+        "missed_while_healing": fault["missed"],
         "delay_s": report["delay_s"]["mean"],
         "delay_s.p95": report["delay_s"]["p95"],
         "transmissions": sum(p["messages"] for p in measured),
@@ -82,9 +79,6 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
     shown = compared["metrics"] | {
         "healed_s": healing["seconds"] if healing["healed"] else None,
         "missed_while_healing": healing["expected"] - healing["delivered"] if is_judged else None,
-        "delivery_while_healing": healing["delivered"] / healing["expected"]
-        if healing["expected"] and healing["healed"] is not None
-        else None,
         "transmissions_per_subscription": compared["messages_per_subscription"],
     }
     if compared[

@@ -18,6 +18,7 @@ from engine.run.measure.delivery_states import DeliveryState
 from engine.run.measure.figure_types import MetricMoment
 from engine.run.measure.metrics import Results
 from engine.run.records.deliveries import Publication, made_between
+from engine.run.records.healing import affected
 from engine.run.why.command_words import moment as _moment
 
 Pair: TypeAlias = tuple[Publication, int]
@@ -201,7 +202,7 @@ def _unfinished(results: Results, _: str) -> MetricMoment | None:
 def _healing(results: Results, layer: str) -> MetricMoment | None:
     """Find the recovery of a layer, or of all layers, from the last fault. It is shown at its last wrong sample."""
     run = results.run
-    recovery = run.recoveries.last_fault
+    recovery = run.healing.recovery
     if not (layer in run.layers if layer else recovery.is_judged(run.protocol)):
         return None
     end_s = recovery.since[run.layers.index(layer)] if layer else recovery.end
@@ -234,13 +235,16 @@ def _legitimate(results: Results, layer: str) -> MetricMoment | None:
 
 
 def _missed_while_healing(results: Results, _: str) -> MetricMoment | None:
-    """Find the first publication that a subscriber missed during the recovery from the last fault."""
+    """Find the first publication that a subscriber missed during the last fault's outage and recovery."""
     run = results.run
     if (healing := _healing(results, "")) is None:
         return None
-    meanwhile = run.recoveries.last_fault.publications(run.protocol, results.books.publications)
-    missed = _first_undelivered(results, _pairs(meanwhile, Publication.missing))
-    shown = missed or _at(run.recoveries.last_fault.t)
+    episodes = run.healing.episodes
+    counted = {
+        p.number: (p, nodes) for p, nodes in affected(episodes, run.protocol, results.books.publications)
+    }
+    pairs = _pairs([p for p, _ in counted.values()], lambda p: p.missing() & counted[p.number][1])
+    shown = _first_undelivered(results, pairs) or _at(episodes[0].t)
     return healing | {"t": shown["t"], "over_s": shown["over_s"], "healed": None}
 
 

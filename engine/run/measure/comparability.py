@@ -168,8 +168,6 @@ HOPS = Obstacle(
     lambda rivals: any(x.has_far_messages for x in rivals) and _differ(rivals, lambda x: x.protocol),
     "a message to a distant node counts once, however many hops it takes",
 )
-OWN_PERIOD = Obstacle(lambda _: True, "faster healing leaves fewer successful deliveries to count")
-"""This obstacle always applies, so a metric that has it never ranks."""
 OVERLAPS = Obstacle(
     _differing(lambda radio: radio.shares_medium), "overlapping frames count once only on a shared medium"
 )

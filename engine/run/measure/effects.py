@@ -3,7 +3,8 @@
 A command has no effect if it acts only on failed nodes or their links, if it leaves the nodes, working links, losses,
 movement and the positions that the protocol reads as they were, or if it finds no message to reschedule or corrupt.
 `corrupt`, `inject` and `set-timer` on a working node, and changes of a link trace between working nodes, always count as
-faults. If errors of the top layer begin when no effect is pending any more, for example under a lasting loss, and a
+faults. Loss rates are compared to six decimal places, because no run could tell a smaller change from chance.
+If errors of the top layer begin when no effect is pending any more, for example under a lasting loss, and a
 subscription is spreading, they count for that subscription.
 """
 
@@ -30,6 +31,8 @@ from engine.commands.set_timer import SetTimer
 from engine.commands.world import Pair, directions
 from engine.run.environment.inputs import knows_places
 from engine.run.simulation.simulation import Simulation
+
+_LOSS_DIGITS = 6
 
 
 def takes_effect(command: Command, simulation: Simulation, index: int) -> bool:
@@ -77,10 +80,13 @@ def _state(command: Command, simulation: Simulation) -> object:
             losses = simulation.losses
             is_alive = simulation.is_alive
             bursts = [
-                b for b in losses.bursts.values() if b.loss and (not b.nodes or any(map(is_alive, b.nodes)))
+                b
+                for b in losses.bursts.values()
+                if round(b.loss, _LOSS_DIGITS) and (not b.nodes or any(map(is_alive, b.nodes)))
             ]
             cut = sum(is_alive(v) and is_alive(w) for v, w in simulation.cut)
-            return cut, losses.base, dict(losses.by_link), bursts
+            by_link = {way: round(loss, _LOSS_DIGITS) for way, loss in losses.by_link.items()}
+            return cut, round(losses.base, _LOSS_DIGITS), by_link, bursts
         case MoveNode() | Attach():
             v = network.index(command.node)
             position = network.position(v) if knows_places(simulation.spec) else None
@@ -115,7 +121,7 @@ def _losses(simulation: Simulation, links: Iterable[Pair]) -> dict[Pair, float]:
     """Return the loss rate of each direction of these links that works. Mobile nodes count as being in range."""
     network, is_alive = simulation.network, simulation.is_alive
     return {
-        way: simulation.losses.of(*way)
+        way: round(simulation.losses.of(*way), _LOSS_DIGITS)
         for a, b in links
         if is_alive(a) and is_alive(b)
         if simulation.nodes_meet or (network.link(a, b) is not None and network.can_link(a, b))

@@ -48,7 +48,12 @@ class HealingFigures(TypedDict):
     pending: Annotated[
         int, Field(description="publications in this period that are still in flight or stored")
     ]
-    expected: Annotated[int, Field(description="expected receivers of the publications in this period")]
+    expected: Annotated[
+        int,
+        Field(
+            description="expected receivers of the publications in this period, in the outage that it ends, and in flight"
+        ),
+    ]
     delivered: Annotated[
         int, Field(description="how many of these receivers got the publication, also later")
     ]

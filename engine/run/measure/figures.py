@@ -18,6 +18,7 @@ from engine.run.measure.outlook import outlook
 from engine.run.measure.traffic_gap import traffic_gap
 from engine.run.measure.window import after_warmup
 from engine.run.records.deliveries import Publication, tally
+from engine.run.records.healing import affected, missed_of, since_fault
 from engine.run.state import RunState
 
 LATEST = 10
@@ -173,15 +174,18 @@ def _plain(part: Part) -> dict[str, Any]:
 def _healings(run: RunState, pending: set[tuple[float, int]]) -> Iterator[HealingFigures]:
     """Yield the duration and the deliveries of each of the latest recoveries, from power-on or from a fault.
 
-    A recovery lasts until all layers are legitimate, or until the next fault.
+    A recovery lasts until all layers are legitimate, or until the next fault. The deliveries of a repair count from
+    the fault that it undoes.
     """
-    recoveries = run.recoveries.of_faults[-LATEST:]
+    episodes = run.recoveries.of_faults
+    recoveries = episodes[-LATEST:]
     overlapped = {recovery.overlaps_s for recovery in recoveries}
-    for recovery, next_fault_s in zip(recoveries, [*(r.t for r in recoveries[1:]), inf], strict=True):
+    for k, recovery in enumerate(recoveries, len(episodes) - len(recoveries)):
+        next_fault_s = episodes[k + 1].t if k + 1 < len(episodes) else inf
         t, is_judged = recovery.t, recovery.is_judged(run.protocol)
         healed_s = recovery.healed_s(run.protocol)
-        published = recovery.publications(run.protocol, run.publications, next_fault_s)
-        counts = tally(published)
+        pairs = affected(since_fault(episodes[: k + 1], k), run.protocol, run.publications, next_fault_s)
+        expected = sum(len(subscribers) for _, subscribers in pairs)
         cause = recovery.command if recovery.kind == "fault" else None
         yield {
             "t": t,
@@ -194,7 +198,7 @@ def _healings(run: RunState, pending: set[tuple[float, int]]) -> Iterator[Healin
             "seconds": min(next_fault_s, run.now) - t if healed_s is None else healed_s,
             "final": next_fault_s < run.now or (is_judged and run.is_final(recovery)),
             "interrupted": is_judged and t in overlapped,
-            "pending": sum((p.t, p.node) in pending for p in published),
-            "expected": counts["expected"],
-            "delivered": counts["delivered"],
+            "pending": sum((p.t, p.node) in pending for p, _ in pairs),
+            "expected": expected,
+            "delivered": expected - missed_of(pairs),
         }

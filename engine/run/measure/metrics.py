@@ -23,7 +23,6 @@ from engine.run.measure.comparability import (
     LISTENING,
     NO_BATTERY,
     OVERLAPS,
-    OWN_PERIOD,
     RETRIES,
     SAMPLING,
     TRAINS,
@@ -34,7 +33,7 @@ from engine.run.measure.reach import Bar
 from engine.run.measure.subscription_time import subscription_seconds
 from engine.run.measure.window import Window, after_warmup
 from engine.run.memory import values_in_use
-from engine.run.records.deliveries import DeliveryLog, Publication, delays_s, tally
+from engine.run.records.deliveries import DeliveryLog, Publication, delays_s
 from engine.run.records.recoveries import rounds
 from engine.run.simulation.energy import RadioUse
 from engine.run.state import RunState
@@ -100,7 +99,7 @@ class Results:
     @cached_property
     def stabilised_s(self) -> dict[str, float | None]:
         """The seconds from the last fault until each layer was legitimate, or None for a layer that is not."""
-        return dict(zip(self.run.layers, self.run.recoveries.last_fault.seconds(), strict=True))
+        return dict(zip(self.run.layers, self.run.healing.recovery.seconds(), strict=True))
 
     @cached_property
     def last_delivery_s(self) -> float | None:
@@ -144,7 +143,7 @@ class Results:
     @property
     def healed_s(self) -> float | None:
         """The seconds from the last fault until all layers were legitimate; None if they are not, or were not judged."""
-        return self.run.recoveries.last_fault.healed_s(self.run.protocol)
+        return self.run.healing.recovery.healed_s(self.run.protocol)
 
 
 class Metric(NamedTuple):
@@ -253,10 +252,7 @@ class Metric(NamedTuple):
             "after_unit",
             "barred_by",
         )
-        return {name: getattr(self, name) for name in shown} | {
-            "is_ratio": self.ratio is not None,
-            "ranks": all(obstacle is not OWN_PERIOD for obstacle, _ in self.obstacles),
-        }
+        return {name: getattr(self, name) for name in shown} | {"is_ratio": self.ratio is not None}
 
 
 def _tally(name: str) -> Callable[[Results], int | None]:
@@ -323,22 +319,8 @@ def _per_subscription(results: Results) -> float | None:
     )
 
 
-def _healing_tally(results: Results) -> dict[str, int] | None:
-    """Return the totals of the publications during the recovery from the last fault, or None if it is not judged."""
-    spec, recovery = results.run.protocol, results.run.recoveries.last_fault
-    if not recovery.is_judged(spec):
-        return None
-    return tally(recovery.publications(spec, results.books.publications))
-
-
 def _missed_while_healing(results: Results) -> int | None:
-    counts = _healing_tally(results)
-    return None if counts is None else counts["expected"] - counts["delivered"]
-
-
-def _while_healing(results: Results) -> float | None:
-    counts = _healing_tally(results)
-    return counts["delivered"] / counts["expected"] if counts and counts["expected"] else None
+    return results.run.healing.missed(results.run.protocol, results.books.publications)
 
 
 def _memory(results: Results) -> Mapping[str, float | None]:
@@ -692,18 +674,10 @@ METRICS = (
     ),
     Metric(
         "missed_while_healing", "deliveries missed while healing", "Healing", "less", _missed_while_healing,
-        help="The expected deliveries that did not take place, of the publications during the time to heal. "
-        "It is not measured if the top layer lacks a judge.",
+        help="The expected deliveries that did not take place, from the last fault through its outage until all "
+        "layers are correct. It is not measured if the top layer lacks a judge.",
         covers="run", on_request=True, moment="missed while healing", obstacles=_OF_HEALING,
         barred_by=(*_BY_REACHABILITY, "connectivity"),
-    ),
-    Metric(
-        "delivery_while_healing", "delivery ratio while healing", "Healing", "more", _while_healing, unit="%",
-        help="Of the publications during the time to heal. Fast healing can lower it, so it ranks nothing. "
-        "It is not measured if the top layer lacks a judge.",
-        counted=False, covers="run",
-        on_request=True, moment="missed while healing", says="The delivery ratio while healing was {}.",
-        obstacles=((OWN_PERIOD, "missed_while_healing"),), barred_by=(*_BY_REACHABILITY, "connectivity"),
     ),
     Metric(
         "stabilised_s", "time until the {} is stable", "Healing", "less", lambda r: r.stabilised_s,

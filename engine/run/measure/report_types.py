@@ -218,6 +218,20 @@ class ReportedFault(ReportedCounts, FaultRecovery):
     publications: Annotated[int, Field(description="publications made during the recovery")]
 
 
+class ReportedHealing(Part):
+    """The recovery from the last fault that did harm, or else from the start-up. The metrics of sweeps have its values."""
+
+    t: Annotated[float, Field(description="the `t` of the entry of `faults` from which the times count")]
+    layers: Annotated[dict[str, ReportedTime], Field(description="as in `faults`")]
+    missed: Annotated[
+        int | None,
+        Field(
+            description="the expected deliveries that did not take place, from the fault through its outage until the "
+            "recovery, with those that were in flight at the fault; null if the top layer has no judge"
+        ),
+    ]
+
+
 class ReportedRelapse(Part):
     """A period in which random losses or mobile nodes made layers wrong whose recovery times were final."""
 
@@ -248,6 +262,7 @@ class ReportedStabilisation(Part):
     left_out: NotRequired[
         Annotated[int, Field(description="the number of earlier episodes that are not listed")]
     ]
+    healing: NotRequired[Annotated[ReportedHealing, Field(description="the healing time of the run")]]
     final: NotRequired[
         Annotated[
             bool,

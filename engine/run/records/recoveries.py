@@ -13,11 +13,12 @@ The report, the metrics, the comparison and the web UI all read this list, and d
 - All other errors that no subscription explains reopen the episode of the last fault, and the episodes of subscriptions
   since then join it.
 
-Times are those of the samples. docs/stabilisation.md explains the definition.
+Times are those of the samples. `healing.py` decides which episodes give a run's healing time.
+docs/stabilisation.md explains the definition.
 """
 
 from collections import deque
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence, Set
 from copy import copy
 from dataclasses import dataclass, field
 from math import ceil, inf
@@ -68,6 +69,9 @@ class Recovery:
     by_chance: bool = False  # whether frames were lost at random or nodes were mobile since then
     fixed: int = 0  # how many of the lowest layers have times that no later error changes
     began_correct: bool = False  # whether the sample after its commands found no error
+    undoes_s: float | None = None  # the time of the first fault that its commands repair
+    # For each publication with copies in flight at a fault: its number, followed by the addressees of the copies.
+    in_flight: list[list[int]] = field(default_factory=list)
 
     @property
     def kind(self) -> Literal["start", "fault", "subscription"]:
@@ -80,6 +84,15 @@ class Recovery:
     def faults(self) -> int:
         """The number of faults at time `t`."""
         return sum(count for do, count in self.caused_by.items() if do not in _SUBSCRIPTIONS)
+
+    def only_faults_of(self, names: Set[str]) -> bool:
+        """Return whether all faults at time `t` are commands with these names."""
+        return self.caused_by.keys() - _SUBSCRIPTIONS <= names
+
+    @property
+    def outage_s(self) -> float:
+        """When the outage began that this episode ends, or else `t`."""
+        return self.t if self.undoes_s is None else self.undoes_s
 
     @property
     def changed_s(self) -> float:
@@ -159,7 +172,7 @@ class Recoveries:
         self.layers, self._round_s, self._independent = layers, round_s, independent
         self.all: deque[Recovery] = deque([Recovery(0.0, [0] * kinds, [None] * layers)])
         self.left_out = 0  # how many episodes were dropped because of KEPT
-        self.last_fault = self.last  # or else the start-up; the healing time of a run refers to this episode
+        self.last_fault = self.last  # or else the start-up; `healing_of` looks behind it if it is harmless
         self.relapses = Relapses()
         self._repeated: tuple[Sequence[int], int] | None = (
             None  # a sample and `fixed` that would change nothing
@@ -184,12 +197,14 @@ class Recoveries:
         pending_s: float = 0.0,
         lost: int = 0,
         was_final: bool = True,
+        undoes_s: float | None = None,
+        in_flight: Sequence[list[int]] = (),
     ) -> None:
         """Record that the command `do`, a fault or a change of subscriptions, took effect at time t.
 
         `counts` has the messages sent so far, by kind. `index` identifies the command, as in `Run.event`.
         Earlier faults may cause new errors until the time `pending_s`. `lost` frames were lost at random so far.
-        `was_final` says whether the last fault's times were final before this command.
+        `was_final` says whether the last fault's times were final before this command. `Recovery` explains the rest.
         """
         last, is_subscription, self._repeated = self.last, do in _SUBSCRIPTIONS, None
         if is_subscription and (not t or (last.t < t and self._is_open(last, t, pending_s))):
@@ -200,7 +215,10 @@ class Recoveries:
         if not last.caused_by or not (is_subscription or last.faults):
             last.command = index
         last.caused_by[do] = last.caused_by.get(do, 0) + 1
+        if undoes_s is not None:
+            last.undoes_s = min(last.outage_s, undoes_s)
         if not is_subscription and last is not self.last_fault:
+            last.in_flight = list(in_flight)
             self._replace_last_fault(last, was_final)
         if len(self.all) > KEPT:
             # If a subscription is the second entry, the first may be the last fault, which must stay.

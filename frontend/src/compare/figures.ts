@@ -239,7 +239,7 @@ function healingRows(t: number, runs: readonly ComparedFigures[], name: (id: str
         label: cause
           ? `Missed while healing after ${titleWithNouns(cause, name)}`
           : 'Missed during the start-up',
-        help: 'The expected deliveries that did not take place, of the publications before the state was correct.',
+        help: 'The expected deliveries that did not take place until the state was correct. A repair includes its outage.',
         state: (f) => (judged(f) && (!judged(f)?.final || judged(f)?.pending) ? 'pending' : 'final'),
         value: (f) => missed(judged(f)),
       },

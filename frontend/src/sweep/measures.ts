@@ -21,8 +21,6 @@ export interface Measure {
   of_delivered: boolean
   /** What keeps a value from winning. The engine applies this list, and sends the standings by metric. */
   barred_by: readonly ('reach' | 'reachability' | 'connectivity' | 'postponement')[]
-  /** False if the metric can never say which of two runs is better. */
-  ranks: boolean
   /** `publications`: it also counts what happens to the publications after the end of the run. */
   covers: 'publications' | 'time' | 'state' | 'run'
   /** A sentence about one run, in which {} stands for the value, or empty. */
@@ -51,7 +49,6 @@ const UNKNOWN: Declared = {
   family: 'other',
   of_delivered: false,
   barred_by: [],
-  ranks: true,
   covers: 'time',
   says: '',
 }

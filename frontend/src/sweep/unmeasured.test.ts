@@ -20,7 +20,7 @@ const axes = { x: null, series, facet: null }
 
 test.each([
   ['healed_s', 0, 'not measured'],
-  ['delivery_while_healing', 0, 'not measured'],
+  ['missed_while_healing', 0, 'not measured'],
   ['healed_s', 3, '–'],
   ['delay_s', 0, '–'],
 ])('a missing %s with %i unhealed runs reads "%s"', (name, unhealed, text) =>

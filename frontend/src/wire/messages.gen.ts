@@ -1011,7 +1011,7 @@ export interface HealingFigures {
   interrupted: boolean;
   /** publications in this period that are still in flight or stored */
   pending: number;
-  /** expected receivers of the publications in this period */
+  /** expected receivers of the publications in this period, in the outage that it ends, and in flight */
   expected: number;
   /** how many of these receivers got the publication, also later */
   delivered: number;
@@ -3315,7 +3315,7 @@ export interface WarningDetail {
   form: 'network' | 'protocol' | 'radio' | 'traffic' | null;
   /** the setting to change in `form`; null: no single setting */
   field: string | null;
-  kind: 'removed-parameter' | 'after-the-end' | 'trace-times' | 'wildcards' | 'similar-channels' | 'positions' | 'ignored-data' | 'code' | 'protocol-check' | 'replaced-protocol' | 'small-table' | 'overflow' | 'neighbour-limit' | 'depth-limit' | 'reordering' | 'unreachable-nodes' | 'strict-threshold' | 'no-link-selection' | 'early-publications' | 'radio-range' | 'missing-links' | 'device-settings' | 'long-frames' | 'overload' | 'no-carrier-sense' | 'no-acks' | 'no-effect' | 'untraced' | 'duty-cycle' | 'sleep-overload' | 'briefly-on' | 'traffic-gap' | 'battery-current' | 'warm-up' | 'unknown-metric' | 'out-of-reach' | 'ignored-requests' | 'unfinished' | 'kept' | 'load-ended' | 'healing-not-final' | 'healing-overlaps' | 'harmless-fault' | 'relapse';
+  kind: 'removed-parameter' | 'after-the-end' | 'trace-times' | 'wildcards' | 'similar-channels' | 'positions' | 'ignored-data' | 'code' | 'protocol-check' | 'replaced-protocol' | 'small-table' | 'overflow' | 'neighbour-limit' | 'depth-limit' | 'reordering' | 'unreachable-nodes' | 'strict-threshold' | 'no-link-selection' | 'early-publications' | 'radio-range' | 'missing-links' | 'device-settings' | 'long-frames' | 'overload' | 'no-carrier-sense' | 'no-acks' | 'no-effect' | 'untraced' | 'duty-cycle' | 'sleep-overload' | 'briefly-on' | 'traffic-gap' | 'battery-current' | 'warm-up' | 'unknown-metric' | 'out-of-reach' | 'ignored-requests' | 'unfinished' | 'kept' | 'healing-not-final' | 'healing-overlaps';
   /** what it concerns, such as the table that has overflowed; may be empty */
   subject: string;
   /** identifies the warning within its run, while the numbers in its text change */

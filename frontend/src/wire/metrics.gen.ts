@@ -18,8 +18,7 @@ export const METRICS = {
     "barred_by": [
       "reachability"
     ],
-    "is_ratio": true,
-    "ranks": true
+    "is_ratio": true
   },
   "delivery_of_published": {
     "title": "delivery ratio of all subscribers",
@@ -35,8 +34,7 @@ export const METRICS = {
     "what_is_sent": "",
     "after_unit": "",
     "barred_by": [],
-    "is_ratio": true,
-    "ranks": true
+    "is_ratio": true
   },
   "delivery_of_routed": {
     "title": "delivery ratio of known subscribers",
@@ -54,8 +52,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": true,
-    "ranks": true
+    "is_ratio": true
   },
   "delay_s": {
     "title": "time until delivery",
@@ -73,8 +70,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "last_delivery_s": {
     "title": "time until the last delivery",
@@ -92,8 +88,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "late_ratio": {
     "title": "share of late deliveries",
@@ -111,8 +106,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "hops_per_delivery": {
     "title": "hops per delivery",
@@ -130,8 +124,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": true,
-    "ranks": true
+    "is_ratio": true
   },
   "most_hops": {
     "title": "hops of the longest route",
@@ -149,8 +142,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "transmissions_per_publication": {
     "title": "transmissions per publication",
@@ -168,8 +160,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": true,
-    "ranks": true
+    "is_ratio": true
   },
   "all_transmissions": {
     "title": "transmissions of all kinds",
@@ -188,8 +179,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "all_messages_per_publication": {
     "title": "transmissions of all kinds per publication",
@@ -208,8 +198,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": true,
-    "ranks": true
+    "is_ratio": true
   },
   "transmissions_per_delivery": {
     "title": "transmissions per delivery",
@@ -227,8 +216,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": true,
-    "ranks": true
+    "is_ratio": true
   },
   "sent_by": {
     "title": "messages sent by {}",
@@ -247,8 +235,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "upkeep_per_s": {
     "title": "control transmissions per second",
@@ -267,8 +254,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "subscription_upkeep_per_s": {
     "title": "subscription messages per second",
@@ -287,8 +273,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "transmissions_per_subscription": {
     "title": "transmissions per subscription and minute",
@@ -307,8 +292,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "upkeep": {
     "title": "transmissions per node and second for {}",
@@ -327,8 +311,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "memory": {
     "title": "numbers stored per node for {}",
@@ -347,8 +330,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "bytes": {
     "title": "bytes sent",
@@ -367,8 +349,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "bytes_for": {
     "title": "bytes sent for {}",
@@ -387,8 +368,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "air_time_s": {
     "title": "air time",
@@ -407,8 +387,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "total_energy_j": {
     "title": "total energy use",
@@ -427,8 +406,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "energy_j": {
     "title": "energy use for sending and receiving",
@@ -447,8 +425,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "listening_j": {
     "title": "energy use for listening",
@@ -467,8 +444,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "most_bytes": {
     "title": "bytes sent by the busiest node",
@@ -487,8 +463,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "most_air_time_s": {
     "title": "air time of the busiest node",
@@ -507,8 +482,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "most_energy_j": {
     "title": "energy use of the busiest node for sending and receiving",
@@ -527,8 +501,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "most_air_time_share": {
     "title": "air time share of the busiest node",
@@ -547,8 +520,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "mean_channel_utilisation": {
     "title": "mean channel utilisation",
@@ -567,8 +539,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "most_channel_utilisation": {
     "title": "channel utilisation of the busiest node",
@@ -587,8 +558,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "mean_radio_on_share": {
     "title": "mean time with the radio on",
@@ -607,8 +577,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "most_radio_on_share": {
     "title": "time with the radio on at the busiest node",
@@ -627,8 +596,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "least_battery_days": {
     "title": "shortest battery life",
@@ -647,8 +615,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "briefly_on": {
     "title": "nodes that were on only briefly",
@@ -667,8 +634,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "publications": {
     "title": "publications",
@@ -686,8 +652,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "unfinished": {
     "title": "unfinished publications",
@@ -705,8 +670,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "kept": {
     "title": "kept deliveries",
@@ -724,8 +688,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "missed": {
     "title": "missed deliveries",
@@ -744,8 +707,7 @@ export const METRICS = {
       "reach",
       "reachability"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "on_its_way": {
     "title": "deliveries still on their way",
@@ -763,8 +725,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "out_of_reach": {
     "title": "publication–subscriber pairs out of reach",
@@ -782,8 +743,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "cut_off": {
     "title": "deliveries cut off",
@@ -801,8 +761,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "expected": {
     "title": "deliveries expected",
@@ -821,8 +780,7 @@ export const METRICS = {
       "reach",
       "reachability"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "delivered": {
     "title": "deliveries to reachable subscribers",
@@ -841,8 +799,7 @@ export const METRICS = {
       "reach",
       "reachability"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "subscribed": {
     "title": "publication–subscriber pairs",
@@ -858,8 +815,7 @@ export const METRICS = {
     "what_is_sent": "",
     "after_unit": "",
     "barred_by": [],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "received": {
     "title": "deliveries to all subscribers",
@@ -875,8 +831,7 @@ export const METRICS = {
     "what_is_sent": "",
     "after_unit": "",
     "barred_by": [],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "routed": {
     "title": "publication–subscriber pairs that brokers knew",
@@ -894,8 +849,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "duplicates": {
     "title": "duplicate deliveries",
@@ -913,8 +867,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "overflows": {
     "title": "entries and messages lost to overflows",
@@ -933,8 +886,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "transmissions": {
     "title": "transmissions of publications",
@@ -952,8 +904,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "hops": {
     "title": "hops of all deliveries",
@@ -971,8 +922,7 @@ export const METRICS = {
     "barred_by": [
       "reach"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "events": {
     "title": "engine events",
@@ -991,8 +941,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "end_s": {
     "title": "virtual time simulated",
@@ -1011,8 +960,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "healed_s": {
     "title": "time to heal",
@@ -1031,8 +979,7 @@ export const METRICS = {
       "reach",
       "connectivity"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "missed_while_healing": {
     "title": "deliveries missed while healing",
@@ -1040,7 +987,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "The expected deliveries that did not take place, of the publications during the time to heal. It is not measured if the top layer lacks a judge.",
+    "help": "The expected deliveries that did not take place, from the last fault through its outage until all layers are correct. It is not measured if the top layer lacks a judge.",
     "family": "",
     "of_delivered": false,
     "says": "",
@@ -1052,29 +999,7 @@ export const METRICS = {
       "reachability",
       "connectivity"
     ],
-    "is_ratio": false,
-    "ranks": true
-  },
-  "delivery_while_healing": {
-    "title": "delivery ratio while healing",
-    "group": "Healing",
-    "better": "more",
-    "unit": "%",
-    "counted": false,
-    "help": "Of the publications during the time to heal. Fast healing can lower it, so it ranks nothing. It is not measured if the top layer lacks a judge.",
-    "family": "",
-    "of_delivered": false,
-    "says": "The delivery ratio while healing was {}.",
-    "covers": "run",
-    "what_is_sent": "",
-    "after_unit": "",
-    "barred_by": [
-      "reach",
-      "reachability",
-      "connectivity"
-    ],
-    "is_ratio": false,
-    "ranks": false
+    "is_ratio": false
   },
   "stabilised_s": {
     "title": "time until the {} is stable",
@@ -1093,8 +1018,7 @@ export const METRICS = {
       "reach",
       "connectivity"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "stabilised_rounds": {
     "title": "rounds until the {} is stable",
@@ -1113,8 +1037,7 @@ export const METRICS = {
       "reach",
       "connectivity"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "legitimate_s": {
     "title": "time since when the {} is legitimate",
@@ -1133,8 +1056,7 @@ export const METRICS = {
       "reach",
       "connectivity"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "wrong": {
     "title": "wrong variables of the {}",
@@ -1153,8 +1075,7 @@ export const METRICS = {
       "reach",
       "connectivity"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "sent": {
     "title": "{} messages",
@@ -1173,8 +1094,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "records": {
     "title": "subscriptions stored by {}",
@@ -1193,8 +1113,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "count": {
     "title": "count of {}",
@@ -1213,8 +1132,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "mean": {
     "title": "mean of {}",
@@ -1233,8 +1151,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "travel": {
     "title": "{}",
@@ -1253,8 +1170,7 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   },
   "dropped": {
     "title": "lost receptions ({})",
@@ -1273,7 +1189,6 @@ export const METRICS = {
       "reach",
       "postponement"
     ],
-    "is_ratio": false,
-    "ranks": true
+    "is_ratio": false
   }
 } as const;

@@ -20,7 +20,6 @@ export const REMOVED_METRICS = {
       "postponement"
     ],
     "is_ratio": false,
-    "ranks": true,
     "successor": "all_transmissions",
     "of_routes": "transmissions"
   },
@@ -42,7 +41,6 @@ export const REMOVED_METRICS = {
       "postponement"
     ],
     "is_ratio": true,
-    "ranks": true,
     "successor": "all_messages_per_publication",
     "of_routes": "transmissions_per_publication"
   }

@@ -45,7 +45,6 @@ TOTALS = (
     "events overflows duplicates delivered received missed kept on_its_way hops transmissions all_transmissions"
 )
 MESSAGES = "messages all_messages_per_publication messages_per_publication sent"
-ALWAYS = "delivery_while_healing"
 
 
 def axis(path, *values):
@@ -104,7 +103,7 @@ CASES = [
 @pytest.mark.parametrize(("radio", "varied", "expected"), CASES)
 def test_exactly_the_affected_metrics_are_incomparable_and_no_alternative_is(radio, varied, expected):
     found = incomparable_points(sweep_of(radio, varied), 2)
-    assert {x["metric"] for x in found} == {*expected.split(), ALWAYS}
+    assert {x["metric"] for x in found} == set(expected.split())
     assert all(x["points"] == [0, 1] and x["instead"] not in expected.split() for x in found)
 
 
@@ -187,7 +186,7 @@ def test_no_metric_ranks_runs_from_signals_against_runs_from_positions(varied):
     base = BASE | {"topology": MESH, "radio": LORA}
     assert unranked(base, varied, axis("topology.nodes.1.x", 500, 600), metrics=NAMES) == {
         (metric, varied["path"], None): [0, 1, 2, 3] for metric in NAMES
-    } | {(ALWAYS, "topology.nodes.1.x", "missed_while_healing"): [0, 1, 2, 3]}
+    }
 
 
 def test_runs_are_ranked_if_all_use_the_signals_or_all_use_the_positions():

@@ -22,7 +22,7 @@
   const spread = $derived(result.spreadAt(run.point, summary))
   const median = $derived(spread?.median_run ?? null)
   const rank = $derived.by(() => {
-    if (value === null || !own.length || !measure.ranks) return ''
+    if (value === null || !own.length) return ''
     const at = rankOf(
       value,
       own.map((d) => d.value),

@@ -110,7 +110,7 @@ def expected_moment(report, events, column):
         "unfinished": lambda: {"t": next((p for p in published if p["on_its_way"]), published[0])["t"]},
         "publications expected subscribed routed": lambda: first([]),
         "healed_s stabilised_s stabilised_rounds": healing,
-        "missed_while_healing delivery_while_healing": while_healing,
+        "missed_while_healing": while_healing,
         "legitimate_s": legitimate,
         "most_bytes": lambda: busiest("bytes"),
         "most_air_time_s": lambda: busiest("air_time_s"),

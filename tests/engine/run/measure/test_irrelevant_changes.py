@@ -63,7 +63,7 @@ MAY_BE_AFFECTED_BY = {
     (): "delivery_ratio delivery_of_published delivery_of_routed delay_s last_delivery_s late_ratio hops_per_delivery "
     "most_hops hops publications unfinished kept missed on_its_way out_of_reach expected delivered subscribed received "
     "cut_off routed duplicates overflows transmissions transmissions_per_publication transmissions_per_delivery "
-    "healed_s stabilised_s stabilised_rounds missed_while_healing delivery_while_healing worst_s worst_why",
+    "healed_s stabilised_s stabilised_rounds missed_while_healing worst_s worst_why",
     (longer_end,): "end_s briefly_on",
     # A subscription makes the top layer wrong for a moment.
     (late_subscription,): "legitimate_s",

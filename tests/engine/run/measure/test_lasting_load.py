@@ -8,7 +8,7 @@ from engine.scenario import schedule, workload
 from tests.engine.support import document_of, play, slow_unless
 
 LINE = {"kind": "line", "n": 4}
-BUSY = {"publishers": 3, "subscribers": 3, "start_s": 3, "rate_per_s": 12}
+BUSY = {"publishers": 3, "subscribers": 3, "start_s": 9, "rate_per_s": 20}
 SLOW = {"kind": "unit-disk", "bitrate_bps": 20_000}
 
 
@@ -21,37 +21,39 @@ def outcome(run):
 
 
 def busy_line():
-    return document_of("flooding", LINE, [], 4, radio=SLOW, workload=BUSY)
+    return document_of("flooding", LINE, [], 10, radio=SLOW, workload=BUSY)
 
 
 @pytest.mark.parametrize("engine", ["interpreted", slow_unless(False, "compiled")])
 def test_the_last_publications_meet_the_same_load_as_with_a_late_end(engine):
     found, late, quiet = (
         outcome(play(x, engine=engine))
-        for x in (busy_line(), ending(busy_line(), 30), ending(busy_line(), 4))
+        for x in (busy_line(), ending(busy_line(), 30), ending(busy_line(), 10))
     )
     assert found == late != quiet
     assert found[0] == quiet[0]
 
 
-def test_churn_and_contents_go_on_too():
-    load = BUSY | {
-        "start_s": 8,
-        "content": {"room": 40},
-        "subscriptions": 20,
-        "churn_per_s": 20,
-        "subscribe_s": 7,
-    }
-    document = document_of("sb", LINE, [], 9, radio={"delay_s": 0.2}, workload=load)
-    found, late, quiet = (outcome(play(x)) for x in (document, ending(document, 20), ending(document, 9)))
+@pytest.mark.parametrize(
+    ("protocol", "radio", "more"),
+    [
+        pytest.param("flooding", {"delay_s": 0.3}, {"subscribers": 2, "churn_per_s": 10}, id="churn"),
+        pytest.param(
+            "sb", SLOW, {"content": {"room": 40}, "subscriptions": 30, "rate_per_s": 30}, id="contents"
+        ),
+    ],
+)
+def test_churn_and_contents_go_on_too(protocol, radio, more):
+    document = document_of(protocol, LINE, [], 10, radio=radio, workload=BUSY | {"subscribe_s": 6} | more)
+    found, late, quiet = (outcome(play(x)) for x in (document, ending(document, 20), ending(document, 10)))
     assert found == late != quiet
 
 
 def test_a_run_beyond_its_duration_has_no_more_load():
     run = play(busy_line())
     books_of(run)
-    run.advance(4.01)
-    assert outcome(run) == outcome(play(ending(busy_line(), 4), 4.01))
+    run.advance(10.01)
+    assert outcome(run) == outcome(play(ending(busy_line(), 10), 10.01))
 
 
 def test_the_further_load_does_not_count_towards_the_limit_on_commands(monkeypatch):
@@ -67,7 +69,9 @@ def test_automatic_tables_have_room_for_the_further_load():
     """The buffer of MPL holds only the run's own publications. With it, 162 would arrive, and 230 without the load."""
     load = {"publishers": 3, "subscribers": 5, "start_s": 30, "rate_per_s": 0.1}
     grid = {"kind": "grid", "rows": 3, "cols": 3}
-    document = document_of("mpl", grid, [], 200, radio={"kind": "lora"}, workload=load, warmup_s=0)
+    document = document_of(
+        "mpl", grid, [], 200, radio={"kind": "lora"}, workload=load, protocol_defaults="declared"
+    )
     report = run_report(play(document, judged=False))
     assert (report["delivery"]["delivered"], report["delivery"]["expected"]) == (203, 230)
     assert not any("too small" in warning for warning in report["warnings"])

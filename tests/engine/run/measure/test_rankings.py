@@ -7,7 +7,6 @@ import pytest
 from engine.core.trace import DELIVER, SEND
 from engine.registry import protocol, protocols
 from engine.run.batch import columns, results
-from engine.run.measure.columns import declaration
 from engine.run.measure.figures import compared_figures
 from engine.run.measure.metrics import METRICS
 from engine.run.measure.reach import Reach, recovery_standings, standing_for, standings
@@ -164,11 +163,3 @@ def test_missed_deliveries_and_transmissions_agree_with_the_trace(case):
     due = {(k, node) for k, t in enumerate(times, 1) for node in "23" if FAULT_S <= t < until_s}
     # A delivery that a node still stores counts as missed, although it may take place much later.
     assert 0 <= row["missed_while_healing"] - len(due - arrived) <= row["kept"]
-
-
-def test_the_delivery_ratio_while_healing_ranks_no_two_values():
-    _, unranked, _ = swept([run_of("flooding", 0.0)] * 2, "topology.n", [5, 6])
-    assert [(x["metric"], x["instead"]) for x in unranked] == [
-        ("delivery_while_healing", "missed_while_healing")
-    ]
-    assert not declaration("delivery_while_healing").describe()["ranks"]

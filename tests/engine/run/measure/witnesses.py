@@ -6,7 +6,6 @@ is found in another way: other counters, the data sheet of the radio chip, the p
 
 from itertools import permutations
 from math import fsum, inf
-from statistics import fmean
 
 import pytest
 
@@ -220,16 +219,14 @@ def a_recovery_does_not_end_before_the_fault_is_noticed(runs):
         )
 
 
-@witness("healed_s", "delivery_while_healing", "missed_while_healing")
+@witness("healed_s", "missed_while_healing")
 def deliveries_resume_when_the_network_has_healed(runs):
     """The margins allow for a few collisions, and for routes that work before all variables are correct."""
     _, row, _, deliveries = runs.cut()
     pairs = zip(deliveries["published_s"], deliveries["state"], strict=True)
     arrived = {t - runs.fault_s: state == "delivered" for t, state in pairs}
     assert row["healed_s"] == pytest.approx(min(filter(arrived.get, arrived)), abs=3 * runs.period_s)
-    assert row["delivery_while_healing"] == fmean(x for t, x in arrived.items() if t < row["healed_s"])
     assert row["missed_while_healing"] == sum(not x for t, x in arrived.items() if t < row["healed_s"])
-    assert row["delivery_while_healing"] < row["delivery_ratio"]
 
 
 @witness("wrong", "healed_s")

@@ -104,7 +104,7 @@ def lossy_line(end_s):
 @pytest.mark.slow
 def test_a_relapse_changes_the_strict_time_but_not_the_healing_time():
     assert healing(lossy_line(30)) == (3.1, set())
-    assert healing(lossy_line(300)) == (3.1, {"relapse"})
+    assert healing(lossy_line(300)) == (3.1, set())
     assert row_of(play(lossy_line(300)))["legitimate_s.neighbourhood"] == pytest.approx(164.7)
 
 
@@ -142,7 +142,7 @@ def test_a_relapse_ends_at_the_next_fault_which_then_overlaps_it():
     run = play(lossy_line(300), 10)
     while run.recoveries.relapses.current is None:
         run.advance(run.now + 0.1)
-    run.command({"do": "fail-node", "node": "1"})
+    run.command({"do": "fail-node", "node": "0"})
     relapse = run_report(run)["stabilisation"]["relapses"][-1]
     assert relapse["t"] + relapse["seconds"] == pytest.approx(run.now)
     assert "healing-overlaps" in kinds_of(results(run))
@@ -154,11 +154,16 @@ def test_a_relapse_ends_at_the_next_fault_which_then_overlaps_it():
     [
         ({"t": 104, "do": "move-node", "node": "0", "x": 1, "y": 0}, (48.7, set())),
         ({"t": 130, "do": "move-node", "node": "0", "x": 1, "y": 0}, (48.7, set())),
-        ({"t": 104, "do": "set-loss", "loss": 1e-9}, (4.7, {"healing-overlaps"})),
-        ({"t": 130, "do": "set-loss", "loss": 1e-9}, (0, {"harmless-fault"})),
+        ({"t": 104, "do": "set-loss", "loss": 1e-9}, (48.7, set())),
+        ({"t": 130, "do": "set-loss", "loss": 1e-9}, (48.7, set())),
+        ({"t": 104, "do": "set-loss", "loss": 1e-5}, (48.7, {"healing-overlaps"})),
+        ({"t": 130, "do": "set-loss", "loss": 1e-5}, (48.7, set())),
+        ({"t": 104, "do": "loss-burst", "loss": 1e-5, "duration_s": 2}, (48.7, {"healing-overlaps"})),
+        ({"t": 110, "do": "loss-burst", "loss": 1e-5, "duration_s": 2}, (48.7, set())),
+        ({"t": 50, "do": "loss-burst", "loss": 1e-5, "duration_s": 80}, (48.7, set())),
     ],
 )
-def test_a_harmless_command_keeps_the_healing_time_or_causes_a_warning(command, expected):
+def test_a_harmless_command_keeps_the_healing_time(command, expected):
     assert healing(document_of("psvr", GRID, [subscribe("15"), fail("6", 60), command], 180)) == expected
 
 
@@ -182,7 +187,7 @@ def test_on_a_shared_medium_a_move_is_a_fault_if_a_good_link_changes(engine, x, 
     assert run.recoveries.last_fault.t == 9 * is_fault
 
 
-HARMLESS = {"do": "set-loss", "loss": 1e-9}
+HARMLESS = {"do": "set-loss", "loss": 1e-5}
 
 
 def test_a_fault_interrupts_a_recovery_whose_errors_are_still_hidden():
@@ -201,14 +206,15 @@ def test_a_repair_at_the_same_moment_does_not_hide_an_overlap(order):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("seed", [1, 4, 7])
-def test_a_run_warns_if_errors_of_chance_replace_the_time_of_a_fault(seed):
-    events = [subscribe("8"), fail("4", 40), {"t": 100, "do": "set-loss", "loss": 0.07 + 1e-9}]
+@pytest.mark.parametrize("change", [1e-9, 1e-5])
+def test_errors_of_chance_never_shorten_the_time_of_a_fault(seed, change):
+    events = [subscribe("8"), fail("4", 40), {"t": 100, "do": "set-loss", "loss": 0.07 + change}]
     document = document_of(
         "psvr", GRID | {"rows": 3, "cols": 3}, events, 160, radio={"loss": 0.07}, seed=seed
     )
-    seconds, kinds = healing(document)
-    assert seconds > 10
-    assert "harmless-fault" in kinds
+    alone_s, seconds = (healing(x)[0] for x in (document | {"events": events[:2]}, document))
+    assert seconds >= alone_s > 0
+    assert seconds == alone_s or change > 1e-6
 
 
 @pytest.mark.parametrize(("end_s", "is_final"), [(17, False), (18, True)])
@@ -281,7 +287,7 @@ def messages_and_row(document):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(("protocol", "loss"), EVERY_PROTOCOL)
-def test_a_command_that_changes_no_message_changes_no_metric_or_causes_a_warning(protocol, loss):
+def test_a_command_that_changes_no_message_changes_no_metric(protocol, loss):
     document = with_fault(protocol, loss)
     (original, before), checked = messages_and_row(document), set()
     for name, command in silent_commands(document).items():
@@ -291,9 +297,7 @@ def test_a_command_that_changes_no_message_changes_no_metric_or_causes_a_warning
             if messages == original:
                 checked.add(name)
                 changed = {column for column in before if after[column] != before[column]}
-                # A warning may name the end of a burst instead of its beginning.
-                named = (f"fault at {x:g} s" for x in (t, t + command.get("duration_s", 0)))
-                assert not changed or any(x in (after["warnings"] or "") for x in named), (name, t, changed)
+                assert not changed, (name, t)
     assert checked >= {"again", "loss"}
     assert "move" in checked or protocol == "spine"
 

@@ -325,4 +325,4 @@ def test_a_subscription_does_not_end_the_publications_of_a_fault_that_is_not_jud
     run = play(scenario(SHORT, [corrupt, subscribe("1", t=12), publish("0", 14)], 15))
     _, fault, subscription = run_report(run)["stabilisation"]["faults"]
     assert (subscription["kind"], fault["publications"]) == ("subscription", 1)
-    assert (fault["delivered"], fault["expected"], row_of(run)["delivery_while_healing"]) == (1, 1, None)
+    assert (fault["delivered"], fault["expected"], row_of(run)["missed_while_healing"]) == (1, 1, None)

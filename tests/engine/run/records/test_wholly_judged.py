@@ -21,7 +21,7 @@ from tests.engine.support import document_of, play, publish, subscribe
 UNDECLARED = (NEIGHBOURHOOD, replace(FLOOD, needs_judge=True))
 """The layers of flooding, without the declaration that the top layer needs no judge."""
 EVENTS = [subscribe("2"), {"t": 10, "do": "fail-node", "node": "3"}, publish("0", 10.5), publish("0", 18)]
-OF_ALL_LAYERS = ["healed_s", "missed_while_healing", "delivery_while_healing"]
+OF_ALL_LAYERS = ["healed_s", "missed_while_healing"]
 
 
 class Silent(ringcast.Protocol):
@@ -49,10 +49,10 @@ def test_a_layer_that_needs_no_judge_does_not_excuse_the_layers_around_it():
 def test_flooding_heals_with_its_neighbourhood_unless_the_judges_are_off():
     row = results(played("flooding"), OF_ALL_LAYERS)
     assert 0.5 < row["healed_s"] == row["stabilised_s.neighbourhood"] < 8
-    assert (row["missed_while_healing"], row["delivery_while_healing"]) == (0, 1)
+    assert row["missed_while_healing"] == 0
     assert null_is_unhealed("healed_s", FLOODING)
     row = results(played("flooding", judged=False), OF_ALL_LAYERS)
-    assert row["healed_s"] is row["missed_while_healing"] is row["delivery_while_healing"] is None
+    assert row["healed_s"] is row["missed_while_healing"] is None
 
 
 @pytest.mark.parametrize("name", ["silent", "undeclared"])
@@ -61,7 +61,7 @@ def test_a_protocol_with_only_a_lower_judge_has_the_time_of_that_layer_but_no_he
     PROTOCOLS["undeclared"] = replace(FLOODING, name="undeclared", layers=UNDECLARED)
     run = played(name)
     row, fault = results(run, OF_ALL_LAYERS), run_report(run)["stabilisation"]["faults"][-1]
-    assert row["healed_s"] is row["delivery_while_healing"] is fault["layers"]["all"]["seconds"] is None
+    assert row["healed_s"] is row["missed_while_healing"] is fault["layers"]["all"]["seconds"] is None
     assert 0.5 < row["stabilised_s.neighbourhood"] < 8
     assert fault["layers"]["neighbourhood"]["seconds"] == pytest.approx(row["stabilised_s.neighbourhood"])
     # Without an end of the recovery, its counts cover both publications and the rest of the run.

@@ -1,0 +1,129 @@
+"""Decides which episodes make up a run's last fault, and so gives its time to heal and the deliveries that it cost.
+
+The time to heal counts from the last command that did harm, which may be a repair. Later commands leave it alone:
+
+- A command after which no layer is wrong is harmless.
+- The commands in `_INDIRECT` change no variable and no link, so the judges cannot see whether they did harm. If such a
+  command interrupts a recovery, that recovery goes on. If chance or a subscription may have caused the errors after it,
+  the longer of the two recoveries counts.
+
+The misses count from the fault itself. They cover its outage until the repair, the recoveries, the copies that were in
+flight, and also those later commands, because a loss burst can destroy publications without making a variable wrong.
+"""
+
+from collections.abc import Sequence
+from dataclasses import replace
+from itertools import pairwise
+from math import inf
+from typing import NamedTuple
+
+from engine.core.declare import ProtocolSpec
+from engine.run.records.deliveries import Publication, made_between
+from engine.run.records.recoveries import Recovery
+from engine.run.simulation.copies import ANYBODY
+
+_LOSSES = ("set-loss", "loss-burst", "loss-burst-over")
+_OF_MESSAGES = ("inject", "corrupt-messages", "deliver-message", "delay-message", "drop-message")
+_INDIRECT = frozenset((*_LOSSES, *_OF_MESSAGES, "set-timer"))
+
+
+class Healing(NamedTuple):
+    """The last fault of a run, or else its start-up.
+
+    `recovery` has the times to heal. `episodes` are the episodes whose misses count, in order. The last of them is the
+    latest fault of any kind, which decides whether the times are final.
+    """
+
+    recovery: Recovery
+    episodes: Sequence[Recovery]
+
+    def missed(self, spec: ProtocolSpec, published: Sequence[Publication]) -> int | None:
+        """Count the deliveries that the fault has cost, or return None if the recovery is not judged."""
+        return missed_of(affected(self.episodes, spec, published)) if self.recovery.is_judged(spec) else None
+
+
+def healing_of(episodes: Sequence[Recovery]) -> Healing:
+    """Return the healing after these episodes of the start-up and the faults."""
+    current, rival, first = episodes[0], None, 0  # `rival`: an earlier recovery, if `current` may be harmless
+    included_s = current.t  # the time of the latest episode that `current` includes
+    for k, (previous, episode) in enumerate(pairwise(episodes), 1):
+        is_indirect, is_correct = episode.only_faults_of(_INDIRECT), episode.end == episode.t
+        ends_current = episode.undoes_s == current.t
+        if current.kind == "start":
+            current, first = episode, k
+        elif (
+            is_correct and previous.end is not None and not (ends_current and episode.overlaps_s is not None)
+        ):
+            continue
+        elif ends_current:
+            current = episode
+        elif is_indirect and episode.overlaps_s == included_s and current.end != current.t:
+            current = _prolonged(current, episode)
+        elif is_indirect and _has_other_cause(episode, previous):
+            current, rival = episode, _longer(rival, current)
+        else:
+            current, rival, first = episode, None, k
+        included_s = episode.t
+    return Healing(_longer(rival, current), since_fault(episodes, first))
+
+
+def since_fault(episodes: Sequence[Recovery], first: int) -> Sequence[Recovery]:
+    """Return the episodes from index `first` on, preceded by those since the faults that they undo."""
+    begin_s = episodes[first].t
+    for k in reversed(range(len(episodes))):
+        if episodes[k].t < begin_s:
+            return episodes[k + 1 :]
+        begin_s = min(begin_s, episodes[k].outage_s)
+    return episodes
+
+
+def affected(
+    episodes: Sequence[Recovery], spec: ProtocolSpec, published: Sequence[Publication], until_s: float = inf
+) -> list[tuple[Publication, set[int]]]:
+    """Return the publications that consecutive episodes concern, in order, each with the expected subscribers that count.
+
+    A recovery without an end lasts until the next episode, and the last until `until_s`.
+    """
+    found: dict[int, set[int]] = {}
+    covered_s = (
+        inf  # the outages of later episodes cover the time from here to the end of the present episode
+    )
+    for episode in reversed(episodes):
+        end_s = episode.end if episode.end is not None and episode.is_judged(spec) else until_s
+        found |= {
+            p.number: set(p.expected)
+            for p in made_between(published, episode.outage_s, min(end_s, covered_s))
+        }
+        covered_s, until_s = min(covered_s, episode.outage_s), episode.t
+        for number, *receivers in episode.in_flight:
+            p = published[number - 1]
+            addressed = p.expected if ANYBODY in receivers else p.expected.intersection(receivers)
+            waiting = {v for v in addressed if v not in p.delivered or p.delivered[v][0] > episode.t}
+            found.setdefault(number, set()).update(waiting)
+    return [(published[number - 1], subscribers) for number, subscribers in sorted(found.items())]
+
+
+def missed_of(pairs: Sequence[tuple[Publication, set[int]]]) -> int:
+    """Count the deliveries in a result of `affected` that have not taken place."""
+    return sum(len(subscribers - p.delivered.keys()) for p, subscribers in pairs)
+
+
+def _has_other_cause(episode: Recovery, previous: Recovery) -> bool:
+    """Return whether chance, a subscription or errors that were already there may explain an episode's errors."""
+    return (previous.by_chance and episode.by_chance) or bool(episode.joined) or not episode.began_correct
+
+
+def _prolonged(recovery: Recovery, later: Recovery) -> Recovery:
+    """Return a recovery with the errors of the later episode that interrupted it."""
+    since = [
+        before if k < recovery.fixed or (before is not None and after == later.t) else after
+        for k, (before, after) in enumerate(zip(recovery.since, later.since, strict=True))
+    ]
+    return replace(recovery, since=since)
+
+
+def _longer(earlier: Recovery | None, later: Recovery) -> Recovery:
+    """Return the recovery that took longer. An earlier recovery without an end was only interrupted."""
+    if earlier is None or earlier.end is None or later.end is None:
+        return later
+    return earlier if earlier.end - earlier.t >= later.end - later.t else later
