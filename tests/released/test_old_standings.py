@@ -8,6 +8,7 @@ import pytest
 from backend.jobs import folders
 from engine.sweeps import Folder
 from engine.sweeps.damage import checksum
+from engine.sweeps.metrics import declaration
 from tests.released.support import HERE
 
 SERVED = sorted(path.parent for path in HERE.glob("*/data/sweeps/*/summary.json"))
@@ -47,10 +48,9 @@ def test_the_stored_standings_of_recovery_bar_only_the_metrics_of_recovery(tmp_p
 
 
 def test_a_stored_delivery_ratio_while_healing_ranks_nothing():
-    found = summary_of(HERE / "2.4.0/data/sweeps/a13dfb9ddc90aaea")["incomparable"]
-    assert {(x["metric"], x["instead"]) for x in found} == {
-        ("delivery_while_healing", "missed_while_healing")
-    }
+    points = summary_of(HERE / "2.4.0/data/sweeps/a13dfb9ddc90aaea")["points"]
+    assert [point["metrics"]["delivery_while_healing"]["mean"] for point in points] == [0.75, 0.9, 0.75, 0.9]
+    assert declaration("delivery_while_healing").better == ""
 
 
 def test_a_stored_sweep_without_a_summary_keeps_its_default_metrics(tmp_path):

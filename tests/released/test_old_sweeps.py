@@ -75,7 +75,7 @@ def test_read_sweep_warns_about_the_healing_time_of_2_6_0_on_a_shared_medium(pla
     (path,) = (HERE / "2.6.0").glob(place)
     with pytest.warns(UserWarning, match="sweep|runs|compared") as caught:
         read_sweep(path)
-    assert re.search("old definition of a recovery.*metrics: healed_s.$", str(caught[0].message))
+    assert re.search("old definition of a recovery.*metrics: healed_s[.]", str(caught[0].message))
 
 
 @pytest.mark.parametrize("engine", ["2.6.0", ENGINE_VERSION])

@@ -254,10 +254,10 @@ def test_rerunning_a_released_unfinished_sweep_gives_the_digests_of_its_finished
 def test_an_exported_sweep_opens(version):
     rows = exported_table(version, "rows.csv")
     of_rows = {
-        "2.4.0": "old definition|2 of 8 runs come|cannot be compared by delivery_while_healing",
+        "2.4.0": "old definition|2 of 8 runs come",
         "2.5.0": "old definition|of 8 runs",
         "2.6.0": "old definition|of 12 runs|cannot be compared by total_energy_j",
-        "2.7.0": "old definition|cannot be compared by delivery_while_healing",
+        "2.7.0": "old definition",
     }
     warning = of_rows.get(version, "old definition" if version in OLD_DEFINITIONS else None)
     with pytest.warns(UserWarning, match=warning) if warning else nullcontext():

@@ -7,9 +7,15 @@ from collections.abc import Iterable, Iterator, Sequence
 from engine.core.errors import ScenarioError
 from engine.run.measure.metrics import METRICS
 from engine.sweeps.earlier.absent_nodes import affected_by_absent_nodes
+from engine.sweeps.earlier.ended_load import may_end_load_early
 from engine.sweeps.earlier.formats import Format
 from engine.sweeps.earlier.late_subscriptions import may_subscribe_late
-from engine.sweeps.earlier.old_recoveries import affected_by_moves, affected_by_relapses
+from engine.sweeps.earlier.old_recoveries import (
+    affected_by_harmless_faults,
+    affected_by_moves,
+    affected_by_outages,
+    affected_by_relapses,
+)
 from engine.sweeps.earlier.unused_links import affected_by_unused_links
 from engine.sweeps.grid import Sweep
 
@@ -19,6 +25,18 @@ OF_DELIVERIES = {
     "transmissions_per_delivery",
 } - {"publications", "unfinished"}
 """The metrics that depend on which deliveries count."""
+_OF_LAST_DELIVERIES = (
+    *(
+        "delivery_ratio",
+        "delivery_of_published",
+        "delivered",
+        "received",
+        "missed",
+        "delay_s",
+        "last_delivery_s",
+    ),
+    "late_ratio",
+)
 _AS_LOST = (
     "Ringcast 2.1.0 and earlier counted the deliveries that were still on their way at the end of a run as lost, "
     "so their delivery ratios can be too low."
@@ -71,6 +89,18 @@ _AS_PSVR = (
     "With the method routes and the shortcuts non-tree, Ringcast 2.6.0 and earlier gave RingPS the counts of PSVR, "
     "which can be far too low."
 )
+_WITHOUT_OUTAGE = (
+    "Ringcast 2.7.0 and earlier counted them from the last repair or harmless command, and left out the copies that were "
+    "in flight at a fault, so far too few deliveries can seem missed."
+)
+_FROM_HARMLESS = (
+    "Ringcast 2.7.0 and earlier measured recoveries from the last fault even if it was harmless, "
+    "so the times to heal can be far too short."
+)
+_ON_QUIET_MEDIUM = (
+    "Ringcast 2.7.0 and earlier ended a workload without end_s with the run, so the publications that were still on "
+    "their way met no further load, and their deliveries can be too many and too fast."
+)
 _OF_UTILISATION = ("mean_channel_utilisation", "most_channel_utilisation")
 _OF_RADIO_TIME = (
     *("air_time_s", "most_air_time_s", "most_air_time_share", "mean_radio_on_share", "most_radio_on_share"),
@@ -86,7 +116,11 @@ def format_warning(stored: Format, metrics: Iterable[str], sweep: Sweep) -> str 
     Flaws that affect only some scenarios or protocols are reported only if `sweep` may be affected.
     """
     names = list(metrics)
-    flaws = [*_early_flaws(stored, names, sweep), *_later_flaws(stored, names, sweep)]
+    flaws = [
+        *_early_flaws(stored, names, sweep),
+        *_later_flaws(stored, names, sweep),
+        *_flaws_at_the_end(stored, names, sweep),
+    ]
     messages = [
         f"This sweep uses an old definition of {subject}. {flaw} "
         f"Run the sweep again before you quote or compare these metrics: {', '.join(affected)}."
@@ -130,6 +164,21 @@ def _later_flaws(stored: Format, metrics: list[str], sweep: Sweep) -> Iterator[t
         yield "a fault", _FROM_ANY_MOVE, affected_by_moves(sweep, metrics)
     if stored.routes_ringps_as_psvr:
         yield "RingPS's routes", _AS_PSVR, _of_ringps_routes(sweep, metrics)
+
+
+def _flaws_at_the_end(
+    stored: Format, metrics: list[str], sweep: Sweep
+) -> Iterator[tuple[str, str, list[str]]]:
+    """Yield the subject, the flaw and the affected metrics of the old rules for a run's last fault and last deliveries."""
+    if stored.counts_from_last_command:
+        yield "the misses after a fault", _WITHOUT_OUTAGE, affected_by_outages(sweep, metrics)
+        yield "the last fault", _FROM_HARMLESS, affected_by_harmless_faults(sweep, metrics)
+    if (
+        stored.ends_load_with_run
+        and (names := _in_families(metrics, *_OF_LAST_DELIVERIES))
+        and may_end_load_early(sweep)
+    ):
+        yield "the end of the load", _ON_QUIET_MEDIUM, names
 
 
 def _of_ringps_routes(sweep: Sweep, metrics: Sequence[str]) -> list[str]:

@@ -41,11 +41,13 @@ class Format:
     counts_relapses: bool = False
     counts_every_move: bool = False
     routes_ringps_as_psvr: bool = False
+    counts_from_last_command: bool = False
+    ends_load_with_run: bool = False
 
 
 CURRENT = Format()
 # Each format is described by its differences from the next format.
-_8 = replace(CURRENT, has_removed_metrics=True)
+_8 = replace(CURRENT, counts_from_last_command=True, ends_load_with_run=True, has_removed_metrics=True)
 _7 = replace(
     _8,
     lacks_metric_standings=True,

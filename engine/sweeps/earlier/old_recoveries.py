@@ -1,7 +1,8 @@
-"""Tells from a sweep's document which metrics depend on relapses, or on whether a harmless move is a fault.
+"""Tells from a sweep's document which metrics depend on relapses, outages or harmless commands.
 
-Folder formats 1 to 7 counted every later error towards the last fault, and every move as a fault. No network is built and
-no random number is drawn, so a sweep counts as affected wherever the answer depends on either.
+Folder formats 1 to 7 counted every later error towards the last fault, and every move as a fault. Formats 1 to 8 measured
+from the last command, even if it was a repair or harmless. No network is built and no random number is drawn, so a sweep
+counts as affected wherever the answer depends on either.
 """
 
 import json
@@ -11,13 +12,15 @@ from contextlib import suppress
 from typing import Any
 
 from engine.core.errors import ScenarioError
-from engine.sweeps.earlier.timelines import documents
+from engine.sweeps.earlier.timelines import documents, timelines
 from engine.sweeps.grid import Sweep
 
 _OF_RECOVERY = re.compile(r"healed_s|delivery_while_healing|stabilised_(s|rounds)(\..*)?")
 _CHANGES_CHANCE = re.compile(r"(radio|mobility)(\.(kind|loss))?")
 _SETS_LOSS = re.compile(r'"(set-loss|loss-burst)"|"trace": \{')
 """Finds the commands that set a loss, and a trace of links."""
+_GENERATES_FAULTS = re.compile(r'"storm"|"trace": \{')
+_CHANGES_FAULTS = re.compile(r"events(\.\d+(\.(t|do))?)?")
 _MOVES = re.compile(r'"(move-node|attach)"(?!:)')
 
 
@@ -32,6 +35,29 @@ def affected_by_relapses(sweep: Sweep, metrics: Sequence[str]) -> list[str]:
 def affected_by_moves(sweep: Sweep, metrics: Sequence[str]) -> list[str]:
     """Return those of the metrics whose values may differ if a move that changes nothing for the protocol is no fault."""
     return _of_recovery(sweep, metrics) if _MOVES.search(json.dumps(sweep.plain)) else []
+
+
+def affected_by_outages(sweep: Sweep, metrics: Sequence[str]) -> list[str]:
+    """Return those of the metrics that may lack the misses of an outage, or of the copies in flight at a fault."""
+    names = [name for name in metrics if name.endswith("_while_healing")]
+    return names if names and _may_have_faults(sweep, 1) else []
+
+
+def affected_by_harmless_faults(sweep: Sweep, metrics: Sequence[str]) -> list[str]:
+    """Return those of the recovery times that a later, harmless fault may have replaced."""
+    names = _of_recovery(sweep, [name for name in metrics if not name.endswith("_while_healing")])
+    return names if names and _may_have_faults(sweep, 2) else []
+
+
+def _may_have_faults(sweep: Sweep, count: int) -> bool:
+    """Return whether a run may have faults at `count` or more times after the start. Repairs are not counted."""
+    if _GENERATES_FAULTS.search(json.dumps(sweep.plain)):
+        return True
+    return any(
+        x is None
+        or len({e.t for e in x.events if e.t and e.effect in ("fault", "change") and not e.service}) >= count
+        for x in timelines(sweep, _CHANGES_FAULTS)
+    )
 
 
 def _of_recovery(sweep: Sweep, metrics: Sequence[str]) -> list[str]:

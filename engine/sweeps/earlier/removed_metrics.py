@@ -35,6 +35,15 @@ _REMOVED = (
         ),
         "all_messages_per_publication", of_routes="transmissions_per_publication",
     ),
+    Removed(
+        # Faster healing leaves fewer successful deliveries to count, so neither direction is better.
+        Metric(
+            "delivery_while_healing", "delivery ratio while healing", "Healing", "", unit="%", counted=False,
+            help="Of the publications during the time to heal. Fast healing can lower it, so it ranks nothing.",
+            covers="run", says="The delivery ratio while healing was {}.", barred_by=("reachability", "connectivity"),
+        ),
+        "missed_while_healing",
+    ),
 )  # fmt: skip
 REMOVED = {removed.stored.name: removed for removed in _REMOVED}
 

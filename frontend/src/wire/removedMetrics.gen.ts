@@ -43,5 +43,23 @@ export const REMOVED_METRICS = {
     "is_ratio": true,
     "successor": "all_messages_per_publication",
     "of_routes": "transmissions_per_publication"
+  },
+  "delivery_while_healing": {
+    "title": "delivery ratio while healing",
+    "group": "Healing",
+    "better": "",
+    "unit": "%",
+    "counted": false,
+    "help": "Of the publications during the time to heal. Fast healing can lower it, so it ranks nothing.",
+    "family": "",
+    "of_delivered": false,
+    "says": "The delivery ratio while healing was {}.",
+    "covers": "run",
+    "what_is_sent": "",
+    "after_unit": "",
+    "barred_by": [],
+    "is_ratio": false,
+    "successor": "missed_while_healing",
+    "of_routes": ""
   }
 } as const;

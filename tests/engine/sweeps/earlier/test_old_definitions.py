@@ -87,11 +87,8 @@ FAULT = at(20, "fail-node")
 )
 def test_an_old_sweep_warns_only_if_a_subscription_can_change_after_its_last_fault(base, axes, warns):
     sweep = stored(base, *axes)
-    named = "metrics: healed_s, stabilised_s.tree, stabilised_rounds.tree."
-    found = [
-        named in (format_warning(format_numbered(number), METRICS, sweep) or "") for number in range(1, 6)
-    ]
-    assert found == [warns] * 4 + [False]
+    found = [named_for("the healing times", number, METRICS, sweep) for number in range(1, 6)]
+    assert found == [METRICS[:3] if warns else []] * 4 + [[]]
     assert format_warning(format_numbered(4), METRICS[3:], sweep) is None
 
 
@@ -310,6 +307,28 @@ def test_an_old_sweep_warns_about_its_recoveries_only_with_chance_or_moves(base,
     for subject in ("a recovery", "a fault"):
         expected = OF_RECOVERY if subject in subjects else []
         assert [named_for(subject, number, metrics, sweep) for number in (1, 7)] == [expected] * 2
-    assert (format_warning(format_numbered(7), metrics, sweep) is None) == (not subjects)
+    other_flaws = replace(format_numbered(7), counts_from_last_command=False)
+    assert (format_warning(other_flaws, metrics, sweep) is None) == (not subjects)
     assert format_warning(format_numbered(7), metrics[len(OF_RECOVERY) :], sweep) is None
-    assert format_warning(format_numbered(8), metrics, sweep) is None
+    assert not any(named_for(subject, 8, metrics, sweep) for subject in ("a recovery", "a fault"))
+
+
+@pytest.mark.parametrize(
+    ("base", "named"),
+    [
+        ({"workload": {}}, {}),
+        ({"events": [FAULT, at(30, "restore-node")]}, {"the misses after a fault": ["missed_while_healing"]}),
+        (
+            {"events": [FAULT, MOVE]},
+            {"the misses after a fault": ["missed_while_healing"], "the last fault": ["healed_s"]},
+        ),
+        ({"workload": {}, "radio": LORA}, {"the end of the load": ["delivery_ratio"]}),
+        ({"workload": {"churn_per_s": 1}}, {"the end of the load": ["delivery_ratio"]}),
+        ({"workload": {"end_s": 90}, "radio": LORA}, {}),
+    ],
+)
+def test_format_8_warns_about_its_last_fault_and_the_end_of_its_load(base, named):
+    sweep, metrics = stored(base), ["healed_s", "missed_while_healing", "delivery_ratio", "expected"]
+    for subject in ("the misses after a fault", "the last fault", "the end of the load"):
+        assert named_for(subject, 8, metrics, sweep) == named.get(subject, [])
+    assert format_warning(format_numbered(9), metrics, sweep) is None
