@@ -20,7 +20,6 @@ from typing import NamedTuple
 from engine.core.declare import ProtocolSpec
 from engine.run.records.deliveries import Publication, made_between
 from engine.run.records.recoveries import Recovery
-from engine.run.simulation.copies import ANYBODY
 
 _LOSSES = ("set-loss", "loss-burst", "loss-burst-over")
 _OF_MESSAGES = ("inject", "corrupt-messages", "deliver-message", "delay-message", "drop-message")
@@ -97,7 +96,7 @@ def affected(
         covered_s, until_s = min(covered_s, episode.outage_s), episode.t
         for number, *receivers in episode.in_flight:
             p = published[number - 1]
-            addressed = p.expected if ANYBODY in receivers else p.expected.intersection(receivers)
+            addressed = p.expected.intersection(receivers) if receivers else p.expected
             waiting = {v for v in addressed if v not in p.delivered or p.delivered[v][0] > episode.t}
             found.setdefault(number, set()).update(waiting)
     return [(published[number - 1], subscribers) for number, subscribers in sorted(found.items())]

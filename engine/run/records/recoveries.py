@@ -70,7 +70,7 @@ class Recovery:
     fixed: int = 0  # how many of the lowest layers have times that no later error changes
     began_correct: bool = False  # whether the sample after its commands found no error
     undoes_s: float | None = None  # the time of the first fault that its commands repair
-    # For each publication with copies in flight at a fault: its number, followed by the addressees of the copies.
+    # For each publication with copies in flight at a fault: its number, followed by their addressees if all have one.
     in_flight: list[list[int]] = field(default_factory=list)
 
     @property

@@ -142,7 +142,7 @@ def test_a_relapse_ends_at_the_next_fault_which_then_overlaps_it():
     run = play(lossy_line(300), 10)
     while run.recoveries.relapses.current is None:
         run.advance(run.now + 0.1)
-    run.command({"do": "add-node", "id": "new", "links": ["0"]})
+    run.command({"do": "corrupt", "node": "*", "layer": "*"})
     relapse = run_report(run)["stabilisation"]["relapses"][-1]
     assert relapse["t"] + relapse["seconds"] == pytest.approx(run.now)
     assert "healing-overlaps" in kinds_of(results(run))
