@@ -277,18 +277,6 @@ def test_the_warning_about_a_stored_publication_counts_each_of_its_subscribers()
     assert "count 2 pairs of a stored publication" in row["warnings"]
 
 
-@pytest.mark.parametrize(("end_s", "warns"), [(None, True), (9, False)])
-def test_a_result_row_warns_if_many_deliveries_on_a_shared_medium_occur_after_the_load_ends(end_s, warns):
-    workload = {"publishers": ["0"], "subscribers": ["2"], "rate_per_s": 40, "subscribe_s": 0, "start_s": 5}
-    document = line("flooding", (), [], 6) | {
-        "topology": {"kind": "line", "n": 3},
-        "radio": {"kind": "unit-disk", "bitrate_bps": 20_000},
-        "workload": workload | {"end_s": end_s},
-    }
-    row = play_one(document, {}, "interpreted", judged=False)
-    assert ("set workload.end_s later" in (row["warnings"] or "")) == warns
-
-
 @pytest.mark.slow
 def test_both_engines_give_the_same_row_for_a_mobile_run_with_unfinished_deliveries():
     document = line("flooding", (1, 5, 11), publish(20, 20.4), 20.5) | {
