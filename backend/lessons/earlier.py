@@ -6,18 +6,29 @@ other modules follow its named rules. Two measures have changed without a new fo
 only to a lesson that fails with the present definitions.
 """
 
+import json
 from collections.abc import Mapping
 from dataclasses import replace
+from functools import cache
+from pathlib import Path
 from typing import Any, Protocol
 
+from backend import examples
 from backend.lessons.format_rules import FormatRules
 from engine.core.errors import ScenarioError
 from engine.plugins.earlier.names import present_name
 from engine.run.run import Run
+from engine.scenario.automatic.traffic import settled
+from engine.scenario.earlier.stored_runs import as_simulated_by
+from engine.scenario.scenario import Scenario, in_full
 
+_FORMAT_7 = FormatRules("format 7")
+_FORMAT_6 = FormatRules("format 6")
 # These measures are newer than format 5, so in an existing lesson their names may mean a plug-in's parameters.
 _FORMAT_5 = FormatRules(
-    "format 5", yields_to_parameters=("mean_radio_on", "most_radio_on", "battery_days", "first_empty")
+    "format 5",
+    chooses_settings=False,
+    yields_to_parameters=("mean_radio_on", "most_radio_on", "battery_days", "first_empty"),
 )
 _FORMAT_4 = replace(
     _FORMAT_5, name="format 4", has_screen_lines=False, selects_links=False, hides_closing_text=False
@@ -33,9 +44,9 @@ _FORMAT_1 = replace(
     counts_leavers=True,
 )
 
-LESSON_FORMATS = {"1": _FORMAT_1, "2": _FORMAT_2, "5": _FORMAT_5}
+LESSON_FORMATS = {"1": _FORMAT_1, "2": _FORMAT_2, "5": _FORMAT_5, "6": _FORMAT_6}
 """The rules of a lesson, by the value of its `Format:` line."""
-EXERCISE_FORMATS = {"3": _FORMAT_3, "4": _FORMAT_4}
+EXERCISE_FORMATS = {"3": _FORMAT_3, "4": _FORMAT_4, "7": _FORMAT_7}
 """The rules of an exercise, by the value of its `Format:` line."""
 WITHOUT_FORMAT_LINE = _FORMAT_1
 
@@ -46,6 +57,42 @@ _SAME_CHALLENGE = {"a2297664": "6c921ce5", "0b9e952e": "ae8e859b", "27ea5084": "
 def results_key(digest: str) -> str:
     """Return the key under which students' results are stored for the challenge with this hash."""
     return _SAME_CHALLENGE.get(digest, digest)
+
+
+def example(rules: FormatRules, name: str) -> dict[str, Any]:
+    """Return the scenario that `"example": name` means under these rules. Raises Refusal for an unknown name."""
+    earlier = {} if rules.chooses_settings else _earlier_examples()
+    return earlier.get(name) or examples.scenario(name)
+
+
+@cache
+def _earlier_examples() -> dict[str, dict[str, Any]]:
+    """Return the examples of version 2.7.0. The gallery may change, but a lesson's texts describe a particular run."""
+    found: dict[str, dict[str, Any]] = json.loads(
+        Path(__file__).with_name("earlier_examples.json").read_bytes()
+    )
+    return found
+
+
+def with_defaults(rules: FormatRules, document: dict[str, Any]) -> dict[str, Any]:
+    """Return a scenario of the file with the defaults that its format had."""
+    return document if rules.chooses_settings else as_simulated_by("2.7.0", document)
+
+
+def as_hashed(document: Mapping[str, Any], scenario: Scenario) -> dict[str, Any]:
+    """Return an exercise's scenario in the form from which every version has computed the key of students' results.
+
+    `document` is the scenario as the file has it. The form has all defaults, except those of the newer fields.
+    """
+    form = in_full(settled(scenario)[0])
+    if form["link_selection"] == "auto":
+        del form["link_selection"]
+    for name in ("protocol_defaults", "warmup_s"):
+        if not document.get(name):
+            del form[name]
+    if "workload" in form and document["workload"].get("end_s") is None:
+        form["workload"].pop("end_s", None)
+    return form
 
 
 def present_places(name: str, params: Mapping[str, Any]) -> list[tuple[str, str]]:

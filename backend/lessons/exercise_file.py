@@ -7,7 +7,7 @@ from typing import Any
 from pydantic import ValidationError
 
 from backend.lessons.document import LessonFile, Text
-from backend.lessons.earlier import EXERCISE_FORMATS
+from backend.lessons.earlier import EXERCISE_FORMATS, as_hashed, with_defaults
 from backend.lessons.exercise_task import Exercise, ExerciseTask
 from engine.check.budget import window
 from engine.check.generate import NEED_CYCLES
@@ -63,7 +63,9 @@ class ExerciseFile(LessonFile):
         super().__init__(file, data)
         settings = self._asked()
         try:
-            settings.scenario = as_document(load_scenario(settings.scenario))
+            scenario = load_scenario(with_defaults(self.format, settings.scenario))
+            hashed = settings.model_copy(update={"scenario": as_hashed(settings.scenario, scenario)})
+            settings.scenario = as_document(scenario)
             self.task = settings.task()
         except ScenarioError as error:
             problem = f"{error.path}: {error.problem or 'not allowed'}"
@@ -80,7 +82,7 @@ class ExerciseFile(LessonFile):
             name=self.name,
             title=self.intro.title.text,
             summary=" ".join(paragraph.text for paragraph in self.intro.before),
-            rules=sha256(settings.model_dump_json(exclude_defaults=True).encode()).hexdigest()[:8],
+            rules=sha256(hashed.model_dump_json(exclude_defaults=True).encode()).hexdigest()[:8],
             text=[*task_text, self.warning] if self.warning else task_text,
             hints=self._sections("hint"),
             start=self.code["start"].text,
@@ -118,7 +120,7 @@ class ExerciseFile(LessonFile):
         """Read the line above the title, which must name a format of exercises."""
         match = _FORMAT.match(text)
         if match is None:
-            raise self.error(self.line_number, "not the start of an exercise", "`Format: 4`, then `# Title`")
+            raise self.error(self.line_number, "not the start of an exercise", "`Format: 7`, then `# Title`")
         self.format = EXERCISE_FORMATS[match[1]]
 
     def read_heading(self, found: Text) -> None:
@@ -150,7 +152,7 @@ class ExerciseFile(LessonFile):
             self.read_text_line(line)
         elif key in KEYS:
             raise self.error(
-                value.line, f"{self.format.name} has no setting {key}", "`Format: 4` above the title"
+                value.line, f"{self.format.name} has no setting {key}", "`Format: 7` above the title"
             )
         else:
             raise self.error(value.line, f"unknown word {key}", ", ".join(KEYS))

@@ -10,7 +10,7 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from backend import examples
+from backend.lessons import earlier
 from backend.lessons.answers import (
     Challenge,
     Lesson,
@@ -22,7 +22,6 @@ from backend.lessons.answers import (
 )
 from backend.lessons.commands import timed_command
 from backend.lessons.document import LessonFile, Step, Text
-from backend.lessons.earlier import play_with_retries
 from backend.lessons.format_rules import FormatRules
 from backend.lessons.goal import parts
 from backend.lessons.limits import LONGEST_LABEL, MOST_EVENTS, MOST_S
@@ -55,7 +54,7 @@ class Player:
         """Simulate each step of the lesson in turn, and store the result for the web UI in `self.lesson`."""
         self.file = lesson
         self.warnings: list[str] = []  # for the author, each with file and line
-        if (warning := play_with_retries(self, lesson.format)) is not None:
+        if (warning := earlier.play_with_retries(self, lesson.format)) is not None:
             self.warnings.append(f"{lesson.file}: {warning}")
 
     def play(self, rules: FormatRules) -> None:
@@ -105,9 +104,9 @@ class Player:
         def start() -> Run:
             """Apply the step's changes to the current scenario or to a named example, and create the run."""
             if (example := changes.pop("example", None)) is not None:
-                self.document = examples.scenario(str(example))
+                self.document = earlier.example(self._format, str(example))
             self.document = merged(self.document, changes)
-            scenario = load_scenario(self.document)
+            scenario = load_scenario(earlier.with_defaults(self._format, self.document))
             if not self._format.selects_links and "link_selection" not in self.document:
                 scenario = scenario.without_link_selection()
             return self._format.new_run(scenario)
@@ -146,7 +145,7 @@ class Player:
         while pending := [name for name in names if is_pending(name, now)]:
             problem = f"`{pending[0]}` is not final, because a publication is still on its way"
             if not self._format.waits_for_publications:
-                remedy = "With `Format: 5` above the title, the step waits for it"
+                remedy = "With `Format: 6` above the title, the step waits for it"
                 self.warnings.append(f"{self.file.file}:{until.line}: {problem}. {remedy}.")
                 return
             if now.run.now - now.begin >= MOST_S:

@@ -1,7 +1,7 @@
 """Scores an attempt at a lesson's challenge: whether it has ended, whether it has reached the goal, and its result."""
 
 from dataclasses import replace
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from backend.lessons.answers import Result
 from backend.lessons.document import Text
@@ -9,7 +9,8 @@ from backend.lessons.goal import first_unmet, in_figures
 from backend.lessons.measures import LOOK_S, Moment, as_shown, holds, is_pending, measure, quantity
 from backend.lessons.texts import Texts
 from engine.core.errors import ScenarioError
-from engine.scenario.scenario import Scenario
+from engine.scenario.automatic.record import Automatic, omitted, written_into
+from engine.scenario.scenario import Scenario, as_document, in_full
 
 LONGEST_S = 900.0
 """A run of a challenge that took longer is not judged."""
@@ -108,9 +109,27 @@ class Scorer:
         )
         if earlier_events != original.events or any(event.t < start for event in added_events):
             return False
-        params = {
-            **scenario.protocol.params,
-            **original.protocol.params,
-        }  # a live run may have written out a default
-        protocol = original.protocol.model_copy(update={"params": params})
-        return scenario == original.model_copy(update={"events": scenario.events, "protocol": protocol})
+        run = self._start.run
+        chosen = {
+            name: value
+            for name, value in run.setup.automatic_params.items()
+            if (scenario.link_selection if name in run.selected else scenario.protocol_defaults) == "auto"
+        }
+        # The scenario may have further parameters, because a live run writes out the sizes of its tables.
+        params = run.setup.automatic_params | original.protocol.params
+        has_params = params.items() <= (chosen | scenario.protocol.params).items()
+        return has_params and _settings(scenario, run.automatic) == _settings(original, run.automatic)
+
+
+def _settings(scenario: Scenario, automatic: Automatic) -> dict[str, Any]:
+    """Return what determines a run besides its commands and parameters, with `automatic` for the omitted values.
+
+    A link of another version has values that the lesson leaves automatic, so it does not matter which are written.
+    """
+    settings = written_into(in_full(scenario), omitted(as_document(scenario), automatic))
+    if "workload" in settings:
+        settings["workload"].setdefault("end_s", settings.get("duration_s"))
+    others = ("events", "link_selection", "protocol_defaults", "warmup_s", "duration_s")
+    return {name: x for name, x in settings.items() if name not in others} | {
+        "protocol": scenario.protocol.name
+    }

@@ -58,6 +58,20 @@ def of_compared_run(automatic: Mapping[str, Any], k: int) -> Automatic:
     return {path.removeprefix(prefix): x for path, x in automatic.items() if path.startswith(prefix)}
 
 
+def omitted(document: Mapping[str, Any], values: Mapping[str, Any]) -> Automatic:
+    """Return those of the values whose paths the document omits."""
+    return {path: x for path, x in values.items() if _omits(document, path)}
+
+
+def _omits(part: Any, path: str) -> bool:
+    for name in path.split("."):
+        if not isinstance(part, dict):
+            return False
+        if (part := part.get(name)) is None:
+            return True
+    return False
+
+
 def written_into(document: Mapping[str, Any], values: Mapping[str, Any]) -> dict[str, Any]:
     """Return a copy of the document in which these values are written. Parts that do not change are shared."""
     result = dict(document)

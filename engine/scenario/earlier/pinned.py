@@ -16,7 +16,7 @@ from engine.radios.ideal import IdealRadio
 from engine.radios.lora import LoRa, Modulation
 from engine.radios.radio import ProtocolHints, Radio
 from engine.radios.registry import load_radio
-from engine.scenario.automatic.record import written_into
+from engine.scenario.automatic.record import omitted, written_into
 from engine.scenario.automatic_radio import device_settings, radio_for
 from engine.scenario.scenario import load_scenario
 
@@ -33,16 +33,7 @@ _WITHOUT_CHOICES = (
 
 def with_omitted(document: Document, values: Mapping[str, Any]) -> Document:
     """Return a copy of the document with those of the values, by their paths, that it omits."""
-    return written_into(document, {path: x for path, x in values.items() if _omits(document, path)})
-
-
-def _omits(part: Any, path: str) -> bool:
-    for name in path.split("."):
-        if not isinstance(part, dict):
-            return False
-        if (part := part.get(name)) is None:
-            return True
-    return False
+    return written_into(document, omitted(document, values))
 
 
 def part_of(document: Document, name: str) -> Document:

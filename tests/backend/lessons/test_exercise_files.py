@@ -1,6 +1,7 @@
 """Tests a lecturer's exercise: its file, `ringcast lesson`, grading, and how a server offers it."""
 
 import json
+import re
 import subprocess
 import sys
 from hashlib import sha256
@@ -53,11 +54,11 @@ def test_an_error_in_an_exercise_file_names_its_line(old, new, place, problem):
 
 @pytest.mark.parametrize("setting", ["Leases: required", "Line: 24", "Hop: 2", "Memory: 64"])
 def test_exercise_format_3_refuses_the_settings_that_format_4_introduced(setting):
-    old = TEXT.replace("Format: 4", "Format: 3")
+    old = re.sub(r"Format: \d", "Format: 3", TEXT)
     sentence = f"{setting} or so."
     exercise = read_lesson("x.md", old.replace("Line: 24", sentence).encode()).exercise
     assert exercise.summary.endswith(sentence)
-    with pytest.raises(ScenarioError, match="Format: 4"):
+    with pytest.raises(ScenarioError, match="Format: 7"):
         read_lesson("x.md", old.replace("Line: 24", setting).encode())
 
 
