@@ -29,6 +29,8 @@ HERE = Path(__file__).parent
 COMMAND = [sys.executable, "-m", "backend.cli"]
 CORRECTIONS = sorted(HERE.glob("corrected/*/*.txt"))
 CORRECTED = {path.stem: path.read_text("utf-8").strip() for path in CORRECTIONS}
+MODEL_CORRECTIONS = json.loads((HERE / "corrections.json").read_text("utf-8"))
+"""The stored runs that a correction of the model has changed since 2.7.0. See corrected/README.md."""
 SELECTS_LINKS = {"ieee-fragments": "2.1.0", "ieee-psvr": "2.1.0", "trace": "2.2.0"}
 """The scenarios, with their versions, whose files keep their digests only with `link_selection` off."""
 SLOW_SERVERS = "2.1.0* 2.3.0* 2.4.0* 2.5.0* 2.6.0* 2.7.0*"
@@ -107,6 +109,14 @@ def keeps_digest(version: str, name: str) -> bool:
     )
     # In 2.0.0 AODV sent to nodes that did not subscribe.
     return not is_corrected and (version, name) != ("2.0.0", "aodv")
+
+
+def right_digest(item: str, stored: str) -> str:
+    """Return the digest that a stored run must replay. `item` is its key in corrections.json, such as `2.7.0 link echo`."""
+    expected = MODEL_CORRECTIONS.get(item, {"expect": stored})["expect"]
+    digest = expected["digest"] if isinstance(expected, dict) else expected  # a session has further values
+    assert item not in MODEL_CORRECTIONS or digest != stored, f"delete {item} from corrections.json"
+    return digest
 
 
 def paths(tree: Any, at: str = "") -> set[str]:

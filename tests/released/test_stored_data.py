@@ -40,6 +40,7 @@ from tests.released.support import (
     plugin_flags,
     protocol_of,
     results_of,
+    right_digest,
     table,
     versions,
     viewer_of,
@@ -120,7 +121,7 @@ def test_a_released_share_link_reproduces_its_digest_or_notes_the_version_that_m
         report = run_report(run)
     assert report["end_s"] == end_of(version, name)
     if keeps_digest(version, name):
-        assert report["digest"] == results_of(version, name)["digest"]
+        assert report["digest"] == right_digest(f"{version} link {name}", results_of(version, name)["digest"])
     else:
         assert version in session["note"]
 
@@ -150,7 +151,7 @@ def test_a_stored_session_is_restored_with_its_branches(server_of, version, name
         assert within({"events": []} | welcome["scenario"], scenario) == scenario
         assert within(as_recorded(version, welcome), fields := then.get("welcome", {})) == fields
         if keeps_digest(version, name):
-            assert welcome["run"]["digest"] == then["digest"]
+            assert welcome["run"]["digest"] == right_digest(f"{version} session {name}", then["digest"])
         else:
             assert version in welcome["note"]
         if "ids" in then:

@@ -1,6 +1,6 @@
 """Whatever a version since 2.7.0 has stored of a run replays that run, even after a default has been corrected.
 
-No entry in `corrected` excuses these cases. Hand-written files store no run, so they only have to work.
+Only an entry in corrections.json changes such a digest. Hand-written files store no run, so they only have to work.
 """
 
 import hashlib
@@ -12,13 +12,31 @@ import pyarrow.parquet as pq
 import pytest
 
 import ringcast
-from tests.released.support import HERE, case, each, frozen, get, plugin_flags, register_plugins
+from tests.released.support import (
+    HERE,
+    MODEL_CORRECTIONS,
+    case,
+    each,
+    frozen,
+    get,
+    plugin_flags,
+    register_plugins,
+    right_digest,
+)
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")  # many of these runs are badly configured
 
 
 def simulate(source, **fields):
     return ringcast.run(source, engine="interpreted", **fields)
+
+
+def row_digests(version, name, then):
+    """Return the right digest of a sweep's recorded rows by their run. There is one row for each point, in order."""
+    return {
+        run: right_digest(f"{version} row {name.split('/')[-1]} point {point}", digest)
+        for point, (run, digest) in enumerate(then["digests"].items())
+    }
 
 
 def each_file(pattern, fast=""):
@@ -31,7 +49,7 @@ def each_file(pattern, fast=""):
 @each("runs.json", only="2.7.0-*", fast="*-default-origin *-default-mac")
 def test_a_link_gives_its_digest_in_python(files_of, version, name, then):
     register_plugins(files_of(version))
-    assert simulate(then["link"]).digest == then["digest"]
+    assert simulate(then["link"]).digest == right_digest(f"{version} link {name}", then["digest"])
 
 
 @each("runs.json", only="2.7.0-*", fast="")
@@ -41,7 +59,9 @@ def test_the_scenario_that_the_server_takes_out_of_a_link_gives_its_digest(
     register_plugins(files_of(version))
     opened = server_of(version).http.post("/api/unlink", json={"fragment": then["link"]})
     scenario = opened.raise_for_status().json()["scenario"]
-    assert simulate(scenario, duration_s=then["t"]).digest == then["digest"]
+    assert simulate(scenario, duration_s=then["t"]).digest == right_digest(
+        f"{version} link {name}", then["digest"]
+    )
 
 
 @each("sessions.json", only="2.7.0-default-* 2.7.0-echo", fast="")
@@ -49,17 +69,19 @@ def test_a_new_link_to_a_stored_session_gives_its_digest(files_of, server_of, ve
     register_plugins(files_of(version))
     server = server_of(version)
     get(server, f"sessions/{then['id']}/report")  # waits for the replay
-    assert simulate(get(server, f"sessions/{then['id']}/link").json()["fragment"]).digest == then["digest"]
+    link = get(server, f"sessions/{then['id']}/link").json()["fragment"]
+    assert simulate(link).digest == right_digest(f"{version} session {name}", then["digest"])
 
 
 @each_file("reports/*.json", fast="default-origin")
 def test_a_report_replays_its_run_as_its_scenario_or_as_a_whole_file(file):
     report = frozen("2.7.0", f"reports/{file.name}")
+    digest = right_digest(f"2.7.0 report {file.name}", report["digest"])
     digests = {simulate(report["scenario"]).digest}
-    if report["digest"] not in digests:
+    if digest not in digests:
         with suppress(ringcast.ScenarioError):
             digests.add(simulate(file).digest)
-    assert report["digest"] in digests
+    assert digest in digests
 
 
 @each("sweep-rows.json", fast="*-exported-defaults.parquet")
@@ -83,7 +105,7 @@ def test_a_row_of_each_point_gives_its_digest_with_the_stored_plug_in(version, n
     if name == "script-sweep" and sys.version_info[:2] != (3, 11):
         pytest.skip("the pickle contains bytecode of Python 3.11")
     results = ringcast.read_sweep(HERE / version / name)
-    for run, digest in then["digests"].items():
+    for run, digest in row_digests(version, name, then).items():
         assert results.reproduce(int(run), trust_plugins=True).digest == digest, run
         if not results.plugins:
             assert simulate(results.scenario(int(run))).digest == digest, run
@@ -92,10 +114,15 @@ def test_a_row_of_each_point_gives_its_digest_with_the_stored_plug_in(version, n
 @each("sweep-rows.json", only="*-data/*", fast="")
 def test_the_server_opens_a_row_of_each_point_with_its_digest(server_of, version, name, then):
     server = server_of(version)
-    for run, digest in then["digests"].items():
+    for run, digest in row_digests(version, name, then).items():
         document = get(server, f"{name.removeprefix('data/')}/runs/{run}").json()["document"]
         session = server.create({"scenario": document, "from_s": document["duration_s"], "play": False})
         assert get(server, f"sessions/{session['id']}/report").json()["digest"] == digest, run
+
+
+def test_the_changelog_describes_every_correction_of_a_stored_run():
+    changelog = " ".join((HERE.parents[1] / "CHANGELOG.md").read_text("utf-8").split())
+    assert [item for item, entry in MODEL_CORRECTIONS.items() if entry["changelog"] not in changelog] == []
 
 
 @each_file("scenarios/default-*.json")
