@@ -18,6 +18,7 @@ from engine.plugins.loaded_source import changed_files
 from engine.plugins.parts import own_functions
 from engine.run import sharing
 from engine.scenario import share_link
+from engine.scenario.earlier.files import scenario_in
 from engine.scenario.scenario import Scenario, as_document, load_scenario
 from ringcast._axes import base_and_axes
 from ringcast._frames import is_table
@@ -55,7 +56,7 @@ class Request(NamedTuple):
 def read_scenario(source: Source | None, fields: Mapping[str, Any]) -> Request:
     """Load the scenario from `source`, with `fields` replaced. Return it with the time to stop at and the nodes' labels.
 
-    The run stops at the scenario's duration or, for a share link of a run, at the shared moment.
+    The run stops at the scenario's duration or, for a share link or a report of a run, at the end of that run.
 
     Raises: ScenarioError
     """
@@ -97,7 +98,7 @@ def read_sweep_document(source: Source | None, fields: Mapping[str, Any]) -> Swe
 
 
 def _scenario_fields(source: Any, what: str) -> tuple[Mapping[str, Any], float | None]:
-    """Return the fields of a scenario source, and the shared moment if the source is the share link of a run."""
+    """Return the fields of a scenario source, and the end of the run if the source is its share link or its report."""
     if is_graph(source) or is_table(source):
         return {"topology": source}, None
     if isinstance(source, str) and LINK.match(source) and not os.path.exists(source):
@@ -106,7 +107,7 @@ def _scenario_fields(source: Any, what: str) -> tuple[Mapping[str, Any], float |
         if note := sharing.differences(shared):
             warn(note)
         return as_document(shared.scenario), shared.end_s if shared.digest else None
-    return _document(source, what, examples.ORDER, examples.scenario), None
+    return scenario_in(_document(source, what, examples.ORDER, examples.scenario))
 
 
 def _document(

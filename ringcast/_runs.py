@@ -32,6 +32,7 @@ def run(
     """Simulate a scenario to its end.
 
     scenario: a dict, a file, a share link, the name of an example, or a network as a NetworkX graph or a DataFrame.
+    A dict or a file may also be a run report, whose run is then repeated.
     fields: fields of a scenario, which replace those of the first argument. None removes a field.
     `topology` and `mobility` may be files or DataFrames. The keywords `format`, `columns`, `sheet`, `header`, `channel`,
     `active_only`, `start_s`, `speed` and `range_m` say how they are read.

@@ -30,6 +30,7 @@ from backend.system.outputs import FILE, is_stream, output_file
 from backend.system.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
 from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
+from engine.documents.device_info import hiding_secrets
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT, by_memory
 from engine.documents.text import decoded
@@ -42,12 +43,13 @@ from engine.run.measure.report_types import Report
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.earlier.counterexamples import expectation_of
+from engine.scenario.earlier.files import scenario_in
 from engine.scenario.proposal import PROPOSED_TOPOLOGY, proposed_scenario
 from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
 
 SILENT_S = 1.0
 """Shorter runs show no progress."""
-_FILE_HELP = "a scenario document (- for standard input), or the name of an example"
+_FILE_HELP = "a scenario document or a run report (- for standard input), or the name of an example"
 _EXAMPLES = f"The examples are {', '.join(examples.ORDER)}."
 _EXAMPLES_IN_HELP = {
     "epilog": textwrap.fill(_EXAMPLES, 78, break_on_hyphens=False),
@@ -153,11 +155,12 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
         if any(_is_same_file(name, given) for given in (args.file, args.topology, args.mobility)):
             raise ScenarioError(option, name, "another file", "this would overwrite an input of the run")
     with by_memory(args.memory or available_bytes()), ExitStack() as files:
-        scenario = read_scenario(
+        scenario, reported_s = read_scenario(
             args.file, args.topology, args.mobility, args.options, protocol=args.protocol, radio=args.radio
         )
-        run = start_run(scenario, "all" if args.trace else "none", args.engine, "--engine", args.until)
-        end_s = args.until or run.scenario.duration_s
+        until_s = args.until or reported_s
+        run = start_run(scenario, "all" if args.trace else "none", args.engine, "--engine", until_s)
+        end_s = until_s or run.scenario.duration_s
         write_trace = _ignore
         if args.trace:
             out = files.enter_context(open_output(args.trace))
@@ -253,9 +256,10 @@ def _link(args: argparse.Namespace) -> int:
     """Run `ringcast link`: simulate a scenario, and print the fragment of its share link."""
     from backend.http import share_links  # its models take a while to load
 
-    scenario = read_scenario(args.file)
-    run = start_run(scenario, "none", "auto", "--engine", args.until)
-    run = _play(run, args.until or run.scenario.duration_s, auto=True)
+    scenario, reported_s = read_scenario(args.file)
+    until_s = args.until or reported_s
+    run = start_run(scenario, "none", "auto", "--engine", until_s)
+    run = _play(run, until_s or run.scenario.duration_s, auto=True)
     link = share_links.make_link(run)
     if args.question is not None:
         link = share_links.moment_link(link.fragment, args.question)
@@ -271,8 +275,11 @@ def read_scenario(
     *,
     protocol: str | None = None,
     radio: str | None = None,
-) -> Scenario:
-    """Read the scenario file or example `name`, and replace the given parts of it. Without a name, propose a scenario."""
+) -> tuple[Scenario, float | None]:
+    """Read the scenario file or example `name`, and replace the given parts of it. Without a name, propose a scenario.
+
+    If the file is a report, the end of its run is returned too.
+    """
     files = {
         field: file for field, file in (("topology", topology), ("mobility", mobility)) if file is not None
     }
@@ -282,7 +289,7 @@ def read_scenario(
     if name is None and topology is None and protocol is None and radio is None:
         allowed = f"a scenario document, an example, or --topology NAME_OR_FILE. {_EXAMPLES}"
         raise ScenarioError("file", "nothing", allowed, "nothing to simulate")
-    scenario = None if name is None else _read_document(name)
+    scenario, end_s = (None, None) if name is None else _read_document(name)
     model = None if radio is None else load_radio(_settings(radio, "--radio", "kind"))
     if scenario is None and topology is None:
         scenario = proposed_scenario(PROPOSED_TOPOLOGY, radio=model)
@@ -306,18 +313,21 @@ def read_scenario(
     if protocol is not None:
         choice = load_part(ProtocolChoice, _settings(protocol, "--protocol", "name"), "protocol")
         scenario = scenario.model_copy(update={"protocol": choice})
-    return scenario.with_radio()
+    return scenario.with_radio(), end_s
 
 
-def _read_document(name: str) -> Scenario:
+def _read_document(name: str) -> tuple[Scenario, float | None]:
     """Read the scenario in the file of this name, on standard input, or in the example of this name."""
     if _is_example(name):
-        return load_scenario(examples.scenario(name), name)
+        return load_scenario(examples.scenario(name), name), None
     _refuse_unknown(name)
     source_name = "standard input" if name == "-" else name
     text, note = decoded(read_file(name, MAX_DOCUMENT), source_name, MAX_DOCUMENT)
     print_notes([note] if note else [])
-    return load_scenario(text, source_name)
+    with hiding_secrets(text):
+        document, end_s = scenario_in(parse_json(text, source_name))
+        # Any other JSON value is loaded from its text, because a string would be parsed again.
+        return load_scenario(document if isinstance(document, dict) else text, source_name), end_s
 
 
 def _settings(text: str, option: str, key: str) -> Any:

@@ -57,7 +57,7 @@ def _testbed(args: argparse.Namespace) -> int:
     """Run the scenario on real processes, write the report, and print a comparison with the simulator."""
     from backend.real import testbed
 
-    scenario, _ = settled(read_scenario(args.file))
+    scenario, _ = settled(read_scenario(args.file)[0])
     testbed.check(scenario)
     survive_closed_pipes()
     stop_as_with_ctrl_c()

@@ -36,6 +36,7 @@ from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.traces.contacts import CONTACTS, contact_readings
 from engine.networks.formats.traces.k7 import K7
 from engine.networks.formats.unread import refuse_unread
+from engine.scenario.earlier.files import scenario_in
 from engine.scenario.scenario import load_scenario
 
 _KNOWN = (
@@ -197,8 +198,8 @@ def _named(name: str) -> FileFormat:
 
 
 def _scenario_in(content: Content) -> OpenedFile | None:
-    """Return the initial network if the content is a scenario document, and None otherwise."""
-    tree = content.json
+    """Return the initial network if the content is a scenario document or a run report, and None otherwise."""
+    tree = scenario_in(content.json).document
     # A scenario has a topology. A document with a protocol and no nodes is also taken as a scenario, though incomplete.
     if not isinstance(tree, dict) or not ("topology" in tree or ("protocol" in tree and "nodes" not in tree)):
         return None

@@ -41,6 +41,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why.types import LayerMessages, Origin, Why
 from engine.scenario.automatic.traffic import settled
+from engine.scenario.earlier.files import scenario_in
 from engine.scenario.scenario import Scenario, load_scenario
 
 _REPORT_EVENTS = 50_000
@@ -102,7 +103,7 @@ async def _beginning(server: Server, body: NewSession) -> tuple[Scenario, Start,
         scenario, start = await share_links.open_link(body.link, server.settings.max_virtual_s)
     else:
         document = body.scenario if body.example is None else examples.scenario(body.example)
-        scenario = await asyncio.to_thread(load_scenario, document or {})
+        scenario = await asyncio.to_thread(lambda: load_scenario(scenario_in(document or {}).document))
         start_s = body.from_s if cached_example is None else examples.from_s(cached_example)
         # `goal` is the virtual time up to which the session first simulates at full speed.
         start = Start(goal=from_s(start_s, server.settings.max_virtual_s), play=True)

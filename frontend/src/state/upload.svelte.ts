@@ -1,6 +1,5 @@
 /** Reads the network or scenario file that the user has chosen or dropped. */
 import { run } from '../run/run.svelte'
-import type { Scenario } from '../run/scenario'
 import { api, asProblem } from '../wire/api'
 import type { Problem, UploadedNetwork } from '../wire/messages.gen'
 import { FileReading } from './fileReading.svelte'
@@ -43,7 +42,7 @@ class Upload {
       const scenario = await scenarioIn(file)
       if (scenario) {
         // The author of a scenario has planned its time, so it does not hurry.
-        if (await opening.replace({ scenario: { ...scenario } })) void tellSelection()
+        if (await opening.replace({ scenario })) void tellSelection()
         this.clear()
         ui.setup = null
       } else {
@@ -71,14 +70,15 @@ async function tellSelection(): Promise<void> {
 }
 
 /**
- * Returns the scenario in a JSON file with a protocol and a topology, or null for any other file, which the server reads.
+ * Returns the content of a JSON file that is a scenario or a run report, or null for any other file, which the server reads.
  */
-async function scenarioIn(file: File): Promise<Scenario | null> {
+async function scenarioIn(file: File): Promise<Record<string, unknown> | null> {
   if (!/json$/i.test(file.name) || file.size > 5_000_000) return null
   try {
     const value: unknown = JSON.parse(await file.text())
-    const is = typeof value === 'object' && value !== null && 'protocol' in value && 'topology' in value
-    return is ? (value as Scenario) : null
+    if (typeof value !== 'object' || value === null) return null
+    const is = ('protocol' in value && 'topology' in value) || ('engine' in value && 'scenario' in value)
+    return is ? { ...value } : null
   } catch {
     return null
   }
