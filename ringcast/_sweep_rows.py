@@ -12,8 +12,10 @@ from backend.jobs.earlier import current_rows, definitions_warning
 from backend.jobs.parquet import opened
 from engine.core.errors import ScenarioError
 from engine.sweeps import Folder, Sweep, extension, load_sweep, sources
+from engine.sweeps.automatic import AUTOMATIC_COLUMNS, AutomaticValues
 from engine.sweeps.damage import REPAIR, DamagedFile, matches_checksum
-from engine.sweeps.folder import chunk_name
+from engine.sweeps.folder import MAX_POINTS, chunk_name
+from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.problems import COLUMNS, Problems, sweep_warnings
 from engine.sweeps.reach import REACH_COLUMNS, Reaches
 
@@ -29,12 +31,19 @@ def read_rows(folder: Folder) -> tuple[Sweep, pa.Table]:
     is_export = folder.local and folder.path.is_file()
     sweep, table = current_rows(*(_read_export(folder.path) if is_export else _read_folder(folder)))
     columns = table.select(
-        [name for name in (*COLUMNS, *REACH_COLUMNS) if name in table.column_names]
+        [
+            name
+            for name in dict.fromkeys((*COLUMNS, *REACH_COLUMNS, *AUTOMATIC_COLUMNS))
+            if name in table.column_names
+        ]
     ).to_pydict()
-    reaches = Reaches(sweep)
+    reaches, automatic = Reaches(sweep), AutomaticValues(sweep)
     reaches.add(columns)
+    automatic.add(columns)
+    times = automatic.varying_times
     summary = Problems.of_rows(columns).as_summary(sweep, table.num_rows) | {
-        "reach_warning": reaches.warning()
+        "reach_warning": reaches.warning(),
+        "incomparable": incomparable_points(sweep, MAX_POINTS, times) if times else [],
     }
     for warning in sweep_warnings(sweep, summary, definitions_warning(sweep, table)):
         warnings.warn(warning, stacklevel=4)

@@ -35,7 +35,7 @@ async def load_within_limits(document: Mapping[str, Any], settings: Settings) ->
         raise ScenarioError("runs", sweep.runs, allowed, "too many runs")
     # The network size may vary between runs. Only the first and the last run are checked, as a sample.
     for run in (0, sweep.runs - 1):
-        check_nodes(sweep.document(run), settings)
+        check_nodes(sweep.as_written(run), settings)
     return sweep
 
 

@@ -11,18 +11,30 @@ from backend.jobs.schemas import SweepNetwork, SweepPicture
 from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
+from engine.scenario.automatic.record import written_into
+from engine.scenario.automatic_area import side_m
 from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.scenario import load_scenario
+from engine.sweeps.area import SIDE, has_automatic_area
 
 MAX_NODES, MAX_LINKS = 1_000, 12_000
 """Larger networks are unreadable in a small drawing, and their layout takes seconds."""
-FIELDS = ("version", "seed", "topology", "protocol", "link_selection", "radio", "duration_s")
+FIELDS = (
+    "version",
+    "seed",
+    "topology",
+    "protocol",
+    "protocol_defaults",
+    "link_selection",
+    "radio",
+    "duration_s",
+)
 """The fields that determine the network and its tree. Without the events, failed runs have a network too."""
 
 
 def network(root: Path, id: str, number: int) -> SweepNetwork:
     """Describe the network of a run, simulated or not. Raises Refusal if there is no such run, and ScenarioError."""
-    document = folders.sweep_with_run(root, id, number).document(number)
+    document = folders.sweep_with_run(root, id, number).document(number, folders.engine_of(root, id))
     document = document_of_row(folders.engine_of(root, id), document)
     answer = network_of(document)
     if picture := answer.picture:
@@ -39,6 +51,10 @@ def network_of(document: dict[str, Any]) -> SweepNetwork:
     kept = {key: document[key] for key in FIELDS if key in document}
     if kept.get("radio", {}).get("nodes"):  # these settings may name nodes that join later
         kept["events"] = [event for event in document.get("events", ()) if event.get("do") == "add-node"]
+    if has_automatic_area(kept) and "mobility" in document:  # mobile nodes get another area
+        mobile = load_scenario(kept | {"mobility": document["mobility"]})
+        if side := side_m(mobile.topology, mobile.radio, mobile.seed, moves=mobile.mobility.moves):
+            kept = written_into(kept, {SIDE: side})
     scenario = load_scenario(kept)
     network_without_layout = scenario.network(drawn=False)
     answer = SweepNetwork(facts=facts(network_without_layout), depth=None, picture=None)

@@ -3,6 +3,7 @@
 Chunks are numbered in the order of their runs, and the plan gives the runs of each chunk, so no search is necessary.
 """
 
+import json
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from pathlib import Path
@@ -169,7 +170,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
     columns = read_columns(source, list(row_columns(sweep)), [number - plan.chunk(chunk)[0]])
     row = {name: column[0] for name, column in columns.items()}
     # The web UI opens this document, in which the name of a plug-in could now mean a built-in protocol.
-    document = sweep.document(number)
+    document = sweep.document(number, row["engine"])
     if (name := str(document.get("protocol", {}).get("name"))).lower() in REPLACEABLE:
         sweep.check_plugins([name])
     return SweepRun(
@@ -187,7 +188,8 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         warnings=row["warnings"],
         worst_s=row["worst_s"],
         worst_why=row["worst_why"],
-        document=document_of_row(row["engine"], document),
+        automatic=json.loads(row["automatic"] or "{}"),
+        document=document_of_row(row["engine"], document, row["automatic"]),
     )
 
 

@@ -16,6 +16,14 @@ SweepState: TypeAlias = Literal["queued", "running", "done", "failed", "cancelle
 Value: TypeAlias = str | int | float | bool | None
 
 
+AutomaticRanges = Annotated[
+    dict[str, list[Any]],
+    Field(
+        description="by path: the only automatic value, the ends of a range of numbers, or several other values"
+    ),
+]
+
+
 class Job(BaseModel):
     """A sweep on this server and its progress."""
 
@@ -82,6 +90,12 @@ class SweepValues(BaseModel):
         description="for each value, why no run can start with it; null: a run can start, or the "
         "value was not tried"
     )
+
+
+class SweepAutomatic(BaseModel):
+    """What Ringcast will choose for the settings that a sweep omits, judged by a few of its runs."""
+
+    values: AutomaticRanges
 
 
 class SweepSpread(BaseModel):
@@ -176,6 +190,7 @@ class SweepSummary(BaseModel):
         default=None, description="the compared values that reach clearly fewer subscribers than their rivals"
     )
     incomparable: list[SweepIncomparable] = Field(default=[], json_schema_extra={"x-optional": True})
+    automatic: AutomaticRanges = Field(default={}, json_schema_extra={"x-optional": True})
     points: list[SweepPoint] = []
     differences: list[SweepDifference] = []
     truncated: bool = Field(False, description="there are more points; summary.csv has all")
@@ -210,6 +225,11 @@ class SweepRun(BaseModel):
     warnings: str | None = Field(None, description="what to know about its results; null: nothing")
     worst_s: float | None = Field(description="virtual time of the worst moment; null: none")
     worst_why: str | None = Field(description="what happened at that time")
+    automatic: dict[str, Any] = Field(
+        default={},
+        description="by path, the values that Ringcast has chosen for this run",
+        json_schema_extra={"x-optional": True},
+    )
     document: dict[str, Any] = Field(description="a scenario document, to make a session from")
 
 

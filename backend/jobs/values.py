@@ -1,4 +1,4 @@
-"""Finds out which values of a sweep's axis are compatible with the rest of the scenario, and so can be simulated."""
+"""Answers a form's questions about a sweep: which values of an axis can be simulated, and which values are automatic."""
 
 import asyncio
 import time
@@ -7,12 +7,14 @@ from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from backend.jobs.limits import check_nodes
-from backend.jobs.schemas import SweepValues
+from backend.jobs.schemas import SweepAutomatic, SweepValues
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.run.setup.checks import checked
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import Sweep, load_sweep
+from engine.sweeps.checks import sampled_points
+from engine.sweeps.forecast import foreseen_values
 
 TIME_S = 3.0
 """The time allowed for trying values. The values that remain after it are not tried."""
@@ -28,6 +30,28 @@ async def try_values(document: Mapping[str, Any], path: str, settings: Settings)
             return SweepValues(problems=await running)
     except TimeoutError:
         return SweepValues(problems=[])
+
+
+async def automatic_of(document: Mapping[str, Any], settings: Settings) -> SweepAutomatic:
+    """Return the automatic values of a few runs, or no values after TIMEOUT_S. Raises ScenarioError."""
+    running = asyncio.get_running_loop().run_in_executor(_thread, _automatic_of, document, settings)
+    try:
+        async with asyncio.timeout(TIMEOUT_S):
+            return SweepAutomatic(values=await running)
+    except TimeoutError:
+        return SweepAutomatic(values={})
+
+
+def _automatic_of(document: Mapping[str, Any], settings: Settings) -> dict[str, list[Any]]:
+    sweep = load_sweep(document, checked=True)
+    for point in sampled_points(sweep):
+        scenario = sweep.as_written(point * sweep.repetitions)
+        try:
+            load_scenario(scenario)
+        except ScenarioError:  # the estimate reports it
+            continue
+        check_nodes(scenario, settings)
+    return foreseen_values(sweep)
 
 
 def _try_values(document: Mapping[str, Any], path: str, settings: Settings) -> list[str | None]:
@@ -51,10 +75,11 @@ def _problem(sweep: Sweep, at: int, j: int, settings: Settings) -> str | None:
         # Take the first or last parameter combination, replace its value on this axis, and build its first run.
         value_indices = list(sweep.digits(corner_point))
         value_indices[at] = j
-        document = sweep.document(sweep.point_of(value_indices) * sweep.repetitions)
+        run = sweep.point_of(value_indices) * sweep.repetitions
+        document = sweep.as_written(run)
         try:
             check_nodes(document, settings)
-            checked(load_scenario(document), drawn=False)
+            checked(load_scenario(sweep.document(run)), drawn=False)
         except ScenarioError as error:
             return _in_words(error, document)
     return None

@@ -2,13 +2,12 @@
 
 from typing import Any
 
+from engine.documents.validation import load_part
 from engine.documents.written import with_automatic, written
 from engine.networks.explicit import Explicit
 from engine.networks.mesh import mesh_with
 from engine.networks.source import Source
-from engine.radios.ideal import IdealRadio
 from engine.radios.lora import LoRa, Modulation
-from engine.radios.measured import Measured
 from engine.radios.registry import AnyRadio, load_radio
 
 _MODULATION = ("preset", *Modulation._fields)
@@ -16,23 +15,31 @@ _MODULATION = ("preset", *Modulation._fields)
 
 def radio_for(topology: Source, given: AnyRadio | None) -> AnyRadio:
     """Return the written radio `given` with the settings that follow from the network, or else the network's radio."""
-    radio = given or _radio_of(topology)
-    if not isinstance(radio, LoRa):
-        return radio
+    radio = given or load_radio(kind_settings(topology))
     # An earlier choice may have been made for another network.
-    radio = LoRa.model_construct(**{name: getattr(radio, name) for name in radio.model_fields_set})
-    return with_automatic(radio, **device_settings(topology, radio))
+    if isinstance(radio, LoRa) or written(radio, "kind") is None:
+        radio = with_kind(topology, radio.model_dump(mode="json", exclude_unset=True))
+    return with_automatic(radio, **device_settings(topology, radio)) if isinstance(radio, LoRa) else radio
 
 
-def _radio_of(topology: Source) -> AnyRadio:
+def with_kind(topology: Source, settings: dict[str, Any], path: str = "radio") -> AnyRadio:
+    """Validate a radio's written settings, with the network's kind of radio if they name none. Raises ScenarioError."""
+    automatic = {} if "kind" in settings else kind_settings(topology)
+    radio: AnyRadio = load_part(AnyRadio, automatic | settings, path)
+    radio.model_fields_set.intersection_update(settings)
+    return radio
+
+
+def kind_settings(topology: Source) -> dict[str, Any]:
+    """Return the kind of radio that suits the network, and the preset of its firmware."""
     if topology.has_losses:
-        return Measured(kind="measured")
+        return {"kind": "measured"}
     if not isinstance(topology, Explicit) or not (topology.device or topology.snr or topology.rssi):
-        return IdealRadio(kind="ideal")
+        return {"kind": "ideal"}
     # Node lists and lists of signals come from the firmware of LoRa meshes.
     has_modulation = topology.device and topology.device.radio and topology.device.radio.has_modulation
     roles = () if has_modulation else (node.role for node in topology.nodes)
-    return load_radio(dict(mesh_with(roles).radio))
+    return dict(mesh_with(roles).radio)
 
 
 def device_settings(topology: Source, radio: LoRa) -> dict[str, Any]:

@@ -283,6 +283,10 @@ class Axis:
         """The number of values."""
         return self.columns[0].size
 
+    def changes(self, *parts: str) -> bool:
+        """Return whether the axis sets one of these top-level fields of the scenario, or something inside it."""
+        return any(c.path.partition(".")[0] in parts for c in self.columns)
+
 
 def build_axes(axes: tuple[Steps | Zip, ...]) -> tuple[Axis, ...]:
     """Build the Axis objects for the `axes` of a sweep document.

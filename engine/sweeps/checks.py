@@ -15,13 +15,14 @@ from engine.run.run import Run
 from engine.run.setup.checks import checked
 from engine.run.setup.setup import Setup
 from engine.run.warnings.weak_links import early_warnings, of_links, selection_note
-from engine.scenario.automatic.traffic import settled
+from engine.scenario.automatic.rivals import check_rates
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import of_document
 from engine.sweeps.axes import Axis, Column
 from engine.sweeps.grid import Sweep
 from engine.sweeps.node_names import Networks
 from engine.sweeps.static_runs import check_routes
+from engine.sweeps.times import Times
 
 MAX_CHECKED = 100
 """The largest number of values that are checked on one axis. A longer axis is sampled evenly, including both ends."""
@@ -30,6 +31,8 @@ MAX_BUILT = 9
 """The largest number of points whose runs are set up to look for warnings."""
 _MOST_BUILT_NODES = 2_000
 """The largest total number of nodes in the complete runs that a dry run builds."""
+_MOST_VALIDATED_NODES = 300
+"""The largest network that validation builds, because it runs after every edit in the web UI."""
 NOT_WHOLE = "not a whole number"
 
 
@@ -81,7 +84,6 @@ def check(sweep: Sweep) -> None:
     networks = Networks(sweep)
     if not sweep.axes:
         _try(sweep, {}, networks)
-        return
     for axis_index, axis in enumerate(sweep.axes):
         _check_distinct(axis, f"axes[{axis_index}]")
         for value_index in checked_indices(axis.size):
@@ -101,6 +103,50 @@ def check(sweep: Sweep) -> None:
                     break
             else:
                 raise _locate(errors[0], axis_index, value_index, axis)
+    _check_rates(sweep)
+    _check_ends(sweep)
+
+
+def _check_rates(sweep: Sweep) -> None:
+    """Raise ScenarioError if sampled points would get different automatic rates."""
+    points = set()
+    for k, axis in enumerate(sweep.axes):
+        if axis.changes("radio", "workload", "topology", "clients"):
+            # Counting the publishers may need a network, so fewer networks are sampled than other values.
+            most = MAX_BUILT if axis.changes("topology", "clients") else MAX_CHECKED
+            for digits in (sweep.digits(0), sweep.digits(sweep.points - 1)):
+                indices = checked_indices(axis.size, most)
+                points |= {sweep.point_of([*digits[:k], j, *digits[k + 1 :]]) for j in indices}
+    rivals = []
+    for point in {sweep.first_with_same(x, "radio", "workload", "topology", "clients") for x in points}:
+        with suppress(ScenarioError):  # Such a point becomes rows with the error.
+            document = sweep.as_written(point * sweep.repetitions)
+            if isinstance(workload := document.get("workload"), dict) and workload.get("rate_per_s") is None:
+                rivals.append(load_scenario(document))
+    try:
+        check_rates(rivals)
+    except ScenarioError as error:
+        raise _in_base(error) from None
+
+
+def _check_ends(sweep: Sweep) -> None:
+    """Raise ScenarioError if the first or the last point ends before its automatic start, unless its network is large."""
+    for point in dict.fromkeys((0, sweep.points - 1)):
+        try:
+            scenario = load_scenario(sweep.as_written(point * sweep.repetitions))
+            if scenario.workload is not None and (scenario.duration_s or scenario.workload.end_s):
+                Times(sweep, _MOST_VALIDATED_NODES).of(point, scenario)
+        except ScenarioError as error:
+            if error.path not in ("duration_s", "workload.end_s"):
+                continue  # Such a point becomes rows with the error.
+            for k, (axis, j) in enumerate(zip(sweep.axes, sweep.digits(point), strict=True)):
+                if any(_overlaps(error.path, c.path) for c in axis.columns):
+                    raise _locate(error, k, j, axis) from None
+            raise _in_base(error) from None
+
+
+def _in_base(error: ScenarioError) -> ScenarioError:
+    return ScenarioError(f"base.{error.path}", error.value, error.allowed, error.problem)
 
 
 def _check_distinct(axis: Axis, at: str) -> None:
@@ -125,7 +171,7 @@ def _try(sweep: Sweep, values: Mapping[str, Any], networks: Networks) -> None:
     except ScenarioError as error:
         # Without axis values, the error must be in the part `base` of the sweep document.
         if not values:
-            raise ScenarioError(f"base.{error.path}", error.value, error.allowed, error.problem) from None
+            raise _in_base(error) from None
         raise
 
 
@@ -150,6 +196,7 @@ def of_documents(sweep: Sweep) -> Iterator[RunWarning]:
     """Yield the warnings that follow from the scenario documents of the sweep.
 
     Of the points (combinations of axis values), only the first and those that differ from it on one axis are examined.
+    Points whose automatic times need too large a network are left out.
     """
     points = {0}
     for axis_index, axis in enumerate(sweep.axes):
@@ -157,16 +204,16 @@ def of_documents(sweep: Sweep) -> Iterator[RunWarning]:
             points.add(
                 sweep.point_of([value_index if i == axis_index else 0 for i in range(len(sweep.axes))])
             )
+    times = Times(sweep, _MOST_BUILT_NODES)
     for point in sorted(points):
         with suppress(ScenarioError):  # Such a point becomes rows with the error.
-            scenario = load_checked(sweep.document(point * sweep.repetitions))
-            yield from of_document(settled(scenario)[0], protocol(scenario.protocol.name))
+            if scenario := times.of(point, load_checked(sweep.as_written(point * sweep.repetitions))):
+                yield from of_document(scenario, protocol(scenario.protocol.name))
 
 
-def _sampled_documents(sweep: Sweep) -> list[dict[str, Any]]:
-    """Return the scenario documents of up to MAX_BUILT evenly spaced points, including the first and the last."""
-    points = sorted({k * (sweep.points - 1) // (MAX_BUILT - 1) for k in range(MAX_BUILT)})
-    return [sweep.document(point * sweep.repetitions) for point in points]
+def sampled_points(sweep: Sweep) -> list[int]:
+    """Return up to MAX_BUILT evenly spaced points, including the first and the last."""
+    return list(checked_indices(sweep.points, MAX_BUILT))
 
 
 def at_start(sweep: Sweep, *, dry_run: bool) -> tuple[list[str], list[RunWarning]]:
@@ -175,8 +222,9 @@ def at_start(sweep: Sweep, *, dry_run: bool) -> tuple[list[str], list[RunWarning
     A dry run builds complete runs up to a total number of nodes. Of all other points, only weak links are examined.
     """
     notes, found, nodes_left, unchecked = [], [], _MOST_BUILT_NODES, 0
-    for document in (documents := _sampled_documents(sweep)):
+    for point in (points := sampled_points(sweep)):
         with suppress(ScenarioError, ProtocolBug):  # Such a point becomes rows with the error.
+            document = sweep.document(point * sweep.repetitions)
             scenario = load_checked(document)
             if dry_run and (nodes := node_count(document["topology"])) <= nodes_left:
                 nodes_left -= nodes
@@ -192,18 +240,18 @@ def at_start(sweep: Sweep, *, dry_run: bool) -> tuple[list[str], list[RunWarning
     notes = list(dict.fromkeys(notes))[:MAX_WARNINGS]
     if dry_run and unchecked:
         notes.append(
-            f"the networks are large, so {unchecked} of {len(documents)} sampled runs were checked only for mistakes "
+            f"the networks are large, so {unchecked} of {len(points)} sampled runs were checked only for mistakes "
             "in the document and for weak links. The sweep gives all warnings at its end"
         )
     return notes, found
 
 
-def checked_indices(size: int) -> Iterator[int]:
-    """Yield the indices to check on an axis of `size` values: all of them, or MAX_CHECKED evenly spaced indices."""
-    if size <= MAX_CHECKED:
+def checked_indices(size: int, most: int = MAX_CHECKED) -> Iterator[int]:
+    """Yield the indices to check on an axis of `size` values: all of them, or `most` evenly spaced indices."""
+    if size <= most:
         yield from range(size)
     else:
-        yield from sorted({k * (size - 1) // (MAX_CHECKED - 1) for k in range(MAX_CHECKED)})
+        yield from sorted({k * (size - 1) // (most - 1) for k in range(most)})
 
 
 def _locate(error: ScenarioError, k: int, j: int, axis: Axis) -> ScenarioError:
@@ -224,7 +272,7 @@ def _locate(error: ScenarioError, k: int, j: int, axis: Axis) -> ScenarioError:
             return ScenarioError(
                 path, error.value, error.allowed, f"{error.path}: {error.problem or 'not allowed'}"
             )
-    return ScenarioError(f"base.{error.path}", error.value, error.allowed, error.problem)
+    return _in_base(error)
 
 
 def _overlaps(path: str, axis: str) -> bool:

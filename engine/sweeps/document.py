@@ -88,10 +88,10 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
 
 def _has_own_mesh(sweep: Sweep) -> bool:
     """Return whether the first or the last run uses signals of links, or values of single nodes."""
-    documents = (sweep.document(number) for number in (0, sweep.runs - 1))
+    # The ideal radio has no powers, so its scenarios need not be loaded.
+    points = (point for point in (0, sweep.points - 1) if sweep.radio_kind(point) != "ideal")
     with suppress(ScenarioError):
-        # The default radio has no powers, so its scenarios need not be loaded.
-        return any("radio" in x and load_scenario(x).own_mesh() for x in documents)
+        return any(load_scenario(sweep.as_written(point * sweep.repetitions)).own_mesh() for point in points)
     return False
 
 
@@ -186,20 +186,10 @@ def _respelt_steps(steps: Steps) -> Steps:
 
 
 def _canonical(document: SweepDocument) -> dict[str, Any]:
-    """Return the document as JSON data that is equal for equal sweeps: no defaults, 10 for 10.0, and a canonical base."""
+    """Return the document as JSON data that is equal for equal sweeps: 10 for 10.0, and a base with its written fields."""
     tree = document.model_dump(mode="json", by_alias=True, exclude_defaults=True)
     with suppress(ScenarioError):  # the base may be valid only with values of the axes
         tree["base"] = as_document(load_scenario(document.base))
-        values = {
-            x.path: x.values
-            for axis in document.axes
-            for x in (axis.zip if isinstance(axis, Zip) else (axis,))
-        }
-        # The radio's defaults depend on the MAC, and LoRa has its own. If an axis varies either, keep the radio as it was
-        # written, because a value that is the default for one radio may not be the default for another.
-        varies_defaults = "radio.mac" in values or "lora" in (values.get("radio.kind") or ())
-        if varies_defaults and "radio" in document.base:
-            tree["base"]["radio"] = document.base["radio"]
     plain: dict[str, Any] = json.loads(dump(tree))
     return plain
 

@@ -28,18 +28,15 @@ COMMAND_WEIGHT = 4
 
 def code_name(sweep: Sweep, run: int) -> str:
     """Return a name for the compiled code that a run needs, made of its protocol and its radio."""
-    document = sweep.document(run)
-    radio = document.get("radio") or {}
-    name = document.get("protocol", {}).get("name")
-    return (
-        f"{name}{sweep.plugins.get(name, '')} {radio.get('kind', 'ideal')} {radio.get('order', '')}".strip()
-    )
+    document = sweep.as_written(run)
+    name, order = document.get("protocol", {}).get("name"), (document.get("radio") or {}).get("order", "")
+    return f"{name}{sweep.plugins.get(name, '')} {sweep.radio_kind(run // sweep.repetitions)} {order}".strip()
 
 
 def uses_compiled_code(sweep: Sweep, run: int) -> bool:
     """Return whether `auto` chooses the compiled engine for this run, and for all runs that need the same code."""
     try:
-        scenario = load_scenario(sweep.document(run))
+        scenario = load_scenario(sweep.as_written(run))
         spec = protocol(scenario.protocol.name)
     except ScenarioError:
         return False

@@ -7,16 +7,24 @@ axis changes these.
 """
 
 from collections.abc import Container, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
 from math import prod
 from typing import Any
 
+from engine import ENGINE_VERSION
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
+from engine.documents.validation import load_part
+from engine.networks.topology import Topology
+from engine.radios.radio import Radio
 from engine.registry import REPLACEABLE, plugins_among, protocol
 from engine.run.batch import varied
+from engine.scenario.automatic_radio import kind_settings
+from engine.sweeps.area import SIDE, first_of_each_kind, has_automatic_area, shared_area
 from engine.sweeps.axes import Axis, Column, RowType
+from engine.sweeps.versions import is_other_engine
 
 PROTOCOL_PATHS = ("protocol", "protocol.name")
 
@@ -175,12 +183,70 @@ class Sweep:
         return self.first_seed + run % self.repetitions
 
     def run(self, run: int) -> dict[str, Any]:
-        """The fields that a run sets in the base scenario: the point's values and the seed."""
+        """The fields that a run sets in the base scenario: the point's values, the seed, and perhaps a shared area."""
+        fields = self._written_fields(run)
+        if self._area_radios and has_automatic_area(document := varied(self.base, fields)):
+            fields |= shared_area(document, self._area_radios)
+        return fields
+
+    def document(self, run: int, engine: str = ENGINE_VERSION) -> dict[str, Any]:
+        """The scenario document of a run. The area that another engine version has chosen is not computed again."""
+        return self.as_written(run) if is_other_engine(engine) else varied(self.base, self.run(run))
+
+    def as_written(self, run: int) -> dict[str, Any]:
+        """The scenario document of a run without a shared area, which needs a network and is slow to find."""
+        return varied(self.base, self._written_fields(run))
+
+    def automatic_area(self, fields: Mapping[str, Any]) -> dict[str, float]:
+        """Return the shared area among a run's `fields`. The run takes it for written, but it is automatic in the sweep."""
+        return {SIDE: fields[SIDE]} if SIDE in fields and SIDE not in self.types else {}
+
+    def _written_fields(self, run: int) -> dict[str, Any]:
         return {**self.point(run // self.repetitions), "seed": self.seed(run)}
 
-    def document(self, run: int) -> dict[str, Any]:
-        """The scenario document of a run."""
-        return varied(self.base, self.run(run))
+    def first_with_same(self, point: int, *parts: str) -> int:
+        """Return the first point that has the same values on the axes that change these parts of the scenario."""
+        digits = zip(self.digits(point), self.axes, strict=True)
+        return self.point_of([k if axis.changes(*parts) else 0 for k, axis in digits])
+
+    # --- radios
+
+    def radio_kind(self, point: int) -> str:
+        """Return the written or the automatic kind of a point's radio, or "" if its scenario is invalid."""
+        point = self.first_with_same(point, "topology", "radio")
+        if point not in self._radio_kinds:
+            self._radio_kinds[point] = ""
+            with suppress(ScenarioError, AttributeError, KeyError):
+                document = self.as_written(point * self.repetitions)
+                self._radio_kinds[point] = str(
+                    document.get("radio", {}).get("kind")
+                    or kind_settings(load_part(Topology, document["topology"], "topology"))["kind"]
+                )
+        return self._radio_kinds[point]
+
+    @cached_property
+    def _radio_kinds(self) -> dict[int, str]:
+        return {}
+
+    @cached_property
+    def _area_radios(self) -> dict[str, Radio]:
+        """By kind, the radio whose area all runs get: the base's radio, or else the first radio on the axes."""
+        if not any(axis.changes("radio") for axis in self.axes):
+            return {}
+        return first_of_each_kind(self._radios())
+
+    def _radios(self) -> Iterator[Any]:
+        """Yield the base's radio, and each radio that an axis selects, with the first and last values of the others."""
+        yield self.base.get("radio")
+        for end in (0, -1):
+            digits = [end % axis.size for axis in self.axes]
+            points = [self.point_of(digits)]
+            for k, axis in enumerate(self.axes):
+                if any(c.path in ("radio", "radio.kind") for c in axis.columns):
+                    points += (self.point_of([*digits[:k], j, *digits[k + 1 :]]) for j in range(axis.size))
+            for point in sorted(points):
+                with suppress(ScenarioError):
+                    yield self.as_written(point * self.repetitions).get("radio")
 
     # --- comparison
 

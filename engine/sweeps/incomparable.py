@@ -18,8 +18,11 @@ from engine.radios.radio import Radio
 from engine.radios.registry import load_radio
 from engine.registry import protocol
 from engine.run.measure.columns import incomparable
-from engine.run.measure.comparability import Rival
+from engine.run.measure.comparability import DURATION, Rival
+from engine.scenario.automatic.record import written_into
+from engine.scenario.automatic_radio import radio_for, with_kind
 from engine.scenario.scenario import Scenario
+from engine.sweeps.automatic import TIMES, AutomaticTimes
 from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import is_removed
 
@@ -36,14 +39,21 @@ _PARTS: dict[str, object] = {
 """The types of the parts that decide, with the radio, whether a scenario uses its signals."""
 
 
-def incomparable_points(sweep: Sweep, end: int) -> list[dict[str, Any]]:
-    """Return the points before `end` that a metric cannot compare along an axis, as summary.json lists them."""
+def incomparable_points(sweep: Sweep, end: int, times: AutomaticTimes | None = None) -> list[dict[str, Any]]:
+    """Return the points before `end` that a metric cannot compare along an axis, as summary.json lists them.
+
+    `times` has the automatic times of the finished runs, which the document alone does not tell.
+    """
     found = defaultdict[tuple[str, str, str, str | None], list[int]](list)
     rival_at = cache(_Rivals(sweep).at)
     metrics = [name for name in sweep.metrics if not is_removed(name)]
     for k, axis in enumerate(sweep.axes):
         for points in _lines(sweep, k, end):
-            rivals = [rival for point in points if (rival := rival_at(point))]
+            by_point = {point: rival for point in points if (rival := rival_at(point))}
+            rivals = list(by_point.values())
+            # An axis that sets a time is meant to change it.
+            if times and not any(c.path in (*TIMES, "workload.end_s") for c in axis.columns):
+                rivals = _with_spans(sweep, by_point, times)
             for metric, why in incomparable(metrics, rivals).items():
                 key = metric, axis.columns[0].path, why["reason"], why["instead"]
                 found[key] += (point for point in points if point < end)
@@ -53,10 +63,34 @@ def incomparable_points(sweep: Sweep, end: int) -> list[dict[str, Any]]:
     ]
 
 
-def incomparable_warnings(sweep: Sweep) -> list[str]:
-    """Return a warning for each axis and each reason for which metrics cannot compare its values."""
+def _with_spans(sweep: Sweep, rivals: Mapping[int, Rival], times: AutomaticTimes) -> list[Rival]:
+    """Return the rivals with the lengths of their measured time and of their traffic, for the seeds that all have run."""
+    if not (known := [point for point in rivals if point in times]):
+        return list(rivals.values())
+    seeds, spans = sorted(set.intersection(*(set(times[point]) for point in known))), {}
+    for point in known:
+        document = sweep.as_written(point * sweep.repetitions)
+        spans[point] = [_spans_s(written_into(document, times[point][seed])) for seed in seeds]
+    return [x._replace(automatic_s=spans.get(point, spans[known[0]])) for point, x in rivals.items()]
+
+
+def _spans_s(document: Mapping[str, Any]) -> tuple[float, float]:
+    """Return the measured time of a scenario whose times are all written, and the part of it that has traffic."""
+    begin_s, end_s, workload = document["warmup_s"], document["duration_s"], document.get("workload") or {}
+    traffic_s = min(end_s, workload.get("end_s") or end_s) - max(begin_s, workload.get("start_s", 0))
+    return end_s - begin_s, traffic_s
+
+
+def incomparable_warnings(sweep: Sweep, stored: Sequence[Mapping[str, Any]] = ()) -> list[str]:
+    """Return a warning for each axis and each reason for which metrics cannot compare its values.
+
+    `stored` is the list of incomparable points in a summary, which also follows from the runs' automatic times.
+    """
     by_cause = defaultdict[tuple[str, str], dict[str, str | None]](dict)
-    for found in incomparable_points(sweep, _WARNED_POINTS):
+    of_document = incomparable_points(sweep, _WARNED_POINTS)
+    known = {(x["metric"], x["axis"]) for x in of_document}
+    of_times = (x for x in stored if x["reason"] == DURATION.reason and (x["metric"], x["axis"]) not in known)
+    for found in (*of_document, *of_times):
         # Reading a stored sweep can add a derived metric to those that the document lists. Nobody asked for it.
         if found["metric"] in (sweep.plain.get("metrics") or sweep.metrics):
             by_cause[found["axis"], found["reason"]][found["metric"]] = found["instead"]
@@ -91,8 +125,8 @@ class _Rivals:
     def at(self, point: int) -> Rival | None:
         """Return what the document says about a point, or None if its runs cannot start."""
         try:
-            document = self._sweep.document(point * self._sweep.repetitions)
-            radio, topology = _radio(json.dumps(document.get("radio", {}))), document["topology"]
+            document = self._sweep.as_written(point * self._sweep.repetitions)
+            radio, topology = self._radio(point, document), document["topology"]
             has_clients = document.get("clients") is not None or bool(topology.get("clients"))
             events = document.get("events", ())
             may_give_up = topology.get("unit") and any(map(topology.get, (*SIGNALS, "unusable")))
@@ -100,7 +134,9 @@ class _Rivals:
                 radio,
                 document.get("protocol"),
                 [_size(topology), document.get("clients"), [x for x in events if x["do"] in _SWITCHING]],
-                document["duration_s"] - document.get("warmup_s", 0),
+                duration_s - (document.get("warmup_s") or 0)
+                if (duration_s := document.get("duration_s"))
+                else 0,
                 has_clients,
                 _has_far_messages(document["protocol"]),
                 self._scenario(point, document, radio).mesh_use().keeps_signals if may_give_up else None,
@@ -108,6 +144,14 @@ class _Rivals:
             )
         except (ScenarioError, AttributeError, KeyError, TypeError):
             return None
+
+    def _radio(self, point: int, document: Mapping[str, Any]) -> Radio:
+        """Return the point's radio with its automatic settings, which only LoRa takes from the network."""
+        settings, kind = document.get("radio", {}), self._sweep.radio_kind(point)
+        if kind != "lora" or document["topology"].get("kind") != "explicit":
+            return _radio(json.dumps({"kind": kind} | settings))
+        topology = self._loaded("topology", self._sweep.first_with_same(point, "topology"))
+        return radio_for(topology, with_kind(topology, settings))
 
     def _powers_dbm(self, point: int, document: Mapping[str, Any], radio: Radio) -> dict[str, float] | None:
         """Return the nodes' powers if the run uses powers from the network's file or from `radio.nodes`."""
@@ -128,17 +172,11 @@ class _Rivals:
     def _scenario(self, point: int, document: Mapping[str, Any], radio: Radio) -> Scenario:
         """Return a scenario that has only the radio and the `_PARTS`."""
         names = document.keys() & _PARTS
-        parts = {name: self._loaded(name, self._first_with_same(name, point)) for name in names}
+        parts = {name: self._loaded(name, self._sweep.first_with_same(point, name)) for name in names}
         return Scenario.model_construct(radio=radio, **parts)
 
-    def _first_with_same(self, name: str, point: int) -> int:
-        """Return the first point that has the same values on the axes that change this part of the scenario."""
-        sweep = self._sweep
-        changes = (any(c.path.partition(".")[0] == name for c in axis.columns) for axis in sweep.axes)
-        return sweep.point_of([k if x else 0 for k, x in zip(sweep.digits(point), changes, strict=True)])
-
     def _load(self, name: str, point: int) -> Any:
-        part = self._sweep.document(point * self._sweep.repetitions)[name]
+        part = self._sweep.as_written(point * self._sweep.repetitions)[name]
         return load_part(_PARTS[name], part, name)
 
 

@@ -31,10 +31,7 @@ class Networks:
     def _networks(self) -> list[Network]:
         """A network for each combination of the axes that can change the nodes, or no networks if they are unknown."""
         sweep, networks = self._sweep, []
-        sizes = [
-            axis.size if any(c.path.partition(".")[0] in ("topology", "clients") for c in axis.columns) else 1
-            for axis in sweep.axes
-        ]
+        sizes = [axis.size if axis.changes("topology", "clients") else 1 for axis in sweep.axes]
         if prod(sizes) > _MOST_NETWORKS:
             return []
         for indices in product(*map(range, sizes)):

@@ -98,6 +98,6 @@ def sweep_warnings(sweep: Sweep, summary: Mapping[str, Any], outdated: str | Non
         *failures,
         *(warning["message"] for warning in of_runs),
         summary.get("reach_warning"),
-        *incomparable_warnings(sweep),
+        *incomparable_warnings(sweep, summary.get("incomparable", ())),
     ]
     return list(filter(None, messages))

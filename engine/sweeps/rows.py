@@ -5,6 +5,7 @@ from typing import Any
 
 from engine import ENGINE_VERSION
 from engine.run.measure.columns import with_ratios
+from engine.scenario.scenario import dump
 from engine.sweeps.axes import RowType
 from engine.sweeps.columns import NUMBERING, axis_columns, result_columns
 from engine.sweeps.grid import Sweep
@@ -26,6 +27,8 @@ class Rows:
     def of(self, run: int, played: Mapping[str, Any]) -> dict[str, Any]:
         """Return the row of a run. `played` is the simulation's result from `engine.run.batch.play_one`; gaps are null."""
         values = with_ratios(played) | {"engine": ENGINE_VERSION}
+        if "automatic" in played:
+            values["automatic"] = dump(played["automatic"] | self.sweep.automatic_area(played)).decode()
         point = run // self.sweep.repetitions
         # Consecutive runs mostly share their point (combination of axis values), so its values are cached.
         if point != self._point:
@@ -39,8 +42,8 @@ class Rows:
 
 def run_bytes(sweep: Sweep) -> int:
     """Estimate the compressed size of one row in bytes, from its digest and its numbers."""
-    # Allow 16 bytes for the digest, and 5 bytes for each metric and for four other numbers.
-    return 16 + 5 * (len(sweep.metrics) + 4)
+    # Allow 16 bytes for the digest, and 5 bytes for each metric and for five other values.
+    return 16 + 5 * (len(sweep.metrics) + 5)
 
 
 def disk_bytes(sweep: Sweep) -> int:

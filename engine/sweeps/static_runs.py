@@ -15,6 +15,8 @@ from engine.core.errors import ScenarioError
 from engine.networks.network import central_node
 from engine.registry import parameters, protocol
 from engine.run.measure.warning_list import as_columns
+from engine.scenario.automatic.parameters import automatic_parameters
+from engine.scenario.automatic.record import automatic_values
 from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import Scenario, Settled
 from engine.scenario.schedule import Schedule, check_events
@@ -131,6 +133,7 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
         "duplicates": totals["duplicates"],
         "transmissions": totals["transmissions"],
         "hops": totals["hops"] if is_psvr else None,
+        "automatic": automatic_values(scenario, automatic_parameters(scenario, spec, network)),
         **as_columns(of_document(scenario, spec)),  # all other warnings concern a simulation
     }
 

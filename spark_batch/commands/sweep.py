@@ -11,7 +11,9 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.text import decoded
 from engine.sweeps import Folder, Sweep, checks, load_sweep
+from engine.sweeps.automatic import automatic_text
 from engine.sweeps.extension import extends, sweep_to_claim
+from engine.sweeps.forecast import foreseen_values
 from engine.sweeps.metrics import replacement_notes
 from engine.sweeps.problems import Problems, sweep_warnings
 from engine.sweeps.rows import disk_bytes, row_columns
@@ -166,7 +168,7 @@ def _is_complete(folder: Folder, sweep: Sweep) -> bool:
 
 
 def _print_outcome(sweep: Sweep, folder: Folder) -> None:
-    """Print the warnings in the sweep's summary, and a line with the numbers of runs and points."""
+    """Print the summary's warnings and automatic values, and a line with the numbers of runs and points."""
     summary = folder.read_summary() or {}
     # A run is unhealed if its network never reached a correct state. Each metric of each point counts such runs.
     if any(s.get("unhealed") for point in summary.get("points", []) for s in point["metrics"].values()):
@@ -175,6 +177,8 @@ def _print_outcome(sweep: Sweep, folder: Folder) -> None:
         )
     for warning in sweep_warnings(sweep, summary, folder.format_warning()):
         sys.stderr.write(f"warning: {warning}\n")
+    if automatic := automatic_text(summary.get("automatic", {})):
+        sys.stderr.write(f"automatic: {automatic}\n")
     failed = Problems.of_summary(summary).runs_failed
     note = f", {failed:,} of them failed (column error says why)" if failed else ""
     sys.stdout.write(f"{sweep.runs:,} runs of {sweep.points:,} points{note}: {folder}\n")
@@ -203,6 +207,7 @@ def _print_estimate(sweep: Sweep) -> None:
         f"points       {sweep.points:,}",
         f"runs         {sweep.runs:,}",
         f"metrics      {', '.join(sweep.metrics)}",
+        f"automatic    {automatic_text(foreseen_values(sweep)) or 'nothing'}",
         f"a run takes  about {calibration.mean * 1e3:,.1f} ms ({len(calibration.seconds)} were tried)",
         f"all take     about {duration(calibration.mean * sweep.runs)} on one core",
         f"on disk      about {disk_bytes(sweep) / 1e6:,.1f} MB",

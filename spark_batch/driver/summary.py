@@ -18,6 +18,7 @@ import pyarrow.compute as pc
 
 from engine import ENGINE_VERSION
 from engine.sweeps import Folder, Plan, Sweep
+from engine.sweeps.automatic import AUTOMATIC_COLUMNS, AutomaticValues
 from engine.sweeps.columns import axis_columns
 from engine.sweeps.folder import MAX_POINTS, MIN_FOR_QUANTILES
 from engine.sweeps.incomparable import incomparable_points
@@ -98,6 +99,7 @@ class Summaries:
         self.metrics, self._points = list(sweep.metrics), min(MAX_POINTS, sweep.points)
         self._problems = dict[int, Problems]()  # of the chunks that have been read, by their first run
         self._reaches, self._incomparable = Reaches(sweep), incomparable_points(sweep, self._points)
+        self._automatic = AutomaticValues(sweep)
 
     def _run(self, action: Callable[[], T]) -> T:
         """Run a Spark action in a separate scheduler pool, so that statistics do not wait for the simulation tasks."""
@@ -114,7 +116,7 @@ class Summaries:
     def _tables(self, finished: set[int], points: range) -> Iterator[pa.Table]:
         """Yield the rows of these points in the `finished` chunks, with the columns that statistics need.
 
-        Also record the errors, the warnings and the reach of each chunk.
+        Also record the errors, the warnings, the reach and the automatic values of each chunk.
         """
         repetitions = self.sweep.repetitions
         first, end = points.start * repetitions, min(points.stop * repetitions, self.sweep.runs)
@@ -124,6 +126,7 @@ class Summaries:
             if (first_run := table["run"][0].as_py()) not in self._problems:  # a chunk is read many times
                 counts = [name for name in ("point", *REACH_COLUMNS) if name in table.column_names]
                 self._reaches.add(table.select(counts).to_pydict())
+                self._automatic.add(table.select(AUTOMATIC_COLUMNS).to_pydict())
                 self._problems[first_run] = Problems.of_rows(table.select(COLUMNS).to_pydict())
             # Statistics need to know only whether a run failed, so cut each error to "" and keep the nulls.
             error = pc.utf8_slice_codeunits(table["error"], 0, 0)
@@ -254,13 +257,17 @@ class Summaries:
             point["metrics"][row["metric"]] = {name: _json_value(row[name]) for name in POINT_COLUMNS}
         # Add up the errors and warnings of the chunks in the order of their runs, to keep the earliest message.
         problems = sum(map(self._problems.__getitem__, sorted(self._problems)), Problems())
+        times = self._automatic.varying_times
         summary = {
             "format": FORMAT,
             "engine": ENGINE_VERSION,
             **problems.as_summary(self.sweep, done),
             "runs_failed": failed,  # also of the points that a partial summary leaves out
             "reach_warning": self._reaches.warning(),
-            "incomparable": self._incomparable,
+            "automatic": self._automatic.as_summary(),
+            "incomparable": incomparable_points(self.sweep, self._points, times)
+            if times
+            else self._incomparable,
             "points": self._reaches.added_to(list(points.values())),
             "differences": pairs,
             "truncated": self.sweep.points > MAX_POINTS,

@@ -34,7 +34,7 @@ def needed_code(sweep: Sweep) -> dict[str, int]:
     for axis in reversed(sweep.axes):
         strides.insert(0, strides[0] * axis.size)
     for k, axis in enumerate(sweep.axes):
-        changes_code = any(c.path.split(".")[0] in ("protocol", "radio") for c in axis.columns)
+        changes_code = axis.changes("protocol", "radio", "topology")  # the network may decide the radio
         # Vary one axis at a time, with the other axes at their first values. Look only at the first value of an axis
         # that cannot change the code or has more than 100 values.
         for value_index in range(axis.size if changes_code and axis.size <= 100 else 1):

@@ -23,6 +23,7 @@ from backend.jobs.job import SweepJob
 from backend.jobs.limits import load_within_limits, spark_advice
 from backend.jobs.schemas import (
     Job,
+    SweepAutomatic,
     SweepAvailability,
     SweepDocument,
     SweepDots,
@@ -34,7 +35,7 @@ from backend.jobs.schemas import (
     SweepSummary,
     SweepValues,
 )
-from backend.jobs.values import try_values
+from backend.jobs.values import automatic_of, try_values
 from backend.live.streaming.viewer import close_reason
 from backend.live.wire.connection import Close
 from engine.sweeps import Folder
@@ -91,6 +92,12 @@ async def values(
 ) -> SweepValues:
     """Try the values of an axis, so that a form offers only those that work."""
     return await try_values(document, path, server.settings)
+
+
+@router.post("/automatic", Where.SERVER, Cost.COUNTED, responses=refusals(413))
+async def automatic(server: Server, document: SweepDocument) -> SweepAutomatic:
+    """The values that Ringcast will choose for a sweep's omitted settings, so that a form can show them."""
+    return await automatic_of(document, server.settings)
 
 
 @router.post(

@@ -143,7 +143,7 @@ async def handle(session: Session, track: Track, viewer: Viewer, message: Any) -
             case Delete(branch=branch):
                 edits.delete(session, branch)
             case Compare(runs=runs):
-                await edits.compare(session, load_variants(runs))
+                await edits.compare(session, load_variants(runs, session.run.scenario.topology))
                 done(len(session.main.present.scenario.events))
             case Select(node=node, channel=channel):
                 track.broadcast.select(viewer, node, channel)

@@ -28,6 +28,7 @@ class AdaptedDocument:
         self.variant = variant
         compared_scenario = scenario.of(variant)
         self.protocol, self.radio = compared_scenario.protocol, compared_scenario.radio
+        self._topology = compared_scenario.topology  # it may have the main run's area
         self._spec = protocol(compared_scenario.protocol.name)
         # A new node would make the run give up its signals, and then its snapshots would have other links. The run
         # gives them up only together with the main run, whose events have then added nodes from the start.
@@ -47,7 +48,7 @@ class AdaptedDocument:
     def of(self, scenario: Scenario) -> Scenario:
         """Return the session's scenario with the compared run's protocol and radio, and with its commands adapted."""
         events = tuple(self.command(event) for event in scenario.events)
-        choices = {"protocol": self.protocol, "radio": self.radio}
+        choices = {"protocol": self.protocol, "radio": self.radio, "topology": self._topology}
         return scenario.model_copy(update={**choices, "events": events, "compare": ()})
 
     def command(self, event: AnyCommand) -> AnyCommand:

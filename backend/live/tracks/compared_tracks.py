@@ -22,7 +22,9 @@ from backend.live.tracks.track import Track
 from backend.live.wire.controls import MAX_COMPARED
 from backend.live.wire.welcome import Compared, ComparedInfo
 from engine.core.errors import ScenarioError
+from engine.run.run import Run
 from engine.run.simulation.plugin_mistakes import has_stopped
+from engine.scenario.automatic.rivals import check_variants
 from engine.scenario.scenario import Settled, Variant
 
 
@@ -183,6 +185,17 @@ class Follower:
         return self.track.advance(until)
 
 
+def _check_traffic(main_run: Run, variants: Sequence[Variant]) -> None:
+    """Raise ScenarioError if the compared runs would get other publications. A running session cannot change its rate."""
+    try:
+        check_variants(main_run.scenario, variants, main_run.setup.first_network)
+    except ScenarioError as error:
+        allowed = (
+            f"{error.allowed}. Enter it as the traffic's rate in the set-up, start the run, and compare again"
+        )
+        raise ScenarioError(error.path, error.value, allowed, error.problem) from None
+
+
 class Unavailable(NamedTuple):
     """A compared run that this server cannot simulate, as without its plug-in. The session keeps it for a later start."""
 
@@ -255,6 +268,7 @@ class Comparison:
                 "too many runs to compare, including the runs that the session keeps but cannot simulate now"
             )
             raise ScenarioError("runs", len(variants), allowed, problem)
+        _check_traffic(self.main.present, variants)
         # Reuse the track of each variant that is already compared. The tracks that remain unmatched end.
         unmatched, followers = list(self.followers), list[Follower]()
         for variant in variants:

@@ -20,7 +20,7 @@ class Rival(NamedTuple):
 
     `nodes` stands for everything that decides which nodes are switched on, and `measured_s` is the time after the warm-up.
     `keeps_signals` is as in `MeshUse`. `powers_dbm` has the nodes' transmit powers by id, if they may differ from the
-    radio's power.
+    radio's power. `automatic_s` stands for the lengths of time that Ringcast has chosen, and is only tested for equality.
     """
 
     radio: Radio
@@ -31,6 +31,7 @@ class Rival(NamedTuple):
     has_far_messages: bool = False
     keeps_signals: bool | None = None
     powers_dbm: Mapping[str, float] | None = None
+    automatic_s: object = None
 
 
 class Obstacle(NamedTuple):
@@ -125,7 +126,12 @@ def _have_guessed_currents(rivals: Sequence[Rival]) -> bool:
 
 
 def _have_other_durations(rivals: Sequence[Rival]) -> bool:
-    """Return whether the measured time changes with the radio or the protocol. By itself, it is an ordinary trend."""
+    """Return whether the measured time changes automatically, or with the radio or the protocol.
+
+    If the author changes nothing but the time, the totals show an ordinary trend.
+    """
+    if _differ(rivals, lambda x: x.automatic_s):
+        return True
     return _differ(rivals, lambda x: x.measured_s) and _differ(rivals, lambda x: (x.radio, x.protocol))
 
 

@@ -15,6 +15,7 @@ from engine.run.environment.chosen_nodes import with_ids
 from engine.run.environment.inputs import knows_places
 from engine.scenario.automatic.link_selection import select_links
 from engine.scenario.automatic.parameters import automatic_parameters
+from engine.scenario.automatic.rivals import check_variants
 from engine.scenario.automatic.traffic import settled
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario, Settled
@@ -39,6 +40,7 @@ def checked(scenario: Scenario, *, drawn: bool = True) -> Checked:
     """
     spec = protocol(scenario.protocol.name)
     scenario, network = settled(scenario, drawn=drawn or knows_places(spec))
+    check_variants(scenario, scenario.compare, network)
     if spec.has_far_messages:
         network = network.without_access_links()
     automatic = automatic_parameters(scenario, spec, network)

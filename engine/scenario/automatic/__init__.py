@@ -11,5 +11,5 @@ web UI. The choices depend on each other in this order:
 A part of a scenario holds an automatic value like any other, but its `model_fields_set` lists only the written fields
 (`engine.documents.written`). Documents are serialised from that set, and every set-up chooses all other values again.
 So an automatic value never enters a document, and follows every later edit.
-`record.py` lists the values for reports and stored runs.
+`record.py` lists the values for reports and stored runs, and `rivals.py` refuses to compare runs with different rates.
 """

@@ -11,7 +11,7 @@ from engine.documents.written import written
 from engine.radios.lora import LoRa
 from engine.radios.mac_choice import MacChoice
 from engine.scenario.automatic_area import side_m
-from engine.scenario.automatic_radio import device_settings
+from engine.scenario.automatic_radio import device_settings, kind_settings
 from engine.scenario.scenario import Settled, Variant
 
 Automatic: TypeAlias = dict[str, Any]
@@ -22,8 +22,11 @@ def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
     """Return all values that Ringcast has chosen for a scenario. `params` are its automatic parameters."""
     radio, workload = scenario.radio, scenario.workload
     found: Automatic = {}
-    if written(scenario, "radio") is None:
-        found |= {f"radio.{name}": x for name, x in radio.model_dump(mode="json", exclude_unset=True).items()}
+    given = radio.model_fields_set if written(scenario, "radio") else set()
+    if "kind" not in given:
+        found |= {
+            f"radio.{name}": x for name, x in kind_settings(scenario.topology).items() if name not in given
+        }
     if isinstance(radio, MacChoice) and written(radio, "mac") is None:
         found["radio.mac"] = radio.mac
     if isinstance(radio, LoRa):

@@ -4,6 +4,7 @@ The choices depend on the network and the radio, and never on the protocol, so t
 Times are counted in *periods*: the hello period that `parameters.py` gives the built-in protocols on this radio.
 """
 
+from collections.abc import Callable
 from itertools import count
 from math import ceil
 from typing import Any, cast
@@ -17,6 +18,8 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_TIME_S
 from engine.documents.written import with_automatic, written
 from engine.networks.network import Network, central_node, depths
+from engine.networks.node_choice import ShareOfNodes
+from engine.networks.random_networks import Geometric
 from engine.radios.radio import Radio
 from engine.radios.shared_medium import SharedMedium
 from engine.scenario.automatic.link_selection import accepting_periods, thresholds
@@ -44,17 +47,18 @@ def settled(scenario: Scenario, *, drawn: bool = False) -> tuple[Settled, Networ
     """
     scenario = scenario.with_radio().with_area()
     network = scenario.network(drawn=drawn)
-    return _with_traffic(scenario, network), network
+    return with_traffic(scenario, lambda: network), network
 
 
-def _with_traffic(scenario: Scenario, network: Network) -> Settled:
+def with_traffic(scenario: Scenario, network: Callable[[], Network]) -> Settled:
+    """Return the scenario with its automatic times and rate. `network` is called only if these depend on it."""
     radio, workload = scenario.radio, scenario.workload
     duration_s, warmup_s = written(scenario, "duration_s"), written(scenario, "warmup_s")
     start_s: Any = written(workload, "start_s") if workload else None
     # A slow radio has a warm-up even without traffic, because its start-up would dominate the energy.
     has_warmup = start_s is None and (workload is not None or radio.time_scale > 1)
     if start_s is None and (has_warmup or duration_s is None):
-        start_s = start_up_s(scenario, network)
+        start_s = start_up_s(scenario, network())
         if workload is not None:
             _check_start(start_s, {"workload.end_s": workload.end_s, "duration_s": duration_s})
     if duration_s is None:
@@ -63,8 +67,8 @@ def _with_traffic(scenario: Scenario, network: Network) -> Settled:
         is_measured = has_warmup and any(e.t < start_s and _ends_warmup(e) for e in scenario.events)
         warmup_s = start_s if has_warmup and start_s < duration_s and not is_measured else 0.0
     if workload is not None:
-        rate_per_s = written(workload, "rate_per_s") or _rate_per_s(workload, network, radio)
-        workload = with_automatic(workload, start_s=start_s, rate_per_s=rate_per_s)
+        rate = written(workload, "rate_per_s") or rate_per_s(scenario, network)
+        workload = with_automatic(workload, start_s=start_s, rate_per_s=rate)
     return cast(
         Settled, with_automatic(scenario, workload=workload, duration_s=duration_s, warmup_s=warmup_s)
     )
@@ -125,13 +129,23 @@ def usual_rate_per_s(radio: Radio) -> float:
     return SLEEPING_RATE_PER_S if radio.sleeps else RATE_PER_S / radio.hop_scale
 
 
-def _rate_per_s(workload: Workload, network: Network, radio: Radio) -> float:
+def rate_per_s(scenario: Scenario, network: Callable[[], Network]) -> float:
     """Return the radio's usual rate, or a lower round rate if that many publishers would overload the channel."""
-    usual = usual_rate_per_s(radio)
-    if not isinstance(radio, SharedMedium):
+    radio, usual = scenario.radio, usual_rate_per_s(scenario.radio)
+    if scenario.workload is None or not isinstance(radio, SharedMedium):
         return usual
-    publishers = len(workload.chosen_nodes(network, 0)["publishers"]) or 1
+    publishers = _publishers(scenario, scenario.workload, network) or 1
     frame_s = radio.channel_time_s(radio.overhead_bytes + radio.payload_bytes)
     most = MOST_LOAD / (NEIGHBOURS * frame_s * publishers)
     rates = (float(f"{digit}e{-k}") for k in count(1) for digit in (5, 2, 1))
     return usual if usual <= most else next(rate for rate in rates if rate <= most)
+
+
+def _publishers(scenario: Scenario, workload: Workload, network: Callable[[], Network]) -> int:
+    """Count the publishers. The network is avoided where possible, because a sweep is checked at many points."""
+    choice, topology = workload.publishers, scenario.topology
+    if isinstance(choice, int):
+        return choice
+    if isinstance(choice, ShareOfNodes) and isinstance(topology, Geometric) and scenario.clients is None:
+        return choice.count(topology.count)
+    return len(workload.chosen_nodes(network(), 0)["publishers"])

@@ -77,7 +77,11 @@ def pinned(document: Document) -> Document:
     if (topology := topology_of(document)) is None:
         return document
     if not isinstance(radio_for(topology, None), IdealRadio):
-        document = with_omitted(document, {"radio": {"kind": "ideal"}})
+        # A compared run without a radio has the document's radio.
+        own, *compared = runs_of(document)
+        ideal = {"radio.kind": "ideal"}
+        compared = [with_omitted(run, ideal) if run.get("radio") is not None else run for run in compared]
+        document = from_runs([with_omitted(own, ideal), *compared])
     document = from_runs([_without_device(run, topology) for run in runs_of(document)])
     has_hints = any(radio.protocol_hints != ProtocolHints() for radio in radios_of(document))
     if has_hints or any(_has_choices(part_of(run, "protocol")) for run in runs_of(document)):

@@ -34,7 +34,7 @@ def documents(sweep: Sweep, paths: re.Pattern[str]) -> Iterator[dict[str, Any] |
         return
     for digits in product(*map(range, sizes)):
         try:
-            yield sweep.document(sweep.point_of(digits) * sweep.repetitions)
+            yield sweep.as_written(sweep.point_of(digits) * sweep.repetitions)
         except ScenarioError:  # the scenario may be valid with other values of the remaining axes
             yield None
 

@@ -2872,6 +2872,12 @@ export interface SubscriberGroup {
   ids: string[];
 }
 
+/** What Ringcast will choose for the settings that a sweep omits, judged by a few of its runs. */
+export interface SweepAutomatic {
+  /** by path: the only automatic value, the ends of a range of numbers, or several other values */
+  values: Record<string, unknown[]>;
+}
+
 /** What a user should know before starting a sweep on this server. */
 export interface SweepAvailability {
   /** why this server runs no sweeps; null: it runs sweeps */
@@ -3022,6 +3028,8 @@ export interface SweepRun {
   worst_s: number | null;
   /** what happened at that time */
   worst_why: string | null;
+  /** by path, the values that Ringcast has chosen for this run */
+  automatic?: Record<string, unknown>;
   /** a scenario document, to make a session from */
   document: Record<string, unknown>;
 }
@@ -3062,6 +3070,8 @@ export interface SweepSummary {
   /** the compared values that reach clearly fewer subscribers than their rivals */
   reach_warning: string | null;
   incomparable?: SweepIncomparable[];
+  /** by path: the only automatic value, the ends of a range of numbers, or several other values */
+  automatic?: Record<string, unknown[]>;
   points: SweepPoint[];
   differences: SweepDifference[];
   /** there are more points; summary.csv has all */

@@ -57,7 +57,10 @@ export const REMOVED_METRICS = {
     "covers": "run",
     "what_is_sent": "",
     "after_unit": "",
-    "barred_by": [],
+    "barred_by": [
+      "reachability",
+      "connectivity"
+    ],
     "is_ratio": false,
     "successor": "missed_while_healing",
     "of_routes": ""

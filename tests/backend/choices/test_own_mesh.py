@@ -100,5 +100,5 @@ def test_the_server_runs_clients_from_the_positions_and_refuses_a_live_node_besi
 @pytest.mark.parametrize(("main", "expected"), [("ideal", "note"), ("lora", "add-node")])
 def test_a_compared_run_gives_up_its_signals_only_together_with_the_main_run(main, expected):
     scenario = load_scenario(mesh(PLACED, main, [JOIN | {"t": 1}]))
-    (variant,) = load_variants([{"radio": {"kind": "lora", "preset": "medium-fast"}}])
+    (variant,) = load_variants([{"radio": {"kind": "lora", "preset": "medium-fast"}}], scenario.topology)
     assert AdaptedDocument(scenario, variant).of(scenario).events[0].do == expected

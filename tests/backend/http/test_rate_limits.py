@@ -66,6 +66,7 @@ def test_exactly_the_routes_that_document_429_are_rate_limited(own_server):
         *("networks", "mobility", "scenarios/check", "links", "lessons/{name}", "lessons/{name}/results"),
         *("sessions", "sessions/{id}/publications/{number}/why", "sessions/{id}/nodes/{node}/origin"),
         *("sessions/{id}/layers/{layer}/messages", "sweeps", "sweeps/estimate", "sweeps/values"),
+        "sweeps/automatic",
         *("networks/{name}", "sweeps/{id}/resume", "scenarios/propose", "scenarios/unavailable"),
         *(
             f"sweeps/{{id}}/{name}"
