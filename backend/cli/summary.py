@@ -129,9 +129,9 @@ def _deliveries(report: Report) -> Iterator[str]:
 
 
 def _cost(report: Report) -> Iterator[str]:
-    """Yield the messages and bytes that were sent."""
+    """Yield the transmissions and the bytes that were sent."""
     total = report["radio_use"]["total"]
-    yield f"{plural(sum(report['messages'].values()), 'message')}, {plural(total['bytes'], 'byte')}"
+    yield f"{plural(sum(report['transmissions'].values()), 'transmission')}, {plural(total['bytes'], 'byte')}"
     if total["publication_bytes"] is not None and total["upkeep_bytes"] is not None:
         publications = plural(total["publication_bytes"], "byte")
         yield f"{publications} for publications, {total['upkeep_bytes']:,} for control overhead"

@@ -2,7 +2,7 @@
 
 An earlier format cannot be converted into the present format, because the same lines mean other things in it, and
 because students' results are stored under a hash of those lines. So the `Format:` line selects a `FormatRules`, and the
-other modules follow its named rules. Two measures have changed without a new format. Their earlier definitions apply
+other modules follow its named rules. Three measures have changed without a new format. Their earlier definitions apply
 only to a lesson that fails with the present definitions.
 """
 
@@ -124,9 +124,26 @@ class Playable(Protocol):
 def play_with_retries(player: Playable, rules: FormatRules) -> str | None:
     """Simulate a lesson, if necessary again with earlier measures. Return a warning if it has needed them.
 
-    Up to Ringcast 2.5.0, an unused good link was no error. A lesson that fails is therefore tried again with that rule.
     Raises ScenarioError.
     """
+    try:
+        return _play_with_either_links(player, rules)
+    except ScenarioError as error:
+        if all(run.scenario.radio.kind == "ideal" for run in player.runs):
+            raise
+        try:
+            further = _play_with_either_links(player, replace(rules, counts_queued_messages=True))
+        except ScenarioError:
+            raise error from None
+        warning = (
+            "The lesson's measure `sends` counts the messages that nodes hand to their radios, as in Ringcast 2.7.0, "
+            f"and so can differ from the transmissions in the web UI. Otherwise the lesson fails: {error}"
+        )
+        return f"{warning} {further}" if further else warning
+
+
+def _play_with_either_links(player: Playable, rules: FormatRules) -> str | None:
+    """Simulate a lesson. If it fails, try the rule of Ringcast 2.5.0, for which an unused good link was no error."""
     try:
         return _play_with_either_healing(player, rules)
     except ScenarioError as error:

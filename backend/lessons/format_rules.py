@@ -37,6 +37,8 @@ class FormatRules:
     """The measures `missed` and `lacks` count the subscribers that left while the publication was in transit."""
     counts_relapses: bool = False
     """The measure `healing` counts relapses, and restarts at every move."""
+    counts_queued_messages: bool = False
+    """The measure `sends` counts the messages that nodes handed to their radios, and not the frames on the air."""
     accepts_unused_links: bool = False
     """The judges do not count a good link that is still unused as an error."""
     yields_to_parameters: tuple[str, ...] = ()

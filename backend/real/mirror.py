@@ -30,6 +30,7 @@ from engine.core import storage
 from engine.core.contents import publications_in
 from engine.core.declare import NONE, Content, Count, Mean, Overflows
 from engine.core.errors import ScenarioError
+from engine.core.medium.meter import PUBLISHED
 from engine.core.rng import Stream
 from engine.core.trace import DEAD_LINK, DEAD_NODE, FILTERED, LOSS, SEND, Record
 from engine.interpreted.simulator import Simulator
@@ -259,15 +260,19 @@ class Mirror(Simulator):
                 record = (*record[:7], message)
                 self._note_travel(record[1], message)
                 self._count_if_empty(v, record[6], message)
+                if self.sizes[record[6]][0] == PUBLISHED:
+                    self.count_publications(message)
             self._held.append(record)
         # The sent bytes follow from the numbers of messages, list entries and payloads for each kind of message.
         totals = zip(report.sent, report.entries, report.payloads, strict=True)
         for kind, (count, entries, payloads) in enumerate(totals):
             row, message_bytes, entry_bytes = self.sizes[kind]
             self.counts[kind] += count
+            self.transmitted[kind] += count
             self.traffic[row][v] += (
                 count * message_bytes + entries * entry_bytes + payloads * self.payload_bytes
             )
+        self.messages_by[v] += sum(report.sent)
         self.sent_by[v] += sum(report.sent)
         self.events += sum(report.sent)
         self.counters.update(report.counters)
@@ -280,7 +285,6 @@ class Mirror(Simulator):
             size = self.frame_bytes(kind, m)
             self.traffic[row_of_kind][v] -= size
             self.traffic[row][v] += size
-            self.empty_frames += 1
 
     def _note_travel(self, t: float, m: Any) -> None:
         """Record that the publications in message m were in transit at time t."""

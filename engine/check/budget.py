@@ -65,11 +65,11 @@ def cost_from(begin: float, document: dict[str, Any], check_time: Callable[[], N
     # Stop just short of `begin`, so that the messages sent at that very time are counted.
     if begin > 0:
         run.advance(begin - BEFORE_S)
-    sent_before, counts_before = sum(run.simulation.sim.sent_by), Counter(run.counts)
+    sent_before, counts_before = sum(run.simulation.sim.messages_by), Counter(run.counts)
     built_in_before = _built_in(run)
     run.advance(run.scenario.duration_s)
     return Cost(
-        sum(run.simulation.sim.sent_by) - sent_before,
+        sum(run.simulation.sim.messages_by) - sent_before,
         Counter(run.counts) - counts_before,
         begin,
         run.scenario.duration_s,
@@ -78,7 +78,7 @@ def cost_from(begin: float, document: dict[str, Any], check_time: Callable[[], N
 
 
 def _built_in(run: Run) -> int:
-    """Count the transmissions so far of the messages whose rules call no code of the plug-in."""
+    """Count at every hop the messages so far whose rules call no code of the plug-in."""
     sim = run.simulation.interpreted().sim
     kinds = {
         sim.kinds[message]

@@ -118,6 +118,8 @@ def _checkpoint(sim: CompiledSimulator) -> dict[str, Any]:
         "events": sim.events,
         "digest": [sim.digest, net.words[: k[kernel.WORDS]].tolist()],
         "counts": sim.counts,
+        "messages_by": sim.messages_by,
+        "transmitted": sim.transmitted,
         "sent_by": sim.sent_by,
         "meter": list(sim.meter()),
         "dropped": sim.dropped,
@@ -217,6 +219,7 @@ def _from_interpreted(sim: CompiledSimulator, other: Simulator) -> None:
     net.clock[kernel.NOW], net.clock[kernel.SAMPLE_S] = other.now, old_net.clock[kernel.SAMPLE_S]
     k[kernel.EVENTS], k[kernel.OBSERVE], k[kernel.LOSSY] = other.events, other.observing, other.lossy
     net.counts[:], net.dropped[:], net.travel.flat = other.counts, other.dropped, other.travel
+    net.messages_by[:], net.transmitted[:] = other.messages_by, other.transmitted
     net.sent_by[:], k[kernel.EMPTY_FRAMES] = other.sent_by, other.empty_frames
     net.traffic[:], net.radio_s[:] = other.meter()
     net.drawn[:] = [streams.drawn for streams in other.streams]

@@ -51,6 +51,7 @@ from engine.compiled.kernel import (
     begin_handling,
     bits_of_time,
     count_frame,
+    count_on_air,
     fault,
     inlined,
     mix,
@@ -228,11 +229,13 @@ def call_at(net: Any, x: int, t: float) -> None:
 def count_transmission(
     net: Any, kind: int, v: int, bits: int, now: float, begin: float, end: float, x: int = NONE
 ) -> None:
-    """Count the bytes of a transmission by v, and the time for which it occupies the radios of v and its neighbours."""
+    """Count a transmission by v, its bytes, and the time for which it occupies the radios of v and its neighbours."""
     radio_s = net.radio_s
     # The message in frame x selects the row of `traffic`: control overhead or publications.
     publication = 1 if x == NONE else publication_in(net, kind, net.local[x], E_SIZE + 1)
     net.traffic[traffic_row(net, kind, publication)][v] += bits // BYTE
+    if x != NONE and v == net.frames[x][M_NODE]:  # otherwise it is an ACK
+        count_on_air(net, v, kind, publication)
     occupy(radio_s, v, now, begin, end)
     for e in range(net.offset[v], net.offset[v + 1]):
         if net.link[e][L_WORKS] == WORKS:
@@ -309,7 +312,7 @@ def return_frame(net: Any, x: int, j: int) -> None:
 
 
 @not_inlined
-def start_flight(net: Any, v: int, j: int, kind: int, size: int, publication: Int = 1) -> int:
+def start_flight(net: Any, v: int, j: int, kind: int, size: int, publication: Int) -> int:
     """Begin a frame for the shared medium, like `kernel.start_frame`, and return the scratch row that holds it."""
     k, degree = net.k, net.offset[v + 1] - net.offset[v]
     if j >= degree:
@@ -319,7 +322,7 @@ def start_flight(net: Any, v: int, j: int, kind: int, size: int, publication: In
         fault(net, TOO_MANY_LOCAL, kind, 1, 0)
     f = len(net.frame_t) + SENDING_ROW
     begin_frame(net, f, v, j, kind, size)
-    # Separately delayed copies bypass the MAC, which otherwise counts the bytes of each transmission.
+    # Separately delayed copies bypass the MAC, which otherwise counts each transmission.
     if net.mac[ORDER] != FIFO:
         count_frame(net, v, j, kind, size, publication)
     return f

@@ -35,7 +35,7 @@ FIELDS = (
     *("frame_t", "frame", "lists", "receivers"),  # frames in flight
     *("delayed", "split"),  # see engine.interpreted.scheduling
     *("due", "local", "next_entry", "heap", "bucket", "free", "local_list"),  # the queue
-    *("counts", "sent_by", "dropped", "travel"),  # counters
+    *("counts", "messages_by", "transmitted", "sent_by", "dropped", "travel"),  # counters
     *("traffic", "radio_s", "sizes"),  # see engine.core.medium.meter
     "words",  # of the digest, not yet hashed
     *("trace", "traced", "watched"),  # see engine.compiled.trace
@@ -75,7 +75,7 @@ C_DISORDER = 4  # the first of its further columns, which hold its `disorder` wi
 # Of `link`: neighbour, its slot for this link (of all, its own), whether it works.
 L_NODE, L_BACK, L_SLOT, L_WORKS = range(4)
 FAILED, WORKS, AWAY = range(3)  # values of L_WORKS; AWAY: out of reach, where nodes move
-MESSAGES, DUPLICATES = range(2)  # of `publication_counts`
+MESSAGES, TRANSMISSIONS, DUPLICATES = range(3)  # of `publication_counts`
 # `received`, per publication and node: 1 + the hops over which it first arrived; 0: it has not.
 COPY_FOR, COPY_HOPS, COPY_BEFORE = range(2, 5)  # of `copies`, whose rows begin with publication and node
 # A frame for one subscriber s (`Message.only_for`) has (s + 1) · FOR_ONE added to its F_HOPS, which saves a column.
@@ -288,7 +288,7 @@ def allocate_list(net: Any, kind: int, size: int) -> int:
 
 
 @not_inlined
-def start_frame(net: Any, v: int, j: int, kind: int, size: int, publication: Int = 1) -> int:
+def start_frame(net: Any, v: int, j: int, kind: int, size: int, publication: Int) -> int:
     """Append a frame in flight from v to slot j, without the fields of its message, and return its row."""
     k = net.k
     if j >= net.offset[v + 1] - net.offset[v]:
@@ -306,7 +306,7 @@ def start_frame(net: Any, v: int, j: int, kind: int, size: int, publication: Int
 
 @inlined
 def begin_frame(net: Any, f: int, v: int, j: int, kind: int, size: int) -> None:
-    """Write the header of a frame from v to slot j into row f, and count the frame and add its header to the digest.
+    """Write the header of a frame from v to slot j into row f, and count the message and add its header to the digest.
 
     `kind` is the kind of message, and room is reserved for `size` list entries. The caller writes the message's fields.
     """
@@ -316,7 +316,7 @@ def begin_frame(net: Any, f: int, v: int, j: int, kind: int, size: int) -> None:
         fault(net, TOO_MANY_WORDS, kind, k[WORDS] + size, len(net.words))
     list_start = allocate_list(net, kind, size)
     net.counts[kind] += 1
-    net.sent_by[v] += 1
+    net.messages_by[v] += 1
     row[F_SEQ], row[F_NODE], row[F_SLOT], row[F_KIND], row[F_PUBLICATION] = k[SEQ], v, j, kind, 0
     row[F_LIST], row[F_SIZE] = list_start, size
     k[SEQ] += 1
@@ -347,8 +347,6 @@ def record_send(net: Any, f: int, numbers: int, publication: int, subscriber: in
         trace_send(net, f)
     if 1 <= publication <= net.k[PUBLICATIONS]:  # a corrupt message may have a number that no one published
         log_send(net, f, row[F_NODE], row[F_SLOT], publication, subscriber)
-    elif publication < 1 and net.sizes[row[F_KIND]][0] == PUBLISHED:
-        net.k[EMPTY_FRAMES] += 1
 
 
 @inlined
@@ -380,8 +378,20 @@ def traffic_row(net: Any, kind: Int, publication: Int) -> Int:
 
 
 @inlined
-def count_frame(net: Any, v: Int, j: Int, kind: Int, entries: Int, publication: Int = 1) -> None:
-    """Add the size in bytes of a frame that v sends to slot j to the traffic counters.
+def count_on_air(net: Any, v: Int, kind: Int, publication: Int) -> None:
+    """Count a transmission by v of a message of this kind, whose field `publication` has this value."""
+    net.sent_by[v] += 1
+    net.transmitted[kind] += 1
+    if net.sizes[kind][0] == PUBLISHED:
+        if publication < 1:
+            net.k[EMPTY_FRAMES] += 1
+        elif publication <= net.k[PUBLICATIONS]:
+            net.publication_counts[publication][TRANSMISSIONS] += 1
+
+
+@inlined
+def count_frame(net: Any, v: Int, j: Int, kind: Int, entries: Int, publication: Int) -> None:
+    """Count a frame that v transmits to slot j outside a shared medium, and its size in bytes.
 
     The size is the fixed size of this `kind` of message plus that of its `entries` list entries. A slot below NONE stands
     for the link between a client and its router.
@@ -392,6 +402,8 @@ def count_frame(net: Any, v: Int, j: Int, kind: Int, entries: Int, publication: 
         count_access(net, v, NONE - 1 - j, row, size)
     else:
         net.traffic[row][v] += size
+    if j >= NONE or v != NONE - 1 - j:
+        count_on_air(net, v, kind, publication)
 
 
 @not_inlined

@@ -256,6 +256,7 @@ def prefetch_hops(net: Any) -> None:
             count += 1
             prefetch(net.home, v)
             prefetch(net.offset, v)
+            prefetch(net.messages_by, v)
             prefetch(net.sent_by, v)
             prefetch(net.traffic[UPKEEP], v)
     for i in range(count):

@@ -47,11 +47,19 @@ class Engine(Protocol):
 
     @property
     def counts(self) -> list[int]:
-        """Messages sent, by kind; a broadcast counts once."""
+        """The messages that rules have sent, by kind, whether or not they went on the air, and however far they went."""
+
+    @property
+    def messages_by(self) -> list[int]:
+        """The messages that each node has handed to its radio, one at every hop."""
+
+    @property
+    def transmitted(self) -> list[int]:
+        """Transmissions by kind of message: the frames that went on the air, with retries and fragments, but no ACKs."""
 
     @property
     def sent_by(self) -> list[int]:
-        """Messages sent, by node, one at every hop."""
+        """The same transmissions by node."""
 
     @property
     def dropped(self) -> list[int]:

@@ -41,6 +41,8 @@ def save(sim: Simulator) -> dict[str, Any]:
         "events": sim.events,
         "digest": [sim.digest.value, sim.digest.words],
         "counts": sim.counts,
+        "messages_by": sim.messages_by,
+        "transmitted": sim.transmitted,
         "sent_by": sim.sent_by,
         "meter": list(sim.meter()),
         "dropped": sim.dropped,
@@ -81,6 +83,8 @@ def load(sim: Simulator, saved: dict[str, Any]) -> None:
     sim.now, sim.seq, sim.events = saved["now"], saved["seq"], saved["events"]
     sim.digest = Digest(saved["digest"][0], saved["digest"][1])
     sim.counts[:] = saved["counts"]
+    sim.messages_by[:] = saved["messages_by"]
+    sim.transmitted[:] = saved["transmitted"]
     sim.sent_by[:] = saved["sent_by"]
     sim.traffic[:], sim.radio_s[:] = saved["meter"]
     sim.dropped[:] = saved["dropped"]

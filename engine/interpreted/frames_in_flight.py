@@ -196,7 +196,7 @@ class FramesInFlight:
     def count_transmission(
         self, kind: int, v: int, bits: int, now: float, begin: float, end: float, x: int = NONE
     ) -> None:
-        """Add a transmission by node v to its byte count, and mark the radios of v and its receivers as busy.
+        """Add a transmission by node v to its counters, and mark the radios of v and its receivers as busy.
 
         The transmission lasts from `begin` to `end`. For an ACK, `begin` may be later than `now`. The loop has the effect
         of `meter.occupy`, but is faster for an idle radio.
@@ -210,6 +210,8 @@ class FramesInFlight:
         if (row := sim.sizes[kind][0]) != UPKEEP and x != NONE:
             row = sim.traffic_row(kind, self.messages[x])
         sim.traffic[row][v] += bits // BYTE
+        if x != NONE and v == self.frames[x][M_NODE]:  # otherwise it is an ACK
+            sim.count_on_air(v, kind, self.messages[x])
         if self.air_s:
             seconds = self.air_s[bits // BYTE]
             radio_s[SENT_S][v] += seconds

@@ -38,12 +38,11 @@ class Port:
             name = sim.spec.messages[kind].name
             raise self._bug(f"{name} is sent to slot {j} of a node with {len(sim.peers[v])} neighbours")
         sim.counts[kind] += 1
-        sim.sent_by[v] += 1
+        sim.messages_by[v] += 1
         # `row` selects the byte counter (control overhead or publications). Each entry of a list field adds `entry` bytes.
         row, size, entry = sim.sizes[kind]
         if row != UPKEEP and not carries_publication(m):
             row = UPKEEP
-            sim.empty_frames += 1
         if sim.listed[kind]:
             if sim.packed[kind]:
                 size += entry * m.fields + sim.payload_bytes * m.payloads
@@ -51,10 +50,11 @@ class Port:
                 m = self._own_list(m, kind)
                 size += entry * m.size
         if j < -1:
-            self._count_access(v, access_slot(j), row, size)
-        # A shared medium counts the bytes later, when the frame goes on the air.
+            self._count_access(v, access_slot(j), kind, m)
+        # A shared medium counts the frame and its bytes later, if it goes on the air.
         elif not sim.shares_medium:
             sim.traffic[row][v] += size
+            sim.count_on_air(v, kind, m)
         seq = sim.seq
         sim.seq = seq + 1
         if sim.observing:
@@ -71,11 +71,14 @@ class Port:
                 sim.trace.append((SEND, sim.now, seq, sim.cause, v, to, kind, m))
         sim.transmit((sim.now + sim.delay_s, seq, v, j, kind, m))
 
-    def _count_access(self, v: int, w: int, row: int, size: int) -> None:
-        """Count the bytes and the air time of a frame on the link between a client and its router."""
-        count_access(self._sim, v, w, row, size)
-        if self._sim.shares_medium:
-            time_access(self._sim.radio, v, w, size)
+    def _count_access(self, v: int, w: int, kind: int, m: Any) -> None:
+        """Count a frame on the link between a client and its router, with its bytes and its air time."""
+        sim, size = self._sim, self._sim.frame_bytes(kind, m)
+        count_access(sim, v, w, sim.traffic_row(kind, m), size)
+        if v != w:
+            sim.count_on_air(v, kind, m)
+        if sim.shares_medium:
+            time_access(sim.radio, v, w, size)
 
     def send(self, v: int, m: Any) -> None:
         """Send to the node `m.to`, hop by hop over the routers."""

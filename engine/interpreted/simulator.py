@@ -361,6 +361,7 @@ class Simulator(SimulatorState):
         for _ in range(self.tries - 1):
             if self.alive[v]:
                 self.traffic[row][v] += size
+                self.count_on_air(v, kind, m)
             if (reason := self.loss_reason(v, j)) == NONE:
                 break
         return reason
@@ -491,6 +492,7 @@ class Simulator(SimulatorState):
         self.on_since.append(self.now)
         self.out_of_range.append(False)
         self.crash_seq.append(0)
+        self.messages_by.append(0)
         self.sent_by.append(0)
         for sizes in self.traffic:
             sizes.append(0)

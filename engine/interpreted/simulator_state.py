@@ -8,7 +8,7 @@ from collections import deque
 from collections.abc import Callable, Sequence
 from typing import Any
 
-from engine.core.contents import Packed
+from engine.core.contents import Packed, publications_in
 from engine.core.declare import NONE, ProtocolSpec, has_list
 from engine.core.medium.meter import (
     PUBLISHED,
@@ -78,6 +78,10 @@ class SimulatorState:
         self.own_counters = new_totals(spec)  # behind the metrics of a protocol's class
         # By node and publication: the hops of a delivered copy that has counted them, until the trace is read.
         self.delivered_hops: dict[tuple[int, int], int] = {}
+        # By publication: its transmissions since the trace was last read.
+        self.new_transmissions: dict[int, int] = {}
+        self.messages_by = [0] * self.n
+        self.transmitted = [0] * len(spec.messages)
         self.sent_by = [0] * self.n
         self.empty_frames = 0
         self.traffic, self.radio_s = Meter.starting(self.n)
@@ -148,6 +152,21 @@ class SimulatorState:
     def traffic_row(self, kind: int, m: Any) -> int:
         """Return the row of `traffic` in which the frame with message m counts, with its retries and ACKs."""
         return PUBLISHED if self.sizes[kind][0] == PUBLISHED and carries_publication(m) else UPKEEP
+
+    def count_on_air(self, v: int, kind: int, m: Any) -> None:
+        """Count a transmission of message m by node v, which also counts for each publication in it."""
+        self.sent_by[v] += 1
+        self.transmitted[kind] += 1
+        if self.sizes[kind][0] == PUBLISHED:
+            self.count_publications(m)
+
+    def count_publications(self, m: Any) -> None:
+        """Count a transmission of a message of the shape `publication` for its publications, or as an empty frame."""
+        if not carries_publication(m):
+            self.empty_frames += 1
+        elif self.observing:
+            for number in publications_in(m):
+                self.new_transmissions[number] = self.new_transmissions.get(number, 0) + 1
 
     def return_message(self, v: int, j: int, kind: int, m: Any, seq: int = NONE) -> None:
         """Return the unacknowledged message `seq` for slot j to its sender v, if it has a rule in `Layer.back`."""

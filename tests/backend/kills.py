@@ -31,7 +31,7 @@ SWEEP: dict[str, Any] = {
     "name": "killed",
     "base": scenario(duration_s=60),
     "axes": [{"path": "radio.loss", "from": 0.0, "to": 0.2, "count": 3}],
-    "metrics": ["messages"],
+    "metrics": ["all_transmissions"],
 }
 
 

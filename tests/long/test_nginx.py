@@ -144,7 +144,7 @@ def test_a_backup_of_a_running_server_brings_back_runs_links_and_sweeps(tmp_path
     hosting = Hosting(tmp_path)
     hosting.shell("Limits and the key for sweeps")
     key = {"Ringcast-Sweep-Key": (tmp_path / "ringcast.env").read_text().strip().partition("=")[2]}
-    sweep = {"version": 1, "base": scenario(duration_s=5), "repetitions": 3, "metrics": ["messages"]}
+    sweep = {"version": 1, "base": scenario(duration_s=5), "repetitions": 3, "metrics": ["all_transmissions"]}
     with hosting.nginx(), hosting.client() as browser:
         with hosting.server():
             session, link = new_run(browser)

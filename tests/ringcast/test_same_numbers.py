@@ -64,7 +64,7 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
             for name in ("publications", "expected", "delivered", "missed", "kept")
         },
         **{name: total[name] for name in ("bytes", "air_time_s", "energy_j")},
-        **{f"sent.{name}": count for name, count in report["messages"].items()},
+        **{f"sent.{name}": count for name, count in report["transmissions"].items()},
         **{f"stabilised_s.{name}": layers[name]["seconds"] for name in simulated.layers},
         "healed_s": layers["all"]["seconds"],
         "missed_while_healing": fault["missed"],
@@ -90,7 +90,7 @@ def test_all_views_of_a_run_show_the_same_numbers(case):
     assert shown == close_to(of_row(shown))
 
 
-def test_the_two_meanings_of_messages_per_publication_have_two_names():
+def test_the_costs_per_publication_with_and_without_control_messages_have_two_names():
     """On a line of four nodes, flooding sends each publication four times, and also sends hellos."""
     scenario = {
         "version": 1,
@@ -99,10 +99,10 @@ def test_the_two_meanings_of_messages_per_publication_have_two_names():
         "events": [subscribe("3"), *({"t": t, "do": "publish", "node": "0", "channel": "c"} for t in (5, 6))],
         "duration_s": 8,
     }
-    names = ["transmissions_per_publication", "all_messages_per_publication", "messages_per_publication"]
+    names = ["transmissions_per_publication", "all_messages_per_publication"]
     run = play(scenario)
     row, compared, hellos = sweep_row(scenario, names), figures(run), run.counts["HELLO"]
-    assert [row[name] for name in names] == [4, 4 + hellos / 2, 4 + hellos / 2]
+    assert [row[name] for name in names] == [4, 4 + hellos / 2]
     assert compared["metrics"]["transmissions_per_publication"] == compared["messages_per_publication"] == 4
     with pytest.raises(ringcast.ScenarioError) as error:
         sweep_row(scenario, ["message_per_publication"])

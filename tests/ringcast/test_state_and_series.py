@@ -42,7 +42,7 @@ def test_the_node_state_and_the_time_series_of_every_protocol_can_be_read(protoc
     run = ringcast.run(nx.cycle_graph("abcd"), protocol=protocol, duration_s=2, engine="interpreted")
     for layer in vars(run.nodes["a"]).values():
         assert all(hasattr(layer, name) for name in dir(layer))
-    assert run.over_time(1)["messages"].sum() == sum(run.report["messages"].values())
+    assert run.over_time(1)["all_transmissions"].sum() == sum(run.report["transmissions"].values())
 
 
 @pytest.mark.slow
@@ -67,14 +67,6 @@ def test_a_time_series_with_one_interval_equals_the_metrics_of_the_whole_run():
     row = with_ratios(play_one(PLAIN, {}, "interpreted", metrics=list(whole)))
     assert whole == {name: row[name] for name in whole}
     assert {"delivery_ratio", "energy_j", "sent.HELLO", "wrong.neighbourhood"} <= whole.keys()
-
-
-@pytest.mark.slow
-def test_a_time_series_has_the_old_name_of_a_metric_only_on_request():
-    run, old, new = ringcast.run(PLAIN), "messages_per_publication", "all_messages_per_publication"
-    series = run.over_time(100)
-    assert old not in series
-    assert run.over_time(100, [old])[old].tolist() == series[new].tolist()
 
 
 @pytest.mark.slow

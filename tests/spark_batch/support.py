@@ -139,8 +139,8 @@ def check_summary(out: Folder, loop: list[dict[str, Any]]) -> None:
             assert got["worst_run"] == max(bad, key=lambda run: (bad[run], -run))
     pairs = {(d["point_a"], d["point_b"]) for d in summary["differences"]}
     assert pairs == {(0, 1), (2, 3), (6, 7)}
-    d = next(d for d in summary["differences"] if (d["point_a"], d["metric"]) == (2, "messages"))
-    off = [loop[run + 6]["messages"] - loop[run]["messages"] for run in range(12, 18)]
+    d = next(d for d in summary["differences"] if (d["point_a"], d["metric"]) == (2, "all_transmissions"))
+    off = [loop[run + 6]["all_transmissions"] - loop[run]["all_transmissions"] for run in range(12, 18)]
     assert (d["n"], d["mean"]) == (6, pytest.approx(statistics.fmean(off)))
     wide = t95(5) * statistics.stdev(off) / math.sqrt(6)
     assert d["ci95_high"] - d["mean"] == pytest.approx(wide, rel=1e-6)

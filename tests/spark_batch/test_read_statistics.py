@@ -56,7 +56,7 @@ def test_read_sweep_gives_the_confidence_intervals_and_differences_of_the_summar
         ],
         "compare": "protocol.name",
         "repetitions": 3,
-        "metrics": ["messages", "delivery_ratio", "stabilised_s.tree"],
+        "metrics": ["all_transmissions", "delivery_ratio", "stabilised_s.tree"],
     }
     ringcast.sweep(document, spark=session.spark, out=tmp_path / "out")
     summary = Folder(tmp_path / "out").read_summary()
@@ -66,9 +66,9 @@ def test_read_sweep_gives_the_confidence_intervals_and_differences_of_the_summar
         found = ringcast.read_sweep(tmp_path / name)
         assert_statistics(found, summary, ["unhealed"])
     assert found.summary["unhealed"].sum() > 0
-    pair = found.differences.query("point_a == 3 and point_b == 11 and metric == 'messages'").iloc[0]
+    pair = found.differences.query("point_a == 3 and point_b == 11 and metric == 'all_transmissions'").iloc[0]
     assert list(pair[["workload.subscribers", "duration_s", "a", "b"]]) == [2, 8, "flooding", "psvr"]
-    messages = found.rows["messages"]
+    messages = found.rows["all_transmissions"]
     assert pair["mean"] == pytest.approx(sum(messages[33 + k] - messages[9 + k] for k in range(3)) / 3)
 
 
@@ -122,7 +122,7 @@ def test_axes_with_the_names_of_other_columns_run_and_all_readers_agree_with_spa
         "compare": "events",
         "repetitions": 5,
         "method": "interpreted",
-        "metrics": ["events", "messages"],
+        "metrics": ["events", "all_transmissions"],
     }
     rows = ringcast.sweep(document, spark=session.spark, out=tmp_path / "out").collect()
     assert [[row[name] for name in names] for row in rows[::5]] == [["none", 2, 3], ["fault", 2, 3]]

@@ -63,8 +63,11 @@ def test_reproducing_a_sweep_run_executes_the_stored_plug_in_source_only_if_trus
     assert registry.protocol("my-flood") is edited
     assert delivered(ringcast.run(GRID)) == 0
     registry.remove("my-flood")
-    series = found.reproduce(0, trust_plugins=True).over_time(1, ["messages", "delivered"])
-    assert series[["messages", "delivered"]].sum().tolist() == [found.rows["messages"][0], 1]
+    series = found.reproduce(0, trust_plugins=True).over_time(1, ["all_transmissions", "delivered"])
+    assert series[["all_transmissions", "delivered"]].sum().tolist() == [
+        found.rows["all_transmissions"][0],
+        1,
+    ]
     assert "my-flood" not in ringcast.protocols()
 
 

@@ -211,7 +211,7 @@ def _outcome(trial: Trial) -> PreviewOutcome:
             ids[v]: Delivered(t=t, hops=hops) for v, (t, hops) in p.delivered.items() if ids[v] in arrived
         },
         is_by_subscriber=p.is_by_subscriber,
-        transmissions=None if why_untraced(run.protocol, [p]) else p.messages,
+        transmissions=None if why_untraced(run.protocol, [p]) else p.transmissions,
         finished=not is_travelling(run, p),
         hops=[],
         left_out=0,

@@ -281,6 +281,7 @@ class Broadcast:
             viewers=playback.viewers,
             followers=sum(viewer.follows for viewer in main.viewers),
             counts=run.counts,
+            transmissions=sum(run.transmissions.values()),
             travel={name: Travel(**parts) for name, parts in travel.items()},
             dropped=views.dropped(run.simulation),
             ended=playback.state is State.ENDED,

@@ -123,7 +123,7 @@ def of_completion(p: Publication, final: bool = False) -> Line:
         publication=p.id,
         expected=len(p.expected),
         seconds=last_delivery_s - p.t,
-        messages=None if any(hops is None for _, hops in p.delivered.values()) else p.messages,
+        messages=None if any(hops is None for _, hops in p.delivered.values()) else p.transmissions,
         duplicates=p.duplicates,
         final=final,
     )

@@ -99,7 +99,7 @@ def publication(run: Run, p: deliveries.Publication) -> Publication:
         subscribers=subscriber_groups(run, p, hides_failures=is_hunting),
         delivered={ids[v]: Delivered(t=t, hops=hops) for v, (t, hops) in p.delivered.items()},
         duplicates=p.duplicates,
-        messages=p.messages,
+        messages=p.transmissions,
         done=p.expected <= p.delivered.keys(),
         final=is_at_rest(run, p),
         is_broadcast=any(to < 0 for _, _, to, _ in p.sends),
@@ -110,4 +110,11 @@ def publication(run: Run, p: deliveries.Publication) -> Publication:
 def _progress(run: Run, p: deliveries.Publication) -> Progress:
     """Return the values of a publication whose change makes it necessary to send the publication again."""
     done = p.expected <= p.delivered.keys()
-    return done, is_at_rest(run, p), copies_of(run, p), len(p.delivered), p.duplicates, p.messages
+    return (
+        done,
+        is_at_rest(run, p),
+        copies_of(run, p),
+        len(p.delivered),
+        p.duplicates,
+        p.messages + p.transmissions,
+    )

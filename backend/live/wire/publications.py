@@ -36,7 +36,7 @@ class Publication(Outgoing):
     delivered: dict[str, Delivered] = Field(description="the deliveries so far, by subscriber id")
     duplicates: int = Field(description="the number of duplicate deliveries")
     messages: int = Field(
-        description="the number of messages sent, which is incomplete if the route of a delivery is unknown"
+        description="the number of transmissions, which is incomplete if the route of a delivery is unknown"
     )
     done: bool = Field(description="whether all expected receivers got it")
     final: bool = Field(

@@ -125,6 +125,7 @@ class RunState(Outgoing):
     viewers: int = Field(description="the number of viewers, counted on the track with the most connections")
     followers: int = Field(0, description="watchers whose map follows the owner's")
     counts: dict[str, int] = Field(description="messages sent, by name")
+    transmissions: int = Field(0, description="the frames that went on the air, of every kind")
     travel: dict[str, Travel] = Field(
         {}, description="the same messages in three categories; empty: all messages go to neighbours"
     )

@@ -83,14 +83,24 @@ def play_runs(
     on_progress: Callable[[int], None] = _ignore_progress,
     *,
     judged: bool = True,
+    metrics: Sequence[str] = (),
 ) -> dict[str, list[Any]]:
     """Simulate runs on the compiled engine, on local threads or on Spark, and return the columns of `run_batch`."""
     if _spark_process.get() is None:
         return run_batch(
-            document, runs, threads=threads, engine="compiled", judged=judged, on_progress=on_progress
+            document,
+            runs,
+            threads=threads,
+            engine="compiled",
+            judged=judged,
+            metrics=metrics,
+            on_progress=on_progress,
         )
     # On Spark each run is a batch of its own. The single rows of these batches are then joined into columns.
-    calls = [{"base": document, "runs": [dict(run)], "engine": "compiled", "judged": judged} for run in runs]
+    calls = [
+        {"base": document, "runs": [dict(run)], "engine": "compiled", "judged": judged, "metrics": metrics}
+        for run in runs
+    ]
     batches = map_calls(run_batch, calls, on_progress)
     return columns({name: values[0] for name, values in batch.items()} for batch in batches)
 

@@ -116,13 +116,13 @@ def _subscribers(row: Row) -> float:
 
 def _migrations(row: Row) -> float:
     """Return how often a subscriber changed its broker, on average. A broker answers each change with a FILTERS message."""
-    return float(row["sent.FILTERS"]) / _subscribers(row)
+    return float(row["travel.FILTERS.overlay"]) / _subscribers(row)
 
 
 def _with_acks(row: Row) -> float:
     """Return the mean messages per node as the paper's authors count them, with an acknowledgement for each PUB only."""
-    acks = row["sent.PUB"] if row["radio.acks"] else 0
-    return float(row["sent_by.mean"] * (1 + acks / row["messages"]))
+    acks = row["travel.PUB.overlay"] if row["radio.acks"] else 0
+    return float(row["handed.mean"] * (1 + acks / row["handed"]))
 
 
 METRICS = {
@@ -135,11 +135,11 @@ METRICS = {
     ),
     "late": Metric(column("late_ratio"), _kept),
     "delay_s": Metric(column("delay_s"), column("delay_s_msgweighted_mean"), "delay_s_msgweighted_sd"),
-    "messages": Metric(column("sent_by.mean"), column("mac_sent_per_node_mean"), "mac_sent_per_node_sd"),
+    "messages": Metric(column("handed.mean"), column("mac_sent_per_node_mean"), "mac_sent_per_node_sd"),
     "messages_with_acks": Metric(_with_acks, column("mac_sent_per_node_mean"), "mac_sent_per_node_sd"),
     "migrations": Metric(_migrations, lambda row: float(row["migrations_subs"]) / int(row["n_subs"])),
-    "messages_of_brokers": Metric(column("sent_by.brokers"), _of_brokers),
-    "messages_of_clients": Metric(column("sent_by.clients"), _of_clients),
+    "messages_of_brokers": Metric(column("handed.brokers"), _of_brokers),
+    "messages_of_clients": Metric(column("handed.clients"), _of_clients),
 }
 
 
@@ -170,7 +170,7 @@ def play(system: str, size: str, speed: float, count: int) -> list[Row]:
     # Find the only sweep point whose labels include the wanted values. Its runs are numbered consecutively.
     (point,) = (k for k in range(sweep.points) if wanted.items() <= sweep.shown(k).items())
     runs = [sweep.run(point * sweep.repetitions + k) | VARIANTS.get(system, {}) for k in range(count)]
-    columns = play_runs(sweep.base, runs, THREADS, judged=False)
+    columns = play_runs(sweep.base, runs, THREADS, judged=False, metrics=["handed"])
     if any(columns["error"]):
         raise AssertionError(f"{system}, {size}, {speed:g} m/s: {columns['error']}")
     # Transpose the result columns into rows.

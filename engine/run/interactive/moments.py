@@ -176,10 +176,14 @@ def _publication(
 
 
 def _costliest(results: Results, _: str) -> MetricMoment | None:
-    p = None if results.books.untraced else max(results.published, key=lambda p: p.messages, default=None)
+    p = (
+        None
+        if results.books.untraced
+        else max(results.published, key=lambda p: p.transmissions, default=None)
+    )
     cause = "The {} was the costliest."
     return _publication(
-        results, p, cause, lambda p: f"That publication took {plural(p.messages, 'transmission')}."
+        results, p, cause, lambda p: f"That publication took {plural(p.transmissions, 'transmission')}."
     )
 
 

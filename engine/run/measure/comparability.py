@@ -75,10 +75,6 @@ def _listening(radio: Radio) -> object:
     return radio.shares_medium, _settings(radio, "mac"), wake_ups, radio.currents
 
 
-def _retries(radio: Radio) -> int:
-    return getattr(radio, "retries", 0) if getattr(radio, "acks", True) else 0
-
-
 def _have_other_trains(rivals: Sequence[Rival]) -> bool:
     """Return whether radios sleep, and the trains differ. The protocol matters because broadcasts have longer trains."""
 
@@ -169,11 +165,6 @@ CHEAP_SENDING_ON_BATTERY = Obstacle(
 """Unlike the energy use, a battery life can also be decided by the battery or by the board."""
 GUESSED_CURRENT = Obstacle(_have_guessed_currents, "the chip’s current is not known at every transmit power")
 TRAINS = Obstacle(_have_other_trains, "a frame counts once, however often a sleeping radio repeats it")
-RETRIES = Obstacle(_differing(_retries), "retries are left out, and their limit differs between the radios")
-HOPS = Obstacle(
-    lambda rivals: any(x.has_far_messages for x in rivals) and _differ(rivals, lambda x: x.protocol),
-    "a message to a distant node counts once, however many hops it takes",
-)
 OVERLAPS = Obstacle(
     _differing(lambda radio: radio.shares_medium), "overlapping frames count once only on a shared medium"
 )

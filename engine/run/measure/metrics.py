@@ -17,13 +17,11 @@ from engine.run.measure.comparability import (
     CHEAP_SENDING_ON_BATTERY,
     DURATION,
     GUESSED_CURRENT,
-    HOPS,
     INSTANT_CLIENTS,
     LATE_LIMIT,
     LISTENING,
     NO_BATTERY,
     OVERLAPS,
-    RETRIES,
     SAMPLING,
     TRAINS,
     Obstacle,
@@ -109,13 +107,11 @@ class Results:
 
     @cached_property
     def transmissions(self) -> dict[str, int]:
-        """The number of transmissions by purpose (`Message.shape`). A multi-hop message counts at every hop."""
+        """The number of transmissions by purpose (`Message.shape`)."""
         sent = dict.fromkeys(("publication", "subscription", "structure"), 0)
         for m in self.run.protocol.messages:
             if m.shape in sent:
-                cost = self.window.travel[m.name]
-                # `underlay` counts the hops between routers, and `access` the hops between a client and its router.
-                sent[m.shape] += cost["underlay"] + cost["access"]
+                sent[m.shape] += self.window.transmissions[m.name]
         # A frame of the shape "publication" that has no publication in it is control overhead.
         sent["publication"] -= self.window.empty_frames
         sent["structure"] += self.window.empty_frames
@@ -356,12 +352,12 @@ def _late(results: Results) -> float | None:
     return sum(delay_s > late_s for delay_s in delays_s) / len(delays_s) if delays_s else None
 
 
-def _sent_by(results: Results) -> Mapping[str, float | None]:
-    """Return the transmissions per node: the mean, the maximum, and the means of any brokers and their clients.
+def per_node(results: Results, sent: Sequence[int]) -> Mapping[str, float | None]:
+    """Summarise a count of each node: the mean, the maximum, and the means of any brokers and their clients.
 
     In a mean, a node counts with the share of the time in which it was switched on.
     """
-    sent, presence = results.window.sent_by, results.window.presence
+    presence = results.window.presence
 
     def mean(group: Sequence[int]) -> float | None:
         nodes = fsum(presence[v] for v in group)
@@ -386,9 +382,7 @@ def _bytes_for(results: Results) -> Mapping[str, int | None]:
 
 _TOTAL = ((DURATION, None),)
 _OF_MESSAGES = ((DURATION, "all_messages_per_publication"),)
-_OF_HOPS = ((HOPS, "all_transmissions"),)
 _OF_DELIVERIES = ((DURATION, "delivery_ratio"),)
-_OF_TRANSMISSIONS = ((RETRIES, "air_time_s"),)
 _OF_AIR_TIME = ((DURATION, "most_air_time_share"),)
 _OF_BYTES = (*_OF_AIR_TIME, (TRAINS, "air_time_s"))
 _OF_ENERGY = ((DURATION, "least_battery_days"), (GUESSED_CURRENT, "air_time_s"))
@@ -447,50 +441,47 @@ METRICS = (
     Metric(
         "transmissions_per_publication", "transmissions per publication", "Cost", "less",
         ratio=("transmissions", "publications"), covers="publications",
-        help="How often all nodes together send one publication, on average. Control messages and retries do not count.",
-        moment="costliest", of_delivered=True, obstacles=_OF_TRANSMISSIONS, barred_by=_BY_REACH,
+        help="How often all nodes together send one publication, on average. Retries count, and control messages do not.",
+        moment="costliest", of_delivered=True, barred_by=_BY_REACH,
     ),
     Metric(
         "all_transmissions", "transmissions of all kinds", "Cost", "less", lambda r: sum(r.window.sent_by),
-        help="Publications and control messages, without retries. A multi-hop message counts at every hop, "
-        "and a broadcast once.",
-        of_delivered=True, obstacles=(*_TOTAL, *_OF_TRANSMISSIONS),
+        help="The frames that went on the air, of publications and control messages. Every hop, retry and fragment "
+        "counts, but ACKs do not.",
+        of_delivered=True, obstacles=_OF_MESSAGES,
     ),
     Metric(
         "all_messages_per_publication", "transmissions of all kinds per publication", "Cost", "less",
-        ratio=("all_transmissions", "publications"), of_delivered=True, obstacles=_OF_TRANSMISSIONS,
+        ratio=("all_transmissions", "publications"), of_delivered=True,
         help="The transmissions of publications and control messages, divided by the publications.",
     ),
     Metric(
         "transmissions_per_delivery", "transmissions per delivery", "Cost", "less",
-        ratio=("transmissions", "received"), help="Only transmissions of publications count, without retries.",
-        covers="publications", moment="costliest", of_delivered=True, obstacles=_OF_TRANSMISSIONS,
+        ratio=("transmissions", "received"), help="Only transmissions of publications count.",
+        covers="publications", moment="costliest", of_delivered=True,
         barred_by=_BY_REACH,
     ),
     Metric(
-        "sent_by", "messages sent by {}", "Cost", "less", _sent_by, family="senders",
+        "sent_by", "transmissions by {}", "Cost", "less", lambda r: per_node(r, r.window.sent_by), family="senders",
         help="A multi-hop message counts at every hop, and a broadcast once. In a mean, a node counts only while it is on.",
         moment="most messages", of_delivered=True, obstacles=_TOTAL,
     ),
     Metric(
         "upkeep_per_s", "control transmissions per second", "Cost", "less", _overhead,
-        help="The control overhead: the transmissions of all nodes that carry no publication, without retries.",
-        obstacles=_OF_TRANSMISSIONS,
+        help="The control overhead: the transmissions of all nodes that carry no publication.",
     ),
     Metric(
-        "subscription_upkeep_per_s", "subscription messages per second", "Cost", "less",
+        "subscription_upkeep_per_s", "subscription transmissions per second", "Cost", "less",
         lambda r: _overhead(r, "subscriptions"), help="The part of the control overhead that is about subscriptions.",
     ),
     Metric(
         "transmissions_per_subscription", "transmissions per subscription and minute", "Cost", "less",
         _per_subscription, on_request=True,
-        help="An equal share of all messages about subscriptions. A subscription counts only while its node is on.",
-        obstacles=_OF_TRANSMISSIONS,
+        help="An equal share of all transmissions about subscriptions. A subscription counts only while its node is on.",
     ),
     Metric(
         "upkeep", "transmissions per node and second for {}", "Cost", "less", _upkeep, family="purpose",
         help="A node counts only while it is switched on. A multi-hop message counts at every hop.",
-        obstacles=_OF_TRANSMISSIONS,
     ),
     Metric(
         "memory", "numbers stored per node for {}", "Cost", "less", _memory, family="purpose", on_request=True,
@@ -658,7 +649,7 @@ METRICS = (
     Metric(
         "transmissions", "transmissions of publications", "Cost", "less", _tally("transmissions"), covers="publications",
         moment="costliest", of_delivered=True,
-        obstacles=((DURATION, "transmissions_per_publication"), *_OF_TRANSMISSIONS), barred_by=_BY_REACH,
+        obstacles=((DURATION, "transmissions_per_publication"),), barred_by=_BY_REACH,
     ),
     Metric(
         "hops", "hops of all deliveries", "Outcome", "less", _tally("hops"), covers="publications", moment="longest",
@@ -700,8 +691,9 @@ METRICS = (
         barred_by=_BY_CONNECTIVITY,
     ),
     Metric(
-        "sent", "{} messages", "Messages", "less", lambda r: r.window.counts, family="message", what_is_sent="{} messages",
-        obstacles=(*_OF_HOPS, *_OF_MESSAGES),
+        "sent", "transmissions of {}", "Messages", "less", lambda r: r.window.transmissions, family="message",
+        what_is_sent="{} frames",
+        obstacles=_OF_MESSAGES,
     ),
     Metric(
         "records", "subscriptions stored by {}", "Cost", "less", _records, family="nodes",

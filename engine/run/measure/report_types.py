@@ -78,9 +78,12 @@ class LoggedPublication(Part):
     duplicates: Annotated[int, Field(description="deliveries beyond the first of a node")]
     messages: Annotated[
         int | None,
-        Field(description="how often it was sent, at every hop; a broadcast counts once; null: unknown"),
+        Field(description="its transmissions: the frames with it that went on the air; null: unknown"),
     ]
-    sends: Annotated[list[ReportedSend], Field(description="the first 10,000 of these sends")]
+    sends: Annotated[
+        list[ReportedSend],
+        Field(description="the first 10,000 messages with it that nodes handed to their radios"),
+    ]
 
 
 class ReportedPublication(LoggedPublication):
@@ -524,14 +527,28 @@ class Report(Part):
             ReportedWarmup | None,
             OMIT_NONE,
             Field(
-                description="only with a warm-up, which `messages`, `travel`, `counters`, `means`, `dropped`, `radio_use`, "
-                "`radio_budget`, `delivery`, `reach`, `delay_s` and `ignored_requests` then leave out"
+                description="only with a warm-up, which `messages`, `transmissions`, `travel`, `counters`, `means`, "
+                "`dropped`, `radio_use`, `radio_budget`, `delivery`, `reach`, `delay_s` and `ignored_requests` "
+                "then leave out"
             ),
         ]
     ]
     digest: Annotated[str, Digest]
     events: Annotated[int, Field(description="the number of engine events processed")]
-    messages: Annotated[dict[str, int], Field(description="messages sent, by name; a broadcast counts once")]
+    messages: Annotated[
+        dict[str, int],
+        Field(
+            description="the messages that the protocol sent, by name, whether or not they went on the air; "
+            "a broadcast and a multi-hop message count once"
+        ),
+    ]
+    transmissions: Annotated[
+        dict[str, int],
+        Field(
+            description="the frames that went on the air, by the name of their message: "
+            "every hop, retry and fragment, but no ACKs"
+        ),
+    ]
     travel: NotRequired[
         Annotated[
             dict[str, ReportedTravel] | None,

@@ -42,9 +42,11 @@ def read(run: RunState) -> Reading:
     simulation = run.simulation
     return {
         "counts": run.counts,
+        "transmissions": run.transmissions,
         "travel": run.travel,
         "dropped": views.dropped(simulation),
         "counters": counters(simulation),
+        "messages_by": list(simulation.sim.messages_by),
         "sent_by": list(simulation.sim.sent_by),
         "empty_frames": simulation.sim.empty_frames,
         "ignored_requests": simulation.interventions.ignored_requests,
@@ -75,9 +77,11 @@ class Window:
         self.last = read(run)
         counted = _difference(self.last, first)
         self.counts: dict[str, int] = counted["counts"]
+        self.transmissions: dict[str, int] = counted["transmissions"]
         self.travel: dict[str, dict[str, int]] = counted["travel"]
         self.dropped: dict[str, int] = counted["dropped"]
         self.counters = totals_between(self.last["counters"], first["counters"] if first else {})
+        self.messages_by: list[int] = counted["messages_by"]
         self.sent_by: list[int] = counted["sent_by"]
         self.empty_frames: int = counted["empty_frames"]
         self.ignored_requests: int = counted["ignored_requests"]

@@ -29,7 +29,8 @@ class Publication:
     # node: first (time, hops). The hops are None if the route is unknown.
     delivered: dict[int, tuple[float, int | None]] = field(default_factory=dict)
     duplicates: int = 0
-    messages: int = 0
+    messages: int = 0  # handed to a radio, at every hop; `sends` lists them
+    transmissions: int = 0  # the frames that went on the air
     sends: list[tuple[float, int, int, Any]] = field(default_factory=list)  # (time, from, to, message)
     hops: dict[int, int] = field(default_factory=dict)  # node: over how many hops it first received it
     last: float = 0.0  # the time of its latest transmission or delivery
@@ -97,7 +98,7 @@ def tally(publications: Sequence[Publication]) -> dict[str, int]:
         "received": delivered + sum(len(p.out_of_reach & p.delivered.keys()) for p in publications),
         "routed": sum(len(p.routed & (p.expected | p.out_of_reach)) for p in publications),
         "duplicates": sum(p.duplicates for p in publications),
-        "transmissions": sum(p.messages for p in publications),
+        "transmissions": sum(p.transmissions for p in publications),
         "hops": sum(hops or 0 for p in publications for _, hops in p.arrivals()),
     }
 
@@ -144,6 +145,12 @@ class DeliveryLog:
     def tallies(self) -> dict[str, int]:
         """Sums over all publications, whether finished or not."""
         return tally(self.all)
+
+    def add_transmissions(self, counts: Mapping[int, int]) -> None:
+        """Add these numbers of transmissions to the publications, which are given by number."""
+        for number, count in counts.items():
+            if (entry := self.get(number)) is not None:
+                entry.transmissions += count
 
     def note_frame(self, seq: int, number: int, hops: int, subscriber: int) -> None:
         """Record that frame `seq` carries publication `number` at this hop count, for `subscriber` (NONE: anybody)."""
@@ -227,7 +234,7 @@ class DeliveryLog:
                 entry.routed.add(record[3])
 
     def _note_send(self, record: Record, last_send: dict[int, int]) -> None:
-        """Count the transmission in a SEND record for each publication in its message."""
+        """Count the message in a SEND record for each publication in it."""
         _, t, seq, cause, v, to, kind, m = record
         for number, on_arrival in (hops_in(m) or dict.fromkeys(publications_in(m), UNTRACED)).items():
             if (entry := self.get(number)) is None:

@@ -228,7 +228,7 @@ class CompiledSimulation(Simulation):
         if self._logged_events != sim.events:
             self._logged_events = sim.events
             for p in published:
-                p.messages, p.duplicates, last = sim.publication_totals(p.number)
+                p.messages, p.transmissions, p.duplicates, last = sim.publication_totals(p.number)
                 p.last = last or p.t
                 if self.spec.counts_routed:
                     p.routed = sim.routed(p.number)
@@ -240,7 +240,7 @@ class CompiledSimulation(Simulation):
 
     def list_sends(self, publications: Sequence[Publication]) -> None:
         """Update the `sends` of these publications from the engine's log."""
-        # A list is outdated if it is shorter than the count of transmissions, and than the limit on listed transmissions.
+        # A list is outdated if it is shorter than the count of messages, and than the limit on listed messages.
         outdated = {p.number: p for p in publications if len(p.sends) < min(p.messages, kernel.KEPT_SENDS)}
         for p in outdated.values():
             p.sends = []

@@ -499,6 +499,8 @@ class InterpretedSimulation(Simulation):
         log = self.deliveries
         log.feed_all(records, self.sim.delivered_hops, self.last_send)
         self.sim.delivered_hops.clear()
+        log.add_transmissions(self.sim.new_transmissions)
+        self.sim.new_transmissions.clear()
         # The log needs a frame only until it has arrived. Which frames of real processes are under way is unknown.
         if len(log.frames) > self._most_frames and not self.is_real:
             log.keep_frames(pending := self._pending_numbers())

@@ -41,7 +41,12 @@ def save(simulation: Simulation, *, publications: bool = True) -> dict[str, Any]
         "books": [
             [
                 *(p.number, p.t, p.node, p.channel, p.data, sorted(p.expected)),
-                *([[v, t, h] for v, (t, h) in p.delivered.items()], p.duplicates, p.messages),
+                *(
+                    [[v, t, h] for v, (t, h) in p.delivered.items()],
+                    p.duplicates,
+                    p.messages,
+                    p.transmissions,
+                ),
                 *(
                     [
                         [t, a, b, names[type(m)], list(m)]
@@ -125,9 +130,10 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
         entry = simulation.deliveries.published(
             t, node, channel, data, set(expected), set(out_of_reach), number
         )
-        delivered, duplicates, count, sends, hops, last = results
+        delivered, duplicates, count, transmissions, sends, hops, last = results
         entry.delivered = {v: (when, h) for v, when, h in delivered}
         entry.duplicates, entry.messages, entry.last = duplicates, count, last
+        entry.transmissions = transmissions
         entry.sends = [(when, a, b, message_types[name](*m)) for when, a, b, name, m in sends]
         entry.hops, entry.routed = dict(hops), set(routed)
         entry.is_by_subscriber = number in by_subscribers

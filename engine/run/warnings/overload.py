@@ -104,14 +104,14 @@ def _loads(
     `kinds` has the share of broadcasts among the messages of each kind, or None if that is unknown.
     """
     sim, messages = simulation.sim, simulation.spec.messages
-    counts, sent_by = sim.counts, sim.sent_by
+    counts, messages_by = sim.counts, sim.messages_by
     has_publications = any(messages[kind].shape == "publication" for kind in kinds)
     sizes = use.bytes if has_publications else use.upkeep_bytes
     shapes = {"local"} if has_publications else {"local", "publication"}
     frames = sum(count for m, count in zip(messages, counts, strict=True) if m.shape not in shapes)
     # The bytes belong only to the frames that went on the air. Any other frame was lost as `busy` at each receiver.
     receivers = [simulation.receivers(v) for v in range(sim.n)]
-    receptions = sum(count * len(row) for count, row in zip(sent_by, receivers, strict=True))
+    receptions = sum(count * len(row) for count, row in zip(messages_by, receivers, strict=True))
     sent_share = max(0.01, 1.0 - sim.dropped[BUSY] / max(1, receptions))
     mean_bytes = round(sum(sizes) / max(1.0, frames * sent_share))
     least_bytes = frame_sizes(simulation.spec, simulation.radio.medium(0, [[]], [(0.0, 0.0, 0.0)]))
@@ -121,7 +121,7 @@ def _loads(
     weights = {v: max(sum(sizes[w] for w in nodes), mean * len(nodes)) for v, nodes in around.items()}
     v = max(busy, key=weights.__getitem__)
     share = weights[v] / max(1, sum(sizes)) / sim.now
-    mean_s = sum(use.air_time_s) / max(1.0, sum(sent_by) * sent_share)
+    mean_s = sum(use.air_time_s) / max(1.0, sum(messages_by) * sent_share)
 
     def frame_s(kind: int) -> float:
         """Return the mean time for which a frame of this kind occupies the channel."""

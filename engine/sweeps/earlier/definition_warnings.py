@@ -16,6 +16,7 @@ from engine.sweeps.earlier.old_recoveries import (
     affected_by_outages,
     affected_by_relapses,
 )
+from engine.sweeps.earlier.queued_messages import affected_by_the_radio, without_hops
 from engine.sweeps.earlier.unused_links import affected_by_unused_links
 from engine.sweeps.grid import Sweep
 
@@ -101,6 +102,13 @@ _ON_QUIET_MEDIUM = (
     "Ringcast 2.7.0 and earlier ended a workload without end_s with the run, so the publications that were still on "
     "their way met no further load, and their deliveries can be too many and too fast."
 )
+_WHEN_QUEUED = (
+    "Ringcast 2.7.0 and earlier counted a message when a node handed it to its radio, so they left out retries and "
+    "further fragments, and included frames that never went on the air."
+)
+_WITHOUT_HOPS = (
+    "Ringcast 2.7.0 and earlier counted a message to a distant node once, however many hops it took."
+)
 _OF_UTILISATION = ("mean_channel_utilisation", "most_channel_utilisation")
 _OF_RADIO_TIME = (
     *("air_time_s", "most_air_time_s", "most_air_time_share", "mean_radio_on_share", "most_radio_on_share"),
@@ -164,6 +172,15 @@ def _later_flaws(stored: Format, metrics: list[str], sweep: Sweep) -> Iterator[t
         yield "a fault", _FROM_ANY_MOVE, affected_by_moves(sweep, metrics)
     if stored.routes_ringps_as_psvr:
         yield "RingPS's routes", _AS_PSVR, _of_ringps_routes(sweep, metrics)
+    if stored.counts_queued_messages:
+        yield from _of_transmissions(sweep, metrics)
+
+
+def _of_transmissions(sweep: Sweep, metrics: Sequence[str]) -> Iterator[tuple[str, str, list[str]]]:
+    """Yield the subject, the flaw and the metrics of each old definition that counted messages instead of frames."""
+    yield "a transmission", _WHEN_QUEUED, affected_by_the_radio(sweep, metrics)
+    if (names := without_hops(metrics)) and _has_far_messages(sweep):
+        yield "the number of messages", _WITHOUT_HOPS, names
 
 
 def _flaws_at_the_end(
@@ -205,12 +222,12 @@ def _of_radio_time(sweep: Sweep, metrics: Sequence[str]) -> Iterator[tuple[str, 
     sleeps = '"low-power-listening"' in document
     if sleeps:
         yield "the channel utilisation", _WITHOUT_TRAINS, _in_families(metrics, *_OF_UTILISATION)
-    if (sleeps or '"lora"' in document) and '"clients' in document and _has_client_links(sweep):
+    if (sleeps or '"lora"' in document) and '"clients' in document and _has_far_messages(sweep):
         yield "the radio time of clients", _FREE_CLIENTS, _in_families(metrics, *_OF_RADIO_TIME)
 
 
-def _has_client_links(sweep: Sweep) -> bool:
-    """Return whether a protocol reaches its clients without the radio medium, or is an unknown plug-in."""
+def _has_far_messages(sweep: Sweep) -> bool:
+    """Return whether a protocol sends to distant nodes, and to its clients without the radio medium, or is unknown."""
     try:
         sweep.check_plugins()
         return any(spec.has_far_messages for spec in sweep.protocols)

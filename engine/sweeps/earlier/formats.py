@@ -43,11 +43,18 @@ class Format:
     routes_ringps_as_psvr: bool = False
     counts_from_last_command: bool = False
     ends_load_with_run: bool = False
+    counts_queued_messages: bool = False
 
 
 CURRENT = Format()
 # Each format is described by its differences from the next format.
-_8 = replace(CURRENT, counts_from_last_command=True, ends_load_with_run=True, has_removed_metrics=True)
+_8 = replace(
+    CURRENT,
+    counts_from_last_command=True,
+    ends_load_with_run=True,
+    has_removed_metrics=True,
+    counts_queued_messages=True,
+)
 _7 = replace(
     _8,
     lacks_metric_standings=True,

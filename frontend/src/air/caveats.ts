@@ -1,8 +1,8 @@
-/** Words where the picture of a publication's frames differs from the map's links, its positions or the run's counts. */
+/** Words where the picture of a publication's frames differs from the map's links or its positions. */
 import type { Run } from '../run/run.svelte'
 import { radioFacts, type Radio } from '../run/scenario'
-import { andList, called, count, plural } from '../util/format'
-import type { Air, Publication } from '../wire/messages.gen'
+import { called, plural } from '../util/format'
+import type { Air } from '../wire/messages.gen'
 import { carries, INSTANT_S } from './map/flood'
 
 const MOST_NAMED = 2
@@ -33,21 +33,4 @@ export function movesSince(
   const who = names.length > MOST_NAMED ? plural(names.length, 'node') : called(...names)
   const moved = `${who} ${names.length > 1 ? 'were' : 'was'} moved`
   return { text: `${isOutdated ? 'These' : 'Some'} frames are from before ${moved}.`, isOutdated }
-}
-
-/** Explains why the number of frames up to `until` is not the number of transmissions; empty: they agree. */
-export function countText(air: Air, p: Pick<Publication, 'messages' | 'final'>, until: number): string {
-  const frames = air.frames.filter((one) => carries(one) && (p.final || one.start <= until + INSTANT_S))
-  const retries = frames.filter(({ retry }) => retry).length
-  const fragments = frames.filter(({ retry, fragment }) => fragment && !retry).length
-  const unsent = air.left_out ? 0 : p.messages - (frames.length - retries - fragments)
-  const extras = [
-    retries && plural(retries, 'retry', 'retries'),
-    fragments && plural(fragments, 'further fragment'),
-  ].filter((text) => text !== 0)
-  const fate = p.final ? 'never went on the air' : `${unsent > 1 ? 'have' : 'has'} not been on the air so far`
-  const text =
-    (extras.length ? ` The ${plural(frames.length, 'frame')} include ${andList(extras)}.` : '') +
-    (unsent > 0 ? ` Of ${plural(p.messages, 'transmission')}, ${count(unsent)} ${fate}.` : '')
-  return text && `${text.trim()} Each message that is handed to a radio counts as one transmission.`
 }

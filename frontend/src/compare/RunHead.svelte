@@ -33,7 +33,7 @@
   const color = $derived(protocolColors(names, theme.name)[comparison.runs.indexOf(of)])
   const number = $derived(shownNumber())
   const publication = $derived(shownPublication(of))
-  const sent = $derived(Object.values(of.state?.counts ?? {}).reduce((sum, messages) => sum + messages, 0))
+  const sent = $derived(of.state?.transmissions ?? 0)
   const behind = $derived(comparison.behind.includes(of))
   /** The transmissions of that publication, or of all messages if there is none yet. Undefined if this run cannot tell. */
   const figure = $derived(

@@ -13,7 +13,7 @@ it('a revised sweep keeps its title for more seeds, but not for another metric',
   )
   draft.repetitions = 10
   expect(draft.document).toMatchObject({ name: 'Who delivers?', repetitions: 10 })
-  draft.lead('air_time_s')
+  draft.lead('bytes')
   expect(draft.document?.name).toBe('How much do runs differ in bytes sent?')
 })
 

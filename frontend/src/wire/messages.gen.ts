@@ -2127,7 +2127,7 @@ export interface Publication {
   delivered: Record<string, Delivered>;
   /** the number of duplicate deliveries */
   duplicates: number;
-  /** the number of messages sent, which is incomplete if the route of a delivery is unknown */
+  /** the number of transmissions, which is incomplete if the route of a delivery is unknown */
   messages: number;
   /** whether all expected receivers got it */
   done: boolean;
@@ -2499,6 +2499,8 @@ export interface RunState {
   followers: number;
   /** messages sent, by name */
   counts: Record<string, number>;
+  /** the frames that went on the air, of every kind */
+  transmissions: number;
   /** the same messages in three categories; empty: all messages go to neighbours */
   travel: Record<string, Travel>;
   /** messages lost, by reason */

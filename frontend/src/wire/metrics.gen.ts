@@ -150,7 +150,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "How often all nodes together send one publication, on average. Control messages and retries do not count.",
+    "help": "How often all nodes together send one publication, on average. Retries count, and control messages do not.",
     "family": "",
     "of_delivered": true,
     "says": "",
@@ -168,7 +168,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "Publications and control messages, without retries. A multi-hop message counts at every hop, and a broadcast once.",
+    "help": "The frames that went on the air, of publications and control messages. Every hop, retry and fragment counts, but ACKs do not.",
     "family": "",
     "of_delivered": true,
     "says": "",
@@ -206,7 +206,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "Only transmissions of publications count, without retries.",
+    "help": "Only transmissions of publications count.",
     "family": "",
     "of_delivered": true,
     "says": "",
@@ -219,7 +219,7 @@ export const METRICS = {
     "is_ratio": true
   },
   "sent_by": {
-    "title": "messages sent by {}",
+    "title": "transmissions by {}",
     "group": "Cost",
     "better": "less",
     "unit": "",
@@ -243,7 +243,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "The control overhead: the transmissions of all nodes that carry no publication, without retries.",
+    "help": "The control overhead: the transmissions of all nodes that carry no publication.",
     "family": "",
     "of_delivered": false,
     "says": "",
@@ -257,7 +257,7 @@ export const METRICS = {
     "is_ratio": false
   },
   "subscription_upkeep_per_s": {
-    "title": "subscription messages per second",
+    "title": "subscription transmissions per second",
     "group": "Cost",
     "better": "less",
     "unit": "",
@@ -281,7 +281,7 @@ export const METRICS = {
     "better": "less",
     "unit": "",
     "counted": true,
-    "help": "An equal share of all messages about subscriptions. A subscription counts only while its node is on.",
+    "help": "An equal share of all transmissions about subscriptions. A subscription counts only while its node is on.",
     "family": "",
     "of_delivered": false,
     "says": "",
@@ -1078,7 +1078,7 @@ export const METRICS = {
     "is_ratio": false
   },
   "sent": {
-    "title": "{} messages",
+    "title": "transmissions of {}",
     "group": "Messages",
     "better": "less",
     "unit": "",
@@ -1088,7 +1088,7 @@ export const METRICS = {
     "of_delivered": false,
     "says": "",
     "covers": "time",
-    "what_is_sent": "{} messages",
+    "what_is_sent": "{} frames",
     "after_unit": "",
     "barred_by": [
       "reach",

@@ -137,6 +137,6 @@ def test_the_cost_leaves_out_the_warm_up_and_compared_runs_are_not_simulated():
     assert lines["Delivered"] == ["nothing was published after the warm-up"]
     sent = report["radio_use"]["total"]["bytes"]
     assert lines["Cost"] == [
-        f"{report['messages']['HELLO']} messages, {sent} bytes",
+        f"{report['messages']['HELLO']} transmissions, {sent} bytes",
         f"0 bytes for publications, {sent} for control overhead",
     ]

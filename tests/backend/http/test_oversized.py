@@ -51,7 +51,7 @@ def test_every_route_refuses_an_oversized_network_before_building_it(
     server: Serving, built: list[dict[str, Any]], topology: dict[str, Any]
 ) -> None:
     document = scenario(topology=topology)
-    sweep = {"version": 1, "base": document, "metrics": ["messages"]}
+    sweep = {"version": 1, "base": document, "metrics": ["all_transmissions"]}
     small = [{"kind": "line", "n": n} for n in (5, 6)]
     in_axis = sweep | {
         "base": scenario(),

@@ -35,7 +35,7 @@ def sweep(name: str = "", **changes: Any) -> dict[str, Any]:
         "base": scenario(duration_s=5, events=[{"t": 4, "do": "publish", "node": "0", "channel": "c"}]),
         "axes": [{"path": "radio.loss", "values": [0.0, 0.1, 0.2]}],
         "repetitions": 2,
-        "metrics": ["messages", "stabilised_s.tree"],
+        "metrics": ["all_transmissions", "stabilised_s.tree"],
         **changes,
     }
 
@@ -137,7 +137,7 @@ def test_requesting_a_sweep_estimate_starts_the_batch_process_which_exits_when_i
     assert response.status_code == 200, found
     assert (found["runs"], found["points"], found["method"]) == (6, 3, "compiled")
     assert found["seconds"] > 0
-    assert found["metrics"] == ["messages", "stabilised_s.tree"]
+    assert found["metrics"] == ["all_transmissions", "stabilised_s.tree"]
     assert {"delivery_ratio", "sent.PUB"} <= set(found["measurable"])
     batch = server.server.state.jobs.scheduler.worker
     wait_for(lambda: batch.ready, "the process to be warm", SLOWLY_S)

@@ -47,7 +47,7 @@ SWEEP: dict[str, Any] = {
     ],
     "repetitions": 3,
     "first_seed": 40,
-    "metrics": ["messages", "delivery_ratio", "stabilised_s.ring"],
+    "metrics": ["all_transmissions", "delivery_ratio", "stabilised_s.ring"],
 }
 """Eighteen runs, of which those on four nodes fail: the document names a fifth."""
 
@@ -90,13 +90,13 @@ def test_the_summary_response_matches_its_schema_and_counts_the_runs(finished: t
 def test_the_scatter_plot_endpoint_returns_one_value_per_successful_run_or_a_sample_of_them(
     finished: tuple[Serving, str],
 ) -> None:
-    dots = get(finished, "/dots", metric="messages").json()
+    dots = get(finished, "/dots", metric="all_transmissions").json()
     assert dots["of"] == 18
     assert dots["run"] == [0, 1, 2, 6, 7, 8, 12, 13, 14], "failed runs have no value"
     assert dots["seed"][:3] == [40, 41, 42]
-    few = get(finished, "/dots", metric="messages", limit=3).json()
+    few = get(finished, "/dots", metric="all_transmissions", limit=3).json()
     summary = get(finished, "/summary").json()
-    assert summary["points"][0]["metrics"]["messages"]["worst_run"] in few["run"]
+    assert summary["points"][0]["metrics"]["all_transmissions"]["worst_run"] in few["run"]
     assert set(few["run"]) < set(dots["run"])
     assert few["run"] == sorted(few["run"])
     values = dict(zip(dots["run"], dots["value"], strict=True))
@@ -123,7 +123,7 @@ def test_the_run_route_returns_axis_values_and_a_scenario_that_reproduces_the_ru
     assert run["error"] is None
     again = play_one(run["document"], {})
     assert again["digest"] == run["digest"]
-    assert sum(v for k, v in again.items() if k.startswith("sent.")) == run["metrics"]["messages"]
+    assert sum(v for k, v in again.items() if k.startswith("sent.")) == run["metrics"]["all_transmissions"]
     body = {"scenario": run["document"], "from_s": 14.5, "digest": run["digest"]}
     with server.viewer(server.create(body)) as viewer:
         viewer.until(lambda m: isinstance(m, Frame) and m.t >= 14.5)
@@ -201,7 +201,7 @@ def test_failed_runs_are_listed_with_their_errors(finished: tuple[Serving, str])
     assert len(get(finished, "/failures", limit=2).json()) == 2
     run = get(finished, "/runs/3").json()
     assert run["error"] == failed[0]["error"]
-    assert run["metrics"] == {"messages": None, "delivery_ratio": None, "stabilised_s.ring": None}
+    assert run["metrics"] == {"all_transmissions": None, "delivery_ratio": None, "stabilised_s.ring": None}
 
 
 def test_the_exported_files_of_a_sweep_contain_every_run(finished: tuple[Serving, str]) -> None:
@@ -215,9 +215,12 @@ def test_the_exported_files_of_a_sweep_contain_every_run(finished: tuple[Serving
     assert table.column("digest").to_pylist() == [row["digest"] or None for row in rows]
     lines = list(csv.DictReader(io.StringIO(get(finished, "/summary.csv").text)))
     assert len(lines) == 6 * 3
-    means = {p["point"]: p["metrics"]["messages"]["mean"] for p in get(finished, "/summary").json()["points"]}
+    means = {
+        p["point"]: p["metrics"]["all_transmissions"]["mean"]
+        for p in get(finished, "/summary").json()["points"]
+    }
     assert float(lines[0]["mean"]) == means[0]
-    assert (lines[0]["topology"], lines[0]["metric"]) == ("five", "messages")
+    assert (lines[0]["topology"], lines[0]["metric"]) == ("five", "all_transmissions")
 
 
 @pytest.mark.slow
@@ -226,7 +229,7 @@ def test_python_opens_the_parquet_export_of_a_sweep(finished: tuple[Serving, str
     exported.write_bytes(get(finished, "/rows.parquet").content)
     with pytest.warns(UserWarning, match="9 of 18 runs failed"):
         found = read_sweep(exported)
-    messages = found.summary[found.summary["metric"] == "messages"]
+    messages = found.summary[found.summary["metric"] == "all_transmissions"]
     assert messages.set_index(["topology", "radio.loss"])["n"].to_dict() == {
         ("five", 0.0): 3,
         ("five", 0.1): 3,
@@ -252,7 +255,7 @@ def test_the_csv_summary_is_read_from_parquet_if_summary_json_is_truncated(tmp_p
         "max": 3.0,
     }
     spread |= {"q": [float(k) for k in range(101)], "median_run": 7, "worst_run": 8}
-    row = {"point": 2, "radio.loss": 0.1, "topology": "five", "metric": "messages", **spread}
+    row = {"point": 2, "radio.loss": 0.1, "topology": "five", "metric": "all_transmissions", **spread}
     (folder.path / "summary.parquet").mkdir()
     pq.write_table(
         pa.Table.from_pylist([row, {**row, "q": None}]), folder.path / "summary.parquet/part-0.parquet"
@@ -302,7 +305,7 @@ def test_sweep_responses_conform_to_the_openapi_description(finished: tuple[Serv
     for path, methods in spec["paths"].items():
         if path.startswith("/api/sweeps") and "get" in methods:
             address = path.format(id=id, run=2)
-            response = server.http.get(address, params={"metric": "messages"})
+            response = server.http.get(address, params={"metric": "all_transmissions"})
             assert response.status_code == 200, address
             content = methods["get"]["responses"]["200"]["content"]
             assert response.headers["Content-Type"].split(";")[0] in content, address
@@ -349,7 +352,10 @@ def test_unknown_sweeps_and_runs_give_404_and_invalid_parameters_give_422(
             assert refused(server.http.get(f"/api/sweeps/{id}/runs/{run}{what}"), 404)["path"] == "run"
     refused(server.http.get(f"/api/sweeps/{id}/runs/first"), 422)
     assert refused(server.http.get(f"/api/sweeps/{id}/dots"), 422)["path"] == "metric"
-    assert "messages" in refused(server.http.get(f"/api/sweeps/{id}/dots?metric=message"), 422)["allowed"]
+    assert (
+        "all_transmissions"
+        in refused(server.http.get(f"/api/sweeps/{id}/dots?metric=all_transmission"), 422)["allowed"]
+    )
     refused(server.http.get(f"/api/sweeps/{id}/dots?metric=messages&limit=0"), 422)
     refused(server.http.get("/api/sweeps/%2e%2e"), 404)
 

@@ -30,15 +30,15 @@ def as_published(system: str, size: str, speed: float, count: int) -> list[Mappi
         "received": received,
         "delay_s": float(row["delay_s_msgweighted_mean"]),
         "late_ratio": float(row["rep_per_sub"] or 0) * subscribers / received,
-        "sent_by.mean": float(row["mac_sent_per_node_mean"]),
-        "messages": float(row["mac_sent_per_node_mean"]) * int(row["n_nodes"]),
+        "handed.mean": float(row["mac_sent_per_node_mean"]),
+        "handed": float(row["mac_sent_per_node_mean"]) * int(row["n_nodes"]),
         "radio.acks": False,
-        "sent.FILTERS": float(row["migrations_subs"] or 0),
+        "travel.FILTERS.overlay": float(row["migrations_subs"] or 0),
     }
     if system == "mft":
         found["routed"] = subscribers * float(row["to_receive_per_sub"])
-        found["sent_by.brokers"] = float(row["mac_sent_per_broker"])
-        found["sent_by.clients"] = walking_runs.METRICS["messages_of_clients"].published(row)
+        found["handed.brokers"] = float(row["mac_sent_per_broker"])
+        found["handed.clients"] = walking_runs.METRICS["messages_of_clients"].published(row)
     return [with_ratios(found)] * count
 
 
@@ -83,7 +83,9 @@ def test_mft_and_aodv_are_compared_by_the_share_of_all_subscriber_deliveries_tha
     def play(system, *point):
         """Return made-up result rows instead of simulating."""
         counts = {"received": received, "routed": received} if system != "aodv" else {"received": 500}
-        return [with_ratios({"publications": 500, "subscribed": 1000, "sent.FILTERS": 20, **counts})] * 2
+        return [
+            with_ratios({"publications": 500, "subscribed": 1000, "travel.FILTERS.overlay": 20, **counts})
+        ] * 2
 
     monkeypatch.setattr(walking_runs, "play", play)
     verdict = mft_2.measure("full", lambda share: None).verdicts[-1]
@@ -109,7 +111,7 @@ def test_the_mft_papers_claims_fail_if_the_results_of_mft_and_aodv_are_swapped(
     def changed(system: str, *point: Any) -> list[Mapping[str, Any]]:
         """Return the authors' results for the other protocol."""
         rows = as_published("aodv" if system == "mft" else "mft", *point)
-        return [{**row, "sent_by.brokers": 1.0, "sent_by.clients": 1.0} for row in rows]
+        return [{**row, "handed.brokers": 1.0, "handed.clients": 1.0} for row in rows]
 
     monkeypatch.setattr(walking_runs, "play", changed)
     last = []
@@ -171,7 +173,13 @@ def test_the_claim_that_mft_has_less_delay_than_aodv_fails_if_mft_is_slow_in_a_s
 
 @pytest.mark.parametrize(("acks", "per_node"), [(True, 150), (False, 100)])
 def test_each_pub_message_adds_one_acknowledgement_if_the_radio_sends_acknowledgements(acks, per_node):
-    row = {"radio.acks": acks, "messages": 600, "sent_by.mean": 100, "sent.PUB": 300, "sent.REP": 120}
+    row = {
+        "radio.acks": acks,
+        "handed": 600,
+        "handed.mean": 100,
+        "travel.PUB.overlay": 300,
+        "travel.REP.overlay": 120,
+    }
     assert walking_runs.METRICS["messages_with_acks"].measured(row) == per_node
 
 

@@ -234,7 +234,7 @@ def test_a_message_storm_is_stopped_while_it_is_small(sandbox, storm, most, side
     run = run_in_editor(sandbox, STORMS[storm], topology=topology, radio=radio)
     with pytest.raises(PluginError, match=r"message storm.*\(at node \d+\).*Press Check"):
         run.advance(3)
-    assert sum(run.simulation.sim.sent_by) < most
+    assert sum(run.simulation.sim.messages_by) < most
 
 
 def test_the_no_error_expectation_and_the_editor_detect_a_message_storm_at_the_same_time_and_node(sandbox):
@@ -256,7 +256,7 @@ def test_a_message_storm_is_stopped_at_the_same_event_however_the_run_is_split_i
             any(run.advance(3, budget) for _ in count())
         (p,) = run.publications
         assert len(p.delivered) + p.duplicates == len(sandbox.ask("GET", "workbench/output")["printed"]) > 20
-        assert p.messages == sum(run.simulation.sim.sent_by)
+        assert p.messages == sum(run.simulation.sim.messages_by)
         shown.add((run.now, run.events, p.duplicates, p.messages))
     assert len(shown) == 1
     before = run_in_editor(sandbox, text)
@@ -315,7 +315,7 @@ def test_heavy_traffic_of_correct_code_is_not_reported_as_a_message_storm(sandbo
     events = [{"t": 1, "do": "publish", "node": "0", "channel": "a"}] * 200
     run = run_in_editor(sandbox, SOURCE, topology={"kind": "grid", "rows": 12, "cols": 12}, events=events)
     run.advance(3)
-    assert sum(run.simulation.sim.sent_by) == 200 * 144
+    assert sum(run.simulation.sim.messages_by) == 200 * 144
 
 
 @pytest.mark.slow
@@ -367,7 +367,7 @@ def test_many_messages_that_differ_only_in_a_list_field_are_not_mistaken_for_a_m
     text = text.replace("on_pub(st, net, v, NONE, Pub(m.channel, m.publication))", send)
     run = run_in_editor(sandbox, text.replace("net.broadcast(v, m)", "pass"))
     run.advance(3)
-    assert run.simulation.sim.sent_by[0] == 150
+    assert run.simulation.sim.messages_by[0] == 150
 
 
 @pytest.mark.slow

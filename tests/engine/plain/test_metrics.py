@@ -60,7 +60,7 @@ def test_reports_and_comparisons_list_counters_only_for_protocols_that_have_them
 @pytest.mark.parametrize("radio", [{"kind": "ideal"}, {"kind": "unit-disk"}], ids=str)
 def test_a_message_with_several_publications_counts_as_one_frame_but_as_one_hop_per_publication(radio):
     row = row_of(Batcher, radio=radio)
-    assert (row["messages"], row["count.batches"], row["transmissions"]) == (3, 3, 9)
+    assert (row["all_transmissions"], row["count.batches"], row["transmissions"]) == (3, 3, 9)
     assert (row["delivered"], row["hops"], row["most_hops"]) == (3, 6, 2)
     assert (row["bytes"], row["bytes_for.publications"]) == (3 * BATCH_BYTES, 3 * BATCH_BYTES)
     assert row["air_time_s"] == pytest.approx(3 * BATCH_BYTES * 8 / 250_000)
@@ -170,7 +170,7 @@ def test_a_sweep_refuses_counter_names_that_cannot_be_column_names(names):
 
     with pytest.raises(ScenarioError, match=r"cannot be a column|too many metrics"):
         sweep_of(Counting)
-    assert sweep_of(Counting, metrics=["messages"]).metrics == ("messages",)
+    assert sweep_of(Counting, metrics=["all_transmissions"]).metrics == ("all_transmissions",)
 
 
 def test_a_sweep_of_a_protocol_class_on_the_compiled_engine_is_refused():

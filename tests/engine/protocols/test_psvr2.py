@@ -171,7 +171,7 @@ def test_psvr2_delivers_more_than_shen_with_less_control_overhead_on_mobile_node
     )
     assert new["delivered"] > 0.9 * new["expected"] > shen["delivered"]
     assert new["duplicates"] == 0
-    assert new["messages"] - new["transmissions"] < shen["messages"] - shen["transmissions"]
+    assert new["all_transmissions"] - new["transmissions"] < shen["all_transmissions"] - shen["transmissions"]
 
 
 @pytest.mark.long  # `./test all` compares the engines for PSVR 2 on the ideal radio, and for PSVR on this radio

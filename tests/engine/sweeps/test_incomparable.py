@@ -30,10 +30,6 @@ AWAKE, LORA = {"kind": "unit-disk"}, {"kind": "lora"}
 ASLEEP = AWAKE | {"mac": "low-power-listening"}
 NAMES = [metric.name for metric in METRICS]
 HEALING = "healed_s missed_while_healing stabilised_s stabilised_rounds legitimate_s"
-TRANSMISSIONS = (
-    "transmissions transmissions_per_publication transmissions_per_delivery transmissions_per_subscription "
-    "upkeep upkeep_per_s all_transmissions"
-)
 BYTES, PARTIAL, WHOLE = (
     "bytes bytes_for most_bytes",
     "energy_j most_energy_j",
@@ -41,10 +37,9 @@ BYTES, PARTIAL, WHOLE = (
 )
 UTILISATION = "mean_channel_utilisation most_channel_utilisation"
 TOTALS = (
-    f"{BYTES} {PARTIAL} total_energy_j listening_j air_time_s most_air_time_s messages sent sent_by travel dropped count "
+    f"{BYTES} {PARTIAL} total_energy_j listening_j air_time_s most_air_time_s sent sent_by travel dropped count "
     "events overflows duplicates delivered received missed kept on_its_way hops transmissions all_transmissions"
 )
-MESSAGES = "messages all_messages_per_publication messages_per_publication sent"
 
 
 def axis(path, *values):
@@ -63,14 +58,14 @@ def own_power(match):
 PROTOCOLS, MACS = axis("protocol.name", "flooding", "psvr"), axis("radio.mac", "simple", ASLEEP["mac"])
 DELAYS, CLIENTS = "delay_s last_delivery_s late_ratio", axis("clients", {"count": 2}, {"count": 2})
 CASES = [
-    (LORA, {"zip": [axis("protocol.name", "hash", "brokers"), CLIENTS]}, f"{DELAYS} {MESSAGES}"),
-    (LORA, {"zip": [axis("protocol.name", "hash", "spine"), CLIENTS]}, MESSAGES),
-    (LORA, axis("protocol.name", "hash", "brokers"), MESSAGES),
-    (AWAKE, MACS, f"late_ratio {PARTIAL} {BYTES} {TRANSMISSIONS} {HEALING}"),
+    (LORA, {"zip": [axis("protocol.name", "hash", "brokers"), CLIENTS]}, DELAYS),
+    (LORA, {"zip": [axis("protocol.name", "hash", "spine"), CLIENTS]}, ""),
+    (LORA, axis("protocol.name", "hash", "brokers"), ""),
+    (AWAKE, MACS, f"late_ratio {PARTIAL} {BYTES} {HEALING}"),
     ({"kind": "log-distance"}, axis("radio.mac", "simple", "ieee802.15.4"), f"{PARTIAL} {WHOLE}"),
     (AWAKE, axis("events", [], [{"t": 5, "do": "publish", "node": "0", "channel": "news"}]), WHOLE),
     (AWAKE, axis("events", [], [{"t": 5, "do": "fail-node", "node": "0"}]), ""),
-    ({}, axis("radio", {}, AWAKE), f"{PARTIAL} {WHOLE} {TRANSMISSIONS} {UTILISATION} {HEALING}"),
+    ({}, axis("radio", {}, AWAKE), f"{PARTIAL} {WHOLE} {UTILISATION} {HEALING}"),
     (ASLEEP, axis("radio.wake_interval_s", 0.03, 0.25), f"{PARTIAL} {BYTES}"),
     (ASLEEP, axis("radio.wake_check_s", 0.001, 0.002), PARTIAL),
     (ASLEEP, axis("radio.phase_lock", True, False), BYTES),
@@ -78,7 +73,7 @@ CASES = [
     (ASLEEP, axis("radio.loss", 0, 0.1), ""),
     (ASLEEP, PROTOCOLS, BYTES),
     (AWAKE, PROTOCOLS, WHOLE),
-    (AWAKE, axis("radio.acks", True, False), f"{TRANSMISSIONS} {WHOLE}"),
+    (AWAKE, axis("radio.acks", True, False), WHOLE),
     (AWAKE, axis("radio.battery_mah", 100, 200), "total_energy_j"),
     (AWAKE, axis("events", [], [{"t": 5, "do": "fail-link", "link": ["0", "1"]}]), WHOLE),
     (AWAKE, axis("topology.kind", "line", "ring"), WHOLE),
@@ -118,14 +113,6 @@ def test_every_obstacle_of_every_metric_is_tested_and_names_a_metric_that_users_
     }
     alternatives = [declaration(name) for metric in METRICS for _, name in metric.obstacles if name]
     assert all(not metric.family for metric in alternatives)
-
-
-def test_messages_compare_the_networks_of_one_protocol_with_far_messages_but_not_two_protocols():
-    base, metrics = BASE | {"protocol": {"name": "rb"}}, ["messages", "all_transmissions"]
-    assert unranked(base, axis("topology.n", 3, 4), metrics=metrics) == {}
-    assert unranked(base, axis("protocol.name", "rb", "psvr"), metrics=metrics) == {
-        ("messages", "protocol.name", "all_transmissions"): [0, 1]
-    }
 
 
 def test_only_the_points_with_an_obstacle_are_listed_and_each_reason_is_one_warning():

@@ -170,7 +170,7 @@ def test_a_network_without_links_cannot_heal_fastest():
         "radio.loss = 1 connects 0 % of the pairs of nodes at the end, against 100 %; "
         "its results of recovery look better than they are."
     )
-    assert warning("messages") is None
+    assert warning("all_transmissions") is None
 
 
 @pytest.mark.parametrize(("metric", "warns"), [("healed_s", True), ("bytes", False)])

@@ -21,7 +21,7 @@ LATE = BASE | {"events": [subscribe("1"), publish("0", 9)]}
 
 def sweep_of(*axes, base=BASE, **more):
     document = {"version": 1, "base": base, "axes": list(axes), "repetitions": 2, "method": "interpreted"}
-    return load_sweep(document | {"metrics": ["messages"], **more})
+    return load_sweep(document | {"metrics": ["all_transmissions"], **more})
 
 
 def said(sweep, chunk=1000):

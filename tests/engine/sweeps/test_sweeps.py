@@ -235,7 +235,7 @@ def test_a_result_row_has_every_column_and_its_run_can_be_reproduced() -> None:
     run = Run(load_scenario(found.document(3)))
     run.advance(run.scenario.duration_s)
     assert row["digest"] == run.digest
-    assert row["messages"] == sum(run.counts.values())
+    assert row["all_transmissions"] == sum(run.transmissions.values())
 
 
 @pytest.mark.slow

@@ -31,7 +31,7 @@ BASE = {
     "duration_s": 2,
 }
 SWEEP = load_sweep(
-    {"version": 1, "base": BASE, "repetitions": 12, "method": "interpreted", "metrics": ["messages"]}
+    {"version": 1, "base": BASE, "repetitions": 12, "method": "interpreted", "metrics": ["all_transmissions"]}
 )
 PLAN = Plan.of(12, 4, 2, 2)
 CHUNK, TABLE = "rows/chunk=000001/part.parquet", "summary.parquet/part-000000.parquet"
@@ -112,7 +112,7 @@ def test_the_servers_result_readers_name_the_damaged_file(out, name, kind):
         out.remove(name)
     else:
         out.write(name, DAMAGE[kind](out.read(name)))
-    readers = [(results.dots, "messages", 100)]
+    readers = [(results.dots, "all_transmissions", 100)]
     if name == "summary.json":
         readers += [(folders.read_summary,), (results.export_summary,)]
     else:
@@ -184,7 +184,7 @@ def test_duplicate_or_missing_runs_in_a_result_folder_of_version_2_1_0_are_repor
         results.export_rows(out.path.parent, out.path.name, "csv")
     Job(session, out, "two writers").play()
     assert support.rows(out) == support.plain_loop(SWEEP)
-    assert json.loads(out.read("summary.json"))["points"][0]["metrics"]["messages"]["n"] == 12
+    assert json.loads(out.read("summary.json"))["points"][0]["metrics"]["all_transmissions"]["n"] == 12
 
 
 def test_resuming_an_intact_folder_of_version_2_1_0_changes_no_file(session, out):

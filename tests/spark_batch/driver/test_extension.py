@@ -47,7 +47,7 @@ DOCUMENT = {
     "compare": "radio.loss",
     "first_seed": 7,
     "method": "interpreted",
-    "metrics": ["messages", "delivery_ratio"],
+    "metrics": ["all_transmissions", "delivery_ratio"],
 }
 
 

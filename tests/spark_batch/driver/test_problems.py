@@ -35,7 +35,7 @@ SWEEP = load_sweep(
         "compare": "topology",
         "repetitions": 2,
         "method": "interpreted",
-        "metrics": ["messages"],
+        "metrics": ["all_transmissions"],
     },
 )
 

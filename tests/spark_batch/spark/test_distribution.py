@@ -42,7 +42,7 @@ if __name__ == "__main__":  # another test executes each class that it finds in 
     axes = [{"path": "topology.n", "values": [3, 5]}]
     rows = ringcast.sweep(base=base, axes=axes, spark=spark, out="results").collect()
     spark.stop()
-    print(json.dumps([pyspark.__file__, [[row["messages"], row["delivery_ratio"]] for row in rows]]))
+    print(json.dumps([pyspark.__file__, [[row["all_transmissions"], row["delivery_ratio"]] for row in rows]]))
 """
 
 

@@ -16,7 +16,7 @@ from spark_batch.spark import java
 from tests.spark_batch.support import folder, plain_loop, rows, sweep
 
 NAME = "my clone ü 'a' \"b\" 100% %20 $HOME `c` #+,;&(1)"
-SWEEP = sweep(axes=[], compare=None, repetitions=2, method="interpreted", metrics=["messages"])
+SWEEP = sweep(axes=[], compare=None, repetitions=2, method="interpreted", metrics=["all_transmissions"])
 
 
 @pytest.fixture(scope="module")

@@ -25,11 +25,9 @@
     /** The node whose route a large network shows, and where that route ended if it is known. */
     target: number
     end?: number | undefined
-    /** It stands below the chart, where a change moves no bar. */
-    remark?: string | null | undefined
     onpick?: (bar: Bar) => void
   }
-  let { shown, air, until, tracks = [], subscribers, target, end, remark, onpick }: Props = $props()
+  let { shown, air, until, tracks = [], subscribers, target, end, onpick }: Props = $props()
 
   /** What is pointed at in each chart. */
   let spots = $state.raw<{ of: Run; spot: Spot }[]>([])
@@ -132,11 +130,7 @@
     </AirChart>
   {/each}
   {#each charts as chart (chart.shown)}
-    {const text = $derived(
-      [chart.shown === shown && remark, omittedText(chart.rows, chart.rest, chart.telling.air)]
-        .filter(Boolean)
-        .join(' '),
-    )}
+    {const text = $derived(omittedText(chart.rows, chart.rest, chart.telling.air))}
     <p class="help" data-testid="air-omitted">
       {shared && text && `${comparison.titleOf(chart.shown)}: `}{text}
     </p>

@@ -8,7 +8,7 @@
   import { called, secondsText } from '../../util/format'
   import { sortBy } from '../../util/lists'
   import type { Air, Publication } from '../../wire/messages.gen'
-  import { countText, movesSince } from '../caveats'
+  import { movesSince } from '../caveats'
   import { pointed } from '../pointed.svelte'
   import { followAir } from '../source.svelte'
   import AirView from './AirView.svelte'
@@ -47,7 +47,6 @@
   const last = $derived(Math.max(air ? endOf(air) : 0, ...tracks().map((track) => endOf(track.air))))
   const until = $derived(Math.min(now, last))
   const moved = $derived(air && movesSince(air, shown).text)
-  const counted = $derived(air && publication && countText(air, publication, until))
 
   $effect(() => {
     pointed.chart = air && { shown, air }
@@ -115,7 +114,6 @@
           tracks={tracks()}
           subscribers={allSubscribers}
           {target}
-          remark={counted}
         />{/if}
     {:else if problem}<p role="alert">{problem}</p>
     {:else}<p class="mute">Replaying the publication …</p>{/if}

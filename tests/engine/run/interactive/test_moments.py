@@ -124,7 +124,7 @@ def expected_moment(report, events, column):
         },
         "memory wrong records": lambda: {"t": report["end_s"]},
         "overflows events end_s": lambda: {"t": 0},
-        "all_messages_per_publication messages_per_publication messages sent_by upkeep_per_s upkeep bytes bytes_for "
+        "all_messages_per_publication sent_by upkeep_per_s upkeep bytes bytes_for "
         "subscription_upkeep_per_s transmissions_per_subscription air_time_s energy_j listening_j sent travel dropped "
         "total_energy_j count mean briefly_on mean_channel_utilisation mean_radio_on_share all_transmissions": lambda: {
             "t": WARMUP_S,

@@ -38,6 +38,7 @@ class Publication:
     hops: dict[str, set[int]] = field(default_factory=dict)  # by node: the possible hops of that delivery
     duplicates: int = 0
     transmissions: int = 0
+    unseen_retries: int = 0  # the most further transmissions that the trace may hide
 
 
 class Recount:
@@ -46,7 +47,7 @@ class Recount:
     def __init__(self, document, ids, links):
         self.publications = []
         self.messages, self.dropped = Counter(), Counter()
-        self.transmissions = 0
+        self.transmissions = self.unseen_retries = 0
         self.least_bytes, self.most_bytes = Counter(), Counter()  # by node and "publication" or "upkeep"
         self._events, self._ids, self._graph = document["events"], ids, nx.Graph(links)
         self._graph.add_nodes_from(ids)
@@ -139,12 +140,17 @@ class Recount:
         }
         transmitted = len(ends) == 2  # a message from a node to itself is not counted
         self.messages[line["message"]] += 1
-        self.transmissions += transmitted
         if transmitted and not (self._shared and frame["on_radio"]):
             self._charge(line["from"], frame, frame["size"], frame["size"])
+            self._transmit(frame, 1, 1)
         if frame["number"]:
-            self.publications[frame["number"] - 1].transmissions += transmitted
             frame["hops"] = {h + transmitted for h in self._hops_to(line["from"], frame["number"], line)}
+
+    def _transmit(self, frame, least, most):
+        """Count transmissions of a frame. The trace does not show the retries before a success on `measured`."""
+        for counted in (self, *([self.publications[frame["number"] - 1]] if frame["number"] else ())):
+            counted.transmissions += least
+            counted.unseen_retries += most - least
 
     def _charge(self, node, frame, least, most):
         """Add to the lower and the upper bound of the bytes that a node has sent for this frame's purpose."""
@@ -160,6 +166,7 @@ class Recount:
         if fragment:
             size = round((line["until"] - line["t"]) / BYTE_S)
         self._charge(line["from"], frame, size, size)
+        self._transmit(frame, 1, 1)
         if line["to"] and (frame["arrived"] or fragment):
             self._charge(line["to"], frame, 0, self._ack)
 
@@ -174,6 +181,7 @@ class Recount:
         elif self._radio["kind"] == "measured" and frame["from"] not in self._failed:
             retries = self._radio["retries"] * frame["size"]
             self._charge(frame["from"], frame, 0 if arrived else retries, retries)
+            self._transmit(frame, 0 if arrived else self._radio["retries"], self._radio["retries"])
 
     def _receive(self, line):
         """Record that a node received a frame, and remember the copy if the frame carries a publication."""

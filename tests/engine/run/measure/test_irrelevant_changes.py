@@ -71,7 +71,7 @@ MAY_BE_AFFECTED_BY = {
     (
         late_subscription,
         longer_end,
-    ): "messages all_messages_per_publication messages_per_publication sent sent_by travel "
+    ): "all_messages_per_publication sent sent_by travel "
     "dropped events upkeep upkeep_per_s subscription_upkeep_per_s transmissions_per_subscription bytes bytes_for "
     "most_bytes air_time_s most_air_time_s energy_j most_energy_j listening_j memory records wrong count mean "
     "most_air_time_share least_battery_days mean_channel_utilisation most_channel_utilisation "

@@ -52,8 +52,8 @@ def test_the_overall_recovery_time_is_the_stabilisation_time_of_the_slowest_laye
 
 def test_per_node_message_counts_add_up_to_the_total_and_distinguish_brokers_from_clients() -> None:
     row = with_ratios(play_one(document("mft", (6,), brokers=["0", "1", "2", "3", "4"]), {}))
-    assert row["sent_by.mean"] * N == row["messages"]
-    assert 5 * row["sent_by.brokers"] + 3 * row["sent_by.clients"] == pytest.approx(row["messages"])
+    assert row["sent_by.mean"] * N == row["all_transmissions"]
+    assert 5 * row["sent_by.brokers"] + 3 * row["sent_by.clients"] == pytest.approx(row["all_transmissions"])
     assert row["sent_by.most"] > row["sent_by.brokers"] > 10 * row["sent_by.clients"]
 
 

@@ -111,7 +111,8 @@ def check_publications(report, counted):
         assert (found["t"], found["node"]) == (pytest.approx(p.t), p.node)
         assert (set(found["expected"]), set(found["out_of_reach"])) == (p.expected, p.out_of_reach)
         assert {node: first["t"] for node, first in found["delivered"].items()} == pytest.approx(p.arrived)
-        assert (found["duplicates"], found["messages"]) == (p.duplicates, p.transmissions), found["id"]
+        assert found["duplicates"] == p.duplicates, found["id"]
+        assert 0 <= found["messages"] - p.transmissions <= p.unseen_retries, found["id"]
         for node, first in found["delivered"].items():
             assert first["hops"] in p.hops[node], (found["id"], node)
 
@@ -120,8 +121,7 @@ def check_traffic(report, row, counted):
     """Assert that the messages, drops and bytes in the report and the row agree with the recount."""
     assert Counter(report["messages"]) == counted.messages
     assert Counter(report["dropped"]) == counted.dropped
-    assert row["messages"] == counted.messages.total()
-    assert row["all_transmissions"] == counted.transmissions
+    assert 0 <= row["all_transmissions"] - counted.transmissions <= counted.unseen_retries
     nodes, total = report["radio_use"]["nodes"], report["radio_use"]["total"]
     for part, column in (("publication", "bytes_for.publications"), ("upkeep", "bytes_for.upkeep")):
         for node, size in zip(nodes["node"], nodes[f"{part}_bytes"], strict=True):
@@ -131,7 +131,7 @@ def check_traffic(report, row, counted):
 
 
 def sums(publications, end_s, pick):
-    """The sums of a row over these publications. `pick` chooses among the possible hops of a delivery."""
+    """The sums of a row over these publications. `pick` chooses among the possible hops and transmissions."""
     received = [(p, node) for p in publications for node in p.arrived.keys() & (p.expected | p.out_of_reach)]
     hops = [pick(p.hops[node]) for p, node in received]
     return {
@@ -143,7 +143,7 @@ def sums(publications, end_s, pick):
         "after_end": sum(node in p.expected and p.arrived[node] > end_s for p, node in received),
         "received": len(received),
         "duplicates": sum(p.duplicates for p in publications),
-        "transmissions": sum(p.transmissions for p in publications),
+        "transmissions": sum(pick(p.transmissions, p.transmissions + p.unseen_retries) for p in publications),
         "hops": sum(hops),
         "most_hops": max(hops),
         "total_delay_s": sum(p.arrived[node] - p.t for p, node in received),

@@ -73,7 +73,7 @@ def test_cost_metrics_count_only_the_messages_sent_after_the_warmup(engine):
     assert sends[0][1] == WARMUP_S
     names = Counter(run.protocol.messages[r[6]].name for r in sends)
     assert {name: row[f"sent.{name}"] for name in names} == names
-    assert row["messages"] == len(sends) < len(records(SEND, 0))
+    assert row["all_transmissions"] == len(sends) < len(records(SEND, 0))
     assert row["sent_by.most"] == max(Counter(r[4] for r in sends).values())
     assert row["upkeep.structure"] == pytest.approx(names["HELLO"] / N / (END_S - WARMUP_S))
     assert row["dropped.loss"] == sum(REASONS[r[6]] == "loss" for r in records(DROP)) > 0
@@ -121,6 +121,7 @@ def test_the_report_accounts_for_everything_that_the_warmup_leaves_out():
         "scenario",
         "warmup",
         "messages",
+        "transmissions",
         "dropped",
         "radio_use",
         "radio_budget",
@@ -180,7 +181,12 @@ def test_the_radio_time_of_a_node_that_joins_after_the_warmup_counts_from_when_i
 def test_a_run_that_stops_during_its_warmup_counts_nothing_and_warns():
     run = play(WARM, 8)
     row = results(run)
-    assert (row["messages"], row["bytes"], row["publications"], row["upkeep.structure"]) == (0, 0, 0, None)
+    assert (row["all_transmissions"], row["bytes"], row["publications"], row["upkeep.structure"]) == (
+        0,
+        0,
+        0,
+        None,
+    )
     assert figures(run)["upkeep_per_s"] is None
     assert "the metrics cover no time" in run_report(run)["warnings"][0]
 

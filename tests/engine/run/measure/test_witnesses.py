@@ -11,8 +11,8 @@ OTHER_FAMILIES = {
     "deliveries": "delivery_ratio delivery_of_published delivery_of_routed publications unfinished kept missed "
     "on_its_way out_of_reach cut_off expected delivered subscribed received routed duplicates",
     "routes": "hops hops_per_delivery most_hops",
-    "messages": "messages sent sent_by travel dropped transmissions transmissions_per_publication upkeep upkeep_per_s "
-    "all_messages_per_publication messages_per_publication transmissions_per_delivery subscription_upkeep_per_s "
+    "messages": "sent sent_by travel dropped transmissions transmissions_per_publication upkeep upkeep_per_s "
+    "all_messages_per_publication transmissions_per_delivery subscription_upkeep_per_s "
     "transmissions_per_subscription all_transmissions",
     "bytes": "bytes bytes_for most_bytes",
     "memory": "memory records overflows",

@@ -303,7 +303,7 @@ ATTACH = {"t": 30, "do": "attach", "node": "c0", "to": "1"}
     ],
 )
 def test_an_old_sweep_warns_about_its_recoveries_only_with_chance_or_moves(base, axes, subjects):
-    sweep, metrics = stored(base, *axes), [*OF_RECOVERY, "legitimate_s.tree", "wrong.tree", "messages"]
+    sweep, metrics = stored(base, *axes), [*OF_RECOVERY, "legitimate_s.tree", "wrong.tree", "bytes"]
     for subject in ("a recovery", "a fault"):
         expected = OF_RECOVERY if subject in subjects else []
         assert [named_for(subject, number, metrics, sweep) for number in (1, 7)] == [expected] * 2
