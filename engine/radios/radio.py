@@ -24,6 +24,8 @@ if TYPE_CHECKING:
 
 LinkQuality: TypeAlias = Callable[[Position, Position], float]
 """A function that gives the delivery ratio between two positions without interference, or 0 if they have no link."""
+PERIOD_FACTORS = (2.0, 5.0, 10.0, 20.0, 40.0, 60.0)
+"""The round factors for a protocol's periods. With the last factor, most periods reach their upper limit."""
 
 
 class ProtocolHints(NamedTuple):

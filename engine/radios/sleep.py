@@ -48,8 +48,7 @@ SETTINGS = MacSettings(
     protocol_hints={
         "period_factor": float(TIME_SCALE),
         "timeout_factor": 2.0 * TIME_SCALE,
-        # The brokers' silence is a timeout without that role, and AODV's timeouts are not given in seconds.
-        "factors": {"silence_s": 2.0 * TIME_SCALE, "timeout_factor": float(TIME_SCALE)},
+        "factors": {"timeout_factor": float(TIME_SCALE)},  # AODV's timeouts are not given in seconds
     },
     period_scale=TIME_SCALE,  # the hops stay quick, because a train lasts a fraction of a second
     arrival_s=15.0,  # a longer silence would overstate the battery life

@@ -216,9 +216,11 @@ class Sizes:
         self.demand = demand
         self._params = {p.name: p for p in spec.all_params()}
         self._declared = [(p, size) for p in spec.all_params() if (size := _size_of(p))]
-        # An automatic size is what the scenario needs, but at least the parameter's default and at most its upper bound.
+        # An automatic size is what the scenario needs, but at least its value so far and at most its upper bound.
         self.automatic = {
-            p.name: type(p.default)(min(max(p.default, size.needed(demand)), int(p.hi)))
+            p.name: type(p.default)(
+                min(max(p.default, demand.params[p.name], size.needed(demand)), int(p.hi))
+            )
             for p, size in self._declared
             if _is_open(p, given)
         }

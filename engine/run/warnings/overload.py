@@ -24,7 +24,8 @@ from engine.run.setup.setup import Setup
 from engine.run.simulation.energy import RadioUse, radio_use, read_meter
 from engine.run.simulation.simulation import Simulation
 from engine.run.warnings.periodic_sends import Period, Periods
-from engine.scenario.automatic.parameters import OVERLOAD, timers
+from engine.scenario.automatic.control_load import OVERLOAD, control_loads, most_load
+from engine.scenario.automatic.parameters import timers
 
 TARGET = 0.05
 """The advice aims at this share, because hidden terminals collide well below `OVERLOAD`, and hellos grow as links form."""
@@ -135,20 +136,20 @@ def _loads(
 
 
 def expected_overload(made: Setup) -> list[RunWarning]:
-    """Return a warning if the periodic messages of the protocol's lowest layer would overload a slow or sleeping radio.
+    """Return a warning if the periods that the author has set would overload a slow or sleeping radio.
 
-    The run has not started, so the load follows from the period and the degrees instead of the counters.
+    The run has not started, so the load is the estimate by which omitted periods are chosen.
     """
     radio, spec = made.scenario.radio, made.protocol
-    # The timers of the lowest layer, such as hellos, send whether or not anything has changed.
-    names = next((layer.every.values() for layer in spec.layers if layer.every), ())
-    if not isinstance(radio, SharedMedium) or radio.time_scale == 1 or not names:
+    loads = control_loads(spec, radio, made.first_network, made.params)
+    if (
+        not isinstance(radio, SharedMedium)
+        or radio.time_scale == 1
+        or sum(loads.values()) <= most_load(radio)
+    ):
         return []
-    name = min(names, key=made.params.__getitem__)
-    # A hello that lists a few neighbours is about as long as a publication.
+    name = max(loads, key=loads.__getitem__)
     frame_s = radio.channel_time_s(radio.overhead_bytes + radio.payload_bytes)
-    if (1 + max(map(len, made.first_network.adjacency))) * frame_s <= OVERLOAD * made.params[name]:
-        return []
     frame = "broadcast" if radio.sleeps else "frame"
     effect = "publications could be late or lost" if radio.sleeps else "many publications would be lost"
     return WarningKind.OVERLOAD.of(

@@ -8,6 +8,8 @@ web UI. The choices depend on each other in this order:
 3. `traffic.py`: the rate and the start of the traffic, the warm-up and the duration. They never depend on the protocol.
 4. `parameters.py` and `link_selection.py`: the protocol's timers, route metric, roles and thresholds.
 
+The last two steps count in the periods that `control_load.py` chooses.
+
 A part of a scenario holds an automatic value like any other, but its `model_fields_set` lists only the written fields
 (`engine.documents.written`). Documents are serialised from that set, and every set-up chooses all other values again.
 So an automatic value never enters a document, and follows every later edit.

@@ -17,11 +17,11 @@ from engine.networks.network import Network
 from engine.networks.node_choice import ROLE, is_pattern, matches
 from engine.radios.lora import LoRa
 from engine.radios.radio import Radio
-from engine.radios.shared_medium import SharedMedium
+from engine.scenario.automatic.control_load import control_loads, most_load, period_factor
 from engine.scenario.scenario import Scenario
 
-OVERLOAD = 0.25
-"""Periodic messages overload the channel if they need more than this share of the air time around a node."""
+SILENCES = {"silence_s": ("heartbeat_s",), "silent_s": ("hello_s", "stabilise_s")}
+"""These times are timeouts without that role. Each waits for the messages of whichever period the protocol has."""
 OF_MANAGED_FLOODING = {"hop_limit", "routers", "mute"}
 """These parameters identify managed flooding and its subclasses. PSVR's `hop_limit` has another meaning."""
 
@@ -34,7 +34,7 @@ def automatic_parameters(scenario: Scenario, spec: ProtocolSpec, network: Networ
     if scenario.protocol_defaults == "declared":
         return {}
     given, declared = scenario.protocol.params, {p.name: p for p in spec.all_params()}
-    chosen: dict[str, Any] = timers(spec, scenario.radio, given)
+    chosen: dict[str, Any] = timers(spec, scenario.radio, given, network)
     _check_periods(spec, scenario.radio, network, given, chosen)
     if spec.has_routing:
         chosen[ROUTE_METRIC.name] = "etx"
@@ -43,21 +43,25 @@ def automatic_parameters(scenario: Scenario, spec: ProtocolSpec, network: Networ
     return {name: x for name, x in chosen.items() if name not in given and x != declared[name].default}
 
 
-def timers(spec: ProtocolSpec, radio: Radio, given: Mapping[str, Any]) -> dict[str, float]:
-    """Return the times that are longer than their defaults, because of the radio or of a time in `given`."""
+def timers(
+    spec: ProtocolSpec, radio: Radio, given: Mapping[str, Any], network: Network | None = None
+) -> dict[str, float]:
+    """Return the times that are longer than their defaults, because of the radio, a dense network or a time in `given`."""
     hints, declared = radio.protocol_hints, {p.name: p for p in spec.all_params()}
+    crowding = 1.0 if network is None else period_factor(radio, network) / hints.period_factor
+    # A time with a `size`, such as MPL's Imin, follows the radio by its own rule.
     times = {
         name: p
         for name, p in declared.items()
-        if p.kind == "float" and p.default and (p.unit == "s" or name in hints.factors)
+        if p.kind == "float" and p.default and ((p.unit == "s" and not p.size) or name in hints.factors)
     }
     values = {}
     for name, p in times.items():
-        usual = hints.timeout_factor if p.role is Role.TIMEOUT else hints.period_factor
-        values[name] = p.default * hints.factors.get(name, usual)
+        usual = hints.timeout_factor if p.role is Role.TIMEOUT or name in SILENCES else hints.period_factor
+        values[name] = p.default * hints.factors.get(name, usual) * crowding
     # A timeout must span as many periods as it does by default, so the omitted one of the two follows the written one.
     for name, p in times.items():
-        if (period := times.get(p.multiple_of)) is not None:
+        for period in [times[x] for x in (p.multiple_of, *SILENCES.get(name, ())) if x in times]:
             periods = p.default / period.default
             values[name] = max(values[name], periods * _seconds(given, period.name, 0.0))
             values[period.name] = min(values[period.name], _seconds(given, name, inf) / periods)
@@ -74,20 +78,16 @@ def _seconds(given: Mapping[str, Any], name: str, otherwise: float) -> float:
 def _check_periods(
     spec: ProtocolSpec, radio: Radio, network: Network, given: Mapping[str, Any], chosen: Mapping[str, float]
 ) -> None:
-    """Raise ScenarioError if a slow radio cannot carry the periodic messages, although the author has set no period."""
-    # The first timer of a layer sends its periodic message, and further timers only tidy up.
-    names = [next(iter(layer.every.values())) for layer in spec.layers if layer.every]
-    if not isinstance(radio, SharedMedium) or radio.hop_scale == 1 or not given.keys().isdisjoint(names):
-        return
-    defaults = {p.name: p.default for p in spec.all_params()}
-    frames_per_s = sum(1 / chosen.get(name, defaults[name]) for name in names)
-    frame_s = radio.channel_time_s(radio.overhead_bytes + radio.payload_bytes)
-    load = (1 + 2 * len(network.links) / network.n) * frames_per_s * frame_s
-    if load > OVERLOAD:
+    """Raise ScenarioError if the radio cannot carry the periodic messages, although the author has set no time."""
+    declared = spec.all_params()
+    loads = control_loads(spec, radio, network, {p.name: chosen.get(p.name, p.default) for p in declared})
+    timeouts = (p.name for p in declared if p.multiple_of in loads or p.name in SILENCES)
+    if (load := sum(loads.values())) > most_load(radio) and given.keys().isdisjoint([*loads, *timeouts]):
         problem = f"even with long periods, its control messages need about {100 * load:,.0f} % of this radio's air time"
+        faster = "a faster radio.preset" if isinstance(radio, LoRa) else "a faster radio"
         allowed = (
-            "a protocol without periodic messages, such as managed-flooding or mpl, or a faster radio.preset. "
-            f"To simulate the overload, set protocol.params.{names[0]}"
+            f"a protocol with fewer periodic messages, such as managed-flooding or mpl, {faster}, or a sparser network. "
+            f"To simulate the overload, set protocol.params.{next(iter(loads))}"
         )
         raise ScenarioError("protocol.name", spec.name, allowed, problem)
 

@@ -1,7 +1,7 @@
 """Chooses the rate and the start of the traffic, the warm-up and the duration.
 
 The choices depend on the network and the radio, and never on the protocol, so that rivals get the same publications.
-Times are counted in *periods*: the hello period that `parameters.py` gives the built-in protocols on this radio.
+Times are counted in *periods*: the automatic hello period of the built-in protocols on this radio and network.
 """
 
 from collections.abc import Callable
@@ -22,6 +22,7 @@ from engine.networks.node_choice import ShareOfNodes
 from engine.networks.random_networks import Geometric
 from engine.radios.radio import Radio
 from engine.radios.shared_medium import SharedMedium
+from engine.scenario.automatic.control_load import period_factor
 from engine.scenario.automatic.link_selection import accepting_periods, thresholds
 from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario, Settled
@@ -62,7 +63,7 @@ def with_traffic(scenario: Scenario, network: Callable[[], Network]) -> Settled:
         if workload is not None:
             _check_start(start_s, {"workload.end_s": workload.end_s, "duration_s": duration_s})
     if duration_s is None:
-        duration_s = _duration_s(scenario, max(start_s, warmup_s or 0.0))
+        duration_s = _duration_s(scenario, network, max(start_s, warmup_s or 0.0))
     if warmup_s is None:
         is_measured = has_warmup and any(e.t < start_s and _ends_warmup(e) for e in scenario.events)
         warmup_s = start_s if has_warmup and start_s < duration_s and not is_measured else 0.0
@@ -100,24 +101,24 @@ def _check_start(start_s: float, ends_s: dict[str, float | None]) -> None:
 def start_up_s(scenario: Scenario, network: Network) -> float:
     """Return a round time at which the built-in protocols, with their automatic timers, deliver to all subscribers."""
     radio, periods = scenario.radio, float(SETTLING_PERIODS)
+    period_s = period_factor(radio, network)
     if scenario.may_have_weak_links and not scenario.mobility.moves:
         survey = LinkSurvey(network, radio)
         quality_in = thresholds(survey, radio).get(Role.QUALITY_IN, 0.0)
         periods += ACCEPTING_FACTOR * accepting_periods(quality_in)
         network = survey.accepted(quality_in)
     periods += PERIODS_PER_HOP * max(depths(network.adjacency, [central_node(network)]))
-    period_s = radio.protocol_hints.period_factor
     # Subscriptions that come after the start-up need at most half as long to spread.
     subscribe_s = scenario.workload.subscribe_s if scenario.workload else 0.0
     periods = max(periods, subscribe_s / period_s + periods / 2)
     return min(MAX_TIME_S, 10 * ceil(periods / 10) * period_s)
 
 
-def _duration_s(scenario: Scenario, begin_s: float) -> float:
+def _duration_s(scenario: Scenario, network: Network, begin_s: float) -> float:
     """Return the end of the measured span that begins at `begin_s`, or at the last command if that lies beyond it."""
     radio, workload = scenario.radio, scenario.workload
     span_s = round(
-        max(PUBLICATIONS / usual_rate_per_s(radio), LEASES_PERIODS * radio.protocol_hints.period_factor)
+        max(PUBLICATIONS / usual_rate_per_s(radio), LEASES_PERIODS * period_factor(radio, network))
     )
     last_s = max((event.t for event in scenario.events), default=0.0)
     end_s = begin_s + span_s if last_s < begin_s + span_s else ceil(last_s) + span_s
