@@ -63,7 +63,7 @@ def with_traffic(scenario: Scenario, network: Callable[[], Network]) -> Settled:
         if workload is not None:
             _check_start(start_s, {"workload.end_s": workload.end_s, "duration_s": duration_s})
     if duration_s is None:
-        duration_s = _duration_s(scenario, network, max(start_s, warmup_s or 0.0))
+        duration_s = _duration_s(scenario, max(start_s, warmup_s or 0.0))
     if warmup_s is None:
         is_measured = has_warmup and any(e.t < start_s and _ends_warmup(e) for e in scenario.events)
         warmup_s = start_s if has_warmup and start_s < duration_s and not is_measured else 0.0
@@ -114,11 +114,11 @@ def start_up_s(scenario: Scenario, network: Network) -> float:
     return min(MAX_TIME_S, 10 * ceil(periods / 10) * period_s)
 
 
-def _duration_s(scenario: Scenario, network: Network, begin_s: float) -> float:
+def _duration_s(scenario: Scenario, begin_s: float) -> float:
     """Return the end of the measured span that begins at `begin_s`, or at the last command if that lies beyond it."""
     radio, workload = scenario.radio, scenario.workload
     span_s = round(
-        max(PUBLICATIONS / usual_rate_per_s(radio), LEASES_PERIODS * period_factor(radio, network))
+        max(PUBLICATIONS / usual_rate_per_s(radio), LEASES_PERIODS * radio.protocol_hints.period_factor)
     )
     last_s = max((event.t for event in scenario.events), default=0.0)
     end_s = begin_s + span_s if last_s < begin_s + span_s else ceil(last_s) + span_s
