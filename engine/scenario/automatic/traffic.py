@@ -39,6 +39,8 @@ SETTLING_PERIODS, PERIODS_PER_HOP = 30, 1.8
 """PSVR starts most slowly: it builds its ring hop by hop, and then waits until the leases of earlier rings expire."""
 ACCEPTING_FACTOR = 1.5
 """Imperfect links take longer to be accepted than perfect links."""
+BY_CHANCE_PERIODS = 50
+"""A link at or below the threshold is accepted after a lucky run of hellos. That rarely takes much longer than this."""
 
 
 def settled(scenario: Scenario, *, drawn: bool = False) -> tuple[Settled, Network]:
@@ -105,7 +107,8 @@ def start_up_s(scenario: Scenario, network: Network) -> float:
     if scenario.may_have_weak_links and not scenario.mobility.moves:
         survey = LinkSurvey(network, radio)
         quality_in = thresholds(survey, radio).get(Role.QUALITY_IN, 0.0)
-        periods += ACCEPTING_FACTOR * accepting_periods(quality_in)
+        by_chance = BY_CHANCE_PERIODS if quality_in and survey.needs_weak_link(quality_in) else 0
+        periods += max(ACCEPTING_FACTOR * accepting_periods(quality_in), by_chance)
         network = survey.accepted(quality_in)
     periods += PERIODS_PER_HOP * max(depths(network.adjacency, [central_node(network)]))
     # Subscriptions that come after the start-up need at most half as long to spread.
