@@ -47,6 +47,9 @@ def timers(
     spec: ProtocolSpec, radio: Radio, given: Mapping[str, Any], network: Network | None = None
 ) -> dict[str, float]:
     """Return the times that are longer than their defaults, because of the radio, a dense network or a time in `given`."""
+    # A class does not say which of its times are periods, or for which radio its author has chosen them.
+    if not spec.nodes.declares_timers:
+        return {}
     hints, declared = radio.protocol_hints, {p.name: p for p in spec.all_params()}
     crowding = 1.0 if network is None else period_factor(radio, network) / hints.period_factor
     # A time with a `size`, such as MPL's Imin, follows the radio by its own rule.
