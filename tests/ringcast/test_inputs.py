@@ -337,7 +337,7 @@ def test_mobile_nodes_need_an_explicit_radio_range_if_none_can_be_inferred_from_
 
 
 def test_warnings_and_notes_point_at_the_line_of_the_caller(capsys):
-    late = {"protocol": "flooding", "duration_s": 20, "workload": {"subscribers": 2}}
+    late = {"protocol": "flooding", "duration_s": 20, "workload": {"subscribers": 2, "start_s": 30}}
     with warnings.catch_warnings(record=True, action="always") as caught:
         run = ringcast.run(topology="pair.csv", **late)
     note, *others = (str(warning.message) for warning in caught)

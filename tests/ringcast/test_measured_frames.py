@@ -49,14 +49,14 @@ def test_the_error_for_an_ambiguous_table_suggests_options_in_python_syntax(tmp_
     ]
 
 
-def test_link_delivery_ratios_affect_a_run_only_with_the_radio_model_measured():
+def test_link_delivery_ratios_affect_a_run_unless_the_ideal_radio_is_written():
     links = pd.DataFrame({"src": [*"abbc"], "dst": [*"bacb"], "pdr": [1, 1, 0, 0.9]})
     events = [{"t": 0, "do": "subscribe", "node": node, "channel": "x"} for node in "bc"]
     traffic = {"duration_s": 20, "events": [*events, {"t": 15, "do": "publish", "node": "a", "channel": "x"}]}
     plain = run(links[["src", "dst"]], **traffic)
-    assert run(links, **traffic).report["digest"] == plain.report["digest"]
+    assert run(links, radio={"kind": "ideal"}, **traffic).report["digest"] == plain.report["digest"]
     with pytest.warns(UserWarning, match=r"unreachable \(node c\)|^DataFrame"):
-        measured = run(links, radio={"kind": "measured"}, **traffic)
+        measured = run(links, **traffic)
     assert (len(plain.deliveries), len(measured.deliveries)) == (2, 1)
 
 

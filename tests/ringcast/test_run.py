@@ -119,7 +119,9 @@ def test_numpy_and_pandas_values_are_accepted_in_scenario_fields():
         nx.path_graph([1, 2]).nodes,
     ):
         with pytest.warns(UserWarning, match="comes after the end"):
-            run = ringcast.run(LINE, workload={"subscribers": nodes, "publishers": np.int64(2)})
+            run = ringcast.run(
+                LINE, workload={"subscribers": nodes, "publishers": np.int64(2), "start_s": 30}
+            )
         scenario = run.report["scenario"]
         assert (scenario["workload"]["subscribers"], scenario["workload"]["publishers"]) == (["1", "2"], 2)
 

@@ -193,7 +193,7 @@ def test_each_hop_of_a_routed_message_can_be_delivered_delayed_or_dropped(hop):
 @pytest.mark.parametrize("in_s", [0, 0.5, 4])
 def test_set_timer_moves_the_next_firing_and_keeps_the_period(radio, in_s):
     command = {"t": 5, "do": "set-timer", "node": "C", "timer": "hello", "in_s": in_s}
-    run = play(flood(command, radio=radio), trace="HELLO")
+    run = play(flood(command, radio=radio) | {"protocol_defaults": "declared"}, trace="HELLO")
     hello = next(k for k, m in enumerate(run.protocol.messages) if m.name == "HELLO")
     times = [r[1] for r in run.drain() if r[0] == SEND and (r[4], r[6]) == (2, hello) and r[1] >= 5]
     assert times[0] == 5 + in_s

@@ -98,6 +98,7 @@ def document(radio: dict[str, Any]) -> dict[str, Any]:
         "topology": {"kind": "explicit", "nodes": NODES, "range_m": 30},
         "radio": radio,
         "protocol": {"name": "post"},
+        "protocol_defaults": "declared",
         "events": [
             {"t": 5, "do": "fail-node", "node": "n4"},
             {"t": 7, "do": "fail-link", "link": ["n0", "n1"]},

@@ -25,7 +25,7 @@ def numbered(as_id):
         **LINE,
         "topology": {"kind": "explicit", "nodes": [{"id": x} for x in (a, b, c)], "links": [[a, b], [b, c]]},
         "protocol": {"name": "psvr", "params": {"root": b}},
-        "workload": {"publishers": [a], "subscribers": 2},
+        "workload": {"publishers": [a], "subscribers": 2, "start_s": 30},
         "events": [
             {"t": 1, "do": "subscribe", "node": c, "channel": a},
             {"t": 2, "do": "add-node", "id": d, "x": 0, "y": 0, "links": [a]},

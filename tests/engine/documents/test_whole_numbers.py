@@ -18,7 +18,10 @@ MORE = [
     {"topology": {"kind": "geometric", "groups": {"a": 3, "b": 2}, "range_m": 900}},
     {"protocol": {"name": "mft", "params": {"brokers": 2}}, "clients": {"count": 2, "at": 2}},
     {"protocol": {"name": "psvr", "params": {"root": 2, "max_depth": 9, "channels": 3}}},
-    {"protocol": {"name": "hash"}, "workload": {"content": {"a": 3, "b": [1, 9]}, "subscribers": 2}},
+    {
+        "protocol": {"name": "hash"},
+        "workload": {"content": {"a": 3, "b": [1, 9]}, "subscribers": 2, "start_s": 1},
+    },
     {"radio": {"kind": "unit-disk", "retries": 2}, "events": [{"t": 1, "do": "fail-node", "nodes": 2}]},
     {"events": [{"t": 1, "do": "inject", "from": 0, "to": 1, "message": "PUB", "fields": {"channel": 0}}]},
 ]
@@ -48,7 +51,7 @@ def test_a_scenario_has_the_same_digest_if_its_integers_are_written_as_floats(fi
     "steps", [{"values": [2, 4]}, {"from": 2, "to": 4, "step": 2}, {"from": 2, "to": 4, "count": 2}]
 )
 def test_a_sweep_axis_written_as_floats_gives_integers_for_an_integer_field(path, steps):
-    base = BASE | {"workload": {"subscribers": 1}}
+    base = BASE | {"workload": {"subscribers": 1, "start_s": 1}}
     document = {"version": 1, "base": base, "axes": [{"path": path, **steps}], "repetitions": 2}
     sweep = load_sweep(with_floats(document))
     assert sweep.plain == load_sweep(document).plain

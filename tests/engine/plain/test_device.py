@@ -276,7 +276,7 @@ def test_the_channel_is_busy_exactly_while_a_frame_is_on_the_air(radio):
 def test_a_signal_below_the_threshold_of_carrier_sense_leaves_the_channel_free():
     events = [publish("a", 1), *(publish(node, 1 + k / 2000) for k in range(1, 30) for node in "bc")]
     run = play(
-        document(Listening, PATH_LOSS | {"carrier_sense_dbm": -80}, events, 1.2)
+        document(Listening, PATH_LOSS | {"mac": "simple", "carrier_sense_dbm": -80}, events, 1.2)
     )  # b has −75, and c −84
     assert [any(is_busy for (is_busy,) in log) for log in logs(run)[1:]] == [True, False]
 

@@ -19,7 +19,7 @@ from engine.run import views
 from engine.run.batch import results
 from engine.run.run import Run
 from engine.run.simulation.energy import radio_use
-from engine.scenario.scenario import as_document, canonical_tree, load_scenario
+from engine.scenario.scenario import as_document, in_full, load_scenario
 from engine.sweeps.document import load_sweep
 from tests.engine import odd
 from tests.engine.cases import differences, seen
@@ -96,7 +96,7 @@ def test_the_air_time_is_that_of_semtechs_driver(row):
 )
 def test_everything_follows_the_preset_even_in_a_written_scenario(preset, air_ms, sensitivity_dbm, slot_ms):
     before = load_scenario(pair(radio={"preset": "long-slow", "overhead_bytes": 16}))
-    for written in (as_document(before), canonical_tree(before)):
+    for written in (as_document(before), in_full(before)):
         written["radio"]["preset"] = preset
         radio = load_scenario(written).radio
         assert radio.slot_s == slot_ms / 1000
@@ -283,7 +283,11 @@ def test_a_frame_of_more_than_255_bytes_is_dropped_counted_and_named():
 
 @pytest.mark.parametrize(
     ("radio", "has_jitter"),
-    [({}, False), ({"kind": "log-distance"}, False), ({"kind": "log-distance", "mac": "ieee802.15.4"}, True)],
+    [
+        ({}, False),
+        ({"kind": "log-distance", "mac": "simple"}, False),
+        ({"kind": "log-distance", "mac": "ieee802.15.4"}, True),
+    ],
 )
 def test_the_simple_mac_has_no_jitter_under_a_protocol_with_its_own_backoff(radio, has_jitter):
     own, other = (Run(load_scenario(pair(name, radio))) for name in ("managed-flooding", "flooding"))

@@ -34,6 +34,7 @@ def on_a_line(radio, protocol="psvr"):
             "topology": {"kind": "explicit", "unit": "m", "nodes": nodes, "links": [["a", "b"], ["b", "c"]]},
             "radio": radio,
             "protocol": {"name": protocol},
+            "protocol_defaults": "declared",
             "events": [
                 {"t": 20, "do": "subscribe", "node": "c", "channel": "x"},
                 {"t": 30, "do": "publish", "node": "a", "channel": "x"},

@@ -214,7 +214,11 @@ def test_energy_and_battery_life_follow_each_nodes_power():
 def test_a_role_selects_nodes_wherever_a_pattern_does():
     events = [SUMMIT, {"t": 2, "do": "fail-node", "nodes": ["desk", "role:router"]}]
     given = mesh(MASTS, events, {"routers": "role:Router", "mute": "desk,role:client_mute"}, nodes=ON_SUMMIT)
-    run = play(given | {"workload": {"subscribers": "role:client"}, "clients": {"at": "role:client_mute"}}, 3)
+    run = play(
+        given
+        | {"workload": {"subscribers": "role:client", "start_s": 30}, "clients": {"at": "role:client_mute"}},
+        3,
+    )
     ids, registry = run.network.ids, run.schedule.registry
     chosen = {
         name: {x for v, x in enumerate(ids) if v in nodes} for name, nodes in run.network.chosen.items()

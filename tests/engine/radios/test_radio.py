@@ -41,22 +41,22 @@ def test_the_survival_probability_of_a_frame_is_exp_of_minus_its_hazard() -> Non
 
 @pytest.mark.parametrize(("size", "metres"), [(23, 39.7), (35, 38.1), (125, 34.2)])
 def test_half_of_the_frames_are_lost_at_the_same_distance_as_in_castalia(size: int, metres: float) -> None:
-    radio = LogDistance(kind="log-distance", shadowing_db=0.0)
+    radio = LogDistance(kind="log-distance", mac="simple", shadowing_db=0.0)
     power = radio.mean_power(1, (0.0, 0.0, 0.0), (metres, 0.0, 0.0))
     assert radio.quality(power, size) == pytest.approx(0.5, abs=0.03)
 
 
-def test_carrier_sense_of_the_default_log_distance_radio_reaches_46_metres() -> None:
-    radio = LogDistance(kind="log-distance", shadowing_db=0.0)
+def test_carrier_sense_of_the_simple_log_distance_radio_reaches_46_metres() -> None:
+    radio = LogDistance(kind="log-distance", mac="simple", shadowing_db=0.0)
     reach = [d for d in range(1, 80) if radio.mean_power(1, (0, 0, 0), (d, 0, 0)) >= milliwatts(-95.0)]
     assert reach[-1] == 46
     assert "37 m away" in radio.summary()
 
 
 def test_shadowing_is_symmetric_and_has_the_configured_standard_deviation() -> None:
-    radio = LogDistance(kind="log-distance")
+    radio = LogDistance(kind="log-distance", mac="simple")
     spots = [(10.0 * i, 10.0 * j, 0.0) for i in range(30) for j in range(30)]
-    calm = LogDistance(kind="log-distance", shadowing_db=0.0)
+    calm = LogDistance(kind="log-distance", mac="simple", shadowing_db=0.0)
     found = []
     for a, b in pairwise(spots):
         there, back = radio.mean_power(7, a, b), radio.mean_power(7, b, a)
@@ -321,7 +321,7 @@ def test_invalid_radio_settings_are_refused_with_their_path_and_the_allowed_valu
     radio: dict[str, Any], path: str, says: str
 ) -> None:
     with pytest.raises(ScenarioError) as caught:
-        play(scenario({"kind": "line", "n": 3}, [], 1.0, radio=radio))
+        play(scenario({"kind": "gnp", "n": 3, "mean_degree": 2}, [], 1.0, radio=radio))
     assert caught.value.path == path
     assert says in f"{caught.value.problem} {caught.value.allowed}"
 
@@ -332,7 +332,7 @@ def test_a_radio_without_a_kind_is_the_ideal_radio() -> None:
 
 
 def test_link_quality_is_zero_for_a_signal_that_is_too_weak_for_a_link() -> None:
-    radio = LogDistance(kind="log-distance", shadowing_db=0.0)
+    radio = LogDistance(kind="log-distance", mac="simple", shadowing_db=0.0)
     near, far = ((0.0, 0.0, 0.0), (35.0, 0.0, 0.0)), ((0.0, 0.0, 0.0), (50.0, 0.0, 0.0))
     quality = radio.link_quality(1)
     assert quality(*near) > 0.5

@@ -9,7 +9,7 @@ from engine.core.errors import ScenarioError
 from engine.radios import ieee802154
 from engine.radios.log_distance import LogDistance
 from engine.radios.registry import load_radio
-from engine.scenario.scenario import as_document, canonical_tree, load_scenario
+from engine.scenario.scenario import as_document, in_full, load_scenario
 from engine.scenario.share_link import Shared, decode, encode
 from engine.sweeps.document import load_sweep
 
@@ -76,7 +76,7 @@ def test_a_setting_that_ieee_802_15_4_forbids_is_refused_with_its_name(name, val
 @pytest.mark.parametrize("given", [{}, {"sensitivity_dbm": -95}, {"backoffs": 2, "noise_dbm": -92}])
 def test_saved_scenarios_and_share_links_keep_the_ieee_802_15_4_settings(given):
     original = scenario(STANDARD | given)
-    assert canonical_tree(original)["radio"] == STANDARD | given
+    assert as_document(original)["radio"] == STANDARD | given
     assert load_scenario(as_document(original)) == original
     assert decode(encode(Shared(original, "1"))).scenario == original
 
@@ -85,18 +85,17 @@ def test_the_fixed_values_of_ieee_802_15_4_may_be_given_explicitly():
     assert scenario(STANDARD | {"ack_bytes": 5, "backoffs": 4, "bitrate_bps": 250_000}) == scenario(STANDARD)
 
 
-def test_the_default_mac_is_omitted_from_a_saved_scenario():
-    simple = scenario({"kind": "log-distance", "mac": "simple"})
-    assert canonical_tree(simple)["radio"] == {"kind": "log-distance"}
-    assert "mac" not in as_document(simple)["radio"]
-    assert as_document(simple)["radio"]["jitter_s"] == 0.01
+def test_the_default_mac_is_ieee_802_15_4_and_is_not_written_into_a_saved_scenario():
+    default = scenario({"kind": "log-distance"})
+    assert as_document(default)["radio"] == {"kind": "log-distance"}
+    assert in_full(default) == in_full(scenario(STANDARD))
 
 
 @pytest.mark.parametrize("preset", LogDistance.presets, ids=lambda preset: preset.title)
 def test_the_range_in_a_radio_presets_description_equals_the_computed_range(preset):
     summary = load_radio({"kind": "log-distance", **preset.settings}).summary()
     assert re.search(r" [\d.]+ m\b", preset.summary)[0] in summary
-    assert ("802.15.4" in preset.title + preset.summary) == (preset.settings.get("mac") == "ieee802.15.4")
+    assert ("802.15.4" in preset.title + preset.summary) == ("mac" not in preset.settings)
 
 
 @pytest.mark.parametrize("given", [{"tx_dbm": -80}, {"loss": 0.6}, {"loss": 1}])
@@ -106,6 +105,6 @@ def test_the_radio_summary_gives_no_range_if_most_frames_are_lost_at_every_dista
 
 def test_a_sweep_over_mac_protocols_keeps_a_radio_setting_that_is_the_default_for_only_one_of_them():
     radio = {"kind": "log-distance", "sensitivity_dbm": -95}
-    base = canonical_tree(scenario(STANDARD)) | {"radio": radio}
+    base = as_document(scenario(STANDARD)) | {"radio": radio}
     axes = [{"path": "radio.mac", "values": ["simple", "ieee802.15.4"]}]
     assert load_sweep({"version": 1, "base": base, "axes": axes}).plain["base"]["radio"] == radio

@@ -32,7 +32,9 @@ def warned(document):
 
 
 @pytest.mark.parametrize(
-    ("mac", "links"), [({}, [3, 3, 3]), ({"mac": "ieee802.15.4"}, [3, 4, 4])], ids=["simple", "standard"]
+    ("mac", "links"),
+    [({"mac": "simple"}, [3, 3, 3]), ({"mac": "ieee802.15.4"}, [3, 4, 4])],
+    ids=["simple", "standard"],
 )
 def test_less_noise_removes_no_measured_link(mac, links):
     """The powers are -80, -87, -93 and -104 dBm. The simple MAC has a sensitivity of -95 dBm."""
@@ -51,7 +53,7 @@ def test_measured_links_below_the_sensitivity_are_counted_and_named():
     text = warned(mesh(topology, preset="medium-fast"))["weak-links"]
     assert text.startswith("5 of 6 measured links are too weak for the preset Medium Fast, so")
     assert ": 1–2 at −18 dB, 2–3 at −13 dB, 3–4 at −19 dB and 2 more. " in text
-    text = warned(mesh(chain(20, 4), kind="log-distance"))["weak-links"]
+    text = warned(mesh(chain(20, 4), kind="log-distance", mac="simple"))["weak-links"]
     assert text.startswith("The link 1–2, measured at 4 dB, is too weak for noise of")
     assert "sensitivity of -95.0 dBm" in text
     assert "too weak for spreading factor 7 at" in warned(mesh(topology, spreading_factor=7))["weak-links"]

@@ -58,9 +58,10 @@ def test_the_mac_has_its_own_defaults_limits_and_hints(kind):
         1.5,
     )
     assert radio.protocol_hints[:3] == (50, 100, type(radio).protocol_hints.values)
-    assert load_radio({"kind": kind}).protocol_hints.period_factor == 2
+    assert load_radio({"kind": kind, "mac": "simple"}).protocol_hints.period_factor == 2
     for document in (given, given | {"backoffs": 7, "retries": 3, "queue": 64}):
-        assert load_radio(load_radio(document).model_dump()).model_dump(exclude_defaults=True) == document
+        assert load_radio(document).model_dump(exclude_unset=True) == document
+        assert load_radio(load_radio(document).model_dump()).model_dump() == load_radio(document).model_dump()
     refused = {"jitter_s": 0.01, "backoff_s": 0.016, "acks": False, "carrier_sense": False, "turnaround_s": 1}
     for name, value in (refused | {"wake_interval_s": 0.51, "wake_check_s": 0.006}).items():
         with pytest.raises(ScenarioError, match=name):

@@ -51,14 +51,16 @@ def test_no_mistyped_channel_warning_if_there_are_only_publications_or_only_subs
 
 
 def test_the_mistyped_channel_check_compares_workload_channels_with_those_of_events():
-    assert not warned(run_of([subscribe("0", "c1")], workload={}))
-    assert warned(run_of([subscribe("0", "C1")], workload={})) == [
+    assert not warned(run_of([subscribe("0", "c1")], workload={"start_s": 1}))
+    assert warned(run_of([subscribe("0", "C1")], workload={"start_s": 1})) == [
         'the workload publishes on "c1", but events[0] subscribes to "C1"'
     ]
-    assert warned(run_of([publish("0", 1, "c 1")], workload={})) == [
+    assert warned(run_of([publish("0", 1, "c 1")], workload={"start_s": 1})) == [
         'events[0] publishes on "c 1", but the workload subscribes to "c1"'
     ]
-    assert warned(run_of([publish("0", 1, "Rain")], "hash", workload={"content": {"channel": ["rain"]}}))
+    assert warned(
+        run_of([publish("0", 1, "Rain")], "hash", workload={"start_s": 1, "content": {"channel": ["rain"]}})
+    )
 
 
 def test_interactive_commands_cause_one_mistyped_channel_warning_that_counts_each_channel_once():

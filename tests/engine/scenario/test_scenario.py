@@ -13,7 +13,7 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DOCUMENT, MAX_EVENTS
 from engine.networks.topology import load_topology
 from engine.radios.ideal import IdealRadio
-from engine.scenario.scenario import Scenario, as_document, canonical, load_event, load_scenario
+from engine.scenario.scenario import Scenario, as_document, canonical, in_full, load_event, load_scenario
 from engine.scenario.schedule import check_events
 from engine.scenario.schemas import NAMES, schema
 
@@ -110,12 +110,11 @@ def test_every_kind_of_event_is_read_and_written_back() -> None:
     assert {e["do"] for e in EVERY_EVENT} == {e.do for e in scenario.events}
 
 
-def test_only_version_topology_protocol_and_duration_are_required() -> None:
+def test_only_version_topology_and_protocol_are_required() -> None:
     least = {
         "version": 1,
         "topology": {"kind": "line", "n": 2},
         "protocol": {"name": "psvr"},
-        "duration_s": 1,
     }
     scenario = load_scenario(least)
     assert (scenario.seed, scenario.radio, scenario.events) == (1, IdealRadio(delay_s=0.01, loss=0.0), ())
@@ -335,9 +334,9 @@ def test_a_single_event_or_topology_can_be_validated_without_a_scenario() -> Non
         load_topology({"kind": "line", "n": 0})
 
 
-def test_canonical_json_omits_defaults_and_writes_whole_numbers_without_a_fraction() -> None:
+def test_canonical_json_adds_no_defaults_and_writes_whole_numbers_without_a_fraction() -> None:
     scenario = load_scenario(EXAMPLE)
-    full = as_document(scenario)
+    full = in_full(scenario)
     assert full["radio"] == {
         "kind": "ideal",
         "delay_s": 0.01,
@@ -346,8 +345,7 @@ def test_canonical_json_omits_defaults_and_writes_whole_numbers_without_a_fracti
         "worst_delay_s": 0.1,
     }
     text = canonical(scenario).decode()
-    assert "radio" not in text
-    assert "seed" not in text
+    assert json.loads(text) == EXAMPLE
     assert '"duration_s":120,' in text
     assert " " not in text.replace("PSVR Fig. 5", "")
 
@@ -402,7 +400,7 @@ def test_a_document_with_a_random_value_either_loads_or_raises_scenario_error(da
 
 
 DOCUMENTS_AND_REQUIRED_FIELDS: dict[str, list[tuple[dict[str, Any], str]]] = {
-    "scenario": [(EXAMPLE, "version topology protocol duration_s")],
+    "scenario": [(EXAMPLE, "version topology protocol")],
     "topology": [
         (EXAMPLE["topology"], "kind nodes"),
         ({"kind": "line", "n": 3}, "kind n"),
@@ -441,6 +439,7 @@ def test_the_scenario_json_schema_lists_fields_and_their_value_ranges() -> None:
         "compare",
         "expect",
         "link_selection",
+        "protocol_defaults",
         "warmup_s",
     }
     assert made["properties"]["seed"] | {"title": ""} == {

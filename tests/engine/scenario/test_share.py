@@ -72,7 +72,7 @@ def test_share_links_are_short_and_url_safe() -> None:
 
 def test_equal_scenarios_give_equal_share_links_and_different_share_links_get_different_ids() -> None:
     assert (
-        share_link.encode(share_link.Shared(scenario(seed=1), engine="1.0.0", digest=DIGEST, end_s=84.5))
+        share_link.encode(share_link.Shared(scenario(), engine="1.0.0", digest=DIGEST, end_s=84.5))
         == FRAGMENT
     )
     other = share_link.encode(share_link.Shared(scenario(seed=2), engine="1.0.0", digest=DIGEST, end_s=84.5))

@@ -18,7 +18,10 @@ from tests.engine.support import document_of
 def document(workload: dict[str, Any], **more: Any) -> dict[str, Any]:
     """Return a scenario document with this workload on a grid of 50 nodes."""
     grid = {"kind": "grid", "rows": 5, "cols": 10}
-    return document_of("psvr", grid, [], 100.0, seed=7, workload=workload) | more
+    return (
+        document_of("psvr", grid, [], 100.0, seed=7, workload={"start_s": 30, "rate_per_s": 0.1} | workload)
+        | more
+    )
 
 
 def written(workload: dict[str, Any], **more: Any) -> list[Any]:

@@ -119,6 +119,7 @@ def test_the_report_accounts_for_everything_that_the_warmup_leaves_out():
     changed = {name for name in warm if warm[name] != plain.get(name)}
     assert changed == {
         "scenario",
+        "automatic",
         "warmup",
         "messages",
         "transmissions",

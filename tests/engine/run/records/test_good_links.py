@@ -5,7 +5,7 @@ import pytest
 from engine.run.run import Run
 from tests.engine.support import document_of, legitimate, play, subscribe, walkers
 
-DISK, SIGNALS = {"kind": "unit-disk"}, {"kind": "log-distance", "shadowing_db": 0}
+DISK, SIGNALS = {"kind": "unit-disk"}, {"kind": "log-distance", "mac": "simple", "shadowing_db": 0}
 LINE, GRID = {"kind": "line", "n": 3}, {"kind": "grid", "rows": 3, "cols": 3}
 DEAF = {"hello_s": 60, "hello_timeout_s": 300}
 """No link can be in use before both ends have sent two hellos, so these nodes know no neighbour for nearly a minute."""

@@ -66,7 +66,10 @@ def test_the_report_names_the_selected_parameters_and_how_to_disable_link_select
     assert run.params.items() >= SELECTED.items()
     assert "quality_in = 0.9, quality_out = 0.4" in report["link_selection"]["note"]
     assert 'link_selection to "off"' in report["link_selection"]["note"]
-    assert (report["warnings"], report["scenario"]["protocol"]["params"]) == ([], {})
+    assert (report["warnings"], run.scenario.protocol.params) == ([], {})
+    assert (
+        report["automatic"].items() >= {f"protocol.params.{name}": x for name, x in SELECTED.items()}.items()
+    )
 
 
 @pytest.mark.parametrize(
@@ -177,7 +180,7 @@ def publication(t):
         ({"workload": {"start_s": 10}}, 10),
         ({"workload": {"start_s": 10}, "warmup_s": 12}, 12),
         ({"workload": {}, "events": [publication(17), publication(3)]}, 3),
-        ({"workload": {}, "params": {"hello_s": 2}}, 30),
+        ({"workload": {"start_s": 30}, "params": {"hello_s": 2}}, 30),
         ({"events": [publication(5)], "params": {"quality_in": 0.6}}, 5),
         ({"workload": {}}, None),
         ({"events": [publication(18)]}, None),
