@@ -22,10 +22,8 @@ def shared(
     if automatic is None:
         automatic = _automatic(scenario)
     if compared is None:
-        # A compared run leaves out the commands that it cannot execute, and its own values depend on no command.
-        joins = tuple(
-            event for event in scenario.events if event.do == "add-node"
-        )  # settings may name these nodes
+        # A compared run leaves out the commands that it cannot execute. Its settings may name nodes that join.
+        joins = tuple(event for event in scenario.events if event.do == "add-node")
         plain = scenario.model_copy(update={"events": joins})
         compared = [_automatic(plain.of(variant)) for variant in scenario.compare]
     known = protocols()

@@ -16,6 +16,8 @@ from engine.scenario.scenario import Settled, Variant
 
 Automatic: TypeAlias = dict[str, Any]
 """Values by their paths in a document, such as `workload.start_s` or `protocol.params.hello_s`."""
+OF_VARIANTS = ("protocol.", "radio.")
+"""How the paths begin that an entry of `compare` can hold."""
 
 
 def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
@@ -46,12 +48,20 @@ def with_compared_runs(
 ) -> Automatic:
     """Return a run's values together with those of its compared runs, which get paths such as `compare.0.radio.mac`.
 
-    A compared run has only its own parameters, and its own radio if it names a radio. It shares all other values.
+    A compared run has its own parameters. If it names a radio, it also has that radio's values, and the other values in
+    which it differs from the main run.
     """
     found = dict(automatic)
     for k, (variant, record) in enumerate(zip(variants, records, strict=False)):
-        own = ("protocol.", "radio.") if variant.radio else ("protocol.",)
-        found |= {f"compare.{k}.{path}": x for path, x in record.items() if path.startswith(own)}
+        own = {
+            path: x
+            for path, x in record.items()
+            if path.startswith(OF_VARIANTS if variant.radio else "protocol.")
+        }
+        if variant.radio and record:
+            others = (path for path in automatic if not path.startswith(OF_VARIANTS))
+            own |= {path: record.get(path) for path in others if record.get(path) != automatic[path]}
+        found |= {f"compare.{k}.{path}": x for path, x in own.items()}
     return found
 
 

@@ -22,11 +22,12 @@ _START_S, _RATE_PER_S = 30, 0.1
 
 def with_old_defaults(document: Document) -> Document:
     """Return a copy of the document that gives the run of version 2.7.0."""
-    document = pinned(from_runs([_with_simple_mac(run) for run in runs_of(document)]))
+    document = pinned(from_runs([with_simple_mac(run) for run in runs_of(document)]))
     return with_omitted(document, _area(document) | _traffic(document))
 
 
-def _with_simple_mac(run: Document) -> Document:
+def with_simple_mac(run: Document) -> Document:
+    """Return the document or the compared run with the simple MAC, if its log-distance radio names no MAC."""
     is_log_distance = part_of(run, "radio").get("kind") == "log-distance"
     return with_omitted(run, {"radio.mac": "simple"}) if is_log_distance else run
 

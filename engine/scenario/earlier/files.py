@@ -3,7 +3,9 @@
 from typing import Any, NamedTuple
 
 from engine.documents.limits import MAX_TIME_S
-from engine.scenario.earlier.pinned import part_of, pinned
+from engine.radios.ieee802154 import FIXED
+from engine.scenario.earlier.defaults import with_simple_mac
+from engine.scenario.earlier.pinned import Document, from_runs, part_of, pinned, runs_of
 from engine.scenario.earlier.stored_runs import as_simulated_by
 from engine.scenario.expectation import NAME
 
@@ -15,22 +17,31 @@ class Opened(NamedTuple):
     end_s: float | None = None
 
 
-def is_report(tree: Any) -> bool:
+def _is_report(tree: Any) -> bool:
     """Return whether JSON data is a run report."""
     return isinstance(tree, dict) and isinstance(tree.get("engine"), str) and bool(part_of(tree, "scenario"))
 
 
 def scenario_in(tree: Any) -> Opened:
-    """Return the scenario that repeats the run of a report or a counterexample. Other JSON data is returned as it is."""
-    if is_report(tree):
+    """Return the scenario in a file's JSON data. That of a report or a counterexample repeats its run."""
+    if _is_report(tree):
         # A report's scenario already has the automatic values, so none is left to write.
         document, end_s = as_simulated_by(tree["engine"], tree["scenario"], {}), tree.get("end_s")
         return Opened(document, end_s if type(end_s) in (int, float) and 0 < end_s <= MAX_TIME_S else None)
+    if not isinstance(tree, dict):
+        return Opened(tree)
+    tree = from_runs([with_simple_mac(run) if _has_all_settings(run) else run for run in runs_of(tree)])
     return Opened(pinned(tree) if _is_counterexample(tree) else tree)
 
 
-def _is_counterexample(tree: Any) -> bool:
+def _has_all_settings(run: Document) -> bool:
+    """Return whether the radio spells out every setting that IEEE 802.15.4 fixes.
+
+    Versions before 3.0 wrote the simple MAC like that, but without its name, into reports and downloaded scenarios.
+    """
+    return FIXED.keys() <= part_of(run, "radio").keys()
+
+
+def _is_counterexample(tree: Document) -> bool:
     """Return whether the checker has written this document. It records no version, but has all its automatic values."""
-    if not isinstance(tree, dict) or part_of(tree, "radio").get("kind", "ideal") != "ideal":
-        return False
-    return str(tree.get("name")).startswith(NAME)
+    return str(tree.get("name")).startswith(NAME) and part_of(tree, "radio").get("kind", "ideal") == "ideal"

@@ -85,7 +85,7 @@ def pinned(document: Document) -> Document:
     document = from_runs([_without_device(run, topology) for run in runs_of(document)])
     has_hints = any(radio.protocol_hints != ProtocolHints() for radio in radios_of(document))
     if has_hints or any(_has_choices(part_of(run, "protocol")) for run in runs_of(document)):
-        document = with_omitted(document, {"protocol_defaults": "declared"})
+        document = document | {"protocol_defaults": "declared"}
     return document
 
 

@@ -6,6 +6,7 @@ import pytest
 
 from backend.storage.store import Store
 from engine.registry import PROTOCOLS, register
+from engine.scenario.automatic import parameters
 from tests.backend.live.timeline.test_past import ask, play_to
 from tests.backend.support import kind, serving, settings_for
 from tests.engine.plugins.support import DELIVER, written
@@ -122,3 +123,19 @@ def test_a_replayed_session_without_a_stored_plugin_hash_warns_that_results_may_
         del parked.extra["plugins"]
     with visit() as (_, welcome):
         assert "the results may differ" in welcome["note"]
+
+
+def test_a_session_of_another_version_repeats_its_runs_with_the_automatic_values_that_it_recorded(
+    visit, tmp_path, monkeypatch
+):
+    document = {"radio": {"kind": "lora"}, "protocol": {"name": "flooding"}, "compare": [SHEN]}
+    with visit(**document) as (viewer, _):
+        play_to(viewer, 70)
+    with visit() as (_, before):
+        assert "params" not in before["scenario"]["compare"][0]["protocol"]
+    with stored(tmp_path, before) as parked:
+        parked.engine, parked.snapshot = "3.0.0a1", None
+    monkeypatch.setattr(parameters, "timers", lambda *_: {"hello_s": 45.0, "hello_timeout_s": 250.0})
+    with visit() as (_, after):
+        assert (after["run"]["t"], after["run"]["digest"]) == (70, before["run"]["digest"])
+        assert after["scenario"]["compare"][0]["protocol"]["params"]["hello_s"] == 60
