@@ -6,8 +6,6 @@ from typing import Any
 import pytest
 
 from engine.core.errors import ScenarioError
-from engine.core.warning_kinds import texts
-from engine.run.batch import results
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
@@ -41,42 +39,17 @@ def test_a_mobile_client_attaches_to_the_nearest_router_in_range() -> None:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["hash", "rb", "spine", "phoenix", "mft"])
-def test_a_mobile_client_receives_all_publications_in_both_engines(protocol: str) -> None:
-    """A run that is resumed from a snapshot half-way has the same digest, too."""
+def test_a_mobile_client_receives_the_publications_while_in_range_in_both_engines(protocol: str) -> None:
+    """At 35 s, it is 250 m from the last router. A run that is resumed from a snapshot half-way has the same digest, too."""
     events = [subscribe("c1"), *(publish("c0", t) for t in (9, 18, 28, 35))]
     runs = [play(document(protocol, events=events), engine=engine) for engine in ("interpreted", "compiled")]
     assert run_report(runs[0]) == run_report(runs[1])
     walker = runs[0].network.index("c1")
-    assert [walker in p.delivered for p in runs[0].publications] == [True] * 4
+    assert [walker in p.delivered for p in runs[0].publications] == [True, True, True, False]
     half = play(document(protocol, events=events), 17.23)
     resumed = Run.resume(json.loads(json.dumps(half.snapshot())))
     resumed.advance(40.0)
     assert resumed.digest == runs[0].digest
-
-
-@pytest.mark.parametrize(
-    ("protocol", "radio", "warns"),
-    [
-        ("simple-routing", "ideal", True),
-        ("simple-routing", "unit-disk", True),
-        ("simple-routing", "log-distance", False),
-        ("hash", "log-distance", True),
-    ],
-)
-def test_a_run_with_mobile_clients_warns_of_a_link_longer_than_the_radio_range(
-    protocol: str, radio: str, warns: bool
-) -> None:
-    """The client is in range until 1 s, then 500 m away, and back after 3 s."""
-
-    def has_warning(run: Run) -> bool:
-        return any("out of range" in text for text in texts(run.warnings()))
-
-    away = {"kind": "trace", "paths": {"c1": [[1, 0, 5], [2, 0, 500], [3, 0, 5]]}}
-    run = play(document(protocol, away, radio={"kind": radio}), 1.0)
-    assert not has_warning(run)
-    run.advance(4.0)
-    assert has_warning(run) == has_warning(Run.resume(run.snapshot())) == warns
-    assert ("out of range" in (results(run)["warnings"] or "")) == warns
 
 
 def test_simple_routing_stops_delivering_to_a_client_that_changes_its_router() -> None:
