@@ -40,7 +40,7 @@ def test_a_mobile_client_attaches_to_the_nearest_router_in_range() -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("protocol", ["hash", "rb", "spine", "phoenix", "mft"])
 def test_a_mobile_client_receives_the_publications_while_in_range_in_both_engines(protocol: str) -> None:
-    """At 35 s, it is 250 m from the last router. A run that is resumed from a snapshot half-way has the same digest, too."""
+    """At 35 s, the client is 250 m from the last router. A run that is resumed half-way has the same digest, too."""
     events = [subscribe("c1"), *(publish("c0", t) for t in (9, 18, 28, 35))]
     runs = [play(document(protocol, events=events), engine=engine) for engine in ("interpreted", "compiled")]
     assert run_report(runs[0]) == run_report(runs[1])
