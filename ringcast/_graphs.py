@@ -13,7 +13,8 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import is_printable
 from engine.documents.limits import MAX_ID
 from engine.networks.explicit import SIGNALS
-from engine.networks.formats.attributes import Unused, link_advice
+from engine.networks.formats.attributes import BY_ATTRIBUTE, Unused, link_advice
+from engine.networks.formats.edge_ratios import EdgeRatios
 from engine.networks.formats.radio_values import RadioValues
 from engine.run import views
 from engine.run.simulation.simulation import Simulation
@@ -58,19 +59,24 @@ def as_topology(graph: nx.Graph[Any], labels: Labels, path: str) -> dict[str, An
 def _radio_values(
     graph: nx.Graph[Any], notes: list[str], path: str = "topology"
 ) -> tuple[dict[str, dict[str, Any]], dict[str, Any]]:
-    """Return the values of the nodes by id, and the topology's links and signals. Remarks are added to `notes`."""
-    values, ids = RadioValues(), {label: text_of(label) for label in graph}
+    """Return the values of the nodes by id, and the topology's links and measurements. Remarks go to `notes`."""
+    values, ratios, ids = RadioValues(), EdgeRatios(), {label: text_of(label) for label in graph}
     for label, data in graph.nodes(data=True):
         values.node(ids[label], _plain(data), f"node {ids[label]}")
     for a, b, data in graph.edges(data=True):
-        values.link(ids[a], ids[b], _plain(data), f"the edge from {ids[a]} to {ids[b]}")
+        for measurements in (values, ratios):
+            measurements.link(ids[a], ids[b], _plain(data), f"the edge from {ids[a]} to {ids[b]}")
     links = [(ids[a], ids[b]) for a, b in _links(graph, path)]
     # An unknown hop stays as a node, because a program may refer to all nodes of its graph.
     hops = values.leave_out_unknown_hops(links, notes)
     links = [link for link in links if hops.isdisjoint(link)]
+    qualities = ratios.finish(links, notes)
+    links = [link for link in links if qualities.get(link, ()) is not None]
     fields = {"links": links} | values.finish(ids.values(), links, notes)
+    if qualities:
+        fields["quality"] = [qualities.get(link, (0.0, 0.0)) for link in links]
     return values.of_nodes, fields | {
-        key: list(map(list, fields[key])) for key in ("links", *SIGNALS) if key in fields
+        key: list(map(list, fields[key])) for key in ("links", "quality", *SIGNALS) if key in fields
     }
 
 
@@ -83,10 +89,8 @@ def ignored_link_properties(graph: nx.Graph[Any]) -> list[str]:
     unused, notes = Unused(), list[str]()
     _radio_values(graph, notes)
     for *_, data in graph.edges(data=True):
-        unused.link(_plain(data), SIGNALS)
-    return notes + link_advice(
-        unused.of_links, "networkx.to_pandas_edgelist(graph) with a column pdr or loss"
-    )
+        unused.link(_plain(data), is_measured=True)
+    return notes + link_advice(unused.of_links, BY_ATTRIBUTE)
 
 
 def _coordinates(position: Any, path: str) -> dict[str, float]:

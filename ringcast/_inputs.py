@@ -22,7 +22,6 @@ from engine.core.errors import ScenarioError
 from engine.documents.field_types import as_whole
 from engine.documents.wording import one_of
 from engine.networks.explicit import Explicit
-from engine.networks.formats.notes import kind_of
 from engine.networks.topology import load_topology
 from engine.radios.registry import load_radio
 from ringcast import _frames
@@ -53,7 +52,6 @@ class Inputs:
     def __init__(self, labels: Labels, convert: Callable[[Any, str], Any]) -> None:
         self._labels, self._convert = labels, convert
         self._warned: set[str] = set()
-        self._is_measured = False  # whether the document's radio applies the delivery ratios of links
         self._makes_links = False  # whether the document's radio derives the links from positions
 
     def fields(self, given: Mapping[str, Any], inherited: Any = None) -> dict[str, Any]:
@@ -65,7 +63,6 @@ class Inputs:
         """
         if (radio := given.get("radio")) is not None:
             kind = radio.get("kind") if isinstance(radio, Mapping) else radio
-            self._is_measured = isinstance(kind, str) and kind == "measured"
             with suppress(ScenarioError):  # the document's loader reports an unknown kind
                 self._makes_links = isinstance(kind, str) and load_radio({"kind": kind}).needs_metres
         mobility = given.get("mobility")
@@ -141,9 +138,7 @@ class Inputs:
         if loaded.read_as:
             log.info("%s: %s", file.name, loaded.read_as)
         for note in without_offer(loaded.notes) if self._makes_links else loaded.notes:
-            # The advice to use the measured radio is unnecessary if the scenario uses it already.
-            if not (self._is_measured and kind_of(note) == "needs-measured"):
-                self._warn(f"{file.name}: {with_keywords(note)}")
+            self._warn(f"{file.name}: {with_keywords(note)}")
         parts = {"topology": loaded.topology, "mobility": loaded.mobility}
         return {name: _dump(part) for name, part in parts.items() if part is not None}
 

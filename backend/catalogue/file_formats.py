@@ -17,7 +17,6 @@ from engine.networks.formats.choice import Question
 from engine.networks.formats.format import COLUMNS as ROLES
 from engine.networks.formats.format import Content, UnclearFormat, shown_name
 from engine.networks.formats.ratio_columns import with_measures
-from engine.networks.formats.ratios import without_odd_ratios
 from engine.networks.formats.registry import FORMATS
 from engine.networks.formats.tables.table import table_of
 from engine.networks.formats.traces.k7 import channels_in
@@ -131,7 +130,7 @@ def _roles(content: Content, columns: Sequence[str]) -> dict[str, int]:
     try:
         table = table_of(content.chosen(chosen, None))
         # A table without coordinates lists links, so its columns for link states and delivery ratios count too.
-        roles = table.columns if table.is_placed else with_measures(without_odd_ratios(table), table.columns)
+        roles = table.columns if table.is_placed else with_measures(table, table.columns)
         return roles | table.exactly((*SIGNALS, *OWN_KEYS), roles.values(), bool(chosen))
     except ScenarioError:
         return {role: k for k, role in enumerate(chosen) if role != "-"}

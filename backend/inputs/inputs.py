@@ -18,7 +18,6 @@ from engine.documents.wording import one_of
 from engine.mobility.trace import Trace
 from engine.networks.builtin import Builtin, catalogue
 from engine.networks.explicit import OWN_KEYS, SIGNALS, Explicit
-from engine.networks.formats.drawings import drawing_note
 from engine.networks.formats.notes import kind_of
 from engine.networks.link_trace import LinkTrace
 from engine.networks.topology import Topology
@@ -86,8 +85,6 @@ def load_network(given: Input, *, may_reuse: bool = False) -> Loaded:
         if range_m is None:
             return loaded
         notes = (*without_offer(file.notes), *notes_on_range(file.topology))
-        if file.topology.unit is None and file.topology.range_m is None:
-            notes += (drawing_note(),)
         return loaded._replace(topology=with_range(file.topology, range_m), notes=notes)
     if entry is None:
         raise _missing(name)

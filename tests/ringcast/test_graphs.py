@@ -163,7 +163,7 @@ def test_asking_for_the_tree_of_a_protocol_without_a_tree_is_an_error():
 @pytest.mark.parametrize(
     ("attributes", "advice"),
     [
-        ({"loss": 0.2, "pdr": 0.8}, r"loss, pdr will not be simulated: .*to_pandas_edgelist.*\"measured\""),
+        ({"quality": 0.8}, "quality will not be simulated: .*an attribute pdr or loss"),
         ({"delay_s": 0.5, "colour": "red"}, "links' delay_s will not be simulated: .*radio.delay_s"),
         ({"weight": np.float64(2)}, "links' weight will not be simulated: each link counts as one hop"),
     ],
@@ -182,13 +182,12 @@ def test_other_edge_attributes_and_weights_of_1_give_no_warning():
     assert edges(play(graph, duration_s=1).graph()) == edges(graph)
 
 
-def test_edge_losses_in_a_data_frame_become_link_qualities_with_advice_to_use_the_measured_radio():
-    graph = nx.Graph([(0, 1, {"loss": 0.25}), (1, 2, {"loss": 0.5})])
-    for radio, is_advised in (("ideal", True), ("measured", False)):
-        with pytest.warns(UserWarning, match="^DataFrame: ") as caught:
-            run = play(nx.to_pandas_edgelist(graph), radio={"kind": radio}, duration_s=1)
-        assert any('only the radio "measured"' in str(x.message) for x in caught) == is_advised
-    assert run.report["scenario"]["topology"]["quality"] == [[0.75, 0.75], [0.5, 0.5]]
+def test_edge_losses_become_link_qualities_of_the_measured_radio():
+    graph = nx.Graph([(0, 1, {"loss": 0.25}), (1, 2, {"loss": 0.125})])
+    for network in (graph, nx.to_pandas_edgelist(graph)):
+        scenario = play(network, duration_s=1).report["scenario"]
+        assert scenario["topology"]["quality"] == [[0.75, 0.75], [0.875, 0.875]]
+        assert scenario["radio"]["kind"] == "measured"
 
 
 def test_a_link_without_a_loss_value_is_reported_in_a_warning():

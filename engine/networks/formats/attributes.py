@@ -9,6 +9,7 @@ from typing import Any
 
 from engine.documents.wording import listed
 from engine.networks.explicit import SIGNALS
+from engine.networks.formats.edge_ratios import ratio_keys
 from engine.networks.formats.geography import LATITUDE, LONGITUDE
 from engine.networks.formats.titles import is_delivery_ratio, is_loss, may_be_ratio
 
@@ -17,6 +18,9 @@ POSITIONS = ("pos", "position", "coords", "coordinates", "xy")
 PLACES = ("location", "position", "geo")
 """Attributes that hold a node's latitude and longitude."""
 PLACING = frozenset(("x", "y", *POSITIONS, *PLACES, *LATITUDE, *LONGITUDE))
+
+BY_ATTRIBUTE = "give each link an attribute pdr or loss, from 0 to 1"
+_BY_TABLE = "give the links as a table with the columns source, target, and pdr or loss"
 
 _NUMBER = re.compile(r"[+-]?(?:\d++\.?\d*+|\.\d++)(?:[eE][+-]?\d{1,3})?", re.ASCII)
 _WRAPPING = re.compile(r"np\.(?:float|int)\d\d|array|[\[\](),;!]", re.IGNORECASE)
@@ -70,7 +74,8 @@ class Unused:
     of_links: dict[str, None] = field(default_factory=dict)
     parts: dict[str, None] = field(default_factory=dict)
     is_directed: bool = False
-    has_signals: bool = False  # they keep their direction
+    has_measurements: bool = False  # signals and delivery ratios keep their direction
+    _is_measured: bool = field(default=False, init=False)
     _placing: set[str] = field(
         default_factory=set, init=False
     )  # the attributes that gave some node its position
@@ -84,11 +89,18 @@ class Unused:
         self.of_nodes.update((key, None) for key in fields if key.lower() not in known)
         self._placing.update(key for key in fields if key.lower() in known and key.lower() in PLACING)
 
-    def link(self, fields: Mapping[str, Any], used: Collection[str] = ()) -> None:
-        """Record a link's unused attributes. A weight of 1 does not count, because programs write it by default."""
+    def link(
+        self, fields: Mapping[str, Any], used: Collection[str] = (), *, is_measured: bool = False
+    ) -> None:
+        """Record a link's unused attributes. A weight of 1 does not count, because programs write it by default.
+
+        With `is_measured`, the reader takes the link's signal and delivery ratio from the attributes.
+        """
+        self._is_measured |= is_measured
+        of_ratio = ratio_keys(fields) if is_measured else []
         for key, value in fields.items():
-            if key.lower() in SIGNALS and key.lower() in used:
-                self.has_signals = True
+            if key in of_ratio or (is_measured and key.lower() in SIGNALS):
+                self.has_measurements = True
             elif key not in used and not (key in _WEIGHTS and number_in(value) == 1):
                 self.of_links[key] = None
 
@@ -108,20 +120,17 @@ class Unused:
             for kind, names in kinds.items()
             if names
         ]
-        notes += link_advice(self.of_links)
-        if self.is_directed and not self.has_signals:
+        notes += link_advice(self.of_links, BY_ATTRIBUTE if self._is_measured else _BY_TABLE)
+        if self.is_directed and not self.has_measurements:
             notes.insert(0, "directions left out: every link works both ways")
         return notes
 
 
-def link_advice(
-    names: Collection[str], table: str = "a table with the columns source, target, and pdr or loss"
-) -> list[str]:
+def link_advice(names: Collection[str], how_to_add_losses: str) -> list[str]:
     """Return notes that say what to do instead of ignored link attributes that look like losses, delays or costs.
 
-    `table` says how the user can give the links as a table.
+    `how_to_add_losses` says how the user can give the links delivery ratios.
     """
-    how_to_add_losses = f'give the links as {table}, and choose the radio "measured"'
     losses = [
         attribute
         for attribute in names
@@ -133,9 +142,7 @@ def link_advice(
     ]
     how_to_worsen = f"each link counts as one hop; to make some links worse, {how_to_add_losses}"
     if any(_SIGNAL.search(attribute) and attribute.lower() not in SIGNALS for attribute in costs):
-        how_to_worsen += (
-            '; or name the signal exactly snr (dB) or rssi (dBm), and choose "lora" or "log-distance"'
-        )
+        how_to_worsen += "; or name the signal exactly snr (dB) or rssi (dBm)"
     advice = (
         (losses, f"to simulate the losses, {how_to_add_losses}"),
         (delays, "a link cannot have its own delay, but radio.delay_s sets the delay of all links"),

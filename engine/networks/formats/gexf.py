@@ -2,10 +2,10 @@
 
 from typing import Any
 
-from engine.networks.explicit import OWN_KEYS, SIGNALS
+from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats.attributes import Unused, point_in, position_in
 from engine.networks.formats.draft import Draft, NetworkFile
-from engine.networks.formats.drawings import styles_in
+from engine.networks.formats.drawings import has_styles
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.formats.xml_reader import elements, local_name
@@ -35,12 +35,14 @@ def _read(content: Content) -> NetworkFile:
                 where = f"{content.name}, edge {len(edges) + 1:,}"
                 edges.append((where, element.get("source"), element.get("target"), values))
                 unused.is_directed |= element.get("type") == "directed"
-                unused.link({"weight": element.get("weight", 1), **values}, ("networkx_key", *SIGNALS))
+                unused.link(
+                    {"weight": element.get("weight", 1), **values}, ("networkx_key",), is_measured=True
+                )
             element.clear()
     for where, source, target, values in edges:
         a, b = draft.end(source, f"{where}, source"), draft.end(target, f"{where}, target")
         draft.link(a, b, where)
-        draft.radio.link(a, b, values, where)
+        draft.measure(a, b, values, where)
     draft.notes += unused.notes()
     return draft.finish("gexf", content.name)
 
@@ -66,7 +68,7 @@ def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unus
     if viz_position is not None and (point := point_in(dict(viz_position.attrib))):
         position, position_keys = [point[0], -point[1]], ()  # in Gephi y grows upwards
         draft.is_drawing = True
-    draft.drawing_signs |= styles_in(values)
+    draft.looks_drawn |= has_styles(values)
     lat_lon = place_in(values)
     node_id = draft.node(node.get("id"), where, node.get("label"), position, lat_lon)
     draft.radio.node(node_id, values, where)

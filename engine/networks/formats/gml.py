@@ -10,10 +10,11 @@ from typing import Any
 
 from engine.core.errors import ScenarioError
 from engine.documents.limits import MAX_DEPTH, MAX_ID
-from engine.networks.explicit import OWN_KEYS, SIGNALS
+from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats.attributes import POSITIONS, Unused, number_in, position_in
 from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
-from engine.networks.formats.drawings import styles_in
+from engine.networks.formats.drawings import has_styles
+from engine.networks.formats.edge_ratios import transmit_quality
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.network import Network
@@ -84,7 +85,7 @@ def _add_nodes(nodes: list[tuple[dict[str, Any], str]], draft: Draft, unused: Un
         unused.node(node, ("id", "label", "name", *OWN_KEYS, *position_keys), has_place=lat_lon is not None)
         # A position from the `graphics` block belongs to a drawing, and is not in metres.
         draft.is_drawing |= position_keys == ("graphics",)
-        draft.drawing_signs |= styles_in(node)
+        draft.looks_drawn |= has_styles(node)
         name = node.get("name") if isinstance(node.get("name"), str) else node.get("label")
         ids[file_id] = draft.node(
             node["label"] if labels_are_ids else file_id, where, name, position, lat_lon
@@ -96,19 +97,19 @@ def _add_nodes(nodes: list[tuple[dict[str, Any], str]], draft: Draft, unused: Un
 def _add_link(edge: dict[str, Any], where: str, ids: dict[str, str], draft: Draft, unused: Unused) -> None:
     """Add a GML edge to the draft. `ids` has the nodes' ids in the network by their ids in the file.
 
-    The link gets delivery ratios if `tq` (forward) and `tqback` (reverse) both lie between 0 and 1. Raises ScenarioError.
+    `tq` (forward) and `tqback` (reverse) are delivery ratios. Raises ScenarioError.
     """
     ends = []
     for end in ("source", "target"):
         file_id = draft.id_of(edge.get(end), f"{where}, {end}")
         ends.append(ids[file_id] if file_id in ids else draft.end(file_id, f"{where}, {end}"))
-    ratios = edge.get("tq"), edge.get("tqback")
     quality = None
-    if all(isinstance(q, int | float) and 0 <= q <= 1 for q in ratios):
-        quality = (float(ratios[0] or 0), float(ratios[1] or 0))
+    if "tq" in edge or "tqback" in edge:
+        there, back = (transmit_quality(edge.get(key), f"{where}, {key}") for key in ("tq", "tqback"))
+        quality = there, back
     draft.link(ends[0], ends[1], where, quality)
-    draft.radio.link(ends[0], ends[1], edge, where)
-    unused.link(edge, ("source", "target", "id", "key", *SIGNALS, *(("tq", "tqback") if quality else ())))
+    draft.measure(ends[0], ends[1], edge, where)
+    unused.link(edge, ("source", "target", "id", "key", "tq", "tqback"), is_measured=True)
 
 
 def _position(node: dict[str, Any]) -> tuple[list[float], tuple[str, ...]]:

@@ -4,10 +4,10 @@ from typing import Any
 from xml.sax.saxutils import escape, quoteattr
 
 from engine.core.errors import ScenarioError
-from engine.networks.explicit import OWN_KEYS, SIGNALS
+from engine.networks.explicit import OWN_KEYS
 from engine.networks.formats.attributes import Unused, position_in
 from engine.networks.formats.draft import OWN_UNIT, Draft, NetworkFile, own_unit
-from engine.networks.formats.drawings import styles_in
+from engine.networks.formats.drawings import has_styles
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.geography import place_in
 from engine.networks.formats.xml_reader import elements, local_name
@@ -82,7 +82,7 @@ class _Reader:
         if tag == "edge":
             self.edges.append((where, values | {end: element.get(end, "") for end in ("source", "target")}))
             self.unused.is_directed |= element.get("directed") == "true"
-            self.unused.link(values, ("tq", "tq_back", "id", "key", "edgegraphics", *SIGNALS))
+            self.unused.link(values, ("tq", "tq_back", "id", "key", "edgegraphics"), is_measured=True)
         elif is_folder(element):
             self.folders.append((where, element.get("id")))
         else:
@@ -99,7 +99,7 @@ class _Reader:
         for where, values in self.edges:
             a, b = (self.draft.end(values[end], f"{where}, {end}") for end in ("source", "target"))
             self.draft.link(a, b, where, _quality(values, where))
-            self.draft.radio.link(a, b, values, where)
+            self.draft.measure(a, b, values, where)
         self.draft.notes += self.unused.notes()
         return self.draft.finish("graphml", self.name)
 
@@ -126,7 +126,7 @@ def _read_node(draft: Draft, node: Any, values: dict[str, str], where: str, unus
     draft.radio.node(node_id, values, where)
     draft.is_drawing |= bool(shape_centre) and not position
     non_empty = {key: value for key, value in values.items() if value}
-    draft.drawing_signs |= styles_in(non_empty)
+    draft.looks_drawn |= has_styles(non_empty)
     unused.node(non_empty, (*_NAMES, *OWN_KEYS, *position_keys), has_place=lat_lon is not None)
 
 

@@ -2,10 +2,8 @@
 
 from typing import Literal, Self, TypeAlias
 
-NoteKind: TypeAlias = Literal[
-    "remark", "other-reading", "other-channel", "inactive-nodes", "offered-range", "needs-measured"
-]
-NoteForm: TypeAlias = Literal["file", "network", "radio"]
+NoteKind: TypeAlias = Literal["remark", "other-reading", "other-channel", "inactive-nodes", "offered-range"]
+NoteForm: TypeAlias = Literal["file", "network"]
 
 FORMS: dict[NoteKind, NoteForm | None] = {
     "remark": None,
@@ -13,7 +11,6 @@ FORMS: dict[NoteKind, NoteForm | None] = {
     "other-channel": "file",
     "inactive-nodes": "file",
     "offered-range": "network",
-    "needs-measured": "radio",
 }
 """The form with the setting that each kind advises. `file` has the choices of how to read the file."""
 

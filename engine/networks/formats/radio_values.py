@@ -1,7 +1,7 @@
 """Collects the signals of links and the values of nodes, which all formats give under the same names.
 
 A reader does not know the radio, and most radios need none of these values. An unusable value is therefore no error
-here. It is recorded in the topology's `unusable`, so that a run which uses its column can warn.
+here. It is recorded in the topology's `unusable`, so that a run which uses its column is refused.
 """
 
 import re

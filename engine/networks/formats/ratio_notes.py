@@ -4,7 +4,6 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from itertools import compress
-from math import inf
 
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import number_in
@@ -14,7 +13,6 @@ from engine.networks.formats.ratio_columns import (
     MEASURES,
     MOST_COLUMNS,
     Columns,
-    counts_in,
     free_titles,
     has_shares,
     levels_in,
@@ -129,12 +127,10 @@ def _scale_of(table: Table, role: str, k: int) -> str:
 
 
 def _unused_measures(table: Table, used: Columns) -> list[str]:
-    """Return a note on counts that could not be used, or on a column that may hold ratios if no ratio was read."""
+    """Return a note on rows without frames, or on a column that may hold ratios if no ratio was read."""
     if uncounted := sorted(uncounted_lines(table, used)):
         more = f" and {len(uncounted) - 1:,} more" if uncounted[1:] else ""
-        return [
-            f"rows in which nothing was sent, or a count is not a number, give no delivery ratio: line {uncounted[0]}{more}"
-        ]
+        return [f"rows in which nothing was sent give no delivery ratio: line {uncounted[0]}{more}"]
     if not MEASURES.isdisjoint(used):
         return []
     # No ratio was read, so the links are lossless. The note is about the first column that could change that.
@@ -144,9 +140,6 @@ def _unused_measures(table: Table, used: Columns) -> list[str]:
     for k in range(len(table.titles[:MOST_COLUMNS])):
         if k not in taken_columns and (note := _note_on_unused_column(table, used, k)):
             return [note]
-    if counts := counts_in(free_titles(table, used)):
-        names = " and ".join(map(table.title, counts.values()))
-        return [f"the links lose nothing, because the counts {names} are missing or disagree in some rows"]
     return []
 
 
@@ -154,9 +147,6 @@ def _note_on_unused_column(table: Table, used: Columns, k: int) -> str:
     """Return advice on how to use the column as delivery ratios, or "" if nothing suggests that it holds any."""
     name = table.title(k)
     if not _may_hold_ratios(table, k):
-        # A column that is named as a ratio but has no numbers gets a note, unless `--columns` has switched it off.
-        if k >= table.settled and is_delivery_ratio(table.titles[k]) and not levels_in(table, k, inf):
-            return f"the links lose nothing, because {name} has no shares such as 0.9 or 90%"
         return ""
     # Values that are not fractions from 0 to 1 may be percentages.
     if not all(0 <= share <= 1 for share in shares_in(table, "loss", k)):

@@ -9,18 +9,17 @@ from statistics import fmean
 from engine.core.errors import ScenarioError
 from engine.networks.formats.cells import MISSING, number_in
 from engine.networks.formats.draft import Draft
-from engine.networks.formats.notes import Note
-from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, once
+from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, once, roles_at
 from engine.networks.formats.ratio_columns import (
     COUNTS,
     MEASURES,
     MOST_COLUMNS,
     Columns,
     counted_shares,
+    counts_in,
     free_titles,
     has_shares,
     has_time,
-    levels_in,
     measures_in,
 )
 from engine.networks.formats.scales import has_percentages, shares_in
@@ -28,48 +27,53 @@ from engine.networks.formats.titles import (
     is_delivery_ratio,
     is_loss,
     is_ratio_back,
+    may_be_ratio,
     word_and_unit,
 )
 from engine.networks.weak_links import NEVER
 
-_NEEDS_MEASURED = Note.of(
-    "needs-measured", 'only the radio "measured" applies the delivery ratios of the links'
-)
+_SHARES = "a share from 0 to 1, or a percentage below a column name with %"
 _Pair = tuple[str, ...]
 
 
-def without_odd_ratios(table: Table) -> Table:
-    """Return the table with invalid delivery ratios, such as `-1` or `timeout`, emptied and noted.
+def check_ratios(table: Table, used: Columns) -> None:
+    """Raise ScenarioError if invalid values, such as `-1` or `timeout`, would make the links of a table lossless.
 
-    A column is cleaned only if at least half of its values are valid.
+    `used` has the column index by role. A column with such a value gets no role by its name.
     """
-    for k, title in free_titles(table, {}).items():
-        cells = (
-            cells_of(table, k) if is_delivery_ratio(title) or is_loss(title) or is_ratio_back(title) else []
-        )
-        levels = {row_index: level_in(cell) for row_index, cell in enumerate(cells) if cell not in MISSING}
-        are_shares = has_percentages(table, k) or any(0 < (level or 0) < 1 for level in levels.values())
-        largest_valid = 100 if are_shares else inf  # other columns may hold counts or decibels
-        # A level of None is a word with no known value.
-        invalid_rows = {
-            row_index
-            for row_index, level in levels.items()
-            if level is None or not 0 <= level <= largest_valid
-        }
-        if 0 < 2 * len(invalid_rows) <= len(levels):
-            cleaned = replace(table, rows=list(table.rows), notes=list(table.notes))
-            note = f"{table.title(k)} is not a share of frames, so these rows give no delivery ratio"
-            cleaned.note(note, [table.rows[row_index] for row_index in sorted(invalid_rows)])
-            for row_index in invalid_rows:
-                line, row, _ = table.rows[row_index]
-                cleaned.rows[row_index] = Row(line, [*row[:k], "", *row[k + 1 :]])
-            # The cleaned table is kept only if all remaining values are plausible. A loss above 1 may be in dB.
-            table = cleaned if levels_in(cleaned, k, 1 if is_loss(title) else 100) else table
-    return table
+    is_measured, titles = not MEASURES.isdisjoint(used), free_titles(table, used)
+    for k, title in titles.items():
+        is_named = is_ratio_back(title) or (not is_measured and (is_delivery_ratio(title) or is_loss(title)))
+        if not (is_named or (not is_measured and may_be_ratio(title))):
+            continue
+        levels = {cell: level_in(cell) for cell in cells_of(table, k) if cell not in MISSING}
+        # A quality may have any scale, so it counts only if it has fractions. A loss above 1 may be in dB.
+        if is_named or any(0 < (level or 0) < 1 for level in levels.values()):
+            is_percent = has_percentages(table, k) or any("%" in cell for cell in levels)
+            most = inf if not is_named else 1 if is_loss(title) and not is_percent else 100
+            invalid = {cell for cell, level in levels.items() if level is None or not 0 <= level <= most}
+            for row in compress(table.rows, map(invalid.__contains__, cells_of(table, k))):
+                raise table.error(
+                    row, f"{_SHARES}; or {_without(used, k)}", f"{table.title(k)} is not a delivery ratio"
+                )
+    if not is_measured and (counts := counts_in(titles)):
+        names = " and ".join(map(table.title, counts.values()))
+        allowed = f"counts of frames that agree in each row; or {_without(used, max(counts.values()))}"
+        raise table.error(None, allowed, f"the counts {names} are missing or disagree in some rows")
+
+
+def _without(used: Columns, k: int) -> str:
+    """Return the advice on how to read the table without column k."""
+    roles = roles_at(**used)
+    return f"--columns={','.join([*roles, *'-' * (k + 1 - len(roles))])} to ignore the column"
 
 
 def uncounted_lines(table: Table, used: Columns) -> set[int]:
-    """The lines in which nothing was sent, or a count is no number, such as `timeout`."""
+    """Return the lines in which nothing was sent. Raises ScenarioError for a count that is no number, such as `timeout`."""
+    for k in (used[role] for role in COUNTS if role in used):
+        for row, cell in zip(table.rows, cells_of(table, k), strict=True):
+            if cell not in MISSING and number_in(cell) is None:
+                raise table.error(row, "a number of frames", f"{table.title(k)} is not a count")
     shares = [] if used.keys().isdisjoint(COUNTS) else counted_shares(table, used)
     return {row.line for row in compress(table.rows, map(isnan, shares))}
 
@@ -78,7 +82,7 @@ def uncounted_lines(table: Table, used: Columns) -> set[int]:
 def may_be_directed(table: Table) -> bool:
     """Whether a column may give the two directions of a link different ratios or times."""
     columns = range(len(table.titles[:MOST_COLUMNS]))
-    has_measures = any(measures_in(without_odd_ratios(table), {}))
+    has_measures = any(measures_in(table, {}))
     return has_measures or any(has_shares(table, k) or table.has_times(k) for k in columns)
 
 
@@ -93,6 +97,8 @@ def ratios_in(table: Table, used: Columns) -> list[float | None]:
     factors = _factors(table, used)
     if not factors:
         return [1.0] * len(table.rows)
+    if "loss" in used:
+        _check_losses(table, cells_of(table, used["loss"]))
     pdr_cells = cells_of(table, used["pdr"]) if "pdr" in used else ["1"] * len(table.rows)
     unknown_lines = uncounted_lines(table, used) | _lines_without_loss(table, used)
     ratios: list[float | None] = []
@@ -104,6 +110,14 @@ def ratios_in(table: Table, used: Columns) -> list[float | None]:
         # If an earlier factor, such as a state of `down`, is 0, the ratio is 0 even though the last factor is unknown.
         ratios.append(None if is_unknown and all(shares[:-1]) else abs(prod(shares, start=1.0)))
     return ratios
+
+
+def _check_losses(table: Table, cells: list[str]) -> None:
+    """Raise ScenarioError for an unknown word among numbers. A column of only words says whether a frame was lost."""
+    if any(number_in(cell.rstrip(" %")) is not None for cell in set(cells)):
+        for row, cell in zip(table.rows, cells, strict=True):
+            if cell not in MISSING and level_in(cell) is None:
+                raise not_a_ratio(table, row)
 
 
 def _factors(table: Table, used: Columns) -> list[list[float]]:
@@ -137,9 +151,7 @@ def _has_unclear_scale(table: Table, used: Columns, cell: str) -> bool:
 
 def not_a_ratio(table: Table, row: Row) -> ScenarioError:
     """The error for a row without a valid delivery ratio."""
-    return table.error(
-        row, "a share from 0 to 1, or a percentage below a column name with %", "not a delivery ratio"
-    )
+    return table.error(row, _SHARES, "not a delivery ratio")
 
 
 def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft: Draft) -> None:
@@ -164,7 +176,7 @@ def add_links(table: Table, used: Columns, ends: Sequence[Sequence[str]], draft:
     draft.notes += _notes_on_means(measured, means)
     if means and (unmeasured := sum(not any(quality) for quality in draft.links.values())):
         draft.notes.append(
-            "links whose delivery ratio is empty or invalid count as lossless "
+            "links whose delivery ratio is empty count as lossless "
             f'(their quality 0 means "not reported"): {unmeasured:,}'
         )
 
@@ -215,12 +227,10 @@ def _notes_on_failed_rows(
 
 
 def _notes_on_means(measured: dict[_Pair, list[float]], means: dict[_Pair, float]) -> Iterator[str]:
-    """Yield the notes on one-way links, on the radio model that uses the ratios, and on averaging."""
+    """Yield the notes on one-way links and on averaging."""
     # A direction counts if it delivers frames while its reverse has the ratio NEVER, which stands for a measured 0.
     if one_way := sum(ratio > NEVER == means.get(pair[::-1]) for pair, ratio in means.items()):
         yield f"links that work in one direction only: {one_way:,}"
-    if means:
-        yield _NEEDS_MEASURED
     if any(values[1:] for values in measured.values()):
         yield "the delivery ratios of several rows for the same direction were averaged"
 

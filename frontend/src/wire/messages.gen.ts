@@ -855,9 +855,9 @@ export interface FileNote {
   /** it names the choices of a form instead of command-line options */
   text: string;
   /** a `remark` advises no setting; later versions may add kinds */
-  kind: 'remark' | 'other-reading' | 'other-channel' | 'inactive-nodes' | 'offered-range' | 'needs-measured';
+  kind: 'remark' | 'other-reading' | 'other-channel' | 'inactive-nodes' | 'offered-range';
   /** the form with the setting that it advises; `file` has the choices of how to read the file */
-  form: 'file' | 'network' | 'radio' | null;
+  form: 'file' | 'network' | null;
 }
 
 /** The beginning of a file, and the formats that fit it. */

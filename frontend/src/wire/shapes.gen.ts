@@ -144,7 +144,7 @@ export const SHAPES = {
 
   FileLines: {"file": "string", "lines": {"list": "number"}},
 
-  FileNote: {"text": "string", "kind": {"is": ["remark", "other-reading", "other-channel", "inactive-nodes", "offered-range", "needs-measured"]}, "form": {"any": [{"is": ["file", "network", "radio"]}, "null"]}},
+  FileNote: {"text": "string", "kind": {"is": ["remark", "other-reading", "other-channel", "inactive-nodes", "offered-range"]}, "form": {"any": [{"is": ["file", "network"]}, "null"]}},
 
   FilePreview: {"first_lines": {"list": "string"}, "first_rows": {"list": {"list": "string"}}, "columns": {"list": "string"}, "candidates": {"list": "string"}, "channels": {"list": "number"}, "readings": {"list": "FileCandidate"}, "sheets": {"list": "string"}, "allowed": "string"},
 

@@ -114,7 +114,6 @@ NOTES = [
     (FROM_MQTT, "“Only active nodes” leaves them out", "inactive-nodes", "file"),
     (POSITIONS, "colour", "remark", None),
     (POSITIONS, "to begin with", "offered-range", "network"),
-    ("source,target,pdr\na,b,0.5\nb,a,0.6\n", "measured", "needs-measured", "radio"),
     (K7, "the list of channels chooses another", "other-channel", "file"),
     ("source,target,share\na,b,0.5\nb,c,0.6\n", "columns “source, target, pdr”", "other-reading", "file"),
     ("source,target,weight\na,b,0\nb,c,7\n", "columns “source, target, state”", "other-reading", "file"),

@@ -17,7 +17,15 @@ from engine.networks.formats.draft import NetworkFile
 from engine.networks.formats.format import Content, Format
 from engine.networks.formats.left_out import other_ratios, with_rivals
 from engine.networks.formats.notes import Note
-from engine.networks.formats.parsed_table import Row, Table, cells_of, level_in, notes_on_ends, series_in
+from engine.networks.formats.parsed_table import (
+    Row,
+    Table,
+    cells_of,
+    level_in,
+    notes_on_ends,
+    roles_at,
+    series_in,
+)
 from engine.networks.formats.ratio_columns import MEASURES
 from engine.networks.formats.ratio_notes import notes_on_measures
 from engine.networks.formats.ratios import (
@@ -195,8 +203,12 @@ def _as_changes(rows: _Rows, times: list[float], changes: list[_Change]) -> Netw
     """Return the network in which each row sets the ratio or the state of a link until the link's next row."""
     notes = rows.recording.draft.notes
     sent = series_in(rows.table, rows.columns["sent"]) if "sent" in rows.columns else []
-    if _keeps_growing(sent, times, rows.ends):
-        notes.append("the growing counts were read per interval; if they are totals, use their differences")
+    if "sent" not in rows.table.columns and _keeps_growing(sent, times, rows.ends):
+        roles = ",".join(roles_at(**{role: k for role, k in rows.columns.items() if role != "date"}))
+        allowed = (
+            f"the differences between the totals; or --columns={roles} if each row counts its own interval"
+        )
+        raise rows.table.error(None, allowed, "the counts keep growing, as running totals do")
     # A bare state, such as `up`, applies to both directions of a link.
     if not rows.has_ratios:
         changes = _without_direction(changes)

@@ -205,17 +205,16 @@ def test_a_workbook_cell_formatted_as_a_percentage_does_not_rescale_the_other_ce
 
 @pytest.mark.parametrize("odd", ["-1", "999", "<0.01", "timeout", "#DIV/0!"])
 @pytest.mark.parametrize(("title", "cells"), [("pdr", ("0.9", "0")), ("loss (%)", ("10", "100"))])
-def test_an_invalid_delivery_ratio_in_one_row_does_not_discard_those_of_other_rows(title, cells, odd):
-    file = opened(f"src,dst,{title}\na,b,{cells[0]}\nb,c,{cells[1]}\nc,d,{odd}\n")
-    assert (links(file), ratios(file)["a", "b"]) == ("a~b c~d", 0.9)
-    assert any("give no delivery ratio: line 4" in note for note in file.network.notes)
+def test_an_invalid_delivery_ratio_in_one_row_is_refused(title, cells, odd):
+    with pytest.raises(ScenarioError, match=r"line 4: .* is not a delivery ratio"):
+        opened(f"src,dst,{title}\na,b,{cells[0]}\nb,c,{cells[1]}\nc,d,{odd}\n")
 
 
 @pytest.mark.parametrize(
     ("data", "expected"),
     [
-        ("src,dst,loss\na,b,0.8\na,b,timeout\nb,c,0.5\n", 0.2),
-        ("src,dst,pdr,pdr_reverse\nb,a,0.9,0.2\nb,c,0.5,-1\n", 0.2),
+        ("src,dst,loss\na,b,0.8\na,b,\nb,c,0.5\n", 0.2),
+        ("src,dst,pdr,pdr_reverse\nb,a,0.9,0.2\nb,c,0.5,\n", 0.2),
         ("Link,,pdr\nfrom,to,\na,b,0.2\nb,c,1\n", 0.2),
     ],
 )
@@ -224,9 +223,10 @@ def test_the_table_reader_keeps_the_valid_delivery_ratio_of_a_link(data, expecte
 
 
 @pytest.mark.parametrize(("title", "cells"), [("loss", "0 1 500 1000"), ("prr", "990 80 0 1000")])
-def test_a_ratio_column_on_an_unknown_scale_removes_no_links(title, cells):
+def test_a_ratio_column_on_an_unknown_scale_is_refused(title, cells):
     rows = "".join(f"n{k},n{k + 1},{cell}\n" for k, cell in enumerate(cells.split()))
-    assert links(opened(f"src,dst,{title}\n{rows}")) == "n0~n1 n1~n2 n2~n3 n3~n4"
+    with pytest.raises(ScenarioError, match=f"{title} is not a delivery ratio"):
+        opened(f"src,dst,{title}\n{rows}")
 
 
 @pytest.mark.parametrize("title", ["uptime_min", "admin", "interval (min)", "min"])
@@ -328,7 +328,7 @@ def test_rows_named_min_and_max_are_nodes_unless_they_hold_the_extremes_of_the_c
 
 
 def test_the_columns_option_suggested_for_a_loss_column_keeps_the_link_direction():
-    notes = opened("dst_mac,src_mac,loss\nb,a,10\na,b,80\nc,b,5\n").network.notes
+    notes = opened("dst_mac,src_mac,score\nb,a,0.1\na,b,0.8\nc,b,0.05\n").network.notes
     assert any("--columns=target,source,loss" in note for note in notes)
 
 
@@ -341,10 +341,11 @@ def test_a_first_row_with_a_missing_time_is_not_taken_for_a_header():
         opened("gw,s1,unknown\ns2,s3,10:00:00\ns3,s4,11:00:00\n")
 
 
-def test_delivery_ratios_on_an_unknown_scale_get_a_note_whose_advice_makes_them_readable():
+def test_delivery_ratios_on_an_unknown_scale_are_refused_until_all_can_be_percentages():
     text = "src,dst,pdr\na,b,90\nb,c,80\nc,d,255\n"
-    assert any("lose nothing; if pdr is a percentage" in note for note in opened(text).network.notes)
-    assert ratios(opened(text.replace("pdr", "pdr (%)")))["a", "b"] == 0.9
+    with pytest.raises(ScenarioError, match="a percentage below a column name with %"):
+        opened(text)
+    assert ratios(opened(text.replace("255", "55")))["a", "b"] == 0.9
 
 
 @pytest.mark.parametrize("rate", [4, 15, 25, 30, 60])
@@ -448,8 +449,9 @@ def test_losses_are_read_as_percentages_if_a_caption_or_a_unit_column_says_so(ca
     assert any("read in percent" in note for note in found.network.notes) == (ratio > 0.5)
 
 
-def test_a_column_of_unreadable_ratios_gets_a_note():
-    assert "the links lose nothing" in str(opened("src,dst,pdr\na,b,90/100\nb,c,0/100\n").network.notes)
+def test_a_column_of_unreadable_ratios_is_refused():
+    with pytest.raises(ScenarioError, match="pdr is not a delivery ratio"):
+        opened("src,dst,pdr\na,b,90/100\nb,c,0/100\n")
 
 
 @pytest.mark.parametrize("text", ["a -> b, c\nb -> d\n", "a -> b, c\nb -> d, a\n"])

@@ -34,8 +34,8 @@ def test_gexf_labels_positions_and_degrees_are_read() -> None:
     assert found.topology.nodes[0] == NodeSpec(id="a", name="Anna", x=1, y=-2)
     assert found.notes == (
         "attributes of links left out: weight",
-        "the links' weight will not be simulated: each link counts as one hop; to make some links worse, give the links as "
-        'a table with the columns source, target, and pdr or loss, and choose the radio "measured"',
+        "the links' weight will not be simulated: each link counts as one hop; to make some links worse, "
+        "give each link an attribute pdr or loss, from 0 to 1",
         "nodes added that only links name: 1",
         "repeated links merged: 1",
     )

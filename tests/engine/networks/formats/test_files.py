@@ -193,8 +193,7 @@ def test_directed_netjson_graphml_and_gml_files_are_read_with_their_labels() -> 
         (
             "attributes of links left out: cost",
             "the links' cost will not be simulated: each link counts as one hop; "
-            "to make some links worse, give the links as "
-            'a table with the columns source, target, and pdr or loss, and choose the radio "measured"',
+            "to make some links worse, give each link an attribute pdr or loss, from 0 to 1",
             "repeated links merged: 1",
         ),
     )

@@ -120,7 +120,7 @@ def test_dot_labels_and_positions_are_read_and_ignored_attributes_are_reported()
         "attributes of nodes left out: color",
         "attributes of links left out: weight",
         "the links' weight will not be simulated: each link counts as one hop; to make some links worse, give the links as "
-        'a table with the columns source, target, and pdr or loss, and choose the radio "measured"',
+        "a table with the columns source, target, and pdr or loss",
     )
 
 

@@ -66,27 +66,33 @@ def test_a_delivery_ratio_of_0_is_not_mistaken_for_an_unmeasured_link():
     assert (topology.links, topology.quality) == ((("b", "c"),), ((0.05, NEVER),))
 
 
-def test_an_invalid_frame_count_in_one_row_does_not_discard_the_counts_of_other_rows():
+def test_a_row_without_frames_does_not_discard_the_counts_of_other_rows():
     text = "src,dst,sent,lost\na,b,{}\nb,c,10,10\nb,d,10,5\n"
     assert links(opened(text.format("10,"))) == "a~b b~d"
-    found = opened(text.format("#REF!,1"))
+    found = opened(text.format("0,0"))
     assert (links(found), ratios(found)["b", "d"]) == ("a~b b~d", 0.5)
-    note = "rows in which nothing was sent, or a count is not a number, give no delivery ratio: line 2"
+    note = "rows in which nothing was sent give no delivery ratio: line 2"
     assert note in found.network.notes
 
 
 @pytest.mark.parametrize("time", [[], ["time"]])
-def test_a_word_in_a_column_of_frame_counts_is_reported(time):
+def test_a_word_in_a_column_of_frame_counts_is_refused(time):
     rows = ([0] * len(time) + [row] for row in ("a,b,10,4", "b,c,10,timeout", "c,d,10,0"))
-    found = opened(as_csv([*time, "src,dst,sent,received"], *rows))
-    assert (links(found), ratios(found)["a", "b"]) == ("a~b" if time else "a~b b~c", 0.4)
-    note = "rows in which nothing was sent, or a count is not a number, give no delivery ratio: line 3"
-    assert note in found.network.notes
+    with pytest.raises(ScenarioError, match="line 3: received is not a count"):
+        opened(as_csv([*time, "src,dst,sent,received"], *rows))
 
 
-def test_contradictory_counts_of_sent_and_received_frames_are_reported():
-    notes = opened("src,dst,sent,received\na,b,10,4\nb,c,10,12\n").network.notes
-    assert "the counts sent and received are missing or disagree" in notes[-1]
+def test_contradictory_counts_of_sent_and_received_frames_are_refused():
+    with pytest.raises(ScenarioError, match="the counts sent and received are missing or disagree"):
+        opened("src,dst,sent,received\na,b,10,4\nb,c,10,12\n")
+
+
+def test_counts_that_grow_like_totals_need_their_roles():
+    text = "time,src,dst,sent,received\n0,a,b,10,10\n6,a,b,20,20\n12,a,b,30,15\n"
+    columns = ["time", "source", "target", "sent", "received"]
+    with pytest.raises(ScenarioError, match=f"running totals.*--columns={','.join(columns)} "):
+        opened(text)
+    assert opened(text, columns=columns).network.topology.trace.ratios[0][-1] == (12, 0.5, 0.5)
 
 
 def test_a_column_of_lost_frames_in_percent_is_not_read_as_a_frame_count():
@@ -110,7 +116,7 @@ def test_the_columns_option_can_mark_a_column_with_an_unknown_name_as_the_delive
 
 
 @pytest.mark.parametrize(
-    "column", ["weight,0.5", "loss,70", "loss (dB),0.5", "quality,200", "delivery,Monday"]
+    "column", ["weight,0.5", "loss (dB),70", "loss (dB),0.5", "quality,200", "quality,good"]
 )
 def test_weights_decibels_and_words_are_not_read_as_delivery_ratios(column):
     assert opened("source,target,{}\na,b,{}\n".format(*column.split(","))).network.topology.quality is None
@@ -293,7 +299,6 @@ def test_choices_for_an_ambiguous_table_that_have_the_same_links_show_a_distingu
 @pytest.mark.parametrize(
     ("text", "note"),
     [
-        ("time,src,dst,sent,received\n0,a,b,10,10\n6,a,b,20,20\n12,a,b,30,20\n", "if they are totals"),
         ("Monday\nsrc,dst,pdr\na,b,0.9\n\nRun 2\nsrc,dst,pdr\na,b,0.7\n", "no links: 1, such as Run 2"),
         ("X,Y,name\n11.5,48.1,a\n11.9,48.4,b\n12.2,48.2,c\n", "if they are degrees"),
         ("src,dst\nmill,barn.\nbarn,well\n", "ids that look alike"),

@@ -209,11 +209,12 @@ def test_an_exported_network_keeps_the_unit_of_its_positions(form, unit):
         lambda graph: ["graph {", *(f'{v} [pos="{x},0"]' for v, x in graph.nodes(data="x")), "}"],
     ],
 )
-def test_a_graph_file_with_positions_but_no_links_gets_a_suggested_radio_range(write):
+def test_a_graph_file_with_positions_but_no_links_gets_links_from_a_suggested_range(write):
     graph = nx.Graph()
     graph.add_nodes_from((node, {"x": 20.0 * k, "y": 0.0}) for k, node in enumerate("abc"))
-    found = open_file("\n".join(write(graph)).encode()).network
-    assert (found.needs_range, found.topology.range_m) == (True, 24)
+    text = "\n".join(write(graph))
+    found, is_drawing = open_file(text.encode()).network, text.startswith(("*vertices", "graph {"))
+    assert (found.needs_range, found.topology.range_m) == ((False, None) if is_drawing else (True, 24))
     assert found.topology.build().links == ((0, 1), (1, 2))
 
 

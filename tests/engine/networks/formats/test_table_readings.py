@@ -807,10 +807,11 @@ def test_the_row_count_below_an_sql_query_result_is_not_read_as_data(rows, foote
     assert ids(opened(f"{rows}\n{footer}\n", "x.txt")) == ["a", "b", "c"]
 
 
-def test_a_ditto_mark_and_percentages_without_a_sign_get_a_note():
+def test_a_ditto_mark_gets_a_note_and_percentages_without_a_sign_are_refused():
     assert 'missing values or lists: "' in str(opened('From,To\ngw,a\n"""",b\n').network.notes)
     text = "src,dst,packet_loss\na,b,0\nb,c,1.5\n"
-    assert "add % to its name" in str(opened(text).network.notes)
+    with pytest.raises(ScenarioError, match="a percentage below a column name with %"):
+        opened(text)
     assert opened(text.replace("loss", "loss %")).network.topology.quality[1][0] == 0.985
 
 
