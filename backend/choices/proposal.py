@@ -34,7 +34,6 @@ from engine.run.warnings.direct_links import direct_links
 from engine.run.warnings.overload import expected_overload
 from engine.scenario import automatic_area
 from engine.scenario.automatic.record import automatic_values
-from engine.scenario.ignored import given_up_warnings
 from engine.scenario.scenario import Scenario, load_scenario
 
 MOST_REMEDIES = 3
@@ -91,7 +90,6 @@ def propose(
     # The preview of a file and the drawing editor show the partitions of an explicit network themselves.
     if chosen == "network" and not isinstance(scenario.topology, Explicit):
         warnings += links.of_range(network)
-    warnings = given_up_warnings(scenario) + warnings
     proposal.warnings, proposal.warning_details = (
         texts(warnings),
         details(warnings, setup.protocol),

@@ -16,9 +16,9 @@ from engine.core.errors import ScenarioError
 from engine.documents.limits import radio_within
 from engine.mobility.static import Static
 from engine.networks.builtin import Builtin, catalogue
-from engine.networks.explicit import SIGNALS
 from engine.networks.network import Network
-from engine.radios.own_mesh import used_fields
+from engine.radios.network_fit import check_scale
+from engine.radios.own_mesh import uses_signals
 from engine.radios.registry import Models
 from engine.registry import protocol, protocols
 from engine.run.setup.checks import check_workload
@@ -81,8 +81,10 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
 
 def _check_radio(scenario: Scenario, network: Network) -> None:
     """Raise ScenarioError if the network lacks the positions or measured link losses that the scenario's radio needs."""
-    has_signals = not set(SIGNALS).isdisjoint(used_fields(scenario.radio, scenario.topology))
-    if spacing_m(scenario.topology, scenario.radio) is None and not has_signals:
+    check_scale(scenario.radio, scenario.topology)
+    if spacing_m(scenario.topology, scenario.radio) is None and not uses_signals(
+        scenario.radio, scenario.topology
+    ):
         scenario.radio.check_network(network)
     check_measured(scenario.radio, network)
 

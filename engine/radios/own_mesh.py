@@ -222,39 +222,43 @@ def unusable(topology: Source, key: str) -> str:
     return reasons.get(key, "")
 
 
-def node_fields(radio: Propagation) -> list[str]:
-    """Return the values of nodes that this radio uses where the links follow from positions."""
-    return ["tx_dbm", "gain_dbi", *["antenna_height_m"] * radio.uses_heights]
-
-
 def used_fields(radio: Radio, topology: Source) -> list[str]:
-    """Return the signals and the values of nodes that this radio prefers on this topology, where they are given."""
+    """Return the signals and the values of nodes that this radio uses on this topology, where they are given."""
     if not isinstance(radio, Propagation):
         return []
     if isinstance(topology, Explicit):
         for key in SIGNALS:
             if unusable(topology, key) or any(x != (None, None) for x in getattr(topology, key) or ()):
                 return [key, "tx_dbm", "gain_dbi"]
-    return node_fields(radio)
+    return ["tx_dbm", "gain_dbi", *["antenna_height_m"] * radio.uses_heights]
 
 
-def own_mesh(radio: Radio, topology: Source, seed: int, used: Sequence[str]) -> OwnMesh | None:
-    """Return the powers, or None if no link and no single node has any of the `used` fields. Raises ScenarioError."""
-    if not isinstance(radio, Propagation) or not used:
-        return None
-    is_measured = used[0] in SIGNALS
-    latest: list[OwnMesh] = radio.latest_mesh
-    for mesh in latest:
-        is_same = mesh.radio is radio and mesh.topology is topology
-        if is_same and (mesh.seed, mesh.is_measured) == (seed, is_measured):
-            return mesh
-    if isinstance(topology, Explicit) and is_measured:
-        if reason := unusable(topology, key := used[0]):
+def uses_signals(radio: Radio, topology: Source) -> bool:
+    """Return whether this radio takes the links of this topology from their signals."""
+    return not set(SIGNALS).isdisjoint(used_fields(radio, topology))
+
+
+def _check_usable(topology: Source, used: Sequence[str]) -> None:
+    """Raise ScenarioError if the network's file has an unusable value in one of the `used` columns."""
+    for key in used:
+        if reason := unusable(topology, key):
             allowed = (
                 f"a file in which {key} is corrected or removed, or a radio without powers, such as ideal"
             )
             problem = f"this radio needs {key}, but {reason}"
-            raise ScenarioError("topology", "an unusable value", allowed, problem)
+            raise ScenarioError(f"topology.unusable.{key}", "an unusable value", allowed, problem)
+
+
+def own_mesh(radio: Radio, topology: Source, seed: int) -> OwnMesh | None:
+    """Return the powers, or None if no link and no single node has any of the `used_fields`. Raises ScenarioError."""
+    if not isinstance(radio, Propagation):
+        return None
+    latest: list[OwnMesh] = radio.latest_mesh
+    for mesh in latest:
+        if mesh.radio is radio and mesh.topology is topology and mesh.seed == seed:
+            return mesh
+    _check_usable(topology, used := used_fields(radio, topology))
+    if isinstance(topology, Explicit) and used[0] in SIGNALS:
         mesh = _Measured(radio, topology, seed)
     else:
         mesh = Modelled(radio, topology, seed)

@@ -7,10 +7,9 @@ from engine.core.warning_kinds import Advice, RunWarning, WarningKind
 from engine.core.warning_text import titled
 from engine.networks.explicit import Explicit
 from engine.radios.lora import LoRa, described_settings
-from engine.radios.own_mesh import NEW_SITE, OwnMesh, unusable
+from engine.radios.own_mesh import NEW_SITE, OwnMesh, used_fields, uses_signals
 from engine.radios.propagation import Propagation
-from engine.scenario.mesh_use import Ignored, MeshUse
-from engine.scenario.overridden import overridden
+from engine.scenario.overridden import Ignored, overridden
 from engine.scenario.scenario import Scenario
 
 HEIGHT = "antenna_height_m"
@@ -20,21 +19,12 @@ MOST_NAMED = 3
 
 def ignored_warnings(scenario: Scenario) -> list[RunWarning]:
     """Return a warning for each kind of data that the radio leaves out."""
-    radio, use = scenario.radio, scenario.mesh_use()
-    found = [*use.given_up, *_heights(scenario, use)]
-    if isinstance(topology := scenario.topology, Explicit):
-        found += [*_of_links(scenario, topology, use), *_of_nodes(scenario, topology, use)]
+    radio, topology = scenario.radio, scenario.topology
+    found = [*_heights(scenario)]
+    if isinstance(topology, Explicit):
+        found += [*_of_links(scenario, topology), *_of_nodes(scenario, topology)]
     if isinstance(radio, Propagation):
-        found += overridden(scenario, radio, use)
-    return _as_warnings(found)
-
-
-def given_up_warnings(scenario: Scenario) -> list[RunWarning]:
-    """Return only the warnings about data that the radio would use, were it not for the rest of the scenario."""
-    return _as_warnings(scenario.mesh_use().given_up)
-
-
-def _as_warnings(found: list[Ignored]) -> list[RunWarning]:
+        found += overridden(scenario, radio)
     return [
         warning
         for subject, text, advice in found
@@ -42,11 +32,11 @@ def _as_warnings(found: list[Ignored]) -> list[RunWarning]:
     ]
 
 
-def _heights(scenario: Scenario, use: MeshUse) -> Iterator[Ignored]:
+def _heights(scenario: Scenario) -> Iterator[Ignored]:
     radio = scenario.radio
     if not scenario.sites().has(HEIGHT):
         return
-    if use.has_signals:
+    if uses_signals(radio, scenario.topology):
         yield Ignored(
             "heights",
             f"{titled(HEIGHT)} is ignored, because the links' signals include the heights. {NEW_SITE}",
@@ -56,7 +46,7 @@ def _heights(scenario: Scenario, use: MeshUse) -> Iterator[Ignored]:
         yield Ignored("heights", text, OTHER_RADIO)
 
 
-def _of_nodes(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[Ignored]:
+def _of_nodes(scenario: Scenario, topology: Explicit) -> Iterator[Ignored]:
     radio = scenario.radio
     has_powers = isinstance(radio, Propagation)
     if not has_powers and (keys := [key for key in topology.radio_fields() if key not in (HEIGHT, "role")]):
@@ -65,17 +55,13 @@ def _of_nodes(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[
             f"Choose {titled('lora')} or {titled('log-distance')}"
         )
         yield Ignored("powers", text, OTHER_RADIO)
-    for key in use.fields[use.has_signals :]:
-        if reason := unusable(topology, key):
-            yield Ignored(
-                f"unusable-{key}", f"Nodes with an unusable {titled(key)} get the default value: {reason}"
-            )
     is_projected = topology.origin is not None and topology.origin.globe  # z is then the earth's curvature
     if getattr(radio, "uses_heights", False) and not is_projected and any(node.z for node in topology.nodes):
         as_distance = (
             f"z only lengthens distances. For an antenna's height above the ground, use {titled(HEIGHT)}"
         )
-        yield Ignored("z", "z is ignored, because the links have signals" if use.has_signals else as_distance)
+        is_unused = uses_signals(radio, topology)
+        yield Ignored("z", "z is ignored, because the links have signals" if is_unused else as_distance)
 
 
 def links_without_signal(topology: Explicit) -> list[tuple[str, str]]:
@@ -97,10 +83,10 @@ def _named(
     return named + (f" and {len(links) - MOST_NAMED:,} more" if links[MOST_NAMED:] else "")
 
 
-def _of_links(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[Ignored]:
+def _of_links(scenario: Scenario, topology: Explicit) -> Iterator[Ignored]:
     radio, total = scenario.radio, len(topology.links)
-    if not use.has_signals:
-        if radio.needs_metres and total and not any(x.subject == "signals" for x in use.given_up):
+    if not uses_signals(radio, topology):
+        if radio.needs_metres and total:
             yield Ignored(
                 "links",
                 f"The radio {titled(radio.kind)} replaces the listed links ({total:,}) with links that follow "
@@ -108,7 +94,7 @@ def _of_links(scenario: Scenario, topology: Explicit, use: MeshUse) -> Iterator[
             )
         return
     if unknown := links_without_signal(topology):
-        key = use.fields[0]
+        key = used_fields(radio, topology)[0]
         yield Ignored(
             "links",
             f"The radio leaves out the links without {key}: {len(unknown):,} of {total:,} "

@@ -4,23 +4,33 @@ A share link leaves out a default that was written, so a setting counts as set o
 """
 
 from collections.abc import Iterator
+from typing import NamedTuple
 
+from engine.core.warning_kinds import NO_FORM, Advice
 from engine.core.warning_text import titled
 from engine.documents.wording import enumerated
 from engine.networks.explicit import SIGNALS, Explicit
 from engine.radios.lora import LoRa
-from engine.radios.own_mesh import has_all_powers
+from engine.radios.own_mesh import has_all_powers, used_fields, uses_signals
 from engine.radios.propagation import Propagation
-from engine.scenario.mesh_use import Ignored, MeshUse
 from engine.scenario.scenario import Scenario
 
 _OF_POSITIONS = ("path_loss_db", "exponent", "shadowing_db")
 """The settings that turn positions into signals."""
 
 
-def overridden(scenario: Scenario, radio: Propagation, use: MeshUse) -> Iterator[Ignored]:
+class Ignored(NamedTuple):
+    """The subject, the wording and the advice of a warning about data or settings that a run does not use."""
+
+    subject: str
+    text: str
+    advice: Advice = NO_FORM
+
+
+def overridden(scenario: Scenario, radio: Propagation) -> Iterator[Ignored]:
     """Yield a warning for each kind of setting that the scenario sets in vain."""
-    if use.has_signals and isinstance(scenario.topology, Explicit):
+    used = used_fields(radio, scenario.topology)
+    if uses_signals(radio, scenario.topology) and isinstance(scenario.topology, Explicit):
         yield from _by_signals(radio, scenario.topology)
     if isinstance(radio, LoRa) and _is_preset_replaced(radio):
         yield Ignored(
@@ -28,7 +38,7 @@ def overridden(scenario: Scenario, radio: Propagation, use: MeshUse) -> Iterator
             f"{titled('radio.preset')} has no effect, because {titled('spreading_factor')}, {titled('bandwidth_hz')} "
             f"and {titled('coding_rate')} replace its values. To use the preset, remove these settings",
         )
-    sites, has_power = scenario.sites(), _is_set(radio, "tx_dbm") and "tx_dbm" in use.fields
+    sites, has_power = scenario.sites(), _is_set(radio, "tx_dbm")
     if not (radio.nodes[1:] or (has_power and sites.has("tx_dbm"))):
         return
     ids = _ids(scenario)
@@ -38,7 +48,7 @@ def overridden(scenario: Scenario, radio: Propagation, use: MeshUse) -> Iterator
             f"{titled('radio.tx_dbm')} has no effect, because every node has its own {titled('tx_dbm')}. "
             f'To change the power of all nodes, end radio.nodes with {{"match": "*", "tx_dbm": {radio.tx_dbm:g}}}',
         )
-    if replaced := sites.replaced(ids, [key for key in use.fields if key not in SIGNALS]):
+    if replaced := sites.replaced(ids, [key for key in used if key not in SIGNALS]):
         (k, field), more = replaced[0], f" (and {len(replaced) - 1:,} more)" if replaced[1:] else ""
         yield Ignored(
             "node-settings",

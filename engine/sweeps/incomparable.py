@@ -7,21 +7,18 @@ from functools import cache, lru_cache
 from math import prod
 from typing import Any
 
-from engine.commands.registry import AnyCommand
 from engine.core.errors import ScenarioError
-from engine.documents.validation import load_part
-from engine.mobility.registry import AnyMobility
-from engine.networks.clients import Clients
-from engine.networks.explicit import SIGNALS, Explicit
-from engine.networks.topology import Topology
+from engine.networks.explicit import Explicit
+from engine.networks.topology import Topology, load_topology
+from engine.radios.own_mesh import used_fields
 from engine.radios.radio import Radio
 from engine.radios.registry import load_radio
+from engine.radios.sites import Sites
 from engine.registry import protocol
 from engine.run.measure.columns import incomparable
 from engine.run.measure.comparability import DURATION, Rival
 from engine.scenario.automatic.record import written_into
 from engine.scenario.automatic_radio import radio_for, with_kind
-from engine.scenario.scenario import Scenario
 from engine.sweeps.automatic import TIMES, AutomaticTimes
 from engine.sweeps.grid import Sweep
 from engine.sweeps.metrics import is_removed
@@ -30,13 +27,6 @@ _SWITCHING = ("add-node", "remove-node", "leave", "fail-node", "restore-node", "
 """The commands that can change which radios are switched on."""
 _WARNED_POINTS, _FURTHER_RIVALS = 2_000, 8
 """Warnings examine the first points of a sweep, and for each of them about this many rivals among the other points."""
-_PARTS: dict[str, object] = {
-    "topology": Topology,
-    "mobility": AnyMobility,
-    "clients": Clients | None,
-    "events": tuple[AnyCommand, ...],
-}
-"""The types of the parts that decide, with the radio, whether a scenario uses its signals."""
 
 
 def incomparable_points(sweep: Sweep, end: int, times: AutomaticTimes | None = None) -> list[dict[str, Any]]:
@@ -117,7 +107,7 @@ def _lines(sweep: Sweep, axis: int, end: int) -> Iterator[list[int]]:
 
 
 class _Rivals:
-    """Describes the points of a sweep. Points that share a large part, such as the topology, validate it only once."""
+    """Describes the points of a sweep. Points that share a topology validate it only once."""
 
     def __init__(self, sweep: Sweep) -> None:
         self._sweep, self._loaded = sweep, lru_cache(maxsize=64)(self._load)
@@ -129,7 +119,6 @@ class _Rivals:
             radio, topology = self._radio(point, document), document["topology"]
             has_clients = document.get("clients") is not None or bool(topology.get("clients"))
             events = document.get("events", ())
-            may_give_up = topology.get("unit") and any(map(topology.get, (*SIGNALS, "unusable")))
             return Rival(
                 radio,
                 document.get("protocol"),
@@ -139,7 +128,6 @@ class _Rivals:
                 else 0,
                 has_clients,
                 _has_far_messages(document["protocol"]),
-                self._scenario(point, document, radio).mesh_use().keeps_signals if may_give_up else None,
                 self._powers_dbm(point, document, radio),
             )
         except (ScenarioError, AttributeError, KeyError, TypeError):
@@ -150,7 +138,7 @@ class _Rivals:
         settings, kind = document.get("radio", {}), self._sweep.radio_kind(point)
         if kind != "lora" or document["topology"].get("kind") != "explicit":
             return _radio(json.dumps({"kind": kind} | settings))
-        topology = self._loaded("topology", self._sweep.first_with_same(point, "topology"))
+        topology = self._loaded(self._sweep.first_with_same(point, "topology"))
         return radio_for(topology, with_kind(topology, settings))
 
     def _powers_dbm(self, point: int, document: Mapping[str, Any], radio: Radio) -> dict[str, float] | None:
@@ -158,26 +146,19 @@ class _Rivals:
         listed, entries = _listed_nodes(document["topology"]), document.get("radio", {}).get("nodes", ())
         if not any(isinstance(x, Mapping) and "tx_dbm" in x for x in (*listed, *entries)):
             return None
-        scenario = self._scenario(point, document, radio)
-        if "tx_dbm" not in scenario.mesh_use().fields:
+        topology = self._loaded(self._sweep.first_with_same(point, "topology"))
+        if "tx_dbm" not in used_fields(radio, topology):
             return None
-        if isinstance(scenario.topology, Explicit):
-            ids = [node.id for node in scenario.topology.nodes]
+        if isinstance(topology, Explicit):
+            ids = [node.id for node in topology.nodes]
         else:
             # To avoid generating the network, each entry stands for the nodes that it matches, and "" for the rest.
             ids = ["", *(entry["match"].removesuffix("*") for entry in entries)]
-        sites = scenario.sites()
+        sites = Sites(radio, topology)
         return {node: sites.of(node).tx_dbm for node in ids}
 
-    def _scenario(self, point: int, document: Mapping[str, Any], radio: Radio) -> Scenario:
-        """Return a scenario that has only the radio and the `_PARTS`."""
-        names = document.keys() & _PARTS
-        parts = {name: self._loaded(name, self._sweep.first_with_same(point, name)) for name in names}
-        return Scenario.model_construct(radio=radio, **parts)
-
-    def _load(self, name: str, point: int) -> Any:
-        part = self._sweep.as_written(point * self._sweep.repetitions)[name]
-        return load_part(_PARTS[name], part, name)
+    def _load(self, point: int) -> Topology:
+        return load_topology(self._sweep.as_written(point * self._sweep.repetitions)["topology"])
 
 
 def _listed_nodes(topology: Mapping[str, Any]) -> Sequence[Any]:

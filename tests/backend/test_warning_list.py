@@ -110,7 +110,10 @@ CASES = {
     Kind.TRACE_TIMES: line(topology=explicit(10, trace=TRACE)),
     Kind.WILDCARDS: line(events=[subscribe("2", "farm/#")]),
     Kind.SIMILAR_CHANNELS: line(events=[subscribe("2", "News"), publish("0", 0.5, "news")]),
-    Kind.POSITIONS: line(topology=explicit(0.5, unit="m", links=[]), radio={"kind": "log-distance"}),
+    Kind.POSITIONS: line(
+        topology=explicit(10, unit="m"),
+        mobility={"kind": "waypoint", "speed_m_per_s": 1, "width_m": 20, "height_m": 20},
+    ),
     Kind.IGNORED_DATA: line("silent", topology=explicit(300, unit="m"), radio=LORA),
     Kind.CODE: line("compares"),
     Kind.PROTOCOL_CHECK: line(params={"hello_s": 2}),

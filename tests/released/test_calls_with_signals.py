@@ -1,34 +1,103 @@
-"""Tests that calls whose signals or node values cannot be used give the links and digests of 2.4.0, and warn."""
+"""Tests that calls whose signals or node values cannot be used are refused, and that their stored runs still replay."""
 
 import json
+import warnings
 
 import pytest
 
-from tests.released.calls_with_signals import CALLS, call, outcome
-from tests.released.support import HERE
+import ringcast
+from engine.core.errors import ScenarioError
+from engine.run.run import Run
+from engine.scenario.earlier.signals import with_usable_network
+from engine.scenario.earlier.stored_runs import as_simulated_by
+from engine.scenario.scenario import load_scenario
+from ringcast._graphs import as_topology
+from ringcast._labels import Labels
+from tests.released.calls_with_signals import CALLS, TRAFFIC, call, graph
+from tests.released.support import HERE, frozen
 
 THEN = json.loads((HERE / "2.4.0/calls-with-signals.json").read_text("utf-8"))
-WORDS = {
-    "clients": "ignores rssi, because clients would have no signal",
-    "add-node": "ignores rssi, because new nodes",
-    "joins of a storm": "ignores snr, because new nodes",
-    "mobility with signals": "ignores snr, because measured signals do not follow mobile nodes",
-    "mobility with a power": "own tx_dbm, because mobility",
-    "mobility with all values": "own gain_dbi and antenna_height_m, because mobility",
-    "another power": "ignores rssi, because radio.measured_tx_dbm is needed",
-    "another bandwidth": "ignores snr, because radio.measured_bandwidth_hz is needed",
-    "unusable snr": 'ignores snr, because the edge from 0 to 1 has "good"',
-    "unusable rssi": 'ignores rssi, because the edge from 0 to 1 has "87"',
-    "unusable power": 'unusable tx_dbm get the default value: node 0 has "max"',
-    "unusable gain": 'unusable gain_dbi get the default value: node 0 has "omni"',
-    "unusable height": 'unusable antenna_height_m get the default value: node 0 has "0.5"',
-    "table": "unusable antenna_height_m get the default value: nodes.csv, line 2",
+PATHS = {
+    "clients": "clients",
+    "add-node": "events[2].do",
+    "joins of a storm": "events[2].joins_per_s",
+    "mobility with signals": "mobility.kind",
+    "mobility with a power": "mobility.kind",
+    "mobility with all values": "mobility.kind",
+    "another power": "radio.measured_tx_dbm",
+    "another bandwidth": "radio.measured_bandwidth_hz",
+    "unusable snr": "topology.unusable.snr",
+    "unusable rssi": "topology.unusable.rssi",
+    "unusable power": "topology.unusable.tx_dbm",
+    "unusable gain": "topology.unusable.gain_dbi",
+    "unusable height": "topology.unusable.antenna_height_m",
+    "table": "topology.unusable.tx_dbm",
 }
+SIGNALS = frozen("2.7.0", "scenarios/default-signals-power.json")
+SLOW = {"kind": "lora", "preset": "long-slow"}
 
 
 @pytest.mark.parametrize("name", [*CALLS, "table"])
-def test_a_call_of_2_4_0_runs_as_before_and_warns(name):
-    with pytest.warns(UserWarning, match=".") as caught:
-        run = call(name)
-    assert outcome(run) == THEN[name]
-    assert any(WORDS[name] in str(x.message) for x in caught), [str(x.message) for x in caught]
+def test_a_call_is_refused_with_the_field_that_settles_it(name):
+    with warnings.catch_warnings(action="ignore"), pytest.raises(ringcast.ScenarioError) as caught:
+        call(name)
+    assert caught.value.path == PATHS[name]
+
+
+@pytest.mark.parametrize("name", [name for name in CALLS if name != "another power"])
+def test_a_stored_run_keeps_its_digest(name):
+    radio, of_edges, of_node, more = CALLS[name]
+    stored = {
+        "version": 1,
+        "topology": as_topology(graph(radio["kind"], of_edges, of_node), Labels(), "topology"),
+        "radio": radio,
+        "protocol": {"name": "flooding"},
+        "events": TRAFFIC,
+        "duration_s": 5,
+    } | more
+    run = Run(load_scenario(as_simulated_by("2.7.0", stored)), engine="interpreted")
+    run.advance(5)
+    assert run.digest == THEN[name]["digest"]
+
+
+def test_stored_signals_count_as_measured_at_the_default_power():
+    """At 14 instead of 22 dBm, the links have -16 - 8 = -24 dB, and Long Fast needs -17.5 dB."""
+    scenario = load_scenario(as_simulated_by("2.7.0", SIGNALS))
+    assert (scenario.radio.measured_tx_dbm, scenario.network().links) == (22, ())
+    with pytest.raises(ScenarioError, match="measured_tx_dbm"):
+        load_scenario(as_simulated_by("3.0.0", SIGNALS)).network()
+
+
+def test_signals_stay_if_any_run_of_a_comparison_used_them():
+    stored = SIGNALS | {
+        "radio": {"kind": "lora"},
+        "compare": [{"radio": SLOW}, {"protocol": {"name": "psvr"}}],
+    }
+    measured = {"radio": SLOW | {"measured_bandwidth_hz": 250_000}}
+    assert with_usable_network(stored) == stored | {"compare": [measured, stored["compare"][1]]}
+    join = {"t": 1, "do": "add-node", "id": "new", "x": 0, "y": 9}
+    stored = SIGNALS | {
+        "radio": {"kind": "ideal"},
+        "compare": [{"radio": {"kind": "lora"}}],
+        "events": [join],
+    }
+    assert with_usable_network(stored) == stored
+
+
+def test_a_stored_layout_stays_in_metres():
+    nodes = [{"id": id, "x": x, "y": 0} for id, x in zip("abc", (-1, 0, 1), strict=True)]
+    stored = SIGNALS | {"topology": {"kind": "explicit", "unit": "m", "nodes": nodes, "links": [["a", "b"]]}}
+    assert load_scenario(as_simulated_by("2.7.0", stored)).network().links == ((0, 1), (0, 2), (1, 2))
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"radio": {"kind": "pigeon"}},
+        {"topology": {"kind": "explicit"}},
+        {"events": 1},
+        {"compare": 1, "mobility": 1},
+    ],
+)
+def test_an_invalid_row_is_left_to_its_loader(change):
+    assert with_usable_network(SIGNALS | change) == SIGNALS | change

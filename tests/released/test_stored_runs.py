@@ -25,6 +25,7 @@ from tests.released.support import (
 )
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")  # many of these runs are badly configured
+AMBIGUOUS = "default-signals-power"
 
 
 def simulate(source, **fields):
@@ -39,9 +40,9 @@ def row_digests(version, name, then):
     }
 
 
-def each_file(pattern, fast=""):
-    """Run a test for every file of 2.7.0 that matches the pattern."""
-    files = sorted((HERE / "2.7.0").glob(pattern))
+def each_file(pattern, fast="", omit=()):
+    """Run a test for every file of 2.7.0 that matches the pattern, unless `omit` has its stem."""
+    files = sorted(file for file in (HERE / "2.7.0").glob(pattern) if file.stem not in omit)
     assert files, pattern
     return pytest.mark.parametrize("file", [case(file.stem, file, fast=fast) for file in files])
 
@@ -73,7 +74,7 @@ def test_a_new_link_to_a_stored_session_gives_its_digest(files_of, server_of, ve
     assert simulate(link).digest == right_digest(f"{version} session {name}", then["digest"])
 
 
-@each_file("reports/*.json", fast="default-origin")
+@each_file("reports/*.json", fast="default-origin", omit=[AMBIGUOUS])
 def test_a_report_replays_its_run_as_its_scenario_or_as_a_whole_file(file):
     report = frozen("2.7.0", f"reports/{file.name}")
     digest = right_digest(f"2.7.0 report {file.name}", report["digest"])
@@ -125,7 +126,16 @@ def test_the_changelog_describes_every_correction_of_a_stored_run():
     assert [item for item, entry in MODEL_CORRECTIONS.items() if entry["changelog"] not in changelog] == []
 
 
-@each_file("scenarios/default-*.json")
+def test_an_ambiguous_scenario_is_refused_but_its_report_replays_as_a_whole_file():
+    report = frozen("2.7.0", f"reports/{AMBIGUOUS}.json")
+    for scenario in (HERE / f"2.7.0/scenarios/{AMBIGUOUS}.json", report["scenario"]):
+        with pytest.raises(ringcast.ScenarioError, match="measured_tx_dbm"):
+            simulate(scenario)
+    digest = right_digest(f"2.7.0 link {AMBIGUOUS}", report["digest"])
+    assert simulate(HERE / f"2.7.0/reports/{AMBIGUOUS}.json").digest == digest
+
+
+@each_file("scenarios/default-*.json", omit=[AMBIGUOUS])
 def test_a_scenario_file_that_relies_on_defaults_runs(file):
     assert simulate(file).report["end_s"] == frozen("2.7.0", f"scenarios/{file.name}")["duration_s"]
 

@@ -329,10 +329,7 @@ def test_mobile_nodes_need_an_explicit_radio_range_if_none_can_be_inferred_from_
     with pytest.raises(ringcast.ScenarioError, match=r"mobile nodes need a range.*range_m"):
         ringcast.run(graph, mobility=WALK, **traffic(0, 1))
     assert hops(ringcast.run(graph, mobility=WALK, range_m=40, **traffic(0, 1, 2))) == {1: 1}
-    with (
-        pytest.warns(UserWarning, match="spans at most 2 m"),
-        pytest.warns(UserWarning, match="replaces the listed"),
-    ):
+    with pytest.raises(ringcast.ScenarioError, match="spans at most 2 m"):
         ringcast.run(placed(graph, -1, 0, 1), radio={"kind": "log-distance"}, **traffic(0, 1))
 
 

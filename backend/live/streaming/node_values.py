@@ -3,6 +3,7 @@
 from math import log10
 
 from backend.live.wire.world import OwnValues
+from engine.radios.own_mesh import used_fields
 from engine.radios.propagation import Propagation
 from engine.run.run import Run
 
@@ -21,7 +22,7 @@ def own_values(run: Run) -> OwnValues | None:
     sites = own.sites if own else scenario.sites()
     nodes = list(map(sites.of, ids))
     values = OwnValues(roles=[node.role for node in nodes])
-    if used := scenario.mesh_use().fields:
+    if used := used_fields(scenario.radio, scenario.topology):
         values.tx_dbm = [node.tx_dbm for node in nodes]
         values.gain_dbi = [node.gain_dbi for node in nodes]
         values.uses_heights = "antenna_height_m" in used

@@ -8,17 +8,12 @@ from collections.abc import Callable
 from engine.commands.note import Note
 from engine.commands.registry import AnyCommand
 from engine.core.errors import ScenarioError
-from engine.radios.own_mesh import CANNOT_GROW
+from engine.radios.own_mesh import CANNOT_GROW, uses_signals
 from engine.registry import protocol
 from engine.run.run import Run
 from engine.scenario.scenario import Scenario, Variant
 
 MAX_TEXT = 300
-
-
-def _could_use_signals(scenario: Scenario) -> bool:
-    """Return whether the scenario would use its links' signals if no event added a node."""
-    return scenario.model_copy(update={"events": ()}).mesh_use().has_signals
 
 
 class AdaptedDocument:
@@ -30,10 +25,7 @@ class AdaptedDocument:
         self.protocol, self.radio = compared_scenario.protocol, compared_scenario.radio
         self._topology = compared_scenario.topology  # it may have the main run's area
         self._spec = protocol(compared_scenario.protocol.name)
-        # A new node would make the run give up its signals, and then its snapshots would have other links. The run
-        # gives them up only together with the main run, whose events have then added nodes from the start.
-        main_gives_up = _could_use_signals(scenario) and not scenario.mesh_use().has_signals
-        self._keeps_signals = _could_use_signals(compared_scenario) and not main_gives_up
+        self._has_signals = uses_signals(self.radio, scenario.topology)
         self._notes: dict[
             int, tuple[AnyCommand, Note]
         ] = {}  # by the id of the command, which is kept with it
@@ -61,7 +53,7 @@ class AdaptedDocument:
         try:
             event.check_protocol(self._spec, "event")
             event.check_radio(self.radio, "event")
-            if self._keeps_signals and event.new_nodes:
+            if self._has_signals and event.new_nodes:
                 raise ScenarioError("event.do", event.do, "only the listed nodes", CANNOT_GROW)
         except ScenarioError as error:
             return self.leave_out(event, error)

@@ -5,7 +5,7 @@ from functools import cache
 from typing import Any
 
 from engine.documents.wording import one_of
-from engine.run.measure.comparability import MIXED_LINKS, Incomparable, Rival
+from engine.run.measure.comparability import Incomparable, Rival
 from engine.run.measure.metrics import METRICS, Metric, Results
 from engine.run.measure.percentiles import delay_percentiles
 from engine.run.measure.reach import Standing, standing_for
@@ -30,7 +30,7 @@ def incomparable(names: Sequence[str], rivals: Sequence[Rival]) -> dict[str, Inc
     applies = cache(lambda obstacle: len(rivals) > 1 and obstacle.applies(rivals))
 
     def why_not(name: str, tried: tuple[str, ...] = ()) -> Incomparable | None:
-        for obstacle, instead in ((MIXED_LINKS, None), *declaration(name).obstacles):
+        for obstacle, instead in declaration(name).obstacles:
             if applies(obstacle):
                 # The alternative may meet an obstacle too, and then its own alternative is tried.
                 # Only the metrics of energy refer to each other, and the air time then remains as a measure of cost.

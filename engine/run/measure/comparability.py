@@ -19,8 +19,8 @@ class Rival(NamedTuple):
     """What a scenario says about a compared value. `protocol` and `nodes` are only tested for equality.
 
     `nodes` stands for everything that decides which nodes are switched on, and `measured_s` is the time after the warm-up.
-    `keeps_signals` is as in `MeshUse`. `powers_dbm` has the nodes' transmit powers by id, if they may differ from the
-    radio's power. `automatic_s` stands for the lengths of time that Ringcast has chosen, and is only tested for equality.
+    `powers_dbm` has the nodes' transmit powers by id, if they may differ from the radio's power. `automatic_s` stands for
+    the lengths of time that Ringcast has chosen, and is only tested for equality.
     """
 
     radio: Radio
@@ -29,7 +29,6 @@ class Rival(NamedTuple):
     measured_s: float = 0.0
     has_clients: bool = False
     has_far_messages: bool = False
-    keeps_signals: bool | None = None
     powers_dbm: Mapping[str, float] | None = None
     automatic_s: object = None
 
@@ -136,11 +135,6 @@ def _have_instant_clients(rivals: Sequence[Rival]) -> bool:
     return len({x.has_far_messages and x.radio.shares_medium for x in rivals if x.has_clients}) > 1
 
 
-MIXED_LINKS = Obstacle(
-    lambda rivals: {True, False} <= {rival.keeps_signals for rival in rivals},
-    "some runs take their links from the measured signals, and other runs from the positions",
-)
-"""This obstacle applies to every metric."""
 INSTANT_CLIENTS = Obstacle(
     _have_instant_clients, "the links between clients and their routers add no delay in only some of the runs"
 )

@@ -71,7 +71,6 @@ def _rival(run: RunState) -> Rival:
         run.scenario.protocol,
         has_clients=network.home is not None,
         has_far_messages=run.protocol.has_far_messages,
-        keeps_signals=run.scenario.mesh_use().keeps_signals,
         powers_dbm=dict(zip(network.ids, powers_dbm, strict=True)) if powers_dbm else None,
     )
 

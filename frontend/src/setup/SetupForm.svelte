@@ -24,7 +24,6 @@
   draft.network.watch()
   draft.protocol.watch()
   draft.mobility.watch()
-  $effect(() => draft.radio.follow(starter.preflight.verdict))
   const values = $derived(valuesOfSections(draft))
   let sections = $state.raw<HTMLElement>()
 

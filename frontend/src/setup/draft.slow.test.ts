@@ -212,26 +212,12 @@ describe('a mesh with signals', () => {
     expect(after(fileOf('links.csv')).radio.kind).toBe('ideal')
   })
 
-  it('offers the path loss while the server says that the run would use the positions', () => {
+  it('offers no path loss, because the signals decide the links', () => {
     const { radio } = after(fileOf('signals.csv'))
-    const shown = (): boolean[] => [
-      radio.usesSignals,
-      radio.fields.some(({ name }) => name === 'shadowing_db'),
-    ]
-    const warning = {
-      kind: 'ignored-data',
-      subject: 'signals',
-      text: '',
-      key: '',
-      form: null,
-      field: null,
-    } as const
-    expect(shown()).toEqual([true, false])
-    radio.follow({ problem: null, warning_details: [warning] })
-    radio.follow(null)
-    expect(shown()).toEqual([false, true])
-    radio.follow({ problem: null, warning_details: [] })
-    expect(shown()).toEqual([true, false])
+    expect([radio.usesSignals, radio.fields.some(({ name }) => name === 'shadowing_db')]).toEqual([
+      true,
+      false,
+    ])
   })
 
   it('takes the first preset for that of the measurement, unless the user enters a bandwidth', () => {

@@ -84,21 +84,15 @@ def test_a_proposal_names_the_powers_of_a_file_that_has_them_all():
     assert "measured with each node’s power in the file." in proposal.notes[-1]
 
 
-def test_the_server_runs_clients_from_the_positions_and_refuses_a_live_node_beside_signals(server):
-    with_clients = mesh(PLACED) | {"clients": {"count": 1}}
-    proposal = propose(with_clients, "radio", Settings())
-    assert proposal.problem is None
-    assert any("ignores snr, because clients" in warning for warning in proposal.warnings)
-    assert not world_message(play(with_clients, 0), 1).own.has_signals
-    for document, answer in ((with_clients, "done"), (mesh(PLACED), "error")):
-        with server.viewer(server.create({"scenario": document, "play": False})) as viewer:
-            reply = viewer.command(1, **JOIN)
-        assert reply["type"] == answer
+def test_the_server_refuses_clients_and_a_live_node_beside_signals(server):
+    assert propose(mesh(PLACED) | {"clients": {"count": 1}}, "radio", Settings()).problem.path == "clients"
+    with server.viewer(server.create({"scenario": mesh(PLACED), "play": False})) as viewer:
+        reply = viewer.command(1, **JOIN)
+    assert reply["type"] == "error"
     assert "new node or link would have no signal" in str(reply)
 
 
-@pytest.mark.parametrize(("main", "expected"), [("ideal", "note"), ("lora", "add-node")])
-def test_a_compared_run_gives_up_its_signals_only_together_with_the_main_run(main, expected):
-    scenario = load_scenario(mesh(PLACED, main, [JOIN | {"t": 1}]))
+def test_a_compared_run_with_signals_leaves_out_new_nodes():
+    scenario = load_scenario(mesh(PLACED, "ideal", [JOIN | {"t": 1}]))
     (variant,) = load_variants([{"radio": {"kind": "lora", "preset": "medium-fast"}}], scenario.topology)
-    assert AdaptedDocument(scenario, variant).of(scenario).events[0].do == expected
+    assert AdaptedDocument(scenario, variant).of(scenario).events[0].do == "note"

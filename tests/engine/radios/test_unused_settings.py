@@ -4,17 +4,13 @@ import json
 
 import pytest
 
-from engine.core.errors import ScenarioError
 from engine.scenario.ignored import ignored_warnings
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.document import load_sweep
 from spark_batch.executor.play import Player
 from tests.engine.radios.test_own_mesh import LINKS, MASTS, SUMMIT, mesh, pair
-from tests.engine.support import play
 
 POWERED = pair({"x": 0, "y": 0, "tx_dbm": 20}, {"x": 500, "y": 0, "tx_dbm": 20}, unit="m") | {"links": []}
-PLACED = pair({"x": 0, "y": 0}, {"x": 90_000, "y": 0}, unit="m", snr=[[5, 5]])
-"""The signals link the two nodes, and the positions do not."""
 LINE = {"kind": "line", "n": 2}
 STORM = {"t": 1, "do": "storm", "duration_s": 9, "joins_per_s": 1}
 CUSTOM = {"spreading_factor": 10, "bandwidth_hz": 250e3, "coding_rate": 5}
@@ -97,7 +93,6 @@ def test_a_direction_below_the_sensitivity_is_named():
         *((mesh(LINKS, **{name: 3}), ["path-loss"]) for name in ("path_loss_db", "exponent", "shadowing_db")),
         (mesh(LINKS, fading_db=3), []),
         (mesh(LINKS, tx_dbm=2), []),  # only the run refuses this
-        (mesh(PLACED, [SUMMIT], exponent=3), ["signals"]),
         *(
             (mesh(LINE, nodes=[{"match": first, name: 5}, {"match": later, name: 6}]), subjects)
             for name in ("tx_dbm", "gain_dbi", "antenna_height_m")
@@ -109,28 +104,12 @@ def test_a_setting_that_no_node_uses_is_named(document, subjects):
     assert [*warned(document)] == subjects
 
 
-@pytest.mark.parametrize(
-    ("topology", "subject", "words"),
-    [(POWERED, "radio-power", 'radio.nodes with {"match": "*"'), (PLACED, "signals", "do not compare")],
-)
-def test_a_sweep_over_the_power_runs_and_its_rows_warn(topology, subject, words):
+def test_a_sweep_over_the_power_runs_and_its_rows_warn():
     axes = [{"path": "radio.tx_dbm", "values": [22, 2]}]
-    sweep = load_sweep({"version": 1, "base": mesh(topology), "axes": axes, "repetitions": 1})
+    sweep = load_sweep({"version": 1, "base": mesh(POWERED), "axes": axes, "repetitions": 1})
     usual, other = map(Player(sweep).row, range(2))
     assert (usual["error"], other["error"]) == (None, None)
     assert "ignored-data" not in (usual["warnings_by_kind"] or "")
-    assert words in json.loads(other["warnings_by_kind"])[f"ignored-data.{subject}"]
-
-
-def test_only_a_run_that_has_started_from_its_positions_takes_a_new_node():
-    late = {"do": "add-node", "id": "late", "x": 100, "y": 0}
-    measured, placed = play(mesh(PLACED), 2), play(mesh(PLACED, [SUMMIT]), 2)
-    with pytest.raises(ScenarioError, match="new node or link would have no signal"):
-        measured.command(late)
-    placed.command(late)
-    assert (list(measured.network.links), list(placed.network.links)) == ([(0, 1)], [(0, 3)])
-
-
-def test_a_run_without_its_signals_keeps_the_values_of_its_nodes():
-    nodes = [node | {"tx_dbm": 50, "gain_dbi": 40} for node in PLACED["nodes"]]
-    assert (0, 1) in load_scenario(mesh(PLACED | {"nodes": nodes}, [SUMMIT])).network().links
+    assert (
+        'radio.nodes with {"match": "*"' in json.loads(other["warnings_by_kind"])["ignored-data.radio-power"]
+    )

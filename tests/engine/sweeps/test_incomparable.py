@@ -155,31 +155,11 @@ def test_delays_do_not_rank_radios_if_only_some_clients_are_reached_without_dela
     assert {"last_delivery_s", "delay_s.p95"} <= compared_figures(runs)[0]["incomparable"].keys()
 
 
-@pytest.mark.parametrize(
-    "varied",
-    [
-        axis("radio.tx_dbm", 22, 14),
-        axis("radio.preset", "long-fast", "long-slow"),
-        axis("clients", None, {"count": 1}),
-        axis(
-            "mobility",
-            {"kind": "static"},
-            {"kind": "waypoint", "speed_m_per_s": 1, "width_m": 900, "height_m": 9},
-        ),
-        axis("events", [], [{"t": 1, "do": "add-node", "id": "c", "x": 9, "y": 9}]),
-    ],
-)
-def test_no_metric_ranks_runs_from_signals_against_runs_from_positions(varied):
-    base = BASE | {"topology": MESH, "radio": LORA}
-    assert unranked(base, varied, axis("topology.nodes.1.x", 500, 600), metrics=NAMES) == {
-        (metric, varied["path"], None): [0, 1, 2, 3] for metric in NAMES
-    }
-
-
-def test_runs_are_ranked_if_all_use_the_signals_or_all_use_the_positions():
+def test_runs_with_signals_are_ranked():
     base, powers = BASE | {"topology": MESH}, axis("radio.tx_dbm", 14, 17)
-    for radio in (LORA, LORA | {"measured_tx_dbm": 14}):
-        assert unranked(base | {"radio": radio}, powers, metrics=["delivery_ratio"]) == {}
+    assert (
+        unranked(base | {"radio": LORA | {"measured_tx_dbm": 14}}, powers, metrics=["delivery_ratio"]) == {}
+    )
     assert unranked(base, axis("radio", {}, LORA), metrics=["delivery_ratio"]) == {}
 
 

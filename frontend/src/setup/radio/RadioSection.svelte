@@ -132,11 +132,9 @@
     <p class="help">
       {radio.usesSignals
         ? 'The signals in the file decide the links, whatever the distances are.'
-        : radio.ignoresSignals
-          ? 'The positions decide the links, because this run cannot use the signals in the file.'
-          : radio.asksHeight
-            ? 'The range of a node depends on its power and antenna.'
-            : 'Nodes have their own power or antenna, so their ranges differ.'}
+        : radio.asksHeight
+          ? 'The range of a node depends on its power and antenna.'
+          : 'Nodes have their own power or antenna, so their ranges differ.'}
       {#if radio.before['nodes']}The scenario’s <span class="mono">radio.nodes</span> still applies.{/if}
     </p>
   {:else if summary && (!verdict?.problem || radio.hasOwnRange)}

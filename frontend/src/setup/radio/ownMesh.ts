@@ -6,7 +6,7 @@ import type { Variant } from '../../wire/schema'
 
 const POWERS = ['tx_dbm', 'gain_dbi', 'antenna_height_m']
 /** Signals replace these settings. */
-export const PATH_LOSS = ['exponent', 'path_loss_db', 'shadowing_db']
+const PATH_LOSS = ['exponent', 'path_loss_db', 'shadowing_db']
 
 export const hasSignals = (topology?: Topology): boolean => Boolean(topology?.['snr'] ?? topology?.['rssi'])
 

@@ -2,12 +2,11 @@
 import { radioFacts, radioOf } from '../../run/scenario'
 import type { Radio, Scenario } from '../../run/scenario'
 import { checkNumber } from '../../util/numberRange'
-import type { Proposal } from '../../wire/messages.gen'
 import { allValid, changed, fieldsWith, valuesOf } from '../../wire/schema'
 import type { Variant } from '../../wire/schema'
 import { HEIGHT, heightOf, withHeight } from './antennaHeight'
 import { nearestPreset } from './nearestPreset'
-import { PATH_LOSS, applies, hasOwnPowers, hasSignals, lacksHeights, onMeshOf } from './ownMesh'
+import { applies, hasOwnPowers, hasSignals, lacksHeights, onMeshOf } from './ownMesh'
 
 type Values = Record<string, unknown>
 
@@ -18,8 +17,6 @@ export class RadioChoice {
   /** What the user has entered about the mesh itself, which stays when another preset is chosen. */
   private enteredHeight = $state<number | null>()
   private enteredBandwidth = $state<unknown>()
-  /** The latest proposal says that the run would take its links from the positions, although the network has signals. */
-  ignoresSignals = $state(false)
 
   constructor(
     private readonly models: readonly Variant[],
@@ -50,9 +47,7 @@ export class RadioChoice {
   )
   private readonly hasOtherHeight = $derived(this.height !== heightOf(this.before))
   readonly fields = $derived.by(() =>
-    fieldsWith(this.model, this.values).filter(
-      ({ name }) => applies(name, this.base()?.topology) || (this.ignoresSignals && PATH_LOSS.includes(name)),
-    ),
+    fieldsWith(this.model, this.values).filter(({ name }) => applies(name, this.base()?.topology)),
   )
   readonly radio = $derived.by((): Radio => {
     // The form has the power, but no field for `nodes`.
@@ -61,9 +56,7 @@ export class RadioChoice {
     return this.hasOtherHeight ? withHeight(radio, this.height ?? HEIGHT.lo) : radio
   })
   /** The radio takes its links from the signals of the network. */
-  readonly usesSignals = $derived.by(
-    () => this.usesOwnPowers && hasSignals(this.base()?.topology) && !this.ignoresSignals,
-  )
+  readonly usesSignals = $derived.by(() => this.usesOwnPowers && hasSignals(this.base()?.topology))
   readonly usesOwnPowers = $derived.by(
     () => Boolean(this.model?.schema.needs_metres) && hasOwnPowers(this.base()?.topology, this.radio),
   )
@@ -99,14 +92,6 @@ export class RadioChoice {
   /** Selects this radio. `isPreset` is false if the user has configured it by hand. */
   take(radio: Radio, isPreset: boolean): void {
     this.picked = { kind: radio.kind, values: this.valuesOf(radio), isPreset }
-  }
-
-  /** Follows the server's proposal. Without a usable proposal nothing changes, so that no field vanishes during an edit. */
-  follow(proposal: Pick<Proposal, 'problem' | 'warning_details'> | null): void {
-    if (!proposal || proposal.problem) return
-    this.ignoresSignals = proposal.warning_details.some(
-      ({ kind, subject }) => kind === 'ignored-data' && subject === 'signals',
-    )
   }
 
   setHeight(metres: number | null): void {

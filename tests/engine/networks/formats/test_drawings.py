@@ -1,12 +1,14 @@
-"""Tests that every reader says when the positions of a drawing count as metres, and reads them all the same."""
+"""Tests that every reader gives the positions of a drawing no unit, so that radios do not read them as metres."""
 
 import json
 
 import pytest
 
 from backend.inputs.inputs import Input, load_network
+from engine.core.errors import ScenarioError
 from engine.networks.formats.registry import write_network
 from engine.scenario.read_file import open_file
+from engine.scenario.scenario import load_scenario
 
 POINTS = {"a": (-412.5, 88), "b": (35, -301.5)}
 
@@ -57,24 +59,29 @@ def read(text):
     return open_file(text.encode(), "x").network
 
 
-def remarks(file):
-    return [note.partition(";")[0] for note in file.notes if "read as metres" in note]
+def is_in_metres(file):
+    return file.topology.build().metric
+
+
+def on_radio(topology, kind="lora"):
+    document = {"version": 1, "topology": topology, "radio": {"kind": kind}, "protocol": {"name": "flooding"}}
+    return load_scenario(document).network()
 
 
 @pytest.mark.parametrize("linked", [True, False])
 @pytest.mark.parametrize("write", [graphml, gexf, gml, node_link])
-def test_the_attributes_of_a_drawing_program_add_a_note_and_change_nothing(write, linked):
+def test_the_attributes_of_a_drawing_program_take_away_the_unit(write, linked):
     plain = read(write({"battery": 1}, linked))
-    assert (plain.topology.unit == "m" or plain.needs_range, remarks(plain)) == (True, [])
+    assert is_in_metres(plain)
     for names in (["size", "r", "g", "b"], ["vx", "vy"], ["Color"]):
         drawn = read(write(dict.fromkeys(names, 1), linked))
-        assert drawn.topology == plain.topology
-        signs = ", ".join(names).lower()
-        assert remarks(drawn) == [f"the positions look like a drawing ({signs}), but were read as metres"]
+        assert (drawn.topology.nodes, len(drawn.topology.links)) == (plain.topology.nodes, 1)
+        with pytest.raises(ScenarioError, match="no positions in metres"):
+            on_radio(drawn.topology.model_dump(mode="json", exclude_none=True))
 
 
 @pytest.mark.parametrize("shape", ["desktop", "list"])
-def test_only_the_screen_positions_of_cytoscape_add_a_note(shape):
+def test_only_the_screen_positions_of_cytoscape_have_no_unit(shape):
     def cytoscape(node):
         nodes, edges = (
             [node(id, x, y) for id, (x, y) in POINTS.items()],
@@ -86,27 +93,46 @@ def test_only_the_screen_positions_of_cytoscape_add_a_note(shape):
 
     drawn = cytoscape(lambda id, x, y: {"data": {"id": id}, "position": {"x": x, "y": y}})
     own = cytoscape(lambda id, x, y: {"data": {"id": id, "x": x, "y": y}, "position": {"x": 0, "y": 0}})
-    assert (drawn.topology, drawn.topology.unit, remarks(own)) == (own.topology, "m", [])
-    assert remarks(drawn) == [
-        "the positions look like a drawing (elements of Cytoscape), but were read as metres"
-    ]
+    assert (drawn.topology.nodes, drawn.topology.unit, own.topology.unit) == (own.topology.nodes, None, "m")
 
 
+@pytest.mark.parametrize("linked", [True, False])
 @pytest.mark.parametrize("name", DRAWINGS)
-def test_a_drawing_without_a_unit_gets_a_note_when_a_range_links_its_nodes(name):
-    note = ["the positions have no unit, but were read as metres"]
-    linked, unlinked = DRAWINGS[name](True), DRAWINGS[name](False)
-    assert (read(linked).topology.unit, remarks(read(linked))) == (None, [])
-    assert remarks(read(unlinked)) == note
-    for text in (linked, unlinked):
-        assert remarks(load_network(Input("x", {"range_m": 900}, text.encode()))) == note
+def test_only_a_given_range_turns_a_drawing_into_metres(name, linked):
+    text = DRAWINGS[name](linked)
+    assert (is_in_metres(read(text)), len(read(text).topology.links)) == (False, 1)
+    ranged = load_network(Input("x", {"range_m": 900}, text.encode()))
+    assert (is_in_metres(ranged), [note for note in ranged.notes if "drawing" in note]) == (True, [])
 
 
-def test_true_positions_get_no_note():
+def test_true_positions_keep_their_unit():
     places = [{"id": id, "lat": 51 + k / 100, "lon": 12, "color": "red"} for k, id in enumerate("ab")]
     for links in ({}, {"links": [["a", "b"]]}):
-        assert remarks(read(json.dumps({"nodes": places, **links}))) == []
+        assert is_in_metres(read(json.dumps({"nodes": places, **links})))
     stated = json.loads(write_network(read(node_link({}, True)).topology.build(), "netjson"))
     stated["nodes"][0]["color"] = "red"
-    assert remarks(read(json.dumps(stated))) == []
-    assert remarks(read("id,x,y,size,r,g,b\na,0,0,1,1,1,1\nb,5,0,1,1,1,1\n")) == []
+    assert is_in_metres(read(json.dumps(stated)))
+    assert is_in_metres(read("id,x,y,size,r,g,b\na,0,0,1,1,1,1\nb,5,0,1,1,1,1\n"))
+
+
+def pair(far=None, **fields):
+    nodes = [{"id": "a", "x": -1, "y": -1}, {"id": "b", "x": 1, "y": 1, **(far or {})}]
+    return {"kind": "explicit", "unit": "m", "nodes": nodes, "links": [["a", "b"]], **fields}
+
+
+@pytest.mark.parametrize("kind", ["lora", "log-distance"])
+def test_a_layout_within_two_metres_is_refused_unless_something_says_that_it_is_real(kind):
+    with pytest.raises(ScenarioError, match=r"at most 2 m.*topology\.to_scale"):
+        on_radio(pair(), kind)
+    real = (
+        *(
+            pair({"x": 1.1}),
+            pair({"z": 3}),
+            pair(to_scale=True),
+            pair(links=[], range_m=3),
+            pair(snr=[[20, 20]]),
+        ),
+        {"kind": "geometric", "n": 2, "side_m": 1, "range_m": 2},
+    )
+    assert [len(on_radio(topology, kind).links) for topology in real] == [1] * len(real)
+    assert len(on_radio(pair(), "unit-disk").links) == 1

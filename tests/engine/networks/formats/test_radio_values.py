@@ -2,7 +2,6 @@
 
 import json
 import random
-import re
 
 import networkx as nx
 import pytest
@@ -17,7 +16,6 @@ from engine.networks.explicit import to_explicit
 from engine.networks.formats.registry import write_network
 from engine.networks.topology import load_topology
 from engine.scenario import share_link
-from engine.scenario.ignored import ignored_warnings
 from engine.scenario.read_file import open_file
 from engine.scenario.scenario import load_scenario
 from ringcast._graphs import as_topology, ignored_link_properties
@@ -102,7 +100,7 @@ def test_a_graph_with_unusable_values_is_accepted(value):
         ("source,target,rssi\na,b,-90\nb,c,87\n", "ideal", "rssi.*line 3 has .*87"),
     ],
 )
-def test_without_positions_a_radio_that_needs_an_unusable_signal_refuses(text, accepting, reason):
+def test_a_radio_that_needs_an_unusable_signal_refuses(text, accepting, reason):
     file = read(text)
     assert any(note.startswith("unusable values") for note in file.notes)
     assert scenario_on(file.topology, accepting).network().n > 1
@@ -113,17 +111,16 @@ def test_without_positions_a_radio_that_needs_an_unusable_signal_refuses(text, a
 @pytest.mark.parametrize(
     ("text", "silent", "reason"),
     [
-        (MASTS.replace("27 dBm", "500 mW"), "unit-disk", "unusable tx_dbm.*line 2 has .*500 mW"),
-        (MASTS.replace("n/a", "0"), "log-distance", "unusable antenna_height_m.*line 3 has .* from 1 to 200"),
+        (MASTS.replace("27 dBm", "500 mW"), "unit-disk", "needs tx_dbm.*line 2 has .*500 mW"),
+        (MASTS.replace("n/a", "0"), "log-distance", "needs antenna_height_m.*line 3 has .* from 1 to 200"),
     ],
 )
-def test_only_a_radio_that_needs_an_unusable_value_of_a_node_warns(text, silent, reason):
+def test_only_a_radio_that_needs_an_unusable_value_of_a_node_refuses(text, silent, reason):
     file = read(text)
     assert any(note.startswith("unusable values") for note in file.notes)
-    for kind in (silent, "lora"):
-        scenario = scenario_on(file.topology, kind)
-        assert scenario.network().n > 1
-        assert any(re.search(reason, x.text) for x in ignored_warnings(scenario)) == (kind == "lora")
+    assert scenario_on(file.topology, silent).network().n > 1
+    with pytest.raises(ScenarioError, match=reason):
+        scenario_on(file.topology, "lora").network()
 
 
 def test_copies_keep_all_values():
