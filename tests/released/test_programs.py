@@ -20,6 +20,7 @@ from engine.registry import PROTOCOLS
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
+from engine.sweeps.earlier.removed_metrics import REMOVED
 from spark_batch import __main__ as spark_main
 from tests.released.support import HERE, case, frozen, versions
 
@@ -62,7 +63,7 @@ def test_a_released_program_that_uses_the_whole_public_api_gets_the_same_results
             part.pop("sweep", None)
     assert (now["always"], now["engine"]) == (then["always"], then["engine"])
     for name, entries in then["names"].items():
-        removed = {"messages_per_publication"} if name == "over_time" else set()  # no default since 3.0.0
+        removed = REMOVED.keys()  # a request for these metrics gets their successors
         assert set(entries) - removed <= set(now["names"][name]), name
 
 

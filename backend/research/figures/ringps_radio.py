@@ -77,11 +77,15 @@ def measure(plan: Plan, in_range: int, squared_range: float) -> list[Cell]:
         costs = []
         for name, protocol in PROTOCOLS.items():
             runs = [setting | {"protocol": protocol, "seed": seed} for seed in range(plan.seeds)]
-            columns = run_batch(base, runs, threads=THREADS, engine=plan.engine, judged=False)
+            columns = run_batch(
+                base, runs, threads=THREADS, engine=plan.engine, judged=False, metrics=["handed"]
+            )
             if any(columns["error"]) or not all(columns["delivered"]):
                 raise AssertionError(f"{name} with {axes} failed or delivered nothing: {columns['error']}")
             ratios = [a / b for a, b in zip(columns["delivered"], columns["expected"], strict=True)]
-            costs.append([a / b for a, b in zip(columns["transmissions"], columns["delivered"], strict=True)])
+            costs.append(
+                [a / b for a, b in zip(columns["handed.publications"], columns["delivered"], strict=True)]
+            )
             cells.append(cell(f"{name}, lossy radio", axes, "ratio", ratios))
             cells.append(cell(f"{name}, lossy radio", axes, "messages_per_delivery", costs[-1]))
         cells.append(

@@ -40,7 +40,8 @@ _REMOVED = (
         Metric(
             "delivery_while_healing", "delivery ratio while healing", "Healing", "", unit="%", counted=False,
             help="Of the publications during the time to heal. Fast healing can lower it, so it ranks nothing.",
-            covers="run", says="The delivery ratio while healing was {}.", barred_by=("reachability", "connectivity"),
+            covers="run", says="The delivery ratio while healing was {}.",
+            barred_by=("reach", "reachability", "connectivity"),
         ),
         "missed_while_healing",
     ),

@@ -58,6 +58,7 @@ export const REMOVED_METRICS = {
     "what_is_sent": "",
     "after_unit": "",
     "barred_by": [
+      "reach",
       "reachability",
       "connectivity"
     ],

@@ -190,7 +190,7 @@ def test_each_pub_message_adds_one_acknowledgement_if_the_radio_sends_acknowledg
 def test_each_mft_variant_changes_only_its_own_radio_and_protocol_settings(
     series, shadowing_db, changes, monkeypatch
 ):
-    def play_runs(base, runs, threads, judged):
+    def play_runs(base, runs, threads, judged, metrics):
         """Return the scenario of each run instead of simulating it."""
         return {"error": [None] * len(runs), "scenario": [load_scenario(varied(base, run)) for run in runs]}
 

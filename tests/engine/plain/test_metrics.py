@@ -88,7 +88,7 @@ def test_each_retry_of_a_unicast_adds_to_the_bytes_sent():
     assert row["error"] is None
     assert row["bytes_for.publications"] == 4 * (17 + 2 * (1 + 2 * 3 + 1 + 2) + 2 * 20)
     assert row["bytes_for.upkeep"] == 17 + 2 * 2
-    assert (row["transmissions"], row["missed"]) == (1, 1)
+    assert (row["transmissions"], row["missed"]) == (4, 1)
 
 
 def test_the_subscription_overhead_metric_is_none_for_a_class_with_control_messages():

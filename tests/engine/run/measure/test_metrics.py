@@ -30,7 +30,7 @@ def test_control_overhead_counts_a_multi_hop_message_at_every_hop() -> None:
     (broker,) = (v for v, held in enumerate(run.simulation.sim.st.broker.held) if held)
     assert broker > 1
     row = play_one(asked, {})
-    assert row["sent.SUB"] == 1
+    assert (run.counts["SUB"], row["sent.SUB"]) == (1, broker)
     assert row["upkeep.subscriptions"] == pytest.approx(broker / N / END_S)
 
 
