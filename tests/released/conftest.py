@@ -12,7 +12,7 @@ import pytest
 
 from backend.cli import SPARK_COMMANDS, main
 from tests.backend.support import Serving, serving, settings_for
-from tests.released.support import COMMAND, HERE, SELECTS_LINKS, get, plugin_flags, protocol_of
+from tests.released.support import COMMAND, HERE, frozen, get, plugin_flags, protocol_of, upgraded
 
 FOREVER = {"keep_sessions_days": 100_000, "keep_links_days": 100_000}  # else the fixtures expire
 _PRINTED = {}
@@ -104,14 +104,12 @@ def printed(ringcast):
 
 @pytest.fixture
 def report_of(printed, files_of):
-    """The report of `ringcast run` for a released scenario, without automatic link selection."""
+    """The report of `ringcast run` for a released scenario with the defaults of its version."""
 
     def report(version, name):
-        file = HERE / version / "scenarios" / f"{name}.json"
         flags = plugin_flags(files_of(version), protocol_of(version, name))
-        if name in SELECTS_LINKS:
-            document = json.loads(file.read_text("utf-8")) | {"link_selection": "off"}
-            (file := files_of(version) / f"{name}-off.json").write_text(json.dumps(document), "utf-8")
+        document = upgraded(version, frozen(version, f"scenarios/{name}.json"))
+        (file := files_of(version) / f"{name}-upgraded.json").write_text(json.dumps(document), "utf-8")
         return json.loads(printed("run", file, "--engine", "interpreted", "--report", "-", *flags))
 
     return report

@@ -2,7 +2,8 @@
 
 `data` is the data folder of a server of that version. The other files list what is in it, and the version's interfaces.
 In 2.7.0, each item named `default-…` relies on a default that later versions may correct. Its link, session, report
-and sweep row must keep their digest even then, whereas its hand-written scenario file only has to run.
+and sweep row must keep their digest even then. A hand-written scenario file only has to run, unless `corrections.json`
+lists it, and keeps its digest once it is `upgraded`.
 Python files end in `.py.txt`, so that no tool imports or reformats them; the fixture `files_of` restores their names.
 
 A case is marked as slow if it needs more than about 0.2 s of CPU time, but every stored format keeps a fast case.
@@ -23,6 +24,9 @@ import pytest
 from packaging.version import Version
 
 import ringcast
+from engine.scenario.automatic.traffic import settled
+from engine.scenario.earlier.stored_runs import as_simulated_by
+from engine.scenario.scenario import in_full, load_scenario
 from tests.backend.support import Serving, Viewer, wait_for
 
 HERE = Path(__file__).parent
@@ -117,6 +121,22 @@ def right_digest(item: str, stored: str) -> str:
     digest = expected["digest"] if isinstance(expected, dict) else expected  # a session has further values
     assert item not in MODEL_CORRECTIONS or digest != stored, f"delete {item} from corrections.json"
     return digest
+
+
+def upgraded(version: str, scenario: dict[str, Any]) -> dict[str, Any]:
+    """Return a hand-written scenario with the defaults of its version, as its author writes them to keep its run."""
+    return as_simulated_by(version, scenario)
+
+
+def spelt_out(tree: Any) -> Any:
+    """Return a JSON value whose scenarios have all their defaults, as in the answers of versions before 3.0."""
+    if isinstance(tree, list):
+        return list(map(spelt_out, tree))
+    if not isinstance(tree, dict):
+        return tree
+    if {"version", "topology", "protocol"} <= tree.keys():
+        return in_full(settled(load_scenario(tree))[0])
+    return {key: spelt_out(value) for key, value in tree.items()}
 
 
 def paths(tree: Any, at: str = "") -> set[str]:

@@ -1,4 +1,4 @@
-"""The programs in `2.7.0/programs` follow the manual of that version, and must run unchanged.
+"""The programs in `2.7.0/programs` follow the manual of that version, and must run unchanged but for `UPGRADES`.
 
 Each program makes its own assertions. It runs in an empty folder, and gets the address of a server as its argument.
 """
@@ -12,10 +12,12 @@ import sysconfig
 import pytest
 
 from tests.backend.support import serving, settings_for
-from tests.released.support import HERE, case, frozen
+from tests.released.support import HERE, MODEL_CORRECTIONS, case, frozen
 
 PROGRAMS = sorted(file.name.removesuffix(".py.txt") for file in HERE.glob("2.7.0/programs/*.py.txt"))
 COMMANDS = frozen("2.7.0", "programs/commands.json")
+UPGRADES = {"class_protocol": ('workload={"subscribers": 3}', 'workload={"subscribers": 3, "start_s": 30}')}
+"""The changelog's upgrade step for each program that `corrections.json` lists, as a replacement in its text."""
 
 
 @pytest.fixture(scope="module")
@@ -38,7 +40,11 @@ def test_a_program_that_follows_the_manual_still_works(files_of, address, tmp_pa
         "RINGCAST_MASTER": "local[1]",
         "no_proxy": "127.0.0.1",
     }
-    command = [sys.executable, files_of("2.7.0") / f"programs/{name}.py", address]
+    program = files_of("2.7.0") / f"programs/{name}.py"
+    assert (name in UPGRADES) == (f"2.7.0 program {name}.py" in MODEL_CORRECTIONS)
+    if name in UPGRADES:
+        program.write_text(program.read_text("utf-8").replace(*UPGRADES[name]), "utf-8")
+    command = [sys.executable, program, address]
     done = subprocess.run(
         command, cwd=tmp_path, env=env, input="", capture_output=True, text=True, check=False
     )

@@ -21,6 +21,7 @@ from tests.released.support import (
     frozen,
     get,
     paths,
+    spelt_out,
     versions,
     viewer_of,
 )
@@ -101,7 +102,7 @@ START_UPS = {
 
 @each("answers.json", slow=f"{SLOW_SERVERS} */counterexample */verdict")
 def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
-    now = get(server_of(version), name).json()
+    now = spelt_out(get(server_of(version), name).json())
     if name.endswith("/warnings"):
         now = by_kind(now)
     if name in START_UPS:

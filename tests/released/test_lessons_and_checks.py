@@ -9,13 +9,13 @@ from backend import lessons
 from backend.lessons.exercise_file import ExerciseFile
 from engine.registry import BUILT_IN, PROTOCOLS
 from engine.scenario.scenario import load_scenario
-from tests.released.support import HERE, each, each_version, frozen, get, paths, within
+from tests.released.support import HERE, each, each_version, frozen, get, paths, spelt_out, within
 
 
 @pytest.mark.slow
 @each("lessons.json")
 def test_a_server_simulates_a_lesson_of_an_earlier_release(server_of, version, name, then):
-    lesson = get(server_of(version), f"lessons/{name}").json()
+    lesson = spelt_out(get(server_of(version), f"lessons/{name}").json())
     if "keys" in then:  # since 2.5.0, the steps print each measure as [name=value]
         assert set(then["keys"]) <= paths(lesson)
         values = dict(re.findall(r"\[(\w+)=(.*?)\]", json.dumps(lesson["steps"])))

@@ -6,7 +6,7 @@ An entry of `live.json` names the function of this module that gets the answer, 
 from contextlib import contextmanager
 
 from tests.backend.support import Viewer, kind
-from tests.released.support import HERE, SLOW_SERVERS, assert_kept, by_kind, each, frozen, without
+from tests.released.support import HERE, SLOW_SERVERS, assert_kept, by_kind, each, frozen, upgraded, without
 from tests.released.withdrawn import with_withdrawn_lists
 
 
@@ -16,10 +16,11 @@ class Client:
     def __init__(self, server, version):
         self._server, self._version = server, version
 
+    def _scenario(self, name):
+        return upgraded(self._version, frozen(self._version, f"scenarios/{name}.json"))
+
     def _create(self, name):
-        return self._server.create(
-            {"scenario": frozen(self._version, f"scenarios/{name}.json"), "play": False}
-        )
+        return self._server.create({"scenario": self._scenario(name), "play": False})
 
     @contextmanager
     def _visit(self, session, *, owner=True, **hello):
@@ -37,7 +38,7 @@ class Client:
         return {"mesh": answer["mesh"], "file_notes": sorted({note["kind"] for note in answer["file_notes"]})}
 
     def proposal(self, name):
-        body = {"scenario": frozen(self._version, f"scenarios/{name}.json")}
+        body = {"scenario": self._scenario(name)}
         answer = self._server.http.post("/api/scenarios/propose", json=body).raise_for_status().json()
         return {"direct_links": answer["direct_links"], "warnings": by_kind(answer["warning_details"])}
 

@@ -6,6 +6,7 @@ import os
 import pickle
 import re
 import runpy
+import shutil
 import subprocess
 import sys
 from functools import cache
@@ -22,12 +23,35 @@ from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from engine.sweeps.earlier.removed_metrics import REMOVED
 from spark_batch import __main__ as spark_main
-from tests.released.support import HERE, case, frozen, versions
+from tests.released.support import HERE, case, frozen, upgraded, versions
 
 EXAMPLES = HERE / "1.0.0" / "examples"
 command_parser, spark_parser = cache(cli.parser), cache(spark_main.parser)
 RESUMES_OLD_SNAPSHOT = re.compile(r" +with warnings\.catch_warnings.*?continues, or warns[^\n]*\n", re.DOTALL)
 """The lines that the upgrade to 3.0.0 removes from a program. It then only runs the snapshot's scenario again."""
+_DECLARED = '"protocol_defaults": "declared"'
+OLD_DEFAULTS = {
+    '"workload": {"subscribers": 3}}': '"workload": {"subscribers": 3, "start_s": 30}}',
+    "workload=workload, duration_s=200": f'**{{"workload": workload | {{"start_s": 30}}, {_DECLARED}}}, duration_s=200',
+    'lora = {"radio"': f'lora = {{{_DECLARED}, "radio"',
+    'radio={"kind": "lora"}': f'radio={{"kind": "lora", "preset": "long-fast", "tx_dbm": 22}}, **{{{_DECLARED}}}',
+    'load_scenario(saved["scenario"])': f'load_scenario(saved["scenario"] | {{{_DECLARED}}})',
+}
+"""The replacements with which the programs write the defaults that they have relied on before 3.0.0."""
+
+
+def upgraded_program(folder, version):
+    """Apply the upgrade steps of 3.0.0 to a version's program and to the files that it runs, and return the program."""
+    text = RESUMES_OLD_SNAPSHOT.sub("", (program := folder / "program.py").read_text("utf-8"))
+    for old, new in OLD_DEFAULTS.items():
+        text = text.replace(old, new)
+    program.write_text(text, "utf-8")
+    for file in (*folder.glob("scenarios/node-values.json"), *folder.glob("sweep.json")):
+        document = json.loads(file.read_bytes())
+        if "base" in document:
+            document["base"] = upgraded(version, document["base"]) | {"protocol_defaults": "declared"}
+        file.write_text(json.dumps(document if "base" in document else upgraded(version, document)), "utf-8")
+    return program
 
 
 @pytest.mark.slow
@@ -41,8 +65,7 @@ RESUMES_OLD_SNAPSHOT = re.compile(r" +with warnings\.catch_warnings.*?continues,
 def test_a_released_program_that_uses_the_whole_public_api_gets_the_same_results(
     files_of, tmp_path, version, spark
 ):
-    program = files_of(version) / "program.py"
-    program.write_text(RESUMES_OLD_SNAPSHOT.sub("", program.read_text("utf-8")), "utf-8")
+    program = upgraded_program(shutil.copytree(files_of(version), tmp_path / version), version)
     command = [sys.executable, program, tmp_path / "results"]
     env = os.environ | {"RINGCAST_DATA": str(tmp_path / "data")}
     done = subprocess.run(

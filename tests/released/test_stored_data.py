@@ -5,6 +5,7 @@ import shutil
 import sys
 from contextlib import nullcontext
 from copy import deepcopy
+from math import ceil, sqrt
 from operator import gt
 
 import pytest
@@ -41,7 +42,9 @@ from tests.released.support import (
     protocol_of,
     results_of,
     right_digest,
+    spelt_out,
     table,
+    upgraded,
     versions,
     viewer_of,
     within,
@@ -83,10 +86,28 @@ def test_a_released_scenario_keeps_its_run_digest_unless_a_documented_fix_change
         assert within(as_recorded(version, report), results) == results
 
 
+def sample_scenario(folder, version, topology, radio):
+    """Write the scenario that `ringcast run --topology` made up before 3.0, with that version's defaults."""
+    nodes, is_slow = len(topology["nodes"]), radio == "lora"
+    workload = {"subscribers": ceil(sqrt(nodes)), "publishers": min(3, ceil(nodes / 10)), "subscribe_s": 2}
+    scenario = {
+        "version": 1,
+        "topology": topology,
+        "radio": {"kind": radio},
+        "protocol": {"name": "managed-flooding" if is_slow else "psvr2"},
+        "workload": workload | {"publications": "periodic", "rate_per_s": 0.01 if is_slow else 0.1},
+        "duration_s": 3000 if is_slow else 300,
+    }
+    (file := folder / "sample.json").write_text(json.dumps(upgraded(version, scenario)), "utf-8")
+    return file
+
+
 @each_version("options.json")
-def test_a_run_from_the_flags_for_radio_and_protocol_keeps_its_digest(ringcast, version):
-    words = ["--topology", HERE / version / "nodes.csv", "--radio", "lora", "--protocol", "managed-flooding"]
-    report = json.loads(ringcast("run", *words, "--report", "-"))
+def test_a_run_from_the_flags_for_radio_and_protocol_keeps_its_digest(ringcast, tmp_path, version):
+    network = json.loads(ringcast("topology", HERE / version / "nodes.csv", "--to", "json"))
+    file = sample_scenario(tmp_path, version, network, "lora")
+    words = ["--topology", HERE / version / "nodes.csv", "--protocol", "managed-flooding"]
+    report = json.loads(ringcast("run", file, *words, "--report", "-"))
     assert report["digest"] == frozen(version, "options.json")["digest"]
 
 
@@ -138,7 +159,7 @@ def test_unlink_decodes_the_scenario_of_a_released_share_link(ringcast, files_of
     scenario = frozen(version, f"scenarios/{name}.json")
     assert document.get("name", "") == scenario.get("name", "")
     if Version(version) >= Version("2.5.0"):  # whose scenarios have no names
-        assert within(document, scenario) == scenario
+        assert within(spelt_out(document), scenario) == scenario
 
 
 @each("sessions.json", fast="1.0.0-flooding 2.0.0-* 2.0.1-branch 2.2.0-compared 2.2.0-trace")
@@ -282,17 +303,17 @@ def test_a_network_file_is_read_as_the_same_network_as_in_earlier_releases(ringc
 
 @each("networks.json", fast="2.5.0-meshtastic.txt *-snr.csv")
 def test_a_network_file_with_signals_or_node_values_keeps_its_topology_and_its_digest(
-    ringcast, version, name, then
+    ringcast, tmp_path, version, name, then
 ):
     file, *options = name.split()
     source = [HERE / version / "networks" / file, *options]
     topology = json.loads(ringcast("topology", *source, "--to", "json"))
     assert within(topology, then["topology"]) == then["topology"]
     radio = "log-distance" if file == "rssi.csv" else "lora"
-    flags = ["--radio", radio, "--engine", "interpreted", "--until", 120, "--report", "-"]
+    flags = ["--engine", "interpreted", "--until", 120, "--report", "-"]
     if "run" in then:  # since 2.6.0, with a protocol and further parts of the report
         flags += ["--protocol", json.dumps({"name": "managed-flooding", "params": {"hop_limit": 2}})]
-    report = json.loads(ringcast("run", "--topology", *source, *flags))
+    report = json.loads(ringcast("run", sample_scenario(tmp_path, version, topology, radio), *flags))
     now = {"direct_links": None} | report | {"protocol": report["scenario"]["protocol"]}
     run = then.get("run") or {"digest": then["digest"]}
     assert within(as_recorded(version, now), run) == run

@@ -14,7 +14,8 @@ import ringcast
 from backend.jobs import folders
 from engine.plugin_transfer import unpack
 from engine.registry import protocol
-from engine.sweeps import Folder
+from engine.scenario.earlier.stored_runs import document_of_row
+from engine.sweeps import Folder, load_sweep
 from ringcast import read_sweep
 from spark_batch.executor.play import Player
 from tests.released.support import HERE, OF_REACH, each, each_version, frozen
@@ -33,7 +34,7 @@ def test_the_pickled_class_of_a_notebook_reproduces_the_rows_of_its_sweep(own_re
     warning = {"2.4.0": OF_REACH, "2.5.0": f"{OF_REACH}|of 4 runs", "2.7.0": f"{OF_REACH}|of 4 runs"}.get(
         version
     )
-    with pytest.warns(UserWarning, match=warning) if warning else nullcontext():
+    with pytest.warns(UserWarning, match=f"{warning}|old definition") if warning else nullcontext():
         results = read_sweep(HERE / version / "script-sweep")
     with warnings.catch_warnings():
         if version in ("2.5.0", "2.7.0"):  # their runs have warnings, whose kinds the next test compares
@@ -57,14 +58,16 @@ def test_the_stored_kinds_of_warning_keep_their_names_and_their_meaning(name):
     folder = Folder(HERE / name)
     if (HERE / name / "plugins.json").exists():
         unpack(*frozen(name, "plugins.json"))
-    rows, player = pq.read_table(folder.rows).to_pylist(), Player(folder.sweep())
+    rows, sweep = pq.read_table(folder.rows).to_pylist(), folder.sweep()
 
     def kinds(row):
         return set(json.loads(row["warnings_by_kind"] or "{}"))
 
     assert any(map(kinds, rows))
     for row in rows:
-        again = player.row(row["run"])
+        document = document_of_row(row["engine"], sweep.as_written(row["run"]))
+        single = {"version": 1, "base": document, "first_seed": row["seed"], "method": sweep.method}
+        again = Player(load_sweep(single | {"metrics": sweep.plain.get("metrics", [])}, checked=True)).row(0)
         assert again["digest"] == row["digest"]
         assert kinds(row) <= kinds(again)
 

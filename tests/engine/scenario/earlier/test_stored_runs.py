@@ -21,7 +21,7 @@ from engine.scenario.earlier import stored_runs
 from engine.scenario.earlier.files import scenario_in
 from engine.scenario.earlier.stored_runs import as_simulated_by, document_of_row
 from engine.scenario.read_file import open_file
-from engine.scenario.scenario import Variant, as_document, load_scenario
+from engine.scenario.scenario import Variant, as_document, in_full, load_scenario
 
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
 
@@ -84,7 +84,7 @@ def test_a_later_version_repeats_a_link_a_row_and_a_report_although_it_would_cho
     stored = (
         share_link.decode(link).scenario,
         share_link.decode(moment_link(link, "Why?").fragment).scenario,
-        document_of_row(ENGINE_VERSION, CHOSEN[name], json.dumps(run.automatic)),
+        document_of_row(ENGINE_VERSION, CHOSEN[name], json.dumps(report["automatic"])),
         scenario_in(report).document,
     )
     assert [played(scenario, run.now).digest for scenario in stored] == [run.digest] * len(stored)
@@ -213,6 +213,15 @@ def test_a_report_is_accepted_in_place_of_a_scenario_and_ends_where_its_run_ende
     assert main(["run", str(file), "--json"]) == 0
     assert json.loads(capsys.readouterr().out)["digest"] == report["digest"]
     assert len(open_file(file.read_bytes(), file.name).network.topology.nodes) == 3
+
+
+def test_the_scenario_of_an_old_report_keeps_the_simple_mac_whose_settings_it_spells_out():
+    scenario = load_scenario(OLD | {"radio": {"kind": "log-distance", "mac": "simple"}})
+    copied = in_full(scenario)
+    del copied["radio"]["mac"]
+    assert load_scenario(scenario_in(copied).document).radio == scenario.radio
+    short = OLD | {"radio": {"kind": "log-distance", "backoffs": 2}}
+    assert load_scenario(scenario_in(short).document).radio.mac == "ieee802.15.4"
 
 
 def test_a_counterexample_keeps_the_route_metric_with_which_it_was_found():
