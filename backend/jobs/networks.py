@@ -12,10 +12,9 @@ from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.automatic.record import written_into
-from engine.scenario.automatic_area import side_m
 from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.scenario import load_scenario
-from engine.sweeps.area import SIDE, has_automatic_area
+from engine.sweeps.area import area_of, has_automatic_area
 
 MAX_NODES, MAX_LINKS = 1_000, 12_000
 """Larger networks are unreadable in a small drawing, and their layout takes seconds."""
@@ -53,8 +52,7 @@ def network_of(document: dict[str, Any]) -> SweepNetwork:
         kept["events"] = [event for event in document.get("events", ()) if event.get("do") == "add-node"]
     if has_automatic_area(kept) and "mobility" in document:  # mobile nodes get another area
         mobile = load_scenario(kept | {"mobility": document["mobility"]})
-        if side := side_m(mobile.topology, mobile.radio, mobile.seed, moves=mobile.mobility.moves):
-            kept = written_into(kept, {SIDE: side})
+        kept = written_into(kept, area_of(mobile, mobile.radio))
     scenario = load_scenario(kept)
     network_without_layout = scenario.network(drawn=False)
     answer = SweepNetwork(facts=facts(network_without_layout), depth=None, picture=None)

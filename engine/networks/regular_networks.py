@@ -9,7 +9,7 @@ from typing import Annotated, Literal
 from pydantic import Field, model_validator
 
 from engine.core.rng import Stream
-from engine.documents.field_types import NetworkSize, NodeCount, invalid
+from engine.documents.field_types import Metres, NetworkSize, NodeCount, invalid, optional
 from engine.documents.limits import most_nodes, reason
 from engine.documents.variant import Preset
 from engine.networks import regular_layout
@@ -18,12 +18,21 @@ from engine.networks.network import Network, numbered, sorted_links
 from engine.networks.source import Source
 
 
-class Line(Source):
+class Regular(Source):
+    """A network whose links all have about the same length."""
+
+    regular = True
+
+    link_m: Metres | None = optional(
+        "the length of a link on `log-distance` and `lora`; automatic: a good link"
+    )
+
+
+class Line(Regular):
     """n nodes in a row."""
 
     title = "Line"
     presets = (Preset("Line", "Nodes in a row: the deepest tree.", {"n": 20}),)
-    regular = True
 
     kind: Literal["line"]
     n: NodeCount = Field(description="how many nodes")
@@ -38,12 +47,11 @@ class Line(Source):
         return replace(self.build(), x=x, y=(0.0,) * self.n, metric=True)
 
 
-class Ring(Source):
+class Ring(Regular):
     """n nodes in a circle."""
 
     title = "Circle"
     presets = (Preset("Circle", "Nodes in a circle: one link too many for a tree.", {"n": 24}),)
-    regular = True
 
     kind: Literal["ring"]
     n: Annotated[int, NetworkSize(3)] = Field(description="how many nodes")
@@ -54,12 +62,11 @@ class Ring(Source):
         return numbered(links, regular_layout.circle(self.n))
 
 
-class Star(Source):
+class Star(Regular):
     """One centre, the first node, and n - 1 nodes linked to it."""
 
     title = "Star"
     presets = (Preset("Star", "One centre and leaves: the flattest tree.", {"n": 24}),)
-    regular = True
 
     kind: Literal["star"]
     n: Annotated[int, NetworkSize(2)] = Field(description="how many nodes, with the centre")
@@ -69,7 +76,7 @@ class Star(Source):
         return numbered(tuple((0, i) for i in range(1, self.n)), regular_layout.around(self.n - 1))
 
 
-class Grid(Source):
+class Grid(Regular):
     """rows × cols nodes, linked to those beside, above and below; or n nodes, as square as possible."""
 
     title = "Grid"
@@ -80,7 +87,6 @@ class Grid(Source):
             {"rows": 8, "cols": 12},
         ),
     )
-    regular = True
 
     kind: Literal["grid"]
     rows: NodeCount | None = Field(default=None, description="how many rows")

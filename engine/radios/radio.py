@@ -69,8 +69,7 @@ class Radio(Variant):
     def spacing_m(self) -> float | None:
         """The length of the links of a regular network, such as a grid; None: this radio needs no positions.
 
-        With the default settings, such a link is about 10 dB stronger than it must be, so shadowing rarely breaks it. The
-        length does not follow the settings, so that runs with different settings have the same network.
+        At the default power, such a link is about 10 dB stronger than it must be, so shadowing rarely breaks it.
         """
         return None
 

@@ -4,11 +4,13 @@ import json
 from dataclasses import replace
 from functools import lru_cache
 
-from engine.documents.written import written
+from engine.documents.written import with_automatic, written
 from engine.layers.good_links import USABLE
 from engine.networks.network import Network
 from engine.networks.random_networks import Geometric
+from engine.networks.regular_networks import Regular
 from engine.networks.source import Source
+from engine.radios.lora import Modulation
 from engine.radios.radio import Radio
 from engine.radios.registry import load_radio
 
@@ -18,11 +20,39 @@ WIDEST, NARROWEST, STEP = 1.25, 0.6, 0.95
 """The search tries links from the first to the second share of the radio's range, each `STEP` times the previous."""
 MOBILE = 0.9
 """The share for mobile nodes, whose first positions say nothing about their later links."""
+OF_LINK_LENGTH = {"kind", "mac", "preset", *Modulation._fields}
+"""Only these settings of a radio change the links of a regular network, so that another power has the same network."""
+
+
+def area(topology: Source, radio: Radio, seed: int, *, moves: bool) -> dict[str, float]:
+    """Return the omitted field of the topology that sets its size on this radio, with its value. Raises ScenarioError."""
+    if isinstance(topology, Regular) and not written(topology, "link_m") and (link_m := radio.spacing_m):
+        settings = radio.model_dump(mode="json", include=OF_LINK_LENGTH, exclude_none=True)
+        unsized = with_automatic(topology, link_m=None)
+        return {"link_m": link_m if moves else _link_m(unsized, json.dumps(settings), seed)}
+    side = side_m(topology, radio, seed, moves=moves)
+    return {"side_m": side} if side else {}
 
 
 def spacing_m(topology: Source, radio: Radio) -> float | None:
-    """Return the length of the links of a regular network on this radio, or None if its nodes are not placed."""
-    return radio.spacing_m if topology.regular else None
+    """Return the length of the links of a regular network on this radio, or None if its nodes are not placed.
+
+    An omitted length is the radio's usual length here. `area` may shorten it.
+    """
+    return radio.spacing_m and (topology.link_m or radio.spacing_m) if isinstance(topology, Regular) else None
+
+
+@lru_cache(maxsize=64)
+def _link_m(topology: Regular, radio_json: str, seed: int) -> float:
+    """Return the radio's usual length of a link, or a shorter length if shadowing would leave a gap in the network."""
+    radio = load_radio(json.loads(radio_json))
+    usual_m, share = radio.spacing_m or 0.0, 1.0
+    while True:
+        link_m = round(share * usual_m, 1)
+        good = _with_links_from(GOOD, radio.linked(topology.spaced(link_m), seed))
+        share *= STEP
+        if len(good.components()) == 1 or share < NARROWEST:
+            return link_m
 
 
 def side_m(topology: Source, radio: Radio, seed: int, *, moves: bool) -> float | None:

@@ -11,16 +11,19 @@ from typing import Any
 from engine.core.errors import ScenarioError
 from engine.radios.radio import Radio
 from engine.radios.registry import load_radio
-from engine.scenario.automatic_area import side_m
-from engine.scenario.scenario import load_scenario
+from engine.scenario.automatic_area import area
+from engine.scenario.scenario import Scenario, load_scenario
 
-SIDE = "topology.side_m"
+SIZES = ("topology.side_m", "topology.link_m")
+_REGULAR = ("line", "ring", "star", "grid")
 
 
 def has_automatic_area(document: Mapping[str, Any]) -> bool:
     """Return whether the size of a scenario's network may depend on its radio."""
     topology = document.get("topology")
-    return isinstance(topology, Mapping) and "mean_degree" in topology and "side_m" not in topology
+    if not isinstance(topology, Mapping) or "side_m" in topology or "link_m" in topology:
+        return False
+    return "mean_degree" in topology or topology.get("kind") in _REGULAR
 
 
 def first_of_each_kind(radios: Iterable[Any]) -> dict[str, Radio]:
@@ -39,8 +42,12 @@ def shared_area(document: dict[str, Any], radios: Mapping[str, Radio]) -> dict[s
     with suppress(ScenarioError):  # the run's row reports the error
         scenario = load_scenario(document)
         radio = radios.get(scenario.radio.kind, scenario.radio)
-        if radio != scenario.radio and (
-            side := side_m(scenario.topology, radio, scenario.seed, moves=scenario.mobility.moves)
-        ):
-            return {SIDE: side}
+        if radio != scenario.radio:
+            return area_of(scenario, radio)
     return {}
+
+
+def area_of(scenario: Scenario, radio: Radio) -> dict[str, float]:
+    """Return the automatic size of the scenario's network on this radio, by its path. Raises ScenarioError."""
+    size = area(scenario.topology, radio, scenario.seed, moves=scenario.mobility.moves)
+    return {f"topology.{name}": x for name, x in size.items()}

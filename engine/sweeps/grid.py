@@ -22,7 +22,7 @@ from engine.radios.radio import Radio
 from engine.registry import REPLACEABLE, plugins_among, protocol
 from engine.run.batch import varied
 from engine.scenario.automatic_radio import kind_settings
-from engine.sweeps.area import SIDE, first_of_each_kind, has_automatic_area, shared_area
+from engine.sweeps.area import SIZES, first_of_each_kind, has_automatic_area, shared_area
 from engine.sweeps.axes import Axis, Column, RowType
 from engine.sweeps.versions import is_other_engine
 
@@ -199,7 +199,7 @@ class Sweep:
 
     def automatic_area(self, fields: Mapping[str, Any]) -> dict[str, float]:
         """Return the shared area among a run's `fields`. The run takes it for written, but it is automatic in the sweep."""
-        return {SIDE: fields[SIDE]} if SIDE in fields and SIDE not in self.types else {}
+        return {path: fields[path] for path in SIZES if path in fields and path not in self.types}
 
     def _written_fields(self, run: int) -> dict[str, Any]:
         return {**self.point(run // self.repetitions), "seed": self.seed(run)}

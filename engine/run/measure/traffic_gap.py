@@ -14,6 +14,7 @@ from typing import NamedTuple
 
 from engine.core.warning_kinds import NO_FORM, Advice, RunWarning, WarningKind
 from engine.core.warning_text import titled
+from engine.documents.written import written
 from engine.radios.radio import Radio
 from engine.run.measure.figure_types import TrafficGap
 from engine.run.records.deliveries import Publication
@@ -143,9 +144,14 @@ def of_traffic_gap(run: RunState) -> list[RunWarning]:
         return []
     gap, is_planned = found
     warmup, start, end = map(titled, ("warmup_s", "workload.start_s", "workload.end_s"))
+    of_start = f"Set {warmup} to that time"
+    if written(run.scenario, "warmup_s") is not None:
+        of_start = f"Leave out {warmup} and {start}, or give them the same value"
+    elif run.scenario.workload and written(run.scenario.workload, "start_s") is not None:
+        of_start = f"Leave out {start}, or give {warmup} the same value"
     what, remedy = {
-        ("start", True): ("workload starts only", f"Give {warmup} and {start} the same value"),
-        ("end", True): ("workload ends", f"Measure only until then, or raise {end}"),
+        ("start", True): ("workload starts only", of_start),
+        ("end", True): ("workload ends", f"Leave out {end}, or measure only until then"),
         ("start", False): ("traffic starts only", f"Set {warmup} to that time, or publish earlier"),
         ("end", False): ("traffic ends", "Measure only until then, or keep publishing"),
         ("pause", False): ("traffic pauses", "Measure only until then, or keep publishing"),

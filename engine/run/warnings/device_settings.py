@@ -4,14 +4,15 @@ Each setting has its own subject. A sweep that varies the preset on purpose ther
 not hide a forgotten hop limit.
 """
 
-import json
 from collections.abc import Mapping
 from typing import Any
 
 from engine.core.warning_kinds import PROTOCOL, Advice, RunWarning, WarningKind
-from engine.core.warning_text import either, parameter, titled
+from engine.core.warning_text import parameter, titled
+from engine.documents.wording import enumerated
+from engine.documents.written import written
 from engine.networks.device import Device, DeviceRadio
-from engine.radios.lora import LoRa, Modulation, described_settings, preset_title
+from engine.radios.lora import LoRa, Modulation, described_settings
 from engine.run.warnings.direct_links import lora_device
 from engine.scenario.automatic.parameters import OF_MANAGED_FLOODING
 from engine.scenario.scenario import Scenario
@@ -24,7 +25,7 @@ def of_device_settings(scenario: Scenario, params: Mapping[str, Any]) -> list[Ru
         return []
     assert isinstance(radio, LoRa)
     of_modulation = _of_modulation(device.radio, radio) if device.radio else []
-    return of_modulation + _of_power(device, scenario, radio) + _of_hop_limit(device, params)
+    return of_modulation + _of_power(device, scenario, radio) + _of_hop_limit(device, scenario, params)
 
 
 def _of_modulation(settings: DeviceRadio, radio: LoRa) -> list[RunWarning]:
@@ -34,24 +35,16 @@ def _of_modulation(settings: DeviceRadio, radio: LoRa) -> list[RunWarning]:
     device = LoRa(kind="lora", **settings.model_dump())
     if device.modulation == radio.modulation:
         return []
-    changes: dict[str, Any] = {} if device.preset == radio.preset else {"preset": device.preset}
-    # The run's own single values replace those of any preset, so they may have to change too.
-    with_preset = radio.model_copy(update=changes).modulation
-    for name, wanted, present in zip(Modulation._fields, device.modulation, with_preset, strict=True):
-        if wanted != present:
-            changes[name] = round(wanted) if wanted == round(wanted) else wanted
-    values = ", ".join(_setting(name, value) for name, value in changes.items())
+    # A run takes its omitted settings from the device, so only written settings can differ.
+    names = [name for name in ("preset", *Modulation._fields) if written(radio, name) is not None]
+    own = enumerated(titled(f"radio.{name}") for name in names)
     return WarningKind.DEVICE_SETTINGS.of(
-        _differs(f"uses {described_settings(device)}", f"uses {described_settings(radio)}", values),
+        _differs(
+            f"uses {described_settings(device)}", f"uses {described_settings(radio)}", f"leave out {own}"
+        ),
         subject="preset",
-        advice=Advice("radio", next(iter(changes))),
+        advice=Advice("radio", names[0]),
     )
-
-
-def _setting(name: str, value: Any) -> str:
-    """Return the wording for a value of the radio. The web UI calls a preset as the firmware does."""
-    worded = either(json.dumps(value), preset_title(value)) if name == "preset" else json.dumps(value)
-    return f"{titled(f'radio.{name}')} = {worded}"
 
 
 def _of_power(device: Device, scenario: Scenario, radio: LoRa) -> list[RunWarning]:
@@ -60,8 +53,8 @@ def _of_power(device: Device, scenario: Scenario, radio: LoRa) -> list[RunWarnin
     present = radio.tx_dbm if device.node is None else scenario.sites().of(device.node).tx_dbm
     if wanted is None or wanted == present:
         return []
-    of_node = f"tx_dbm = {wanted:g} for {device.node} in radio.nodes"
-    value = f"{titled('radio.tx_dbm')} = {wanted:g}" if present == radio.tx_dbm else of_node
+    of_node = f"set tx_dbm = {wanted:g} for {device.node} in radio.nodes"
+    value = f"leave out {titled('radio.tx_dbm')}" if present == radio.tx_dbm else of_node
     return WarningKind.DEVICE_SETTINGS.of(
         _differs(f"sends with {wanted:g} dBm", f"uses {present:g} dBm", value),
         subject="power",
@@ -69,20 +62,18 @@ def _of_power(device: Device, scenario: Scenario, radio: LoRa) -> list[RunWarnin
     )
 
 
-def _of_hop_limit(device: Device, params: Mapping[str, Any]) -> list[RunWarning]:
+def _of_hop_limit(device: Device, scenario: Scenario, params: Mapping[str, Any]) -> list[RunWarning]:
     wanted = device.hop_limit
     if wanted is None or not params.keys() >= OF_MANAGED_FLOODING or params["hop_limit"] == wanted:
         return []
+    name = parameter("protocol.params.hop_limit")
+    remedy = f"set {name} = {wanted}" if scenario.protocol_defaults == "declared" else f"leave out {name}"
     return WarningKind.DEVICE_SETTINGS.of(
-        _differs(
-            f"has a hop limit of {wanted}",
-            f"has {params['hop_limit']}",
-            f"{parameter('protocol.params.hop_limit')} = {wanted}",
-        ),
+        _differs(f"has a hop limit of {wanted}", f"has {params['hop_limit']}", remedy),
         subject="hop-limit",
         advice=PROTOCOL,
     )
 
 
-def _differs(of_device: str, of_run: str, values: str) -> str:
-    return f"The file's device {of_device}, but this run {of_run}. To match the device, set {values}"
+def _differs(of_device: str, of_run: str, remedy: str) -> str:
+    return f"The file's device {of_device}, but this run {of_run}. To match the device, {remedy}"

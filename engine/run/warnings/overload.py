@@ -45,7 +45,7 @@ class _Remedy(NamedTuple):
 
 
 def overload_warnings(
-    simulation: Simulation, params: Mapping[str, Any], observe: Callable[[], Periods]
+    made: Setup, simulation: Simulation, params: Mapping[str, Any], observe: Callable[[], Periods]
 ) -> list[RunWarning]:
     """Return a warning if periodic messages have needed too much of the air time around a node.
 
@@ -89,6 +89,10 @@ def overload_warnings(
     remedy = longer or (
         _advice(spec, radio, params, factors) if periods else _Remedy(f"Send {worst} less often", NO_FORM)
     )
+    if omissible := _too_short(made, params, factors):
+        remedy = _Remedy(
+            f"Leave out {enumerated(omissible)}, so that Ringcast chooses longer times", PROTOCOL
+        )
     effect = "frames wait long or are lost" if radio.sleeps else "many frames are lost"
     return WarningKind.OVERLOAD.of(
         f"{'Periodic' if periods else 'Control'} messages, mostly {worst}, overload the channel: they need about "
@@ -160,6 +164,20 @@ def expected_overload(made: Setup) -> list[RunWarning]:
 
 
 # --- the advice
+
+
+def _too_short(made: Setup, params: Mapping[str, Any], periods: Collection[Period]) -> list[str]:
+    """Return the written times that are shorter than automatic times, if leaving them out would end the overload."""
+    scenario, spec, network = made.scenario, made.protocol, made.first_network
+    if scenario.protocol_defaults == "declared":
+        return []
+    suited = timers(spec, scenario.radio, {}, network)
+    names = [name for name, x in suited.items() if name in scenario.protocol.params and params[name] < x]
+    loads = control_loads(spec, scenario.radio, network, {**params, **suited})
+    helps = any(period.name in names for period in periods) and sum(loads.values()) <= most_load(
+        scenario.radio
+    )
+    return list(map(parameter, names)) if helps else []
 
 
 def _sleeping_advice(

@@ -6,7 +6,10 @@ from engine.core.warning_kinds import NO_FORM, Advice, RunWarning, WarningKind
 from engine.core.warning_text import either, titled
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network
+from engine.networks.random_networks import Geometric
+from engine.networks.source import Source
 from engine.radios.own_mesh import OwnMesh
+from engine.scenario.automatic_area import area
 from engine.scenario.ignored import links_without_signal
 from engine.scenario.link_survey import LinkSurvey, radio_partitions, without_radio
 from engine.scenario.scenario import Scenario
@@ -23,26 +26,37 @@ def fit_warnings(scenario: Scenario, survey: LinkSurvey) -> list[RunWarning]:
     if (own := scenario.own_mesh()) is not None:
         return _of_own_mesh(scenario, survey, own)
     reach, parts = f"This radio reaches about {radio.range_m() or 0:,.0f} m", survey.partitions()
+    size = _written_size(scenario.topology)
     if len(parts) > 1:
         field, power = "tx_dbm", titled("radio.tx_dbm")
         remedy = f"Raise {power}, or lower {titled('radio.exponent')} if the antennas are raised"
         if isinstance(scenario.topology, Explicit):
             field = "antenna_height_m"
             remedy = f"Set {titled(field)} (1 m by default){either(' in radio.nodes', '')}, or raise {power}"
+        if size:
+            remedy = (
+                f"Leave out {size}, so that the network fits the radio. Or {remedy[0].lower()}{remedy[1:]}"
+            )
         found += WarningKind.RADIO_RANGE.of(
             f"{reach}, so the network starts with {counted_partitions(map(len, parts))}. {remedy}",
             advice=Advice("radio", field),
         )
-    if (
-        is_clique(survey.network)
-        and len(parts[0]) >= CLIQUE_NODES
-        and not isinstance(scenario.topology, Explicit)
-    ):
+    # A network of automatic size is as dense as its author asked for, and a file's network is as it is.
+    topology = scenario.topology
+    is_sized = bool(area(topology, radio, scenario.seed, moves=False)) or isinstance(topology, Explicit)
+    if is_clique(survey.network) and len(parts[0]) >= CLIQUE_NODES and not is_sized:
+        remedy = f"leave out {size}" if size else "choose a wider network"
         found += WarningKind.RADIO_RANGE.of(
-            f"{reach}, so all nodes hear each other. For routes of several hops, choose a wider network",
+            f"{reach}, so all nodes hear each other. For routes of several hops, {remedy}",
             advice=Advice("network"),
         )
     return found
+
+
+def _written_size(topology: Source) -> str:
+    """Return the title of the written field that keeps the network from being sized for the radio, or ""."""
+    name = "side_m" if isinstance(topology, Geometric) and topology.mean_degree is not None else "link_m"
+    return titled(f"topology.{name}") if name in topology.model_fields_set else ""
 
 
 def _of_own_mesh(scenario: Scenario, survey: LinkSurvey, own: OwnMesh) -> list[RunWarning]:

@@ -35,7 +35,8 @@ FRAMES: dict[str, dict[str, Frames]] = {
     "shen": {"exchange_s": _TREE_NEIGHBOURS},
     "single-tree": {"tell_s": _TREE_NEIGHBOURS},
     "source-trees": {"grow_s": Frames(3.5)},  # two frames, which are long because they list all nodes
-    "hash": {"look_s": Frames(0)},
+    "hash": {"look_s": Frames(0, 0.4)},  # the renewals of subscriptions, over several hops
+    "mft": {"retry_s": Frames(0, 0.3)},
     "spine": {"hello_s": Frames(0, 6), "look_s": Frames(0)},
     "rb": {"stabilise_s": Frames(0, 6)},
 }

@@ -10,7 +10,7 @@ from typing import Any, TypeAlias
 from engine.documents.written import written
 from engine.radios.lora import LoRa
 from engine.radios.mac_choice import MacChoice
-from engine.scenario.automatic_area import side_m
+from engine.scenario.automatic_area import area
 from engine.scenario.automatic_radio import device_settings, kind_settings
 from engine.scenario.scenario import Settled, Variant
 
@@ -33,8 +33,8 @@ def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
         found["radio.mac"] = radio.mac
     if isinstance(radio, LoRa):
         found |= {f"radio.{name}": x for name, x in device_settings(scenario.topology, radio).items()}
-    if side := side_m(scenario.topology, radio, scenario.seed, moves=scenario.mobility.moves):
-        found["topology.side_m"] = side
+    size = area(scenario.topology, radio, scenario.seed, moves=scenario.mobility.moves)
+    found |= {f"topology.{name}": x for name, x in size.items()}
     found |= {f"protocol.params.{name}": x for name, x in params.items()}
     for name in ("rate_per_s", "start_s"):
         if workload is not None and written(workload, name) is None:

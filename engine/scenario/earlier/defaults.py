@@ -16,7 +16,7 @@ from engine.scenario.earlier.pinned import (
     with_omitted,
 )
 
-_SIDE_M, _LORA_RANGE_M = 1_000, 1_300
+_SIDE_M, _LORA_RANGE_M, _LORA_LINK_M = 1_000, 1_300, 750
 _START_S, _RATE_PER_S = 30, 0.1
 
 
@@ -33,10 +33,12 @@ def with_simple_mac(run: Document) -> Document:
 
 
 def _area(document: Document) -> dict[str, Any]:
-    """Return the side of a random network. Only LoRa enlarged it, and only as the main run's radio."""
+    """Return the size of a generated network. Only LoRa enlarged a random network, and only as the main run's radio."""
     if not any(radio.needs_metres for radio in radios_of(document)):
         return {}
-    if not isinstance(topology := topology_of(document), Geometric) or topology.mean_degree is None:
+    if (topology := topology_of(document)) is not None and topology.regular:
+        return {"topology.link_m": _LORA_LINK_M}
+    if not isinstance(topology, Geometric) or topology.mean_degree is None:
         return {}
     is_lora = part_of(document, "radio").get("kind") == "lora"
     return {"topology.side_m": topology.side_for(_LORA_RANGE_M) if is_lora else _SIDE_M}

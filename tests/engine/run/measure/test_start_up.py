@@ -5,7 +5,7 @@ import pytest
 import ringcast
 from engine.registry import protocols
 from engine.run.batch import results
-from engine.run.measure.start_up import start_up_s
+from engine.run.measure.start_up import has_start_up
 from ringcast import Protocol
 from tests.engine.run.test_sleeping_radios import ASLEEP, slowed
 from tests.engine.support import document_of, play, publish, subscribe
@@ -56,5 +56,5 @@ def test_only_protocols_that_find_neighbours_or_routes_periodically_have_a_start
     names = list(protocols())
     ringcast.register(Beacons)
     runs = {name: play(document_of(name, LINE, [], 1, radio=ASLEEP), 0) for name in [*names, "beacons"]}
-    at_once = {name for name, run in runs.items() if not start_up_s(run)}
+    at_once = {name for name, run in runs.items() if not has_start_up(run)}
     assert at_once == {"managed-flooding", "mpl", "aodv"}
