@@ -90,7 +90,7 @@ class Builtin(Source):
     )
     range_m: Metres | None = Field(
         default=None,
-        description="the radio range; required for the networks that have positions only, refused for the others",
+        description="the radio range, for the networks that have positions only; default: a range that connects them",
     )
     n: Annotated[int, WholeNumber(1, MAX_NODES)] | None = Field(
         default=None,
@@ -106,8 +106,7 @@ class Builtin(Source):
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
         """Return the network. If `n` is given, the seed determines which nodes are used.
 
-        Raises: ScenarioError for an unknown name, a missing range, a range or number of nodes where links are given, or too
-            many nodes.
+        Raises: ScenarioError for an unknown name, a range or number of nodes where links are given, or too many nodes.
         """
         entry = _ENTRIES.get(self.name)
         if entry is None:
@@ -127,14 +126,7 @@ class Builtin(Source):
                 allowed = f"no number: {self.name} comes whole, with its own links"
                 raise ScenarioError("topology.n", self.n, allowed, "number not used")
             return _linked(self.name)
-        if self.range_m is None:
-            raise ScenarioError(
-                "topology.range_m",
-                "nothing",
-                f"the radio range in metres; {entry.range_m:g} suits {self.name} (positions only)",
-                "missing",
-            )
-        return _ranged(self.name, self.range_m, self.n, seed)
+        return _ranged(self.name, self.range_m or entry.range_m, self.n, seed)
 
 
 @cache

@@ -14,7 +14,6 @@ from engine.core.warning_kinds import texts
 from engine.run.batch import results as row_of
 from engine.run.measure import warning_list
 from engine.run.measure.figures import figures
-from engine.run.warnings.weak_links import weak_routes
 from engine.sweeps import Plan, load_sweep
 from ringcast import Protocol, Publication, message
 from ringcast.declare import SUBSCRIPTIONS, ProtocolSpec
@@ -94,11 +93,6 @@ LORA, SLOW = {"kind": "lora", "shadowing_db": 0}, {"kind": "unit-disk", "bitrate
 
 MOVES = {"kind": "trace", "paths": {"2": [[0, 20, 0], [100, 21, 0]]}}
 ROUTERS = {"kind": "explicit", "nodes": explicit(10)["nodes"], "range_m": 12}
-GRID = {
-    "kind": "explicit",
-    "nodes": [{"id": str(v), "x": v % 5 * 25, "y": v // 5 * 25} for v in range(15)],
-    "range_m": 26,
-}
 TRACE = {"ratios": [[[0, 1, 1], [100, 0, 0]], [[0, 1, 1]]]}
 DROP = {"t": 0.5, "do": "drop-message", "from": "0", "to": "1", "message": "PUB"}
 CUT = {"t": 1.001, "do": "fail-link", "link": ["1", "2"]}
@@ -116,10 +110,7 @@ CASES = {
     ),
     Kind.IGNORED_DATA: line("silent", topology=explicit(300, unit="m"), radio=LORA),
     Kind.CODE: line("compares"),
-    Kind.PROTOCOL_CHECK: line(params={"hello_s": 2}),
-    Kind.UNUSED_ROLE: line(
-        "managed-flooding", topology=ROUTERS | {"nodes": [x | {"role": "router"} for x in ROUTERS["nodes"]]}
-    ),
+    Kind.PROTOCOL_CHECK: line(params={"hello_s": 2, "hello_timeout_s": 3.2}),
     Kind.REPLACED_PROTOCOL: line("mpl"),
     Kind.SMALL_TABLE: line(events=ONE_DELIVERY, duration_s=5, params={"remember_s": 0.5}),
     Kind.OVERFLOW: line(events=[publish("0", 4)] * 9, duration_s=4.1, params={"memory": 8}),
@@ -129,11 +120,7 @@ CASES = {
     Kind.UNREACHABLE_NODES: measured(0.1, "flooding"),
     Kind.STRICT_THRESHOLD: measured(0.5, params={"quality_in": 0.9, "quality_out": 0.8}),
     Kind.NO_LINK_SELECTION: line("psvr", topology=ROUTERS, radio={"loss": 0.3}, mobility=MOVES),
-    Kind.WEAK_ROUTES: line("hash", topology=GRID, radio={"kind": "log-distance"}),
     Kind.EARLY_PUBLICATIONS: measured(1, events=[publish("0", 0.5)], params={"quality_in": 0.9}),
-    Kind.DEFAULT_RATE: line(
-        "silent", topology=explicit(300, unit="m", links=[]), radio=LORA, workload=LOAD, duration_s=4
-    ),
     Kind.RADIO_RANGE: line("silent", topology=explicit(90_000, unit="m", links=[]), radio=LORA),
     Kind.MISSING_LINKS: line(
         "silent",
@@ -143,10 +130,10 @@ CASES = {
     Kind.DEVICE_SETTINGS: line(
         "silent",
         topology=explicit(300, unit="m", links=[], device={"radio": {"preset": "medium-fast"}}),
-        radio=LORA,
+        radio=LORA | {"preset": "long-fast"},
     ),
     Kind.LONG_FRAMES: one_percent(payload_bytes=250),
-    Kind.OVERLOAD: line(radio=SLOW | {"bitrate_bps": 1000}, duration_s=6),
+    Kind.OVERLOAD: line(radio=SLOW | {"bitrate_bps": 1000}, duration_s=6, params={"hello_s": 1}),
     Kind.NO_CARRIER_SENSE: line("listens", radio={"kind": "unit-disk", "carrier_sense": False}),
     Kind.NO_ACKS: line("retries", topology=explicit(300, unit="m", links=[]), radio=LORA),
     Kind.NO_EFFECT: line(events=[DROP]),
@@ -301,11 +288,3 @@ def test_a_protocol_without_a_recovery_time_is_not_warned_that_it_is_not_final()
     run = play(line("frozen-tree", [fail("2", 8)], 12))
     assert run.recoveries.last_fault.end is not None  # the neighbourhood layer has a judge
     assert (row_of(run)["healed_s"], row_of(run)["warnings"]) == (None, None)
-
-
-@pytest.mark.parametrize(("metric", "count"), [("hops", 1), ("etx", 0)])
-def test_the_form_and_the_run_agree_about_routes_over_weak_links(metric, count):
-    document = line("hash", topology=GRID, radio={"kind": "log-distance"}, params={"route_metric": metric})
-    run = play(document)
-    assert [x.text for x in weak_routes(run.setup)] == texts(run.warnings())
-    assert len(texts(run.warnings())) == count

@@ -164,7 +164,6 @@ def test_a_radio_range_that_gives_too_many_links_is_refused_before_memory_is_ful
         ({"kind": "zones", "Z": 141, "clients": 200}, "topology", "20,000"),
         ({"kind": "zones", "z": 3}, "topology.z", "did you mean 'Z'"),
         ({"kind": "builtin", "name": "lepzig"}, "topology.name", "did you mean 'leipzig'"),
-        ({"kind": "builtin", "name": "iotlab-lille"}, "topology.range_m", "2 suits iotlab-lille"),
         ({"kind": "builtin", "name": "leipzig", "range_m": 5}, "topology.range_m", "its own links"),
     ],
 )

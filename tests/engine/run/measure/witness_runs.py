@@ -13,7 +13,7 @@ from engine.run.batch import results
 from engine.run.measure.columns import with_ratios
 from engine.run.measure.metrics import METRICS
 from engine.run.measure.tables import TABLES
-from engine.run.setup.suited_timers import longer_timers
+from engine.scenario.automatic.parameters import timers as automatic_timers
 from tests.engine.support import document_of, play, publish, subscribe
 
 BATTERY_MAH, FRAMES, LONE_S = 1000, 10, 100
@@ -93,7 +93,7 @@ class Runs:
         timers = {
             p.name: p.default for p in spec.all_params() if p.unit == "s" and isinstance(p.default, float)
         }
-        timers |= longer_timers(spec, self.radio, {})
+        timers |= automatic_timers(spec, self.radio, {})
         limits = {p.name: p.hi for p in spec.all_params()}
         params = {name: min(limits[name], stretch * x) for name, x in timers.items()} | (params or {})
         nodes = [{"id": str(v), "x": step_m * x, "y": step_m * y} for v, (x, y) in enumerate(cells)]

@@ -250,4 +250,4 @@ def a_loss_during_a_long_start_up_is_noticed_without_a_judge(runs):
     assert row["missed"] == 1
     assert row["healed_s"] > 0.1 * runs.period_s
     assert results(play(document, judged=False))["warnings_by_kind"] == row["warnings_by_kind"]
-    assert (row["warnings"] is not None) == (runs.radio.protocol_hints.start_up_s > 0)
+    assert (row["warnings"] is not None) == (runs.radio.time_scale > 1)

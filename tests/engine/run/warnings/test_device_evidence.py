@@ -121,10 +121,11 @@ def test_another_radio_is_not_compared_with_the_device():
     assert warned(document, Kind.DEVICE_SETTINGS) + warned(document, Kind.MISSING_LINKS) == []
 
 
-def test_the_device_changes_no_digest():
+def test_the_device_changes_no_digest_if_its_settings_are_written():
     events = [{"t": 0, "do": "publish", "node": "home", "channel": "c"}]
     device = HEARD | {"radio": {"preset": "short-fast", "tx_dbm": 3}, "hop_limit": 0}
-    assert play(scenario(device, events=events)).digest == play(scenario(None, events=events)).digest
+    more = {"radio": {"preset": "long-fast", "tx_dbm": 22}, "params": {"hop_limit": 3}, "events": events}
+    assert play(scenario(device, **more)).digest == play(scenario(None, **more)).digest
 
 
 MESHCORE = {"preset": "meshcore", "spreading_factor": 11, "bandwidth_hz": 250_000, "coding_rate": 5}
@@ -133,24 +134,29 @@ MESHCORE = {"preset": "meshcore", "spreading_factor": 11, "bandwidth_hz": 250_00
 @pytest.mark.parametrize(
     ("settings", "radio", "advised"),
     [
-        ({"preset": "medium-fast", "tx_dbm": 19}, {}, {"preset": "medium-fast", "tx_dbm": 19}),
-        ({"preset": "long-fast"}, {"preset": "short-fast"}, {"preset": "long-fast"}),
-        ({"preset": "long-fast", "coding_rate": 8}, {}, {"coding_rate": 8}),
+        ({"preset": "medium-fast", "tx_dbm": 19}, {}, set()),
         (
-            {"preset": "medium-fast"},
-            {"spreading_factor": 12},
-            {"preset": "medium-fast", "spreading_factor": 9},
+            {"preset": "medium-fast", "tx_dbm": 19},
+            {"preset": "long-fast", "tx_dbm": 22},
+            {"preset", "tx_dbm"},
         ),
-        (MESHCORE, {}, {"preset": "meshcore", "spreading_factor": 11, "bandwidth_hz": 250_000}),
-        ({"spreading_factor": 9, "bandwidth_hz": 250_000, "coding_rate": 5}, {"preset": "medium-fast"}, {}),
-        ({"tx_dbm": 22}, {"preset": "short-fast"}, {}),
+        ({"preset": "long-fast", "coding_rate": 8}, {"preset": "long-fast"}, {"preset"}),
+        ({"preset": "medium-fast"}, {"spreading_factor": 12}, {"spreading_factor"}),
+        (MESHCORE, {}, set()),
+        (
+            {"spreading_factor": 9, "bandwidth_hz": 250_000, "coding_rate": 5},
+            {"preset": "medium-fast"},
+            set(),
+        ),
+        ({"tx_dbm": 22}, {"preset": "short-fast"}, set()),
     ],
 )
-def test_the_values_in_the_warnings_silence_them(settings, radio, advised):
+def test_leaving_out_the_settings_in_the_warnings_silences_them(settings, radio, advised):
     device = {"radio": settings}
     text = ", ".join(x.text for x in warned(scenario(device, radio), Kind.DEVICE_SETTINGS))
-    assert {name: json.loads(value) for name, value in re.findall(r"radio\.(\w+) = ([^,]+)", text)} == advised
-    assert warned(scenario(device, radio | advised), Kind.DEVICE_SETTINGS) == []
+    assert set(re.findall(r"radio\.(\w+)", text)) == advised
+    remaining = {name: x for name, x in radio.items() if name not in advised}
+    assert warned(scenario(device, remaining), Kind.DEVICE_SETTINGS) == []
 
 
 def test_the_power_of_the_device_is_compared_with_that_of_its_own_node():
@@ -164,7 +170,8 @@ def test_the_power_of_the_device_is_compared_with_that_of_its_own_node():
 
 def test_each_setting_has_its_own_name_so_that_a_sweep_over_the_preset_hides_no_other_setting():
     device = {"radio": {"preset": "medium-fast", "tx_dbm": 19}, "hop_limit": 0}
-    assert [warning.name for warning in warned(scenario(device), Kind.DEVICE_SETTINGS)] == [
+    document = scenario(device, {"preset": "long-fast", "tx_dbm": 22}, params={"hop_limit": 3})
+    assert [warning.name for warning in warned(document, Kind.DEVICE_SETTINGS)] == [
         "device-settings.preset",
         "device-settings.power",
         "device-settings.hop-limit",
@@ -175,7 +182,7 @@ def test_the_hop_limit_of_psvr_is_not_the_hop_limit_of_the_device():
     assert warned(scenario({"hop_limit": 5}, protocol="psvr"), Kind.DEVICE_SETTINGS) == []
 
 
-def test_the_command_line_prints_the_count_and_takes_the_values_of_the_warnings(tmp_path, capsys):
+def test_the_command_line_prints_the_count_and_warns_only_of_written_values(tmp_path, capsys):
     file = tmp_path / "mesh.json"
     file.write_text(json.dumps(scenario(HEARD | {"radio": {"tx_dbm": 21}, "hop_limit": 5})))
 
@@ -183,11 +190,10 @@ def test_the_command_line_prints_the_count_and_takes_the_values_of_the_warnings(
         assert main(["run", str(file), "--engine", "interpreted", *options]) == 0
         return capsys.readouterr().err
 
-    before = printed()
-    assert "note: The simulation has 2 of 3 measured direct links to home" in before
-    assert "set radio.tx_dbm = 21" in before
-    assert "has 3. To match the device, set protocol.params.hop_limit = 5" in before
-    protocol = {"name": "managed-flooding", "params": {"hop_limit": 5}}
-    assert "warning" not in printed(
-        "--radio", json.dumps(LORA | {"tx_dbm": 21}), "--protocol", json.dumps(protocol)
-    )
+    plain = printed()
+    assert "note: The simulation has 2 of 3 measured direct links to home" in plain
+    assert "warning" not in plain
+    protocol = {"name": "managed-flooding", "params": {"hop_limit": 3}}
+    changed = printed("--radio", json.dumps(LORA | {"tx_dbm": 22}), "--protocol", json.dumps(protocol))
+    assert "leave out radio.tx_dbm" in changed
+    assert "has 3. To match the device, leave out protocol.params.hop_limit" in changed

@@ -1,4 +1,4 @@
-"""Tests the roles of meshes: their parameters, the roles that no node has, and the warning about an unused role."""
+"""Tests the roles of meshes: their parameters, their automatic values, and the roles that no node has."""
 
 import json
 
@@ -22,10 +22,6 @@ def selected(run, name):
     return [v for v in range(len(run.network.ids)) if v in run.network.chosen[name]]
 
 
-def unused(run):
-    return {x.subject: x.text for x in run.warnings() if x.kind == "unused-role"}
-
-
 @pytest.mark.parametrize(
     ("firmware", "roles", "routers", "mute"),
     [
@@ -37,7 +33,7 @@ def unused(run):
 )
 def test_a_firmwares_parameters_suit_a_mesh_that_lacks_some_roles(firmware, roles, routers, mute):
     run = mesh(roles, params=ringcast.mesh_roles(firmware))
-    assert (selected(run, "routers"), selected(run, "mute"), unused(run)) == (routers, mute, {})
+    assert (selected(run, "routers"), selected(run, "mute")) == (routers, mute)
 
 
 def test_an_unknown_firmware_is_refused():
@@ -95,27 +91,16 @@ def test_a_command_for_which_no_nodes_would_mean_all_nodes_needs_a_node():
         mesh(["client", "client"], events=[STORM | {"nodes": "role:tracker"}])
 
 
-def test_the_warning_gives_the_values_to_add():
-    run = mesh(["router", "ROUTER_LATE", "router_late", "client_mute"], params={"routers": "role:router"})
-    assert unused(run) == {
-        "routers": "The role router_late (2 nodes) has no effect, so these nodes stay silent if another node repeats "
-        'first. Set the protocol\'s parameter routers = ["role:router", "role:router_late"]',
-        "mute": "The role client_mute (1 node) has no effect, so these nodes repeat. "
-        'Set the protocol\'s parameter mute = ["role:client_mute"]',
-    }
-
-
-def test_the_warning_abbreviates_a_long_list():
-    run = mesh(["router", *[None] * 9], params={"routers": list("123456789")})
-    assert unused(run)["routers"].endswith('routers = […, "role:router"]')
-
-
-def test_sensors_are_mute_only_among_meshcores_roles():
-    assert '"role:companion", "role:sensor"' in unused(mesh(["companion", "sensor"]))["mute"]
-    assert "sensor" not in unused(mesh(["client_mute", "sensor"]))["mute"]
-    assert unused(mesh(["client", "sensor", "gateway"])) == {}
-
-
-def test_a_role_that_the_user_has_decided_about_or_cannot_pass_gives_no_warning():
-    assert unused(mesh(["router", "router", "repeater"], params={"routers": ["0"], "mute": ["2"]})) == {}
-    assert unused(mesh(["router", "client_mute"], "flooding")) == {}
+@pytest.mark.parametrize(
+    ("roles", "routers", "mute"),
+    [
+        (["router", "ROUTER_LATE", "client", "client_mute"], [0, 1], [3]),
+        (["companion", "sensor"], [], [0, 1]),
+        # Sensors are mute only among MeshCore's roles.
+        (["client_mute", "sensor"], [], [0]),
+        (["client", "sensor", "gateway"], [], []),
+    ],
+)
+def test_omitted_parameters_follow_the_roles(roles, routers, mute):
+    run = mesh(roles)
+    assert (selected(run, "routers"), selected(run, "mute")) == (routers, mute)

@@ -39,10 +39,9 @@ def advised(text):
 
 
 def grid(protocol, radio, duration_s, **params):
-    topology, choice = {"kind": "grid", "n": 9}, {"name": protocol, "params": params}
-    return play(
-        {"version": 1, "topology": topology, "radio": radio, "protocol": choice, "duration_s": duration_s}
-    )
+    """Simulate a protocol whose other periods are its declared defaults."""
+    topology, more = {"kind": "grid", "n": 9}, {"protocol_defaults": "declared", "warmup_s": 0}
+    return play(document_of(protocol, topology, [], duration_s, radio=radio, params=params, **more))
 
 
 @pytest.mark.slow
@@ -60,10 +59,10 @@ def test_following_the_advice_restores_flooding_at_one_kilobit():
         ).report
 
     with pytest.warns(UserWarning, match="mostly HELLO, overload the channel"):
-        before = town()
+        before = town(hello_s=1)
     (warning,) = before["warnings"]
-    assert advised(warning).keys() == {"hello_s", "hello_timeout_s"}
-    after = town(**advised(warning))
+    assert "Leave out hello_s" in warning
+    after = town()
     assert after["warnings"] == []
     assert before["delivery"]["delivered"] < 0.35 * before["delivery"]["expected"]
     assert after["delivery"]["delivered"] > 0.7 * after["delivery"]["expected"]
@@ -164,6 +163,7 @@ def test_publications_are_not_blamed_on_the_hellos():
         "topology": {"kind": "grid", "n": 9},
         "protocol": {"name": "flooding"},
         "duration_s": 20,
+        "protocol_defaults": "declared",
         "radio": {"kind": "unit-disk", "bitrate_bps": 10_000},
         "workload": {"rate_per_s": 5, "start_s": 4},
     }
@@ -176,7 +176,11 @@ def lora_grid(protocol, events=(), **params):
     """Simulate a class for 20 s on nine nodes, and return its run."""
     (spec,) = registry.register(protocol)
     topology, radio = {"kind": "grid", "n": 9}, {"kind": "lora"}
-    return play(document_of(spec.name, topology, list(events), 20, radio=radio, params=params))
+    return play(
+        document_of(
+            spec.name, topology, list(events), 20, radio=radio, params=params, protocol_defaults="declared"
+        )
+    )
 
 
 class DelayedBeats(Beats):

@@ -3,7 +3,6 @@
 import pytest
 
 from engine.run.warnings.radio_fit import fit_warnings, is_clique
-from engine.run.warnings.weak_links import weak_routes
 from tests.engine.support import document_of, play
 
 LORA = {"kind": "lora", "shadowing_db": 0}
@@ -23,15 +22,3 @@ def test_clients_without_a_radio_link_are_no_partitions(own_values, last_m, part
     found = fit_warnings(made.scenario, made.survey)
     assert [parts in x.text for x in found] == [True] * bool(parts)
     assert is_clique(made.first_network) == (parts is None)
-
-
-@pytest.mark.parametrize("protocol", ["hash", "rb"])
-@pytest.mark.parametrize(("snr", "warns"), [([25, -5], False), ([-5, 25], False), ([25, 6], True)])
-def test_only_a_weak_link_that_works_in_both_directions_spoils_routes(protocol, snr, warns):
-    topology = {
-        "kind": "explicit",
-        "nodes": [{"id": v} for v in "abcd"],
-        "links": [list(pair) for pair in ("ab", "bc", "cd", "ad")],
-        "snr": [[25, 25]] * 3 + [snr],
-    }
-    assert bool(weak_routes(set_up(protocol, topology, {"kind": "log-distance"}))) == warns

@@ -69,9 +69,12 @@ SAMPLE = {("geometric", "lora"), ("links", "lora"), ("line", "lora/short-fast"),
 """These combinations also run in the fast suite."""
 
 WITHOUT_METRES = {"zones", "gnp", "builtin", "links", "quality"}
+DENSE = {"grid", "geometric", "weak-links"}
+"""On LoRa Long Slow, a node of these networks has five neighbours."""
 ON_LONG_SLOW = {
     "psvr": set(NETWORKS),
-    "hash": {"grid", "geometric", "weak-links"},
+    "hash": DENSE,
+    "mft": DENSE,
 }
 """The networks on which a protocol's periodic messages overload LoRa's slowest preset, whose frames take seconds."""
 

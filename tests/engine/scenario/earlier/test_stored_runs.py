@@ -157,7 +157,10 @@ OLD = LINE | {"duration_s": 60}
         ({"protocol": {"name": "a-plug-in"}}, {"protocol_defaults": "declared"}),
         ({"protocol": {"name": "psvr", "params": {"hello_s": 5}}}, {"protocol_defaults": "declared"}),
         ({"compare": [{"protocol": {"name": "spine"}}]}, {"protocol_defaults": "declared"}),
-        ({"radio": LORA}, {"protocol_defaults": "declared", "warmup_s": 0}),
+        (
+            {"radio": LORA},
+            {"topology": LINE["topology"] | {"link_m": 750}, "protocol_defaults": "declared", "warmup_s": 0},
+        ),
         (
             {
                 "topology": RANDOM,
