@@ -5,7 +5,7 @@ The time to heal counts from the last command that did harm, which may be a repa
 - A command after which no layer is wrong is harmless.
 - The commands in `_INDIRECT` change no variable and no link, so the judges cannot see whether they did harm. If such a
   command interrupts a recovery, that recovery goes on. If chance or a subscription may have caused the errors after it,
-  the longer of the two recoveries counts.
+  the longer of the two recoveries counts. A move is like them, unless it visibly disturbs a network that has recovered.
 
 The misses count from the fault itself. They cover its outage until the repair, the recoveries, the copies that were in
 flight, and also those later commands, because a loss burst can destroy publications without making a variable wrong.
@@ -46,7 +46,7 @@ def healing_of(episodes: Sequence[Recovery]) -> Healing:
     current, rival, first = episodes[0], None, 0  # `rival`: an earlier recovery, if `current` may be harmless
     included_s = current.t  # the time of the latest episode that `current` includes
     for k, (previous, episode) in enumerate(pairwise(episodes), 1):
-        is_indirect, is_correct = episode.only_faults_of(_INDIRECT), episode.end == episode.t
+        is_indirect, is_correct = _is_indirect(episode, previous), episode.end == episode.t
         ends_current = episode.undoes_s == current.t
         if current.kind == "start":
             current, first = episode, k
@@ -105,6 +105,12 @@ def affected(
 def missed_of(pairs: Sequence[tuple[Publication, set[int]]]) -> int:
     """Count the deliveries in a result of `affected` that have not taken place."""
     return sum(len(subscribers - p.delivered.keys()) for p, subscribers in pairs)
+
+
+def _is_indirect(episode: Recovery, previous: Recovery) -> bool:
+    """Return whether the judges cannot see if an episode's commands did harm. A small move may only change a position."""
+    is_unclear = episode.began_correct or previous.end is None
+    return episode.only_faults_of(_INDIRECT | {"move-node"} if is_unclear else _INDIRECT)
 
 
 def _has_other_cause(episode: Recovery, previous: Recovery) -> bool:

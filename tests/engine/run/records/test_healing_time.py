@@ -297,7 +297,9 @@ def test_a_command_that_changes_no_message_changes_no_metric(protocol, loss):
             if messages == original:
                 checked.add(name)
                 changed = {column for column in before if after[column] != before[column]}
-                assert not changed, (name, t)
+                # SPINE reads positions, so a move is a fault, which may overlap the recovery.
+                warned = {"warnings", "warnings_by_kind"} if "healing-overlaps" in kinds_of(after) else set()
+                assert changed <= (warned if (protocol, name) == ("spine", "move") else set()), (name, t)
     assert checked >= {"again", "loss"}
     assert "move" in checked or protocol == "spine"
 
