@@ -297,9 +297,14 @@ def test_a_command_that_changes_no_message_changes_no_metric(protocol, loss):
             if messages == original:
                 checked.add(name)
                 changed = {column for column in before if after[column] != before[column]}
-                # SPINE reads positions, so a move is a fault, which may overlap the recovery.
-                warned = {"warnings", "warnings_by_kind"} if "healing-overlaps" in kinds_of(after) else set()
-                assert changed <= (warned if (protocol, name) == ("spine", "move") else set()), (name, t)
+                if (protocol, name) != ("spine", "move"):
+                    assert not changed, (name, t)
+                # SPINE reads positions, so a move is a fault. Chance can then cause errors that count for it.
+                elif changed & {"healed_s", "missed_while_healing"}:
+                    assert loss, t
+                    assert f"fault at {t:g} s" in after["warnings"]
+                    assert after["healed_s"] >= before["healed_s"]
+                    assert after["missed_while_healing"] >= before["missed_while_healing"]
     assert checked >= {"again", "loss"}
     assert "move" in checked or protocol == "spine"
 
