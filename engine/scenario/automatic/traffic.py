@@ -41,6 +41,8 @@ ACCEPTING_FACTOR = 1.5
 """Imperfect links take longer to be accepted than perfect links."""
 BY_CHANCE_PERIODS = 50
 """A link at or below the threshold is accepted after a lucky run of hellos. That rarely takes much longer than this."""
+SLEEPING_PERIODS = 70
+"""The long hellos of sleeping radios often collide, so even perfect links reach the threshold only by chance."""
 
 
 def settled(scenario: Scenario, *, drawn: bool = False) -> tuple[Settled, Network]:
@@ -108,6 +110,7 @@ def start_up_s(scenario: Scenario, network: Network) -> float:
         survey = LinkSurvey(network, radio)
         quality_in = thresholds(survey, radio).get(Role.QUALITY_IN, 0.0)
         by_chance = BY_CHANCE_PERIODS if quality_in and survey.needs_weak_link(quality_in) else 0
+        by_chance = SLEEPING_PERIODS if quality_in and radio.sleeps else by_chance
         periods += max(ACCEPTING_FACTOR * accepting_periods(quality_in), by_chance)
         network = survey.accepted(quality_in)
     periods += PERIODS_PER_HOP * max(depths(network.adjacency, [central_node(network)]))

@@ -36,9 +36,9 @@ def ran(mesh, capsys, more="", **settings):
 def test_the_command_and_the_program_of_the_lora_page_run_on_its_positions(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     Path("info.txt").write_text(INFO, "utf-8")
-    for command, differences in ((COMMAND, 3), (FULL_COMMAND, 0)):
+    for command in (COMMAND, FULL_COMMAND):
         assert main(shlex.split(command.replace("\\\n", ""))[1:]) == 0
-        assert capsys.readouterr().err.count("To match the device") == differences
+        assert "To match the device" not in capsys.readouterr().err
         assert json.loads(Path("report.json").read_text("utf-8"))["direct_links"]["measured"] == 3
 
     variables, output, shown = ran(WITH_HILL, capsys, DIRECT)

@@ -100,7 +100,7 @@ class Runs:
         topology = {"kind": "explicit", "unit": "m", "nodes": nodes, "range_m": 1.2 * step_m}
         events = sorted((x for x in events if x["t"] <= end_s), key=lambda event: event["t"])
         document = document_of(
-            protocol, topology, events, end_s, radio=RADIOS[self.name], params=params, **more
+            protocol, topology, events, end_s, radio=RADIOS[self.name], params=params, warmup_s=0, **more
         )
         found = _measured(json.dumps(document))
         return found._replace(row=self._distort(found.row))

@@ -49,7 +49,7 @@ PLACES = {
     "class": lambda nodes: {"params": {"mute": nodes}},
     "declared": lambda nodes: {"protocol": "mft", "params": {"brokers": nodes}},
     "command": fail,
-    "workload": lambda nodes: {"workload": {"subscribers": nodes, "publishers": 1, "subscribe_s": 0}},
+    "workload": lambda nodes: {"workload": {"subscribers": nodes, "publishers": 1, "start_s": 0.5}},
     "clients": lambda nodes: {"clients": {"at": nodes}},
     "radio": lambda nodes: {"radio": {"kind": "lora", "nodes": [{"match": x, "tx_dbm": 9} for x in nodes]}},
 }

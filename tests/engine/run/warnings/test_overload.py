@@ -19,6 +19,7 @@ from tests.engine.support import document_of, play, publish
 TOWN = Path(__file__).parents[2] / "protocols" / "meshtasticator" / "town-20.csv"
 SLOW_RADIO = {
     "kind": "log-distance",
+    "mac": "simple",
     "bitrate_bps": 1000,
     "tx_dbm": 30,
     "path_loss_db": 13.15,
@@ -46,23 +47,23 @@ def grid(protocol, radio, duration_s, **params):
 
 @pytest.mark.slow
 def test_following_the_advice_restores_flooding_at_one_kilobit():
-    def town(**params):
-        workload = {"publishers": 3, "subscribers": 20, "rate_per_s": 0.005, "start_s": 200}
+    def town(duration_s, **params):
+        workload = {"publishers": 3, "subscribers": 20, "rate_per_s": 0.005, "start_s": 600}
         protocol = {"name": "flooding", "params": params}
         return ringcast.run(
             topology=TOWN,
             radio=SLOW_RADIO,
             protocol=protocol,
             workload=workload,
-            duration_s=900,
+            duration_s=duration_s,
             engine="interpreted",
         ).report
 
     with pytest.warns(UserWarning, match="mostly HELLO, overload the channel"):
-        before = town(hello_s=1)
+        before = town(1300, hello_s=1)
     (warning,) = before["warnings"]
     assert "Leave out hello_s" in warning
-    after = town()
+    after = town(3600)
     assert after["warnings"] == []
     assert before["delivery"]["delivered"] < 0.35 * before["delivery"]["expected"]
     assert after["delivery"]["delivered"] > 0.7 * after["delivery"]["expected"]
