@@ -45,6 +45,7 @@ OLD_DEFINITIONS = WRONG_RATIOS | {
     "2.4.0": "compare these metrics: delivery_while_healing.",
     "2.5.0": "compare these metrics: mean_channel_utilisation, most_channel_utilisation.",
     "2.6.0": "compare these metrics: healed_s.",
+    "2.7.0": "compare these metrics: missed_while_healing, delivery_while_healing.",
 }
 """The versions whose server's sweep has a metric with an old definition, with a part of the warning."""
 OF_REACH = "look better than they are"

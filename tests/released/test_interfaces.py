@@ -25,7 +25,7 @@ from tests.released.support import (
     versions,
     viewer_of,
 )
-from tests.released.withdrawn import with_withdrawn_lists, without_withdrawn
+from tests.released.withdrawn import with_withdrawn_lists, without_withdrawn, without_withdrawn_warnings
 
 WITHDRAWN_FLAGS = dict.fromkeys(
     ("bench", "bench interpreted"), frozenset({"--memory-nodes", "--nodes", "--repeat"})
@@ -98,16 +98,23 @@ START_UPS = {
     "sessions/85ac3b30181bd836/figures": (None, {"seconds": 100.0, "final": False}),
 }
 """The runs whose start-up ended before the nodes knew their neighbours, with the right values. See corrected/README.md."""
+OVERLOADED = "sessions/0cd170c3705eb897/comparison"
+"""Its compared run floods with a hello each second on LoRa, so its queues overflow."""
 
 
 @each("answers.json", slow=f"{SLOW_SERVERS} */counterexample */verdict")
 def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
     now = spelt_out(get(server_of(version), name).json())
     if name.endswith("/warnings"):
-        now = by_kind(now)
+        now, then = by_kind(now), without_withdrawn_warnings(then)
     if name in START_UPS:
         (run, right), then = START_UPS[name], deepcopy(then)
         (then["values"]["runs"][run] if run else then["values"])["healings"][0] |= right
+    if name == OVERLOADED:
+        flooding, old = (runs["runs"][f"{name.split('/')[1]}.1"] for runs in (now, then["values"]))
+        # That version counted the frames that were never sent, and not the copies in flight at the fault.
+        assert flooding["upkeep_per_s"] < old.pop("upkeep_per_s") == old["metrics"].pop("upkeep_per_s")
+        assert flooding["healings"][1]["expected"] > old["healings"][1].pop("expected")
     if isinstance(then, dict):  # since 2.4.0, the values are recorded too, except for sentences
         assert_kept(version, now, then)
     else:

@@ -18,6 +18,7 @@ from engine.plugin_transfer import unpack
 from engine.sweeps import Folder, load_sweep
 from engine.sweeps.earlier.definition_warnings import format_warning
 from engine.sweeps.earlier.formats import format_numbered
+from engine.sweeps.metrics import is_removed
 from ringcast import read_sweep, register
 from tests.released.support import (
     HERE,
@@ -30,6 +31,7 @@ from tests.released.support import (
     get,
     plugin_files,
     within,
+    without,
 )
 
 pytestmark = pytest.mark.filterwarnings(f"ignore:.*{OF_REACH}:UserWarning")
@@ -175,6 +177,14 @@ def test_sweep_statistics_recomputed_from_stored_rows_equal_those_that_spark_com
     for statistics in (x for point in stored["points"] for x in point["metrics"].values()):
         if not statistics["n"] and not statistics["unhealed"]:
             statistics["worst_run"] = None  # format 1 named a run also for a layer that the protocol lacks
+    for point in stored["points"]:
+        point["metrics"].get("delivery_while_healing", {}).pop("worst_run", None)  # it ranks nothing
+    # Removed metrics are not compared, and transmissions count every hop, which can also give a metric a substitute.
+    stored["incomparable"] = [
+        without(x, "instead")
+        for x in stored["incomparable"]
+        if not is_removed(x["metric"]) and "distant node" not in x["reason"]
+    ]
     expected = json.loads(json.dumps(stored), parse_float=lambda text: pytest.approx(float(text)))
     if name_of(path).startswith("2.4.0/data"):  # both runs of a point are equally close to their median
         for point in expected["points"]:

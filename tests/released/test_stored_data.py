@@ -13,8 +13,10 @@ from packaging.version import Version
 
 from backend.cli import main
 from backend.jobs import folders
+from engine.core.errors import ScenarioError
 from engine.run.report import run_report
 from engine.run.run import Run
+from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import load_scenario
 from engine.sweeps import load_sweep
 from ringcast import read_sweep, register
@@ -24,6 +26,7 @@ from tests.backend.support import kind
 from tests.released.support import (
     CORRECTED,
     HERE,
+    MODEL_CORRECTIONS,
     OF_REACH,
     OLD_DEFINITIONS,
     SELECTS_LINKS,
@@ -317,3 +320,15 @@ def test_a_network_file_with_signals_or_node_values_keeps_its_topology_and_its_d
     now = {"direct_links": None} | report | {"protocol": report["scenario"]["protocol"]}
     run = then.get("run") or {"digest": then["digest"]}
     assert within(as_recorded(version, now), run) == run
+
+
+@pytest.mark.slow
+def test_a_released_scenario_file_is_refused_only_if_corrections_json_lists_it():
+    """The check needs no protocol, because some files name plug-ins."""
+    refused = set()
+    for file in HERE.glob("*/scenarios/*.json"):
+        try:
+            settled(load_scenario(file.read_bytes()))
+        except ScenarioError:
+            refused.add(f"{file.parts[-3]} scenario {file.name}")
+    assert refused == {item for item in MODEL_CORRECTIONS if " scenario " in item}

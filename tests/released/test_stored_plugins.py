@@ -19,6 +19,7 @@ from engine.sweeps import Folder, load_sweep
 from ringcast import read_sweep
 from spark_batch.executor.play import Player
 from tests.released.support import HERE, OF_REACH, each, each_version, frozen
+from tests.released.withdrawn import WITHDRAWN_WARNINGS
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*All publications were made during the warm-up:UserWarning")
 
@@ -69,7 +70,7 @@ def test_the_stored_kinds_of_warning_keep_their_names_and_their_meaning(name):
         single = {"version": 1, "base": document, "first_seed": row["seed"], "method": sweep.method}
         again = Player(load_sweep(single | {"metrics": sweep.plain.get("metrics", [])}, checked=True)).row(0)
         assert again["digest"] == row["digest"]
-        assert kinds(row) <= kinds(again)
+        assert kinds(row) - WITHDRAWN_WARNINGS <= kinds(again)
 
 
 @pytest.mark.slow
@@ -77,7 +78,8 @@ def test_the_stored_kinds_of_warning_keep_their_names_and_their_meaning(name):
 @each_version("modules-sweep")
 def test_a_pickled_class_with_parameters_records_and_a_second_module_reproduces_its_rows(version):
     """The class has its own `position` and `snr_db`, and depends on the unsorted order of a set in its second module."""
-    results = read_sweep(HERE / version / "modules-sweep")
+    with pytest.warns(UserWarning, match="old definition of the number of messages"):
+        results = read_sweep(HERE / version / "modules-sweep")
     again = [results.reproduce(run, trust_plugins=True) for run in (0, 1)]
     assert [run.digest for run in again] == results.rows["digest"].tolist()
 
@@ -86,7 +88,8 @@ def test_a_pickled_class_with_parameters_records_and_a_second_module_reproduces_
 @NEEDS_3_11
 @each_version("declared-sweep")
 def test_a_pickled_declaration_reproduces_its_rows_and_gets_the_defaults_of_new_fields(own_registry, version):
-    results = read_sweep(HERE / version / "declared-sweep")
+    with pytest.warns(UserWarning, match="old definition of the number of messages"):
+        results = read_sweep(HERE / version / "declared-sweep")
     again = [results.reproduce(run, trust_plugins=True) for run in (0, 1)]
     assert [run.digest for run in again] == results.rows["digest"].tolist()
     unpack(*frozen(version, "declared-sweep/plugins.json"))

@@ -8,6 +8,8 @@ WITHDRAWN = {
     "server publication": ("expected", "out_of_reach", "on_its_way", "kept"),
 }
 """The withdrawn fields of each message. A message that has lost its `type` is withdrawn as a whole."""
+WITHDRAWN_WARNINGS = {"default-rate", "load-ended", "unused-role", "weak-routes"}
+"""The kinds of warning in released files that no run has any more."""
 PREVIEW_LISTS = {
     "missed": ("missed",),
     "kept": ("kept",),
@@ -30,3 +32,10 @@ def without_withdrawn(messages):
 def with_withdrawn_lists(outcome):
     """Add the withdrawn lists to a preview's outcome, so that the released values are compared with `subscribers`."""
     return outcome | {name: subscribers_in(outcome, *states) for name, states in PREVIEW_LISTS.items()}
+
+
+def without_withdrawn_warnings(then):
+    """Return a recorded answer with warnings by kind and subject, without the withdrawn kinds."""
+    keys = [key for key in then["keys"] if key.split("/")[0].lstrip(".") not in WITHDRAWN_WARNINGS]
+    values = {key: x for key, x in then["values"].items() if key.split("/")[0] not in WITHDRAWN_WARNINGS}
+    return then | {"keys": keys, "values": values}

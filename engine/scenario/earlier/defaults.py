@@ -15,6 +15,7 @@ from engine.scenario.earlier.pinned import (
     topology_of,
     with_omitted,
 )
+from engine.scenario.earlier.signals import with_usable_network
 
 _SIDE_M, _LORA_RANGE_M, _LORA_LINK_M = 1_000, 1_300, 750
 _START_S, _RATE_PER_S = 30, 0.1
@@ -22,7 +23,8 @@ _START_S, _RATE_PER_S = 30, 0.1
 
 def with_old_defaults(document: Document) -> Document:
     """Return a copy of the document that gives the run of version 2.7.0."""
-    document = pinned(from_runs([with_simple_mac(run) for run in runs_of(document)]))
+    # A radio is valid only with its MAC. Whether a run used its signals depends on the settings that it had written.
+    document = pinned(with_usable_network(from_runs([with_simple_mac(run) for run in runs_of(document)])))
     return with_omitted(document, _area(document) | _traffic(document))
 
 

@@ -8,7 +8,6 @@ from engine import ENGINE_VERSION
 from engine.scenario.earlier.defaults import with_old_defaults
 from engine.scenario.earlier.pinned import without_link_selection
 from engine.scenario.earlier.recorded import with_recorded_values
-from engine.scenario.earlier.signals import with_usable_network
 from engine.scenario.earlier.versions import is_before
 from engine.scenario.scenario import Scenario
 
@@ -24,7 +23,7 @@ def as_simulated_by(
     invalid, and then its loader reports the error.
     """
     if is_before(engine, CHOOSES_SETTINGS_SINCE):
-        document = with_usable_network(with_old_defaults(document))
+        document = with_old_defaults(document)
         return without_link_selection(document) if is_before(engine, SELECTS_LINKS_SINCE) else document
     if engine == ENGINE_VERSION or automatic is None:
         return document

@@ -185,6 +185,18 @@ def test_an_old_document_gets_a_default_only_where_another_value_could_be_chosen
     assert json.dumps(stored) == text
 
 
+def test_an_old_run_that_could_not_convert_its_signals_keeps_its_positions_although_it_has_a_device():
+    nodes = [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 500, "y": 0}]
+    topology = PAIR | {
+        "nodes": nodes,
+        "unit": "m",
+        "snr": [[-5, -5]],
+        "device": {"radio": {"preset": "meshcore"}},
+    }
+    stored = OLD | {"topology": topology, "radio": LORA | {"preset": "meshcore"}}
+    assert load_scenario(as_simulated_by("2.7.0", stored)).own_mesh() is None
+
+
 def test_an_old_run_on_lora_ignores_the_settings_of_its_device():
     device = {"radio": {"preset": "short-fast", "tx_dbm": 10}, "hop_limit": 1}
     topology = PAIR | {"snr": [[-5, -5]], "device": device}
