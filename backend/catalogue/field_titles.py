@@ -53,6 +53,7 @@ _WITHOUT_INPUT = {
     "duration_s": "the scenario's duration",
     "topology.trace": "link trace",
     "range_m": "radio range",
+    "topology.link_m": "the scenario's link length",
 }
 
 
@@ -75,6 +76,7 @@ def titles_in_warnings() -> dict[str, str]:
         **{f"radio.{name}": title_of(name) for name in of_radio},
         **{f"workload.{name}": f"the traffic's {title_of(name)}" for name in Workload.model_fields},
         **{kind: title for kind, title in kinds.items() if kind not in ("ideal", "measured")},
+        "topology.side_m": title_of("side_m"),
         **LABELS,
         **_WITHOUT_INPUT,
     }

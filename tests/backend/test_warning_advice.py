@@ -22,6 +22,7 @@ IN_WORDS = {
     "use the radio log-distance": ("radio", "kind"),
     "or a faster radio": ("radio", None),
     "choose a wider network": ("network", None),
+    "out topology.side_m": ("network", None),
     'or set link_selection to "off"': ("protocol", "link_selection"),
 }
 """The advice that names no field of a schema, with the place where a user can follow it."""
@@ -78,8 +79,8 @@ def test_a_warning_names_a_setting_that_its_text_advises_or_no_form(kind, case):
          "Try a slower Preset, or raise Transmit power or Antenna height."),
         (Kind.RADIO_RANGE, "", "in radio.nodes, or raise radio.tx_dbm",
          "Set Antenna height (1 m by default), or raise Transmit power."),
-        (Kind.DEVICE_SETTINGS, "", 'set radio.preset = "medium-fast"', "set Preset = Medium Fast."),
-        (Kind.DEVICE_SETTINGS, "hop limit", "set protocol.params.hop_limit = 5", "set hop_limit = 5."),
+        (Kind.DEVICE_SETTINGS, "", 'leave out radio.preset', "leave out Preset."),
+        (Kind.DEVICE_SETTINGS, "hop limit", "leave out protocol.params.hop_limit", "leave out hop_limit."),
     ],
 )  # fmt: skip
 def test_python_names_the_fields_and_the_web_ui_their_titles(kind, case, in_document, in_form):

@@ -10,7 +10,6 @@ from backend.cli import main
 from backend.jobs import folders, results
 from backend.live.streaming import warning_cache
 from engine.core.warning_kinds import WarningKind as Kind
-from engine.core.warning_kinds import texts
 from engine.run.batch import results as row_of
 from engine.run.measure import warning_list
 from engine.run.measure.figures import figures

@@ -15,7 +15,6 @@ from engine.run.measure.window import after_warmup
 from tests.backend.choices.pickers import served
 from tests.backend.test_warning_list import (
     CASES,
-    GRID,
     LOAD,
     LORA,
     explicit,
@@ -25,6 +24,11 @@ from tests.backend.test_warning_list import (
 )
 from tests.engine.support import play, publish
 
+GRID = {
+    "kind": "explicit",
+    "nodes": [{"id": str(v), "x": v % 5 * 25, "y": v // 5 * 25} for v in range(15)],
+    "range_m": 26,
+}
 UNLINKED = explicit(90_000, unit="m", links=[])
 HIGH = [node | {"antenna_height_m": 5} for node in UNLINKED["nodes"]]
 WEAK_LEAF = {
@@ -59,7 +63,7 @@ OTHER_CASES = {
         1, workload=LOAD | {"start_s": 0.5}, params={"quality_in": 0.9}
     ),
     (Kind.EARLY_PUBLICATIONS, "selected"): line(
-        "psvr", [publish("0", 0.5)], topology=GRID, radio={"kind": "log-distance"}
+        "psvr", [publish("0", 0.5)], topology=GRID, radio={"kind": "log-distance", "mac": "simple"}
     ),
     (Kind.RADIO_RANGE, "generated"): line(
         "silent", topology={"kind": "geometric", "n": 12, "mean_degree": 6, "side_m": 20_000}, radio=LORA
@@ -69,13 +73,21 @@ OTHER_CASES = {
         "silent", topology={"kind": "geometric", "n": 12, "mean_degree": 6, "side_m": 500}, radio=LORA
     ),
     (Kind.DEVICE_SETTINGS, "power"): line(
-        "silent", topology=explicit(300, unit="m", links=[], device={"radio": {"tx_dbm": 19}}), radio=LORA
+        "silent",
+        topology=explicit(300, unit="m", links=[], device={"radio": {"tx_dbm": 19}}),
+        radio=LORA | {"tx_dbm": 22},
     ),
     (Kind.DEVICE_SETTINGS, "hop limit"): line(
-        "managed-flooding", topology=explicit(300, unit="m", links=[], device={"hop_limit": 5}), radio=LORA
+        "managed-flooding",
+        topology=explicit(300, unit="m", links=[], device={"hop_limit": 5}),
+        radio=LORA,
+        params={"hop_limit": 3},
     ),
     (Kind.OVERLOAD, "too slow"): line(
-        topology={"kind": "grid", "rows": 5, "cols": 5}, radio=LORA | {"preset": "long-slow"}, duration_s=30
+        topology={"kind": "grid", "rows": 5, "cols": 5},
+        radio=LORA | {"preset": "long-slow"},
+        duration_s=30,
+        params={"hello_s": 1},
     ),
     (Kind.TRAFFIC_GAP, "start"): line(
         "silent", radio=SLEEPING, workload=LOAD | {"start_s": 5}, duration_s=10

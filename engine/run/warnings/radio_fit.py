@@ -39,7 +39,7 @@ def fit_warnings(scenario: Scenario, survey: LinkSurvey) -> list[RunWarning]:
             )
         found += WarningKind.RADIO_RANGE.of(
             f"{reach}, so the network starts with {counted_partitions(map(len, parts))}. {remedy}",
-            advice=Advice("radio", field),
+            advice=Advice("network") if size else Advice("radio", field),
         )
     # A network of automatic size is as dense as its author asked for, and a file's network is as it is.
     topology = scenario.topology
