@@ -28,7 +28,6 @@ def test_a_stored_sweep_has_the_stars_that_its_reach_implies(path):
         for axis, standing in point["standings"].items():
             is_behind = (standing["reach"] or 0) < 0.9 * (standing["best_reach"] or 0)
             exempt = {"delivery_of_published", "received", "subscribed"}
-            exempt |= {"delivery_while_healing"}  # it ranks nothing
             exempt |= {"delivery_ratio"} if standing["reachability"] == "complete" else set()
             for metric in point["metrics"]:
                 assert is_starred(point, metric, axis) == (is_behind and metric not in exempt), metric

@@ -10,6 +10,7 @@ import shutil
 import subprocess
 import sys
 from functools import cache
+from operator import ge
 
 import pytest
 
@@ -33,6 +34,7 @@ _DECLARED = '"protocol_defaults": "declared"'
 OLD_DEFAULTS = {
     '"workload": {"subscribers": 3}}': '"workload": {"subscribers": 3, "start_s": 30}}',
     "workload=workload, duration_s=200": f'**{{"workload": workload | {{"start_s": 30}}, {_DECLARED}}}, duration_s=200',
+    '"n": 3}, events=events, **lora': '"n": 3, "link_m": 750}, events=events, **lora',
     'lora = {"radio"': f'lora = {{{_DECLARED}, "radio"',
     'radio={"kind": "lora"}': f'radio={{"kind": "lora", "preset": "long-fast", "tx_dbm": 22}}, **{{{_DECLARED}}}',
     'load_scenario(saved["scenario"])': f'load_scenario(saved["scenario"] | {{{_DECLARED}}})',
@@ -84,6 +86,10 @@ def test_a_released_program_that_uses_the_whole_public_api_gets_the_same_results
     if not spark:
         for part in then.values():
             part.pop("sweep", None)
+    if "sweep_nodes" in then["engine"]:  # since 3.0.0, a node's frames include its retries
+        sent, without_retries = (part["engine"]["sweep_nodes"].pop("sent") for part in (now, then))
+        assert sent != without_retries
+        assert all(map(ge, sent, without_retries))
     assert (now["always"], now["engine"]) == (then["always"], then["engine"])
     for name, entries in then["names"].items():
         removed = REMOVED.keys()  # a request for these metrics gets their successors
