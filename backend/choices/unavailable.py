@@ -49,7 +49,7 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
     for entry in catalogue():
         builtin = Builtin(kind="builtin", name=entry.name, range_m=entry.range_m)
         network = builtin.build()
-        with_network = scenario.model_copy(update={"topology": builtin, "mobility": Static()})
+        with_network = scenario.model_copy(update={"topology": builtin, "mobility": Static(kind="static")})
         check_size = partial(size_limits.check_network, network, protocol(scenario.protocol.name), settings)
         obstacles.networks |= _marked(
             entry.name, with_network, "network", [check_size, partial(_check_radio, with_network, network)]

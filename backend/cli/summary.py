@@ -60,7 +60,7 @@ def _seconds(value: float) -> str:
 
 def _value(value: object) -> str:
     """Format the value of a setting."""
-    if isinstance(value, list):
+    if isinstance(value, list | tuple):
         return f"[{', '.join(value)}]"
     return f"{value:.10g}" if isinstance(value, float) else str(value)
 

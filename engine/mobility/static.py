@@ -14,7 +14,7 @@ class Static(Mobility):
     presets = (Preset("Static nodes", "Nodes stay where they are.", {}),)
     moves = False
 
-    kind: Literal["static"] = "static"
+    kind: Literal["static"]
 
     def ways(self, network: Network, seed: int) -> Ways:
         """Return no paths, because no node is mobile."""

@@ -3,10 +3,12 @@
 from collections.abc import Sequence
 
 from engine import ENGINE_VERSION
+from engine.commands.registry import AnyCommand
 from engine.core.errors import ScenarioError
 from engine.registry import digest_of, lacks_plugin, protocols
 from engine.run.setup.setup import Setup
 from engine.scenario.automatic.record import Automatic, automatic_values, with_compared_runs
+from engine.scenario.automatic.traffic import with_traffic
 from engine.scenario.scenario import Scenario
 from engine.scenario.share_link import Shared
 
@@ -20,12 +22,12 @@ def shared(
     as long as building the networks, so pass them if the runs exist.
     """
     if automatic is None:
-        automatic = _automatic(scenario)
+        automatic = _automatic(scenario, scenario.events)
     if compared is None:
         # A compared run leaves out the commands that it cannot execute. Its settings may name nodes that join.
         joins = tuple(event for event in scenario.events if event.do == "add-node")
         plain = scenario.model_copy(update={"events": joins})
-        compared = [_automatic(plain.of(variant)) for variant in scenario.compare]
+        compared = [_automatic(plain.of(variant), scenario.events) for variant in scenario.compare]
     known = protocols()
     choices = [scenario.protocol, *(variant.protocol for variant in scenario.compare)]
     specs = [known.get(choice.name) for choice in choices if choice]
@@ -34,13 +36,14 @@ def shared(
     return Shared(scenario, ENGINE_VERSION, plugins=plugins, automatic=recorded)
 
 
-def _automatic(scenario: Scenario) -> Automatic:
-    """Return the automatic values of a scenario's run, or no values if it cannot be simulated."""
+def _automatic(scenario: Scenario, events: tuple[AnyCommand, ...]) -> Automatic:
+    """Return a run's automatic values, with the times for these events, or no values if it cannot be simulated."""
     try:
         setup = Setup(scenario, None, drawn=False, judged=False)
     except ScenarioError:
         return {}
-    return automatic_values(setup.scenario, setup.automatic_params)
+    timed = with_traffic(setup.scenario.model_copy(update={"events": events}), setup.scenario.network)
+    return automatic_values(timed, setup.automatic_params)
 
 
 def require_plugins(link: Shared) -> None:

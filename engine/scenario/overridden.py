@@ -1,6 +1,6 @@
 """Warns about the radio's settings that signals, nodes or other settings replace entirely, so that they have no effect.
 
-A share link leaves out a default that was written, so a setting counts as set only if it differs from its default.
+The scenario of a report spells out all defaults, so a setting counts as set only if it is written and is no default.
 """
 
 from collections.abc import Iterator
@@ -9,6 +9,7 @@ from typing import NamedTuple
 from engine.core.warning_kinds import NO_FORM, Advice
 from engine.core.warning_text import titled
 from engine.documents.wording import enumerated
+from engine.documents.written import written
 from engine.networks.explicit import SIGNALS, Explicit
 from engine.radios.lora import LoRa
 from engine.radios.own_mesh import has_all_powers, used_fields, uses_signals
@@ -64,9 +65,9 @@ def _by_signals(radio: Propagation, topology: Explicit) -> Iterator[Ignored]:
             f"The links' signals replace the model of path loss, so the run ignores {enumerated(paths)}. "
             "To strengthen or weaken the signals, set gain_dbi in radio.nodes",
         )
-    # The web UI always spells out the measurement's power, even if it is the radio's default.
+    # Stored runs spell out the measurement's power, even if it is the radio's default.
     usual_dbm = type(radio).model_fields["tx_dbm"].default
-    if radio.measured_tx_dbm not in (None, usual_dbm) and has_all_powers(topology):
+    if written(radio, "measured_tx_dbm") not in (None, usual_dbm) and has_all_powers(topology):
         yield Ignored(
             "measured-power",
             f"{titled('radio.measured_tx_dbm')} has no effect, "
@@ -94,7 +95,7 @@ def _is_preset_replaced(radio: LoRa) -> bool:
 
 def _is_set(radio: Propagation, name: str) -> bool:
     field = type(radio).model_fields.get(name)
-    return field is not None and getattr(radio, name) != field.default
+    return field is not None and written(radio, name) not in (None, field.default)
 
 
 def _ids(scenario: Scenario) -> list[str]:

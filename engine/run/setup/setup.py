@@ -122,6 +122,7 @@ class Setup:
         demand.subscriptions = subscriptions
         self.sizes = Sizes(spec, scenario.protocol.params, demand)
         self.params |= self.sizes.automatic
+        self.automatic_params |= self.sizes.times
         self.automatic_params = {name: self.params[name] for name in self.automatic_params}
         timer_periods_s = [self.params[name] for layer in spec.layers for name in layer.every.values()]
         # About how many events a virtual second has: each timer makes a node send to all its neighbours.

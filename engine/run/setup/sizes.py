@@ -1,7 +1,7 @@
 """Chooses the sizes of a protocol's tables from the scenario (see `engine.core.demand`), and warns of too small tables.
 
-Tables are allocated once. A live command could change the sizes that the document needs, and with them its replay. So the
-first live command writes the sizes into the document.
+Tables are allocated once. A live command could change the sizes that the document needs, and with them its replay. Such a
+command therefore writes the sizes into the document.
 
 Outages that mobility or a trace causes are not known in advance, so they do not enlarge the `store` of Phoenix and
 MFT-PubSub. If a scenario corrupts memory or messages, or injects messages, `recent` does not grow, and the `memory` and
@@ -213,7 +213,7 @@ class Sizes:
     """The sizes of a run's tables. `automatic` has the sizes that the document leaves open, by parameter name."""
 
     def __init__(self, spec: ProtocolSpec, given: Mapping[str, Any], demand: ScenarioDemand) -> None:
-        self.demand = demand
+        self.demand, self._spec = demand, spec
         self._params = {p.name: p for p in spec.all_params()}
         self._declared = [(p, size) for p in spec.all_params() if (size := _size_of(p))]
         # An automatic size is what the scenario needs, but at least its value so far and at most its upper bound.
@@ -224,6 +224,17 @@ class Sizes:
             for p, size in self._declared
             if _is_open(p, given)
         }
+
+    @property
+    def times(self) -> dict[str, float]:
+        """The automatic values in seconds that differ from their defaults, such as how long a node remembers a flood."""
+        params = self._params
+        return {k: x for k, x in self.automatic.items() if params[k].unit == "s" and x != params[k].default}
+
+    def kept_in(self, grown: Settled) -> Settled:
+        """Return the scenario with a new live command, and with these sizes written if it would otherwise get others."""
+        later = Sizes(self._spec, grown.protocol.params, self.demand.after(grown))
+        return grown if later.automatic.items() <= self.automatic.items() else self.written_into(grown)
 
     def written_into(self, scenario: Settled) -> Settled:
         """Return the scenario with the automatic sizes as explicit parameters, except defaults that have room to spare."""

@@ -10,7 +10,6 @@ from math import ceil
 from typing import Any, cast
 
 from engine.commands.command import Command
-from engine.commands.note import Note
 from engine.commands.registry import AnyCommand
 from engine.commands.subscribe import Subscribe
 from engine.core.declare import Role
@@ -81,8 +80,8 @@ def with_traffic(scenario: Scenario, network: Callable[[], Network]) -> Settled:
 
 def with_live_command(scenario: Settled, event: AnyCommand) -> Settled:
     """Return the scenario with a live command appended, such that a new set-up repeats the run so far."""
-    if scenario.workload is not None and event.t >= scenario.duration_s:
-        # A later command would lengthen an automatic duration, and with it traffic that has already ended.
+    if scenario.workload is not None and _including(event.t, scenario.radio) > scenario.duration_s:
+        # The command would lengthen an automatic duration, but the run has already planned its traffic.
         scenario = scenario.model_copy(update={"duration_s": scenario.duration_s})
     if written(scenario, "warmup_s") is None and event.t < scenario.warmup_s and _ends_warmup(event):
         scenario = with_automatic(scenario, warmup_s=0.0)
@@ -91,7 +90,7 @@ def with_live_command(scenario: Settled, event: AnyCommand) -> Settled:
 
 def _ends_warmup(event: Command) -> bool:
     """Return whether a command is something to measure, so that a run in whose start-up it lies gets no warm-up."""
-    return not isinstance(event, Subscribe | Note)
+    return not isinstance(event, Subscribe)
 
 
 def _check_start(start_s: float, ends_s: dict[str, float | None]) -> None:
@@ -121,14 +120,23 @@ def start_up_s(scenario: Scenario, network: Network) -> float:
 
 
 def _duration_s(scenario: Scenario, begin_s: float) -> float:
-    """Return the end of the measured span that begins at `begin_s`, or at the last command if that lies beyond it."""
+    """Return the end of the measured span that begins at `begin_s`, or a later time that includes all commands."""
     radio, workload = scenario.radio, scenario.workload
-    span_s = round(
+    ends_s = [begin_s + _span_s(radio), (workload.end_s or 0.0) if workload else 0.0]
+    if scenario.events:
+        ends_s.append(_including(max(event.t for event in scenario.events), radio))
+    return float(min(MAX_TIME_S, max(ends_s)))
+
+
+def _span_s(radio: Radio) -> int:
+    return round(
         max(PUBLICATIONS / usual_rate_per_s(radio), LEASES_PERIODS * radio.protocol_hints.period_factor)
     )
-    last_s = max((event.t for event in scenario.events), default=0.0)
-    end_s = begin_s + span_s if last_s < begin_s + span_s else ceil(last_s) + span_s
-    return float(min(MAX_TIME_S, max(end_s, (workload.end_s or 0.0) if workload else 0.0)))
+
+
+def _including(t: float, radio: Radio) -> int:
+    """Return the duration that leaves the protocols a third of the measured span to recover from a command at time t."""
+    return ceil(t + _span_s(radio) / 3)
 
 
 def usual_rate_per_s(radio: Radio) -> float:

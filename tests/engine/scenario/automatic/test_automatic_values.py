@@ -170,17 +170,30 @@ def test_a_run_that_ends_before_the_automatic_start_is_refused_with_both_remedie
 def test_the_automatic_duration_includes_a_late_command():
     assert started(document(workload=TRAFFIC | {"start_s": 10})).scenario.duration_s == 310
     late = {"t": 1000, "do": "fail-node", "node": "0"}
-    assert started(document(workload=TRAFFIC, events=[late])).scenario.duration_s == 1300
+    assert started(document(workload=TRAFFIC, events=[late])).scenario.duration_s == 1100
+    assert started(document(workload=TRAFFIC, events=[late | {"t": 339}])).scenario.duration_s == 439
 
 
-@pytest.mark.parametrize("t", [0, 5, 100, 400])
-def test_a_live_command_at_any_time_replays_from_the_document(t):
-    run = started(document(workload=TRAFFIC))
+def test_a_live_command_writes_no_automatic_value_that_it_does_not_change():
+    given = document(workload=TRAFFIC)
+    run = started(given)
+    run.advance(50)
+    command = {"do": "publish", "node": "0", "channel": "c1"}
+    run.command(command)
+    assert as_document(run.scenario) == given | {"events": [command | {"t": 50}]}
+
+
+@pytest.mark.parametrize("t", [0, 5, 100, 300, 400])
+@pytest.mark.parametrize(
+    "events", [[], [{"t": 345, "do": "fail-node", "node": "3"}]], ids=["plain", "late fault"]
+)
+def test_a_live_command_at_any_time_replays_from_the_document(t, events):
+    run = started(document(workload=TRAFFIC, events=events))
     run.advance(t)
     run.command({"do": "publish", "node": "0", "channel": "c1"})
-    run.advance(450)
+    run.advance(520)
     replay = started(as_document(run.scenario))
-    replay.advance(450)
+    replay.advance(520)
     assert run_report(replay)["delivery"] == run_report(run)["delivery"]
     assert (replay.digest, replay.scenario.warmup_s) == (run.digest, run.scenario.warmup_s)
     assert run.scenario.warmup_s <= t
