@@ -100,7 +100,7 @@ test('a map with link qualities can be run with its measured loss and only its l
     '1 link delivers less than half of the messages in at least one direction',
   )
   await panel.getByRole('checkbox', { name: 'Only the largest partition, 3 nodes' }).check()
-  await panel.getByRole('checkbox', { name: /Use measured link loss/ }).check()
+  await expect(panel.getByRole('button', { name: /^Radio/ })).toContainText('Automatic: As measured')
   await startRun(page)
   expect(await page.evaluate(() => window.ringcast.radio)).toBe('measured')
   expect(await page.evaluate(() => window.ringcast.nodes())).toEqual(['a', 'b', 'c'])

@@ -136,9 +136,9 @@ test('a mesh from latitudes and longitudes runs managed flooding on LoRa, and is
     )
   })
 
-  await test.step('PSVR gets the warning that its hellos overload the channel', async () => {
+  await test.step('PSVR gets the long periods and the start-up of this radio', async () => {
     await selectProtocol(page, 'PSVR')
-    await expect(panel.getByRole('status')).toContainText('overload the channel')
+    await expect(panel.getByRole('status')).toContainText(/start-up of [\d,]+\ss/)
     await page.keyboard.press('Escape')
   })
 

@@ -8,6 +8,7 @@ import {
   dropFile,
   expect,
   live,
+  newRun,
   openCondition,
   openMesh,
   setupPanel,
@@ -45,7 +46,7 @@ test('a dropped table of signals runs on LoRa, and its cards follow another pres
   )
   await test.step('the story line leads from the first flood to the air view', async () => {
     await story(page).getByRole('button', { name: 'Air view' }).click()
-    await expect(page.getByRole('region', { name: 'Air view' })).toContainText(/published\s*at 1(\.0+)?\ss/)
+    await expect(page.getByRole('region', { name: 'Air view' })).toContainText(/published\s*at /)
     await page.getByRole('button', { name: 'Close the drawer' }).click()
   })
 
@@ -58,7 +59,8 @@ test('a dropped table of signals runs on LoRa, and its cards follow another pres
   await openCondition(page, 'Radio')
   await entry(page, 'LoRa Long Slow').click()
   await expect(setupPanel(page)).not.toContainText('Needs positions')
-  await startRun(page)
+  const remedy = setupPanel(page).getByRole('button', { name: /signals measured in a band of 250 kHz/ })
+  await newRun(page, () => remedy.click())
   await page.getByRole('button', { name: 'Share' }).click()
   const address = page.getByTestId('share-url')
   await expect(address).toHaveValue(/^http/)

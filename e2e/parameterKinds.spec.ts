@@ -45,7 +45,7 @@ test('the set-up panel sets nodes, text, none and infinity, and the run warns ab
   await ownServer.up()
   await openSession(page, SCENARIO, ownServer.url)
   const panel = await openParameters(page)
-  await expect(panel.getByLabel(/^keep_s/)).toHaveValue('inf')
+  await expect(panel.getByLabel(/^keep_s/)).toHaveAttribute('placeholder', /^default: inf/)
   const typed = { sink: 'b', relays: 'a, b', label: '', hops: '', keep_s: '5' }
   for (const [name, text] of Object.entries(typed)) {
     await panel.locator(`#param-${name}`).fill(text)

@@ -62,6 +62,8 @@ test('IEEE 802.15.4 offers a random network instead of Leipzig, and keeps that n
   await openNetworks(page)
   const networks = setupPanel(page)
   await networks.getByRole('button', { name: 'Generate' }).click()
+  await expect(networks.getByLabel(/^Side/)).toHaveAttribute('placeholder', /^automatic: [\d.,]+ m$/)
+  await networks.getByLabel(/^Side/).fill('1000')
   await expect(networks).toContainText(/Nodes send with \d+ dBm instead of 0 dBm/)
   await startRun(page)
   await expect(conditions(page)).toContainText('on a random network with an IEEE 802.15.4 radio')
@@ -91,7 +93,7 @@ test('IEEE 802.15.4 offers a random network instead of Leipzig, and keeps that n
   ])
 })
 
-test('a realistic radio adjusts protocol parameters, reports causes of loss, and can be undone @slow', async ({
+test('a realistic radio gets automatic parameters, reports causes of loss, and can be undone @slow', async ({
   page,
 }) => {
   await openMesh(page)
@@ -100,8 +102,6 @@ test('a realistic radio adjusts protocol parameters, reports causes of loss, and
   const panel = await openCondition(page, 'Radio')
   await panel.getByRole('button', { name: /^IEEE 802.15.4(?! at)/ }).click()
   await expect(panel).toContainText('arrive 85 m away')
-  await expect(panel.getByRole('checkbox', { name: /^Hello period/ })).toBeChecked()
-  await panel.getByRole('checkbox', { name: /^Lease(?! per)/ }).uncheck()
   const ideal = await newRun(page, () => panel.getByRole('button', { name: 'Start a new run' }).click())
   expect(await page.evaluate(() => window.ringcast.radio)).toBe('log-distance')
   await expect(conditions(page)).toContainText('IEEE 802.15.4')
@@ -112,12 +112,11 @@ test('a realistic radio adjusts protocol parameters, reports causes of loss, and
   await expect(page.getByRole('list', { name: 'Lost' })).toContainText('too weak')
 
   const protocol = await openParameters(page)
-  await expect(protocol.getByLabel(/^Hello period/)).toHaveValue('2')
-  await expect(protocol.getByLabel(/^Quality to begin/)).toHaveValue('0.95')
-  await expect(protocol.getByLabel(/^Lease(?! per)/)).toHaveValue('10')
+  await expect(protocol.getByLabel(/^Hello period/)).toHaveAttribute('placeholder', 'default: 1 s')
+  await expect(protocol.getByLabel(/^Quality to begin/)).toHaveAttribute('placeholder', 'automatic: 0.95')
   await expect(protocol.getByTestId('link-selection')).toContainText('Quality to begin = 0.95')
   await protocol.getByRole('checkbox', { name: 'Select links automatically' }).uncheck()
-  await expect(protocol.getByLabel(/^Quality to begin/)).toHaveValue('0')
+  await expect(protocol.getByLabel(/^Quality to begin/)).toHaveAttribute('placeholder', 'default: 0')
   await page.keyboard.press('Escape')
 
   await runCommand(page, 'Undo')
@@ -151,6 +150,7 @@ test('IEEE 802.15.4 hides the settings that the standard fixes, and has its own 
   await openScenario(page, MOTES)
   const panel = await openCondition(page, 'Radio')
   await panel.getByLabel('Kind').selectOption('log-distance')
+  await panel.getByLabel('Medium access').selectOption('simple')
   await expect(panel).toContainText('arrive 37 m away')
   await panel.getByRole('button', { name: 'Send with 8 dBm to reach as far' }).click()
   await expect(panel).toContainText('arrive 80 m away')
@@ -158,7 +158,7 @@ test('IEEE 802.15.4 hides the settings that the standard fixes, and has its own 
   await panel.getByLabel(/^Jitter/).fill('0.5')
   await panel.getByLabel('Medium access').selectOption('ieee802.15.4')
   await expect(panel.getByLabel(/^Jitter/)).toHaveCount(0)
-  await expect(panel.getByLabel('Backoffs')).toHaveValue('4')
+  await expect(panel.getByLabel('Backoffs')).toHaveAttribute('placeholder', 'default: 4')
   await panel.getByLabel(/^Sensitivity/).fill('-95')
   await expect(panel).toContainText('arrive 46 m away')
   await newRun(page, () => panel.getByRole('button', { name: 'Start a new run' }).click())

@@ -171,7 +171,7 @@ test('the changes of all sections go into one run @slow @covers:views', async ({
   await panel.getByLabel(/^Loss/).fill('0.1')
   await openCondition(page, 'Traffic')
   await entry(page, 'Automatic').click()
-  await panel.getByLabel('Publishers', { exact: true }).fill('2')
+  await panel.getByLabel('Publishers', { exact: true }).fill('4')
   await openCondition(page, 'Seed')
   await panel.getByRole('button', { name: 'Take the next seed' }).click()
   await openCondition(page, 'Network')
@@ -196,8 +196,69 @@ test('the changes of all sections go into one run @slow @covers:views', async ({
     topology: { name: 'psvr-fig4' },
     protocol: { name: 'flooding' },
     radio: { kind: 'ideal', loss: 0.1 },
-    workload: { publishers: 2 },
+    workload: { publishers: 4 },
     seed: 2,
+  })
+})
+
+test('automatic values follow later edits, and typed values stay @slow', async ({ page }) => {
+  const panel = await selectProtocol(page, 'Flooding')
+  const field = (name: string) => panel.locator(`#${name}`)
+  const expectAutomatic = async (name: string, value: string): Promise<void> => {
+    await expect(field(name)).toHaveValue('')
+    await expect(field(name)).toHaveAttribute('placeholder', `automatic: ${value}`)
+  }
+  async function chooseLine(nodes: number): Promise<void> {
+    await openCondition(page, 'Network')
+    await entry(page, 'Generate').click()
+    await panel.getByLabel('Kind').selectOption('line')
+    await panel.getByLabel(/^Nodes/).fill(String(nodes))
+  }
+  await chooseLine(5)
+  await openCondition(page, 'Radio')
+  await entry(page, 'Automatic').click()
+  await startRun(page)
+  const first = await scenarioOf(page)
+  expect(first).not.toHaveProperty('radio')
+  expect(first).not.toHaveProperty('workload.start_s')
+  expect(first).toMatchObject({ duration_s: 40 + 3600 })
+
+  await test.step('a longer line starts later', async () => {
+    await openCondition(page, 'Traffic')
+    await expectAutomatic('traffic-start_s', '40 s')
+    await chooseLine(30)
+    await openCondition(page, 'Traffic')
+    await expectAutomatic('traffic-start_s', '60 s')
+    await field('traffic-rate_per_s').fill('0.1')
+    await startRun(page)
+  })
+
+  await test.step('a slow radio has other timers and times, but keeps the typed rate', async () => {
+    await openCondition(page, 'Radio')
+    await entry(page, 'LoRa Long Fast').click()
+    await openParameters(page)
+    await expectAutomatic('param-hello_s', '60 s')
+    await openCondition(page, 'Traffic')
+    await expect(field('traffic-rate_per_s')).toHaveValue('0.1')
+    await expect(panel.getByTestId('caution')).toContainText('too frequent')
+    await field('traffic-rate_per_s').fill('')
+    await expectAutomatic('traffic-rate_per_s', '0.01 /s')
+  })
+
+  await test.step('a duration before the start has a remedy', async () => {
+    await field('traffic-duration_s').fill('100')
+    await expect(panel.getByRole('checkbox', { name: /^Keep publishing/ })).not.toBeChecked()
+    await newRun(page, () => panel.getByRole('button', { name: 'Start with an automatic duration' }).click())
+    expect(await scenarioOf(page)).toMatchObject({ protocol: { name: 'flooding' }, radio: { kind: 'lora' } })
+    expect(await scenarioOf(page)).not.toHaveProperty('protocol.params.hello_s')
+  })
+
+  await test.step('the automatic radio uses the losses of a measured network', async () => {
+    await openCondition(page, 'Radio')
+    await entry(page, 'Automatic').click()
+    await openCondition(page, 'Network')
+    await entry(page, 'Leipzig mesh').click()
+    await expect(panel.getByRole('button', { name: /^Radio/ })).toContainText('Automatic: As measured')
   })
 })
 

@@ -1,12 +1,10 @@
 /** Tests that sleeping radios are usable straight from the set-up panel. */
 import { test } from './fixtures.ts'
-import { conditions, expect, openCondition, openMesh } from './page.ts'
-import { entry, openSweepPage, startRun } from './setup.ts'
+import { conditions, expect, newRun, openCondition, openMesh } from './page.ts'
+import { entry, openSweepPage } from './setup.ts'
 import { sentence } from './story.ts'
 
-test('sleeping radios deliver after a hurried start-up, and a sweep gets their periods @slow', async ({
-  page,
-}) => {
+test('sleeping radios deliver after a hurried start-up, and can be swept @slow', async ({ page }) => {
   await openMesh(page)
   const panel = await openCondition(page, 'Radio')
   await entry(page, 'Sleeping radios').click()
@@ -16,10 +14,11 @@ test('sleeping radios deliver after a hurried start-up, and a sweep gets their p
   await expect(panel.getByLabel(/^Wake interval/)).toBeVisible()
   await panel.getByLabel(/^Battery/).fill('3000')
   await expect(panel).toContainText('sleeps between short wake-ups')
-  await expect(panel).toContainText('start-up of 2,000 s')
-  await startRun(page)
+  // The run has a publication at 20 s, when sleeping radios have not found their neighbours yet.
+  await expect(panel.getByTestId('caution')).toContainText(/within the start-up of [\d,]+\ss/)
+  await newRun(page, () => panel.getByRole('button', { name: /^Start with.* sample traffic/ }).click())
   await expect(conditions(page)).toContainText('with sleeping radios')
-  await expect(sentence(page)).toContainText('reached all 3 subscribers', { timeout: 60_000 })
+  await expect(sentence(page)).toContainText(/reached all \d subscribers/, { timeout: 60_000 })
   await expect(page.getByRole('combobox', { name: 'Speed' })).toHaveValue('1')
 
   await openSweepPage(page)
@@ -36,9 +35,6 @@ test('sleeping radios deliver after a hurried start-up, and a sweep gets their p
   await page.getByRole('button', { name: 'Edit as JSON' }).click()
   const text = await page.getByRole('textbox', { name: 'Sweep document' }).inputValue()
   const [protocols, macs] = (JSON.parse(text) as { axes: { values: unknown[] }[] }).axes
-  expect(protocols?.values).toContainEqual({
-    name: 'flooding',
-    params: { hello_s: 50, hello_timeout_s: 300, remember_s: 300 },
-  })
+  expect(protocols?.values).toContainEqual({ name: 'flooding' })
   expect(macs?.values).toEqual(['simple', 'low-power-listening'])
 })

@@ -44,6 +44,7 @@ NAMED = {
 """The titles and units of names that are not words."""
 LABELS = {
     "link_selection": "Select links automatically",
+    "protocol_defaults": "Adapt omitted parameters to the radio and the network",
     "topology.trace.start_s": "Start in the trace",
     "topology.trace.speed": "Speed of the trace",
 }

@@ -223,7 +223,7 @@ def _described(opened: OpenedFile, most_nodes: int, beginning: FilePreview) -> U
             unit_m=network.scale_m,
         ),
         weak_links=weak_links,
-        workload=proposed_workload(network.n).model_dump(mode="json", exclude_defaults=True),
+        workload=proposed_workload(network.n).model_dump(mode="json", exclude_unset=True),
         mobility=None if mobility is None else mobility.model_dump(mode="json"),
         file_notes=[
             FileNote(text=in_form_words(note), kind=kind_of(note), form=FORMS[kind_of(note)])

@@ -40,6 +40,9 @@ class Param(Declared):
     choices: list[Choice]
     optional: bool | None = if_set("true if the value may be null")
     is_set: bool | None = if_set("true if the value is a list of nodes, which may be empty, or a selection")
+    is_size: bool | None = if_set(
+        "true if the parameter sizes a table, which by default grows with the scenario"
+    )
     infinities: list[str] | None = if_set('the values "inf" and "-inf", as far as they are allowed')
     functions: dict[str, list[str]] | None = if_set(
         "for each choice, the functions that no other choice runs, with the main function first"

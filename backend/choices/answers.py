@@ -16,7 +16,9 @@ class WayOut(BaseModel):
     """A remedy: a change to a refused or unsuitable scenario after which it starts."""
 
     label: str = Field(description="the text of a button, such as `Start with the ideal radio`")
-    change: dict[str, Any] = Field(description="the top-level fields of the scenario to replace")
+    change: dict[str, Any] = Field(
+        description="the top-level fields of the scenario to replace; null removes a field"
+    )
     outcome: str = Field(
         default="", description="a sentence for after the start, such as `It starts with the ideal radio.`"
     )

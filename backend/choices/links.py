@@ -4,9 +4,10 @@ from engine.core.declare import Role
 from engine.core.warning_kinds import Advice, RunWarning, WarningKind
 from engine.layers.neighbourhood import Hood
 from engine.networks.network import Network
+from engine.radios.lora import LoRa
 from engine.run.setup.setup import Setup
 from engine.run.warnings.link_limit import likely_parts, must_cut
-from engine.run.warnings.radio_fit import counted_partitions
+from engine.run.warnings.radio_fit import counted_partitions, is_clique
 from engine.run.warnings.weak_links import longer_wait, usable, waiting_s
 from engine.scenario.link_survey import radio_partitions
 
@@ -65,12 +66,24 @@ def is_out_of_range(made: Setup) -> bool:
     return has_range and len(radio_partitions(made.first_network)) > 1
 
 
+def single_hop_note(made: Setup) -> list[str]:
+    """Return a note if the network is so small for a radio with a long range that no node needs a relay."""
+    if not made.scenario.radio.has_long_range or not is_clique(made.first_network):
+        return []
+    return [
+        "With this radio, every node hears every other node. For several hops, generate a network, "
+        "or open a file with positions that are kilometres apart."
+    ]
+
+
 def measurement_note(made: Setup) -> list[str]:
-    """Return a note on how the links' signals were measured, because the set-up panel fills in these settings."""
+    """Return a note on how the links' signals were measured, which the run may have assumed."""
     own = made.scenario.own_mesh()
     if own is None or not own.is_measured:
         return []
-    hertz = getattr(own.radio, "measured_bandwidth_hz", None)
+    radio, hertz = own.radio, None
+    if isinstance(radio, LoRa) and getattr(made.scenario.topology, "snr", None):
+        hertz = radio.measured_bandwidth_hz or radio.modulation.bandwidth_hz
     power = "each node’s power in the file"
     if (tx_dbm := own.measured_dbm) is not None:
         power = f"{tx_dbm:g} dBm".replace("-", "−")

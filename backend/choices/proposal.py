@@ -1,20 +1,23 @@
 """Predicts what would happen if a scenario were started. One proposal checks at most `MOST_REMEDIES` + 1 scenarios.
 
-With `fit_power`, the proposal changes the transmit power if good links would not connect the network, or if a node would
-have more than about 40 neighbours.
+With `fit_power`, the proposal changes the transmit power if good links would not connect nodes at given positions, or if a
+node would have more than about 40 neighbours. Every omitted setting is left to the engine, and reported as `automatic`.
 """
 
 from dataclasses import replace
 from typing import Any, NamedTuple
 
 from backend.catalogue.run_problems import details
-from backend.choices import links
+from backend.choices import links, slow_radio
 from backend.choices.answers import Chosen, Proposal, WayOut
 from backend.choices.power import suitable_power
 from backend.choices.remedies import (
+    WITHOUT_HELLOS,
     Remedy,
+    changed,
     check_measured,
-    for_overload,
+    combined,
+    for_written_side,
     offered,
     remedy_for,
 )
@@ -23,7 +26,8 @@ from backend.live.tracks import size_limits
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from engine.core.warning_kinds import texts
-from engine.documents.limits import radio_within
+from engine.documents.limits import MAX_TIME_S, radio_within
+from engine.documents.written import written
 from engine.networks.builtin import Builtin
 from engine.networks.explicit import Explicit
 from engine.networks.network import Network
@@ -33,7 +37,8 @@ from engine.run.setup.setup import Setup
 from engine.run.warnings.direct_links import direct_links
 from engine.run.warnings.overload import expected_overload
 from engine.scenario import automatic_area
-from engine.scenario.automatic.record import automatic_values
+from engine.scenario.automatic.record import automatic_values, radio_values
+from engine.scenario.automatic.rivals import check_variants
 from engine.scenario.scenario import Scenario, load_scenario
 
 MOST_REMEDIES = 3
@@ -46,47 +51,62 @@ class Accepted(NamedTuple):
     made: Setup
     own: Network
     power: float | None
+    is_fitted: bool
+    """Whether `made` already has that power."""
 
 
 def propose(
-    document: dict[str, Any], chosen: Chosen, settings: Settings, *, fit_power: bool = False
+    document: dict[str, Any],
+    chosen: Chosen,
+    settings: Settings,
+    *,
+    fit_power: bool = False,
+    traffic_s: float = 0.0,
 ) -> Proposal:
     """Return whether the scenario can start, with notes, warnings and a remedy. Call this in a worker thread.
 
     `chosen` is the part of the scenario that the user has just changed, which a remedy keeps if it can. With `fit_power`,
-    the proposal also adapts the transmit power to the network. A scenario that cannot start raises no error; the
-    proposal describes its problem.
+    the proposal also adapts the transmit power to the network. With `traffic_s`, it lengthens an automatic duration
+    until the traffic lasts that long. A scenario that cannot start raises no error; the proposal describes its problem.
     """
     try:
         scenario = load_scenario(document)
     except ScenarioError as error:
         return Proposal(problem=Problem(**error.as_dict()))
     try:
-        setup, network, better_dbm = _accept(scenario, chosen, settings, fit_power=fit_power)
+        setup, network, better_dbm, is_fitted = _accept(scenario, chosen, settings, fit_power=fit_power)
     except ScenarioError as error:
         remedy = remedy_for(error, scenario, chosen)
         return Proposal(
             problem=Problem(**error.as_dict()),
             reason=remedy.reason if remedy else "",
-            way_out=_way_out(document, remedy, chosen, settings),
+            automatic=radio_values(scenario),
+            way_out=_way_out(document, remedy, chosen, settings, traffic_s),
         )
     automatic = automatic_values(setup.scenario, setup.automatic_params)
-    proposal = Proposal(notes=links.waiting_note(setup), automatic=automatic)
+    proposal = Proposal(
+        notes=slow_radio.start_up_note(setup) or links.waiting_note(setup), automatic=automatic
+    )
     proposal.direct_links = direct_links(setup.scenario, setup.first_network)
     warnings = links.of_partitions(setup, network)
     if setup.selected:
         proposal.notes.insert(0, SELECTED)
+    proposal.change = _lasting(setup, traffic_s)
     # A better transmit power is applied if the caller asks for that, and otherwise offered as a remedy for warnings.
-    if better_dbm is not None and fit_power:
-        proposal.change = _with_power(document, better_dbm)
+    remedy = None
+    if better_dbm is not None and is_fitted:
+        proposal.change |= _with_power(document, better_dbm)
         proposal.notes.insert(0, _power_note(scenario, better_dbm))
     elif better_dbm is not None and warnings:
-        more_power = Remedy("", f"with more power ({_dbm(better_dbm)})", _with_power(document, better_dbm))
-        proposal.way_out = offered([more_power], more_power.change)
-    proposal.notes += links.measurement_note(setup)
-    if overload := expected_overload(setup):
-        warnings += overload
-        proposal.way_out = _way_out(document, for_overload(scenario), chosen, settings)
+        remedy = Remedy("", f"with more power ({_dbm(better_dbm)})", _with_power(document, better_dbm))
+    proposal.notes += links.measurement_note(setup) + (single_hop := links.single_hop_note(setup))
+    if (single_hop or links.is_out_of_range(setup)) and not scenario.mobility.moves:
+        remedy = for_written_side(document) or remedy
+    overload, unsuited = expected_overload(setup), slow_radio.for_fast_settings(setup)
+    if overload or (unsuited and chosen == "radio"):
+        warnings += slow_radio.warning_of(unsuited) or overload
+        remedy = combined([*filter(None, [remedy]), *(unsuited or [WITHOUT_HELLOS])])
+    proposal.way_out = _way_out(document, remedy, chosen, settings, traffic_s)
     # The preview of a file and the drawing editor show the partitions of an explicit network themselves.
     if chosen == "network" and not isinstance(scenario.topology, Explicit):
         warnings += links.of_range(network)
@@ -101,11 +121,13 @@ def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power
     """Check that a session could start the scenario, and find a suitable transmit power. Raises ScenarioError.
 
     Return the run's set-up, the network of the topology, and that power in dBm, or None if the radio's own power stays.
-    With `fit_power`, the check uses that power. Without it, the power is reported only if it exceeds the radio's own.
+    With `fit_power`, the check uses that power, unless the engine places the nodes. Otherwise the power is reported only
+    if it exceeds the radio's own.
     `chosen` is the part of the scenario that the user has just changed.
     """
     size_limits.check_node_count(scenario, settings)
     scenario = scenario.with_area()
+    fit_power = fit_power and automatic_area.spacing_m(scenario.topology, scenario.radio) is None
     topology = scenario.topology.for_moving_nodes() if scenario.mobility.moves else scenario.topology
     network, radio, power = topology.build(scenario.seed, drawn=False), scenario.radio, None
     if not radio.needs_metres or not network.metric:  # else the links that count are the radio's
@@ -119,28 +141,40 @@ def _accept(scenario: Scenario, chosen: Chosen, settings: Settings, *, fit_power
             )
         power = suitable_dbm if fit_power or suitable_dbm > radio.tx_dbm else None
     with radio_within(settings.session_mb * 1e6):
-        return Accepted(size_limits.check(scenario, settings), network, power)
+        made = size_limits.check(scenario, settings)
+    check_variants(scenario, scenario.compare, made.first_network)
+    return Accepted(made, network, power, fit_power)
 
 
 def _power(scenario: Scenario, radio: Propagation, network: Network) -> float:
     """Return the transmit power in dBm that suits `network`, which is the network of the scenario's topology.
 
-    A radio with a usual range keeps its realistic power, unless a generated network needs more to be connected.
+    A radio with a long range keeps its realistic power, unless a generated network needs more to be connected.
     The powers of a mesh with signals or with values of single nodes are facts, and always stay.
     """
-    if scenario.own_mesh() is not None:
+    topology, moves = scenario.topology, scenario.mobility.moves
+    if scenario.own_mesh() is not None or automatic_area.side_m(topology, radio, scenario.seed, moves=moves):
         return radio.tx_dbm
-    if not radio.has_long_range:
+    if spacing_m := automatic_area.spacing_m(topology, radio):
+        network = replace(topology.spaced(spacing_m), range_m=spacing_m)
+    elif not radio.has_long_range:
         return suitable_power(radio, network, scenario.seed)
-    if scenario.mobility.moves or isinstance(scenario.topology, Explicit | Builtin):
+    if moves or isinstance(topology, Explicit | Builtin):
         return radio.tx_dbm
-    if spacing_m := automatic_area.spacing_m(scenario.topology, radio):
-        network = replace(scenario.topology.spaced(spacing_m), range_m=spacing_m)
     return max(radio.tx_dbm, suitable_power(radio, network, scenario.seed))
 
 
+def _lasting(made: Setup, traffic_s: float) -> dict[str, Any]:
+    """Return the change that lets traffic without a written end last for `traffic_s`; it is empty if none is needed."""
+    scenario, workload = made.scenario, made.scenario.workload
+    if workload is None or workload.end_s is not None or written(scenario, "duration_s"):
+        return {}
+    end_s = min(MAX_TIME_S, workload.start_s + traffic_s)
+    return {"duration_s": end_s} if end_s > scenario.duration_s else {}
+
+
 def _way_out(
-    document: dict[str, Any], remedy: Remedy | None, chosen: Chosen, settings: Settings
+    document: dict[str, Any], remedy: Remedy | None, chosen: Chosen, settings: Settings, traffic_s: float
 ) -> WayOut | None:
     """Apply `remedy` to the scenario document, and then further remedies for as long as the scenario is refused.
 
@@ -153,24 +187,26 @@ def _way_out(
         applied.append(remedy)
         change |= remedy.change
         try:
-            scenario = load_scenario(document | change)
+            scenario = load_scenario(changed(document, change))
         except ScenarioError:
             return None
         try:
-            setup, _, power = _accept(scenario, chosen, settings, fit_power=True)
+            setup, _, power, is_fitted = _accept(scenario, chosen, settings, fit_power=True)
         except ScenarioError as error:
             remedy = remedy_for(error, scenario, chosen)
         else:
-            if chosen != "protocol" and expected_overload(setup):
-                remedy = for_overload(scenario)
+            unsuited = slow_radio.for_fast_settings(setup)
+            if (chosen != "protocol" and expected_overload(setup)) or (unsuited and chosen == "radio"):
+                remedy = combined(unsuited or [WITHOUT_HELLOS])
                 continue
-            return offered(applied, change | _with_power(document | change, power))
+            change |= _with_power(document | change, power if is_fitted else None)
+            return offered(applied, change | _lasting(setup, traffic_s))
     return None
 
 
 def _with_power(document: dict[str, Any], power: float | None) -> dict[str, Any]:
     """Return the change to the document that sets the radio's transmit power; it is empty if `power` is None."""
-    return {} if power is None else {"radio": {**document["radio"], "tx_dbm": power}}
+    return {} if power is None else {"radio": {**document.get("radio", {}), "tx_dbm": power}}
 
 
 def _power_note(scenario: Scenario, power: float) -> str:

@@ -1,16 +1,21 @@
 """Gives the reason in a student's words for each kind of refused scenario, and a change that lets the scenario start."""
 
+from functools import partial
 from math import ceil, log
 from typing import Any, NamedTuple
 
 from backend.choices.answers import Chosen, WayOut
+from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
+from engine.documents.written import written
+from engine.mobility.waypoint import Waypoint
 from engine.networks.network import Network
 from engine.networks.random_networks import Geometric
 from engine.radios.ideal import IdealRadio
 from engine.radios.radio import Radio
-from engine.registry import protocol
-from engine.scenario.automatic.parameters import timers
+from engine.radios.registry import load_radio
+from engine.registry import protocol, protocols
+from engine.scenario.automatic.traffic import rate_per_s
 from engine.scenario.proposal import (
     MEAN_DEGREE,
     NODES,
@@ -18,7 +23,7 @@ from engine.scenario.proposal import (
     SLOW_PROTOCOL,
     proposed_workload,
 )
-from engine.scenario.scenario import Scenario
+from engine.scenario.scenario import Scenario, as_document
 
 MEASURED_NETWORK = {"name": "Leipzig mesh", "topology": {"kind": "builtin", "name": "leipzig"}}
 NOT_MEASURED = "this network has no measured link qualities"
@@ -37,12 +42,30 @@ class Remedy(NamedTuple):
 WITHOUT_HELLOS = Remedy("", "with managed flooding", {"protocol": {"name": SLOW_PROTOCOL}})
 
 
-def for_overload(scenario: Scenario) -> Remedy:
-    """Return the remedy for too many periodic messages: the periods for sleeping radios, or a protocol without hellos."""
-    name, params = scenario.protocol.name, scenario.protocol.params
-    if scenario.radio.period_scale > 1 and (longer := timers(protocol(name), scenario.radio, {})):
-        return Remedy("", "with longer periods", {"protocol": {"name": name, "params": params | longer}})
-    return WITHOUT_HELLOS
+def changed(document: dict[str, Any], change: dict[str, Any]) -> dict[str, Any]:
+    """Return the document with these top-level fields replaced, and without those that are None."""
+    return {name: x for name, x in (document | change).items() if x is not None}
+
+
+def combined(remedies: list[Remedy]) -> Remedy:
+    """Return the remedy that applies all of these."""
+    return Remedy("", _phrase(remedies), {name: x for r in remedies for name, x in r.change.items()})
+
+
+def sample_traffic(spec: ProtocolSpec, nodes: int) -> dict[str, Any] | None:
+    """Return the sample workload for this many nodes, or None if the protocol has no publications."""
+    if not {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
+        return None
+    return proposed_workload(nodes).model_dump(mode="json", exclude_unset=True)
+
+
+def for_written_side(document: dict[str, Any]) -> Remedy | None:
+    """Return the remedy that lets the engine size a random network, or None if the engine does not or already does."""
+    topology = document["topology"]
+    if not (topology.get("side_m") and topology.get("mean_degree")):
+        return None
+    sized = {name: x for name, x in topology.items() if name != "side_m"}
+    return Remedy("", "with an automatic size of the network", {"topology": sized})
 
 
 def check_measured(radio: Radio, network: Network) -> None:
@@ -64,7 +87,7 @@ def offered(remedies: list[Remedy], change: dict[str, Any]) -> WayOut:
 
 
 def _phrase(remedies: list[Remedy]) -> str:
-    return " and ".join(dict.fromkeys(remedy.phrase for remedy in remedies))
+    return " and ".join(dict.fromkeys(part for remedy in remedies for part in remedy.phrase.split(" and ")))
 
 
 def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy | None:
@@ -75,11 +98,8 @@ def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Reme
     # The path "protocol.params.root" gives "protocol" and ["params", "root"]. Everything from a list index on is ignored.
     field, *subfields = error.path.partition("[")[0].split(".")
     match field, subfields:
-        case "radio", ["kind"]:
-            return _for_radio(scenario, chosen)
-        case "radio", []:
-            reason = "With this radio, too many nodes hear each other for the memory of this server."
-            return _with_ideal_radio(reason) if chosen == "network" else _other_network(reason, scenario)
+        case "radio", _:
+            return _for_radio(error, scenario, chosen)
         case "topology", []:
             return _for_size(error, scenario, chosen)
         case "topology", ["mean_degree"]:
@@ -91,16 +111,15 @@ def remedy_for(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Reme
             lacks = "has only channels, no content filters" if spec.services else "has no publications"
             reason = f"{spec.title} {lacks}, so it cannot run with this automatic traffic."
             return Remedy(reason, "without automatic traffic", {"workload": None})
+        case ("duration_s", []) | ("workload", ["end_s"]):
+            return _for_early_end(error, scenario)
+        case "workload", ["rate_per_s"] if scenario.compare:
+            return _for_unequal_rates(scenario)
         case "events", _:
             reason = f"An action of the current run cannot be repeated in the new run: {error.problem}."
             return Remedy(reason, "without the earlier actions", {"events": []})
-        case "protocol", ["params", name]:
-            params = scenario.protocol.params
-            kept_params = (
-                {key: value for key, value in params.items() if key != name} if name in params else {}
-            )
-            phrase = "with the default value" if name in params else "with the default parameters"
-            return Remedy("", phrase, {"protocol": {"name": scenario.protocol.name, "params": kept_params}})
+        case "protocol", _:
+            return _for_protocol(error, scenario, chosen)
     return None
 
 
@@ -109,19 +128,83 @@ def _sentence(error: ScenarioError) -> str:
     return f"{error.problem[:1].upper()}{error.problem[1:]}."
 
 
-def _for_radio(scenario: Scenario, chosen: Chosen) -> Remedy:
-    """Return the remedy for a radio that needs positions or link qualities that the network lacks."""
+def _for_protocol(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy | None:
+    """Return the remedy for an invalid parameter, or for a protocol whose periods cannot fit the radio."""
+    name, params = scenario.protocol.name, scenario.protocol.params
+    if error.path.startswith("protocol.params."):
+        wrong = error.path.partition("[")[0].split(".")[2]
+        kept = {key: value for key, value in params.items() if key != wrong} if wrong in params else {}
+        phrase = "with the default value" if wrong in params else "with the default parameters"
+        return Remedy("", phrase, {"protocol": {"name": name, "params": kept}})
+    if error.path != "protocol.name" or name not in protocols():
+        return None
+    reason = f"{protocol(name).title} cannot run here: {error.problem}."
+    return (
+        _with_plain_radio(reason, scenario)
+        if chosen == "protocol"
+        else WITHOUT_HELLOS._replace(reason=reason)
+    )
+
+
+def _for_radio(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remedy | None:
+    """Return the remedy for a radio that needs too much memory, or data that the network lacks."""
+    if error.path == "radio":
+        reason = "With this radio, too many nodes hear each other for the memory of this server."
+        return (
+            _with_plain_radio(reason, scenario) if chosen == "network" else _other_network(reason, scenario)
+        )
+    if (
+        error.path.startswith("radio.measured_")
+        and written(scenario.radio, name := error.path.split(".")[1]) is None
+    ):
+        return _for_measurement(name, scenario)
+    if error.path != "radio.kind":
+        return None
     if scenario.radio.needs_quality:
         reason = "The radio needs measured link losses, and this network has none."
     else:
         reason = "The radio needs distances, and this network has no positions in metres."
     if chosen != "network":
         return _other_network(reason, scenario, keeps_mobility=not scenario.radio.needs_quality)
-    return _with_ideal_radio(reason)
+    return _with_plain_radio(reason, scenario)
 
 
-def _with_ideal_radio(reason: str) -> Remedy:
-    """Return the remedy that replaces the scenario's radio with the ideal radio."""
+def _for_measurement(name: str, scenario: Scenario) -> Remedy:
+    """Return the remedy for signals that were measured with an unknown power or bandwidth: the radio's default."""
+    radio = as_document(scenario).get("radio", {})
+    usual: Any = load_radio({"kind": scenario.radio.kind})
+    if name == "measured_tx_dbm":
+        what, value, phrase = "power", usual.tx_dbm, f"at {usual.tx_dbm:g} dBm"
+    else:
+        what, value = "bandwidth", usual.modulation.bandwidth_hz
+        phrase = f"in a band of {value / 1000:g} kHz"
+    reason = f"The file does not say with which {what} its signals were measured. Enter it under Radio."
+    return Remedy(reason, f"with signals measured {phrase}", {"radio": radio | {name: value}})
+
+
+def _for_early_end(error: ScenarioError, scenario: Scenario) -> Remedy:
+    """Return the remedy for a run or a workload that ends before the automatic start of the traffic."""
+    if error.path == "duration_s":
+        reason = f"A duration of {error.value} s is {error.problem}."
+        return Remedy(reason, "with an automatic duration", {"duration_s": None})
+    workload = {name: x for name, x in as_document(scenario)["workload"].items() if name != "end_s"}
+    reason = f"The end of the traffic at {error.value} s is {error.problem}."
+    return Remedy(reason, "with an automatic end of the traffic", {"workload": workload})
+
+
+def _for_unequal_rates(scenario: Scenario) -> Remedy:
+    """Return the remedy for compared radios with different automatic rates: the lowest of these rates for all."""
+    runs = [scenario, *map(scenario.of, scenario.compare)]
+    rate = min(rate_per_s(run, partial(run.network, drawn=False)) for run in runs)
+    reason = "The radios would get different automatic rates, but compared runs need the same publications."
+    workload = as_document(scenario)["workload"] | {"rate_per_s": rate}
+    return Remedy(reason, f"with a publication every {1 / rate:g} s", {"workload": workload})
+
+
+def _with_plain_radio(reason: str, scenario: Scenario) -> Remedy:
+    """Return the remedy that replaces the radio with a radio that uses the network's links as they are."""
+    if scenario.topology.has_losses:
+        return Remedy(reason, "with the measured link losses", {"radio": {}})
     return Remedy(
         reason, "with the ideal radio", {"radio": {"kind": "ideal", **IdealRadio.presets[0].settings}}
     )
@@ -140,7 +223,7 @@ def _for_size(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> Remed
 
 def _for_sparse_network(scenario: Scenario) -> Remedy:
     """Return the remedy for a disconnected random network: a higher mean degree."""
-    topology = scenario.topology.model_dump(mode="json", exclude_none=True)
+    topology = as_document(scenario)["topology"]
     nodes = scenario.topology.count if isinstance(scenario.topology, Geometric) else topology["n"]
     # A random graph is almost surely connected once its mean degree is well above the logarithm of its size.
     degree = min(nodes - 1, ceil(max(log(nodes) + 5, topology["mean_degree"] + 2)))
@@ -156,7 +239,7 @@ def _for_mobility(error: ScenarioError, scenario: Scenario, chosen: Chosen) -> R
     """
     if chosen != "other" or scenario.own_mesh() is not None:
         reason = f"The nodes cannot move in this run: {error.problem}."
-        events = [e.model_dump(mode="json", by_alias=True, exclude_none=True) for e in scenario.events]
+        events = as_document(scenario).get("events", [])
         # The commands `halt` and `go` stop and start mobile nodes, so they are dropped.
         kept = [event for event in events if event["do"] not in ("halt", "go")]
         return Remedy(reason, "with static nodes", {"mobility": {"kind": "static"}, "events": kept})
@@ -177,23 +260,23 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
     change: dict[str, Any] = {
         "protocol": {"name": scenario.protocol.name, "params": params},
         "clients": None,
-        "workload": None,
+        "workload": sample_traffic(spec, NODES),
         "events": [],
         "compare": [],
         "mobility": {"kind": "static"},
+        "duration_s": None,
+        "warmup_s": None,
     }
-    if {"subscribe", "unsubscribe", "publish"} <= spec.services.keys():
-        change["workload"] = proposed_workload(NODES).model_dump(mode="json", exclude_unset=True)
     without_traffic = " without automatic traffic" if scenario.workload else ""
     traffic_phrase = " with sample traffic" if change["workload"] else without_traffic
-    mobility = scenario.mobility.model_dump(mode="json")
+    mobility = scenario.mobility.model_dump(mode="json", exclude_unset=True)
     topology = {"kind": "geometric", "n": NODES, "mean_degree": MEAN_DEGREE}
     # Choose the new network: within the area of movement, a measured mesh, or scaled to the radio's range.
-    if keeps_mobility and "width_m" in mobility:
-        topology["side_m"] = min(mobility["width_m"], mobility["height_m"])
+    if keeps_mobility and isinstance(scenario.mobility, Waypoint):
+        topology["side_m"] = min(scenario.mobility.width_m, scenario.mobility.height_m)
         # A list of mobile nodes names nodes of the old network, so all nodes ("*") move instead.
         change["mobility"] = (
-            mobility if not isinstance(mobility["nodes"], list) else {**mobility, "nodes": "*"}
+            mobility if not isinstance(mobility.get("nodes"), list) else {**mobility, "nodes": "*"}
         )
     elif scenario.radio.needs_quality:
         phrase = f"a new run on the {MEASURED_NETWORK['name']}{traffic_phrase}"

@@ -22,10 +22,11 @@ from engine.radios.own_mesh import uses_signals
 from engine.radios.registry import Models
 from engine.registry import protocol, protocols
 from engine.run.setup.checks import check_workload
+from engine.scenario.automatic.parameters import automatic_parameters
 from engine.scenario.automatic_area import spacing_m
 from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
 
-Check = Callable[[], None]
+Check = Callable[[], object]
 
 
 def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
@@ -34,6 +35,7 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
     """
     scenario = load_scenario(document)
     size_limits.check_node_count(scenario, settings)
+    scenario = scenario.with_area()
     topology = scenario.topology.for_moving_nodes() if scenario.mobility.moves else scenario.topology
     topology_network = topology.build(scenario.seed, drawn=False)
     # A radio that uses distances, or added clients, give the run other links than the topology has.
@@ -49,7 +51,9 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
     for entry in catalogue():
         builtin = Builtin(kind="builtin", name=entry.name, range_m=entry.range_m)
         network = builtin.build()
-        with_network = scenario.model_copy(update={"topology": builtin, "mobility": Static(kind="static")})
+        with_network = scenario.model_copy(
+            update={"topology": builtin, "mobility": Static(kind="static")}
+        ).with_radio()
         check_size = partial(size_limits.check_network, network, protocol(scenario.protocol.name), settings)
         obstacles.networks |= _marked(
             entry.name, with_network, "network", [check_size, partial(_check_radio, with_network, network)]
@@ -72,6 +76,7 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
         with_protocol = scenario.model_copy(update={"protocol": ProtocolChoice(name=name)})
         checks = [
             partial(size_limits.check_network, run_network, spec, settings),
+            partial(automatic_parameters, with_protocol, spec, run_network),
             partial(check_workload, scenario, spec),
             partial(_check_mobile_clients, scenario, run_network, spec),
         ]

@@ -8,7 +8,7 @@ from pydantic import Base64Bytes, BaseModel, ConfigDict, Field, model_validator
 
 from backend.catalogue.run_problems import WarningDetail
 from backend.choices.answers import Chosen
-from engine.documents.limits import MAX_NODES
+from engine.documents.limits import MAX_NODES, MAX_TIME_S
 from engine.networks.geo_origin import GeoOrigin
 from engine.scenario.share_link import Question
 
@@ -172,6 +172,12 @@ class ChoiceAsked(Asked):
     scenario: Document
     chosen: Chosen = Field("other", description="the part that the user has chosen, which a way out keeps")
     fit_power: bool = Field(False, description="adapt the transmit power to the distances in the network")
+    traffic_s: float = Field(
+        0,
+        ge=0,
+        le=MAX_TIME_S,
+        description="propose a duration with at least this much traffic, if none is written",
+    )
 
 
 class ProtocolAsked(Asked):

@@ -13,8 +13,6 @@ class Mesh(NamedTuple):
     routers: tuple[str, ...]
     mute: tuple[str, ...]
     radio: Mapping[str, str]
-    unsuited: Mapping[str, str] = {}
-    """Radio settings of another firmware. The radio for a file keeps the user's other settings, but not these values."""
 
     @property
     def roles(self) -> dict[str, tuple[str, ...]]:
@@ -22,13 +20,12 @@ class Mesh(NamedTuple):
         return {"routers": self.routers, "mute": self.mute}
 
 
-_MESHCORE_PRESET = {"preset": "meshcore"}
-MESHTASTIC = Mesh(("router", "router_late", "repeater"), ("client_mute",), {"kind": "lora"}, _MESHCORE_PRESET)
+MESHTASTIC = Mesh(("router", "router_late", "repeater"), ("client_mute",), {"kind": "lora"})
 """Source: the firmware's `FloodingRouter`. `router_late` never stays silent, but it waits like a client, or longer.
 
 Current firmware turns `router_client` into `client`, and `client_base` is a router only for its favourite nodes.
 """
-MESHCORE = Mesh(("repeater",), ("companion", "room", "sensor"), {"kind": "lora", **_MESHCORE_PRESET})
+MESHCORE = Mesh(("repeater",), ("companion", "room", "sensor"), {"kind": "lora", "preset": "meshcore"})
 """Source: the firmware's defaults. Room servers and sensors start with `disable_fwd`."""
 ANY_FIRMWARE = Mesh(
     ("router", "router_late", "repeater"), ("client_mute", "companion", "room"), {"kind": "lora"}

@@ -69,7 +69,7 @@ def test_released_routes_and_their_fields_still_exist(answer_of, version):
     for path, methods in api["paths"].items():
         for method, route in methods.items():
             now[f"{method.upper()} {path}"] = [p["name"] for p in route.get("parameters", [])]
-    assert gone(now, frozen(version, "http.json")) == []
+    assert gone(now, without_withdrawn(frozen(version, "http.json"))) == []
 
 
 @each_version("wire.json")

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 
 from tests.backend.support import Viewer, kind
 from tests.released.support import HERE, SLOW_SERVERS, assert_kept, by_kind, each, frozen, upgraded, without
-from tests.released.withdrawn import with_withdrawn_lists
+from tests.released.withdrawn import with_withdrawn_lists, without_withdrawn_of_mesh
 
 
 class Client:
@@ -117,4 +117,4 @@ def described(viewer):
 @each("live.json", slow=SLOW_SERVERS)
 def test_a_live_answer_keeps_its_released_keys_and_values(server_of, version, name, then):
     request = getattr(Client(server_of(version), version), then["call"])
-    assert_kept(version, request(*then["with"], **then["keywords"]), then)
+    assert_kept(version, request(*then["with"], **then["keywords"]), without_withdrawn_of_mesh(then))

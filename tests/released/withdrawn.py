@@ -1,9 +1,12 @@
-"""Lists what version 3.0.0 has withdrawn from the WebSocket API. The released files still record it."""
+"""Lists what version 3.0.0 has withdrawn from the HTTP and WebSocket APIs. The released files still record it."""
 
 from tests.backend.support import subscribers_in
 
 WITHDRAWN = {
     "client reset": ("type",),
+    "server welcome": ("selected",),
+    "Proposal": ("selected",),
+    "MeshProposal": ("unsuited", "stated", "params", "roles", "workload"),
     "server run": ("repair",),
     "server publication": ("expected", "out_of_reach", "on_its_way", "kept"),
 }
@@ -27,6 +30,16 @@ def without_withdrawn(messages):
         for name, fields in messages.items()
         if "type" not in WITHDRAWN.get(name, ())
     }
+
+
+def without_withdrawn_of_mesh(then):
+    """Return a recorded answer without the withdrawn fields of an upload's `mesh`."""
+    gone = WITHDRAWN["MeshProposal"]
+    if not isinstance(then["values"], dict) or not then["values"].get("mesh"):
+        return then
+    keys = [key for key in then["keys"] if not key.startswith(tuple(f".mesh.{name}" for name in gone))]
+    mesh = {name: x for name, x in then["values"]["mesh"].items() if name not in gone}
+    return then | {"keys": keys, "values": then["values"] | {"mesh": mesh}}
 
 
 def with_withdrawn_lists(outcome):

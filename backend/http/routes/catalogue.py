@@ -260,7 +260,12 @@ async def check(server: Server, scenario: Document) -> Checked:
 async def propose_run(server: Server, body: ChoiceAsked) -> Proposal:
     """Say what would happen if a scenario were started: what to adapt, warnings, or a refusal with a way out."""
     return await asyncio.to_thread(
-        propose, body.scenario, body.chosen, server.settings, fit_power=body.fit_power
+        propose,
+        body.scenario,
+        body.chosen,
+        server.settings,
+        fit_power=body.fit_power,
+        traffic_s=body.traffic_s,
     )
 
 

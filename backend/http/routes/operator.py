@@ -40,7 +40,7 @@ async def all_work(server: Server) -> list[Work]:
         if (saved := await asyncio.to_thread(server.store.load, id, False)) is not None:
             protocol, nodes = saved.scenario["protocol"]["name"], saved.extra["nodes"]
             about = f"{protocol} on {nodes:,} nodes, {viewers} watching"
-            work_items.append(Work(id=id, kind="session", about=about, name=saved.scenario["name"]))
+            work_items.append(Work(id=id, kind="session", about=about, name=saved.scenario.get("name", "")))
     for entry in (job.entry for job in server.jobs.all.values() if not job.ended):
         about = f"{entry.state}, {entry.done:,} of {entry.runs:,} runs"
         work_items.append(Work(id=entry.id, kind="sweep", about=about, name=entry.name))

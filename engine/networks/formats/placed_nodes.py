@@ -12,7 +12,7 @@ from engine.networks.formats.draft import Draft, NetworkFile
 from engine.networks.formats.format import Content
 from engine.networks.formats.geography import place_in
 from engine.networks.geo_origin import Place
-from engine.networks.mesh import Mesh
+from engine.networks.mesh import ANY_FIRMWARE, Mesh
 
 ALTITUDES = "altitudes left out, because they are above sea level and not above the ground"
 
@@ -56,8 +56,9 @@ def network_of(
     counts = counts | {"nodes that share their position with another node": shared}
     draft.notes += [*(f"{what}: {count:,}" for what, count in counts.items() if count), *notes]
     file = draft.finish(kind, content.name, positions_only=True)
-    if all(value is None for value in device.values()):
+    if mesh is ANY_FIRMWARE:
         return file
+    # Even without settings, the device says that the nodes have LoRa radios.
     return replace(file, topology=file.topology.model_copy(update={"device": Device(**device)}))
 
 

@@ -12,7 +12,7 @@ from engine.radios.lora import LoRa
 from engine.radios.mac_choice import MacChoice
 from engine.scenario.automatic_area import area
 from engine.scenario.automatic_radio import device_settings, kind_settings
-from engine.scenario.scenario import Settled, Variant
+from engine.scenario.scenario import Scenario, Settled, Variant
 
 Automatic: TypeAlias = dict[str, Any]
 """Values by their paths in a document, such as `workload.start_s` or `protocol.params.hello_s`."""
@@ -20,9 +20,9 @@ OF_VARIANTS = ("protocol.", "radio.")
 """How the paths begin that an entry of `compare` can hold."""
 
 
-def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
-    """Return all values that Ringcast has chosen for a scenario. `params` are its automatic parameters."""
-    radio, workload = scenario.radio, scenario.workload
+def radio_values(scenario: Scenario) -> Automatic:
+    """Return the automatic values of the radio, which are known before the network is built."""
+    radio = scenario.radio
     found: Automatic = {}
     given = radio.model_fields_set if written(scenario, "radio") else set()
     if "kind" not in given:
@@ -33,6 +33,12 @@ def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
         found["radio.mac"] = radio.mac
     if isinstance(radio, LoRa):
         found |= {f"radio.{name}": x for name, x in device_settings(scenario.topology, radio).items()}
+    return found
+
+
+def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
+    """Return all values that Ringcast has chosen for a scenario. `params` are its automatic parameters."""
+    radio, workload, found = scenario.radio, scenario.workload, radio_values(scenario)
     size = area(scenario.topology, radio, scenario.seed, moves=scenario.mobility.moves)
     found |= {f"topology.{name}": x for name, x in size.items()}
     found |= {f"protocol.params.{name}": x for name, x in params.items()}

@@ -1,21 +1,19 @@
 <!-- Summarises the run that a drawing will start, and shows the buttons that start and save it. -->
 <script lang="ts">
-  import { count, momentText, plural } from '../util/format'
+  import { count, plural } from '../util/format'
   import { run } from '../run/run.svelte'
   import type { Scenario } from '../run/scenario'
   import { partsOf } from '../setup/network/reach'
   import { radioModels, radioName } from '../run/radios'
-  import { radioOf } from '../run/scenario'
-  import { retimed } from '../run/startUp'
-  import { suited } from '../run/suited'
+  import { radioOf, TRAFFIC_S } from '../run/scenario'
   import { download } from '../state/files'
   import { opening } from '../state/open.svelte'
   import { withTopology } from '../state/nextScenario'
   import ErrorMessage from '../ui/ErrorMessage.svelte'
   import Icon from '../ui/Icon.svelte'
   import Warning from '../ui/Warning.svelte'
-  import { api, asProblem } from '../wire/api'
-  import type { Problem } from '../wire/messages.gen'
+  import { api, asProblem, json, post } from '../wire/api'
+  import type { Problem, Proposal } from '../wire/messages.gen'
   import type { Variant } from '../wire/schema'
   import { onDrawnLinks, toTopology, withNodeParams } from './convert'
   import { sampleWorkload, withTraffic } from '../run/sampleTraffic'
@@ -42,11 +40,8 @@
   const scenario = $derived.by(() => {
     const title = editor.title.trim() || BLANK.title
     const drawn = withTopology(toTopology(editor.drawing), title)
-    const protocols = run.protocol ? [run.protocol] : []
-    const change = onDrawnLinks(drawn, models)
-    const fresh = { ...drawn, ...change, protocol: suited(drawn, change, { protocols, models }).protocol }
-    const quiet = withNodeParams(fresh, run.scenario, run.protocol?.params ?? [], names)
-    return retimed(traffic && publishes ? withTraffic(quiet, names.length) : quiet, 0, models)
+    const quiet = withNodeParams(onDrawnLinks(drawn, models), run.scenario, run.protocol?.params ?? [], names)
+    return traffic && publishes ? withTraffic(quiet, names.length) : quiet
   })
 
   /** The settings that are taken over from the current run, as text. */
@@ -61,7 +56,11 @@
     const asked = scenario
     const text = `Select a node to ${publishes ? 'subscribe, publish or ' : ''}switch it off.`
     try {
-      await opening.begin(asked, { title: 'This is your network.', text })
+      const { change } = await json<Proposal>(
+        '/api/scenarios/propose',
+        post({ scenario: asked, traffic_s: TRAFFIC_S }),
+      )
+      await opening.begin({ ...asked, ...change }, { title: 'This is your network.', text })
       editor.markPlayed()
       onplaying()
     } catch (error) {
@@ -86,7 +85,7 @@
         {#if !traffic}In the run, select a node to subscribe or publish.
         {:else}
           {plural(sample.subscribers, 'random subscriber')}, and {plural(sample.publishers, 'publisher')}
-          sending every {1 / sample.rate_per_s} s from {momentText(sample.start_s)}.
+          sending for an hour.
         {/if}
       </span>
     </span>

@@ -1,12 +1,10 @@
-/** Reads the radio models from the scenario's schema, and adapts a protocol's timers to a radio. */
+/** Reads the radio models from the scenario's schema, and names radios. */
 import { capitalise } from '../util/format'
-import { branchFor, fieldsWith, valuesOf, variants } from '../wire/schema'
-import type { Preset, ProtocolHints, Schema, Variant } from '../wire/schema'
+import { fieldsWith, valuesOf, variants } from '../wire/schema'
+import type { Preset, Schema, Variant } from '../wire/schema'
 import { radioFacts } from './scenario'
 import type { Radio } from './scenario'
 import type { World } from './model'
-import type { Param, Protocol } from '../wire/messages.gen'
-import { paramValue } from './paramText'
 
 /** A preset, and the radio that a document has for it. */
 export interface RadioPreset extends Preset {
@@ -49,21 +47,6 @@ export function radioLabel(radio: Radio, models: readonly Variant[]): string {
   return radioName(radio, models) + (loss > 0 ? `, ${Number((100 * loss).toPrecision(3))}\u00a0% loss` : '')
 }
 
-/** The values of a form after an edit. Where the edit changes defaults, fields that had the old one get the new one. */
-export function edited(
-  model: Variant | undefined,
-  before: Record<string, unknown>,
-  after: Record<string, unknown>,
-): Record<string, unknown> {
-  const defaults = new Map(fieldsWith(model, before).map(({ name, start }) => [name, start]))
-  return Object.fromEntries(
-    fieldsWith(model, after).map(({ name, start }) => {
-      const untouched = before[name] === defaults.get(name) && after[name] === before[name]
-      return [name, untouched ? start : after[name]]
-    }),
-  )
-}
-
 /** The length of the longest link; 0 without positions in metres. */
 export function longestLink({ x, y, z, from, to }: Pick<World, 'x' | 'y' | 'z' | 'from' | 'to'>): number {
   if (!z) return 0
@@ -83,56 +66,4 @@ export function powerFor(values: Record<string, unknown>, range_m: number, wante
   const more = 10 * Number(values['exponent']) * Math.log10(wanted_m / range_m)
   if (!Number.isFinite(more) || Math.abs(more) < NOTICEABLE_DB) return null
   return Math.round(Number(values['tx_dbm']) + more)
-}
-
-/** A parameter that suits another radio better. */
-export interface Companion {
-  param: Param
-  from: unknown
-  to: number
-}
-
-const NO_HINTS: ProtocolHints = { period_factor: 1, timeout_factor: 1, values: {} }
-
-/** Returns the hints of a radio, which may depend on its MAC. */
-export function hintsOf(radio: Radio, models: readonly Variant[]): ProtocolHints {
-  const schema = models.find(({ name }) => name === radio.kind)?.schema
-  return branchFor(radio, schema).protocol_hints ?? schema?.protocol_hints ?? NO_HINTS
-}
-
-/**
- * The timers that the protocol should change for a radio with the hints `to`, compared with how they are set now.
- *
- * On one channel every timer runs slower by the same factor, which keeps leases longer than periods. Back on an ideal
- * radio they are as fast as before. The thresholds for weak links are left to the engine's automatic link selection.
- */
-export function companions(
-  protocol: Protocol | null,
-  now: Readonly<Record<string, unknown>>,
-  from: ProtocolHints | undefined,
-  to: ProtocolHints,
-): Companion[] {
-  if (JSON.stringify(from) === JSON.stringify(to)) return []
-  return (protocol?.params ?? []).flatMap((param) => {
-    const is = paramValue(now, param)
-    const suits = suitable(param, is, from ?? NO_HINTS, to)
-    return suits === null || suits === is ? [] : [{ param, from: is, to: suits }]
-  })
-}
-
-/** Returns a timer's value `is`, rescaled from one radio to another, or null if the parameter is not a time. */
-function suitable(param: Param, is: unknown, from: ProtocolHints, to: ProtocolHints): number | null {
-  const factor = (hints: ProtocolHints): number =>
-    hints.factors?.[param.name] ??
-    (param.unit === 's' ? hints[param.role === 'timeout' ? 'timeout_factor' : 'period_factor'] : 1)
-  if (param.kind !== 'float' || typeof is !== 'number' || factor(from) * factor(to) === 1) return null
-  const scaled = (value: number, hints: ProtocolHints): number =>
-    Math.min(param.hi, Math.max(param.lo, Number((value * factor(hints)).toPrecision(6))))
-  // A timer at its default was never adapted to the old radio, as in a scenario from a file. An adapted default may
-  // have been cut off at its limit, so dividing would not restore it.
-  const usual = Number(param.default)
-  const plain = is === usual || is === scaled(usual, from) ? usual : is / factor(from)
-  // Examples shorten timers to heal quickly, which would drain the batteries of sleeping radios.
-  const fallsAsleep = to.start_up_s && !from.start_up_s
-  return scaled(fallsAsleep && plain ? Math.max(plain, usual) : plain, to)
 }

@@ -1,6 +1,6 @@
 /** Adds the engine's sample traffic to a new network, so that there is something to see without any action. */
 import { TRAFFIC } from '../wire/traffic.gen'
-import { TRAFFIC_S, type Scenario } from './scenario'
+import type { Scenario } from './scenario'
 
 /** Returns the sample workload for this number of nodes that can publish and subscribe. */
 export function sampleWorkload(nodes: number) {
@@ -18,5 +18,4 @@ export function servedAmong(scenario: Scenario | null, nodes: number): number {
 export const withTraffic = (scenario: Scenario, nodes: number): Scenario => ({
   ...scenario,
   workload: sampleWorkload(servedAmong(scenario, nodes)),
-  duration_s: TRAFFIC_S,
 })

@@ -3,13 +3,13 @@
 import { expect, it } from 'vitest'
 import { withoutDefaults } from './scenario'
 
-it('keeps only the parameters that differ from their defaults', () => {
+it('drops the default sizes of tables, and keeps other parameters even at their defaults', () => {
   const declared = [
-    { name: 'contacts', default: 48 },
+    { name: 'contacts', default: 48, is_size: true },
     { name: 'hello_s', default: 1 },
   ]
-  expect(withoutDefaults({ name: 'spine', params: { contacts: 48, hello_s: 2 } }, declared)).toEqual({
+  expect(withoutDefaults({ name: 'spine', params: { contacts: 48, hello_s: 1 } }, declared)).toEqual({
     name: 'spine',
-    params: { hello_s: 2 },
+    params: { hello_s: 1 },
   })
 })

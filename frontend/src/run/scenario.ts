@@ -66,6 +66,7 @@ export interface Scenario {
   topology: Topology
   protocol: { name: string; params?: Record<string, unknown> }
   link_selection?: 'auto' | 'off' | undefined
+  protocol_defaults?: 'auto' | 'declared' | undefined
   mobility?: Record<string, unknown>
   events?: ScenarioEvent[]
   duration_s?: number
@@ -74,8 +75,14 @@ export interface Scenario {
   [rest: string]: unknown
 }
 
-/** Automatic traffic goes on for an hour. */
+/** The seconds for which the web UI offers to keep the traffic going, so that it lasts through a class. */
 export const TRAFFIC_S = 3600
+
+/** Returns the scenario with these top-level fields replaced. Null and undefined remove a field. */
+export const withFields = (scenario: Scenario, change: Record<string, unknown>): Scenario =>
+  Object.fromEntries(
+    Object.entries({ ...scenario, ...change }).filter(([, value]) => value !== null && value !== undefined),
+  ) as Scenario
 
 /** Types a document from the server, which has validated it. */
 export const asScenario = (document: Record<string, unknown>): Scenario => document as unknown as Scenario
@@ -86,16 +93,13 @@ export const asEvent = (event: Record<string, unknown>): ScenarioEvent => event 
 export const isSelectable = ({ name, role = '' }: { name: string; role?: string }): boolean =>
   name === 'parent' || /^(quality_|timeout)/.test(role)
 
-/**
- * Leaves out parameters at their defaults, except those that overrule link selection. A live run writes down the sizes of
- * its tables, but another network needs its own.
- */
+/** Leaves out the default sizes of tables. A live run writes them down, but another network needs its own. */
 export function withoutDefaults(
   choice: Scenario['protocol'],
-  declared: readonly { name: string; default: unknown; role?: string }[] = [],
+  declared: readonly { name: string; default: unknown; is_size?: boolean | null }[] = [],
 ): Scenario['protocol'] {
   if (!choice.params) return choice
-  const defaults = new Map(declared.filter((p) => !isSelectable(p)).map((p) => [p.name, p.default]))
+  const defaults = new Map(declared.filter((p) => p.is_size).map((p) => [p.name, p.default]))
   const changed = Object.entries(choice.params).filter(([name, value]) => value !== defaults.get(name))
   return { ...choice, params: Object.fromEntries(changed) }
 }

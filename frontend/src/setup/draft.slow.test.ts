@@ -68,7 +68,7 @@ describe('the draft of the next run', () => {
   it('equals the current scenario until a setting is changed', () => {
     const draft = after(['network', PRESENT.topology], ['protocol', 'psvr'])
     expect(draft.changed).toEqual([])
-    expect(draft.choice).toEqual({ scenario: PRESENT, chosen: 'other', fit_power: false })
+    expect(draft.choice).toEqual({ scenario: PRESENT, chosen: 'other', fit_power: false, traffic_s: 0 })
   })
 
   it('repeats the commands that the new protocol supports, unless the user declines', () => {
@@ -86,8 +86,8 @@ describe('the draft of the next run', () => {
 
   it('offers the same sample traffic when the user switches automatic traffic on', () => {
     const draft = after(['network', { kind: 'grid', rows: 30, cols: 30 }])
-    const sample = { subscribers: 30, publishers: 3, rate_per_s: 0.1, subscribe_s: 2, start_s: 30 }
-    expect(draft.traffic.values).toMatchObject(sample)
+    const sample = { subscribers: 30, publishers: 3, publications: 'periodic', subscribe_s: 2 }
+    expect(draft.traffic.values).toEqual(sample)
   })
 
   it('counts only the clients of a network for its sample traffic', () => {
@@ -97,7 +97,7 @@ describe('the draft of the next run', () => {
 
   it('gives no traffic to a large network, or to a protocol without publications', () => {
     expect(after(['network', { kind: 'grid', rows: 30, cols: 30 }]).scenario()).not.toHaveProperty('workload')
-    expect(after(GRID, ['protocol', 'token-ring']).scenario()?.['workload']).toBeNull()
+    expect(after(GRID, ['protocol', 'token-ring']).scenario()).not.toHaveProperty('workload')
   })
 
   it('does not depend on the order of the choices', () => {
@@ -109,7 +109,7 @@ describe('the draft of the next run', () => {
 
   it('keeps a transmit power that was set by hand', () => {
     const draft = after(GRID, SHARED)
-    draft.radio.edit({ ...draft.radio.values, tx_dbm: 3 })
+    draft.radio.edit({ ...draft.radio.written, tx_dbm: 3 })
     expect(draft.choice).toMatchObject({ fit_power: false, scenario: { radio: { tx_dbm: 3 } } })
   })
 
@@ -127,39 +127,93 @@ describe('the draft of the next run', () => {
   })
 })
 
+describe('automatic values', () => {
+  const AUTOMATIC = { 'radio.kind': 'measured', 'protocol.params.hello_s': 2, 'workload.start_s': 40 }
+  const RANDOM: Step = ['network', { kind: 'geometric', n: 20, mean_degree: 6 }]
+
+  it('never enter the document', () => {
+    const draft = after(RANDOM)
+    draft.automatic = { ...AUTOMATIC, 'topology.side_m': 300 }
+    expect([draft.radio.kind, draft.network.side_m]).toEqual(['measured', 300])
+    expect(draft.scenario()).toEqual({
+      version: 1,
+      name: 'Random geometric',
+      seed: 4,
+      topology: RANDOM[1],
+      protocol: { name: 'psvr', params: { lease_s: 7 } },
+      workload: { subscribers: 5, publishers: 2, publications: 'periodic', subscribe_s: 2 },
+      events: [],
+    })
+  })
+
+  it('give way to a typed value that equals the default, and return when the field is emptied', () => {
+    const draft = after(RANDOM, SHARED, ['workload', { rate_per_s: 0.1, channels: 1 }])
+    draft.network.values = { ...draft.network.values, side_m: 1000 }
+    draft.radio.edit({ ...draft.radio.written, tx_dbm: 0 })
+    draft.traffic.editTimes({ warmup_s: 0, duration_s: 90 })
+    expect(draft.choice).toMatchObject({
+      scenario: {
+        topology: { side_m: 1000 },
+        radio: { tx_dbm: 0 },
+        workload: { rate_per_s: 0.1, channels: 1 },
+        warmup_s: 0,
+        duration_s: 90,
+      },
+      traffic_s: 0,
+    })
+    draft.network.values = { ...draft.network.values, side_m: null }
+    draft.radio.take(null, true)
+    draft.traffic.edit({ rate_per_s: null, channels: null })
+    draft.traffic.editTimes({ warmup_s: null, duration_s: null })
+    expect(draft.scenario()).toEqual(after(RANDOM).scenario())
+  })
+
+  it('leave the hour of traffic to the server, also after a first start', () => {
+    const workload = { publishers: 1, start_s: 40 }
+    const next = (duration_s: number) => draftAfter(offers, { ...PRESENT, workload, duration_s }, [SHARED])
+    expect([next(3640).choice?.traffic_s, next(3640).scenario()?.duration_s]).toEqual([3600, undefined])
+    expect([next(3600).choice?.traffic_s, next(3600).scenario()?.duration_s]).toEqual([0, 3600])
+  })
+
+  it('replace the declared defaults of an old link only if the user asks for that', () => {
+    const draft = draftAfter(offers, { ...PRESENT, protocol_defaults: 'declared' }, [SHARED])
+    expect(draft.scenario()?.protocol_defaults).toBe('declared')
+    draft.protocol.adaptsDefaults = true
+    expect(draft.protocol.isChanged).toBe(true)
+    expect(draft.scenario()).not.toHaveProperty('protocol_defaults')
+  })
+})
+
+describe('the choice of a radio', () => {
+  it('drops the written settings that another MAC fixes', () => {
+    const { radio } = after(['radio', { kind: 'log-distance', mac: 'simple', jitter_s: 0.5, tx_dbm: -5 }])
+    radio.edit({ ...radio.written, mac: null })
+    expect(radio.written).toEqual({ kind: 'log-distance', tx_dbm: -5 })
+  })
+})
+
 describe('the choice of a protocol', () => {
   it('keeps only the root parameter when the protocol changes', () => {
     expect(after(['protocol', 'psvr2']).protocol.params).toEqual({ root: 'r' })
     expect(after(['protocol', 'flooding']).protocol.params).toEqual({})
   })
 
-  it('keeps edited parameters after switching protocols and back, and omits defaults', () => {
+  it('keeps edited parameters after switching protocols and back, even at their defaults', () => {
     const draft = after()
     const { protocol } = draft
-    protocol.set(param(draft, 'hello_s'), 0.5)
-    protocol.set(param(draft, 'lease_s'), param(draft, 'lease_s').default)
+    protocol.set(param(draft, 'hello_s'), param(draft, 'hello_s').default)
+    protocol.set(param(draft, 'lease_s'), undefined)
     protocol.choose(protocolOf('flooding'))
     protocol.choose(protocolOf('psvr'))
-    expect([protocol.isChanged, protocol.params]).toEqual([true, { root: 'r', hello_s: 0.5 }])
-  })
-
-  it('slows the timers on a shared medium, except those that the user has set or declined', () => {
-    const draft = after(SHARED)
-    const { protocol } = draft
-    expect(protocol.params).toMatchObject({ hello_s: 2, lease_s: 14 })
-    expect(protocol.isChanged).toBe(false)
-    protocol.set(param(draft, 'hello_s'), 0.5)
-    protocol.declined['lease_s'] = true
-    expect(protocol.params).toMatchObject({ hello_s: 0.5, lease_s: 7 })
-    expect(protocol.companions.map((one) => one.param.name)).not.toContain('hello_s')
+    expect([protocol.isChanged, protocol.params]).toEqual([true, { root: 'r', hello_s: 1 }])
   })
 
   it('leaves the thresholds to the engine, and keeps an explicit 0 where links can be weak', () => {
     const draft = after(SHARED)
     const { protocol } = draft
-    protocol.automatic = { quality_in: 0.95, quality_out: 0.2 }
+    draft.automatic = { 'protocol.params.quality_in': 0.95, 'protocol.params.quality_out': 0.2 }
     expect(protocol.params).not.toHaveProperty('quality_in')
-    expect([protocol.valueOf(param(draft, 'quality_in')), protocol.selectsLinks]).toEqual([0.95, true])
+    expect([protocol.automatic()['quality_in'], protocol.selectsLinks]).toEqual([0.95, true])
     protocol.set(param(draft, 'quality_in'), 0)
     expect([protocol.params['quality_in'], protocol.isChanged, protocol.selectsLinks]).toEqual([
       0,
@@ -167,7 +221,7 @@ describe('the choice of a protocol', () => {
       false,
     ])
     protocol.set(param(draft, 'quality_in'), 0.8)
-    expect(protocol.params).toMatchObject({ quality_in: 0.8, quality_out: 0.2 })
+    expect(protocol.params).toEqual({ ...PRESENT.protocol.params, quality_in: 0.8 })
     protocol.selectsLinks = true
     expect(protocol.params).toEqual(after(SHARED).protocol.params)
   })
@@ -175,11 +229,11 @@ describe('the choice of a protocol', () => {
   it('keeps a threshold of 0 and the link selection setting when the network changes', () => {
     const protocol = { name: 'psvr', params: { quality_in: 0, hello_s: 1 } }
     const draft = draftAfter(offers, { ...PRESENT, protocol, link_selection: 'off' }, [GRID])
-    expect(draft.scenario()?.protocol.params).toEqual({ quality_in: 0 })
+    expect(draft.scenario()?.protocol.params).toEqual({ quality_in: 0, hello_s: 1 })
     expect(draft.scenario()?.link_selection).toBe('off')
     draft.protocol.selectsLinks = true
-    expect(draft.scenario()?.protocol.params).toEqual({})
-    expect(draft.scenario()?.link_selection).toBe('auto')
+    expect(draft.scenario()?.protocol.params).toEqual({ hello_s: 1 })
+    expect(draft.scenario()).not.toHaveProperty('link_selection')
   })
 
   it('gives a compared protocol the values of the parameters that it shares', () => {
@@ -196,13 +250,11 @@ describe('a mesh with signals', () => {
     links: [['a', 'b']],
     snr: [[0, null]],
   }
-  const measured = { kind: 'lora', measured_tx_dbm: 22, measured_bandwidth_hz: 250_000 }
 
-  it('proposes LoRa and managed flooding, unless the user chooses otherwise', () => {
-    expect(after(fileOf('signals.csv')).scenario()).toMatchObject({
-      radio: measured,
-      protocol: { name: 'managed-flooding' },
-    })
+  it('gets the automatic radio and managed flooding, unless the user chooses otherwise', () => {
+    const draft = draftAfter(offers, { ...PRESENT, radio: { kind: 'ideal' } }, [fileOf('signals.csv')])
+    expect([draft.radio.kind, draft.scenario()?.protocol.name]).toEqual(['lora', 'managed-flooding'])
+    expect(draft.scenario()).not.toHaveProperty('radio')
     const other = after(
       fileOf('signals.csv'),
       ['protocol', 'psvr'],
@@ -220,15 +272,14 @@ describe('a mesh with signals', () => {
     ])
   })
 
-  it('takes the first preset for that of the measurement, unless the user enters a bandwidth', () => {
-    const draft = after(fileOf('signals.csv'), ['radio', { kind: 'lora', preset: 'meshcore' }])
-    const radio = { measured_bandwidth_hz: 62_500 }
+  it('keeps an entered bandwidth of the measurement for every preset and for compared runs', () => {
+    const draft = after(fileOf('signals.csv'))
+    const radio = { measured_bandwidth_hz: 500_000 }
+    draft.radio.edit(radio)
+    draft.radio.take({ kind: 'lora', preset: 'meshcore' }, true)
     expect(draft.scenario()).toMatchObject({ radio })
     for (const rival of [null, { kind: 'lora', preset: 'long-slow' }])
       expect(draft.radioComparison(rival)).toMatchObject({ main: { radio }, radio })
-    draft.radio.edit({ ...draft.radio.values, measured_bandwidth_hz: 500_000 })
-    draft.radio.take({ kind: 'lora', preset: 'long-slow' }, true)
-    expect(draft.radio.radio['measured_bandwidth_hz']).toBe(500_000)
   })
 
   it('keeps its powers and its measurement under another preset, but not on another network', () => {
@@ -236,88 +287,41 @@ describe('a mesh with signals', () => {
     const present = { ...PRESENT, topology, radio } as Scenario
     expect(draftAfter(offers, present, []).changed).toEqual([])
     const turbo = draftAfter(offers, present, [['radio', { kind: 'lora', preset: 'short-turbo' }]]).radio
-    expect(turbo.radio).toEqual({ ...measured, ...radio, preset: 'short-turbo' })
+    expect(turbo.radio).toEqual({ ...radio, preset: 'short-turbo' })
     expect(turbo.preset?.title).toBe('LoRa Short Turbo')
     expect(draftAfter(offers, present, [GRID]).scenario()!['radio']).toEqual({ kind: 'lora', tx_dbm: 27 })
   })
 })
 
 describe('a list of the nodes of a mesh', () => {
-  it('mutes the companions, rooms and sensors of MeshCore, on its own preset', () => {
-    expect(after(fileOf('contacts.json')).scenario()).toMatchObject({
-      radio: { kind: 'lora', preset: 'meshcore' },
-      protocol: {
-        params: { routers: ['role:repeater'], mute: ['role:companion', 'role:room', 'role:sensor'] },
-      },
-      workload: { rate_per_s: 0.01 },
-    })
+  it('leaves the settings of its device and the roles of its nodes to the engine', () => {
+    const draft = after(fileOf('info.txt'))
+    expect(draft.radio.radio).toEqual({ kind: 'lora', preset: 'medium-fast', tx_dbm: 19 })
+    expect(draft.scenario()).not.toHaveProperty('radio')
+    expect(draft.scenario()).toMatchObject({ workload: { subscribers: 2 } })
+    expect(draft.scenario()?.protocol).toEqual({ name: 'managed-flooding', params: {} })
   })
 
-  it('leaves the preset of MeshCore for a list of Meshtastic, but keeps a preset of Meshtastic', () => {
-    const earlier = after(fileOf('contacts.json')).scenario()!
-    const radioAfter = (preset: string) =>
-      draftAfter(offers, { ...earlier, radio: { kind: 'lora', preset } }, [fileOf('info.json')]).scenario()![
-        'radio'
-      ]
-    expect(radioAfter('meshcore')).toEqual({ kind: 'lora' })
-    expect(radioAfter('short-fast')).toEqual({ kind: 'lora', preset: 'short-fast' })
+  it('keeps its automatic radio when a setting is typed', () => {
+    const { radio } = after(fileOf('contacts.json'))
+    radio.edit({ tx_dbm: 14 })
+    expect([radio.written, radio.preset?.title]).toEqual([{ tx_dbm: 14 }, 'LoRa MeshCore'])
   })
 
-  it('starts with the settings of its device, whatever an earlier file had', () => {
-    const earlier = after(fileOf('contacts.json')).scenario()!
-    const radio = { kind: 'lora', preset: 'meshcore', spreading_factor: 11, tx_dbm: 27, capture_db: 3 }
-    const next = draftAfter(offers, { ...earlier, radio }, [fileOf('info.txt')]).scenario()!
-    expect(next['radio']).toEqual({ kind: 'lora', preset: 'medium-fast', tx_dbm: 19, capture_db: 3 })
-    expect(next.protocol.params).toMatchObject({ hop_limit: 5 })
+  it('keeps what the user has set for an earlier file, unless its device decides that', () => {
+    const radio = { kind: 'lora', preset: 'meshcore', tx_dbm: 27, capture_db: 3 }
+    const earlier = { ...after(fileOf('contacts.json')).scenario()!, radio }
+    const next = draftAfter(offers, earlier, [fileOf('info.txt')]).scenario()!
+    expect(next['radio']).toEqual({ capture_db: 3 })
   })
 
-  it('keeps what the user has set, but not the settings of an earlier device', () => {
-    const earlier = after(fileOf('info.txt')).scenario()!
-    const next = (base: typeof earlier) => draftAfter(offers, base, [fileOf('nodes.csv')]).scenario()!
-    expect(next(earlier)['radio']).toEqual({ kind: 'lora' })
-    expect(next(earlier).protocol.params).not.toMatchObject({ hop_limit: 5 })
-
-    const radio = { kind: 'lora', preset: 'medium-fast', tx_dbm: 14 }
-    const changed = next({ ...earlier, radio, protocol: { ...earlier.protocol, params: { hop_limit: 6 } } })
-    expect(changed['radio']).toEqual({ kind: 'lora', tx_dbm: 14 })
-    expect(changed.protocol.params).toMatchObject({ hop_limit: 6 })
-  })
-
-  it('keeps the power of its device under another preset', () => {
-    const faster = { kind: 'lora', preset: 'short-fast' }
-    expect(after(fileOf('info.txt'), ['radio', faster]).scenario()!['radio']).toEqual({
-      ...faster,
-      tx_dbm: 19,
-    })
-  })
-
-  it('follows any radio, protocol and roles that the server proposes', () => {
-    const mesh = {
-      radio: { kind: 'log-distance' },
-      unsuited: {},
-      stated: [],
-      params: {},
-      protocol: 'mft',
-      roles: { brokers: ['client'] },
-      workload: {},
-    }
-    const file = { ...uploads['nodes.csv']!, mesh }
-    expect(after(['file', file]).scenario()).toMatchObject({
-      radio: { kind: 'log-distance' },
-      protocol: { name: 'mft', params: { brokers: ['role:client'] } },
-    })
-  })
-
-  it('starts despite a distant node, with its roles and with all nodes as subscribers', () => {
-    expect(after(fileOf('nodes.csv')).scenario()).toMatchObject({
-      radio: { kind: 'lora' },
-      protocol: { params: { routers: ['role:router'], mute: ['role:client_mute'] } },
-      workload: { subscribers: 3 },
-    })
+  it('names the default preset, which would otherwise be that of its device', () => {
+    const { radio } = after(fileOf('info.txt'), ['radio', { kind: 'lora' }])
+    expect([radio.written, radio.values['tx_dbm']]).toEqual([{ kind: 'lora', preset: 'long-fast' }, 19])
   })
 
   it('gets one height for all antennas, unless it has heights', () => {
-    const draft = after(fileOf('nodes.csv'))
+    const draft = after(fileOf('nodes.csv'), ['radio', { kind: 'lora' }])
     draft.radio.setHeight(8)
     const again = draftAfter(offers, draft.scenario()!, []).radio
     expect(again.height).toBe(8)
@@ -325,6 +329,6 @@ describe('a list of the nodes of a mesh', () => {
     expect(again.radio['nodes']).toEqual([{ match: '*', antenna_height_m: 12 }])
     again.setHeight(0)
     expect(again.lack).toBe('Correct the settings')
-    expect(after(fileOf('masts.csv')).radio.asksHeight).toBe(false)
+    expect(after(fileOf('masts.csv'), ['radio', { kind: 'lora' }]).radio.asksHeight).toBe(false)
   })
 })

@@ -3,14 +3,14 @@
  *
  * The base is the present run, or a fresh scenario if another network is chosen. Each other section holds only what the
  * user has changed, and reads everything else from the base. The order of the changes therefore does not matter.
+ * The draft writes no automatic value into its scenario. It only shows those that the server reports.
  */
+import { valuesBelow, type Automatic } from '../run/automatic'
 import { fits } from '../run/commands'
 import { lastingUntil } from '../run/lastingUntil'
 import { withoutMesh } from '../run/radios'
 import { run } from '../run/run.svelte'
-import type { Radio, Scenario } from '../run/scenario'
-import { retimed, startUpOf } from '../run/startUp'
-import { withSuitedRivals } from '../run/suited'
+import { withFields, type Radio, type Scenario } from '../run/scenario'
 import { withChange } from '../state/nextScenario'
 import type { Setup } from '../state/openPanels.svelte'
 import { SETUP_TITLES } from '../state/setupTitles'
@@ -42,36 +42,40 @@ export class Draft {
   readonly seed = new SeedChoice()
   /** The new run repeats the commands of the present run. */
   repeats = $state(true)
+  /** The automatic values of the next run, as far as the server has said. */
+  automatic = $state.raw<Automatic>({})
 
   constructor(readonly offers: Offers) {
     const base = (): Scenario | null => this.fresh ?? run.scenario
-    this.network = new NetworkChoice(offers)
+    const below = (path: string) => () => valuesBelow(this.automatic, path)
+    const file = () => (this.network.source === 'file' && this.network.scenario ? this.network.file : null)
+    this.network = new NetworkChoice(offers, below('topology'))
     this.mobility = new MobilityChoice(offers.mobilities, this.network)
-    this.radio = new RadioChoice(offers.models, base, () => this.network.isChanged)
-    this.protocol = new ProtocolChoice(offers, base, this.radio, () =>
-      this.network.source === 'file' && this.network.scenario ? this.network.file?.protocol : undefined,
+    // The radio of a mesh is known from its file, even if the network is too large to be checked during an edit.
+    this.radio = new RadioChoice(offers.models, base, () => ({
+      ...below('radio')(),
+      ...file()?.network.mesh?.radio,
+    }))
+    this.protocol = new ProtocolChoice(
+      offers.protocols,
+      base,
+      this.radio,
+      below('protocol.params'),
+      () => file()?.protocol,
     )
-    const timed = (): Scenario | null => this.onRadio(base(), this.radio.radio)
-    this.traffic = new TrafficChoice(offers.traffic, timed, () => this.nodes, offers.models)
-  }
-
-  /** Returns the base with this radio (null: its own), and with times and compared protocols that suit the radio. */
-  private onRadio(base: Scenario | null, radio: Radio | null): Scenario | null {
-    if (!base) return null
-    const { models } = this.offers
-    const next = retimed(
-      { ...base, ...(radio && { radio }) },
-      this.fresh ? 0 : startUpOf(base, models),
-      models,
+    this.traffic = new TrafficChoice(
+      offers,
+      base,
+      () => this.nodes,
+      () => this.fresh !== null,
     )
-    return withSuitedRivals(base, next, this.offers)
   }
 
   /** The base if it has another network than the present run. Its sample traffic needs a protocol with publications. */
   readonly fresh = $derived.by((): Scenario | null => {
     const scenario = this.network.scenario ?? this.mobility.scenario
     const publishes = this.protocol.chosen.services.includes('publish')
-    return scenario && !publishes ? { ...scenario, workload: null } : scenario
+    return scenario && !publishes ? withFields(scenario, { workload: null }) : scenario
   })
   readonly nodes = $derived.by(() => {
     const isFromPaths = !this.network.isChanged && this.mobility.scenario !== null
@@ -91,7 +95,7 @@ export class Draft {
     // A way out keeps the chosen part, and only "other" lets it replace the network for the sake of movement.
     const first = (['network', 'mobility', 'radio', 'protocol'] as const).find((s) => this[s].isChanged)
     const chosen = first && first !== 'mobility' ? first : 'other'
-    return scenario && { scenario, chosen, fit_power: this.fitsPower }
+    return scenario && { scenario, chosen, fit_power: this.fitsPower, traffic_s: this.traffic.traffic_s }
   })
 
   /**
@@ -100,13 +104,12 @@ export class Draft {
    */
   scenario(without: 'protocol' | 'radio' | null = null): Scenario | null {
     if (this.incomplete) return null
-    const radio = this.radio.isChanged && without !== 'radio' ? this.radio.radio : null
     const protocol = without === 'protocol' ? this.protocol.before : this.protocol.chosen
-    const params =
-      without === 'protocol' ? this.protocol.inheritedBy(protocol, radio) : this.protocol.paramsOn(radio)
-    const change: Partial<Scenario> = {
+    const params = without === 'protocol' ? this.protocol.inheritedBy(protocol) : this.protocol.params
+    const change = {
       protocol: { name: protocol.name, params },
-      seed: this.seed.value ?? 1,
+      ...(this.radio.isChanged && without !== 'radio' && { radio: this.radio.written }),
+      ...(this.seed.isChanged && { seed: this.seed.value }),
       ...this.protocol.change,
       ...this.traffic.change,
       ...this.mobility.change,
@@ -115,21 +118,25 @@ export class Draft {
     const base = fresh
       ? { ...fresh, events: (fresh.events ?? []).filter((event) => fits(event, protocol)) }
       : withChange({}, this.repeats, protocol)
-    const timed = this.onRadio(base, radio)
-    return timed && lastingUntil({ ...timed, ...change }, fresh ? 0 : run.present)
+    return base && lastingUntil(withFields(base, change), fresh ? 0 : run.present)
   }
 
   /** Returns the main run and the radio of a compared run, which is the chosen radio if `preset` is null. */
   radioComparison(preset: Radio | null): { main: Scenario; radio: Radio } | null {
     const main = this.scenario(preset ? null : 'radio')
     if (!main) return null
-    if (preset) return { main, radio: onMeshOf(main, preset, this.offers.models) }
-    const { radio, before } = this.radio
-    if (!this.fresh || radio.kind !== before.kind) return { main, radio }
-    // Both runs on a new network need the same antennas and the same measurement.
+    const named = { ...main, radio: { ...this.radio.written, kind: this.radio.kind } }
+    if (preset) return { main, radio: onMeshOf(named, preset, this.offers.models) }
+    const { written, before } = this.radio
+    const radio = { ...written, kind: this.radio.kind }
     const general = withoutMesh(radio)
     const ofMesh = Object.entries(radio).filter(([name]) => !(name in general))
-    return { main: { ...main, radio: { ...before, ...Object.fromEntries(ofMesh) } }, radio }
+    if (!this.fresh || !ofMesh.length || radio.kind !== this.radio.kindBefore) return { main, radio }
+    // Both runs on a new network need the same antennas and the same measurement.
+    return {
+      main: { ...main, radio: { ...before, ...Object.fromEntries(ofMesh) } },
+      radio,
+    }
   }
 
   /** Whether the other sections are as in the present run, so that what is known about that run holds for this section. */

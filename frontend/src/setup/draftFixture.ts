@@ -5,7 +5,6 @@ import { upload } from '../state/upload.svelte'
 import { Draft } from './draft.svelte'
 import { offersOf, type Offers } from './offers'
 
-export { suited } from '../run/suited'
 export { offersOf }
 
 type Values = Record<string, unknown>
@@ -13,7 +12,7 @@ export type Step =
   | ['network', Topology]
   | ['file', { topology: Topology; workload: Values; facts: { nodes: number } }]
   | ['protocol', string]
-  | ['radio', Radio]
+  | ['radio', Radio | null]
   | ['mobility', Values & { kind: string }]
   | ['workload', Values]
   | ['seed', number]
@@ -53,7 +52,13 @@ function take(draft: Draft, [part, value]: Step): void {
 /** Returns the draft after these steps, in a run of `scenario`. The test must mock `run` and `upload` as plain objects. */
 export function draftAfter(offers: Offers, scenario: Scenario, steps: readonly Step[]): Draft {
   const protocol = offers.protocols.find(({ name }) => name === scenario.protocol.name)
-  Object.assign(run, { scenario, protocol, present: 0, world: { n: 6, ids: [], z: null } })
+  Object.assign(run, {
+    scenario,
+    effective: scenario,
+    protocol,
+    present: 0,
+    world: { n: 6, ids: [], z: null },
+  })
   const draft = new Draft(offers)
   for (const step of steps) take(draft, step)
   return draft

@@ -1,6 +1,5 @@
 /** Fetches the options that the server offers for each section of the set-up panel. */
 import { radioModels } from '../run/radios'
-import type { Catalogue } from '../run/suited'
 import { api } from '../wire/api'
 import type { CatalogueEntry, Gallery, GalleryCard, Protocol } from '../wire/messages.gen'
 import { fieldsOf, resolve, variants } from '../wire/schema'
@@ -8,10 +7,15 @@ import type { Schema, SchemaField, Variant } from '../wire/schema'
 import { generatorsOf } from './network/generators'
 import type { Generator } from './network/generators'
 
-export interface Offers extends Catalogue {
+export interface Offers {
+  protocols: readonly Protocol[]
+  /** Radio models. */
+  models: readonly Variant[]
   networks: readonly CatalogueEntry[]
   generators: readonly Generator[]
   traffic: readonly SchemaField[]
+  /** The warm-up and the duration. */
+  times: readonly SchemaField[]
   mobilities: readonly Variant[]
   /** The cards of the built-in protocols, for their pictures. */
   cards: readonly GalleryCard[]
@@ -28,6 +32,7 @@ export const offersOf = (
   models: radioModels(schema),
   generators: generatorsOf(schema),
   traffic: fieldsOf(resolve(schema, 'Workload')),
+  times: ['warmup_s', 'duration_s'].flatMap((time) => fieldsOf(schema).filter(({ name }) => name === time)),
   mobilities: variants(schema, schema.properties?.['mobility']),
   cards: gallery?.protocols ?? [],
 })

@@ -1,12 +1,10 @@
 /** Asks the server what a choice would lead to, before the user commits to it. */
 import { onDestroy, untrack } from 'svelte'
 import { run } from '../run/run.svelte'
-import type { Scenario } from '../run/scenario'
+import { withFields, type Scenario } from '../run/scenario'
 import { debounce } from '../util/debounce'
 import { json, post } from '../wire/api'
 import type { ChoiceAsked, Proposal, Unavailable } from '../wire/messages.gen'
-import { suited } from '../run/suited'
-import type { Catalogue } from '../run/suited'
 import { MOST_NODES_WHILE_EDITING, inTurn, nodesOf } from './checkLoad'
 import { PendingStart } from './pendingStart.svelte'
 
@@ -74,8 +72,8 @@ export function unavailable(): Promise<Unavailable> {
 }
 
 /** Returns the scenario with the fix that the server's verdict suggests (its `way_out`). */
-export const wayOutOf = ({ choice, way_out }: Verdict, catalogue: Catalogue): Scenario =>
-  suited(choice.scenario, way_out?.change ?? {}, catalogue)
+export const wayOutOf = ({ choice, way_out }: Verdict): Scenario =>
+  withFields(choice.scenario, way_out?.change ?? {})
 
 /** Keeps the server's verdict on a form's choice up to date. Create it while a component initialises. */
 export class Preflight {

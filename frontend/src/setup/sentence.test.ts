@@ -59,7 +59,7 @@ describe('the sentence in the header', () => {
     ['an unfair scheduler', { kind: 'ideal', order: 'slow-links' }],
     ['measured link losses', { kind: 'measured' }],
     ['an IEEE 802.15.4 radio', { kind: 'log-distance', mac: 'ieee802.15.4' }],
-    ['a simple CSMA radio', { kind: 'log-distance' }],
+    ['a simple CSMA radio', { kind: 'log-distance', mac: 'simple' }],
     ['LoRa Long Fast', { kind: 'lora' }],
     ['LoRa Long Slow', { kind: 'lora', preset: 'long-slow', tx_dbm: 14, spreading_factor: null }],
     ['LoRa MeshCore', { kind: 'lora', preset: 'meshcore' }],

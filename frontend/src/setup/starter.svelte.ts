@@ -1,12 +1,10 @@
 /** Starts the run of a draft, or adds a compared run to it. */
-import { valuesBelow } from '../run/automatic'
 import { fits } from '../run/commands'
 import { run } from '../run/run.svelte'
-import { radioOf } from '../run/scenario'
+import { withFields } from '../run/scenario'
 import type { RadioPreset } from '../run/radios'
-import type { Scenario, Variant } from '../run/scenario'
+import type { Radio, Scenario, Variant } from '../run/scenario'
 import { session } from '../run/session.svelte'
-import { retimed, startUpOf } from '../run/startUp'
 import { withTopology } from '../state/nextScenario'
 import { opening } from '../state/open.svelte'
 import { ui } from '../state/openPanels.svelte'
@@ -59,8 +57,8 @@ export class Starter {
     $effect(() => {
       // The earlier values stay while the server is asked, so that the form does not flicker.
       const { pending, verdict } = this.preflight
-      if (!draft.changed.length) draft.protocol.automatic = valuesBelow(run.automatic, 'protocol.params')
-      else if (!pending) draft.protocol.automatic = valuesBelow(verdict?.automatic ?? {}, 'protocol.params')
+      if (!draft.changed.length) draft.automatic = run.automatic
+      else if (!pending && draft.choice) draft.automatic = verdict?.automatic ?? {}
     })
   }
 
@@ -80,7 +78,8 @@ export class Starter {
   /** Starts the run with the fix that the server has suggested in its verdict. */
   async takeWayOut(verdict: Verdict): Promise<void> {
     this.preflight.start.drop()
-    const fixed = wayOutOf(verdict, this.draft.offers)
+    const fixed = wayOutOf(verdict)
+    if (this.refusal && fixed.compare?.length) return this.begin(fixed, comparedWith(this.refusal.rival))
     if (this.refusal) return this.beginBoth(fixed, this.refusal.rival)
     const { offers, nodes, protocol } = this.draft
     const { title } = offers.protocols.find(({ name }) => name === fixed.protocol.name) ?? protocol.chosen
@@ -99,12 +98,12 @@ export class Starter {
   }
 
   async compareRadio({ title, radio: preset }: RadioPreset): Promise<void> {
-    const isChosen = title === this.draft.radio.preset?.title
+    const isChosen = !this.draft.radio.isAutomatic && title === this.draft.radio.preset?.title
     const comparison = this.draft.radioComparison(isChosen ? null : preset)
     if (!comparison) return
     const { main, radio } = comparison
     const protocol = this.draft.protocol.chosen
-    const variant = { radio, protocol: { name: protocol.name, params: this.draft.protocol.paramsOn(radio) } }
+    const variant = { radio }
     const fitsPower = !isChosen || this.draft.fitsPower
     await this.compare({ title, section: 'radio', main, protocol, variant, isChosen, fitsPower })
   }
@@ -139,10 +138,10 @@ export class Starter {
     const { section, main, variant, fitsPower } = rival
     this.problem = this.refusal = null
     const events = (main.events ?? []).filter((event) => fits(event, rival.protocol))
-    const { models } = this.draft.offers
-    const scenario = retimed({ ...main, ...variant, events, compare: [] }, startUpOf(main, models), models)
+    const scenario = { ...main, ...variant, events, compare: [] }
+    const { traffic_s } = this.draft.traffic
     const verdict = await this.preflight.start.after((isWanted) =>
-      verdictOn({ scenario, chosen: section, fit_power: fitsPower }, isWanted),
+      verdictOn({ scenario, chosen: section, fit_power: fitsPower, traffic_s }, isWanted),
     )
     if (verdict?.problem) this.refusal = { rival, verdict }
     if (!verdict || verdict.problem) return null
@@ -150,9 +149,14 @@ export class Starter {
     const radio = section === 'radio' && (verdict.change['radio'] as Variant['radio'])
     const compare = [...earlier, radio ? { ...variant, radio } : variant]
     const both = { ...main, ...(section === 'protocol' && verdict.change), compare }
-    // The shared traffic has to wait for a compared run with sleeping radios.
-    const timed = retimed(both, startUpOf(main, models), models)
-    if (restarts || timed !== both) await this.open(timed, comparedWith(rival))
+    // Radios that each work alone may still need different traffic.
+    const joint = section === 'radio' ? await verdictOn({ scenario: both, traffic_s }) : verdict
+    if (joint.problem) {
+      this.refusal = { rival, verdict: joint }
+      return null
+    }
+    const duration_s = Math.max(...[verdict, joint].map(({ change }) => Number(change['duration_s'] ?? 0)))
+    if (restarts) await this.open({ ...both, ...(duration_s > 0 && { duration_s }) }, comparedWith(rival))
     else {
       const outcome = await session.compare(compare)
       if (!outcome.ok) this.problem = outcome.problem
@@ -167,9 +171,12 @@ export class Starter {
     const isPresent = main.protocol.name === run.protocol?.name
     const elsewhere = isPresent ? withTopology(fixed.topology, '').protocol : { name: main.protocol.name }
     const own = { protocol: keepsNetwork ? main.protocol : elsewhere }
-    const radios = section === 'radio' ? [{ radio: radioOf(main) }, { radio: radioOf(fixed) }] : []
-    const compare = [{ protocol: fixed.protocol, ...radios[1] }]
-    return this.begin({ ...fixed, ...own, ...radios[0], compare }, comparedWith(rival))
+    const isOfRadio = section === 'radio'
+    const compare = [
+      { protocol: fixed.protocol, ...(isOfRadio && { radio: (fixed['radio'] ?? {}) as Radio }) },
+    ]
+    const change = { ...own, ...(isOfRadio && { radio: main['radio'] }), compare }
+    return this.begin(withFields(fixed, change), comparedWith(rival))
   }
 
   /** Opens the run, and closes the set-up panel if that succeeds. */

@@ -24,10 +24,15 @@ function networkValue({ fresh, network, nodes, offers }: Draft): string {
   return scenario ? `${networkTitle(scenario, offers)}, ${plural(nodes, 'node').replace(' ', '\u00a0')}` : '–'
 }
 
+function radioValue({ radio, offers }: Draft): string {
+  const title = radio.preset?.title ?? radioLabel(radio.radio, offers.models)
+  return radio.isAutomatic ? `Automatic: ${title}` : title
+}
+
 export const valuesOfSections = (draft: Draft): Record<Setup, string> => ({
   network: networkValue(draft),
   protocol: draft.protocol.chosen.title,
-  radio: draft.radio.preset?.title ?? radioLabel(draft.radio.radio, draft.offers.models),
+  radio: radioValue(draft),
   traffic: draft.traffic.isAutomatic ? 'Automatic' : 'By hand',
   mobility: draft.mobility.kind === 'static' ? 'None' : (draft.mobility.model?.title ?? ''),
   seed: String(draft.seed.value ?? '–'),
@@ -41,9 +46,5 @@ export function noticeOf({ protocol, radio, traffic, mobility }: Draft): Notice 
     traffic.isChanged && (traffic.isAutomatic ? 'automatic traffic' : 'no automatic traffic'),
     mobility.isChanged && (mobility.kind === 'static' ? 'static nodes' : 'mobile nodes'),
   ].filter((part) => part !== false)
-  const adapted = protocol.companions.filter(({ param }) => !protocol.declined[param.name]).length
-  const text = adapted
-    ? `${plural(adapted, 'parameter')} of ${protocol.chosen.title} changed to suit the radio.`
-    : ''
-  return parts.length ? { title: `New run with ${andList(parts)}`, text } : null
+  return parts.length ? { title: `New run with ${andList(parts)}`, text: '' } : null
 }

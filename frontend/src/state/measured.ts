@@ -1,9 +1,8 @@
 /** Restarts a run on a radio with the link losses that were measured in its network. */
-import { onMeasuredRadio } from '../run/suited'
 import { notices } from './notices.svelte'
 import { api, asProblem } from '../wire/api'
 import { opening } from './open.svelte'
-import { radioModels } from '../run/radios'
+import { presetsOf, radioModels } from '../run/radios'
 import { radioFacts, radioOf } from '../run/scenario'
 import { run } from '../run/run.svelte'
 
@@ -15,14 +14,18 @@ export const losesTooLittle = (): boolean =>
 
 /** Restarts the present run on the radio with the measured losses. */
 export async function loseAsMeasured(): Promise<void> {
-  const { scenario, protocol } = run
-  if (!scenario || !protocol) return
+  const { scenario } = run
+  if (!scenario) return
   try {
     const schema = await api.schema('scenario')
-    await opening.begin(onMeasuredRadio(scenario, { protocols: [protocol], models: radioModels(schema) }), {
-      title: 'New run with measured link loss',
-      text: '',
-    })
+    const { radio } = presetsOf(radioModels(schema)).find((preset) => preset.radio.kind === 'measured')!
+    await opening.begin(
+      { ...scenario, radio },
+      {
+        title: 'New run with measured link loss',
+        text: '',
+      },
+    )
   } catch (error) {
     notices.showError('The run could not be started', asProblem(error))
   }

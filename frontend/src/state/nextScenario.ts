@@ -5,12 +5,21 @@ import { lastingUntil } from '../run/lastingUntil'
 import { withoutMesh } from '../run/radios'
 import { run } from '../run/run.svelte'
 import { withTraffic } from '../run/sampleTraffic'
-import { radioOf, withoutDefaults } from '../run/scenario'
-import type { Scenario, ScenarioEvent, Topology } from '../run/scenario'
+import { radioFacts, radioOf, withoutDefaults } from '../run/scenario'
+import type { Radio, Scenario, ScenarioEvent, Topology } from '../run/scenario'
 import type { Protocol } from '../wire/messages.gen'
 
 /** On a larger network, traffic would slow the run down before the user has asked for any. */
 const MOST_NODES_WITH_TRAFFIC = 500
+
+/** Returns the field `radio` with the written settings that are not about the present network, if there are any. */
+function radioForOtherNetwork(): { radio?: Radio } {
+  const radio = withoutMesh((run.scenario?.['radio'] ?? {}) as Radio)
+  if (!Object.keys(radio).length) return {}
+  // The settings of an automatic LoRa radio would mean nothing to the radio that another network gets.
+  const { kind } = radioOf(run.effective)
+  return { radio: radioFacts({ kind }).shares_medium ? { ...radio, kind } : radio }
+}
 
 /** Returns a scenario with the same protocol on another network, without the events of the old network. */
 export function withTopology(topology: Topology, name: string): Scenario {
@@ -20,15 +29,14 @@ export function withTopology(topology: Topology, name: string): Scenario {
   return {
     version: 1,
     name: name.slice(0, 100),
-    seed: before?.seed ?? 1,
+    ...(before?.seed !== undefined && { seed: before.seed }),
     topology,
-    ...(before?.radio === undefined ? {} : { radio: withoutMesh(radioOf(before)) }),
+    ...radioForOtherNetwork(),
     ...(before?.link_selection && { link_selection: before.link_selection }),
     protocol: withoutDefaults(
       { name: before?.protocol.name ?? 'psvr', params: Object.fromEntries(params) },
       run.protocol?.params,
     ),
-    duration_s: before?.duration_s ?? 120,
   }
 }
 

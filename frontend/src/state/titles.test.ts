@@ -79,6 +79,6 @@ test('a title gets a further setting if the radio and the MAC do not separate tw
     'Flooding (Unit disk radio, sleeping radios)',
     'Flooding (Unit disk radio, sleeping radios, wake interval 0.5)',
     'Flooding (Log-distance radio, sleeping radios)',
-    'Flooding (IEEE 802.15.4)',
+    'Flooding (Log-distance radio, IEEE 802.15.4)',
   ])
 })

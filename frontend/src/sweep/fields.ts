@@ -1,7 +1,7 @@
 /** Finds the fields of a scenario that a sweep can vary, from the schema and the protocol. */
 import { mobilityOf } from '../run/mobility'
 import { isNumeric, paramValue } from '../run/paramText'
-import { radioFacts, isSelectable, needsLongPeriods, radioOf } from '../run/scenario'
+import { radioFacts, isSelectable, radioOf } from '../run/scenario'
 import type { Radio, Scenario } from '../run/scenario'
 import { checkField, fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
 import type { Schema, SchemaField, Variant } from '../wire/schema'
@@ -9,7 +9,6 @@ import type { CatalogueEntry, Param, Protocol } from '../wire/messages.gen'
 import { valueText, valueAt } from './document'
 import type { Option, PlainAxis, Value } from './document'
 import { radioModels } from '../run/radios'
-import { startingParams } from '../run/suited'
 import { applies } from '../setup/radio/ownMesh'
 import { isSameValue, networkOptions, radioOptions } from './compositeAxes'
 import { eventText } from './questions/fault'
@@ -79,7 +78,7 @@ export function fieldsToVary(
   return [
     compositeField('topology', 'Network', networkOptions(base, schema, networks), NETWORKS_HELP),
     ...fields('topology', 'Network', part('topology', base.topology.kind), base),
-    ...(protocols.length > 1 ? [protocolField(base, protocols, schema)] : []),
+    ...(protocols.length > 1 ? [protocolField(base, protocols)] : []),
     ...(protocol?.params ?? []).flatMap(
       (p) => (protocol && paramField(p, protocol, base, nodes, selected)) ?? [],
     ),
@@ -173,7 +172,7 @@ function compositeField(path: string, title: string, options: Option[], help: st
 const kindOf = (protocol: Protocol | undefined): string =>
   `${protocol?.by_content} ${protocol && 'brokers' in protocol.overlays}`
 
-function protocolField(base: Scenario, protocols: readonly Protocol[], schema: Schema): SweepField {
+function protocolField(base: Scenario, protocols: readonly Protocol[]): SweepField {
   const own = base.protocol
   const kind = kindOf(protocols.find(({ name }) => name === own.name))
   return {
@@ -182,11 +181,10 @@ function protocolField(base: Scenario, protocols: readonly Protocol[], schema: S
     title: 'Protocol',
     group: 'Protocol',
     kind: 'options',
-    // The protocol of the base scenario keeps its parameters. Default periods would overload sleeping radios.
+    // The protocol of the base scenario keeps its parameters.
     options: protocols.map((protocol) => {
       const { name, title } = protocol
-      const suited = needsLongPeriods(base) && startingParams(protocol, base, radioModels(schema))
-      const params = name === own.name ? own.params : suited
+      const params = name === own.name && own.params
       const value = params ? { name, params } : { name }
       return { value, label: title, usual: kindOf(protocol) === kind }
     }),

@@ -11,6 +11,8 @@
     integer?: boolean
     help?: string
     id?: string
+    /** What holds while the field is empty. Without this text, a number is needed. */
+    placeholder?: string
   }
   let {
     label,
@@ -21,8 +23,11 @@
     integer = false,
     help = '',
     id = `number-${label}`,
+    placeholder = '',
   }: Props = $props()
-  const wrong = $derived(checkNumber({ lo, hi, integer }, value))
+  const wrong = $derived(
+    placeholder && (value ?? null) === null ? null : checkNumber({ lo, hi, integer }, value),
+  )
 </script>
 
 <div class="field">
@@ -39,6 +44,7 @@
     step={integer ? 1 : 'any'}
     aria-invalid={wrong !== null}
     aria-describedby="{id}-help"
+    {placeholder}
     bind:value
   />
   <span class={['help', wrong !== null && 'amber']} id="{id}-help">

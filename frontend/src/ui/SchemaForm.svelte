@@ -1,32 +1,43 @@
-<!-- Shows the form for a part of a document, built from its schema. -->
+<!-- Shows the form for a part of a document, built from its schema. An omitted value shows as a placeholder. -->
 <script lang="ts">
   import { capitalise } from '../util/format'
   import { numberOf } from '../util/forms'
   import { rangeOf } from '../util/numberRange'
-  import { checkField } from '../wire/schema'
+  import { checkWritten } from '../wire/schema'
   import type { SchemaField } from '../wire/schema'
   import NodesField from './NodesField.svelte'
+  import { OMITTED, omittedText } from './omitted'
   import RangeField from './RangeField.svelte'
 
   interface Props {
     fields: readonly SchemaField[]
     values: Record<string, unknown>
+    /** The values that the server has chosen for omitted fields, by their names. */
+    automatic?: Record<string, unknown>
     /** Distinguishes forms with the same fields. */
     id: string
     /** As in `NodesField`. */
     newIds?: readonly string[]
   }
-  let { fields, values = $bindable(), id, newIds = [] }: Props = $props()
+  let { fields, values = $bindable(), automatic = {}, id, newIds = [] }: Props = $props()
 
   function set(name: string, value: unknown): void {
     values = { ...values, [name]: value }
+  }
+
+  /** Says what holds while the field is omitted. The server reports an automatic value only for an omitted field. */
+  function omitted({ name, start, unit, help, choices }: SchemaField): string {
+    const label = (value: unknown): unknown => choices.find((c) => c.value === value)?.label ?? value
+    const mayBeAutomatic = /; automatic/.test(help)
+    if (mayBeAutomatic && !(name in automatic) && (start ?? null) === null) return 'automatic'
+    return omittedText(label(automatic[name]), label(start), unit)
   }
 </script>
 
 <div class="form">
   {#each fields as field (field.name)}
     {const value = $derived(values[field.name])}
-    {const wrong = $derived(checkField(field, value))}
+    {const wrong = $derived(checkWritten(field, value))}
     {const at = $derived(`${id}-${field.name}`)}
     <div class={['field', field.kind === 'flag' && 'flag']}>
       {#if field.kind === 'flag'}
@@ -34,7 +45,7 @@
           <input
             id={at}
             type="checkbox"
-            checked={value === true}
+            checked={(value ?? field.start) === true}
             aria-describedby="{at}-help"
             onchange={(e) => set(field.name, e.currentTarget.checked)}
           />{field.title}
@@ -47,10 +58,11 @@
           <select
             id={at}
             class="input"
-            value={String(value)}
+            value={String(value ?? OMITTED)}
             aria-describedby="{at}-help"
-            onchange={(e) => set(field.name, e.currentTarget.value)}
+            onchange={({ currentTarget: { value: to } }) => set(field.name, to === OMITTED ? null : to)}
           >
+            <option value={OMITTED}>{(!value && omitted(field)) || 'not set'}</option>
             {#each field.choices as choice (choice.value)}<option value={choice.value}>
                 {choice.label}
               </option>{/each}
@@ -59,7 +71,7 @@
           <NodesField
             id={at}
             title={field.title}
-            {value}
+            value={value === undefined ? field.start : value}
             wrong={wrong !== null}
             {newIds}
             onset={(v) => set(field.name, v)}
@@ -68,7 +80,7 @@
           <RangeField
             id={at}
             title={field.title}
-            {value}
+            value={value === undefined ? field.start : value}
             wrong={wrong !== null}
             onset={(v) => set(field.name, v)}
           />
@@ -80,6 +92,7 @@
             inputmode={field.integer ? 'numeric' : 'decimal'}
             step={field.integer ? 1 : 'any'}
             value={typeof value === 'number' ? value : null}
+            placeholder={omitted(field)}
             aria-invalid={wrong !== null}
             aria-describedby="{at}-help"
             oninput={(e) => set(field.name, numberOf(e))}

@@ -369,6 +369,8 @@ export interface ChoiceAsked {
   chosen?: 'network' | 'radio' | 'protocol' | 'other';
   /** adapt the transmit power to the distances in the network */
   fit_power?: boolean;
+  /** propose a duration with at least this much traffic, if none is written */
+  traffic_s?: number;
 }
 
 /** Take no more answers, and show them to everybody. */
@@ -1422,20 +1424,10 @@ export interface LossyLink {
 
 /** How to simulate the mesh in a file. */
 export interface MeshProposal {
-  /** the radio, ready for a scenario document */
+  /** the automatic radio, which a scenario need not name */
   radio: Record<string, unknown>;
-  /** values of an earlier radio that belong to another firmware, and should not be kept */
-  unsuited: Record<string, unknown>;
-  /** the settings of the radio that the file decides, so that no earlier value is kept */
-  stated: string[];
-  /** the file's values for parameters of `protocol` */
-  params: Record<string, unknown>;
   /** the name of a protocol that does not overload this radio */
   protocol: string;
-  /** by parameter of that protocol, the roles that it should select, in lower case; the file need not have all of these roles */
-  roles: Record<string, string[]>;
-  /** the fields to replace in the proposed workload */
-  workload: Record<string, unknown>;
 }
 
 /** The messages of an exercise's scenario. */
@@ -1765,6 +1757,8 @@ export interface Param {
   optional?: boolean | null;
   /** true if the value is a list of nodes, which may be empty, or a selection */
   is_set?: boolean | null;
+  /** true if the parameter sizes a table, which by default grows with the scenario */
+  is_size?: boolean | null;
   /** the values "inf" and "-inf", as far as they are allowed */
   infinities?: string[] | null;
   /** for each choice, the functions that no other choice runs, with the main function first */
@@ -3338,7 +3332,7 @@ export interface WarningDetail {
 export interface WayOut {
   /** the text of a button, such as `Start with the ideal radio` */
   label: string;
-  /** the top-level fields of the scenario to replace */
+  /** the top-level fields of the scenario to replace; null removes a field */
   change: Record<string, unknown>;
   /** a sentence for after the start, such as `It starts with the ideal radio.` */
   outcome: string;

@@ -13,7 +13,6 @@ interface Branch {
   then?: Branch
   else?: Branch
   properties?: Record<string, Schema | false>
-  protocol_hints?: ProtocolHints
 }
 
 /** The parts of a JSON schema that forms read. */
@@ -39,10 +38,7 @@ export interface Schema extends Branch {
   choice_titles?: Record<string, string>
   needs_metres?: boolean
   needs_quality?: boolean
-  /** Set if the engine scales generated networks to the radio. */
-  usual_range_m?: number | null
-  /** By the name of a LoRa preset. */
-  bandwidths_hz?: Record<string, number>
+  has_long_range?: boolean
   metric?: boolean
   random?: boolean
   $defs?: Record<string, Schema>
@@ -53,20 +49,6 @@ export interface Preset {
   title: string
   summary: string
   settings: Record<string, unknown>
-}
-
-/** How protocol parameters should change for a radio, compared with an ideal one. */
-export interface ProtocolHints {
-  /** Factor for all periods. */
-  period_factor: number
-  /** Factor for parameters that end in timeout_s. */
-  timeout_factor: number
-  /** Of parameters, where the protocol has them. */
-  values: Record<string, number>
-  /** By name, for parameters that need another factor. */
-  factors?: Record<string, number>
-  /** The warm-up that a scenario needs with such long periods. */
-  start_up_s?: number
 }
 
 export interface SchemaField extends Required<NumberRange> {
@@ -163,7 +145,7 @@ export function variants(schema: Schema, property: Schema | undefined): Variant[
 }
 
 /** Returns the branch of a schema's conditions that applies to these values, or the schema if it has no conditions. */
-export function branchFor(values: Record<string, unknown>, branch: Branch = {}): Branch {
+function branchFor(values: Record<string, unknown>, branch: Branch = {}): Branch {
   if (!branch.if) return branch
   const holds = Object.entries(branch.if.properties ?? {}).every(([name, s]) => values[name] === s.const)
   return branchFor(values, holds ? branch.then : branch.else)
@@ -181,9 +163,14 @@ export function fieldsWith(variant: Variant | undefined, values: Record<string, 
 export const resolve = (schema: Schema, ref: string): Schema | undefined =>
   schema.$defs?.[ref.slice(ref.lastIndexOf('/') + 1)]
 
+/** Whether the values are allowed. A number that is left empty has its default. */
 export function allValid(fields: readonly SchemaField[], values: Record<string, unknown>): boolean {
-  return fields.every((field) => checkField(field, values[field.name]) === null)
+  return fields.every((field) => checkWritten(field, values[field.name]) === null)
 }
+
+/** Like `checkField`, for a form that holds only written values. An untouched field or an emptied number is omitted. */
+export const checkWritten = (field: SchemaField, value: unknown): string | null =>
+  checkField(field, value === undefined || (value === null && field.kind === 'number') ? field.start : value)
 
 /** Returns what is wrong with a field's value, or null if it is allowed. */
 export function checkField(field: SchemaField, value: unknown): string | null {
@@ -221,7 +208,11 @@ export function valuesOf(
   return Object.fromEntries(fields.map((field) => [field.name, given[field.name] ?? field.start ?? null]))
 }
 
-/** Returns the values that a document needs, which are those that are neither default nor empty. */
+/** Returns the values without the empty ones. A value stays even if it equals its default. */
+export const withoutEmpty = (values: Record<string, unknown>): Record<string, unknown> =>
+  Object.fromEntries(Object.entries(values).filter(([, value]) => value !== null && value !== undefined))
+
+/** Returns the values that a command needs, which are those that are neither default nor empty. */
 export function changed(
   fields: readonly SchemaField[],
   values: Record<string, unknown>,

@@ -52,7 +52,6 @@ export const SCHEMA: Schema = {
     'unit-disk': {
       title: 'Unit disk',
       presets: [{ title: 'Unit disk', summary: '', settings: {} }],
-      protocol_hints: { period_factor: 2, timeout_factor: 2, values: {} },
       properties: { retries: { type: 'integer', default: 3 } },
     },
     'log-distance': {
@@ -61,7 +60,6 @@ export const SCHEMA: Schema = {
         { title: 'IEEE 802.15.4', summary: '', settings: { mac: 'ieee802.15.4' } },
         { title: 'Simple CSMA', summary: '', settings: {} },
       ],
-      protocol_hints: { period_factor: 4, timeout_factor: 10, values: { quality_in: 0.7, quality_out: 0.4 } },
       needs_metres: true,
       properties: {
         tx_dbm: { type: 'number', default: 0 },

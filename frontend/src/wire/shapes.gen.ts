@@ -64,7 +64,7 @@ export const SHAPES = {
 
   Choice: {"value": "string", "title": "string"},
 
-  ChoiceAsked: {"scenario": {"map": "unknown"}, "chosen": {"is": ["network", "radio", "protocol", "other"]}, "fit_power": "boolean"},
+  ChoiceAsked: {"scenario": {"map": "unknown"}, "chosen": {"is": ["network", "radio", "protocol", "other"]}, "fit_power": "boolean", "traffic_s": "number"},
 
   ClosePoll: {"type": {"is": ["close-poll"]}, "forget": "boolean"},
 
@@ -236,7 +236,7 @@ export const SHAPES = {
 
   LossyLink: {"a": "number", "b": "number", "loss": "number", "back": "number", "until_s": {"any": ["number", "null"]}},
 
-  MeshProposal: {"radio": {"map": "unknown"}, "unsuited": {"map": "unknown"}, "stated": {"list": "string"}, "params": {"map": "unknown"}, "protocol": "string", "roles": {"map": {"list": "string"}}, "workload": {"map": "unknown"}},
+  MeshProposal: {"radio": {"map": "unknown"}, "protocol": "string"},
 
   MessageCount: {"sent": "number", "budget": "number"},
 
@@ -290,7 +290,7 @@ export const SHAPES = {
 
   OwnValues: {"roles": {"list": {"any": ["string", "null"]}}, "tx_dbm": {"list": "number"}, "gain_dbi": {"list": "number"}, "antenna_height_m": {"list": "number"}, "uses_heights": "boolean", "has_signals": "boolean", "snr_db": {"list": {"any": ["number", "null"]}}, "noise_dbm": {"any": ["number", "null"]}},
 
-  Param: {"name": "string", "layer": "string", "kind": {"is": ["int", "float", "choice", "node", "text"]}, "default": "unknown", "title": "string", "help": "string", "lo": "number", "hi": "number", "unit": "string", "symbol": "string", "role": "string", "multiple_of": "string", "choices": {"list": "Choice"}, "optional": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "is_set": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "infinities": {"any": ["undefined", {"any": [{"list": "string"}, "null"]}]}, "functions": {"any": ["undefined", {"any": [{"map": {"list": "string"}}, "null"]}]}},
+  Param: {"name": "string", "layer": "string", "kind": {"is": ["int", "float", "choice", "node", "text"]}, "default": "unknown", "title": "string", "help": "string", "lo": "number", "hi": "number", "unit": "string", "symbol": "string", "role": "string", "multiple_of": "string", "choices": {"list": "Choice"}, "optional": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "is_set": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "is_size": {"any": ["undefined", {"any": ["boolean", "null"]}]}, "infinities": {"any": ["undefined", {"any": [{"list": "string"}, "null"]}]}, "functions": {"any": ["undefined", {"any": [{"map": {"list": "string"}}, "null"]}]}},
 
   PassedSearch: {"family": "string", "title": "string", "complete": "boolean", "bounds": "string", "cases": "number", "states": "number"},
 

@@ -54,6 +54,7 @@ export const TITLES = {
   },
   "labels": {
     "link_selection": "Select links automatically",
+    "protocol_defaults": "Adapt omitted parameters to the radio and the network",
     "topology.trace.start_s": "Start in the trace",
     "topology.trace.speed": "Speed of the trace"
   }

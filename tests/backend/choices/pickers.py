@@ -12,6 +12,7 @@ from typing import get_args
 
 from backend import examples
 from backend.choices.proposal import propose
+from backend.choices.remedies import changed
 from backend.http import json_schemas
 from backend.live.tracks import size_limits
 from backend.settings import Settings
@@ -42,7 +43,6 @@ let offers
 const actions = {
   offer: (...served) => Boolean((offers = panel.offersOf(...served))),
   choose: (before, steps) => panel.draftAfter(offers, before, steps).choice,
-  suit: (before, change) => panel.suited(before, change, offers),
 }
 for await (const line of createInterface({ input: process.stdin })) {
   const [action, ...given] = JSON.parse(line)
@@ -105,7 +105,7 @@ def _step(part, value):
     if part != "network" or value["kind"] != "explicit":
         return part, value
     nodes = len(value["nodes"])
-    workload = proposed_workload(nodes).model_dump(mode="json", exclude_defaults=True)
+    workload = proposed_workload(nodes).model_dump(mode="json", exclude_unset=True)
     return "file", {"topology": value, "workload": workload, "facts": {"nodes": nodes}}
 
 
@@ -120,10 +120,6 @@ class Pickers:
         self.node.stdin.flush()
         return json.loads(self.node.stdout.readline())
 
-    def suited(self, before, change):
-        """Return the scenario that the panel starts after applying a remedy's change."""
-        return self._ask("suit", before, change)
-
     def request(self, before, *steps):
         """What the panel asks the server after these choices, each of which is a part and its value."""
         return self._ask("choose", before, [_step(*step) for step in steps])
@@ -136,12 +132,14 @@ class Pickers:
         """Select a value in the panel. Return the server's proposal, and the scenario that starts, with any offered fix."""
         request = self.request(before, (part, value))
         asked = request["scenario"]
-        proposal = propose(asked, request["chosen"], SETTINGS, fit_power=request["fit_power"])
+        proposal = propose(
+            asked, request["chosen"], SETTINGS, fit_power=request["fit_power"], traffic_s=request["traffic_s"]
+        )
         if proposal.problem is None:
             return proposal, asked | proposal.change
         assert proposal.reason, proposal
         assert proposal.way_out is not None, proposal
-        return proposal, self.suited(asked, proposal.way_out.change)
+        return proposal, changed(asked, proposal.way_out.change)
 
 
 def start(document):

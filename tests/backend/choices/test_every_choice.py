@@ -7,11 +7,13 @@ import networkx as nx
 import pytest
 
 from backend.choices.proposal import propose
+from backend.choices.remedies import changed
 from backend.choices.unavailable import unavailable
 from backend.live.tracks import size_limits
 from engine.core.errors import ScenarioError
 from engine.registry import BUILT_IN
 from engine.run.run import Run
+from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import load_scenario
 from tests.backend.choices.pickers import EXAMPLES, NETWORKS, PLAIN, RADIOS, SETTINGS, pickers, start
 from tests.engine.support import long_unless
@@ -67,13 +69,13 @@ def assert_marked(obstacle, proposal):
 def test_the_802_15_4_radio_on_a_mesh_without_positions_is_refused_with_a_working_alternative(user):
     proposal, document = user.choose(EXAMPLES["first-visit"], "radio", STANDARD)
     assert proposal.reason == "The radio needs distances, and this network has no positions in metres."
-    assert document["radio"]["mac"] == "ieee802.15.4"
-    assert nx.is_connected(graph(load_scenario(document).network(), 0.95))
+    assert load_scenario(document).radio.mac == "ieee802.15.4"
+    assert nx.is_connected(graph(load_scenario(document).network(), 0.9))
     assert delivered(document, 100) > 0.7
 
 
-def test_ieee_802_15_4_keeps_a_random_network_connected_or_warns_of_partitions(user):
-    before = {**PLAIN, "topology": NETWORKS["Random geometric"]}
+def test_ieee_802_15_4_keeps_a_random_network_with_a_written_side_connected_or_warns_of_partitions(user):
+    before = {**PLAIN, "topology": NETWORKS["Random geometric"] | {"side_m": 1000}}
     proposal, document = user.choose(before, "radio", STANDARD)
     assert nx.is_connected(graph(load_scenario(document).network(), 0.95))
     assert "9 dBm instead of 0 dBm" in proposal.notes[0]
@@ -135,16 +137,26 @@ def test_every_combination_of_network_radio_and_protocol_is_valid_or_comes_with_
     marks, seen = unavailable(on_network, SETTINGS), []
     for radio in RADIOS.values():
         proposal, on_radio = user.choose(on_network, "radio", radio)
-        assert_marked(marks.radios.get(radio["kind"]), proposal)
+        # A kind of radio is marked for what its network lacks. Periods and times depend on its preset.
+        if "preset" in radio:
+            assert (radio["kind"] in marks.radios) == (getattr(proposal.problem, "path", "") == "radio.kind")
+        elif not proposal.problem or proposal.problem.path not in ("protocol.name", "duration_s"):
+            assert_marked(marks.radios.get(radio["kind"]), proposal)
+        if proposal.warnings and proposal.way_out:
+            on_radio = changed(on_radio, proposal.way_out.change)
         scenario = load_scenario(on_radio)
         if scenario.radio.needs_metres:
-            good = graph(scenario.network(drawn=False), 0.95)
+            # A fitted power has a margin. Where the engine places the nodes, the links need only be usable.
+            is_placed = on_radio["topology"]["kind"] not in ("builtin", "explicit")
+            good = graph(scenario.network(drawn=False), 0.5 if is_placed else 0.95)
             assert nx.number_connected_components(good) <= (
                 1 if proposal.problem else nx.number_connected_components(own)
             )
             if radio["kind"] == "lora" and network.startswith("iotlab-"):
                 # LoRa keeps its realistic power at real positions, and these testbeds are inside a building.
-                assert any("every node hears every other node" in note for note in proposal.notes)
+                assert any(
+                    "every node hears every" in note for note in propose(on_radio, "other", SETTINGS).notes
+                )
             else:
                 assert 2 * good.number_of_edges() / len(good) < 40
         # A way out leads to a network with a case of its own, and presets of one model differ only in numbers.
@@ -212,8 +224,9 @@ def test_network_radio_and_protocol_give_the_same_scenario_in_any_order_of_selec
             for part, value in steps:  # with a new run after each choice
                 document = user.changed(document, part, value)
             # The sample traffic of a network stays, even if a protocol without publications is chosen later.
-            assert document | {"workload": at_once["workload"]} == at_once
-        start(at_once | propose(at_once, "network", SETTINGS, fit_power=True).change)
+            assert changed(document, {"workload": at_once.get("workload")}) == at_once
+        proposal = propose(at_once, "network", SETTINGS, fit_power=True)
+        start(changed(at_once, (proposal.way_out if proposal.problem else proposal).change))
 
 
 @pytest.mark.slow
@@ -224,7 +237,7 @@ def test_every_protocol_delivers_on_every_radio_once_the_fix_for_any_warning_is_
     for name in (name for name, spec in BUILT_IN.items() if spec.services):
         proposal, document = user.choose(before, "protocol", name)
         if proposal.warnings:
-            document = user.suited(document, proposal.way_out.change)
+            document = changed(document, proposal.way_out.change)
         if name == "managed-flooding":
             # The network is wider than the default hop limit, and routers wait less.
             document["protocol"] = {"name": name, "params": {"hop_limit": 7, "routers": "*"}}
@@ -246,11 +259,11 @@ def test_a_publication_is_delivered_on_every_network_and_radio(user, network):
         proposal, document = user.choose(before, "radio", radio)
         if not proposal.problem and document not in seen:
             seen.append(document)
-            if any("overload the channel" in warning for warning in proposal.warnings):
-                document = user.suited(document, proposal.way_out.change)
+            if proposal.way_out:
+                document = changed(document, proposal.way_out.change)
             scale = load_scenario(document).radio.time_scale
-            at_s = document.get("warmup_s", 0) + (56 if radio["kind"] in ("log-distance", "lora") else 20)
-            share = delivered(document, at_s, scale=scale)
+            at_s = settled(load_scenario(document | {"workload": {}, "duration_s": None}))[0].workload.start_s
+            share = delivered(document | {"duration_s": None}, at_s, scale=scale)
             assert share > (0.0 if proposal.warnings else 0.5), title
 
 

@@ -6,6 +6,7 @@ import re
 import pytest
 
 from backend.choices.proposal import propose
+from backend.choices.remedies import changed
 from backend.cli import main
 from backend.live.playback.fast_start_up import Hurry, hurrying_speed
 from backend.live.timeline.session_start import usual_speed
@@ -13,7 +14,7 @@ from engine.core.warning_kinds import texts
 from engine.registry import BUILT_IN
 from engine.run.batch import results
 from engine.run.run import Run
-from engine.run.setup.suited_timers import longer_timers
+from engine.scenario.automatic.traffic import start_up_s
 from engine.scenario.scenario import load_scenario
 from tests.backend.choices.pickers import EXAMPLES, PLAIN, RADIOS, SETTINGS, pickers
 from tests.engine.support import long_unless, play
@@ -31,6 +32,7 @@ def document(name, params=None, start_s=30, traffic_s=30, **radio):
         "radio": ASLEEP | radio,
         "protocol": {"name": name, "params": params or {}},
         "workload": workload if BUILT_IN[name].services else None,
+        "protocol_defaults": "declared",
         "warmup_s": start_s,
         "duration_s": start_s + traffic_s,
     }
@@ -52,7 +54,7 @@ def overloads(asked):
 def test_the_advised_periods_end_the_overload_and_deliver(name):
     (warning,) = overloads(document(name))
     params = {key: float(value) for key, value in re.findall(r"(\w+_\w+) to (\d+(?:\.\d+)?)", warning)}
-    start_s = int(re.search(r"takes up to (\d+) s", warning)[1])
+    start_s = start_up_s(scenario := load_scenario(document(name)), scenario.network())
     row = results(play(document(name, params, start_s, 400)))
     assert row["warnings"] is None
     assert not BUILT_IN[name].services or row["delivered"] > 0.9 * row["expected"]
@@ -88,38 +90,24 @@ def test_the_user_learns_that_traces_do_not_wait_for_the_warm_up(end_s, warns):
         asked = document("flooding", HELLOS, 2000) | change | {"workload": None}
         found = texts(Run(load_scenario(asked)).warnings())
         assert any(f"trace ends at {end_s:,} s, within the warm-up" in text for text in found) == warns
-        assert "do not wait" in propose(asked, "radio", SETTINGS).notes[0]
+        assert any("do not wait" in note for note in propose(asked, "radio", SETTINGS).notes)
 
 
-def test_the_panel_warns_of_short_periods_and_offers_longer_periods():
-    asked = document("flooding")
+def test_the_panel_warns_of_short_periods_and_offers_automatic_timers():
+    asked = document("flooding", start_s=2000)
     proposal = propose(asked, "protocol", SETTINGS)
-    assert "a broadcast takes about 0.13 s" in proposal.warnings[0]
-    assert proposal.way_out.label == "Start with longer periods"
-    assert HELLOS.items() <= proposal.way_out.change["protocol"]["params"].items()
-    assert propose(asked | proposal.way_out.change, "radio", SETTINGS).warnings == []
+    assert "gives Flooding short timers" in proposal.warnings[0]
+    assert proposal.way_out.label == "Start with automatic timers"
+    after = propose(changed(asked, proposal.way_out.change), "radio", SETTINGS)
+    assert after.warnings == []
+    assert {f"protocol.params.{name}": x for name, x in HELLOS.items()}.items() <= after.automatic.items()
 
 
 @pytest.mark.slow
-def test_the_panel_adapts_periods_and_times_and_restores_them_for_another_radio():
+def test_the_panel_changes_nothing_but_the_radio():
     with pickers() as user:
-        asleep = user.changed(PLAIN | {"compare": [{"protocol": {"name": "flooding"}}]}, "radio", ASLEEP)
-        assert HELLOS.items() <= asleep["compare"][0]["protocol"]["params"].items()
-        for name, spec in BUILT_IN.items():
-            chosen = user.changed(asleep, "protocol", name)
-            assert chosen["protocol"]["params"] == longer_timers(spec, load_scenario(asleep).radio, {})
-            assert user.changed(chosen, "radio", RADIOS["Ideal"])["protocol"]["params"] == {}
-
-        busy = user.changed(asleep, "network", NETWORK)
-        assert (busy["warmup_s"], busy["duration_s"]) == (2000, 5600)
-        assert {"start_s": 2030, "subscribe_s": 2, "rate_per_s": 0.05}.items() <= busy["workload"].items()
-        steps = [("workload", {"publishers": 2}), ("radio", ASLEEP)]
-        assert user.request(PLAIN, *steps) == user.request(PLAIN, *reversed(steps))
-
         for before in (EXAMPLES["first-visit"], user.changed(PLAIN, "network", NETWORK)):
-            back = user.changed(user.changed(before, "radio", ASLEEP), "radio", RADIOS["Ideal"])
-            for part in ("workload", "events", "duration_s", "warmup_s"):
-                assert getattr(load_scenario(back), part) == getattr(load_scenario(before), part)
+            assert user.changed(before, "radio", ASLEEP) == before | {"radio": ASLEEP}
 
 
 def test_a_session_hurries_through_the_warm_up_and_then_shows_single_trains():
@@ -141,8 +129,8 @@ def test_the_command_line_proposes_a_scenario_that_delivers(capsys):
         main(["run", "--topology", "mesh-17", "--protocol", "single-tree", "--radio", json.dumps(ASLEEP)])
         == 0
     )
-    out, err = capsys.readouterr()
+    out, _ = capsys.readouterr()
     report = json.loads(out)
-    assert "hello_s = 50, hello_timeout_s = 300" in err
+    assert report["automatic"]["protocol.params.hello_s"] == 50
     assert report["warnings"] == []
     assert report["delivery"]["delivered"] > 0.95 * report["delivery"]["expected"] > 100

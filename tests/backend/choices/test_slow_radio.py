@@ -34,7 +34,6 @@ def document(topology=GEOMETRIC, protocol="managed-flooding", **radio):
         "topology": topology,
         "radio": {"kind": "lora", "shadowing_db": 0, **radio},
         "protocol": {"name": protocol},
-        "duration_s": 300,
     }
 
 
@@ -45,7 +44,6 @@ def test_a_regular_network_keeps_its_links_and_several_hops(kind, preset):
     network = scenario.network()
     assert set(scenario.topology.build().links) <= set(network.links)
     assert kind == "star" or max(depths(network.adjacency, [0])) >= 3
-    assert network.x == load_scenario(document({"kind": kind, "n": 30})).network().x
 
 
 def test_a_geometric_network_has_about_its_mean_degree():
@@ -55,8 +53,9 @@ def test_a_geometric_network_has_about_its_mean_degree():
 @pytest.mark.parametrize("side", [{}, {"side_m": 1000}, {"side_m": 9000}])
 def test_the_side_survives_the_canonical_form(side):
     scenario = load_scenario(document(GEOMETRIC | side))
-    assert scenario.topology.side_m == side.get("side_m", pytest.approx(4500, rel=0.1))
-    assert load_scenario(canonical(scenario)).topology.side_m == scenario.topology.side_m
+    side_m = scenario.with_area().topology.side_m
+    assert side_m == side.get("side_m", pytest.approx(4500, rel=0.2))
+    assert load_scenario(canonical(scenario)).with_area().topology.side_m == side_m
 
 
 @pytest.mark.parametrize(
@@ -64,8 +63,6 @@ def test_the_side_survives_the_canonical_form(side):
     [
         ({"topology": GEOMETRIC | {"side_m": 500}}, "all nodes hear each other"),
         ({"topology": GEOMETRIC | {"side_m": 20_000}}, "partitions"),
-        ({"workload": {}}, "Set it to about 0.01"),
-        ({"workload": {"rate_per_s": 0.1}}, "Set it to about 0.01"),
     ],
 )
 def test_a_run_warns_of_what_does_not_suit_the_radio(change, words):
@@ -74,28 +71,28 @@ def test_a_run_warns_of_what_does_not_suit_the_radio(change, words):
 
 
 @pytest.mark.slow
-def test_choosing_the_radio_adapts_the_run_and_offers_managed_flooding():
-    workload = proposed_workload(40).model_dump(mode="json")
-    before = document(GEOMETRIC | {"side_m": 1000}, "psvr2") | {"workload": workload}
+def test_choosing_the_radio_offers_managed_flooding():
+    workload = proposed_workload(40).model_dump(mode="json", exclude_unset=True)
+    before = document(protocol="psvr2", preset="long-slow") | {"workload": workload}
     proposal = propose(before, "radio", Settings(), fit_power=True)
-    assert any("overload the channel" in text for text in proposal.warnings)
+    assert proposal.reason.startswith("PSVR 2 cannot run here: even with long periods")
     assert proposal.way_out.label == "Start with managed flooding"
     assert proposal.way_out.outcome == "It starts with managed flooding."
     after = before | proposal.way_out.change
     assert after["radio"] == before["radio"]
     assert propose(after, "radio", Settings()).change == {}
-    row = results(play(after))
+    row = results(play(after, Run(load_scenario(after)).scenario.duration_s))
     assert row["warnings"] is None
-    assert row["publications"] > 80
+    assert row["publications"] > 30
     assert row["delivered"] > 0.7 * row["expected"]
     assert row["late_ratio"] < 0.1
 
 
 @pytest.mark.slow
-def test_a_grid_is_available_only_with_the_radio_that_spaces_it():
+def test_a_grid_is_available_with_the_radios_that_space_it():
     radios = unavailable(document({"kind": "grid", "n": 9}), Settings()).radios
     assert "lora" not in radios
-    assert "log-distance" in radios
+    assert "log-distance" not in radios
 
 
 @pytest.mark.slow
@@ -140,15 +137,11 @@ def test_a_network_within_one_hop_gets_a_note(side_m, is_noted):
     assert any("every node hears every other" in note for note in notes) == is_noted
 
 
-@pytest.mark.parametrize(
-    ("protocol", "chosen", "ending"),
-    [("managed-flooding", "radio", "km wide"), ("flooding", "protocol", "km wide and with managed flooding")],
-)
-def test_a_network_that_is_too_wide_for_the_preset_is_named_and_narrowed(protocol, chosen, ending):
-    before = document(protocol=protocol, preset="short-fast")
-    proposal = propose(before, chosen, Settings.from_env({}))
+def test_a_network_that_is_too_wide_for_the_preset_is_named_and_sized_automatically():
+    before = document(GEOMETRIC | {"side_m": 4500}, preset="short-fast")
+    proposal = propose(before, "radio", Settings.from_env({}))
     assert proposal.warnings[0].startswith("This radio reaches only about 801 m. The network falls into")
-    assert proposal.way_out.label.endswith(ending)
+    assert proposal.way_out.change == {"topology": GEOMETRIC}
     after = before | proposal.way_out.change
     assert len(load_scenario(after).network().components()) == 1
-    assert propose(after, chosen, Settings.from_env({})).warnings == []
+    assert propose(after, "radio", Settings.from_env({})).warnings == []

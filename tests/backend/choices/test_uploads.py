@@ -8,7 +8,9 @@ import pytest
 
 from backend.catalogue.file_formats import RefusedFile
 from backend.catalogue.form_words import in_form_words
+from backend.choices.proposal import propose
 from backend.inputs.inputs import without_offer
+from backend.settings import Settings
 from engine.networks.formats import range_offer
 from engine.networks.formats.notes import FORMS, NoteKind, kind_of
 from engine.scenario.read_file import open_file
@@ -64,22 +66,24 @@ def table(roles):
     [
         (meshtastic, MESHTASTIC, {"kind": "lora"}),
         (meshcore, MESHCORE, {"kind": "lora", "preset": "meshcore"}),
-        (geojson, ANY, {"kind": "lora"}),
-        (table, ANY, {"kind": "lora"}),
+        (geojson, ANY, None),
+        (table, ANY, None),
     ],
 )
 def test_each_role_of_each_reader_acts_as_in_its_firmware(read, expected, radio):
     file = read(expected)
-    mesh = file["mesh"]
-    parameter_of = {role: name for name, roles in mesh["roles"].items() for role in roles}
-    assert [parameter_of.get(node["role"]) for node in file["topology"]["nodes"]] == list(expected.values())
-    assert (mesh["radio"], mesh["protocol"]) == (radio, "managed-flooding")
-    assert mesh["workload"] == {
-        "rate_per_s": 0.01,
-        "publications": "periodic-at-once",
-        "subscribe_s": 0,
-        "start_s": 1,
+    assert file["mesh"] == (radio and {"radio": radio, "protocol": "managed-flooding"})
+    params = automatic_of(file)
+    parameter_of = {
+        role: name for name in ("routers", "mute") for role in params.get(f"protocol.params.{name}", ())
     }
+    found = [parameter_of.get(f"role:{node['role']}") for node in file["topology"]["nodes"]]
+    assert found == list(expected.values())
+
+
+def automatic_of(file):
+    document = {"version": 1, "topology": file["topology"], "protocol": {"name": "managed-flooding"}}
+    return propose(document, "other", Settings()).automatic
 
 
 def graph(node, **more):
@@ -92,8 +96,8 @@ def graph(node, **more):
     [
         ("source,target,snr\na,b,0\n", True),
         ("source,target,rssi\na,b,-90\n", True),
-        ("id,x,y,antenna_height_m\na,0,0,9\nb,5,0,\n", True),
-        (graph({"tx_dbm": 20}, unit="m"), True),
+        ("id,x,y,antenna_height_m\na,0,0,9\nb,5,0,\n", False),
+        (graph({"tx_dbm": 20}, unit="m"), False),
         (graph({"tx_dbm": 20}), False),
         (graph({"role": "router"}, unit="m"), False),
         ("id,x,y\na,0,0\nb,5,0\n", False),
@@ -101,7 +105,7 @@ def graph(node, **more):
         ("time,id,x,y\n0,a,0,0\n0,b,5,0\n9,a,3,3\n", False),
     ],
 )
-def test_another_format_describes_a_mesh_only_with_radio_values(text, is_mesh):
+def test_another_format_describes_a_mesh_only_with_signals(text, is_mesh):
     assert (uploaded(text, "file")["mesh"] is not None) == is_mesh
 
 
@@ -171,34 +175,5 @@ def test_a_refusal_has_a_remedy_for_the_command_line_and_for_a_form(text, words)
 
 
 def test_a_table_with_only_meshcores_roles_has_mute_sensors():
-    mesh = uploaded("id,x,y,role\na,0,0,companion\nb,5,0,sensor\n", "file")["mesh"]
-    assert "sensor" in mesh["roles"]["mute"]
-
-
-@pytest.mark.parametrize(
-    ("protocol", "chosen", "is_refused", "start_s"),
-    [
-        ("managed-flooding", "protocol", False, 1),
-        ("flooding", "protocol", False, 30),
-        ("flooding", "other", False, 1),
-        ("flooding", "network", True, 30),
-    ],
-)
-def test_a_mesh_publishes_at_once_unless_its_protocol_needs_hellos(
-    protocol, chosen, is_refused, start_s, server
-):
-    file = uploaded("source,target,snr\nmast,mill,4\nmill,farm,-3\n", "links.csv")
-    scenario = {
-        "version": 1,
-        "topology": file["topology"],
-        "radio": {"kind": "measured"} if is_refused else file["mesh"]["radio"],
-        "protocol": {"name": protocol},
-        "workload": file["workload"] | file["mesh"]["workload"],
-        "duration_s": 200,
-    }
-    proposal = server.http.post(
-        "/api/scenarios/propose", json={"scenario": scenario, "chosen": chosen}
-    ).json()
-    assert (proposal["problem"] is not None) == is_refused
-    change = (proposal["way_out"] if is_refused else proposal)["change"]
-    assert (scenario | change)["workload"]["start_s"] == start_s
+    file = uploaded("id,x,y,role\na,0,0,companion\nb,5,0,sensor\n", "file")
+    assert "role:sensor" in automatic_of(file)["protocol.params.mute"]

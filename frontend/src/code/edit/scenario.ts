@@ -6,7 +6,7 @@ import type { Protocol } from '../../wire/messages.gen'
 /** A run begins this many seconds before its first fault or publication. */
 const LEAD_S = 1
 
-/** Returns the protocol setting for `to`, with the non-default parameters of `from` that both protocols declare. */
+/** Returns the protocol setting for `to`, with the written parameters of `from` that both protocols declare. */
 export function carryOver(
   choice: Scenario['protocol'],
   from: Protocol | null,

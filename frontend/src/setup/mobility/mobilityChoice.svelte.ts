@@ -4,7 +4,7 @@ import { mobilityOf, suggestField, type Positions } from '../../run/mobility'
 import { run } from '../../run/run.svelte'
 import type { Scenario } from '../../run/scenario'
 import type { GeoOrigin } from '../../wire/messages.gen'
-import { allValid, changed, valuesOf } from '../../wire/schema'
+import { allValid, withoutEmpty } from '../../wire/schema'
 import type { Variant } from '../../wire/schema'
 import type { NetworkChoice } from '../network/networkChoice.svelte'
 import { MovementFile } from './movementFile.svelte'
@@ -33,16 +33,16 @@ export class MobilityChoice {
   readonly fields = $derived(this.isRecorded ? [] : (this.model?.fields ?? []))
   /** Where the nodes of the next run begin, or the far corner of their area; null: that is not known. */
   private readonly positions = $derived.by((): Positions | null => {
-    const { source, generator, entry, file, picture } = this.network
+    const { source, side_m, entry, file, picture } = this.network
     if (source === 'present') return run.world.z === null ? null : run.world
     if (source === 'file') return file?.network.drawing ?? null
     if (source === 'builtin') return entry?.range_m ? picture : null
-    return generator?.side_m ? { x: [generator.side_m], y: [generator.side_m] } : null
+    return side_m ? { x: [side_m], y: [side_m] } : null
   })
   readonly values = $derived.by(() => {
     const suggested = { ...this.model?.presets[0]?.settings, ...suggestField(this.positions) }
-    const given = this.kind === this.before.kind ? this.before : suggested
-    return this.edits[this.kind] ?? valuesOf(this.fields, given)
+    const given: Values = this.kind === this.before.kind ? this.before : suggested
+    return this.edits[this.kind] ?? Object.fromEntries(this.fields.map(({ name }) => [name, given[name]]))
   })
   readonly isChanged = $derived(
     this.kind !== this.before.kind || this.kind in this.edits || (this.isRecorded && this.file.name !== ''),
@@ -62,7 +62,7 @@ export class MobilityChoice {
   get change(): Partial<Scenario> {
     if (!this.isChanged) return {}
     if (this.isRecorded) return this.file.paths ? { mobility: this.file.paths } : {}
-    return { mobility: { kind: this.kind, ...changed(this.fields, this.values) } }
+    return { mobility: { kind: this.kind, ...withoutEmpty(this.values) } }
   }
 
   /** Has the server assign recorded paths to the present nodes. Call it while a component initialises. */

@@ -1,4 +1,4 @@
-<!-- Names the settings of the device that made a node list, because the new run starts from them. -->
+<!-- Names the settings of the device that made a node list, because they are the automatic values of the new run. -->
 <script lang="ts">
   import { plural } from '../../util/format'
   import type { UploadedNetwork } from '../../wire/messages.gen'

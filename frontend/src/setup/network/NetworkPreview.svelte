@@ -96,17 +96,11 @@
     <span>Only the largest partition, {plural(file.largest.length, 'node')}</span>
   </label>
 {/if}
-{#if network.weak_links !== null && !file.hasLossyTrace && !draft.radio.isChanged}
-  <label class="check">
-    <input type="checkbox" bind:checked={file.measured} />
-    <span>
-      Use measured link loss
-      <span class="help">
-        {plural(network.weak_links, 'link')} deliver{network.weak_links === 1 ? 's' : ''} less than half of the
-        messages in at least one direction.
-      </span>
-    </span>
-  </label>
+{#if network.weak_links !== null && !topology.trace}
+  <p class="help" data-testid="weak-links">
+    {plural(network.weak_links, 'link')} deliver{network.weak_links === 1 ? 's' : ''} less than half of the messages
+    in at least one direction.
+  </p>
 {/if}
 
 <style>

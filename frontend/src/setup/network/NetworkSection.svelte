@@ -95,7 +95,12 @@
       </select>
       <span class="help">{network.generator?.summary}</span>
     </div>
-    <SchemaForm fields={network.generator?.fields ?? []} bind:values={network.values} id="generator" />
+    <SchemaForm
+      fields={network.fields}
+      automatic={network.automatic()}
+      bind:values={network.values}
+      id="generator"
+    />
   {:else if network.source === 'file'}
     <OpenFile {draft} {preflight} />
   {:else}

@@ -1,13 +1,11 @@
 /** Holds a network from a file, with the settings that the user chooses before its run. */
 import { run } from '../../run/run.svelte'
-import { radioOf, TRAFFIC_S } from '../../run/scenario'
+import { radioOf, withFields } from '../../run/scenario'
 import type { Scenario } from '../../run/scenario'
-import { onMeasuredRadio, suited } from '../../run/suited'
-import type { Catalogue } from '../../run/suited'
 import { withTopology } from '../../state/nextScenario'
 import { checkNumber, RADIO_RANGE } from '../../util/numberRange'
-import type { UploadedNetwork } from '../../wire/messages.gen'
-import { onMeshOf, paramsForNextFile, paramsForRoles, radioForFile } from '../radio/ownMesh'
+import type { Protocol, UploadedNetwork } from '../../wire/messages.gen'
+import { radioForFile } from '../radio/ownMesh'
 import { isLossy, TRACE_SPEED, TRACE_START } from './linkTrace'
 import { keepNodes, linksWithin, partsOf } from './reach'
 import type { Written } from './reach'
@@ -22,8 +20,8 @@ export class FileNetwork {
   readonly topology: Written
   /** The range that the file suggests; null: its links are given. */
   readonly offered: number | null
-  /** The losses of a trace always apply, so the radio should retransmit and the protocol should avoid weak links. */
-  readonly hasLossyTrace: boolean
+  /** The file has losses or signals, which the automatic radio uses, whereas the present radio might ignore them. */
+  private readonly hasMeasurements: boolean
   range = $state<number | null>(null)
   /** In a mesh all nodes subscribe, so that every node that is cut off shows in the deliveries. */
   subscribers = $derived.by((): number | null =>
@@ -32,30 +30,29 @@ export class FileNetwork {
   publishers = $state<number | null>(null)
   start = $state<number | null>(null)
   speed = $state<number | null>(null)
-  measured = $state(false)
   largestOnly = $state(false)
 
   constructor(
     readonly network: UploadedNetwork,
     private readonly file: string,
-    private readonly catalogue: Catalogue,
+    private readonly protocols: readonly Protocol[],
   ) {
     const topology = (this.topology = network.topology as unknown as Written)
     this.range = this.offered = topology.range_m ?? null
-    this.hasLossyTrace = topology.trace !== undefined && isLossy(topology.trace)
+    const hasLossyTrace = topology.trace !== undefined && isLossy(topology.trace)
+    this.hasMeasurements = Boolean(network.mesh || topology.quality) || hasLossyTrace
     this.publishers = Number(network.workload['publishers'] ?? 1)
     this.start = topology.trace?.start_s ?? 0
     this.speed = topology.trace?.speed ?? 1
   }
 
-  /** The radio that the file of a mesh proposes; null: the radio stays. */
-  readonly radio = $derived.by(() => (this.measured ? null : radioForFile(this.network, run.scenario)))
-  /** Hellos would overload that radio. Edited code stays, and so does a protocol that already runs on such a radio. */
-  readonly protocol = $derived.by(() =>
-    this.radio && !run.edited && radioOf(run.scenario).kind !== this.radio.kind
-      ? this.catalogue.protocols.find(({ name }) => name === this.network.mesh?.protocol)
-      : undefined,
-  )
+  /** Hellos would overload the radio of a mesh. Edited code stays, and so does a protocol that runs on such a radio. */
+  readonly protocol = $derived.by(() => {
+    const { mesh } = this.network
+    return mesh && !run.edited && radioOf(run.effective).kind !== mesh.radio['kind']
+      ? this.protocols.find(({ name }) => name === mesh.protocol)
+      : undefined
+  })
 
   /** Whether the preview recomputes the links, because the user has changed the range of a small enough network. */
   get hasOtherRange(): boolean {
@@ -97,27 +94,20 @@ export class FileNetwork {
     if (!this.isValid) return null
     const { topology, subscribers, publishers } = this
     const ranged = this.range === this.offered ? topology : { ...topology, range_m: this.range ?? 0 }
-    const trace = topology.trace && { ...topology.trace, start_s: this.start ?? 0, speed: this.speed ?? 1 }
+    const { start, speed } = this
+    const trace = topology.trace && {
+      ...topology.trace,
+      ...(start !== (topology.trace.start_s ?? 0) && { start_s: start ?? 0 }),
+      ...(speed !== (topology.trace.speed ?? 1) && { speed: speed ?? 1 }),
+    }
     const timed = trace ? { ...ranged, trace } : ranged
     const chosen = this.largestOnly ? keepNodes(timed, this.largest) : timed
-    const { mobility, mesh } = this.network
-    const workload = { ...this.network.workload, ...(this.radio && mesh?.workload) }
-    const made: Scenario = {
-      ...withTopology(chosen, withoutExtension(this.file)),
-      ...(mobility ? { mobility } : {}),
-      workload: subscribers || publishers ? { ...workload, subscribers, publishers, end_s: TRAFFIC_S } : null,
-      duration_s: TRAFFIC_S,
-    }
-    if (this.radio && mesh) {
-      const radio = onMeshOf({ ...made, radio: this.radio }, this.radio, this.catalogue.models)
-      const { name } = this.protocol ?? made.protocol
-      const params = {
-        ...(name === made.protocol.name && paramsForNextFile(made.protocol.params ?? {}, run.scenario)),
-        ...(name === mesh.protocol &&
-          !run.edited && { ...mesh.params, ...paramsForRoles(mesh, chosen.nodes) }),
-      }
-      return suited(made, { radio, protocol: { name, params } }, this.catalogue)
-    }
-    return this.measured || this.hasLossyTrace ? onMeasuredRadio(made, this.catalogue) : made
+    const { mobility, workload } = this.network
+    return withFields(withTopology(chosen, withoutExtension(this.file)), {
+      mobility,
+      workload: subscribers || publishers ? { ...workload, subscribers, publishers } : null,
+      ...(this.hasMeasurements && { radio: radioForFile(this.network) }),
+      ...(this.protocol && { protocol: { name: this.protocol.name } }),
+    })
   }
 }

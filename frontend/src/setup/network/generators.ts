@@ -1,5 +1,5 @@
 /** Derives the network generators and their form fields from the scenario's schema. */
-import { valuesOf, variants } from '../../wire/schema'
+import { valuesOf, variants, withoutEmpty } from '../../wire/schema'
 import type { Preset, Schema, SchemaField } from '../../wire/schema'
 import type { Topology } from '../../run/scenario'
 
@@ -11,8 +11,8 @@ export interface Generator extends Preset {
   counted: SchemaField | undefined
   /** Positions are in metres. */
   metric: boolean
-  /** The side of the square over which it scatters the nodes; null: it has none. */
-  side_m: number | null
+  /** The field for its size in metres, which is automatic on a radio with a range. */
+  size: SchemaField | undefined
   /** Another seed gives another network. */
   random: boolean
 }
@@ -25,7 +25,7 @@ export const generatorsOf = (schema: Schema): Generator[] =>
         kind: name,
         fields: fields.filter((field) => field.name in preset.settings),
         counted: fields.find((field) => field.name === 'n'),
-        side_m: Number(fields.find((field) => field.name === 'side_m')?.start) || null,
+        size: fields.find(({ name }) => name === 'side_m' || name === 'link_m'),
         metric: metric === true,
         random: random === true,
       })),
@@ -33,5 +33,5 @@ export const generatorsOf = (schema: Schema): Generator[] =>
 
 export const topologyOf = (generator: Generator, values: Record<string, unknown>): Topology => ({
   kind: generator.kind,
-  ...valuesOf(generator.fields, values),
+  ...withoutEmpty({ ...values, ...valuesOf(generator.fields, values) }),
 })

@@ -22,7 +22,11 @@ export class NetworkChoice {
   picture = $state.raw<StaticNetwork | null>(null)
   values = $state.raw<Record<string, unknown>>({})
 
-  constructor(private readonly offers: Offers) {
+  constructor(
+    private readonly offers: Offers,
+    /** The fields of the topology that the server has chosen, by their names. */
+    readonly automatic: () => Record<string, unknown>,
+  ) {
     this.generate(offers.generators[0])
   }
 
@@ -42,8 +46,18 @@ export class NetworkChoice {
   /** Of a built-in network whose links follow from a range. */
   range = $derived(this.firstRange)
   readonly file = $derived.by(
-    () => upload.network && new FileNetwork(upload.network, upload.file, this.offers),
+    () => upload.network && new FileNetwork(upload.network, upload.file, this.offers.protocols),
   )
+
+  /** The fields of the chosen generator. */
+  readonly fields = $derived([...(this.generator?.fields ?? []), this.generator?.size ?? []].flat())
+  /** The side of the generator's square; 0: it has none. */
+  readonly side_m = $derived.by(() => {
+    const size = this.generator?.size
+    return size?.name === 'side_m'
+      ? Number(this.values['side_m'] ?? this.automatic()['side_m'] ?? size.start)
+      : 0
+  })
 
   readonly isChanged = $derived(this.source !== 'present' || this.range !== this.firstRange)
 
@@ -57,7 +71,7 @@ export class NetworkChoice {
       const ranged = entry.range_m === null ? {} : { range_m: range }
       return onNewNetwork({ kind: 'builtin', name: entry.name, ...ranged }, entry.title, entry.nodes)
     }
-    if (!generator || !allValid(generator.fields, values)) return null
+    if (!generator || !allValid(this.fields, values)) return null
     const topology = topologyOf(generator, values)
     return onNewNetwork(topology, generator.title, nodesOf(topology))
   })

@@ -1,15 +1,19 @@
 <!-- Shows the switch for automatic link selection, and the values that the engine chooses. -->
 <script lang="ts">
+  import { isSelectable } from '../../run/scenario'
   import { andList } from '../../util/format'
   import { TITLES } from '../../wire/titles.gen'
   import type { ProtocolChoice } from './protocolChoice.svelte'
 
   let { choice }: { choice: ProtocolChoice } = $props()
 
+  const automatic = $derived(choice.automatic())
+  const selected = $derived(choice.chosen.params.filter((p) => isSelectable(p) && p.name in automatic))
+  /** A timeout may also be automatic because of the radio. */
   const values = $derived(
-    choice.chosen.params
-      .filter(({ name }) => name in choice.automatic)
-      .map(({ name, title, unit }) => `${title} = ${choice.automatic[name]}${unit && `\u00a0${unit}`}`),
+    selected.some(({ role }) => role === 'quality_in')
+      ? selected.map(({ name, title, unit }) => `${title} = ${automatic[name]}${unit && `\u00a0${unit}`}`)
+      : [],
   )
 </script>
 

@@ -5,9 +5,11 @@
   import { run } from '../../run/run.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import NumberField from '../../ui/NumberField.svelte'
+  import { OMITTED, omittedText } from '../../ui/omitted'
   import Warning from '../../ui/Warning.svelte'
   import { capitalise } from '../../util/format'
   import type { Param } from '../../wire/messages.gen'
+  import { TITLES } from '../../wire/titles.gen'
   import type { Draft } from '../draft.svelte'
   import Fold from '../Fold.svelte'
   import LinkSelection from './LinkSelection.svelte'
@@ -30,10 +32,12 @@
       })),
     ].filter(({ params }) => params.length)
   })
-  const changed = $derived(
-    chosen.params.filter(
-      (p) => !(p.name in choice.automatic) && paramText(choice.valueOf(p)) !== paramText(p.default),
-    ).length,
+  const automatic = $derived(choice.automatic())
+  const note = $derived(
+    Object.entries({ set: choice.params, automatic })
+      .map(([word, params]) => [Object.keys(params).length, word] as const)
+      .flatMap(([count, word]) => (count ? `${count} ${word}` : []))
+      .join(', '),
   )
   const clashes = (p: Param): boolean => clash?.path === `protocol.params.${p.name}`
   /**
@@ -50,10 +54,32 @@
     if (p.kind === 'node' || p.kind === 'text') return ''
     return `${[rangeText(p), ...(p.infinities ?? [])].join(', or ')}.`
   }
-  /** Says what an empty field means. */
+  /** Whether an empty field is a value that differs from the default. Otherwise it omits the parameter. */
+  const isEmptyAValue = (p: Param): boolean =>
+    Boolean(p.optional || p.is_set || p.kind === 'text') && !['', '[]'].includes(paramText(p.default))
+  /** Says what holds while a parameter is omitted. */
+  function omitted(p: Param): string {
+    if (p.is_size && !(p.name in automatic)) return `automatic: ${paramText(p.default)} or more`
+    return omittedText(automatic[p.name], p.default, p.unit)
+  }
+  /** Says what an empty text field means. */
   function placeholder(p: Param): string {
+    if (p.name in automatic && !isEmptyAValue(p)) return omitted(p)
     if (p.optional) return 'none'
-    return p.is_set ? 'no nodes' : p.kind === 'node' ? 'chosen automatically' : ''
+    return p.is_set
+      ? 'no nodes'
+      : p.kind === 'node'
+        ? 'chosen automatically'
+        : p.kind === 'text'
+          ? ''
+          : omitted(p)
+  }
+  function textOf(p: Param, value: unknown): string {
+    if (value === undefined) return isEmptyAValue(p) ? paramText(automatic[p.name] ?? p.default) : ''
+    return paramText(value)
+  }
+  function type(p: Param, text: string): void {
+    choice.set(p, text.trim() || isEmptyAValue(p) ? readParam(p, text) : undefined)
   }
   /** An error must not hide in the folded form. */
   let open = $state(untrack(() => choice.lack !== ''))
@@ -69,25 +95,30 @@
       <select
         id="param-{p.name}"
         class="input"
-        value={paramText(value)}
-        onchange={(e) => choice.set(p, p.optional ? e.currentTarget.value || null : e.currentTarget.value)}
+        value={value === undefined ? OMITTED : paramText(value)}
+        onchange={({ currentTarget: { value: to } }) =>
+          choice.set(p, to === OMITTED ? undefined : p.optional ? to || null : to)}
       >
+        <option value={OMITTED}>
+          {value === undefined ? omitted(p).replaceAll('-', ' ') || 'default: none' : 'not set'}
+        </option>
         {#if p.optional}<option value="">none</option>{/if}
         {#each p.choices as option (option.value)}
           <option value={option.value}>{option.value.replaceAll('-', ' ')}</option>
         {/each}
       </select>
-      {const meaning = $derived(p.choices.find((c) => c.value === value && c.title !== value)?.title)}
+      {const used = $derived(value === undefined ? (automatic[p.name] ?? p.default) : value)}
+      {const meaning = $derived(p.choices.find((c) => c.value === used && c.title !== used)?.title)}
       <span class="help">{meaning ? `${capitalise(meaning)}. ` : ''}{p.help}</span>
     {:else}
       <input
         id="param-{p.name}"
         class="input"
         list="nodes-for-{p.name}"
-        value={!p.optional && paramText(value) === '[]' ? '' : paramText(value)}
+        value={textOf(p, value)}
         placeholder={placeholder(p)}
         autocomplete="off"
-        onchange={(e) => choice.set(p, readParam(p, e.currentTarget.value))}
+        onchange={(e) => type(p, e.currentTarget.value)}
       />
       <datalist id="nodes-for-{p.name}">
         {#each draft.fresh || p.kind !== 'node' ? [] : run.world.ids.slice(0, 500) as id (id)}
@@ -102,7 +133,18 @@
 {#if choice.mayHaveWeakLinks && chosen.params.some(({ role }) => role === 'quality_in')}
   <LinkSelection {choice} />
 {/if}
-<Fold title="Parameters" note={changed ? `${changed} not at the default` : ''} bind:open>
+{#if choice.wasDeclared}
+  <div data-testid="protocol-defaults">
+    <label class="check">
+      <input id="param-protocol_defaults" type="checkbox" bind:checked={choice.adaptsDefaults} />
+      {TITLES.labels.protocol_defaults}
+    </label>
+    {#if !choice.adaptsDefaults}
+      <p class="help">This scenario keeps the protocol’s own defaults, whose timers suit only fast radios.</p>
+    {/if}
+  </div>
+{/if}
+<Fold title="Parameters" {note} bind:open>
   {#if clash && !chosen.params.some(clashes)}<ErrorMessage problem={clash} />{/if}
   {#each groups as { title, params, isAsked }, k (k)}
     <fieldset class={['stack', isAsked && 'timers']}>
@@ -117,10 +159,14 @@
             hi={p.hi}
             integer={p.kind === 'int'}
             help="{p.help} {rangeText(p)}."
-            bind:value={() => choice.valueOf(p) as number | null, (value) => choice.set(p, value)}
+            placeholder={omitted(p)}
+            bind:value={
+              () => (choice.params[p.name] ?? null) as number | null,
+              (value) => choice.set(p, value ?? undefined)
+            }
           />
         {:else}
-          {@render other(p, choice.valueOf(p))}
+          {@render other(p, choice.params[p.name])}
         {/if}
         {#if clash && clashes(p)}<ErrorMessage problem={clash} />{/if}
         {#each choice.cautions.filter(({ params }) => params[0] === p.name) as { detail, text }, k (k)}

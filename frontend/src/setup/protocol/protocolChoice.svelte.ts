@@ -1,12 +1,8 @@
-/** Holds the protocol of the next run. Its parameters adapt to the radio, unless the user has set them. */
+/** Holds the protocol of the next run. Its parameters are only those that the user or the base has written. */
 import { isNumeric } from '../../run/paramText'
-import { companions, hintsOf } from '../../run/radios'
-import type { Companion } from '../../run/radios'
 import { run } from '../../run/run.svelte'
-import { radioFacts, isSelectable } from '../../run/scenario'
-import type { Radio, Scenario } from '../../run/scenario'
-import { withCompanions } from '../../run/suited'
-import type { Catalogue } from '../../run/suited'
+import { radioFacts } from '../../run/scenario'
+import type { Scenario } from '../../run/scenario'
 import type { AskedTimers } from '../../state/openPanels.svelte'
 import { debounce } from '../../util/debounce'
 import { checkNumber } from '../../util/numberRange'
@@ -16,9 +12,8 @@ import type { RadioChoice } from '../radio/radioChoice.svelte'
 
 type Params = Record<string, unknown>
 
-/** Whether an empty field stands for the default, as for the root. Empty text and a class's centre node are values. */
-const isLeftEmpty = (p: Param, value: unknown): boolean =>
-  value === '' && p.kind !== 'text' && (p.default === '' || (p.default === '*' && !p.is_set))
+const withoutOmitted = (params: Params): Params =>
+  Object.fromEntries(Object.entries(params).filter(([, value]) => value !== undefined))
 
 export class ProtocolChoice {
   /** The timers of a step of the repair, which the form shows first. */
@@ -26,34 +21,25 @@ export class ProtocolChoice {
   private picked = $state.raw<Protocol | null>(null)
   /** By the name of the protocol, so that a look at another protocol loses nothing. undefined: left to the engine. */
   private edits = $state.raw<Record<string, Params>>({})
-  /** The parameters that are not to follow the radio. */
-  declined = $state<Record<string, boolean>>({})
-  /** What automatic link selection sets in the next run, as far as the server has said. */
-  automatic = $state.raw<Params>({})
   /** What the server says about the parameters: warnings, or an error. */
   cautions = $state.raw<Caution[]>([])
   clash = $state.raw<Problem | null>(null)
 
   constructor(
-    private readonly catalogue: Catalogue,
+    private readonly protocols: readonly Protocol[],
     private readonly base: () => Scenario | null,
     private readonly radio: RadioChoice,
+    /** The parameters that the server has chosen, by their names. */
+    readonly automatic: () => Params,
     /** The protocol of the base, if that is not the protocol of the present run. */
     private readonly proposed: () => Protocol | undefined,
   ) {}
 
-  readonly before = $derived.by(() => this.proposed() ?? run.protocol ?? this.catalogue.protocols[0]!)
+  readonly before = $derived.by(() => this.proposed() ?? run.protocol ?? this.protocols[0]!)
   readonly chosen = $derived(this.picked ?? this.before)
-  private readonly newRadio = $derived.by(() => (this.radio.isChanged ? this.radio.radio : null))
-  private readonly inherited = $derived(this.inheritedBy(this.chosen, this.newRadio))
+  private readonly inherited = $derived(this.inheritedBy(this.chosen))
   private readonly edited = $derived(this.edits[this.chosen.name] ?? {})
-  readonly params = $derived(this.paramsOn(this.newRadio))
-  /** What the new radio changes in the parameters. */
-  readonly companions = $derived(
-    this.newRadio
-      ? this.companionsOf(this.chosen, this.newRadio).filter(({ param }) => !(param.name in this.edited))
-      : [],
-  )
+  readonly params = $derived(withoutOmitted({ ...this.inherited, ...this.edited }))
   /** Whether links can lose frames in the next run, as in `Scenario.may_have_weak_links`. */
   readonly mayHaveWeakLinks = $derived.by(
     () =>
@@ -62,30 +48,39 @@ export class ProtocolChoice {
   )
   private readonly settingBefore = $derived(run.scenario?.link_selection ?? 'auto')
   private setting = $derived(this.settingBefore)
-  readonly isSwitched = $derived(this.setting !== this.settingBefore)
-  /** The scenario's setting for link selection, unless that is and was the default. */
-  readonly change = $derived(
-    this.isSwitched || this.setting === 'off' ? { link_selection: this.setting } : {},
+  /** Whether the base keeps omitted parameters at the protocol's declared defaults, as links of earlier versions do. */
+  readonly wasDeclared = $derived.by(() => this.base()?.protocol_defaults === 'declared')
+  adaptsDefaults = $derived(!this.wasDeclared)
+  readonly isSwitched = $derived(
+    this.setting !== this.settingBefore || this.adaptsDefaults === this.wasDeclared,
   )
+  /** The scenario's settings for omitted parameters. Undefined removes a setting. */
+  readonly change = $derived({
+    link_selection: this.setting === 'off' ? 'off' : undefined,
+    protocol_defaults: this.adaptsDefaults ? undefined : 'declared',
+  })
   /** Whether another protocol or other parameters are chosen. */
   readonly isEdited = $derived(
     this.chosen.name !== this.before.name ||
-      this.chosen.params.some((p) => {
-        const before = this.inherited[p.name] ?? (this.overrules(p) ? undefined : p.default)
-        return p.name in this.edited && this.edited[p.name] !== before
-      }),
+      Object.entries(this.edited).some(
+        ([name, x]) => JSON.stringify(x) !== JSON.stringify(this.inherited[name]),
+      ),
   )
   readonly isChanged = $derived(this.isEdited || this.isSwitched)
   private readonly isInRange = $derived(
     this.chosen.params
-      .filter(isNumeric)
-      .every((p) => checkNumber({ ...p, integer: p.kind === 'int' }, this.valueOf(p)) === null),
+      .filter((p) => isNumeric(p) && p.name in this.params)
+      .every((p) => checkNumber({ ...p, integer: p.kind === 'int' }, this.params[p.name]) === null),
   )
   readonly lack = $derived(this.isInRange && !this.clash ? '' : 'Correct the parameters')
 
   /** Keeps `cautions` and `clash` up to date. Call it while a component initialises. */
   watch(): void {
-    const question = $derived(JSON.stringify([this.chosen.name, this.params]))
+    const question = $derived.by(() => {
+      const declared = new Set(this.chosen.params.map(({ name }) => name))
+      const automatic = Object.entries(this.automatic()).filter(([name]) => declared.has(name))
+      return JSON.stringify([this.chosen.name, { ...Object.fromEntries(automatic), ...this.params }])
+    })
     $effect(() => {
       const [name, params] = JSON.parse(question) as [string, Params]
       if (!this.isInRange) return
@@ -94,7 +89,11 @@ export class ProtocolChoice {
           const answer = await api.cautions(name, params)
           if (!signal.aborted) [this.cautions, this.clash] = [answer, null]
         } catch (error) {
-          if (!signal.aborted) [this.cautions, this.clash] = [[], asProblem(error)]
+          // An automatic value may be that of the previous edit, and the next proposal replaces it.
+          const problem = asProblem(error)
+          const name = problem.path.replace('protocol.params.', '')
+          const isOutdated = name in params && !(name in this.params)
+          if (!signal.aborted) [this.cautions, this.clash] = [[], isOutdated ? null : problem]
         }
       })
     })
@@ -107,25 +106,15 @@ export class ProtocolChoice {
 
   /** Chooses the protocol of a compared run, with the parameters of that run. */
   adopt(name: string, params: Params): void {
-    const protocol = this.catalogue.protocols.find((offered) => offered.name === name)
+    const protocol = this.protocols.find((offered) => offered.name === name)
     if (!protocol) return
     this.choose(protocol)
     this.edit(Object.fromEntries(protocol.params.map((p) => [p.name, params[p.name]])))
   }
 
-  /** Returns the value to show for a parameter: edited, inherited, automatic or default, in that order. */
-  valueOf({ name, default: initial }: Param): unknown {
-    const given = (name in this.edited ? this.edited : this.inherited)[name]
-    return given === undefined ? (this.automatic[name] ?? initial) : given
-  }
-
-  /**
-   * Sets a parameter. Setting a link threshold ends automatic link selection, so the other automatic values become
-   * explicit too.
-   */
-  set({ name, role }: Param, value: unknown): void {
-    const shown = role.startsWith('quality_') && (value || role === 'quality_out') ? this.automatic : {}
-    this.edit({ ...shown, [name]: value })
+  /** Writes a parameter, or leaves it to the engine if `value` is undefined. */
+  set({ name }: Param, value: unknown): void {
+    this.edit({ [name]: value })
   }
 
   /** Whether the engine chooses the links. It does not if the scenario has its own threshold. */
@@ -134,13 +123,9 @@ export class ProtocolChoice {
     return this.setting === 'auto' && !hasThreshold
   }
 
-  /** Turning it on removes the user's threshold, and the values that go with it. */
+  /** Turning it on removes the user's thresholds. */
   set selectsLinks(on: boolean) {
-    const given = this.chosen.params.filter((p) => isSelectable(p) && p.name in this.params)
-    // A timeout that was scaled along with the hello period must stay longer than that period.
-    const removed = given.filter((p) => !(p.multiple_of in this.params))
-    if (on && given.some(({ role }) => role === 'quality_in'))
-      this.edit(Object.fromEntries(removed.map(({ name }) => [name, undefined])))
+    for (const p of this.chosen.params) if (on && p.role.startsWith('quality_')) this.set(p, undefined)
     this.setting = on ? 'auto' : 'off'
   }
 
@@ -148,31 +133,13 @@ export class ProtocolChoice {
     this.edits = { ...this.edits, [this.chosen.name]: { ...this.edited, ...values } }
   }
 
-  /** Whether even the default of this parameter has to be written down, because it replaces an automatic value. */
-  private overrules(param: Param): boolean {
-    return this.mayHaveWeakLinks && isSelectable(param)
-  }
-
-  /** Returns the parameters of the chosen protocol, adapted to `radio`. Null means the radio of the base scenario. */
-  paramsOn(radio: Radio | null): Params {
-    const params = { ...this.inheritedBy(this.chosen, radio), ...this.edited }
-    for (const param of this.chosen.params) {
-      const value = params[param.name]
-      const isDefault = JSON.stringify(value) === JSON.stringify(param.default)
-      const isUsual = isLeftEmpty(param, value) || (isDefault && !this.overrules(param))
-      if (value === undefined || (param.name in this.edited && isUsual)) delete params[param.name]
-    }
-    return params
-  }
-
   /** The parameters of a protocol before the user edits any. */
-  inheritedBy(protocol: Protocol, radio: Radio | null): Params {
+  inheritedBy(protocol: Protocol): Params {
     const own = this.base()?.protocol.params ?? {}
-    const taken = this.companionsOf(protocol, radio).filter(({ param }) => !this.declined[param.name])
-    if (protocol.name === this.before.name) return withCompanions(own, taken)
+    if (protocol.name === this.before.name) return own
     // Another root would give another tree and ring, although the network stays the same.
     const keepsRoot = own['root'] && protocol.params.some(({ name }) => name === 'root')
-    return withCompanions(keepsRoot ? { root: own['root'] } : {}, taken)
+    return keepsRoot ? { root: own['root'] } : {}
   }
 
   /**
@@ -183,25 +150,13 @@ export class ProtocolChoice {
     const edited = this.edits[rival.name] ?? {}
     if (rival.name === main.protocol.name) return this.params
     const declared = (rival.name === this.chosen.name ? this.before : this.chosen).params
-    const params = { ...this.inheritedBy(rival, this.newRadio) }
+    const params = { ...this.inheritedBy(rival) }
     for (const { name, layer, kind } of rival.params) {
       const isShared = declared.some((p) => p.name === name && p.layer === layer && p.kind === kind)
       if (name in edited) params[name] = edited[name]
       else if (isShared) params[name] = main.protocol.params?.[name]
     }
-    for (const p of rival.params) {
-      const value = params[p.name]
-      if (value === undefined || (value === null && !p.optional) || isLeftEmpty(p, value))
-        delete params[p.name]
-    }
-    return params
-  }
-
-  /** Returns the parameter changes that adapt a protocol to a radio. A null `radio` means that the radio stays. */
-  private companionsOf(protocol: Protocol, radio: Radio | null): Companion[] {
-    const from = hintsOf(this.radio.before, this.catalogue.models)
-    const to = radio ? hintsOf(radio, this.catalogue.models) : from
-    if (protocol.name !== this.before.name) return companions(protocol, {}, undefined, to)
-    return radio ? companions(protocol, this.base()?.protocol.params ?? {}, from, to) : []
+    for (const p of rival.params) if (params[p.name] === null && !p.optional) delete params[p.name]
+    return withoutOmitted(params)
   }
 }

@@ -1,7 +1,7 @@
-<!-- Lets the user choose the radio: its presets, all its settings, and the protocol parameters that change with it. -->
+<!-- Lets the user choose the radio: the automatic radio or a preset, and all its settings. -->
 <script lang="ts">
-  import { edited, longestLink, powerFor, presetOf, presetsOf } from '../../run/radios'
-  import { radioFacts, sleeps, type Radio } from '../../run/scenario'
+  import { longestLink, powerFor, presetOf, presetsOf } from '../../run/radios'
+  import { radioFacts, radioOf, sleeps, type Radio } from '../../run/scenario'
   import { run } from '../../run/run.svelte'
   import SchemaForm from '../../ui/SchemaForm.svelte'
   import { debounce } from '../../util/debounce'
@@ -16,7 +16,6 @@
   import { marksOf } from '../marks.svelte'
   import Section from '../Section.svelte'
   import type { Starter } from '../starter.svelte'
-  import Companions from './Companions.svelte'
   import HeightField from './HeightField.svelte'
   import { nearestPreset } from './nearestPreset'
 
@@ -41,19 +40,20 @@
     ),
   )
 
-  /** Choosing a preset folds the settings, which brings the changes of the protocol into view. */
+  /** Choosing a preset folds the settings, which brings the server's remarks into view. */
   let showsSettings = $state(true)
 
+  const present = $derived(radio.before?.['kind'] ? nearestPreset(radio.before as Radio, models) : undefined)
   /** The offered presets, and the present and the chosen preset if only the settings have them. */
   const presets = $derived(
-    [...presetsOf(models), nearestPreset(radio.before, models), radio.preset]
+    [...presetsOf(models), present, radio.preset]
       .filter((preset) => preset !== undefined)
       .filter(({ title }, k, all) => all.findIndex((other) => other.title === title) === k),
   )
   const entries = $derived(
     presets.map((preset) => {
-      const isChosen = preset.title === radio.preset?.title
-      const isPresent = preset.title === nearestPreset(radio.before, models)?.title
+      const isChosen = !radio.isAutomatic && preset.title === radio.preset?.title
+      const isPresent = preset.title === present?.title
       const compares = starter.canCompare && (!isChosen || radio.isChanged)
       return {
         title: preset.title,
@@ -69,16 +69,20 @@
       }
     }),
   )
-  const groups = $derived(
-    groupsOf(entries, ({ family }) => family).map((members): Group => [members[0].family, members]),
-  )
+  const automatic = $derived({
+    title: 'Automatic',
+    isChosen: radio.isAutomatic,
+    choose: () => radio.take(null, true),
+  })
+  const groups = $derived<Group[]>([
+    ['', [automatic]],
+    ...groupsOf(entries, ({ family }) => family).map((members): Group => [members[0].family, members]),
+  ])
 
   const verdict = $derived(starter.preflight.verdict)
   /** The radio with the power that the server proposes. */
-  const fitted = $derived((verdict?.change['radio'] as Radio | undefined) ?? radio.radio)
-  const values = $derived(
-    fitted === radio.radio ? radio.values : { ...radio.values, tx_dbm: fitted['tx_dbm'] },
-  )
+  const fitted = $derived((verdict?.change['radio'] as Radio | undefined) ?? radio.written)
+  const shown = $derived({ ...radio.radio, ...fitted })
   const isPreset = $derived(presetOf(radio.radio, models) !== undefined)
   const needs = $derived(
     radio.model?.schema.needs_metres && !radio.usesSignals ? ' Needs positions in metres.' : '',
@@ -93,20 +97,22 @@
 
   /** A radio that makes its own links replaces those of the network, which are up to so many metres long. */
   const reach = $derived(
-    draft.fresh || radio.modelOf(radio.before.kind)?.schema.needs_metres ? 0 : longestLink(run.world),
+    draft.fresh || radio.modelOf(radioOf(run.effective).kind)?.schema.needs_metres
+      ? 0
+      : longestLink(run.world),
   )
   /** What the settings amount to, in the server's words. */
   let summary = $state('')
   /** With this power, the radio would make about the same links. */
   let power = $state<number | null>(null)
   $effect(() => {
-    const [asked, all] = [fitted, values]
+    const [asked, all] = [shown, { ...radio.values, ...shown }]
     if (radio.lack) return
     return debounce(async (signal) => {
       const answer = await api.radioSummary(asked).catch(() => null) // starting a run reports the error
       if (signal.aborted) return
       summary = answer?.summary ?? ''
-      // A radio with a usual range keeps its realistic power; the server raises it for a generated network.
+      // A radio with a long range keeps its realistic power; the server raises it for a generated network.
       const adapts = !draft.fitsPower && !radio.hasOwnRange
       power = answer?.range_m && adapts ? powerFor(all, answer.range_m, reach) : null
     })
@@ -116,15 +122,20 @@
 {#snippet form(fields: readonly SchemaField[])}
   <SchemaForm
     {fields}
-    bind:values={() => values, (after) => radio.edit(edited(radio.model, values, after))}
+    bind:values={() => fitted ?? {}, (after) => radio.edit(after)}
+    automatic={radio.automatic()}
     id="radio"
   />
 {/snippet}
 
 <Section label="Radios" {groups} isIncomplete={!draft.choice}>
   <div>
-    <h2 class="heading">{radio.preset?.title}</h2>
-    <p class="about">{about}</p>
+    <h2 class="heading">{radio.isAutomatic ? 'Automatic: ' : ''}{radio.preset?.title}</h2>
+    <p class="about">
+      {!radio.isAutomatic
+        ? about
+        : 'The radio follows the network: measured losses apply, a mesh gets LoRa, and other networks get the ideal radio.'}
+    </p>
   </div>
   {#if main.length}{@render form(main)}{/if}
   <HeightField {draft} preflight={starter.preflight} />
@@ -135,14 +146,14 @@
         : radio.asksHeight
           ? 'The range of a node depends on its power and antenna.'
           : 'Nodes have their own power or antenna, so their ranges differ.'}
-      {#if radio.before['nodes']}The scenario’s <span class="mono">radio.nodes</span> still applies.{/if}
+      {#if radio.before?.['nodes']}The scenario’s <span class="mono">radio.nodes</span> still applies.{/if}
     </p>
   {:else if summary && (!verdict?.problem || radio.hasOwnRange)}
     <p class="help">
       {summary}
       {#if power !== null}
         The links of this network are up to {quantityText(Number(reach.toPrecision(2)), 'm')} long.
-        <button type="button" class="link" onclick={() => radio.edit({ ...values, tx_dbm: power })}>
+        <button type="button" class="link" onclick={() => radio.edit({ ...fitted, tx_dbm: power })}>
           Send with {power} dBm to reach as far
         </button>
       {/if}
@@ -163,8 +174,5 @@
       </div>
       {@render form(folded)}
     </Fold>
-    {#if draft.protocol.companions.length && !marks.current.radios[radio.kind]}
-      <Companions protocol={draft.protocol} />
-    {/if}
   </div>
 </Section>

@@ -1,6 +1,6 @@
 /** Reads and writes the entry of `radio.nodes` that gives all antennas one height. */
-import type { Radio } from '../../run/scenario'
 
+type Radio = Record<string, unknown>
 type Entry = { match: unknown; antenna_height_m?: number }
 
 /** In metres. The lowest height is the default. */

@@ -1,56 +1,93 @@
-/** Holds the automatic traffic of the next run. It is the traffic of `base` until the user changes it. */
+/** Holds the traffic, the warm-up and the duration of the next run. They are those of `base` until the user changes them. */
+import { run } from '../../run/run.svelte'
 import { sampleWorkload, servedAmong } from '../../run/sampleTraffic'
 import { TRAFFIC_S } from '../../run/scenario'
 import type { Scenario } from '../../run/scenario'
-import { retimed } from '../../run/startUp'
-import { allValid, changed, valuesOf } from '../../wire/schema'
-import type { SchemaField, Variant } from '../../wire/schema'
+import { allValid, withoutEmpty } from '../../wire/schema'
+import type { Offers } from '../offers'
 
 type Values = Record<string, unknown>
+
+const differs = (edits: Values, before: Values): boolean =>
+  Object.entries(edits).some(
+    ([name, x]) => JSON.stringify(x ?? null) !== JSON.stringify(before[name] ?? null),
+  )
+
+const editsOf = (values: Values, before: Values): Values =>
+  Object.fromEntries(Object.entries(values).filter(([name, x]) => x !== before[name]))
 
 export class TrafficChoice {
   /** null: as in the base. */
   switched = $state<boolean | null>(null)
-  private edited = $state.raw<Values | null>(null)
+  private edited = $state.raw<Values>({})
+  private editedTimes = $state.raw<Values>({})
+  private wantsHour = $state<boolean | null>(null)
 
   constructor(
-    readonly fields: readonly SchemaField[],
+    private readonly offers: Pick<Offers, 'traffic' | 'times'>,
     private readonly base: () => Scenario | null,
     private readonly nodes: () => number,
-    private readonly models: readonly Variant[],
+    /** Whether the base has not run yet. */
+    private readonly isNew: () => boolean,
   ) {}
 
   private readonly before = $derived.by(() => (this.base()?.['workload'] ?? null) as Values | null)
   readonly isAutomatic = $derived(this.switched ?? this.before !== null)
-  private readonly sample = $derived.by((): Values => {
-    const base = this.base()
-    const workload = { ...sampleWorkload(servedAmong(base, this.nodes())), end_s: TRAFFIC_S }
-    return base
-      ? (retimed({ ...base, workload, warmup_s: 0 }, 0, this.models)['workload'] as Values)
-      : workload
-  })
-  private readonly inherited = $derived.by(() => valuesOf(this.fields, this.before ?? this.sample))
-  readonly values = $derived.by(() => ({ ...this.inherited, ...this.edited }))
-  readonly isChanged = $derived(
-    this.isAutomatic ? this.before === null || this.edited !== null : this.before !== null,
+  private readonly inherited = $derived.by(
+    (): Values => this.before ?? sampleWorkload(servedAmong(this.base(), this.nodes())),
   )
-  readonly lack = $derived.by(() =>
-    this.change['workload'] && !allValid(this.fields, this.values) ? 'Correct the settings' : '',
-  )
+  /** The written fields of the workload. */
+  readonly values = $derived({ ...this.inherited, ...this.edited })
 
-  get change(): Partial<Scenario> {
-    if (!this.isChanged) return {}
-    if (!this.isAutomatic) return { workload: null }
-    const unasked = Object.entries(this.before ?? {}).filter(([name]) => !(name in this.values))
-    const workload = { ...Object.fromEntries(unasked), ...changed(this.fields, this.values) }
-    const end_s = Number(workload['end_s'] ?? 0)
-    return { workload, ...(end_s > (this.base()?.duration_s ?? 0) ? { duration_s: end_s } : {}) }
+  /** New traffic lasts an hour. A run shows this choice by a duration that ends an hour after the start of its traffic. */
+  private readonly lastedHour = $derived.by(() => {
+    const { start_s = NaN } = (run.effective?.['workload'] ?? {}) as { start_s?: number }
+    return this.isNew() || !this.before || this.base()?.duration_s === start_s + TRAFFIC_S
+  })
+  /** The server is asked for a duration that ends this long after the start of the traffic; 0: it is not asked. */
+  readonly traffic_s = $derived(this.isAutomatic && (this.wantsHour ?? this.lastedHour) ? TRAFFIC_S : 0)
+  private readonly timesBefore = $derived.by((): Values => {
+    const { warmup_s, duration_s } = this.base() ?? {}
+    const isOfHour = this.lastedHour && this.before !== null
+    return { warmup_s, duration_s: this.traffic_s || isOfHour ? undefined : duration_s }
+  })
+  /** The written warm-up and duration. */
+  readonly times = $derived({ ...this.timesBefore, ...this.editedTimes })
+
+  readonly isChanged = $derived(
+    this.isAutomatic !== (this.before !== null) ||
+      differs(this.editedTimes, this.timesBefore) ||
+      (this.isAutomatic && (differs(this.edited, this.inherited) || this.lastsHour !== this.lastedHour)),
+  )
+  readonly lack = $derived.by(() => {
+    const isValid = !this.isAutomatic || allValid(this.offers.traffic, this.values)
+    return !this.isChanged || (isValid && allValid(this.offers.times, this.times))
+      ? ''
+      : 'Correct the settings'
+  })
+
+  /** The scenario fields that this section decides. Null and undefined remove a field. */
+  get change(): Values {
+    return { ...this.times, workload: this.isAutomatic ? withoutEmpty(this.values) : null }
+  }
+
+  get lastsHour(): boolean {
+    return this.traffic_s > 0
+  }
+
+  set lastsHour(on: boolean) {
+    this.wantsHour = on
+    if (on) this.editedTimes = { ...this.editedTimes, duration_s: undefined }
   }
 
   edit(values: Values): void {
     this.switched = true
-    // Untouched times and rates keep following the radio, which may be chosen later.
-    const follows = (name: string): boolean => name.endsWith('_s') && values[name] === this.inherited[name]
-    this.edited = Object.fromEntries(Object.entries(values).filter(([name]) => !follows(name)))
+    this.edited = { ...this.edited, ...editsOf(values, this.values) }
+  }
+
+  editTimes(times: Values): void {
+    const edits = editsOf(times, this.times)
+    if (edits['duration_s']) this.wantsHour = false
+    this.editedTimes = { ...this.editedTimes, ...edits }
   }
 }

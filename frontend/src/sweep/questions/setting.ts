@@ -125,8 +125,8 @@ export function generated(situation: Situation, topology: Topology, extent: Exte
     notes: isMobile(scenario) ? ['The nodes do not move.'] : [],
     timeScale: situation.timeScale ?? 1,
   }
-  const { needs_metres, needs_quality, usual_range_m } = radioSchema(situation)
-  if ((needs_metres && !usual_range_m) || needs_quality)
+  const { needs_metres, needs_quality, has_long_range } = radioSchema(situation)
+  if ((needs_metres && !has_long_range) || needs_quality)
     return withIdealRadio(setting, protocol, 'The radio is ideal, because this radio depends on the network.')
   if (!risksMessageStorm(protocol)) return setting
   return withoutLoss(setting, protocol, `loss can cause a message storm in ${protocol.title}`)

@@ -89,7 +89,7 @@ def test_the_device_has_its_direct_neighbours_and_settings_and_changes_nothing_e
     bare = read(NODES)
     for file in (read(SECTIONS, printed), read(SECTIONS)):
         assert device(file) == measured | {"radio": {"preset": "medium-fast", "tx_dbm": 19}, "hop_limit": 5}
-        assert file.topology.model_copy(update={"device": None}) == bare.topology
+        assert file.topology.model_copy(update={"device": bare.topology.device}) == bare.topology
         assert notes(file, "values of snr")[0].endswith(": 4")
         stored = load_topology(file.topology.model_dump(mode="json"))
         assert to_explicit(stored.build()).device == file.topology.device
@@ -97,7 +97,7 @@ def test_the_device_has_its_direct_neighbours_and_settings_and_changes_nothing_e
 
 
 def test_no_owner_is_guessed():
-    assert device(read(NODES)) is None
+    assert device(read(NODES)) == {}
     assert "does not say which node is the device" in notes(read(NODES), "heard directly: 4")[0]
     assert "node" not in device(read(SECTIONS | {"My info": {"myNodeNum": 99}}))
     unplaced = read(SECTIONS | {"My info": {"myNodeNum": 8}})
