@@ -37,7 +37,7 @@ TOPOLOGIES = {
     "builtin": {"kind": "builtin", "name": "psvr-fig5"},
     "links": LISTED,
     "positions": PLACED,
-    "range": PLACED | {"links": [], "range_m": 11},
+    "range": PLACED | {"links": [], "range_m": 11, "to_scale": True},
     "quality": LISTED | {"quality": [[0.6, 0.7], [1, 0.95], [0.98, 1], [1, 1], [1, 0.98]]},
     "trace": LISTED | {"trace": {"ratios": [[[0, 1, 1], [100, 0.7, 0.8], [5000, 1, 1]], *[[[0, 1, 1]]] * 4]}},
     "snr": LISTED | {"snr": [[20, 18]] * 5},
