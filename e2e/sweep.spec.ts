@@ -172,7 +172,7 @@ test.describe('a sweep', () => {
     const places = { a: [0, 1], b: [1, 0], c: [1, 2], d: [2, 1], e: [3, 1], f: [4, 1] }
     const nodes = Object.entries(places).map(([id, [x, y]]) => ({ id, x, y, name: id === 'e' ? TAIL : id }))
     const links = ['ab', 'ac', 'bd', 'cd', 'de', 'ef'].map((ends) => ends.split(''))
-    const workload = { publishers: ['a'], subscribers: ['b', 'c', 'd', 'f'], rate_per_s: 1 }
+    const workload = { publishers: ['a'], subscribers: ['b', 'c', 'd', 'f'], start_s: 15 }
     const button = (name: string) => page.getByRole('button', { name, exact: true })
     const [map, heading] = [page.getByTestId('failure-map'), page.getByTestId('sweep-run')]
     const row = (name: string) => page.getByRole('row').filter({ has: button(name) })
@@ -366,6 +366,40 @@ test.describe('a sweep', () => {
     await page.getByRole('button', { name: 'Run 26 runs' }).click()
     await expect(page.getByTestId('sweep-done')).toHaveText('26 of 26 runs', { timeout: 200_000 })
     expect(await stored()).toEqual({ ...before, repetitions: 13 })
+  })
+
+  test('keeps its traffic automatic, so that a longer run gets more publications @slow', async ({ page }) => {
+    const workload = { publishers: ['0'], subscribers: ['2'], publications: 'periodic' }
+    const field = (name: string) => page.getByRole('spinbutton', { name })
+    /** Runs the form's sweep, and returns its stored scenario and the deliveries that its first run expects. */
+    const runFor = async (seconds: number): Promise<[object, number]> => {
+      await field('A run lasts').fill(String(seconds))
+      await page.getByTestId('sweep-start').click()
+      await expect(page.getByTestId('sweep-state')).toHaveText('Complete. No run failed.', {
+        timeout: 200_000,
+      })
+      const at = `/api/sweeps/${new URL(page.url()).pathname.split('/').pop()}`
+      const { base: stored } = await (await page.request.get(`${at}/document`)).json()
+      const [header, row] = (await (await page.request.get(`${at}/rows.csv`)).text())
+        .replaceAll('"', '')
+        .split('\n')
+      return [stored, Number(row!.split(',')[header!.split(',').indexOf('expected')])]
+    }
+    await page.goto('/')
+    await live(page)
+    const line = { version: 1, topology: { kind: 'line', n: 3 }, protocol: { name: 'flooding' }, workload }
+    await openScenario(page, line)
+    await page.getByRole('button', { name: 'Sweep' }).click()
+    await page.getByRole('button', { name: 'Your own question' }).click()
+    await field('Seeds').fill('2')
+    await expect(field('Traffic starts at')).toHaveAttribute('placeholder', 'automatic: 40 s')
+    await expect(field('A run lasts')).toHaveAttribute('placeholder', 'automatic: 340 s')
+
+    // One publication every 10 s, from 40 s on.
+    expect(await runFor(60)).toEqual([{ ...line, events: [], duration_s: 60 }, 2])
+    await expect(page.getByTestId('sweep-automatic')).toContainText('traffic from 40 s')
+    await page.getByRole('button', { name: 'All settings' }).click()
+    expect(await runFor(900)).toEqual([{ ...line, events: [], duration_s: 900 }, 86])
   })
 
   test('is cancelled while it runs, keeps what is done, and goes on from there @slow', async ({ page }) => {

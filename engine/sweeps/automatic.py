@@ -36,10 +36,11 @@ class AutomaticValues:
 
     def add(self, columns: Mapping[str, Sequence[Any]]) -> None:
         """Add the `AUTOMATIC_COLUMNS` of some rows. Failed runs and the rows of earlier formats have no values."""
-        texts = columns.get("automatic", ())
+        if not any(texts := columns.get("automatic", ())):
+            return
         for text in filter(None, dict.fromkeys(texts)):
             self.add_values(_parsed(text))
-        for point, seed, text in zip(columns["point"], columns["seed"], texts, strict=False):
+        for point, seed, text in zip(columns["point"], columns["seed"], texts, strict=True):
             if text is not None and point < COMPARED_POINTS and seed < self._end_seed:
                 self._times[point][seed] = {path: x for path, x in _parsed(text).items() if path in TIMES}
 

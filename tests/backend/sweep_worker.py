@@ -25,6 +25,7 @@ import pyarrow.parquet as pq
 from engine import ENGINE_VERSION
 from engine.run.batch import play_one
 from engine.sweeps import Folder, Plan, Sweep
+from engine.sweeps.forecast import foreseen_values
 from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.metrics import need_judges
 from engine.sweeps.problems import COLUMNS, Problems
@@ -105,6 +106,7 @@ def summarise(folder: Folder, sweep: Sweep, rows: list[dict[str, Any]]) -> None:
     reaches.add({name: [row.get(name) for row in rows] for name in ("point", *REACH_COLUMNS)})
     tree |= {"reach_warning": reaches.warning(), "points": reaches.added_to(points)}
     tree["incomparable"] = incomparable_points(sweep, sweep.points)
+    tree["automatic"] = foreseen_values(sweep)
     folder.write("summary.json", json.dumps({**tree, "differences": [], "truncated": False}).encode())
 
 

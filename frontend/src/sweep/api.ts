@@ -5,6 +5,7 @@ import { socketUrl } from '../wire/connection'
 import type {
   Job,
   MetricMoment,
+  SweepAutomatic,
   SweepAvailability,
   SweepDots,
   SweepEstimate,
@@ -47,6 +48,8 @@ export const sweepsApi = {
     withKey<SweepEstimate>('/api/sweeps/estimate', { ...post(document), signal }, false),
   values: (document: SweepDocument, path: string) =>
     json<SweepValues>(`/api/sweeps/values?path=${part(path)}`, post(document)),
+  automatic: (document: SweepDocument, signal: AbortSignal | null = null) =>
+    json<SweepAutomatic>('/api/sweeps/automatic', { ...post(document), signal }),
   start: (document: SweepDocument) => withKey<Job>('/api/sweeps', post(document)),
   all: () => asVisitor<Job[]>('/api/sweeps'),
   job: (id: string) => asVisitor<Job>(at(id)),

@@ -1,14 +1,14 @@
 /** Holds the scenario that a sweep varies. It comes from the current run or a copied sweep, with the form's changes. */
 import { generatorsOf } from '../setup/network/generators'
 import { withoutExpectation } from '../run/counterexample'
-import { radioModels } from '../run/radios'
 import { run } from '../run/run.svelte'
-import { needsLongPeriods, radioOf, sleeps, withoutDefaults } from '../run/scenario'
+import { sampleWorkload, servedAmong } from '../run/sampleTraffic'
+import { withoutDefaults } from '../run/scenario'
 import type { Scenario, ScenarioEvent } from '../run/scenario'
-import { fieldsWith } from '../wire/schema'
 import type { Schema } from '../wire/schema'
+import { valueAt } from './document'
 import { eventText } from './questions/fault'
-import { usualDuration, usualTraffic } from './traffic'
+import { withTimes } from './times'
 import { writtenNetwork } from './writtenNetwork.svelte'
 
 /** Returns the scenario with other faults. After a colon, its name may describe a fault, which must not stay. */
@@ -27,23 +27,19 @@ function withFaults(scenario: Scenario, faults: ReadonlyMap<ScenarioEvent, Scena
   }
 }
 
-/** Returns a radio with long periods without its default settings, which other MACs on an axis would refuse. */
-function shortRadio(scenario: Scenario, schema: Schema | null): Partial<Scenario> {
-  const radio = radioOf(scenario)
-  const model =
-    schema && needsLongPeriods(scenario) && radioModels(schema).find(({ name }) => name === radio.kind)
-  if (!model) return {}
-  const defaults = new Map(fieldsWith(model, radio).map(({ name, start }) => [name, start]))
-  return { radio: Object.fromEntries(Object.entries(radio).filter(([name, x]) => x !== defaults.get(name))) }
+/** Returns the sample traffic. Its subscribers are a share, which suits every network on an axis. */
+function workloadFor(scenario: Scenario): Record<string, unknown> {
+  const nodes = servedAmong(scenario, run.world.n)
+  const { publishers, publications } = sampleWorkload(nodes)
+  return { publishers, publications, subscribers: { share: nodes < 10 ? 0.5 : 0.2 } }
 }
 
 export class BaseScenario {
   schema = $state.raw<Schema | null>(null)
   /** The scenario of the copied sweep, or null to use the current run. */
   private copied = $state.raw<Scenario | null>(null)
-  /** undefined: as usual for the run. */
-  private chosenDuration = $state<number | null | undefined>()
-  private chosenWarmup = $state<number | null | undefined>()
+  /** The times and the rate that the user has typed, by their paths. Null stands for a cleared field. */
+  private chosenTimes = $state.raw<Readonly<Record<string, number | null>>>({})
   /** Whether automatic traffic was added to a run without any. */
   traffic = $state(false)
   /** Without the events of the run, whose nodes other networks do not have. */
@@ -63,9 +59,6 @@ export class BaseScenario {
     (this.original?.events ?? []).flatMap((event) => this.chosenFaults.get(event) ?? []),
   )
   readonly ofThisRun = $derived(this.copied === null)
-  /** The factor by which the radio of the current run stretches all times. */
-  readonly timeScale = $derived(this.ofThisRun ? run.timeScale : 1)
-  readonly hopScale = $derived(this.ofThisRun ? run.hopScale : 1)
   /** Every seed would make another network. */
   readonly random = $derived(
     this.schema !== null &&
@@ -82,52 +75,37 @@ export class BaseScenario {
 
   readonly document = $derived.by((): Scenario | null => {
     if (!this.source) return null
-    const { compare: _, warmup_s: __, ...source } = withoutExpectation(this.source)
+    const { compare: _, ...source } = withoutExpectation(this.source)
     const events = this.eventless ? [] : (source.events ?? [])
     const topology = (this.keepsNetwork && this.ownNetwork) || source.topology
     const protocol = this.ofThisRun ? withoutDefaults(source.protocol, run.protocol?.params) : source.protocol
-    const times = { duration_s: this.duration ?? 0, ...(this.warmup ? { warmup_s: this.warmup } : {}) }
-    const radio = this.ofThisRun && shortRadio(this.source, this.schema)
-    const document = { ...source, ...radio, protocol, topology, events, ...times }
-    // Measured time without traffic would overstate a battery life, and hide an exceeded duty cycle.
-    const used = radioOf(this.source)
-    const hasBudget = sleeps(used) || Boolean(used['battery_mah']) || Number(used['duty_cycle'] ?? 1) < 1
-    const from_s = hasBudget ? times.warmup_s : 0
-    return this.traffic
-      ? { ...document, workload: usualTraffic(document.duration_s, run.world.n, this.timeScale, from_s) }
-      : document
+    const document: Scenario = { ...source, protocol, topology, events }
+    // A session can go on beyond its duration, but the runs of a sweep must include its commands.
+    const isOutlasted = this.ofThisRun && events.some(({ t = 0 }) => t >= (source.duration_s ?? Infinity))
+    const times = { ...(isOutlasted && { duration_s: null }), ...this.chosenTimes }
+    return withTimes(this.traffic ? { ...document, workload: workloadFor(document) } : document, times)
   })
   /** Events that come too late to happen. */
   readonly late = $derived(
-    (this.document?.events ?? []).filter(({ t = 0 }) => t >= (this.duration ?? Infinity)).length,
+    (this.document?.events ?? []).filter(({ t = 0 }) => t >= (this.document?.duration_s ?? Infinity)).length,
   )
 
-  /** How long a run lasts, virtual s. */
-  get duration(): number | null {
-    if (this.chosenDuration !== undefined) return this.chosenDuration
-    return this.copied?.duration_s ?? (run.scenario && usualDuration(run.scenario, this.timeScale))
+  /** Returns the written value of one of the `TIMES`, or null if it is automatic. */
+  time(path: string): number | null {
+    return (valueAt(this.document, path) as number | undefined) ?? null
   }
 
-  set duration(seconds: number | null) {
-    this.chosenDuration = seconds
+  chooseTime(path: string, value: number | null): void {
+    this.chosenTimes = { ...this.chosenTimes, [path]: value }
   }
 
-  /** The virtual seconds at the start of a run that the metrics leave out. */
-  get warmup(): number | null {
-    return this.chosenWarmup === undefined ? (this.source?.warmup_s ?? 0) : this.chosenWarmup
-  }
-
-  set warmup(seconds: number | null) {
-    this.chosenWarmup = seconds
-  }
-
-  /** Replaces the event with this index by a fault at the same time. */
-  chooseFault(index: number, fault: ScenarioEvent): void {
+  /** Replaces the event with this index by a fault. It keeps its time, unless `t` is given. */
+  chooseFault(index: number, fault: ScenarioEvent, t = this.source?.events?.[index]?.t ?? 0): void {
     const event = this.original?.events?.[index]
     if (!event) return
     const chosen = new Map(this.chosenFaults)
-    if (eventText(fault) === eventText(event)) chosen.delete(event)
-    else chosen.set(event, { ...fault, t: event.t ?? 0 })
+    if (eventText(fault) === eventText(event) && t === (event.t ?? 0)) chosen.delete(event)
+    else chosen.set(event, { ...fault, t })
     this.chosenFaults = chosen
   }
 
@@ -135,7 +113,7 @@ export class BaseScenario {
   start(copied: Scenario | null): void {
     this.copied = copied
     this.chosenFaults = new Map()
-    this.chosenDuration = this.chosenWarmup = undefined
+    this.chosenTimes = {}
     this.traffic = this.eventless = this.sameNetwork = this.isStored = false
   }
 }

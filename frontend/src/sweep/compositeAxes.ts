@@ -5,8 +5,8 @@ import { checkNumber } from '../util/numberRange'
 import { generatorsOf } from '../setup/network/generators'
 import type { Generator } from '../setup/network/generators'
 import { presetsOf, radioModels, radioName } from '../run/radios'
-import { radioFacts, needsLongPeriods, radioOf } from '../run/scenario'
-import type { Scenario, Topology } from '../run/scenario'
+import { radioOf } from '../run/scenario'
+import type { Radio, Scenario, Topology } from '../run/scenario'
 import type { Schema } from '../wire/schema'
 import type { CatalogueEntry } from '../wire/messages.gen'
 import type { Option } from './document'
@@ -83,9 +83,13 @@ function sized({ kind, settings, counted }: Generator, n: number, degree: number
 
 // --- radios
 
-/** The presets of all radios. */
-export function radioOptions(base: Scenario, schema: Schema, networks: readonly CatalogueEntry[]): Option[] {
-  const own = radioOf(base)
+/** The presets of all radios, after the scenario's written radio. `own` is that radio with its automatic values. */
+export function radioOptions(
+  base: Scenario,
+  schema: Schema,
+  networks: readonly CatalogueEntry[],
+  own: Radio = radioOf(base),
+): Option[] {
   const models = radioModels(schema)
   const metric = hasSignals(base.topology) || inMetres(base.topology, schema, networks)
   const others = models.flatMap((model): Option[] => {
@@ -98,11 +102,12 @@ export function radioOptions(base: Scenario, schema: Schema, networks: readonly 
       value: onMeshOf(base, radio, models),
       label: title,
       usual: i === 0 && !needs,
-      ...(radioFacts(radio).has_long_periods && !needsLongPeriods(base) && { note: 'needs long periods' }),
       ...(needs ? { note: needs } : {}),
     }))
   })
-  return withOwn({ value: own, label: radioName(own, models), note: 'its own', usual: true }, others)
+  // A kind that is ticked in this list is chosen, so it must not change with a network on another axis.
+  const value = radioOf(base).kind === own.kind ? radioOf(base) : own
+  return withOwn({ value, label: radioName(own, models), note: 'its own', usual: true }, others)
 }
 
 /** Whether positions are in metres, which some radios need. */

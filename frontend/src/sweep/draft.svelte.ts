@@ -2,12 +2,13 @@
 import { api, asProblem } from '../wire/api'
 import { debounce } from '../util/debounce'
 import { checkNumber, SEED } from '../util/numberRange'
-import { valuesBelow } from '../run/automatic'
 import { run } from '../run/run.svelte'
 import type { CatalogueEntry, Job, Problem, Protocol, SweepEstimate } from '../wire/messages.gen'
 import { sweepsApi } from './api'
+import { firstValues } from './automatic'
+import type { Ranges } from './automatic'
 import { BaseScenario } from './baseScenario.svelte'
-import { isSameValue } from './compositeAxes'
+import { canonicalJson, isSameValue } from './compositeAxes'
 import { lengthOf, pathOf, pathsOf, runsOf, valueAt, withChanges, withOnly } from './document'
 import type { Axis, PlainAxis, SweepDocument, ZipAxis } from './document'
 import { failureAxisOf } from './failures/axis'
@@ -23,7 +24,7 @@ import {
 } from './measures'
 import { candidates, editable, inProportion, proposal } from './proposals'
 import { defaultTitle, FAILURE_QUESTION } from './title'
-import { missingTraffic, withTimeToArrive } from './traffic'
+import { missingTraffic } from './traffic'
 
 const REPETITIONS = 60
 const SETTLED_MS = 400
@@ -63,6 +64,8 @@ export class Draft {
   /** Why a field cannot vary. */
   refusal = $state.raw<{ path: string; reason: string } | null>(null)
 
+  /** What the server will choose for the omitted settings; empty: not known yet. */
+  automatic = $state.raw<Ranges>({})
   estimate = $state.raw<SweepEstimate | null>(null)
   /** Measures that the server offers; empty: not known yet. */
   measurable = $state.raw<string[]>([])
@@ -84,7 +87,7 @@ export class Draft {
           this.protocols,
           this.networks,
           this.scenario.ofThisRun ? run.world.ids : [],
-          this.scenario.ofThisRun ? valuesBelow(run.automatic, 'protocol.params') : {},
+          this.scenario.ofThisRun ? run.automatic : firstValues(this.automatic),
         )
       : [],
   )
@@ -128,9 +131,7 @@ export class Draft {
       ...this.rest,
       version: 1,
       name: this.name.trim() || this.defaultTitle,
-      base: this.scenario.ofThisRun
-        ? withTimeToArrive(this.base, pathsOf(this.axes), this.scenario.hopScale)
-        : this.base,
+      base: this.base,
       axes: this.axes,
       repetitions: checkNumber(SEEDS, this.repetitions) ? 0 : Number(this.repetitions),
       first_seed: this.firstSeed ?? 0,
@@ -157,13 +158,17 @@ export class Draft {
     const { repetitions } = this.document
     return repetitions > stored.repetitions && isSameValue(this.document, { ...stored, repetitions })
   })
+  /** The parts of the document on which its automatic values depend. It is text, so equal parts cause no new request. */
+  readonly settings = $derived(
+    this.base ? canonicalJson([this.base, this.axes, this.document?.first_seed]) : '',
+  )
   readonly runs = $derived(this.document ? runsOf(this.document) : 0)
   readonly hasErrors = $derived(Object.keys(this.errors).length > 0)
   /** What the user has to do before the sweep can run; empty: nothing. */
   readonly obstacle = $derived.by(() => {
     if (!this.document) return 'The run is still loading.'
     if (this.hasErrors) return 'Some values cannot be read.'
-    if ((this.scenario.duration ?? 0) <= 0) return 'Say how long a run lasts.'
+    if ((this.base?.duration_s ?? 1) <= 0) return 'Say how long a run lasts, or clear that field.'
     if (this.document.repetitions < 1) return 'Choose a whole number of seeds, from 1 to 1,000,000.'
     if (checkNumber(SEED, this.firstSeed)) return 'Choose a first seed, which is a whole number from 0.'
     return this.axes.length || this.document.repetitions > 1
@@ -325,6 +330,7 @@ export class Draft {
     this.unfolded = null
     const { version: _, name, base, axes, repetitions, first_seed, compare, metrics, ...rest } = document
     this.scenario.start(base)
+    this.automatic = {}
     this.axes = axes
     this.compare = compare ?? null
     this.metrics = metrics
@@ -381,6 +387,16 @@ export class Draft {
       cancel()
       this.estimate = this.problem = null
     }
+  }
+
+  /** Requests the automatic values after a short delay; returns a function that cancels the request. */
+  requestAutomatic(): () => void {
+    return debounce(async (signal) => {
+      if (!this.document) return
+      // The estimate says what is wrong.
+      const answer = await sweepsApi.automatic({ ...this.document, repetitions: 1 }, signal).catch(() => null)
+      if (!signal.aborted) this.automatic = answer?.values ?? {}
+    }, SETTLED_MS)
   }
 
   /** Starts the sweep, by default with the seeds of the form. */

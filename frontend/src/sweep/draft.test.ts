@@ -80,3 +80,20 @@ it('fields that are chosen before the server answers are all tried, and the swee
   await Promise.all(added)
   expect([pathsOf(draft.axes), draft.refusal?.path, draft.ready]).toEqual([['b', 'c'], 'a', true])
 })
+
+it('the form writes only the times that the user types, and a cleared time is automatic again', () => {
+  const base = { topology: BASE.topology, protocol: BASE.protocol, workload: { publishers: 2 }, events: [] }
+  const draft = new Draft()
+  draft.copyDocument(asSweep({ base, axes: [LOSS], repetitions: 5 }))
+  expect([draft.document?.base, draft.ready]).toEqual([base, true])
+  draft.scenario.chooseTime('duration_s', 900)
+  draft.scenario.chooseTime('workload.rate_per_s', 0.1)
+  expect(draft.document?.base).toEqual({
+    ...base,
+    duration_s: 900,
+    workload: { publishers: 2, rate_per_s: 0.1 },
+  })
+  draft.scenario.chooseTime('duration_s', null)
+  draft.scenario.chooseTime('workload.rate_per_s', null)
+  expect(draft.document?.base).toEqual(base)
+})

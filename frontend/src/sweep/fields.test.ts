@@ -259,7 +259,7 @@ it('varies the hello period around the timeout that automatic link selection has
     param({ name: 'timeout_s', kind: 'float', default: 3.2, role: 'timeout', multiple_of: 'hello_s' }),
   ]
   const [hello, timeout] = fieldsToVary(base, schema, [protocol('psvr', 'PSVR', { params })], [], [], {
-    timeout_s: 19.2,
+    'protocol.params.timeout_s': 19.2,
   }).filter(({ path }) => path.startsWith('protocol.params.'))
   expect(timeout).toMatchObject({ base: 19.2, isAutomatic: true })
   expect(suggestedAxis(hello!)).toMatchObject({

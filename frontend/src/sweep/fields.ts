@@ -1,7 +1,9 @@
 /** Finds the fields of a scenario that a sweep can vary, from the schema and the protocol. */
+import { filledIn } from '../run/automatic'
+import type { Automatic } from '../run/automatic'
 import { mobilityOf } from '../run/mobility'
 import { isNumeric, paramValue } from '../run/paramText'
-import { radioFacts, isSelectable, radioOf } from '../run/scenario'
+import { radioFacts, radioOf } from '../run/scenario'
 import type { Radio, Scenario } from '../run/scenario'
 import { checkField, fieldsOf, fieldsWith, resolve, titleOf, variants } from '../wire/schema'
 import type { Schema, SchemaField, Variant } from '../wire/schema'
@@ -28,7 +30,7 @@ export interface SweepField {
   options: Option[]
   /** Value in the base scenario. */
   base: unknown
-  /** Automatic link selection may choose the value, unless an axis sets it. */
+  /** The scenario omits the field, and `base` is its automatic value. */
   isAutomatic?: boolean
   help: string
   /** Parameters with a longer time that must stay a multiple of this one, and their present values. */
@@ -57,17 +59,18 @@ const NUMBERS: Omit<SweepField, 'path' | 'title' | 'group' | 'base'> = {
 
 /**
  * Returns all fields of the scenario that a sweep can vary, the network first. `networks` are the built-in networks, and
- * `nodes` are the ids of the scenario's nodes, if they are known. `selected` has the parameters that automatic link
- * selection has chosen, which are in effect instead of their defaults.
+ * `nodes` are the ids of the scenario's nodes, if they are known. `automatic` has the values that the server has
+ * chosen for the fields that `written` omits.
  */
 export function fieldsToVary(
-  base: Scenario,
+  written: Scenario,
   schema: Schema,
   protocols: readonly Protocol[],
   networks: readonly CatalogueEntry[] = [],
   nodes: readonly string[] = [],
-  selected: Readonly<Record<string, unknown>> = {},
+  automatic: Automatic = {},
 ): SweepField[] {
+  const base = filledIn(written, automatic)
   const protocol = protocols.find((p) => p.name === base.protocol.name)
   const part = (property: string, name: string): SchemaField[] =>
     variants(schema, schema.properties?.[property]).find((v) => v.name === name)?.fields ?? []
@@ -75,15 +78,13 @@ export function fieldsToVary(
   const radio = radioOf(base)
   const radioModel = radioModels(schema).find(({ name }) => name === radio.kind)
   const busy = typeof base['workload'] === 'object' && base['workload'] !== null
-  return [
-    compositeField('topology', 'Network', networkOptions(base, schema, networks), NETWORKS_HELP),
+  const all = [
+    compositeField('topology', 'Network', networkOptions(written, schema, networks), NETWORKS_HELP),
     ...fields('topology', 'Network', part('topology', base.topology.kind), base),
-    ...(protocols.length > 1 ? [protocolField(base, protocols)] : []),
-    ...(protocol?.params ?? []).flatMap(
-      (p) => (protocol && paramField(p, protocol, base, nodes, selected)) ?? [],
-    ),
-    compositeField('radio', 'Radio', radioOptions(base, schema, networks), RADIOS_HELP),
-    ...macField(radioModel, radio),
+    ...(protocols.length > 1 ? [protocolField(written, protocols)] : []),
+    ...(protocol?.params ?? []).flatMap((p) => (protocol && paramField(p, protocol, base, nodes)) ?? []),
+    compositeField('radio', 'Radio', radioOptions(written, schema, networks, radio), RADIOS_HELP),
+    ...macField(radioModel, radio, radioOf(written)),
     ...fields(
       'radio',
       'Radio',
@@ -100,6 +101,8 @@ export function fieldsToVary(
       base,
     ),
   ]
+  const isAutomatic = (path: string): boolean => path in automatic && valueAt(written, path) === undefined
+  return all.map((field) => (isAutomatic(field.path) ? Object.assign(field, { isAutomatic: true }) : field))
 }
 
 /** Converts the schema fields under the path `at` to sweep fields, omitting those that cannot vary. */
@@ -109,7 +112,7 @@ function fields(at: string, group: string, found: readonly SchemaField[], base: 
     const given = valueAt(base, path)
     // Leave out unset fields: a network has either a degree or a range.
     const unset = field.optional && (given === undefined || given === null)
-    if (NOT.has(field.name) || (unset && group !== 'Traffic')) return []
+    if (NOT.has(field.name) || (unset && !['Traffic', 'Run'].includes(group))) return []
     // Numbers can vary, but not the ids of nodes, or the ends of a range.
     const value = given ?? field.start
     if (Array.isArray(value) || (field.kind === 'nodes' && typeof value === 'string')) return []
@@ -117,14 +120,11 @@ function fields(at: string, group: string, found: readonly SchemaField[], base: 
   })
 }
 
-/**
- * Returns the field for a MAC that needs long periods, because these also work with the other MACs. It offers the MACs
- * that accept all settings of the radio.
- */
-function macField(model: Variant | undefined, radio: Radio): SweepField[] {
+/** Returns the field for the MAC of a sleeping radio. It offers the MACs that accept all `written` settings. */
+function macField(model: Variant | undefined, radio: Radio, written: Radio): SweepField[] {
   const field = model?.fields.find(({ name }) => name === 'mac')
   if (!field || !radioFacts(radio).has_long_periods) return []
-  const given = Object.keys(radio).filter((name) => name !== 'kind')
+  const given = Object.keys(written).filter((name) => name !== 'kind')
   const choices = field.choices.filter(({ value: mac }) => {
     const accepted = fieldsWith(model, { mac }).filter((one) => !checkField(one, radio[one.name]))
     return given.every((name) => accepted.some((one) => one.name === name))
@@ -160,7 +160,8 @@ function asVary(field: SchemaField, path: string, group: string, given: unknown)
 
 const NETWORKS_HELP =
   'Built-in networks, and networks of this size that are generated anew for every seed. Each network must contain the nodes that the scenario names.'
-const RADIOS_HELP = 'Complete radio models. The protocol keeps its timers, so set them for the slowest radio.'
+const RADIOS_HELP =
+  'Complete radio models. Automatic timers follow the radio. Slow radios need a rate that you choose.'
 
 /** Returns the field whose options replace a whole part of the scenario, such as the network. */
 function compositeField(path: string, title: string, options: Option[], help: string): SweepField {
@@ -205,11 +206,10 @@ function paramField(
   { layers, params }: Protocol,
   base: Scenario,
   nodes: readonly string[],
-  selected: Readonly<Record<string, unknown>>,
 ): SweepField | null {
   // The form offers the nodes of a class, but not the root or the brokers of a declared protocol.
   if (p.kind === 'node' && (p.role || (p.default === '*' && !p.is_set))) return null
-  const now = (of: Param): unknown => selected[of.name] ?? paramValue(base.protocol.params, of)
+  const now = (of: Param): unknown => paramValue(base.protocol.params, of)
   const choices = p.choices.map(({ value }) => ({ value, label: value.replaceAll('-', ' ') }))
   const longer = params.filter(({ multiple_of }) => multiple_of === p.name)
   const layer = layers.find(({ name }) => name === p.layer)?.title ?? ''
@@ -227,8 +227,6 @@ function paramField(
     ...(p.kind !== 'choice' && !isNumeric(p) && { listed: p }),
     ...((p.kind === 'node' || p.kind === 'text') && { examples: examplesOf(p, now(p), nodes) }),
     base: now(p),
-    isAutomatic:
-      isSelectable(p) && base.link_selection !== 'off' && base.protocol.params?.[p.name] === undefined,
     help: [layer && `${layer}.`, p.help].filter(Boolean).join(' '),
     along: longer.map((of) => ({ path: `protocol.params.${of.name}`, base: Number(now(of)) })),
   }
@@ -295,4 +293,3 @@ export function titleOfPath(
 }
 
 export const SEEDS = { lo: 1, hi: 1_000_000, integer: true }
-export const DURATION = { lo: 1, hi: 1_000_000 }

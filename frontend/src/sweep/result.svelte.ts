@@ -23,6 +23,7 @@ import { FailureMaps } from './failures/maps.svelte'
 import { fieldsToVary, titleOfPath } from './fields'
 import type { Progress } from './finding'
 import { sweepPage } from '../state/sweepPage.svelte'
+import { filledIn } from '../run/automatic'
 import { measureOf, defaultMeasures, importantFirst, successorOf, protocolsOnAxes } from './measures'
 import type { Measure } from './measures'
 import { dimensionsOf } from './dimensions'
@@ -138,8 +139,15 @@ export class Result {
     const roles = this.view && rolesOf(this.view)
     return { x: this.dim(roles?.x), series: this.dim(roles?.series), facet: this.dim(roles?.facet) }
   })
+  /** The kind of radio that was chosen, which tells whether the runs can lose frames. */
+  private readonly radioKind = $derived(this.summary?.automatic?.['radio.kind']?.[0])
+  private readonly effective = $derived(
+    this.document && this.radioKind
+      ? { ...this.document, base: filledIn(this.document.base, { 'radio.kind': this.radioKind }) }
+      : this.document,
+  )
   readonly maps: FailureMaps = new FailureMaps(() => ({
-    document: this.document,
+    document: this.effective,
     schema: this.schema,
     dims: this.dims,
     view: this.view,

@@ -4,11 +4,11 @@
  * One session serves all runs: the server restarts it with each scenario. Its requests are made one after the other, and
  * each run gets a new connection, so that no message about an earlier run can reach the pictures.
  */
-import { asScenario } from '../run/scenario'
 import { debounce } from '../util/debounce'
 import { asProblem, json, part, post, request, tokens } from '../wire/api'
 import type { Created, MetricMoment, Problem, SweepRun } from '../wire/messages.gen'
 import { sweepsApi } from './api'
+import { scenarioOf } from './automatic'
 import { Replay } from './replay.svelte'
 import { replayTimes } from './replayTimes'
 
@@ -39,7 +39,7 @@ export class RunSession {
     let replay: Replay | undefined
     const open = async (signal: AbortSignal): Promise<void> => {
       try {
-        let goal = this.isQuick ? (asScenario(run.document).duration_s ?? 0) : 0
+        let goal = this.isQuick ? (scenarioOf(run).duration_s ?? 0) : 0
         let session = await this.start(run, goal, signal).catch((error: unknown) => {
           // The end may lie beyond the server's limit on virtual time.
           if (asProblem(error).path !== 'from_s') throw error

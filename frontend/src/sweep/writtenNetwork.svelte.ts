@@ -1,6 +1,8 @@
 /** Has the server expand a generated network into a list of nodes and links, so that every seed uses the same network. */
 import type { Scenario, Topology } from '../run/scenario'
 import { api } from '../wire/api'
+import { sweepsApi } from './api'
+import { asSweep } from './document'
 
 export interface WrittenNetwork {
   topology: Topology
@@ -18,10 +20,19 @@ export const cachedNetwork = ({ topology, seed }: Scenario): WrittenNetwork | nu
 export const writtenNetwork = (scenario: Scenario): Topology | null =>
   cachedNetwork(scenario)?.topology ?? null
 
+/** Returns the topology with the area that it has on the scenario's radio, because a list of nodes has fixed positions. */
+async function withArea({ version, seed = 1, topology, radio, mobility }: Scenario): Promise<Topology> {
+  if (!radio || !topology['mean_degree'] || topology['side_m']) return topology
+  const base = { version, topology, radio, mobility, protocol: { name: 'flooding' } }
+  const { values } = await sweepsApi.automatic(asSweep({ base, first_seed: seed }))
+  const [side_m] = values['topology.side_m'] ?? []
+  return side_m ? { ...topology, side_m } : topology
+}
+
 /** Fetches the scenario's network as a list of nodes and links, and caches it. Throws ApiError. */
 export async function writeNetwork(from: Scenario): Promise<void> {
-  const { version, seed = 1, topology, protocol, duration_s } = from
-  const text = JSON.stringify({ version, seed, topology, protocol, duration_s })
+  const { version, seed = 1, protocol } = from
+  const text = JSON.stringify({ version, seed, topology: await withArea(from), protocol })
   const written = await api.upload(new File([text], 'scenario.json'))
   latest = { from, topology: written.topology as Topology, links: written.drawing.links }
 }

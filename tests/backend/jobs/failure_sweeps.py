@@ -29,7 +29,14 @@ def runs(document):
 
 def cut_off(base):
     """Return by node the share of the other nodes' pairs that have no path without it. All publishers publish alike."""
-    graph, workload = nx.Graph(base["topology"]["links"]), base["workload"]
+    graph, commands = (
+        nx.Graph(base["topology"]["links"]),
+        {"publishers": "publish", "subscribers": "subscribe"},
+    )
+    workload = base.get("workload") or {
+        role: {event["node"] for event in base["events"] if event["do"] == command}
+        for role, command in commands.items()
+    }
     pairs = [(p, s) for p in workload["publishers"] for s in workload["subscribers"] if p != s]
 
     def share(node):

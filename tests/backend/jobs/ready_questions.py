@@ -24,6 +24,8 @@ from engine.radios.unit_disk import UnitDisk
 from engine.run.batch import columns
 from engine.run.setup.checks import checked
 from engine.scenario.scenario import as_document, load_scenario
+from engine.sweeps import load_sweep
+from engine.sweeps.forecast import foreseen_values
 from engine.sweeps.incomparable import incomparable_points
 from engine.sweeps.metrics import null_is_unhealed
 from engine.sweeps.reach import Reaches
@@ -124,7 +126,7 @@ def starts():
         found.append({
             "group": group, "title": title, "scenario": as_document(scenario), "ids": network.ids,
             "links": network.links, "judged": bool(registry.protocol(scenario.protocol.name).judged),
-            "written": written,
+            "written": written, "radio": scenario.radio.model_dump(mode="json"),
         })  # fmt: skip
     protocols = [registry.describe(spec) for spec in registry.BUILT_IN.values()]
     return {"starts": found, "protocols": protocols, "schema": schema("scenario")}
@@ -194,10 +196,15 @@ def simulate(document):
     return {"rows": rows, "summary": summary}
 
 
+def automatic(document):
+    """Return the automatic values of a sweep, as the server tells them to the web UI."""
+    return foreseen_values(load_sweep(document, checked=True))
+
+
+TASKS = {"check": check, "simulate": simulate, "automatic": automatic}
+
 if __name__ == "__main__":
     if sys.argv[1] == "starts":
         json.dump(starts(), sys.stdout)
     else:
-        json.dump(
-            list(map({"check": check, "simulate": simulate}[sys.argv[1]], json.load(sys.stdin))), sys.stdout
-        )
+        json.dump(list(map(TASKS[sys.argv[1]], json.load(sys.stdin))), sys.stdout)

@@ -71,4 +71,4 @@ def test_events_give_roles_unless_the_subscription_ends_before_the_first_publica
 
 def test_a_run_with_an_invalid_workload_has_a_picture_without_roles(tmp_path):
     axis = {"path": "topology.n", "values": [6, 3]}
-    assert roles_in(tmp_path, [axis], workload={"publishers": ["5"]})[-1] == (None, None, None)
+    assert roles_in(tmp_path, [axis], workload=TIMES | {"publishers": ["5"]})[-1] == (None, None, None)

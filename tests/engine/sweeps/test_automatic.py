@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from backend.live.tracks.compared_scenario import AdaptedDocument
 from engine.core.errors import ScenarioError
 from engine.run.batch import play_one
 from engine.run.run import Run
@@ -144,6 +145,14 @@ def test_the_area_does_not_follow_the_settings_of_a_radio():
     radios = sweep_of(silent, ("radio", [LORA, weak, WPAN]))
     assert sides(radios) == [side_of(LORA), side_of(weak), side_of(weak)]
     assert "side_m" not in radios.document(2, engine="2.7.0")["topology"]
+
+
+def test_a_live_comparison_of_two_powers_keeps_the_area_too():
+    main = load_scenario(
+        BASE | {"topology": RANDOM, "radio": WPAN, "compare": [{"radio": WPAN | {"tx_dbm": -10}}]}
+    )
+    compared = AdaptedDocument(main, main.compare[0]).of(main)
+    assert compared.with_area().topology.side_m == side_of(WPAN)
 
 
 def test_a_row_records_the_shared_area_and_its_values_repeat_the_run():

@@ -1,7 +1,6 @@
 /** Recognises a sweep in which each node fails in turn, and finds the points that belong to one map. */
 import type { Scenario } from '../../run/scenario'
 import { maxBy } from '../../util/lists'
-import { TRAFFIC } from '../../wire/traffic.gen'
 import type { Dimension } from '../dimensions'
 import { isObject, lengthOf, pathsOf, plainAxes, pointsOf, valueAt, valuesOf } from '../document'
 import type { SweepDocument } from '../document'
@@ -83,7 +82,7 @@ export function periodOf(scenario: Scenario, { path }: FailureAxis): number | nu
   const times = [
     ...(scenario.events ?? []).flatMap((event) => (event.do === 'publish' ? Number(event.t) : [])),
     ...(isObject(workload) && workload['publishers'] !== 0
-      ? [workload['start_s'] ?? TRAFFIC.workload.start_s, workload['end_s']].map(Number)
+      ? [workload['start_s'], workload['end_s']].map(Number)
       : []),
   ]
   const last = maxBy(times, Number)

@@ -115,7 +115,8 @@ it.each<[Partial<Scenario>, number | null]>([
   ],
   [{ workload: { start_s: 4, end_s: 25 } }, null],
   [{ workload: { start_s: 5 } }, null],
-  [{ workload: { end_s: 50 }, events: [{ t: 30, do: 'note' }] }, 20],
+  [{ workload: { start_s: 30, end_s: 50 }, events: [{ t: 30, do: 'note' }] }, 20],
+  [{ workload: { end_s: 50 }, events: [{ t: 30, do: 'note' }] }, null],
   [{}, null],
 ])('the period after the failure with %j is %s', (fields, period_s) => {
   const document = sweep([failing('a')])

@@ -108,7 +108,7 @@
   {#each along as other (other.path)}
     <p class="help">{titleOfPath(other.path, draft.fields).title} changes with it: {shortAxis(other, 40)}</p>
   {/each}
-  {#if overrules}<p class="help">On weak links, these values overrule automatic link selection.</p>{/if}
+  {#if overrules}<p class="help">These values replace the automatic value.</p>{/if}
   {#if isVaried && (open || compared)}
     <label class="check help compare">
       <input

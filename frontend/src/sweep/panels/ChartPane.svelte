@@ -4,6 +4,7 @@
   import { plural, capitalise } from '../../util/format'
   import Popover from '../../ui/Popover.svelte'
   import { theme } from '../../util/theme.svelte'
+  import { rangeText } from '../automatic'
   import { averaging, leftOut } from '../averaging'
   import { specOf } from '../charts/spec'
   import { colorsOf, valueName } from '../dimensions'
@@ -56,7 +57,9 @@
     const size = typeof n === 'number' && !varied('topology', 'topology.n') ? plural(n, 'node') : ''
     const name = varied('protocol') || !result.protocol ? '' : `protocol ${result.protocol.title}`
     const network = varied('topology') || !scenario.name ? '' : `based on the run “${scenario.name}”`
-    const warmup = scenario.warmup_s && !varied('warmup_s') ? `after a warm-up of ${scenario.warmup_s} s` : ''
+    const warmups = result.summary?.automatic?.['warmup_s'] ?? [scenario.warmup_s]
+    const warmup =
+      warmups.some(Boolean) && !varied('warmup_s') ? `after a warm-up of ${rangeText(warmups, 's')}` : ''
     const repeated = seeds && `${plural(seeds, 'seed')} per point`
     return [network, size, name, warmup, repeated].filter(Boolean).join(', ')
   })

@@ -9,12 +9,13 @@
   import { isZip, pathOf, pathsOf, plainAxes } from '../document'
   import type { Axis } from '../document'
   import type { Draft } from '../draft.svelte'
-  import { DURATION, isOption, SEEDS, titleOfPath } from '../fields'
+  import { isOption, SEEDS, titleOfPath } from '../fields'
   import { axisOfOptions } from '../proposals'
   import type { FormPart } from '../sentence'
   import AxisBox from './AxisBox.svelte'
   import Choices from './Choices.svelte'
   import MeasurePicker from './MeasurePicker.svelte'
+  import TimeFields from './TimeFields.svelte'
 
   interface Props {
     draft: Draft
@@ -37,6 +38,7 @@
     const field = draft.field(path)
     if (field?.options.length) void draft.tryValues(field)
   })
+  $effect(() => (draft.settings ? draft.requestAutomatic() : undefined))
   const titleOf = (of: string) => titleOfPath(of, draft.fields)
   const id = $derived(part ? `sweep-${part}` : 'sweep')
   const shows = (...parts: FormPart[]): boolean => !part || parts.includes(part)
@@ -125,31 +127,7 @@
       </label>
     {/if}
   {/if}
-  {#if shows('seeds', 'events')}
-    {#if draft.has('duration_s')}<p class="help">The duration of a run is varied.</p>{:else}
-      <NumberField
-        id="{id}-duration"
-        label="A run lasts"
-        unit="s"
-        {...DURATION}
-        help={draft.scenario.late
-          ? `too short for ${plural(draft.scenario.late, 'event')} of the run`
-          : 'of simulated time'}
-        bind:value={draft.scenario.duration}
-      />
-    {/if}
-    {#if !draft.has('warmup_s')}
-      <NumberField
-        id="{id}-warmup"
-        label="Warm-up"
-        unit="s"
-        lo={0}
-        hi={DURATION.hi}
-        help="The metrics leave out this time at the start of a run."
-        bind:value={draft.scenario.warmup}
-      />
-    {/if}
-  {/if}
+  {#if shows('seeds', 'events')}<TimeFields {draft} {id} />{/if}
   <!-- Enter submits a form with several fields only if it has a button. -->
   <button hidden aria-label="Submit"></button>
 </form>

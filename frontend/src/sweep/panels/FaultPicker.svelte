@@ -1,6 +1,7 @@
-<!-- Lets the user replace each fault of a sweep by another fault at the same time. -->
+<!-- Lets the user replace each fault of a sweep by another fault, and change its time. -->
 <script lang="ts">
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
+  import NumberField from '../../ui/NumberField.svelte'
   import { secondsText } from '../../util/format'
   import { asProblem } from '../../wire/api'
   import type { Problem } from '../../wire/messages.gen'
@@ -8,6 +9,7 @@
   import type { Draft } from '../draft.svelte'
   import { faultChoices } from '../faultChoices'
   import { isFault } from '../questions/fault'
+  import { SECONDS } from '../times'
   import { cachedNetwork, writeNetwork } from '../writtenNetwork.svelte'
 
   /** Only so many of the last faults are listed. */
@@ -59,6 +61,16 @@
         {#each targets as { label }, i (i)}<option value={i}>{label}</option>{/each}
       </select>
     {/if}
+    {#if !paths.includes(`events.${index}.t`)}
+      <NumberField
+        id="sweep-fault-{index}"
+        label="It happens at"
+        {...SECONDS}
+        bind:value={
+          () => event.t ?? 0, (t) => typeof t === 'number' && draft.scenario.chooseFault(index, event, t)
+        }
+      />
+    {/if}
   </div>
 {/each}
 <ErrorMessage {problem} />
@@ -72,6 +84,9 @@
   h2 {
     width: 100%;
     margin: 0;
+  }
+  .fault > :global(.field) {
+    flex-basis: 100%;
   }
   select {
     flex: auto;

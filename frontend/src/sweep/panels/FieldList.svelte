@@ -31,8 +31,7 @@
     if (f.base === undefined || f.base === null) return ''
     if (isShare(f.path)) return asPercent(Number(f.base))
     const value = f.options.find((o) => isOption(f.path, o, f.base))?.label ?? valueText(f.base)
-    // Only for the current run is it known what automatic link selection has chosen.
-    return f.isAutomatic && !draft.scenario.ofThisRun ? `${value} or automatic` : value
+    return f.isAutomatic ? `automatic: ${value}` : value
   }
 </script>
 

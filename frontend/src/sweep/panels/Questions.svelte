@@ -1,6 +1,7 @@
 <!-- Shows the ready questions about the current run as rows, followed by the button for the user's own question. -->
 <script lang="ts">
   import { run } from '../../run/run.svelte'
+  import { radioOf } from '../../run/scenario'
   import { opening } from '../../state/open.svelte'
   import ErrorMessage from '../../ui/ErrorMessage.svelte'
   import Icon from '../../ui/Icon.svelte'
@@ -12,7 +13,8 @@
   import { answerTo, rememberSweep } from '../questions/answered'
   import { failureQuestion, whyNoFailures } from '../questions/failure'
   import { illustrationOf } from '../questions/illustration'
-  import { questionsAbout } from '../questions/questions'
+  import { KnownTimes } from '../questions/knownTimes.svelte'
+  import { hasTimes, questionsAbout } from '../questions/questions'
   import type { Question } from '../questions/questions'
   import { isMobile, needsWriting } from '../questions/setting'
   import { shapeOf } from '../questions/situation'
@@ -26,6 +28,7 @@
   let { refused, jobs }: { refused: boolean; jobs: Job[] } = $props()
 
   const launcher = new Launcher()
+  const times = new KnownTimes()
   let problem = $state.raw<Problem | null>(null)
 
   const network = $derived(shapeOf(run.world))
@@ -33,7 +36,7 @@
   const isRandom = $derived(run.scenario && schema && needsWriting(run.scenario, schema, network.nodes))
   const written = $derived(isRandom && run.scenario ? writtenNetwork(run.scenario) : null)
   const lacksNetwork = $derived(isRandom && !written)
-  const situation = $derived.by((): Situation | null => {
+  const situation = $derived.by((): Omit<Situation, 'automaticOf'> | null => {
     const { scenario, protocol } = run
     if (!run.welcomed || !scenario || !protocol || !schema || lacksNetwork) return null
     return {
@@ -43,22 +46,43 @@
       schema,
       judged: protocol.wholly_judged,
       now: run.present,
-      timeScale: run.timeScale,
+      radio: radioOf(run.effective),
       workloadNodes: run.workloadNodes,
       network,
       written,
     }
   })
-  const questions = $derived(situation ? questionsAbout(situation) : [])
-  const noFailures = $derived(situation && whyNoFailures(situation))
+  const built = $derived(
+    times.built((automaticOf) => {
+      if (!situation) return null
+      const whole = { ...situation, automaticOf }
+      const noFailures = whyNoFailures(whole)
+      return {
+        questions: questionsAbout(whole),
+        noFailures,
+        failure: noFailures ? null : failureQuestion(whole),
+      }
+    }),
+  )
+  const ready = $derived(built.missing.length ? null : built.result)
+  const questions = $derived(ready?.questions ?? [])
+  const noFailures = $derived(ready?.noFailures)
   // Only the web UI draws the map, so edited code, which is swept on the command line, does not get this question.
-  const offered = $derived([...questions, ...(situation && !noFailures ? [failureQuestion(situation)] : [])])
+  const offered = $derived([
+    ...questions,
+    ...(ready?.failure && hasTimes(ready.failure) ? [ready.failure] : []),
+  ])
   const usesThisNetwork = ({ document: { base } }: Question): boolean =>
     !isMobile(base) && base.topology === (written ?? run.scenario?.topology)
 
   $effect(() => {
     if (lacksNetwork && run.scenario)
       writeNetwork(run.scenario).catch((error: unknown) => (problem = asProblem(error)))
+  })
+
+  $effect(() => {
+    for (const document of built.missing)
+      times.fetch(document).catch((error: unknown) => (problem = asProblem(error)))
   })
 
   const ask = ({ document }: Question): Promise<void> =>

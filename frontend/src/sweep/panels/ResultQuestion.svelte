@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { SweepDocument } from '../document'
   import type { Result } from '../result.svelte'
+  import AutomaticNote from './AutomaticNote.svelte'
   import RunOffer from './RunOffer.svelte'
   import Sentence from './Sentence.svelte'
   import UntunedNote from './UntunedNote.svelte'
@@ -36,6 +37,7 @@
     recorded={result.metrics}
     onmeasure={measure}
   />
+  <AutomaticNote ranges={result.summary?.automatic ?? {}} fields={draft.fields} />
   <UntunedNote document={stored} />
   {#if draft.isRevised}
     <div class="changed">

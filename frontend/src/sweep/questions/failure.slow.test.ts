@@ -29,7 +29,16 @@ function lossy(nodes: number, links: [number, number][]): SweepDocument {
   const { document } = failureQuestion(situationOf(ids, links, { radio: { loss: 0.3 }, workload: roles }))
   const times = { publications: 'periodic', subscribe_s: 0, start_s: 5, end_s: 6, rate_per_s: 3 }
   const axes = [...document.axes, { path: 'events.0.t', values: [5] }]
-  return { ...document, axes, base: { ...document.base, workload: { ...roles, ...times }, duration_s: 6 } }
+  return {
+    ...document,
+    axes,
+    base: {
+      ...document.base,
+      events: document.base.events!.slice(0, 1),
+      workload: { ...roles, ...times },
+      duration_s: 6,
+    },
+  }
 }
 const [complete, withTail] = [lossy(6, COMPLETE), lossy(7, [...COMPLETE, [5, 6]])]
 

@@ -69,7 +69,10 @@ describe('the question about failures', () => {
       const workloadNodes = { publishers: ['4'], subscribers: ['2'] }
       const situation = star(5, { seed: 7, workload: { publishers: choice, subscribers: choice } })
       const { base, first_seed } = failureQuestion({ ...situation, workloadNodes }).document
-      expect(base['workload']).toMatchObject(workloadNodes)
+      const nodes = (command: string) => [
+        ...new Set(base.events?.filter((e) => e.do === command).map((e) => e.node)),
+      ]
+      expect({ publishers: nodes('publish'), subscribers: nodes('subscribe') }).toEqual(workloadNodes)
       expect(first_seed).toBe(7)
     },
   )
@@ -95,7 +98,7 @@ describe('the question about failures', () => {
   })
 
   it('shows the estimate first only if the sweep takes long', () =>
-    expect([star(30, LOSSY), star(300), star(300, LOSSY)].map((one) => failureQuestion(one).isLong)).toEqual([
+    expect([star(30, LOSSY), star(100), star(100, LOSSY)].map((one) => failureQuestion(one).isLong)).toEqual([
       false,
       false,
       true,

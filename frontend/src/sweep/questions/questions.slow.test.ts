@@ -5,12 +5,13 @@
  * five small runs; `reduced`: those about all examples and protocols, with two seeds and two points; `complete`: all.
  */
 import { beforeAll, describe, expect, it } from 'vitest'
-import type { Scenario, Topology } from '../../run/scenario'
+import type { Radio, Scenario, Topology } from '../../run/scenario'
 import { worldOf } from '../../run/worldFixture'
 import { sumBy } from '../../util/lists'
 import { printedBy } from '../../util/pythonFixture'
 import type { Protocol, SweepSummary } from '../../wire/messages.gen'
 import type { Schema } from '../../wire/schema'
+import type { Ranges } from '../automatic'
 import { canonicalJson } from '../compositeAxes'
 import { dimensionsOf } from '../dimensions'
 import { runsOf } from '../document'
@@ -31,6 +32,7 @@ interface Start {
   ids: string[]
   links: [number, number][]
   judged: boolean
+  radio: Radio
   written: Topology | null
 }
 type Row = Record<string, number | string | null>
@@ -44,9 +46,25 @@ const { starts, protocols, schema } = engine<{ starts: Start[]; protocols: Proto
   'starts',
 )
 
+const answers = new Map<string, Ranges>()
+/** While this list exists, it collects the requests, so that one process can answer them all. */
+let requests: SweepDocument[] | null = []
+
+function answer(documents: readonly SweepDocument[]): void {
+  const byKey = new Map(documents.map((document) => [canonicalJson(document), document]))
+  const values = engine<Ranges[]>('automatic', [...byKey.values()])
+  for (const [i, key] of [...byKey.keys()].entries()) answers.set(key, values[i]!)
+}
+
+function automaticOf(document: SweepDocument): Ranges {
+  if (requests) requests.push(document)
+  else if (!answers.has(canonicalJson(document))) answer([document])
+  return answers.get(canonicalJson(document)) ?? {}
+}
+
 /** Returns the facts about a starting point after `now` simulated seconds. */
 function situationAt(
-  { scenario, ids, links, judged, written }: Start,
+  { scenario, ids, links, judged, radio, written }: Start,
   now = 600,
   plugIn?: Protocol,
 ): Situation {
@@ -57,12 +75,26 @@ function situationAt(
     schema,
     judged,
     now,
+    radio,
+    automaticOf,
     network: shapeOf(worldOf(ids, links)),
     written: needsWriting(scenario, schema, ids.length) ? written : null,
   }
 }
 const ask = (one: Start, now?: number, plugIn?: Protocol): Question[] =>
   questionsAbout(situationAt(one, now, plugIn))
+const withFragile = starts.flatMap((one) => [
+  one,
+  ...['phoenix', 'simple-routing'].map((name) => ({
+    ...one,
+    scenario: { ...one.scenario, protocol: { name } },
+  })),
+])
+for (const one of withFragile) ask(one)
+for (const one of starts) if (!whyNoFailures(situationAt(one))) failureQuestion(situationAt(one))
+answer(requests)
+requests = null
+
 const start = (title: string): Start => starts.find((one) => one.title === title)!
 const names = (title: string): string[] => ask(start(title)).map(({ document }) => document.name)
 /** Returns the question that compares how fast protocols heal. */
@@ -144,11 +176,7 @@ describe('the ready questions', () => {
     const titles = new Set(['Phoenix', 'Simple Routing'])
     const fragile = protocols.filter(({ title }) => titles.has(title)).map(({ name }) => name)
     expect(fragile).toHaveLength(2)
-    const all = starts.flatMap((one) => [
-      one,
-      ...fragile.map((name) => ({ ...one, scenario: { ...one.scenario, protocol: { name } } })),
-    ])
-    for (const { title, document } of distinct(all, [600])) {
+    for (const { title, document } of distinct(withFragile, [600])) {
       const { base, axes } = document
       const text = JSON.stringify([base.protocol, base.radio, base.mobility, base.events, axes])
       if (fragile.some((name) => text.includes(`"name":"${name}"`)))
@@ -156,20 +184,20 @@ describe('the ready questions', () => {
     }
   }, 120_000)
 
-  it('last 30 s longer if automatic link selection must first measure the links', () => {
-    const one = start('IEEE 802.15.4')
-    const durations = (['off', 'auto'] as const).map((link_selection) => {
-      const [loss] = ask({ ...one, scenario: { ...one.scenario, link_selection } })
-      return loss!.document.base.duration_s!
-    })
-    expect(durations[1]! - durations[0]!).toBe(30)
-  })
+  it('leave the duration, the warm-up and the times of the traffic automatic', () => {
+    for (const { title, document } of distinct(starts, [600])) {
+      const { duration_s, warmup_s, workload } = document.base
+      expect(JSON.stringify({ duration_s, warmup_s, workload }), title).not.toMatch(
+        /duration_s|warmup_s|start_s|end_s/,
+      )
+    }
+  }, 120_000)
 
   it('keep the subscribers of a workload', () =>
     expect(ask(start('a small workload'))[0]!.document.base['workload']).toMatchObject({ subscribers: 2 }))
 
   it('keep the subscriptions and the publications of every example', () => {
-    const requests = (events: Scenario['events'] = [], command: string, until = Infinity): string[] =>
+    const commands = (events: Scenario['events'] = [], command: string, until = Infinity): string[] =>
       events
         .filter((e) => e.do === command && (e.t ?? 0) <= until)
         .map((e) => JSON.stringify([e.node, e.channel, e.content]))
@@ -177,10 +205,20 @@ describe('the ready questions', () => {
       for (const { document, notes } of ask(one).filter((q) => /loss|fastest/.test(q.document.name))) {
         const [own, asked] = [one.scenario.events, document.base.events]
         expect(notes.join(), one.title).not.toContain('nothing to deliver')
-        expect(requests(asked, 'subscribe'), one.title).toEqual(
-          expect.arrayContaining(requests(own, 'subscribe', 24)),
+        // The commands of a single channel may have become a workload.
+        const listed = (one.scenario['workload'] ? {} : (document.base['workload'] ?? {})) as Record<
+          string,
+          string[]
+        >
+        const channel = own?.find((e) => e.do === 'publish')?.channel
+        const kept = (command: string, role: string): string[] => [
+          ...commands(asked, command),
+          ...(listed[role] ?? []).map((node) => JSON.stringify([node, channel, undefined])),
+        ]
+        expect(kept('subscribe', 'subscribers'), one.title).toEqual(
+          expect.arrayContaining(commands(own, 'subscribe', 24)),
         )
-        expect(new Set(requests(asked, 'publish')), one.title).toEqual(new Set(requests(own, 'publish')))
+        expect(new Set(kept('publish', 'publishers')), one.title).toEqual(new Set(commands(own, 'publish')))
       }
   })
 
@@ -264,7 +302,7 @@ describe('the ready questions', () => {
     expect(healing(twice).notes.join()).toMatch(
       /earlier changes take place at the start of each run: .*0 fails/,
     )
-    expect(base.duration_s).toBeLessThan(120)
+    expect(base.events?.[1]?.t).toBeLessThan(120)
     expect(healing(twice, 100).document.base.events).toMatchObject([{ node: '0' }])
   })
 

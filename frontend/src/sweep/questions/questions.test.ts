@@ -1,77 +1,59 @@
 /** Tests the parts of the ready questions that need no engine. */
 import { describe, expect, it } from 'vitest'
-import { worldOf } from '../../run/worldFixture'
+import type { Scenario } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
-import type { Schema } from '../../wire/schema'
 import { questionsAbout } from './questions'
-import { shapeOf } from './situation'
-import { timingOf } from './timing'
+import { situationOf } from './situationFixture'
 
-/** Returns the question about loss for a protocol that declares these loss rates. */
-function aboutLoss(name: string, losses: number[], timeScale = 1) {
-  const services = ['publish', 'subscribe', 'unsubscribe']
-  const declared = {
-    name,
-    title: 'X',
-    losses,
-    services,
-    overlays: {},
-    weaknesses: {},
-    params: [],
-    layers: [],
-  }
-  const protocol = declared as unknown as Protocol
-  return questionsAbout({
-    scenario: { version: 1, topology: { kind: 'line', n: 2 }, protocol: { name } },
-    protocol,
-    protocols: [protocol],
-    schema: { properties: {}, $defs: {} } as Schema,
-    judged: false,
-    now: 0,
-    timeScale,
-    network: shapeOf(worldOf(['0', '1'], [[0, 1]])),
-    written: null,
-  })[0]!
-}
+const pair = (fields: Partial<Scenario>, declared: Partial<Protocol> = {}) =>
+  situationOf(['0', '1'], [[0, 1]], fields, { losses: [0, 0.5], ...declared })
+const requests = (...channels: string[]): NonNullable<Scenario['events']> =>
+  channels.flatMap((channel) => [
+    { t: 1, do: 'subscribe', node: '1', channel },
+    { t: 9, do: 'publish', node: '0', channel },
+  ])
 
 describe('the question about loss', () => {
   it.each([
     ['mine', [0, 0.25, 0.5, 0.75, 0.9], 'from 0 to 90 %'],
     ['mpl', [0.07, 0.55], 'from 7 to 55 %'],
   ])('takes its range from the declaration of %s, and not from its name', (name, values, range) => {
-    const { document, varies } = aboutLoss(name, values)
+    const { document, varies } = questionsAbout(pair({}, { name, losses: values }))[0]!
     expect(document.method, 'the server chooses the engine').toBeUndefined()
     expect(document.axes).toEqual([{ path: 'radio.loss', values }])
     expect(varies).toContain(range)
   })
 
-  it('keeps the publications of a slow radio apart, and waits for the last publication', () => {
-    const { base } = aboutLoss('mine', [0, 0.5], 10).document
-    const traffic = base['workload'] as { rate_per_s: number; end_s: number }
-    // On LoRa Long Fast, whose time scale is 10, one hop can take 8 s and a publication crosses up to four links.
-    expect(traffic.rate_per_s).toBeLessThan(1 / 25)
-    expect(Number(base.duration_s) - traffic.end_s).toBeGreaterThanOrEqual(32)
+  it('turns the commands of one channel into a workload that lasts as long as the run', () =>
+    expect(questionsAbout(pair({ events: requests('a') }))[0]!.document.base).toMatchObject({
+      workload: { publishers: ['0'], subscribers: ['1'] },
+      events: [],
+    }))
+
+  it("spreads the commands of several channels over the server's measured time, and says so", () => {
+    const { document, notes } = questionsAbout(pair({ events: requests('a', 'b') }))[0]!
+    const times = document.base.events!.filter((event) => event.do === 'publish').map(({ t }) => t)
+    expect([times.length, times[0], times.at(-1)]).toEqual([20, 47.5, 332.5])
+    expect(notes).toContain('20 publications are sent from 40 to 340 s.')
   })
 })
 
-it.each([
-  ['ideal', false],
-  ['unit-disk', false],
-  ['measured', true],
-  ['log-distance', true],
-  ['lora', true],
-])('a question on the radio %s waits for link selection: %s', (kind, waits) => {
-  const protocol = { name: 'psvr', overlays: {}, params: [{ role: 'quality_in' }] } as unknown as Protocol
-  const built = (link_selection: 'auto' | 'off'): number => {
-    const scenario = {
-      version: 1,
-      topology: { kind: 'line' },
-      protocol: { name: 'psvr' },
-      radio: { kind },
-      link_selection,
-    }
-    const extent = { nodes: 2, links: 1, diameter: 1 }
-    return timingOf({ scenario, extent, own: true, notes: [], timeScale: 1 }, [protocol]).built
-  }
-  expect(built('auto') > built('off')).toBe(waits)
+it('no question writes a time, a rate or an area, and a written rate stays', () => {
+  const asked = (workload: object) =>
+    questionsAbout({ ...pair({ workload, duration_s: 60, warmup_s: 9 }), judged: true }).map(
+      ({ document }) => document.base,
+    )
+  expect(JSON.stringify(asked({ start_s: 5, end_s: 55 }))).not.toMatch(/_s"|side_m|"radio"/)
+  expect(asked({ rate_per_s: 2 })[0]?.['workload']).toMatchObject({ rate_per_s: 2 })
+})
+
+it('a fault comes at the latest automatic start, and its question is left out if that is unknown', () => {
+  const ranges = { 'workload.start_s': [40, 50], duration_s: [340, 350], 'workload.rate_per_s': [0.1] }
+  const healing = (known: typeof ranges | {}) =>
+    questionsAbout({ ...pair({}), judged: true, automaticOf: () => known }).find(({ document }) =>
+      /heal/.test(document.name),
+    )
+  expect(healing(ranges)?.document.base.events).toMatchObject([{ do: 'fail-node', t: 50 }])
+  expect(healing(ranges)?.varies).toMatch(/fails at 50 s .* at least 290 s to heal/)
+  expect(healing({})).toBeUndefined()
 })

@@ -3,12 +3,13 @@
  * initial chart and its headline, so a reload or a link needs nothing else.
  *
  * A question takes the network, radio, protocol, subscribers and fault from the run, but not its timeline: a run may be
- * one second or one hour old, and its faults would blur the effect of anything else.
+ * one second or one hour old, and its faults would blur the effect of anything else. The traffic's times, its rate and the
+ * duration stay automatic. Only commands need times, which follow from the server's values and are named on the card.
  */
-import { maxBy, sumBy } from '../../util/lists'
+import { sumBy } from '../../util/lists'
 import { mobilityOf } from '../../run/mobility'
 import type { Scenario } from '../../run/scenario'
-import { andList, plural } from '../../util/format'
+import { andList, count, plural } from '../../util/format'
 import type { Protocol } from '../../wire/messages.gen'
 import type { ListAxis, SweepDocument } from '../document'
 import { ALL_TRANSMISSIONS, DELIVERY_RATIO, MISSED_WHILE_HEALING } from '../measures'
@@ -16,7 +17,7 @@ import { axisOfOptions } from '../proposals'
 import { RANDOM_FAILURE, faultOf, inOrder, scheduled } from './fault'
 import type { Fault } from './fault'
 import { contendersOf } from './rivals'
-import { GENERATED_ROLES, USUAL_SUBSCRIBERS, rolesOf, trafficOf } from './roles'
+import { GENERATED_ROLES, USUAL_SUBSCRIBERS, asWorkload, probingS, rolesOf, trafficOf } from './roles'
 import type { Roles } from './roles'
 import { USUAL_NODES, generated, isMobile, publishes, radioSchema, risksMessageStorm } from './setting'
 import { onRandomNetworks, settingOf, withoutLoss } from './setting'
@@ -44,12 +45,16 @@ const DEGREES = [6, 9, 14, 20]
 
 /** Returns the two or three questions that suit the run, in order of preference. */
 export function questionsAbout(situation: Situation): Question[] {
-  const fitting = [deliveryByLoss, healingByProtocol, deliveryBySpeed, costBySize, healingBySize].flatMap(
-    (question) => question(situation) ?? [],
-  )
+  const fitting = [deliveryByLoss, healingByProtocol, deliveryBySpeed, costBySize, healingBySize]
+    .flatMap((question) => question(situation) ?? [])
+    .filter(hasTimes)
   if (fitting.length > 1) return fitting.slice(0, MOST_QUESTIONS)
   return [...fitting, (publishes(situation.protocol) ? costBySubscribers : costByDensity)(situation)]
 }
+
+/** Returns false if the server could not tell the times that the question's commands need. */
+export const hasTimes = ({ document }: Question): boolean =>
+  !document.base.events?.some(({ t }) => Number.isNaN(t))
 
 /** Returns whether a protocol delivers publications and cannot have a message storm under loss or mobility. */
 const copesWithChange = (protocol: Protocol): boolean => publishes(protocol) && !risksMessageStorm(protocol)
@@ -83,11 +88,11 @@ function delivery(situation: Situation, name: string, varies: string, axis: List
   const setting = settingOf(situation)
   // A ratio over one or two routes says little about a network. Mobile subscribers are the point of their run.
   const roles = rolesOf(situation, setting, { fewest: isMobile(setting.scenario) ? 1 : USUAL_SUBSCRIBERS })
-  const base = withTraffic(setting, protocol, roles)
-  const work = axis.values.length * workOf(setting, base.duration_s)
+  const { base, note } = withTraffic(situation, setting, asWorkload(roles, protocol))
+  const work = axis.values.length * workOf(setting)
   return {
     varies: `${varies}, with ${protocol.title}${setting.own ? ' on this network' : ''}.`,
-    notes: [...setting.notes, roles.note, leftOutNote(situation)].filter(Boolean),
+    notes: [...setting.notes, roles.note, note, leftOutNote(situation)].filter(Boolean),
     document: sweep(
       name,
       base,
@@ -121,13 +126,13 @@ function healingByProtocol(situation: Situation): Question | null {
   const protocols = contenders.map((contender) => contender.protocol)
   const fault = setting.own ? faultOf(situation, protocols) : RANDOM_FAILURE
   const roles = rolesOf(situation, setting, { at: fault.at })
-  const { base, healing } = withFault(setting, protocols, roles, fault)
+  const { base, t, healing, note } = withFault(situation, setting, protocols, roles, fault)
   const name = `Which protocol heals fastest after ${fault.after}?`
-  const work = contenders.length * workOf(setting, base.duration_s)
+  const work = contenders.length * workOf(setting)
   const axis = axisOfOptions('protocol', contenders)
   return {
-    varies: `In each run, ${fault.title}. ${andList(contenders.map(({ label }) => label))} each get ${healing} s to heal.`,
-    notes: [...setting.notes, ...fault.notes, roles.note].filter(Boolean),
+    varies: `In each run, ${fault.title} at ${count(t)} s. ${andList(contenders.map(({ label }) => label))} each get ${count(healing)} s to heal.`,
+    notes: [...setting.notes, ...fault.notes, roles.note, note].filter(Boolean),
     document: {
       ...sweep(
         name,
@@ -170,17 +175,16 @@ function cost(
   settings: Setting[],
 ): Question {
   const { protocol } = situation
-  const slowest = widest(settings)
-  const base = withTraffic(slowest, protocol, GENERATED_ROLES)
-  const work = sumBy(settings, (setting) => workOf(setting, base.duration_s))
+  const { base } = withTraffic(situation, settings[0]!, GENERATED_ROLES)
+  const work = sumBy(settings, workOf)
   const metrics = [
     ALL_TRANSMISSIONS,
     'bytes',
     ...(publishes(protocol) ? ['transmissions_per_delivery', DELIVERY_RATIO] : []),
   ]
   return {
-    varies: `${protocol.title} runs for ${base.duration_s} s on ${networks}, and all its transmissions are counted.`,
-    notes: slowest.notes,
+    varies: `${protocol.title} runs on ${networks}, and all its transmissions are counted.`,
+    notes: settings[0]!.notes,
     document: sweep(name, base, axis, metrics, work, [protocol]),
   }
 }
@@ -194,12 +198,18 @@ function healingBySize(situation: Situation): Question | null {
   if (!judged || 'node-fails' in protocol.weaknesses) return null
   const { settings: lossy, axis, networks } = growing(situation)
   const settings = lossy.map((setting) => withoutLoss(setting, protocol))
-  const slowest = widest(settings)
-  const { base, healing } = withFault(slowest, [protocol], GENERATED_ROLES, RANDOM_FAILURE)
-  const work = sumBy(settings, (setting) => workOf(setting, base.duration_s))
+  const { base, t, healing } = withFault(
+    situation,
+    settings[0]!,
+    [protocol],
+    GENERATED_ROLES,
+    RANDOM_FAILURE,
+    [axis],
+  )
+  const work = sumBy(settings, workOf)
   return {
-    varies: `A random node fails in ${networks}. ${protocol.title} gets ${healing} s to heal.`,
-    notes: slowest.notes,
+    varies: `A random node fails at ${count(t)} s in ${networks}. ${protocol.title} gets at least ${count(healing)} s to heal.`,
+    notes: settings[0]!.notes,
     document: sweep(
       'Do larger networks heal more slowly?',
       base,
@@ -224,51 +234,47 @@ function growing(situation: Situation): { settings: Setting[]; axis: ListAxis; n
   return { settings, axis: { path: 'topology.n', values }, networks }
 }
 
-/**
- * Returns the setting with the largest diameter. It determines the times, because all points of a sweep last equally
- * long.
- */
-const widest = (settings: readonly Setting[]): Setting => maxBy(settings, ({ extent }) => extent.diameter)!
-
-export type Timed = Scenario & { duration_s: number }
-
 /** Returns the name of the base scenario. The result page shows only this name, so it mentions changed traffic. */
 function nameOf({ scenario, extent }: Setting, { note }: Roles, fault = ''): string {
   const name = [scenario.name, fault].filter(Boolean).join(': ').slice(0, 170)
   return note ? `${name || `a network of ${plural(extent.nodes, 'node')}`}, with changed traffic` : name
 }
 
-/** Returns the setting's scenario with traffic, and with a duration that lets the last publication arrive. */
-export function withTraffic(setting: Setting, protocol: Protocol, roles: Roles): Timed {
-  const timing = timingOf(setting, [protocol])
-  const traffic = publishes(protocol) ? trafficOf(roles, timing) : {}
+/** Returns the setting's scenario with traffic, and a note on its times. For `span`, see `trafficOf`. */
+export function withTraffic(
+  situation: Situation,
+  setting: Setting,
+  roles: Roles,
+  span?: number,
+): { base: Scenario; note: string } {
   const name = roles.note ? { name: nameOf(setting, roles) } : {}
-  return {
-    ...setting.scenario,
-    ...name,
-    ...traffic,
-    duration_s: timing.ready + timing.traffic + timing.arrival,
-  }
+  if (!publishes(situation.protocol)) return { base: { ...setting.scenario, ...name }, note: '' }
+  const { note, ...traffic } = trafficOf(roles, () => timingOf(situation, setting), span)
+  return { base: { ...setting.scenario, ...name, ...traffic }, note }
 }
 
 /**
- * Returns the scenario with the fault and traffic, and the time allowed for healing. The publications begin with the
- * fault, so that the delivery ratio shows its cost.
+ * Returns the scenario with the fault and traffic, the fault's time, and the time allowed for healing. The fault comes at
+ * the latest automatic start along `axes`. The publications begin with it, so that the delivery ratio shows its cost.
  */
 function withFault(
+  situation: Situation,
   setting: Setting,
   protocols: readonly Protocol[],
   roles: Roles,
   fault: Fault,
-): { base: Timed; healing: number } {
-  const timing = timingOf(setting, protocols)
-  const { ready, healing } = timing
-  const { events, over } = scheduled(fault, ready)
-  const traffic = protocols.every(publishes) ? trafficOf(roles, timing) : { events: [] }
+  axes: ListAxis[] = [],
+): { base: Scenario; t: number; healing: number; note: string } {
+  const timing = timingOf(situation, setting, axes)
+  const { events, over } = scheduled(fault, timing.start)
+  const { note, ...traffic } = protocols.every(publishes)
+    ? trafficOf(roles, () => timing, probingS(timing, setting))
+    : { events: [], note: '' }
   const all = inOrder([...events, ...traffic.events])
   const earlier = fault.before.length ? `, after ${plural(fault.before.length, 'earlier change')}` : ''
   const name = nameOf(setting, roles, fault.title + earlier)
-  return { base: { ...setting.scenario, name, ...traffic, events: all, duration_s: over + healing }, healing }
+  const base = { ...setting.scenario, name, ...traffic, events: all }
+  return { base, t: timing.start, healing: timing.end - over, note }
 }
 
 /** Builds a sweep document with one axis. `work` is the cost of one seed at all points, and decides the seeds. */

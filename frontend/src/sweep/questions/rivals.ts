@@ -1,5 +1,5 @@
 /** Chooses the protocols that a question compares with the protocol of the run. */
-import { needsLongPeriods } from '../../run/scenario'
+import { radioFacts } from '../../run/scenario'
 import type { Scenario } from '../../run/scenario'
 import type { Protocol } from '../../wire/messages.gen'
 import { isSameValue } from '../compositeAxes'
@@ -24,7 +24,7 @@ const SHARED_ROLES = ['root', 'channels']
  * another kind do, with their default parameters, the same root and as many channels. All of them can carry the traffic of the run.
  */
 export function contendersOf(
-  { scenario, protocol, protocols }: Situation,
+  { scenario, radio, protocol, protocols }: Situation,
   own: Scenario['protocol'],
 ): Contender[] {
   const able = protocols.filter((p) => publishes(p) && (p.by_content || !usesContent(scenario, protocol)))
@@ -39,7 +39,7 @@ export function contendersOf(
     )
   // The question runs on the ideal radio, where the long periods of sleeping radios would be unfair.
   const awake = (other: Protocol, value: Scenario['protocol']): Scenario['protocol'] =>
-    needsLongPeriods(scenario)
+    radioFacts(radio).has_long_periods
       ? keeping(
           { scenario: { ...scenario, protocol: value }, protocol: other },
           ({ kind }) => kind !== 'float',

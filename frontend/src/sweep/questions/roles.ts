@@ -2,8 +2,9 @@
  * Decides which nodes publish and subscribe in the runs of a question. The run's own channels and filters are kept,
  * because they decide which nodes store a subscription, and so what a fault destroys.
  */
+import { radioFacts } from '../../run/scenario'
 import type { NodeChoice, Scenario, ScenarioEvent } from '../../run/scenario'
-import { plural } from '../../util/format'
+import { count, plural } from '../../util/format'
 import type { Protocol } from '../../wire/messages.gen'
 import { inOrder } from './fault'
 import type { Setting } from './setting'
@@ -77,14 +78,14 @@ function subscriptionsAfter(events: readonly ScenarioEvent[]): ScenarioEvent[] {
 }
 
 function withFewPublishers(
-  { publishers = 1, ...rest }: Workload,
+  // The question has its own timeline, and a subscription that moves would count as a further fault.
+  { publishers = 1, start_s: _start, end_s: _end, churn_per_s: _churn, ...rest }: Workload,
   most: number,
 ): NonNullable<Roles['workload']> {
   const few = Array.isArray(publishers)
     ? publishers.slice(0, most)
     : Math.min(most, typeof publishers === 'number' ? publishers : 1)
-  // A subscription that moves would count as a further fault.
-  return { ...rest, publishers: few, churn_per_s: 0 }
+  return { ...rest, publishers: few }
 }
 
 /** Adds the publisher and the subscribers that the run lacks, from the nodes `ids`. */
@@ -150,18 +151,53 @@ function spaced(ids: readonly string[], taken: readonly string[], most: number):
 
 export const PUBLICATIONS = 20
 
-/** The traffic in which the nodes subscribe once the protocol is `built`, and publish regularly once it is `ready`. */
+/**
+ * Returns the roles as a workload if all commands use one channel whose name means nothing to the protocol. The traffic
+ * then follows the automatic times and every later change of the duration.
+ */
+export function asWorkload(roles: Roles, { by_content }: Protocol): Roles {
+  const { workload, subscriptions = [], publications = [], note } = roles
+  const all = [...subscriptions, ...publications]
+  if (workload || by_content || all.some(({ channel, content }) => content || channel !== all[0]?.channel))
+    return roles
+  return { workload: { publishers: nodesOf(publications), subscribers: nodesOf(subscriptions) }, note }
+}
+
+/** A slow radio has long frames, so its publications after a fault must be rarer by this factor to stay apart. */
+const QUIETER = 3
+
+/** Returns how long the `PUBLICATIONS` after a fault take. They are denser than usual, so that they show a short outage. */
+export const probingS = ({ period }: Timing, { radio }: Setting): number =>
+  Math.round(2 * period * (radioFacts(radio).has_long_periods ? QUIETER : 1))
+
+export interface Traffic {
+  workload?: Workload
+  events: ScenarioEvent[]
+  /** Says when the events publish; empty: only a workload publishes. */
+  note: string
+}
+
+/**
+ * Returns the traffic of these roles. A workload keeps its automatic times. Commands need times, which `timing` is then
+ * asked for: the publications begin with the automatic start, and are spread over `span`, or else until the end.
+ */
 export function trafficOf(
   { workload, subscriptions = [], publications = [] }: Roles,
-  { built: subscribe_s, ready: start_s, traffic }: Timing,
-): { workload?: Workload; events: ScenarioEvent[] } {
-  const period = traffic / PUBLICATIONS
-  const events = subscriptions.map((event) => ({ ...event, t: subscribe_s }))
+  timing: () => Timing,
+  span?: number,
+): Traffic {
+  // After a fault, the first publication must not wait until the protocol has healed.
+  const kind = span === undefined ? 'periodic' : 'periodic-at-once'
+  const generated = workload && { workload: { ...workload, publications: kind } }
+  if (!subscriptions.length && !publications.length) return { ...generated, events: [], note: '' }
+  const { start, end } = timing()
+  const period = (span ?? end - start) / PUBLICATIONS
+  const events = subscriptions.map((event) => ({ ...event, t: start / 2 }))
   for (let k = 0; k < PUBLICATIONS && publications.length; k++)
-    events.push({ ...publications[k % publications.length]!, t: start_s + (k + 0.5) * period })
-  if (!workload) return { events }
-  const { publishers } = workload
-  const rate_per_s = 1 / period / (Array.isArray(publishers) ? publishers.length : publishers)
-  const times = { subscribe_s, publications: 'periodic', rate_per_s, start_s, end_s: start_s + traffic }
-  return { workload: { ...workload, ...times }, events }
+    events.push({ ...publications[k % publications.length]!, t: start + (k + 0.5) * period })
+  const until = count(start + PUBLICATIONS * period)
+  const note = publications.length
+    ? `${PUBLICATIONS} publications are sent from ${count(start)} to ${until} s.`
+    : ''
+  return { ...generated, events, note }
 }

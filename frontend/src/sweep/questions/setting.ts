@@ -17,11 +17,10 @@ export interface Setting {
   own: boolean
   /** Sentences that say what differs from the run. */
   notes: string[]
-  /** The factor by which the scenario's radio stretches all times. */
-  timeScale: number
+  /** The radio that the runs will have, also if the scenario omits it. */
+  radio: Radio
 }
 
-const IDEAL_DELAY_S = 0.05
 const MEAN_DEGREE = 7
 /** The size of the network that stands in for an unsuitable network. */
 export const USUAL_NODES = 30
@@ -47,8 +46,8 @@ export const needsWriting = (scenario: Scenario, schema: Schema, nodes: number):
   generatorsOf(schema).some(({ kind, random }) => random && kind === scenario.topology.kind)
 
 /** Returns the schema of the run's radio, which says what the radio needs from a network. */
-export const radioSchema = ({ scenario, schema }: Situation): Schema =>
-  radioModels(schema).find(({ name }) => name === radioOf(scenario).kind)?.schema ?? {}
+export const radioSchema = ({ radio, schema }: Situation): Schema =>
+  radioModels(schema).find(({ name }) => name === radio.kind)?.schema ?? {}
 
 /** Returns why the run's network is too small or too large for a question, or an empty string if it is suitable. */
 export function unsuitable({ scenario, protocol, network }: Situation): string {
@@ -74,7 +73,8 @@ export function settingOf(situation: Situation): Setting {
     const note = `This network ${why}, so random networks of ${USUAL_NODES} nodes stand in for it.`
     return { ...other, notes: [note, ...other.notes] }
   }
-  const { version, name, clients, radio, mobility, link_selection } = withoutExpectation(scenario)
+  const { version, name, clients, radio, mobility, link_selection, protocol_defaults } =
+    withoutExpectation(scenario)
   // The tables that the run has sized for its own traffic are sized again.
   const choice = keeping(situation, ({ role }) => role !== 'records')
   const own = {
@@ -85,13 +85,14 @@ export function settingOf(situation: Situation): Setting {
     radio,
     mobility,
     link_selection,
+    protocol_defaults,
   }
   // Mobile nodes may spread out, and any two of them may come within range.
   const extent = isMobile(scenario)
     ? { ...randomExtent(network.nodes), links: Math.min(network.nodes ** 2 / 2, 10 * network.nodes) }
     : network
   const kept = { ...own, protocol: withoutDefaults(choice, protocol.params) } as Scenario
-  return { scenario: kept, extent, own: true, notes: [], timeScale: situation.timeScale ?? 1 }
+  return { scenario: kept, extent, own: true, notes: [], radio: situation.radio }
 }
 
 /**
@@ -116,17 +117,18 @@ export function generated(situation: Situation, topology: Topology, extent: Exte
     scenario: {
       version: scenario.version,
       topology,
-      radio: scenario['radio'] && withoutMesh(radioOf(scenario)),
+      radio: scenario['radio'] && withoutMesh(scenario['radio'] as Radio),
       link_selection: scenario.link_selection,
+      protocol_defaults: scenario.protocol_defaults,
       protocol: withoutDefaults(choice, protocol.params),
     },
     extent,
     own: false,
     notes: isMobile(scenario) ? ['The nodes do not move.'] : [],
-    timeScale: situation.timeScale ?? 1,
+    radio: situation.radio,
   }
-  const { needs_metres, needs_quality, has_long_range } = radioSchema(situation)
-  if ((needs_metres && !has_long_range) || needs_quality)
+  // An automatic kind other than the ideal radio follows from what was measured in the run's network.
+  if (radioSchema(situation).needs_quality || radioOf(scenario).kind !== situation.radio.kind)
     return withIdealRadio(setting, protocol, 'The radio is ideal, because this radio depends on the network.')
   if (!risksMessageStorm(protocol)) return setting
   return withoutLoss(setting, protocol, `loss can cause a message storm in ${protocol.title}`)
@@ -141,28 +143,26 @@ export function withoutLoss(
   protocol: Protocol,
   reason = 'lost messages would lengthen the recovery by chance',
 ): Setting {
-  const radio = radioOf(setting.scenario)
+  const { radio } = setting
   if (radioFacts(radio).is_lossless && !radio['loss']) return setting
   return withIdealRadio(setting, protocol, `The radio is ideal, because ${reason}.`)
 }
 
 /**
- * Returns the setting with an ideal radio, and resets the timers and thresholds that were chosen for another kind of
+ * Returns the setting with an ideal radio, and leaves out the timers and thresholds that were written for another kind of
  * radio.
  */
 function withIdealRadio(setting: Setting, protocol: Protocol, note: string): Setting {
   const { scenario, notes } = setting
-  const before = radioOf(scenario)
-  const wasIdeal = radioFacts(before).is_lossless
-  const radio: Radio = wasIdeal
-    ? { ...before, loss: 0 }
-    : { kind: 'ideal', delay_s: before['delay_s'] ?? IDEAL_DELAY_S }
+  const { loss: _, ...lossless } = radioOf(scenario)
+  const wasIdeal = radioFacts(setting.radio).is_lossless
+  const radio: Radio = wasIdeal ? lossless : { kind: 'ideal' }
   const choice = keeping({ scenario, protocol }, ({ kind }) => wasIdeal || kind !== 'float')
   return {
     ...setting,
     scenario: { ...scenario, radio, protocol: choice },
     notes: [...notes, note],
-    timeScale: 1,
+    radio,
   }
 }
 

@@ -1,9 +1,11 @@
 /** Defines the facts about a run from which the ready questions are built. */
 import type { World } from '../../run/model'
-import type { Scenario, Topology } from '../../run/scenario'
+import type { Radio, Scenario, Topology } from '../../run/scenario'
 import { hopsFrom, peersOf } from '../../util/hops'
 import type { Protocol } from '../../wire/messages.gen'
 import type { Schema } from '../../wire/schema'
+import type { Ranges } from '../automatic'
+import type { SweepDocument } from '../document'
 
 export interface Situation {
   scenario: Scenario
@@ -15,8 +17,10 @@ export interface Situation {
   judged: boolean
   /** How far the run has been simulated, in seconds. */
   now: number
-  /** The factor by which the run's radio stretches all times; missing: 1. */
-  timeScale?: number
+  /** The run's radio with its automatic values, which is read but never written into a question. */
+  radio: Radio
+  /** Returns the values that the server chooses for a sweep, or no values if they are unknown. */
+  automaticOf: (document: SweepDocument) => Ranges
   /** The `publishers` and the first `subscribers` that the workload has with the run's seed. */
   workloadNodes?: Record<string, string[]>
   network: NetworkShape

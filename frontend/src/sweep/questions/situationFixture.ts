@@ -1,4 +1,5 @@
 /** Gives tests a run of flooding on a listed network, without asking the engine. */
+import { radioOf } from '../../run/scenario'
 import type { Scenario } from '../../run/scenario'
 import { worldOf } from '../../run/worldFixture'
 import type { Protocol } from '../../wire/messages.gen'
@@ -36,6 +37,8 @@ export function situationOf(
     schema: { properties: {}, $defs: {} } as Schema,
     judged: false,
     now: 0,
+    radio: radioOf(fields as Scenario),
+    automaticOf: () => ({ 'workload.start_s': [40], duration_s: [340], 'workload.rate_per_s': [0.1] }),
     network: shapeOf(worldOf(ids, links)),
     written: null,
   }

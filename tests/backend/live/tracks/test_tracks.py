@@ -189,3 +189,12 @@ def test_a_step_ends_although_the_compared_run_needs_more_slices_than_the_main_r
             owner.send(type="step", what="second")
             state = owner.until(lambda m, t=t: kind(m) == "run" and m["t"] >= t)
             assert (state["t"], state["playing"]) == (t, False)
+
+
+def test_a_compared_radio_with_another_automatic_rate_is_refused_with_a_remedy(server):
+    created = server.create(workload={"start_s": 1}, protocol={"name": "flooding"})
+    with server.viewer(created) as viewer:
+        viewer.send(type="compare", ref=1, runs=[{"radio": {"kind": "lora"}}])
+        error = viewer.until("error")
+    assert (error["ref"], error["path"]) == (1, "workload.rate_per_s")
+    assert "in the set-up" in error["allowed"]
