@@ -2,16 +2,21 @@
 
 The start-up lasts until all layers have been correct once, but the wait for that is limited. Subscriptions and the
 changes of a trace never end the hurry, and neither do publications of the workload while the start-up lasts. Every other
-command does, because its author wants to see it. Only the pace changes, so the digest stays the same.
+command does, because its author wants to see it. Nobody has asked to wait for an automatic start of the traffic, so the
+hurry lasts until the first publication then. Only the pace changes, so the digest stays the same.
 
-With sleeping radios, all waits and speeds are stretched, and the start-up includes the scenario's warm-up.
+If the run or a compared run has a slow radio, all waits and speeds are stretched, and the start-up includes its warm-up.
 """
+
+from collections.abc import Sequence
 
 from engine.commands.change_links import ChangeLinks
 from engine.commands.publish import Publish
 from engine.commands.subscribe import Subscribe, Unsubscribe
+from engine.documents.written import written
 from engine.run.measure.link_measurement import measured_at, required_quality
 from engine.run.run import Run
+from engine.run.setup.setup import Setup
 from engine.scenario.automatic.traffic import start_up_s
 
 SETTLE_S = 60.0
@@ -27,18 +32,25 @@ LEAD_S = 0.5
 """The usual speed returns this long before that command."""
 SPEEDS = ((0.0, 10.0), (10.0, 25.0), (30.0, 50.0), (80.0, 100.0))
 """Pairs of a virtual time and the speed from then on. The beginning stays visible, and 180 s take under 4 s."""
-_SLEEPING_SPEED = 1_000.0
+_SLOW_RADIO_SPEED, _WARMUP_WALL_S = 1_000.0, 3.0
+"""The least speed on a slow radio, and the longest wall time that its warm-up should take."""
 
 
-def _starts_slowly(run: Run) -> bool:
-    """Return whether the radio needs a long start-up, or the run has such a warm-up, as in a comparison with that radio."""
-    return run.scenario.radio.time_scale > 1
+def _on_slow_radios(*runs: Run) -> list[Run]:
+    return [run for run in runs if run.scenario.radio.time_scale > 1]
 
 
-def hurrying_speed(run: Run) -> float:
+def _awaits_automatic_start(run: Run) -> bool:
+    """Return whether nothing has been published yet, and Ringcast has chosen when the traffic starts."""
+    workload = run.scenario.workload
+    is_automatic = workload is not None and written(workload, "start_s") is None
+    return bool(workload and workload.publishers) and is_automatic and not run.publications
+
+
+def hurrying_speed(run: Run, compared: Sequence[Run] = ()) -> float:
     """Return the speed, in virtual seconds per second, at which the run hurries at its current time."""
-    if _starts_slowly(run):
-        return _SLEEPING_SPEED
+    if slow := _on_slow_radios(run, *compared):
+        return max(_SLOW_RADIO_SPEED, *(x.scenario.warmup_s / _WARMUP_WALL_S for x in slow))
     if required_quality(run) > 0 and run.now < measured_at(run):
         return SPEEDS[-1][1]  # there is little to see before the nodes use their links
     return max(speed for since, speed in SPEEDS if since <= run.now)
@@ -49,8 +61,17 @@ class Hurry:
 
     def __init__(self) -> None:
         self._has_started = False
+        self._start_ups_s: dict[Setup, float] = {}
 
-    def limit(self, run: Run) -> float | None:
+    def _start_up_s(self, run: Run) -> float:
+        """Return the end of the run's warm-up, or else an estimate. That surveys the network, so it is made once."""
+        if run.scenario.warmup_s:
+            return run.scenario.warmup_s
+        if run.setup not in self._start_ups_s:
+            self._start_ups_s[run.setup] = start_up_s(run.scenario, run.setup.first_network)
+        return self._start_ups_s[run.setup]
+
+    def limit(self, run: Run, compared: Sequence[Run] = ()) -> float | None:
         """Return the virtual time up to which the run may be fast-forwarded before this is called again.
 
         Return None once the normal speed should apply: the protocol's start-up is over and no command is due soon, or a
@@ -61,16 +82,19 @@ class Hurry:
         deadline = measurement_end + AFTER_MEASURING_S
         if not run.scenario.radio.shares_medium:
             deadline = max(SETTLE_S, deadline)
-        earliest, scale = measurement_end, run.scenario.radio.time_scale
-        if _starts_slowly(run):
-            deadline = run.scenario.warmup_s or start_up_s(run.scenario, run.setup.first_network)
-            earliest = run.scenario.warmup_s or earliest
+        earliest, scale = measurement_end, 1
+        if slow := _on_slow_radios(run, *compared):
+            deadline = max(map(self._start_up_s, slow))
+            earliest = max(x.scenario.warmup_s for x in slow) or earliest
+            scale = max(x.scenario.radio.time_scale for x in slow)
         # While nodes move, the layers may never be correct. `run.since` has None for each layer that is incorrect.
         is_correct = run.scenario.mobility.moves or (run.now > 0 and None not in run.since)
         self._has_started |= run.now >= (earliest if is_correct else deadline)
         next_command_t = run.schedule.due
         # If no command is due soon, only the start-up decides.
-        if next_command_t is None or next_command_t > deadline + AHEAD_S * scale:
+        if next_command_t is None or (
+            next_command_t > deadline + AHEAD_S * scale and not _awaits_automatic_start(run)
+        ):
             return None if self._has_started else deadline
         index, command = run.schedule.peek()
         # A negative index marks a command of the generated workload. The cases below do not end the fast-forward.

@@ -340,11 +340,12 @@ class Session(Actor):
         """
         if self._hurry is None or self.playback.state is not State.PLAYING:
             return inf
-        limit = self._hurry.limit(self.run)
+        compared = [follower.track.run for follower in self.comparison.followers]
+        limit = self._hurry.limit(self.run, compared)
         if limit is None:
             self.stop_hurrying()
             return inf
-        self._hurry_at(hurrying_speed(self.run))
+        self._hurry_at(hurrying_speed(self.run, compared))
         return limit
 
     def stop_hurrying(self) -> None:

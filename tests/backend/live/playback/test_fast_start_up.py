@@ -4,26 +4,28 @@ from typing import Any
 
 import pytest
 
+from backend.live.playback import fast_start_up
 from backend.live.playback.fast_start_up import Hurry, hurrying_speed
-from engine.radios.registry import load_radio
 from engine.registry import BUILT_IN, protocol
 from engine.run.measure.link_measurement import measured_at
 from engine.run.run import Run
-from engine.run.setup.suited_timers import longer_timers
 from engine.scenario import share_link
 from engine.scenario.scenario import load_scenario
 from tests.backend.support import Serving, kind, scenario
 
 WORKLOAD = {"subscribers": 2, "publications": "periodic", "rate_per_s": 0.2, "subscribe_s": 2, "start_s": 30}
 PUBLISH = {"t": 21, "do": "publish", "node": "0", "channel": "c"}
+PAIR = {"topology": {"kind": "line", "n": 2}, "protocol": {"name": "flooding"}, "duration_s": None}
+SLEEPING = {"kind": "unit-disk", "mac": "low-power-listening"}
 
 
 def hurried(**changes: Any) -> tuple[Run, float]:
     """Return a run at the end of its start-up fast-forward, and the wall time that this takes on a fast machine."""
-    run, hurry, wall = Run(load_scenario(scenario(duration_s=600, **changes))), Hurry(), 0.0
-    while (limit := hurry.limit(run)) is not None:
-        before, speed = run.now, hurrying_speed(run)
-        run.advance(min(limit, before + 0.5))
+    run, hurry, wall = Run(load_scenario(scenario(**{"duration_s": 600} | changes))), Hurry(), 0.0
+    compared = [Run(run.scenario.of(variant)) for variant in run.scenario.compare]
+    while (limit := hurry.limit(run, compared)) is not None:
+        before, speed = run.now, hurrying_speed(run, compared)
+        run.advance(min(limit, before + max(0.5, speed / 200)))
         wall += (run.now - before) / speed
     return run, wall
 
@@ -85,11 +87,10 @@ def test_every_protocol_shows_a_publication_within_five_seconds_of_wall_time(nam
 def test_the_start_up_fast_forward_on_a_shared_radio_medium_takes_under_2500_ms_of_wall_time(
     radio: dict[str, Any],
 ) -> None:
-    params = longer_timers(protocol("psvr"), load_radio(radio), {})
     run, wall = hurried(
         topology={"kind": "geometric", "n": 8, "mean_degree": 4},
         radio=radio,
-        protocol={"name": "psvr", "params": params},
+        protocol={"name": "psvr"},
         events=[],
         workload=WORKLOAD,
     )
@@ -103,7 +104,48 @@ def test_start_up_fast_forward_on_a_shared_medium_ends_30_s_after_link_measureme
         topology={"kind": "geometric", "n": 8, "mean_degree": 4}, radio=radio, events=[], link_selection="off"
     )
     assert None in run.since
-    assert run.now == 3 + 30  # the handshake takes three hello periods
+    assert run.now == 3 * run.params["hello_s"] + 30  # the handshake takes three hello periods
+
+
+@pytest.mark.parametrize(
+    "radio",
+    [{"kind": "ideal"}, SLEEPING, {"kind": "lora"}, {"kind": "lora", "spreading_factor": 12}],
+    ids=["ideal", "sleeping", "LoRa", "slowest LoRa"],
+)
+def test_a_run_hurries_to_its_first_automatic_publication_within_five_seconds(radio: dict[str, Any]) -> None:
+    run, wall = hurried(**PAIR, radio=radio, events=[], workload={})
+    assert not run.publications
+    run.advance(run.now + 0.501)
+    assert run.publications
+    assert wall < 5
+
+
+def test_a_run_hurries_to_an_automatic_start_long_after_it_has_converged() -> None:
+    run, _ = hurried(**PAIR, events=[], workload={"subscribe_s": 200, "publications": "periodic-at-once"})
+    assert run.now == run.scenario.workload.start_s - 0.5 > 200
+
+
+def test_an_automatic_warm_up_on_an_ordinary_radio_leaves_the_start_up_visible() -> None:
+    run = Run(load_scenario(scenario(workload={})))
+    assert run.scenario.warmup_s
+    assert hurrying_speed(run) == 10
+
+
+def test_a_run_hurries_through_the_warm_up_of_a_compared_slow_radio() -> None:
+    run, wall = hurried(**PAIR, events=[], compare=[{"radio": SLEEPING}])
+    alone = Run(load_scenario(scenario(**PAIR, events=[], radio=SLEEPING)))
+    assert 0 <= run.now - alone.scenario.warmup_s <= 5
+    assert run.now > 1_000
+    assert wall < 4
+
+
+def test_the_start_up_of_a_slow_radio_without_a_warm_up_is_estimated_once(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    calls = []
+    monkeypatch.setattr(fast_start_up, "start_up_s", lambda *_: calls.append(1) or 500.0)
+    run, _ = hurried(**PAIR, radio=SLEEPING, warmup_s=0, events=[PUBLISH])
+    assert (run.now, calls) == (20.5, [1])
 
 
 def test_start_up_fast_forward_returns_to_normal_speed_and_does_not_change_the_digest(
