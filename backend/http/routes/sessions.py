@@ -26,7 +26,7 @@ from backend.live.hosting.session_builder import stored_scenario
 from backend.live.hosting.session_host import unknown
 from backend.live.questions.metric_moment import moment_search
 from backend.live.questions.why import Question, what_was_said, who_set
-from backend.live.timeline.session_start import ExpectedDigest, Start
+from backend.live.timeline.session_start import Start
 from backend.live.tracks.track import Track
 from engine.core.errors import ScenarioError
 from engine.registry import protocols
@@ -40,7 +40,6 @@ from engine.run.measure.window import after_warmup
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why.types import LayerMessages, Origin, Why
-from engine.scenario.automatic.traffic import settled
 from engine.scenario.earlier.files import scenario_in
 from engine.scenario.scenario import Scenario, load_scenario
 
@@ -106,10 +105,9 @@ async def _beginning(server: Server, body: NewSession) -> tuple[Scenario, Start,
         scenario = await asyncio.to_thread(lambda: load_scenario(scenario_in(document or {}).document))
         start_s = body.from_s if cached_example is None else examples.from_s(cached_example)
         # `goal` is the virtual time up to which the session first simulates at full speed.
-        start = Start(goal=from_s(start_s, server.settings.max_virtual_s), play=True)
-        if body.digest is not None:
-            end_s = scenario.duration_s or (await asyncio.to_thread(settled, scenario))[0].duration_s
-            start.expected_digest = ExpectedDigest(body.digest, end_s)
+        start = Start(
+            goal=from_s(start_s, server.settings.max_virtual_s), play=True, final_digest=body.digest
+        )
     if body.play is not None:
         start.play = body.play
     start.hurry = body.hurry

@@ -14,6 +14,7 @@ from backend.live.timeline.branches import Branch
 from backend.live.timeline.snapshots import scenario_so_far
 from backend.live.wire.connection import Close
 from engine.core.errors import ScenarioError
+from engine.documents.written import written
 from engine.run.interactive.in_flight import aimed
 from engine.run.run import Run
 from engine.run.simulation.plugin_mistakes import has_stopped
@@ -41,6 +42,7 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
         return index
     session.play_slice()  # up to this moment
     await asyncio.sleep(0)  # let other tasks run, because each stage is slow on a large network
+    times = _times_of(main.run)
     try:
         index = give(main.run)
     except ScenarioError:
@@ -50,10 +52,12 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
     # A command ends the possibility of redo. If that discards anything, the whole session must be saved again.
     session.main.changed |= bool(main.branches.undone)
     main.branches.undone.clear()
+    # A command that changes an automatic time changes more than the list of events, so the whole session is saved.
+    appended = index if _times_of(main.run) == times else None
     # The order of saving and sending depends on whether the session is running with very many viewers.
     if has_many_viewers := session.plays_for_crowd:
         # Saving after the frame would put the confirmation behind the frames of all viewers.
-        await session.record.save(command=index)
+        await session.record.save(command=appended)
         main.broadcast.emit(session.clock(), at_once=True)  # the other tracks emit when they take the command
     else:
         await asyncio.sleep(0)
@@ -61,8 +65,13 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
     if main.branches.others:
         main.broadcast.send_branches()
     if not has_many_viewers:
-        await session.record.save(command=index)
+        await session.record.save(command=appended)
     return index
+
+
+def _times_of(run: Run) -> tuple[float, float | None]:
+    """Return the warm-up and the written duration, which `with_live_command` may change."""
+    return run.scenario.warmup_s, written(run.scenario, "duration_s")
 
 
 async def compare(session: Session, variants: Sequence[Variant]) -> None:

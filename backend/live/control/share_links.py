@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from math import ceil
 
+from engine.documents.written import written
 from engine.run import sharing
 from engine.run.run import Run
 from engine.scenario import share_link
@@ -35,7 +36,8 @@ def _including_later_events(scenario: Settled, now: float, present_s: float) -> 
     A session continues beyond `duration_s`. A link that opens earlier must not warn that those events come too late.
     """
     last_s = max((event.t for event in scenario.events if event.t <= present_s), default=0.0)
-    if last_s <= max(scenario.duration_s, now):
+    # An automatic duration follows the last event by itself.
+    if last_s <= max(scenario.duration_s, now) or written(scenario, "duration_s") is None:
         return scenario
     workload = scenario.workload
     if workload is not None and workload.end_s is None:  # the traffic must end when it did

@@ -13,7 +13,7 @@ from typing import Any
 from backend.live.autosave import changed_program
 from backend.live.playback.clock import Load
 from backend.live.running.session import Session
-from backend.live.timeline.session_start import Start, from_stored, usual_speed
+from backend.live.timeline.session_start import ExpectedDigest, Start, from_stored, usual_speed
 from backend.live.timeline.snapshot_cache import Prepared, key_of
 from backend.live.tracks import size_limits
 from backend.settings import Settings
@@ -46,6 +46,10 @@ class SessionBuilder:
         if start.speed == Start.speed:
             start = replace(start, speed=usual_speed(scenario))
         run, start, key = await self.begin(scenario, start, example)
+        if start.final_digest is not None:
+            start = replace(
+                start, expected_digest=ExpectedDigest(start.final_digest, run.scenario.duration_s)
+            )
         return Session(
             id,
             token,

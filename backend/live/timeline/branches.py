@@ -19,7 +19,7 @@ from backend.live.timeline.history import Curves
 from backend.live.wire.log_lines import Line
 from engine.commands.command import Command
 from engine.core.errors import ScenarioError
-from engine.scenario.scenario import Scenario
+from engine.scenario.scenario import Settled
 
 MAX_BRANCHES = 40
 MAX_UNDO = 100
@@ -46,7 +46,7 @@ class Branch:
     `reached`, `expected`: how many subscribers the latest finished publication reached, and how many it should have.
     """
 
-    scenario: Scenario
+    scenario: Settled
     t: float
     own: int
     before: Branch | None = None
@@ -107,7 +107,7 @@ class Branches:
         self.current = current
         current.id = next(self.ids)
 
-    def undoable(self, scenario: Scenario) -> int:
+    def undoable(self, scenario: Settled) -> int:
         """Return a lower bound on the number of possible undos, given the current branch's up-to-date scenario.
 
         Each command given on this branch counts once, and so does the return to the branch that it forked from.
@@ -132,7 +132,7 @@ class Branches:
         """Change to the branch that was undone last."""
         self._leave_for(self.undone.pop())
 
-    def fork(self, scenario: Scenario, t: float) -> None:
+    def fork(self, scenario: Settled, t: float) -> None:
         """Start a new branch at the past time t, with the scenario as it was then. Limit the undo chain to MAX_UNDO."""
         ancestor = self.current
         self.switch(

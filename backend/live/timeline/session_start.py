@@ -54,6 +54,7 @@ class Start:
 
     `goal`: a virtual time to replay to first. `play`: run on from there as soon as somebody watches.
     `hurry`: simulate the start-up faster; a session that returns from disk does not.
+    `final_digest`: becomes the `expected_digest` once the run is built, and its duration is known.
     `moment`: what the session is about. `first_command`: how many events the scenario had before the owner gave
     commands; None: all of them. `led`: the session to which the owner has moved. `plugins`: by protocol name, the hash of
     each plug-in that its runs were simulated with. `automatic`: the automatic values of its runs, with which another
@@ -66,6 +67,7 @@ class Start:
     speed: float = 1.0
     hurry: bool = False
     expected_digest: ExpectedDigest | None = None
+    final_digest: str | None = None
     moment: Moment | None = None
     first_command: int | None = None
     led: Led | None = None
@@ -88,7 +90,8 @@ def usual_speed(scenario: Scenario) -> float:
 
 def to_stored(start: Start) -> dict[str, Any]:
     """Convert a `Start` to plain data for `Parked.extra`."""
-    return {**start.unknown, **PLAIN_START.dump_python(start, mode="json", exclude={"unknown", "hurry"})}
+    left_out = {"unknown", "hurry", "final_digest"}
+    return {**start.unknown, **PLAIN_START.dump_python(start, mode="json", exclude=left_out)}
 
 
 def from_stored(stored: dict[str, Any]) -> Start:

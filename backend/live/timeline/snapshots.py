@@ -24,7 +24,7 @@ from engine.commands.command import Command
 from engine.core.errors import OutsideSubset, PluginError, ProtocolBug
 from engine.run.run import Run
 from engine.run.setup.setup import HAS_NUMBA
-from engine.scenario.scenario import Scenario
+from engine.scenario.scenario import Scenario, Settled
 
 REPLAY_S = 0.06
 """A replay from the nearest snapshot should not take longer than this, as far as memory allows."""
@@ -212,7 +212,7 @@ def commands_given(run: Run, planned: int) -> int:
     return max(planned, 1 + max(run.applied, default=-1))
 
 
-def scenario_so_far(run: Run, planned: int) -> Scenario:
+def scenario_so_far(run: Run, planned: int) -> Settled:
     """Return the run's scenario without the live commands that lie ahead. For `planned`, see `commands_given`."""
     return run.scenario.model_copy(update={"events": run.scenario.events[: commands_given(run, planned)]})
 

@@ -9,6 +9,7 @@ from itertools import count
 from typing import Any
 
 from backend.live.timeline.branches import Branch, Branches
+from engine.scenario.automatic.traffic import with_live_command
 from engine.scenario.scenario import load_event
 
 MAX_EVENTS = 5_000
@@ -86,8 +87,10 @@ def restore(branches: Branches, stored: StoredBranches) -> None:
         scenario = current.scenario
         # `by_id` is empty only for the first entry, which updates the current branch instead of creating a branch.
         if by_id:
-            events = (*scenario.events[: entry.common], *own_events)
-            scenario = scenario.model_copy(update={"events": type(scenario.events)(events)})
+            events = (*scenario.events[: entry.common], *own_events[:-1])
+            scenario = scenario.model_copy(update={"events": events})
+            if own_events:  # the last command is the latest, so it decides whether the duration is written
+                scenario = with_live_command(scenario, own_events[-1])
         branch = Branch(scenario, entry.t, entry.own) if by_id else current
         branch.id, branch.name, branch.own = entry.id, entry.name, entry.own
         branch.expected, branch.reached = entry.expected, entry.reached

@@ -17,7 +17,7 @@ from backend.live.timeline.session_start import Start, TrackNumbers
 from backend.live.timeline.snapshot_cache import key_of
 from backend.live.timeline.snapshots import LAST_S
 from backend.live.tracks import size_limits
-from backend.live.tracks.compared_scenario import AdaptedDocument
+from backend.live.tracks.compared_scenario import IN_SET_UP, AdaptedDocument
 from backend.live.tracks.track import Track
 from backend.live.wire.controls import MAX_COMPARED
 from backend.live.wire.welcome import Compared, ComparedInfo
@@ -190,9 +190,7 @@ def _check_traffic(main_run: Run, variants: Sequence[Variant]) -> None:
     try:
         check_variants(main_run.scenario, variants, main_run.setup.first_network)
     except ScenarioError as error:
-        allowed = (
-            f"{error.allowed}. Enter it as the traffic's rate in the set-up, start the run, and compare again"
-        )
+        allowed = f"{error.allowed}. {IN_SET_UP.format('rate')}"
         raise ScenarioError(error.path, error.value, allowed, error.problem) from None
 
 
@@ -226,7 +224,9 @@ class Comparison:
         return [
             ComparedInfo(
                 id=follower.track.id,
-                variant=follower.document.variant.model_dump(mode="json", exclude_none=True),
+                variant=follower.document.variant.model_dump(
+                    mode="json", exclude_unset=True, exclude_none=True
+                ),
                 problem=follower.problem,
                 stop=follower.stop,
             )
@@ -288,7 +288,7 @@ class Comparison:
         `number` is the k of its track id `ID.k`; by default it gets an unused number. Raises ScenarioError.
         """
         main, shared, source = self.main, self.main.shared, self.main.present.scenario
-        document = AdaptedDocument(source, variant)
+        document = await shared.load.build(lambda: AdaptedDocument(source, variant))
         run = await shared.load.build(
             lambda: document.playable(source, lambda own: size_limits.build(own, shared.settings))
         )
@@ -321,7 +321,9 @@ class Comparison:
         self._numbers.compared = [number for number, _ in self._all()]
         for run in {self.main.run, self.main.present}:
             run.scenario = self.note_in(run.scenario)
-        records = [follower.track.present.automatic for follower in self.followers]
+        # A run on another radio has the main run's duration as a written value.
+        duration = {"duration_s": self.main.present.scenario.duration_s}
+        records = [duration | follower.track.present.automatic for follower in self.followers]
         for index in self._unavailable:
             records.insert(index, {})
         self.main.of_compared_runs = records

@@ -92,6 +92,14 @@ class Figures(TypedDict):
             ),
         ]
     ]
+    own_start_s: NotRequired[
+        Annotated[
+            float | None,
+            if_set(
+                "when the traffic starts; only if that differs between the runs, and so their publications"
+            ),
+        ]
+    ]
     protocol: Annotated[dict[str, Any], Field(description="the protocol of the run, as in its document")]
     radio: Annotated[dict[str, Any], Field(description="the radio of the run, as in its document")]
     publications: int

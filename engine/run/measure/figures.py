@@ -12,7 +12,7 @@ from engine.run.measure.comparability import Rival
 from engine.run.measure.delivery_states import DeliveryState, awaited, is_at_rest, states
 from engine.run.measure.figure_types import Figures, HealingFigures, OwnMetricFigure
 from engine.run.measure.live_load import is_overloaded
-from engine.run.measure.live_reach import LiveStanding, live_standings
+from engine.run.measure.live_reach import LiveStanding, have_other_starts, live_standings
 from engine.run.measure.metrics import Results
 from engine.run.measure.outlook import outlook
 from engine.run.measure.traffic_gap import traffic_gap
@@ -32,6 +32,7 @@ _SHOWN = (
 """The metrics that a comparison shows, in the order of its table."""
 _OF_HEALINGS = ("healed_s", "missed_while_healing")
 """The metrics that a comparison shows for each recovery."""
+_UNPAIRED = "the runs have different publications"
 
 
 def figures(run: RunState) -> Figures:
@@ -53,11 +54,16 @@ def compared_figures(runs: Sequence[RunState]) -> list[Figures]:
         rivals = [run for run in runs if run.now == now]
         pending = {(p.t, p.node) for run in rivals for p in run.publications if not is_at_rest(run, p)}
         unranked = incomparable(ranked, list(map(_rival, rivals)))
+        is_paired = not have_other_starts(rivals)
+        if not is_paired:
+            unranked["missed_while_healing"] = {"reason": _UNPAIRED, "instead": None}
         for run, standing in zip(rivals, live_standings(rivals), strict=True):
             found[run] = _figures(run, shown, pending, standing)
             declared = {x: declaration(x) for x in (*ranked, *(found[run].get("own_metrics") or ()))}
             if by_metric := metric_standings(declared, standing.usual, standing.of_recovery):
                 found[run]["metric_standings"] = by_metric
+            if not is_paired and (workload := run.scenario.workload):
+                found[run]["own_start_s"] = workload.start_s
             if unranked:
                 found[run]["incomparable"] = unranked
     return [found[run] for run in runs]
@@ -65,13 +71,14 @@ def compared_figures(runs: Sequence[RunState]) -> list[Figures]:
 
 def _rival(run: RunState) -> Rival:
     network = run.simulation.network
-    powers_dbm = network.powers_dbm()
+    powers_dbm, workload = network.powers_dbm(), run.scenario.workload
     return Rival(
         run.scenario.radio,
         run.scenario.protocol,
         has_clients=network.home is not None,
         has_far_messages=run.protocol.has_far_messages,
         powers_dbm=dict(zip(network.ids, powers_dbm, strict=True)) if powers_dbm else None,
+        automatic_s=(run.scenario.warmup_s, workload and workload.start_s),
     )
 
 

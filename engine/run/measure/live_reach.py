@@ -38,12 +38,19 @@ def live_standings(runs: Sequence[RunState]) -> list[LiveStanding]:
     """Return the standing of each of these runs at the same simulated time."""
     until_s = min(map(_unsettled_from_s, runs))
     reaches, counts = zip(*(_reach(run, until_s) for run in runs), strict=True)
+    if have_other_starts(runs):  # a run whose traffic has yet to start has not failed to reach anybody
+        reaches = tuple(x if x.deliveries else Reach() for x in reaches)
     with_nodes = [x._replace(connected=connected_now(run)) for x, run in zip(reaches, runs, strict=True)]
     of_recovery = recovery_standings(with_nodes) or standings(with_nodes)
     return [
         LiveStanding(usual, None if _is_starting(run) else of_nodes, settled)
         for run, usual, of_nodes, settled in zip(runs, standings(reaches), of_recovery, counts, strict=True)
     ]
+
+
+def have_other_starts(runs: Sequence[RunState]) -> bool:
+    """Return whether the traffic starts at different times, as it may on different radios, so that publications differ."""
+    return len({run.scenario.workload.start_s for run in runs if run.scenario.workload}) > 1
 
 
 def connected_now(run: RunState) -> float | None:

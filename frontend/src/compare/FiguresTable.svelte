@@ -2,7 +2,7 @@
   Shows the metrics of the compared runs with the best value of each row in bold, and offers to repeat them in a sweep.
 -->
 <script lang="ts">
-  import { capitalise, secondsText } from '../util/format'
+  import { capitalise } from '../util/format'
   import { protocolColors } from '../canvas/protocolColors'
   import { theme } from '../util/theme.svelte'
   import { run } from '../run/run.svelte'
@@ -11,7 +11,8 @@
   import { sweepPage } from '../state/sweepPage.svelte'
   import { api } from '../wire/api'
   import { rowsOf, type ComparedFigures } from './figures'
-  import { findingOf, inWords, lifeOf, marksOf, notesOf, totalsOf, worthFrom } from './findings'
+  import { findingOf, inWords, isWarmingUp, lifeOf, marksOf, measuredTimeOf } from './findings'
+  import { notesOf, totalsOf, worthFrom } from './findings'
   import { questionOf } from './question'
 
   let { runs }: { runs: readonly ComparedFigures[] } = $props()
@@ -26,8 +27,7 @@
   const finding = $derived(`${findingOf(runs)} ${lifeOf(runs)}`.trim())
   const totals = $derived(totalsOf(runs))
   const worth = $derived(worthFrom(runs))
-  const warmup = $derived(runs[0]?.figures.warmup_s ?? 0)
-  const warmingUp = $derived(warmup > 0 && runs.every(({ figures }) => figures.t <= warmup))
+  const measuredTime = $derived(measuredTimeOf(runs))
   const pending = $derived(
     rows.some(({ cells }) => cells.some(({ state, value }) => state === 'pending' && value !== null)),
   )
@@ -45,12 +45,7 @@
 <section class="figures" data-testid="figures" aria-label="Metrics">
   {#if finding}<h2>{withoutBreaks(finding)}</h2>{/if}
   {#if totals}<p class="worth">{withoutBreaks(totals)}</p>{/if}
-  {#if warmup}
-    <p class="help" data-testid="warmup">
-      {#if warmingUp}The warm-up lasts until {secondsText(warmup)}. Deliveries and costs count from then on.
-      {:else}Deliveries and costs leave out the warm-up, which ended at {secondsText(warmup)}.{/if}
-    </p>
-  {/if}
+  {#if measuredTime}<p class="help" data-testid="warmup">{measuredTime}</p>{/if}
   <div class="scroll">
     <table class={[runs.length > 2 && 'many']} style:--runs={runs.length}>
       <thead>
@@ -87,7 +82,7 @@
     <button
       class="outline"
       onclick={() => void ask()}
-      disabled={runs.length < 2 || !run.scenario || warmingUp}
+      disabled={runs.length < 2 || !run.scenario || isWarmingUp(runs)}
     >
       Is it always so?
     </button>{/if}

@@ -95,8 +95,9 @@
   )
 
   function askWhy(): void {
+    const asked = sinceFault?.lastMissed?.number ?? publication?.number ?? null
     comparison.inspect(of)
-    ui.why = sinceFault?.lastMissed?.number ?? number ?? null
+    ui.why = asked
   }
 
   /** Removes this run from the comparison. */

@@ -20,6 +20,15 @@ describe('the first difference', () => {
     expect(firstDifference([observed('A', [9, 9, 9, 9]), observed('B', [1, 0, 0, 0])])).toBeNull()
   })
 
+  test('does not pair the publications of runs whose traffic starts at different times', () => {
+    const runs = [
+      { ...observed('A', [9, 0], [14]), start_s: 40 },
+      { ...observed('B', [9, 0], [7]), start_s: 90 },
+    ]
+    expect(firstDifference(runs)).toBeNull()
+    expect(sameSoFar(runs)).toContain('single publications are not compared')
+  })
+
   test('is not reported while links are being measured', () => {
     const runs = [{ ...observed('A', [0, 0, 0]), measuring: true }, observed('B', [0, 5, 0])]
     expect(firstDifference(runs)).toBeNull()

@@ -19,6 +19,8 @@ export interface Observed {
   stuck?: boolean
   /** The factor by which its radio stretches all times; missing: 1. */
   timeScale?: number
+  /** When its traffic starts. Radios may have different automatic starts, and then different publications. */
+  start_s?: number | undefined
 }
 
 export interface Difference {
@@ -42,6 +44,8 @@ export function sameSoFar(runs: readonly Observed[]): string {
   if (measuring.length) return `The links are still being measured with ${andList(measuring)}.`
   const spreading = runs.flatMap((run) => (run.spreading ? [run.title] : []))
   if (spreading.length) return `A change of subscriptions is still spreading with ${andList(spreading)}.`
+  if (!arePaired(runs))
+    return 'The traffic starts at different times, so single publications are not compared.'
   const ended = Math.min(...runs.map(({ publications }) => publications.reached.length))
   const ahead = runs.find(({ publications }) => publications.reached.length > ended)
   if (ahead) {
@@ -60,8 +64,11 @@ export function sameSoFar(runs: readonly Observed[]): string {
 /** Returns the runs that have a layer with a judge. Other runs are neither correct nor wrong. */
 const judged = (runs: readonly Observed[]): Observed[] => runs.filter(({ curves }) => curves.wrong.length)
 
+const arePaired = (runs: readonly Observed[]): boolean => new Set(runs.map(({ start_s }) => start_s)).size < 2
+
 /** Returns the first publication that reached different numbers of subscribers in these runs, or null. */
 function inDeliveries(runs: readonly Observed[]): Difference | null {
+  if (!arePaired(runs)) return null
   const known = Math.min(...runs.map(({ publications }) => publications.reached.length))
   for (let i = 0; i < known; i++) {
     const reached = runs.map(({ publications }) => publications.reached[i] ?? 0)

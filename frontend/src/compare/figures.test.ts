@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { measureOf } from '../sweep/measures'
 import type { Figures, Protocol, Standing } from '../wire/messages.gen'
 import { rowsOf, type ComparedFigures } from './figures'
-import { findingOf, inWords, lifeOf, marksOf, notesOf, totalsOf, worthFrom } from './findings'
+import { findingOf, inWords, lifeOf, marksOf, measuredTimeOf, notesOf, totalsOf, worthFrom } from './findings'
 import { lifeFigureOf } from './lifeFigure'
 import { questionOf } from './question'
 
@@ -609,4 +609,18 @@ describe('sleeping radios', () => {
 
 test('a rate of one publication a minute is in the singular', () => {
   expect(inWords({ title: 'PSVR', rate: 0.01, but: '' })[1]).toBe('1 publication a minute')
+})
+
+test('the table says from when each run is measured, and whether their publications differ', () => {
+  const said = (a: Partial<Figures>, b: Partial<Figures>): string =>
+    measuredTimeOf([
+      { title: 'A', figures: { ...FIGURES, ...a } },
+      { title: 'B', figures: { ...FIGURES, ...b } },
+    ])
+  expect(said({}, {})).toBe('')
+  expect(said({ warmup_s: 40 }, { warmup_s: 40 })).toMatch(/the warm-up, which ended at 40\ss/)
+  expect(said({}, { warmup_s: 50 })).toMatch(/count from 0\ss with A and 50\ss with B/)
+  expect(said({ own_start_s: 40 }, { own_start_s: 50 })).toMatch(
+    /starts at 40\ss with A and 50\ss with B, so the runs have different publications/,
+  )
 })

@@ -1,5 +1,5 @@
 /** Words the conclusions from the table that compares runs. A sentence that names a winner carries its caveat. */
-import { andList, count, durationText, momentText, plural } from '../util/format'
+import { andList, count, durationText, momentText, plural, secondsText } from '../util/format'
 import { groupsOf, maxBy } from '../util/lists'
 import { OVERLOADED, offText } from '../radioUse/sleeping'
 import { notComparable } from '../sweep/incomparable'
@@ -230,6 +230,24 @@ function obstacleNotes(runs: readonly ComparedFigures[]): string[] {
     return `${notComparable(measures, whys)}.`
   })
 }
+
+/** Says from when the metrics count, and whether the runs have different publications; '' if there is nothing to say. */
+export function measuredTimeOf(runs: readonly ComparedFigures[]): string {
+  const each = (time: (figures: Figures) => number | null | undefined): string =>
+    andList(runs.map(({ title, figures }) => `${secondsText(time(figures) ?? 0)} with ${title}`))
+  if (runs.some(({ figures }) => figures.own_start_s))
+    return `The traffic starts at ${each((f) => f.own_start_s)}, so the runs have different publications. To compare the same publications, enter the traffic’s start in the set-up.`
+  const [warmup, ...others] = new Set(runs.map(({ figures }) => figures.warmup_s ?? 0))
+  if (others.length) return `Deliveries and costs count from ${each((f) => f.warmup_s)}.`
+  if (!warmup) return ''
+  return isWarmingUp(runs)
+    ? `The warm-up lasts until ${secondsText(warmup)}. Deliveries and costs count from then on.`
+    : `Deliveries and costs leave out the warm-up, which ended at ${secondsText(warmup)}.`
+}
+
+/** Returns whether any run is still in its warm-up. */
+export const isWarmingUp = (runs: readonly ComparedFigures[]): boolean =>
+  runs.some(({ figures }) => figures.warmup_s && !hasStopped(figures, runs) && figures.t <= figures.warmup_s)
 
 /** Returns notes about what the metrics leave out, and why. */
 export function notesOf(runs: readonly ComparedFigures[]): string[] {

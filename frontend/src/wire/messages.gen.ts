@@ -770,6 +770,8 @@ export interface Figures {
   t: number;
   /** the virtual time from which all metrics except `healings` are counted; only with a warm-up */
   warmup_s?: number | null;
+  /** when the traffic starts; only if that differs between the runs, and so their publications */
+  own_start_s?: number | null;
   /** the protocol of the run, as in its document */
   protocol: Record<string, unknown>;
   /** the radio of the run, as in its document */

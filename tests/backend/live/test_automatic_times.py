@@ -1,0 +1,143 @@
+"""Tests that the automatic warm-up, start and duration survive a session's commands, undo, comparisons and storage."""
+
+import pytest
+
+from backend.live.hosting.session_builder import stored_scenario
+from backend.live.timeline import stored_branches
+from backend.live.timeline.branches import Branch, Branches
+from engine.run.measure.figures import compared_figures
+from engine.run.run import Run
+from engine.scenario.scenario import load_scenario
+from tests.backend.live.timeline.test_past import ask, play_to, shown
+from tests.backend.support import kind
+
+TRAFFIC = {"publishers": ["0"], "subscribers": ["1"], "publications": "periodic-at-once"}
+PAIR = {
+    "version": 1,
+    "topology": {"kind": "line", "n": 2},
+    "protocol": {"name": "flooding"},
+    "workload": TRAFFIC,
+}
+START_S, END_S = 40, 340
+"""30 periods and 1.8 for the only hop are rounded up to tens, and 30 publications follow at 0.1 a second."""
+PUBLISH = {"do": "publish", "node": "0", "channel": "c1"}
+LATER = {"radio": {"kind": "unit-disk"}}
+"""Its periods are longer, so its traffic starts later."""
+
+
+def session_at(server, t, **changes):
+    return server.create({"scenario": PAIR | changes, "from_s": t, "play": False})
+
+
+def counted(server, session):
+    """Return the warm-up and the deliveries of each run of a session."""
+    runs = server.http.get(f"/api/sessions/{session['id']}/comparison").json()["runs"]
+    return [(figures.get("warmup_s", 0), figures["delivered"]) for figures in runs.values()]
+
+
+def stored_run(server, session):
+    """Return the run that a killed server would restore."""
+    return Run(load_scenario(stored_scenario(server.sessions.store.load(session["id"]))))
+
+
+def test_a_publication_in_the_warm_up_counts_in_all_runs_until_it_is_undone(own_server):
+    server = own_server()
+    session = session_at(server, 5, compare=[{"protocol": {"name": "flooding", "params": {"memory": 9}}}])
+    with server.viewer(session) as owner:
+        assert counted(server, session) == [(START_S, 0)] * 2
+        owner.command(1, **PUBLISH)
+        assert stored_run(server, session).scenario.warmup_s == 0
+        play_to(owner, 8)
+        assert counted(server, session) == [(0, 1)] * 2
+        owner.send(type="seek", t=7)
+        shown(owner, 7)
+        assert counted(server, session) == [(0, 1)] * 2
+        ask(owner, "undo", 2)
+        assert counted(server, session) == [(START_S, 0)] * 2
+        ask(owner, "redo", 3)
+        assert counted(server, session) == [(0, 1)] * 2
+
+
+def test_a_command_after_the_end_is_stored_with_the_duration_and_changes_no_compared_run(own_server):
+    server = own_server()
+    session = session_at(server, END_S + 20, compare=[LATER])
+    with server.viewer(session) as owner:
+        before = counted(server, session)
+        assert kind(owner.command(1, do="fail-node", node="1")) == "done"
+        run = stored_run(server, session)
+        assert run.scenario.duration_s == END_S
+        compared = Run(run.scenario.of(run.scenario.compare[0]))
+        compared.advance(END_S + 20)
+        assert counted(server, session) == before
+        assert server.http.get(f"/api/sessions/{session['id']}.1").json()["digest"] == compared.digest
+
+
+def test_a_command_after_a_late_event_keeps_the_planned_traffic():
+    run = Run(load_scenario(PAIR | {"events": [PUBLISH | {"t": 400}]}))
+    run.advance(410)
+    run.command(PUBLISH)
+    assert Run(run.scenario).scenario.duration_s == run.scenario.duration_s == 700
+
+
+def test_a_restored_branch_with_a_late_command_keeps_its_duration():
+    run = Run(load_scenario(PAIR))
+    first = run.scenario
+    run.advance(END_S + 20)
+    run.command(PUBLISH)
+    branches, restored = Branches(Branch(run.scenario, run.now, 0)), Branches(Branch(first, 0, 0))
+    branches.switch(Branch(first, 0, 0))
+    stored_branches.restore(restored, stored_branches.store(branches))
+    assert Run(restored.others[0].scenario).scenario.duration_s == END_S
+
+
+def test_runs_with_different_starts_are_neither_starred_nor_ranked_by_totals():
+    scenario = load_scenario(PAIR | {"compare": [LATER]})
+    runs = [Run(scenario), Run(scenario.of(scenario.compare[0]))]
+    for run in runs:
+        run.advance(START_S + 5)
+    early, late = compared_figures(runs)
+    assert (early["delivered"], late["publications"]) == (1, 0)
+    assert early["own_start_s"] == START_S < late["own_start_s"]
+    assert not late["standing"]["is_starred"]
+    assert "unknown" in late["standing"]["caveats"]
+    assert {"bytes", "duplicates"} <= early["incomparable"].keys()
+    assert "different publications" in early["incomparable"]["missed_while_healing"]["reason"]
+
+
+def test_runs_with_a_written_start_are_paired():
+    scenario = load_scenario(PAIR | {"workload": TRAFFIC | {"start_s": 100}, "compare": [LATER]})
+    first, _ = compared_figures([Run(scenario), Run(scenario.of(scenario.compare[0]))])
+    assert "own_start_s" not in first
+    assert not {"bytes", "duplicates"} & first.get("incomparable", {}).keys()
+
+
+def test_a_radio_that_would_start_after_the_end_of_the_traffic_is_not_compared(server):
+    sleeping = {"radio": {"kind": "unit-disk", "mac": "low-power-listening"}}
+    with server.viewer(session_at(server, 0, workload=TRAFFIC | {"rate_per_s": 0.05})) as owner:
+        owner.send(type="compare", ref=1, runs=[sleeping])
+        assert owner.until("error")["path"] == "workload.start_s"
+
+
+def test_viewers_get_a_compared_run_without_its_automatic_values(server):
+    with server.viewer(session_at(server, 0)) as owner:
+        owner.send(type="compare", ref=1, runs=[LATER])
+        assert [run["variant"] for run in owner.until("compared")["runs"]] == [LATER]
+
+
+def test_an_expected_digest_is_compared_at_the_automatic_end(server):
+    run = Run(load_scenario(PAIR))
+    run.advance(END_S)
+    session = server.create({"scenario": PAIR, "digest": run.digest, "from_s": END_S, "play": False})
+    with server.viewer(session) as owner:
+        state = owner.all("welcome")[0]["run"]
+        while state["verified"] is None:
+            state = owner.until("run")
+        assert state["verified"]
+
+
+def test_the_size_limit_applies_before_the_duration_of_an_expected_digest_is_chosen(own_server, monkeypatch):
+    server = own_server(max_nodes=10)
+    monkeypatch.setattr("engine.scenario.scenario.Scenario.network", lambda *_, **__: pytest.fail("built"))
+    document = PAIR | {"topology": {"kind": "line", "n": 11}}
+    response = server.http.post("/api/sessions", json={"scenario": document, "digest": "0" * 16})
+    assert "too many nodes" in response.text
