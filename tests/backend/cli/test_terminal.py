@@ -76,9 +76,10 @@ def test_a_terminal_gets_a_summary_with_each_warning_once():
     _, report, warnings = ringcast("run s.json", "pipe", "pipe")
     code, out, err = ringcast("run s.json")
     assert (code, err) == (0, "")
-    assert re.findall(r"^\w+", out, re.MULTILINE) == (
-        ["Protocol", "Network", "Simulated", "Delivered", "Cost", "Healing", "Warnings", "Report", "Browser"]
-    )
+    assert re.findall(r"^\w+", out, re.MULTILINE) == [
+        *("Protocol", "Network", "Automatic", "Simulated", "Delivered", "Cost", "Healing"),
+        *("Warnings", "Report", "Browser"),
+    ]
     assert max(map(len, out.splitlines())) < 80
     assert json.loads(report)["digest"] in out
     assert json.loads(report)["warnings"][0] in " ".join(out.split())

@@ -103,7 +103,7 @@ def test_uploading_a_network_file_returns_the_parsed_network(server: Serving) ->
     assert [n["id"] for n in found["topology"]["nodes"]] == ["a", "b", "c"]
     assert (found["drawing"]["links"], found["weak_links"], found["mobility"]) == ([0, 1, 1, 2], None, None)
     parts = {part: found[part] for part in ("topology", "workload")}
-    assert size_of({**LEIPZIG, **parts}) == (3, 2)
+    assert size_of({**LEIPZIG, **parts, "duration_s": None}) == (3, 2)
     walk = server.http.post("/api/networks", content=b"0 10 10 5 20 20\n0 30 10 5 30 20").json()
     assert walk["mobility"]["paths"]["1"] == [[0, 30, 10], [5, 30, 20]]
 

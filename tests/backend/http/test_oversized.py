@@ -34,7 +34,9 @@ LARGE = [
 def built(monkeypatch: pytest.MonkeyPatch) -> list[dict[str, Any]]:
     """Record the topologies that are built during the test, and fail if any of them is in LARGE."""
     found: list[dict[str, Any]] = []
-    for kind in Source.__subclasses__():
+    for kind in (x for parent in (Source, *Source.__subclasses__()) for x in parent.__subclasses__()):
+        if "build" not in vars(kind):
+            continue
 
         def build(self: Source, *args: Any, original: Any = kind.build, **given: Any) -> Any:
             found.append(self.model_dump(exclude_defaults=True))

@@ -117,8 +117,8 @@ def test_the_radio_route_reports_the_range_and_refuses_invalid_settings(server: 
     def check(radio: dict[str, Any]) -> Any:
         return server.http.post("/api/radio", json={"radio": radio})
 
-    assert "37 m away" in check({"kind": "log-distance"}).json()["summary"]
-    assert round(check({"kind": "log-distance", "mac": "ieee802.15.4"}).json()["range_m"]) == 85  # as in ns-3
+    assert "37 m away" in check({"kind": "log-distance", "mac": "simple"}).json()["summary"]
+    assert round(check({"kind": "log-distance"}).json()["range_m"]) == 85  # as in ns-3
     assert check({"kind": "unit-disk"}).json() == {"summary": "", "range_m": None}
     assert refused(check({"kind": "wifi"}), 422)["path"] == "radio.kind"
     assert refused(check({"order": "random", "delay_s": 1.0, "worst_delay_s": 0.5}), 422)["path"] == "radio"

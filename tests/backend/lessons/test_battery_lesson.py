@@ -102,5 +102,5 @@ def test_the_battery_measures_have_values_without_a_battery_and_during_the_warm_
 
 def test_a_parameter_with_the_name_of_a_battery_measure_keeps_its_meaning():
     run = SimpleNamespace(params={"battery_days": 30})
-    for rules in LESSON_FORMATS.values():
+    for rules in (LESSON_FORMATS[number] for number in "125"):  # the formats that are older than the measure
         assert measure("battery_days", Moment(run, 0, 0, {}, rules)) == 30

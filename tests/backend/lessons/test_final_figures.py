@@ -134,7 +134,7 @@ def test_a_challenge_attempt_that_ignores_the_lessons_instructions_is_rejected_w
     ("left_out", "start"),
     [
         ('"version": 1, ', "x.md:5: version: missing"),
-        ('"duration_s": 60, ', "x.md:5: duration_s: missing"),
+        ('"topology": {"kind": "line", "n": 5}, ', "x.md:5: topology: missing"),
         (" node=0", "x.md:16: node: missing"),
     ],
 )

@@ -72,13 +72,6 @@ def test_a_command_after_the_end_is_stored_with_the_duration_and_changes_no_comp
         assert server.http.get(f"/api/sessions/{session['id']}.1").json()["digest"] == compared.digest
 
 
-def test_a_command_after_a_late_event_keeps_the_planned_traffic():
-    run = Run(load_scenario(PAIR | {"events": [PUBLISH | {"t": 400}]}))
-    run.advance(410)
-    run.command(PUBLISH)
-    assert Run(run.scenario).scenario.duration_s == run.scenario.duration_s == 700
-
-
 def test_a_restored_branch_with_a_late_command_keeps_its_duration():
     run = Run(load_scenario(PAIR))
     first = run.scenario

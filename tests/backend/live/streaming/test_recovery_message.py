@@ -29,7 +29,8 @@ def test_the_socket_counts_from_the_last_fault_and_names_the_first_unhealed_faul
 
 
 def test_the_socket_spells_out_a_generated_cause():
-    message = recovery(play(scenario(LINE, [], 11, workload={"subscribers": ["1"], "subscribe_s": 10})))
+    workload = {"subscribers": ["1"], "subscribe_s": 10, "start_s": 30}
+    message = recovery(play(scenario(LINE, [], 11, workload=workload)))
     assert (message.cause["do"], message.cause["node"]) == ("subscribe", "1")
 
 
