@@ -33,6 +33,8 @@ PATHS = {
     "unusable height": "topology.unusable.antenna_height_m",
     "table": "topology.unusable.tx_dbm",
 }
+CORRECTED = {"joins of a storm": "214494e0483ed44d"}
+"""A node joins during a frame, which earlier versions let it receive."""
 SIGNALS = frozen("2.7.0", "scenarios/default-signals-power.json")
 SLOW = {"kind": "lora", "preset": "long-slow"}
 
@@ -57,7 +59,7 @@ def test_a_stored_run_keeps_its_digest(name):
     } | more
     run = Run(load_scenario(as_simulated_by("2.7.0", stored)), engine="interpreted")
     run.advance(5)
-    assert run.digest == THEN[name]["digest"]
+    assert run.digest == CORRECTED.get(name, THEN[name]["digest"])
 
 
 def test_stored_signals_count_as_measured_at_the_default_power():
