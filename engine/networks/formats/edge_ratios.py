@@ -32,10 +32,11 @@ class EdgeRatios:
 
     def link(self, source: str, target: str, fields: Mapping[str, Any], where: str) -> None:
         """Record the ratio among an edge's attributes, if there is one. Raises ScenarioError for an invalid value."""
-        for key in ratio_keys(fields):
-            if (text := str(fields[key]).strip().lower()) not in MISSING and source != target:
-                self._measured.setdefault((source, target), []).append(_ratio(key, text, where))
-                return
+        texts = {key: str(fields[key]).strip().lower() for key in ratio_keys(fields)}
+        if texts and source != target:
+            # If all values are missing, the link may be dead or only unmeasured, so the first value is refused.
+            key = min(texts, key=lambda name: texts[name] in MISSING)
+            self._measured.setdefault((source, target), []).append(_ratio(key, texts[key], where))
 
     def finish(self, links: Iterable[_Ends], notes: list[str]) -> dict[_Ends, tuple[float, float] | None]:
         """Return the quality of each measured link there and back, or None if neither direction delivers anything.

@@ -52,7 +52,9 @@ def test_directions_differ_and_a_dead_link_is_left_out(read):
 
 
 @each_reader
-@pytest.mark.parametrize("attributes", [{"pdr": "timeout"}, {"pdr": -1}, {"pdr": "120%"}, {"loss": 5}])
+@pytest.mark.parametrize(
+    "attributes", [{"pdr": "timeout"}, {"pdr": "n/a"}, {"pdr": -1}, {"pdr": "120%"}, {"loss": 5}]
+)
 def test_an_invalid_ratio_is_refused(read, attributes):
     with pytest.raises(ScenarioError, match=f"{next(iter(attributes))}: not a delivery ratio"):
         read(nx.Graph([("a", "b", attributes)]))
