@@ -81,6 +81,7 @@ class Setting(NamedTuple):
         traffic = {
             "rate_per_s": self.rate_per_s / PUBLISHERS,
             "start_s": WARMUP_S,
+            "end_s": WARMUP_S + MEASURED_S,
             "publications": "periodic",
         }
         return {
@@ -92,6 +93,7 @@ class Setting(NamedTuple):
                 "name": "mpl" if self.protocol == BARE_FLOODING else self.protocol,
                 "params": json.loads(self.params),
             },
+            "protocol_defaults": "declared",
             "workload": {"publishers": PUBLISHERS, "subscribers": 8, **traffic},
             "warmup_s": WARMUP_S,
             "duration_s": WARMUP_S + MEASURED_S,

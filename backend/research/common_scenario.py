@@ -7,6 +7,8 @@ TRAFFIC_S = 40
 BASE = {
     "version": 1,
     "topology": {"kind": "geometric", "n": 36, "mean_degree": 6, "side_m": 100},
+    "radio": {"kind": "ideal"},
+    "protocol_defaults": "declared",
     "workload": {
         "publishers": 4,
         "subscribers": 8,

@@ -26,6 +26,7 @@ BASE = {
     "topology": PLAIN | {"weak_links": 0.45},
     "radio": {"kind": "measured"},
     "protocol": {"name": "psvr"},
+    "protocol_defaults": "declared",
     "workload": {"publishers": 4, "subscribers": 8, "subscribe_s": 40, "rate_per_s": 0.1}
     | {"start_s": 80, "end_s": 140},
     "duration_s": 170,
@@ -53,7 +54,7 @@ VARIANTS: dict[str, dict[str, Any]] = {
 
 FEW_SEEDS = range(301, 309)
 SMALL = {"kind": "geometric", "n": 20, "mean_degree": 8, "side_m": 100}
-ON_RADIO = {"topology": SMALL, "radio": {"kind": "log-distance"}}
+ON_RADIO = {"topology": SMALL, "radio": {"kind": "log-distance", "mac": "simple"}}
 EVENT_S = 50
 ONE_MINUTE = {
     "protocol.name": "psvr2",

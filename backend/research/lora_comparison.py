@@ -26,12 +26,14 @@ SCENARIO = {
     "topology": {"kind": "geometric", "n": 20, "mean_degree": 6, "side_m": 3600},
     # Only unicasts are acknowledged. Without acknowledgements, the routed protocols deliver far less.
     "radio": {"kind": "lora", "shadowing_db": 0, "acks": True},
+    "protocol_defaults": "declared",
     "workload": {
         "publishers": 4,
         "subscribers": 8,
         "subscribe_s": 600,
         "rate_per_s": 0.0025,
         "start_s": 1800,
+        "end_s": 3600,
     },
     "warmup_s": 1800,
     "duration_s": 3600,

@@ -53,6 +53,8 @@ class Case:
             **self.network(),
             **({} if self.delay_s is None else {"radio": {"kind": "ideal", "delay_s": self.delay_s}}),
             "protocol": dict(protocol),
+            # The checker's deadlines follow from the declared defaults, and a counterexample's file names no version.
+            "protocol_defaults": "declared",
             "events": [dict(event) for event in self.events if event["t"] <= duration_s],
             "duration_s": duration_s,
         }

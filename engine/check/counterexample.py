@@ -12,10 +12,8 @@ from engine.check.findings import in_words
 from engine.check.model import subject
 from engine.check.stand_ins import document_of, node_values, with_stand_ins
 from engine.documents.wording import called
-from engine.run.setup.checks import checked
 from engine.run.sharing import shared
 from engine.scenario import expectation
-from engine.scenario.automatic.record import written_into
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import encode
 
@@ -57,12 +55,9 @@ class Counterexample:
         )
         details |= {"at_most": failure.limit}
         expect = {"what": EXPECTED[failure.kind], "by_s": failure.end_s}
-        document = document_of(self.case, self.protocol, failure.end_s)
-        # A file records no engine version, so it must not leave these parameters to the version that opens it.
-        chosen = checked(load_scenario(document), drawn=False).automatic_params
         return {
             "name": f"{expectation.NAME}{failure.kind}",
-            **written_into(document, {f"protocol.params.{name}": x for name, x in chosen.items()}),
+            **document_of(self.case, self.protocol, failure.end_s),
             "expect": expect | {key: value for key, value in details.items() if value is not None},
         }
 

@@ -35,6 +35,7 @@ def document(protocol: str, nodes: int, seed: int) -> dict[str, Any]:
         "seed": seed,
         "topology": {"kind": "geometric", "n": nodes, "mean_degree": 8, "side_m": 100},
         "protocol": {"name": protocol},
+        "protocol_defaults": "declared",
         "workload": {
             "publishers": 4,
             "subscribers": nodes // 5,

@@ -15,7 +15,7 @@ from backend.system.terminal import clear_progress, count, show_progress
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 
-RADIOS: dict[str, dict[str, Any]] = {"ideal": {}, "log-distance": {"tx_dbm": -6}}
+RADIOS: dict[str, dict[str, Any]] = {"ideal": {}, "log-distance": {"mac": "simple", "tx_dbm": -6}}
 PROTOCOLS: dict[str, dict[str, Any]] = {"flooding": {}, "mft": {"brokers": "b*"}}
 WALK = {"kind": "waypoint", "speed_m_per_s": 8}
 DENSITY = 66 / 110**2  # nodes per m², as in the largest network of the MFT paper
@@ -32,6 +32,7 @@ def document(nodes: int, protocol: str, radio: str, moves: bool) -> dict[str, An
         "mobility": WALK | {"width_m": side_m, "height_m": side_m} if moves else {"kind": "static"},
         "radio": {"kind": radio, **RADIOS[radio]},
         "protocol": {"name": protocol, "params": PROTOCOLS[protocol]},
+        "protocol_defaults": "declared",
         "workload": {"publishers": "p*", "subscribers": "s*", "rate_per_s": 1, "start_s": 2},
         "duration_s": 1e4,
     }

@@ -49,6 +49,7 @@ def set_up(protocol: str, nodes: int) -> Run:
         "seed": 1,
         "topology": {"kind": "geometric", "n": nodes, "mean_degree": 10},
         "protocol": {"name": protocol},
+        "protocol_defaults": "declared",
         "workload": {
             "publishers": 4,
             "subscribers": SUBSCRIBERS,

@@ -33,7 +33,7 @@ NETWORKS: dict[str, dict[str, Any]] = {
     "star": {"topology": {"kind": "star"}},
     "testbed": {
         "topology": {"kind": "builtin", "name": "iotlab-grenoble", "range_m": 3},
-        "radio": {"kind": "log-distance"},
+        "radio": {"kind": "log-distance", "mac": "simple"},
     },
 }
 T = TypeVar("T")
@@ -231,6 +231,7 @@ def measure(args: argparse.Namespace) -> int:
             document: dict[str, Any] = {
                 "version": 1,
                 "protocol": {"name": protocol},
+                "protocol_defaults": "declared",
                 "duration_s": 60,
                 **NETWORKS[network_name],
             }

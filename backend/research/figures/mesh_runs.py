@@ -85,7 +85,9 @@ def play(system: System, cases: Sequence[Case]) -> Columns:
     last_event_s = max(event["t"] for case in cases for event in case.events)
     document = {
         "version": 1,
+        "radio": {"kind": "ideal"},
         "protocol": {"name": system.protocol, "params": system.params},
+        "protocol_defaults": "declared",
         "duration_s": system.settled_s + last_event_s + GAP_S,
     }
     # A case's times count from the moment at which the protocol has set itself up.

@@ -160,7 +160,13 @@ def _healing(name: str, own: dict[str, Any], networks: list[Network]) -> dict[st
     faults = {"healed_failure": [_failure(network) for network in networks]}
     if protocol(name).stabilises:
         faults["healed_corruption"] = [{"do": "corrupt", "node": "*", "layer": "*"}] * len(networks)
-    base = {"version": 1, "protocol": {"name": name, "params": own}, "duration_s": FAULT_S + HEALING_S}
+    base = {
+        "version": 1,
+        "radio": {"kind": "ideal"},
+        "protocol": {"name": name, "params": own},
+        "protocol_defaults": "declared",
+        "duration_s": FAULT_S + HEALING_S,
+    }
     healed = {}
     for metric, commands in faults.items():
         runs = [

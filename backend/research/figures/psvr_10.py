@@ -36,7 +36,7 @@ def log_distance(degree: float, networks: int) -> list[Hops]:
     The positions are those of `ideal`, scaled so that the radio's range without shadowing is the range of the box. Seeds
     whose network is not connected are skipped.
     """
-    radio = LogDistance(kind="log-distance")
+    radio = LogDistance(kind="log-distance", mac="simple")
     unshadowed = radio.model_copy(update={"shadowing_db": 0.0})
     # Find, in steps of 0.1 m, the largest distance at which a link without shadowing is still good.
     reach_m = 1.0

@@ -88,8 +88,9 @@ def document(n: int, duration_s: float, tx_dbm: float = TX_DBM) -> dict[str, Any
     return {
         "version": 1,
         "topology": {"kind": "builtin", "name": "iotlab-grenoble", "range_m": 40.0, "n": n},
-        "radio": {"kind": "log-distance", "tx_dbm": tx_dbm},
+        "radio": {"kind": "log-distance", "mac": "simple", "tx_dbm": tx_dbm},
         "protocol": {"name": "psvr", "params": SETTLED},
+        "protocol_defaults": "declared",
         "workload": {
             "publishers": {"share": 1.0},
             "subscribers": {"share": 0.2},

@@ -79,8 +79,9 @@ def document(plan: Plan) -> dict[str, Any]:
             "side_m": plan.sides[0],
             "allow_disconnected": True,
         },
-        "radio": {"kind": "log-distance"},
+        "radio": {"kind": "log-distance", "mac": "simple"},
         "protocol": {"name": "psvr", "params": SETTLED},
+        "protocol_defaults": "declared",
         "workload": {
             "publishers": {"share": 1.0},
             "subscribers": {"share": 0.1},

@@ -60,7 +60,7 @@ def _scenario(seed: int, channels: int, wanted: str) -> dict[str, Any]:
             own.pop(stream.below(len(own)))
         events += [{"t": 0.0, "do": "subscribe", "node": str(v), "channel": f"c{c}"} for c in own]
     topology = {"kind": "geometric", "n": NODES, "mean_degree": DEGREE}
-    return {"version": 1, "seed": seed, "topology": topology, "events": events}
+    return {"version": 1, "seed": seed, "topology": topology, "radio": {"kind": "ideal"}, "events": events}
 
 
 def _rows(scenarios: list[dict[str, Any]], name: str, until_s: float) -> list[dict[str, Any]]:

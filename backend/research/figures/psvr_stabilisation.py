@@ -30,6 +30,7 @@ def measure(scale: str, on_progress: Callable[[float], None]) -> FigureResult:
         on_progress(done / len(grid))
         scenario = {
             "version": 1,
+            "radio": {"kind": "ideal"},
             "protocol": {"name": "psvr"},
             "topology": {"kind": kind, "n": n}
             | ({} if kind == "line" else {"mean_degree": min(DEGREE, n // 2)}),

@@ -149,6 +149,7 @@ def _document(network: Network, protocol: str, until: float) -> dict[str, Any]:
             "nodes": [{"id": v} for v in network.ids],
             "links": [[str(a), str(b)] for a, b in network.links],
         },
+        "radio": {"kind": "ideal"},
         "protocol": {"name": protocol},
         "events": [{"t": 0.0, "do": "subscribe", "node": str(v), "channel": "c"} for v in subscribers],
         "duration_s": until,

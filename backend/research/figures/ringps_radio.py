@@ -51,7 +51,8 @@ def document(plan: Plan, squared_range: float) -> dict[str, Any]:
     return {
         "version": 1,
         "topology": {"kind": "explicit", "nodes": nodes, "links": [], "unit": "m"},
-        "radio": {"kind": "log-distance", "shadowing_db": 0.0},
+        "radio": {"kind": "log-distance", "mac": "simple", "shadowing_db": 0.0},
+        "protocol_defaults": "declared",
         "workload": {
             "publishers": {"share": 1.0},
             "publications": "periodic",

@@ -72,7 +72,9 @@ def document(hello_s: float, seed: int, variant: str = OURS) -> dict[str, Any]:
         "version": 1,
         "seed": seed,
         "topology": {**SCATTERED, "n": SUBSCRIBERS + 1},
+        "radio": {"kind": "ideal"},
         "protocol": {"name": "spine", "params": params | VARIANTS[variant]},
+        "protocol_defaults": "declared",
         "events": [*subscribe, *publish, *depart, *join],
         "duration_s": SETTLED_S + 45.0,
     }

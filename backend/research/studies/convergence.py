@@ -59,7 +59,12 @@ def study(
 
 def _base(spec: ProtocolSpec) -> Document:
     """Return the scenario fields that all cases of this protocol share."""
-    return {"version": 1, "protocol": {"name": spec.name}, "duration_s": USUAL_S}
+    return {
+        "version": 1,
+        "protocol": {"name": spec.name},
+        "protocol_defaults": "declared",
+        "duration_s": USUAL_S,
+    }
 
 
 def _case(stream: Stream, spec: ProtocolSpec) -> dict[str, Any]:

@@ -84,7 +84,12 @@ def _play(spec: ProtocolSpec, streams: list[Stream], threads: int, outcome: Outc
     Returns the numbers of expected deliveries, of missed or duplicate deliveries, and of cases that never became
     legitimate, which means that the protocol's variables were not all correct before the publications began.
     """
-    base: Document = {"version": 1, "protocol": {"name": spec.name}, "duration_s": 1.0}
+    base: Document = {
+        "version": 1,
+        "protocol": {"name": spec.name},
+        "protocol_defaults": "declared",
+        "duration_s": 1.0,
+    }
     expected = violations = 0
     # A case whose network was not legitimate before its publications is repeated with a later start.
     for start_s in (EARLY_S, LATE_S):

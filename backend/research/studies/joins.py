@@ -46,7 +46,9 @@ def join_case(stream: Stream, spec: ProtocolSpec, kind: str, n: int) -> Document
         "version": 1,
         "seed": stream.below(2**31),
         "topology": topology,
+        "radio": {"kind": "ideal"},
         "protocol": {"name": spec.name},
+        "protocol_defaults": "declared",
         "events": events,
         "duration_s": join_s + INTERVAL_S * 2 * MAX_ROUNDS * n + AFTER_S,
     }

@@ -106,7 +106,9 @@ def growth(sizes: tuple[int, ...]) -> str:
 
     The density is that of the floods, and each node broadcasts twice a second.
     """
-    simple_csma = LogDistance(kind="log-distance", shadowing_db=0.0, field_bytes=0, payload_bytes=26)
+    simple_csma = LogDistance(
+        kind="log-distance", mac="simple", shadowing_db=0.0, field_bytes=0, payload_bytes=26
+    )
     costs_us = []
     for nodes in sizes:
         show_progress(f"broadcasts on {nodes:,} nodes")
