@@ -30,6 +30,23 @@ NOTES = {
     " lead in delivery over PSVR and the trees disappears.",
 }
 """What a reader must know before seeing a figure."""
+_DECLARED = "Omitted parameters have their declared defaults."
+_IDEAL, _SIMPLE = "The radio is `ideal`.", 'The radio is `log-distance` with `"mac": "simple"`'
+SETTINGS = {
+    "psvr-8": f"{_SIMPLE}, unless a series names IEEE 802.15.4. {_DECLARED}",
+    "psvr-10": 'Its `log-distance` radio has `"mac": "simple"`.',
+    "psvr-11": f"{_SIMPLE}. {_DECLARED}",
+    **dict.fromkeys(("psvr-joining", "psvr-channels", "psvr-stabilisation"), f"{_IDEAL} {_DECLARED}"),
+    "psvr2": f"{_SIMPLE}, and `ideal` for recovery times. {_DECLARED}",
+    "ringps": f"{_SIMPLE} in the lossy runs, and otherwise `ideal`. {_DECLARED}",
+    **dict.fromkeys(("hash", "spine"), f"{_IDEAL} {_DECLARED} Routes have the fewest hops."),
+    "mft": f"{_SIMPLE}. {_DECLARED}",
+    **dict.fromkeys(
+        ("systems", "tuning"),
+        f"The radio is `ideal`, unless a setting names another radio. {_DECLARED} Traffic starts at 80 s.",
+    ),
+}
+"""The settings that Ringcast would otherwise choose, by figure, or for a whole page by the prefix of its figures."""
 _HEADINGS = {"psvr-joining": "Joining (§4.4)", "psvr-channels": "Channels and memory (§4.1 and §4.3)"}
 _SENTENCE_END = re.compile(r"(?<=\.) (?=[A-Z])")
 
@@ -41,6 +58,7 @@ def pages() -> dict[str, str]:
             f"# Figures of {title}",
             WRITTEN_BY,
             first_screen(claims_in()) if prefix == "psvr" else _introduction(prefix),
+            SETTINGS.get(prefix, "") if prefix not in FIGURES else "",
             *(_figure(name) for name in FIGURES if name.startswith(prefix)),
         )
         for prefix, title in PAPERS.items()
@@ -82,6 +100,7 @@ def _figure(name: str) -> str:
     return blocks(
         f"## {name}",
         NOTES.get(name, ""),
+        SETTINGS.get(name, ""),
         f"[![The figure {name}]({name}.svg)]({name}.svg)",
         f"`ringcast figure {name} --scale full --out docs/figures` · [Download the data as CSV]({name}.csv)"
         f" · Measured with engine version {claims[0].engine}",

@@ -79,8 +79,8 @@ CLOSE = 0.05  # as in Fig. 8
 FIRST_SEED = 1000  # PSVR 2 was designed on networks with lower seeds
 METRICS = {
     "ratio": "delivered (%)",
-    "messages": "messages per delivery",
-    "upkeep": "control overhead (messages per node and second)",
+    "messages": "transmissions per delivery",
+    "upkeep": "control transmissions per node and second",
     "healed_failure": "recovery from a failure (s): ideal radio, hello 1 s",
 }
 
@@ -245,12 +245,12 @@ def _verdicts(cells: list[Cell]) -> list[Verdict]:
             Verdict(
                 f"PSVR 2 has {words} control overhead than Shen's protocol on the same tree with tables every 2 s{suffix}",
                 "docs/psvr2.md",
-                f"control messages per node and second at degree {degrees}: PSVR 2 {means(psvr2)}; Shen {means(shen)}",
+                f"control transmissions per node and second at degree {degrees}: PSVR 2 {means(psvr2)}; Shen {means(shen)}",
                 finding(all(a.mean <= factor * b.mean for a, b in zip(psvr2, shen, strict=True))),
                 "The finding holds for the means at every density. It fails if Shen's protocol sends its "
-                f"tables every 4 s, which needs only {means(slow_shen)} messages."
+                f"tables every 4 s, which needs only {means(slow_shen)} transmissions."
                 + (
-                    " The bound was taken from these measurements, and is no prediction."
+                    " The bound was taken from measurements of these runs, and is no prediction."
                     if factor > 1
                     else ""
                 ),

@@ -90,7 +90,7 @@ def _without_fading(cells: list[Cell]) -> Verdict:
         f"The claim holds for a period if {_CRITERION} at every density. "
         "Both protocols “use the same dynamically computed spanning tree”, here with sticky parents, "
         "and PSVR renews subscriptions as often as Shen's "
-        f"protocol exchanges tables. With {FAST}, PSVR sends {psvr_overhead:.1f} control messages per node and second, and "
+        f"protocol exchanges tables. With {FAST}, PSVR sends {psvr_overhead:.1f} control frames per node and second, and "
         f"Shen's protocol sends {shen_overhead:.1f}. PSVR's count includes Ringcast's ring layer, which repeats "
         "unchanged state at a period that we chose.",
         cause="The paper's text states no timer period. PSVR needs a short period because its entries expire when "
