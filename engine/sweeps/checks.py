@@ -16,6 +16,7 @@ from engine.run.setup.checks import checked
 from engine.run.setup.setup import Setup
 from engine.run.warnings.weak_links import early_warnings, of_links, selection_note
 from engine.scenario.automatic.rivals import check_rates
+from engine.scenario.earlier.defaults import with_old_defaults
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import of_document
 from engine.sweeps.axes import Axis, Column
@@ -69,10 +70,17 @@ def _needs_whole(base: Mapping[str, Any], axes: tuple[Axis, ...], c: Column) -> 
     """Return whether the field of column `c` takes only whole numbers, by testing whether it rejects a fraction."""
     # Take the first value of every axis, and then replace the value of this column with a fraction.
     values = {other.path: other.at(0) for axis in axes for other in axis.columns}
-    try:
-        load_checked(varied(base, {**values, c.path: int(c.at(0)) + 0.5}))
-    except ScenarioError as error:
-        return error.problem == NOT_WHOLE and _overlaps(error.path, c.path)
+    with suppress(ScenarioError):  # `check` reports a path that does not exist
+        document = varied(base, {**values, c.path: int(c.at(0)) + 0.5})
+        # The base of a stored sweep may be valid only with its own defaults, and that error would hide the fraction's.
+        for adapted in (dict, with_old_defaults):
+            try:
+                load_checked(adapted(document))
+            except ScenarioError as error:
+                if error.problem == NOT_WHOLE and _overlaps(error.path, c.path):
+                    return True
+            else:
+                break
     return False
 
 
