@@ -14,11 +14,10 @@ from backend.live.timeline.branches import Branch
 from backend.live.timeline.snapshots import scenario_so_far
 from backend.live.wire.connection import Close
 from engine.core.errors import ScenarioError
-from engine.documents.written import written
 from engine.run.interactive.in_flight import aimed
 from engine.run.run import Run
 from engine.run.simulation.plugin_mistakes import has_stopped
-from engine.scenario.scenario import Variant
+from engine.scenario.scenario import Scenario, Variant
 
 
 async def command(session: Session, event: dict[str, Any], seq: int | None = None) -> int:
@@ -42,7 +41,7 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
         return index
     session.play_slice()  # up to this moment
     await asyncio.sleep(0)  # let other tasks run, because each stage is slow on a large network
-    times = _times_of(main.run)
+    before = main.run.scenario
     try:
         index = give(main.run)
     except ScenarioError:
@@ -52,8 +51,8 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
     # A command ends the possibility of redo. If that discards anything, the whole session must be saved again.
     session.main.changed |= bool(main.branches.undone)
     main.branches.undone.clear()
-    # A command that changes an automatic time changes more than the list of events, so the whole session is saved.
-    appended = index if _times_of(main.run) == times else None
+    # A command may also change the duration, the warm-up or the sizes of tables. Then the whole session is saved.
+    appended = index if _differ_only_in_events(before, main.run.scenario) else None
     # The order of saving and sending depends on whether the session is running with very many viewers.
     if has_many_viewers := session.plays_for_crowd:
         # Saving after the frame would put the confirmation behind the frames of all viewers.
@@ -69,9 +68,11 @@ async def command(session: Session, event: dict[str, Any], seq: int | None = Non
     return index
 
 
-def _times_of(run: Run) -> tuple[float, float | None]:
-    """Return the warm-up and the written duration, which `with_live_command` may change."""
-    return run.scenario.warmup_s, written(run.scenario, "duration_s")
+def _differ_only_in_events(a: Scenario, b: Scenario) -> bool:
+    """Return whether a scenario and its copy have the same other fields, both written and automatic."""
+    if (a.model_fields_set ^ b.model_fields_set) - {"events"}:
+        return False
+    return all(getattr(a, name) is getattr(b, name) for name in Scenario.model_fields if name != "events")
 
 
 async def compare(session: Session, variants: Sequence[Variant]) -> None:

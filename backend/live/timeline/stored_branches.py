@@ -9,8 +9,8 @@ from itertools import count
 from typing import Any
 
 from backend.live.timeline.branches import Branch, Branches
-from engine.scenario.automatic.traffic import with_live_command
-from engine.scenario.scenario import load_event
+from engine.documents.written import written
+from engine.scenario.scenario import Scenario, load_event
 
 MAX_EVENTS = 5_000
 """The most events that are stored for all branches together. Further branches are dropped, so that saving stays fast."""
@@ -18,7 +18,11 @@ MAX_EVENTS = 5_000
 
 @dataclass
 class StoredBranch:
-    """A branch as plain data. Its events are the first `common` events of the current branch, followed by `events`."""
+    """A branch as plain data. Its events are the first `common` events of the current branch, followed by `events`.
+
+    A command may write the duration or the sizes of tables, so that the run keeps these automatic values. `duration_s` and
+    `params` have what the commands of this branch have written.
+    """
 
     id: int
     name: str
@@ -29,6 +33,8 @@ class StoredBranch:
     before: int | None
     expected: int
     reached: int
+    duration_s: float | None = None
+    params: dict[str, Any] = field(default_factory=dict)
 
 
 @dataclass
@@ -52,6 +58,7 @@ def store(branches: Branches) -> StoredBranches:
         events = branch.scenario.events[shared_count:]
         event_budget -= len(events)
         if event_budget >= 0:
+            params, common_params = branch.scenario.protocol.params, current.scenario.protocol.params
             stored_by_id[branch.id] = StoredBranch(
                 id=branch.id,
                 name=branch.name,
@@ -62,6 +69,8 @@ def store(branches: Branches) -> StoredBranches:
                 before=None if branch.before is None else branch.before.id,
                 expected=branch.expected,
                 reached=branch.reached,
+                duration_s=written(branch.scenario, "duration_s"),
+                params={name: x for name, x in params.items() if x != common_params.get(name)},
             )
     return StoredBranches(
         all=list(stored_by_id.values()),
@@ -87,10 +96,8 @@ def restore(branches: Branches, stored: StoredBranches) -> None:
         scenario = current.scenario
         # `by_id` is empty only for the first entry, which updates the current branch instead of creating a branch.
         if by_id:
-            events = (*scenario.events[: entry.common], *own_events[:-1])
-            scenario = scenario.model_copy(update={"events": events})
-            if own_events:  # the last command is the latest, so it decides whether the duration is written
-                scenario = with_live_command(scenario, own_events[-1])
+            events = (*scenario.events[: entry.common], *own_events)
+            scenario = _with_written_values(scenario, entry).model_copy(update={"events": events})
         branch = Branch(scenario, entry.t, entry.own) if by_id else current
         branch.id, branch.name, branch.own = entry.id, entry.name, entry.own
         branch.expected, branch.reached = entry.expected, entry.reached
@@ -105,6 +112,16 @@ def restore(branches: Branches, stored: StoredBranches) -> None:
     branches.others = [by_id[id] for id in stored.others]
     branches.undone = [by_id[id] for id in stored.undone]
     branches.ids = count(max(by_id) + 1)
+
+
+def _with_written_values(scenario: Scenario, entry: StoredBranch) -> Scenario:
+    """Return the current branch's scenario with the values that the commands of another branch have written."""
+    if entry.duration_s is not None:
+        scenario = scenario.model_copy(update={"duration_s": entry.duration_s})
+    if entry.params:
+        choice = scenario.protocol.model_copy(update={"params": scenario.protocol.params | entry.params})
+        scenario = scenario.model_copy(update={"protocol": choice})
+    return scenario
 
 
 def _reachable(branches: Branches) -> Iterator[Branch]:

@@ -83,6 +83,21 @@ def test_a_restored_branch_with_a_late_command_keeps_its_duration():
     assert Run(restored.others[0].scenario).scenario.duration_s == END_S
 
 
+def test_sizes_that_a_command_writes_are_stored_with_the_session_and_with_its_branch(own_server):
+    server = own_server()
+    session = session_at(server, 1, workload=None, protocol={"name": "sf"}, duration_s=500)
+    with server.viewer(session) as owner:
+        assert kind(owner.command(1, do="subscribe", node="1", channel="q")) == "done"
+        live = server.http.get(f"/api/sessions/{session['id']}/scenario").json()["protocol"]["params"]
+        scenario = stored_run(server, session).scenario
+    assert scenario.protocol.params == live != {}
+    first = load_scenario(PAIR | {"protocol": {"name": "sf"}})
+    branches, restored = Branches(Branch(scenario, 1, 0)), Branches(Branch(first, 0, 0))
+    branches.switch(Branch(first, 0, 0))
+    stored_branches.restore(restored, stored_branches.store(branches))
+    assert restored.others[0].scenario.protocol.params == live
+
+
 def test_runs_with_different_starts_are_neither_starred_nor_ranked_by_totals():
     scenario = load_scenario(PAIR | {"compare": [LATER]})
     runs = [Run(scenario), Run(scenario.of(scenario.compare[0]))]
