@@ -5,7 +5,8 @@ from pathlib import Path
 from typing import Any
 
 from backend.catalogue.networks import facts
-from backend.jobs import folders
+from backend.errors import Refusal
+from backend.jobs import folders, results
 from backend.jobs.roles import roles_of
 from backend.jobs.schemas import SweepNetwork, SweepPicture
 from engine.core.declare import NONE
@@ -15,6 +16,8 @@ from engine.scenario.automatic.record import written_into
 from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.scenario import load_scenario
 from engine.sweeps.area import area_of, has_automatic_area
+from engine.sweeps.damage import DamagedFile
+from engine.sweeps.versions import is_other_engine
 
 MAX_NODES, MAX_LINKS = 1_000, 12_000
 """Larger networks are unreadable in a small drawing, and their layout takes seconds."""
@@ -33,8 +36,11 @@ FIELDS = (
 
 def network(root: Path, id: str, number: int) -> SweepNetwork:
     """Describe the network of a run, simulated or not. Raises Refusal if there is no such run, and ScenarioError."""
-    document = folders.sweep_with_run(root, id, number).document(number, folders.engine_of(root, id))
-    document = document_of_row(folders.engine_of(root, id), document)
+    sweep, engine, automatic = folders.sweep_with_run(root, id, number), folders.engine_of(root, id), None
+    if is_other_engine(engine):
+        with suppress(Refusal, DamagedFile):  # a run without a row has a network too
+            automatic = results.row_of(root, id, number)["automatic"]
+    document = document_of_row(engine, sweep.document(number, engine), automatic)
     answer = network_of(document)
     if picture := answer.picture:
         with suppress(ScenarioError):  # a run with an invalid workload still has a network

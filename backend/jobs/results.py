@@ -147,8 +147,8 @@ def _add_dots(
 # --- single runs
 
 
-def run(root: Path, id: str, number: int) -> SweepRun:
-    """Return the results and the scenario of one run. Raises Refusal if it does not exist or is not simulated yet."""
+def row_of(root: Path, id: str, number: int) -> dict[str, Any]:
+    """Return the columns of one run. Raises Refusal if it does not exist or is not simulated yet, and DamagedFile."""
     from backend.jobs import parquet
 
     sweep, folder = folders.sweep_with_run(root, id, number), Folder(root / id)
@@ -168,7 +168,12 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         ) from None
     # Read the run's single row, whose index is its distance from the first run of the chunk.
     columns = read_columns(source, list(row_columns(sweep)), [number - plan.chunk(chunk)[0]])
-    row = {name: column[0] for name, column in columns.items()}
+    return {name: column[0] for name, column in columns.items()}
+
+
+def run(root: Path, id: str, number: int) -> SweepRun:
+    """Return the results and the scenario of one run. Raises Refusal if it does not exist or is not simulated yet."""
+    row, sweep = row_of(root, id, number), folders.sweep_of(root, id)
     # The web UI opens this document, in which the name of a plug-in could now mean a built-in protocol.
     document = sweep.document(number, row["engine"])
     if (name := str(document.get("protocol", {}).get("name"))).lower() in REPLACEABLE:

@@ -10,18 +10,19 @@ from pathlib import Path
 import pyarrow.parquet as pq
 import pytest
 
-from backend.jobs import folders, parquet, results, worker_process
+from backend.jobs import folders, networks, parquet, results, worker_process
 from backend.jobs.table import Entry, Table
 from backend.storage.store import Store
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
-from engine.sweeps import Folder
+from engine.sweeps import Folder, Plan, load_sweep
 from engine.sweeps.columns import COUNTS
 from spark_batch.driver.job import Job
 from spark_batch.executor.chunks import to_parquet, to_table
 from tests import known_rows
 from tests.backend.jobs.test_sweeps import SCRIPT, job, until
 from tests.backend.support import serving, settings_for
+from tests.backend.sweep_worker import write_chunk
 from tests.spark_batch.commands.test_command import ringcast
 
 ID = "5220bb464c5ff1a1"
@@ -220,3 +221,26 @@ def test_an_old_sweep_summary_is_served_with_the_worst_run_per_metric_recomputed
     for metric, row in zip(metrics, exported, strict=True):
         for found in (row, served[metric]):
             assert (int(found["worst_run"]), int(found["unhealed"])) == known_rows.expected(0, metric)
+
+
+def test_the_network_of_another_versions_row_has_the_recorded_area(tmp_path):
+    """The run at -15 dBm shares the area of the run at 0 dBm, and would get a smaller area by itself."""
+    topology, radio = {"kind": "geometric", "n": 6, "mean_degree": 3}, {"kind": "log-distance"}
+    base = {
+        "version": 1,
+        "topology": topology,
+        "radio": radio,
+        "protocol": {"name": "flooding"},
+        "duration_s": 1,
+    }
+    axes = [{"path": "radio.tx_dbm", "values": [0, -15]}]
+    sweep = load_sweep({"version": 1, "base": base, "axes": axes, "method": "interpreted"})
+    folders.make(tmp_path, "a", sweep)
+    folder = Folder(tmp_path / "a")
+    folder.write_plan(Plan.of(2, 2, 2, 1))
+    write_chunk(folder, sweep, range(2))
+    drawn = networks.network(tmp_path, "a", 1)
+    folder.write(
+        "versions.json", json.dumps({"format": folder.versions().format, "engine": "3.0.99"}).encode()
+    )
+    assert networks.network(tmp_path, "a", 1) == drawn
