@@ -70,7 +70,14 @@ def test_stored_signals_count_as_measured_at_the_default_power():
         load_scenario(as_simulated_by("3.0.0", SIGNALS)).network()
 
 
-def test_signals_stay_if_any_run_of_a_comparison_used_them():
+def test_signals_go_if_the_main_run_of_a_comparison_ignored_them():
+    alone = SIGNALS | {"radio": SLOW}
+    compare = {"compare": [{"radio": {"kind": "lora"}}]}
+    assert "snr" in alone["topology"].keys() - with_usable_network(alone)["topology"].keys()
+    assert with_usable_network(alone | compare) == with_usable_network(alone) | compare
+
+
+def test_signals_stay_if_the_main_run_used_them_or_has_no_use_for_them():
     stored = SIGNALS | {
         "radio": {"kind": "lora"},
         "compare": [{"radio": SLOW}, {"protocol": {"name": "psvr"}}],

@@ -54,14 +54,18 @@ def _radio_with_powers(run: Document) -> Propagation | None:
 
 
 def _used_positions(document: Document, topology: Explicit, radios: list[Propagation | None]) -> bool:
-    """Return whether all runs of a static network ignored its signals. The first of `radios` is the main run's."""
+    """Return whether a static network's signals were ignored. The first of `radios` is the main run's.
+
+    All runs share the network, so the main run decides if its radio can use signals. Only a compared run can then change.
+    """
+    deciding = radios[:1] if radios[0] else radios
     events = load_part(tuple[AnyCommand, ...], document.get("events", ()), "events")
     return (
         document.get("clients") is not None
         or bool(unusable(topology, "snr") or (unusable(topology, "rssi") and not topology.snr))
         # A compared run left out the new nodes, unless the main run ignored the signals too.
         or (radios[0] is not None and any(event.new_nodes for event in events))
-        or all(_lacks_bandwidth(radio, topology) for radio in radios if radio)
+        or all(_lacks_bandwidth(radio, topology) for radio in deciding if radio)
     )
 
 
