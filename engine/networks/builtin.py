@@ -103,6 +103,12 @@ class Builtin(Source):
         entry = _ENTRIES.get(self.name)
         return entry is not None and entry.range_m is None and _linked(self.name).quality is not None
 
+    @property
+    def automatic_range_m(self) -> float | None:
+        """The range of a network that has only positions, unless `range_m` is written."""
+        entry = _ENTRIES.get(self.name)
+        return entry.range_m if entry and self.range_m is None else None
+
     def build(self, seed: int = 1, *, drawn: bool = True) -> Network:
         """Return the network. If `n` is given, the seed determines which nodes are used.
 

@@ -24,16 +24,21 @@ def shared(
     if automatic is None:
         automatic = _automatic(scenario, scenario.events)
     if compared is None:
-        # A compared run leaves out the commands that it cannot execute. Its settings may name nodes that join.
-        joins = tuple(event for event in scenario.events if event.do == "add-node")
-        plain = scenario.model_copy(update={"events": joins})
-        compared = [_automatic(plain.of(variant), scenario.events) for variant in scenario.compare]
+        compared = of_compared_runs(scenario)
     known = protocols()
     choices = [scenario.protocol, *(variant.protocol for variant in scenario.compare)]
     specs = [known.get(choice.name) for choice in choices if choice]
     plugins = {spec.name: (spec.origin.file, spec.origin.digest) for spec in specs if spec and spec.origin}
     recorded = with_compared_runs(automatic, scenario.compare, compared)
     return Shared(scenario, ENGINE_VERSION, plugins=plugins, automatic=recorded)
+
+
+def of_compared_runs(scenario: Scenario) -> list[Automatic]:
+    """Return the automatic values of each compared run. This builds their networks."""
+    # A compared run leaves out the commands that it cannot execute. Its settings may name nodes that join.
+    joins = tuple(event for event in scenario.events if event.do == "add-node")
+    plain = scenario.model_copy(update={"events": joins})
+    return [_automatic(plain.of(variant), scenario.events) for variant in scenario.compare]
 
 
 def _automatic(scenario: Scenario, events: tuple[AnyCommand, ...]) -> Automatic:

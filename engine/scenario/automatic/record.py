@@ -8,6 +8,8 @@ from collections.abc import Mapping, Sequence
 from typing import Any, TypeAlias
 
 from engine.documents.written import written
+from engine.networks.builtin import Builtin
+from engine.networks.random_networks import Geometric
 from engine.radios.lora import LoRa
 from engine.radios.mac_choice import MacChoice
 from engine.scenario.automatic_area import area
@@ -16,8 +18,8 @@ from engine.scenario.scenario import Scenario, Settled, Variant
 
 Automatic: TypeAlias = dict[str, Any]
 """Values by their paths in a document, such as `workload.start_s` or `protocol.params.hello_s`."""
-OF_VARIANTS = ("protocol.", "radio.")
-"""How the paths begin that an entry of `compare` can hold."""
+_OWN_FIELDS = ("topology.side_m", "topology.link_m", "workload.start_s", "warmup_s", "duration_s")
+"""The further values that depend on the radio. An entry of `compare` holds each under the last name of its path."""
 
 
 def radio_values(scenario: Scenario) -> Automatic:
@@ -41,6 +43,10 @@ def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
     radio, workload, found = scenario.radio, scenario.workload, radio_values(scenario)
     size = area(scenario.topology, radio, scenario.seed, moves=scenario.mobility.moves)
     found |= {f"topology.{name}": x for name, x in size.items()}
+    if isinstance(topology := scenario.topology, Builtin) and (range_m := topology.automatic_range_m):
+        radios = (radio, *(variant.radio or radio for variant in scenario.compare))
+        if not all(x.needs_metres for x in radios):  # such a radio makes its own links
+            found["topology.range_m"] = range_m
     found |= {f"protocol.params.{name}": x for name, x in params.items()}
     for name in ("rate_per_s", "start_s"):
         if workload is not None and written(workload, name) is None:
@@ -55,26 +61,47 @@ def with_compared_runs(
     """Return a run's values together with those of its compared runs, which get paths such as `compare.0.radio.mac`.
 
     A compared run has its own parameters. If it names a radio, it also has that radio's values, and the other values in
-    which it differs from the main run.
+    which it differs from the main run. None stands for a value that was chosen only for the main run.
     """
     found = dict(automatic)
     for k, (variant, record) in enumerate(zip(variants, records, strict=False)):
         own = {
             path: x
             for path, x in record.items()
-            if path.startswith(OF_VARIANTS if variant.radio else "protocol.")
+            if path.startswith(("protocol.", "radio.") if variant.radio else "protocol.")
         }
         if variant.radio and record:
-            others = (path for path in automatic if not path.startswith(OF_VARIANTS))
-            own |= {path: record.get(path) for path in others if record.get(path) != automatic[path]}
+            own |= {path: record.get(path) for path in _OWN_FIELDS if record.get(path) != automatic.get(path)}
         found |= {f"compare.{k}.{path}": x for path, x in own.items()}
     return found
 
 
-def of_compared_run(automatic: Mapping[str, Any], k: int) -> Automatic:
-    """Return the values that `with_compared_runs` has added for the k-th compared run, by their paths in that run."""
-    prefix = f"compare.{k}."
-    return {path.removeprefix(prefix): x for path, x in automatic.items() if path.startswith(prefix)}
+def values_of_variant(document: Mapping[str, Any], automatic: Mapping[str, Any], k: int) -> Automatic:
+    """Return the values with which the k-th entry of `compare` keeps its run once the main run's values are written.
+
+    `document` has only its author's values, and `automatic` is a result of `with_compared_runs`. The paths of the result
+    begin at that entry.
+    """
+    variant, prefix = document["compare"][k], f"compare.{k}."
+    record = {path.removeprefix(prefix): x for path, x in automatic.items() if path.startswith(prefix)}
+    # Radios of one kind share their area. On another kind, a network without an automatic area has the default side.
+    is_shared = _radio_kind(variant, record) == _radio_kind(document, automatic)
+    if record.get("topology.side_m", 0) is None and not is_shared:
+        record["topology.side_m"] = Geometric.model_fields["side_m"].default
+    values = {
+        path.rpartition(".")[2] if path in _OWN_FIELDS else path: x
+        for path, x in record.items()
+        if x is not None
+    }
+    # A run that differs only in its radio must not inherit the parameters that suit the main run's radio.
+    if any(path.startswith("protocol.") for path in (*record, *automatic)):
+        values = {"protocol": document.get("protocol"), **values}
+    return omitted(variant, values)
+
+
+def _radio_kind(run: Mapping[str, Any], automatic: Mapping[str, Any]) -> Any:
+    radio = run.get("radio")
+    return (radio.get("kind") if isinstance(radio, dict) else None) or automatic.get("radio.kind")
 
 
 def omitted(document: Mapping[str, Any], values: Mapping[str, Any]) -> Automatic:

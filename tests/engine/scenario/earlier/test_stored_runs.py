@@ -13,6 +13,7 @@ from engine.check.case import Case
 from engine.check.counterexample import Counterexample
 from engine.check.failure import Failure, Kind
 from engine.core.errors import ScenarioError
+from engine.radios.ieee802154 import FIXED
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario import automatic_area, share_link
@@ -114,19 +115,39 @@ def test_a_link_records_the_parameters_of_each_compared_run(upgrade):
     assert [played(opened.of(variant), 130).digest for variant in opened.compare] == digests
 
 
-@pytest.mark.parametrize("rules", [False, True], ids=["same rules", "other rules"])
-def test_runs_on_different_radios_keep_their_own_areas_as_long_as_the_main_run_allows_it(upgrade, rules):
-    scenario = load_scenario(CHOSEN["area"] | {"workload": None, "compare": [{"radio": LORA}]})
-    link = make_link(played(scenario, 1)).fragment
+@pytest.mark.parametrize(
+    ("topology", "main", "compared"),
+    [
+        (RANDOM, {"kind": "ideal"}, {"kind": "log-distance"}),
+        (RANDOM, {"kind": "log-distance"}, {"kind": "ideal"}),
+        (RANDOM, {"kind": "log-distance"}, {"kind": "log-distance", "tx_dbm": -5}),
+        (LINE["topology"], LORA, {"kind": "log-distance"}),
+    ],
+)
+def test_a_run_on_another_radio_keeps_its_area_and_times_in_a_report_and_a_link(
+    upgrade, topology, main, compared
+):
+    given = {"topology": topology, "radio": main, "workload": {"rate_per_s": 0.02}}
+    run = played(LINE | given | {"compare": [{"radio": compared}]}, 1)
+    link, report = make_link(run).fragment, json.loads(json.dumps(run_report(run)))
 
-    def sides(scenario):
-        return [
-            scenario.of(variant).with_area().topology.side_m for variant in (Variant(), *scenario.compare)
-        ]
+    def runs(scenario):
+        both = [played(scenario.of(variant), 1) for variant in (Variant(), *scenario.compare)]
+        times = [(x.scenario.workload.start_s, x.scenario.warmup_s, x.scenario.duration_s) for x in both]
+        return times, [(x.network.x, x.network.links, x.params, x.digest) for x in both]
 
-    main_m, compared_m = sides(scenario)
-    upgrade(rules=rules)
-    assert sides(share_link.decode(link).scenario) == [main_m, main_m if rules else compared_m]
+    original = runs(run.scenario)
+    assert runs(load_scenario(report["scenario"])) == original
+    upgrade()
+    assert runs(share_link.decode(link).scenario) == original
+    assert runs(load_scenario(scenario_in(report).document)) == original
+
+
+def test_the_default_range_of_a_testbed_is_recorded_where_it_makes_the_links():
+    testbed = {"kind": "builtin", "name": "iotlab-grenoble", "n": 3}
+    changes = {}, {"topology": testbed | {"range_m": 9}}, {"radio": {"kind": "log-distance"}}
+    runs = [played(LINE | {"topology": testbed} | change, 1) for change in changes]
+    assert [run.automatic.get("topology.range_m") for run in runs] == [3, None, None]
 
 
 @pytest.mark.parametrize(
@@ -239,9 +260,15 @@ def test_the_scenario_of_an_old_report_keeps_the_simple_mac_whose_settings_it_sp
     assert load_scenario(scenario_in(short).document).radio.mac == "ieee802.15.4"
 
 
+@pytest.mark.parametrize(
+    "given",
+    [{"name": "Counterexample: mine", "topology": LOSSY}, {"radio": {"kind": "log-distance", **FIXED}}],
+)
+def test_a_valid_scenario_file_is_never_taken_for_an_old_file(given):
+    assert scenario_in(LINE | given).document == LINE | given
+
+
 def test_a_counterexample_keeps_the_route_metric_with_which_it_was_found():
     case = Case(1, ("A", "B"), (("A", "B"),))
     new = Counterexample({"name": "rb"}, case, Failure(Kind.MISSED, "", 1, 2)).document()
-    old = new | {"protocol": {"name": "rb"}}
-    found = [Run(load_scenario(scenario_in(file).document)).params["route_metric"] for file in (old, new)]
-    assert found == ["hops", "etx"]
+    assert new["protocol"]["params"]["route_metric"] == "etx"
