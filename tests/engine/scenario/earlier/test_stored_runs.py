@@ -271,4 +271,4 @@ def test_a_valid_scenario_file_is_never_taken_for_an_old_file(given):
 def test_a_counterexample_keeps_the_route_metric_with_which_it_was_found():
     case = Case(1, ("A", "B"), (("A", "B"),))
     new = Counterexample({"name": "rb"}, case, Failure(Kind.MISSED, "", 1, 2)).document()
-    assert new["protocol"]["params"]["route_metric"] == "etx"
+    assert Run(load_scenario(scenario_in(new).document)).params["route_metric"] == "hops"
