@@ -1,7 +1,7 @@
 """Defines and loads the sweep document (version 1): a base scenario, axes over its fields, repetitions and metrics."""
 
 import json
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from hashlib import blake2b
@@ -80,20 +80,10 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
     if not document.metrics:
         names = metrics.default_metrics(sweep.protocols, routes=sweep.method == "routes")
         # In a real mesh, the delivery ratio favours the setting that cuts off the most subscribers.
-        if "delivery_ratio" in names and has_own_mesh(sweep):
+        if "delivery_ratio" in names and sweep.has_own_mesh():
             names.insert(0, "delivery_of_published")
         sweep = replace(sweep, metrics=tuple(names))
     return sweep if checked else _with_plugins(sweep)
-
-
-def has_own_mesh(sweep: Sweep, adapted: Callable[[dict[str, Any]], dict[str, Any]] = dict) -> bool:
-    """Return whether the first or the last run, with its document `adapted`, uses signals or values of single nodes."""
-    # The ideal radio has no powers, so its scenarios need not be loaded.
-    points = (point for point in (0, sweep.points - 1) if sweep.radio_kind(point) != "ideal")
-    with suppress(ScenarioError):
-        documents = (adapted(sweep.as_written(point * sweep.repetitions)) for point in points)
-        return any(load_scenario(document).own_mesh() for document in documents)
-    return False
 
 
 def _with_text_infinities(axes: Any) -> Any:

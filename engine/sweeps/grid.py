@@ -6,7 +6,7 @@ the grid is never expanded. All points use the same seeds, and with them the sam
 axis changes these.
 """
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from functools import cached_property
@@ -22,6 +22,7 @@ from engine.radios.radio import Radio
 from engine.registry import REPLACEABLE, plugins_among, protocol
 from engine.run.batch import varied
 from engine.scenario.automatic_radio import kind_settings
+from engine.scenario.scenario import load_scenario
 from engine.sweeps.area import SIZES, first_of_each_kind, has_automatic_area, shared_area
 from engine.sweeps.axes import Axis, Column, RowType
 from engine.sweeps.versions import is_other_engine
@@ -223,6 +224,15 @@ class Sweep:
                     or kind_settings(load_part(Topology, document["topology"], "topology"))["kind"]
                 )
         return self._radio_kinds[point]
+
+    def has_own_mesh(self, adapted: Callable[[dict[str, Any]], dict[str, Any]] = dict) -> bool:
+        """Return whether the first or the last run, with its document `adapted`, uses signals or values of single nodes."""
+        # The ideal radio has no powers, so its scenarios need not be loaded.
+        points = (point for point in (0, self.points - 1) if self.radio_kind(point) != "ideal")
+        with suppress(ScenarioError):
+            documents = (adapted(self.as_written(point * self.repetitions)) for point in points)
+            return any(load_scenario(document).own_mesh() for document in documents)
+        return False
 
     @cached_property
     def _radio_kinds(self) -> dict[int, str]:

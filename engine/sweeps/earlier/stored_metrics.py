@@ -3,7 +3,6 @@
 from dataclasses import replace
 
 from engine.scenario.earlier.defaults import with_old_defaults
-from engine.sweeps.document import has_own_mesh
 from engine.sweeps.earlier.formats import Format
 from engine.sweeps.grid import Sweep
 
@@ -24,8 +23,8 @@ def with_stored_metrics(sweep: Sweep, stored: Format) -> Sweep:
 
 def _with_metric_of_mesh(sweep: Sweep) -> Sweep:
     """Return the sweep with `delivery_of_published` only if its runs had their own mesh under the defaults before 3.0."""
-    had_mesh = has_own_mesh(sweep, with_old_defaults)
-    if "delivery_ratio" not in sweep.metrics or had_mesh == has_own_mesh(sweep):
+    had_mesh = sweep.has_own_mesh(with_old_defaults)
+    if "delivery_ratio" not in sweep.metrics or had_mesh == sweep.has_own_mesh():
         return sweep
     others = tuple(name for name in sweep.metrics if name != "delivery_of_published")
     return replace(sweep, metrics=("delivery_of_published", *others) if had_mesh else others)
