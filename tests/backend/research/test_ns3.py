@@ -33,7 +33,9 @@ def test_a_payload_that_ns3_drops_as_too_long_is_delivered_by_ringcast_in_two_fr
 
 def test_the_simple_csma_model_disagrees_with_ns3_in_delivery_and_delay():
     case = Case("broadcast", "circle", 11, 5, 40, 5)
-    simple = load_radio({"kind": "log-distance", "shadowing_db": 0, "field_bytes": 0, "payload_bytes": 26})
+    simple = load_radio(
+        {"kind": "log-distance", "mac": "simple", "shadowing_db": 0, "field_bytes": 0, "payload_bytes": 26}
+    )
     found = Comparison(case, RECORDS[case], [traffic.play(case, 1, "interpreted", simple)])
     assert [text.split()[0] for text in found.disagreements()] == ["delivers", "takes"]
 
@@ -64,7 +66,8 @@ def test_agreement_with_ns3_allows_two_percentage_points_in_delivery_and_ten_per
 )
 def test_half_of_the_frames_arrive_at_the_distance_that_the_radio_summary_gives_as_its_range(settings):
     radio = load_radio(
-        {"kind": "log-distance", "shadowing_db": 0, "field_bytes": 0, "payload_bytes": 26} | settings
+        {"kind": "log-distance", "mac": "simple", "shadowing_db": 0, "field_bytes": 0, "payload_bytes": 26}
+        | settings
     )
     metres = float(re.search(r"43 bytes arrive ([\d.]+) m away", radio.summary())[1])
     run = traffic.play(Case("broadcast", "circle", 2, metres, 20, 100), 1, "interpreted", radio)
