@@ -64,7 +64,7 @@ def check_listed(definition, heading):
     """Assert that the section lists each field of this schema definition, with its description and default."""
     found = rows(SECTIONS[heading])
     if inherited := re.search(r"all the fields of \[(`.+?`)\]", SECTIONS[heading]):
-        found |= rows(SECTIONS[inherited[1]])
+        found = rows(SECTIONS[inherited[1]]) | found
     for name, field in definition["properties"].items():
         if name not in ("kind", "do", "t"):
             default, text = found[name]
