@@ -24,6 +24,7 @@ from tests.released.support import (
     spelt_out,
     versions,
     viewer_of,
+    without,
 )
 from tests.released.withdrawn import with_withdrawn_lists, without_withdrawn, without_withdrawn_warnings
 
@@ -100,6 +101,15 @@ START_UPS = {
 """The runs whose start-up ended before the nodes knew their neighbours, with the right values. See corrected/README.md."""
 OVERLOADED = "sessions/0cd170c3705eb897/comparison"
 """Its compared run floods with a hello each second on LoRa, so its queues overflow."""
+WITHOUT_RETRIES = {
+    "sessions/c1afea4b9b937de0/figures": ("upkeep_per_s",),
+    "sessions/0b19b54eada4f30e/figures": (
+        "upkeep_per_s",
+        "subscription_upkeep_per_s",
+        "messages_per_subscription",
+    ),
+}
+"""The released counts that left out the retries of control messages."""
 
 
 @each("answers.json", slow=f"{SLOW_SERVERS} */counterexample */verdict")
@@ -115,6 +125,9 @@ def test_a_get_response_keeps_its_released_keys(server_of, version, name, then):
         # That version counted the frames that were never sent, and not the copies in flight at the fault.
         assert flooding["upkeep_per_s"] < old.pop("upkeep_per_s") == old["metrics"].pop("upkeep_per_s")
         assert flooding["healings"][1]["expected"] > old["healings"][1].pop("expected")
+    for count in WITHOUT_RETRIES.get(name, ()):
+        assert now[count] > then["values"][count]
+        then = then | {"values": without(then["values"], count)}
     if isinstance(then, dict):  # since 2.4.0, the values are recorded too, except for sentences
         assert_kept(version, now, then)
     else:

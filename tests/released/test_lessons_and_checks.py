@@ -17,7 +17,9 @@ from tests.released.support import HERE, each, each_version, frozen, get, paths,
 def test_a_server_simulates_a_lesson_of_an_earlier_release(server_of, version, name, then):
     lesson = spelt_out(get(server_of(version), f"lessons/{name}").json())
     if "keys" in then:  # since 2.5.0, the steps print each measure as [name=value]
-        assert set(then["keys"]) <= paths(lesson)
+        # Before 3.0.0, a command wrote the automatic sizes of the tables into the scenario.
+        sizes = (".protocol.params.memory", ".protocol.params.remember_s")
+        assert {key for key in then["keys"] if not key.endswith(sizes)} <= paths(lesson)
         values = dict(re.findall(r"\[(\w+)=(.*?)\]", json.dumps(lesson["steps"])))
         assert within(values, then["values"]) == then["values"]
         return

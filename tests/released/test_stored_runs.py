@@ -12,6 +12,7 @@ import pyarrow.parquet as pq
 import pytest
 
 import ringcast
+from engine.sweeps import load_sweep
 from tests.released.support import (
     HERE,
     MODEL_CORRECTIONS,
@@ -140,6 +141,11 @@ def test_a_scenario_file_that_relies_on_defaults_runs(file):
     assert simulate(file).report["end_s"] == frozen("2.7.0", f"scenarios/{file.name}")["duration_s"]
 
 
-@each_file("sweep-files/*.json")
+def test_a_sweep_file_with_signals_at_an_unknown_power_is_refused():
+    with pytest.raises(ringcast.ScenarioError, match="measured_tx_dbm"):
+        load_sweep((HERE / "2.7.0/sweep-files/commands.json").read_bytes())
+
+
+@each_file("sweep-files/*.json", omit=["commands"])
 def test_a_sweep_file_gets_an_estimate_from_a_dry_run(ringcast, files_of, file):
     assert ringcast("sweep", file, "--dry-run", *plugin_flags(files_of("2.7.0"))).strip()
