@@ -19,8 +19,8 @@ export interface Observed {
   stuck?: boolean
   /** The factor by which its radio stretches all times; missing: 1. */
   timeScale?: number
-  /** When its traffic starts. Radios may have different automatic starts, and then different publications. */
-  start_s?: number | undefined
+  /** The automatic start of its traffic, if any. Runs with different starts have different publications. */
+  start_s?: unknown
 }
 
 export interface Difference {

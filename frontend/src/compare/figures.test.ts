@@ -618,9 +618,9 @@ test('the table says from when each run is measured, and whether their publicati
       { title: 'B', figures: { ...FIGURES, ...b } },
     ])
   expect(said({}, {})).toBe('')
-  expect(said({ warmup_s: 40 }, { warmup_s: 40 })).toMatch(/the warm-up, which ended at 40\ss/)
-  expect(said({}, { warmup_s: 50 })).toMatch(/count from 0\ss with A and 50\ss with B/)
+  expect(said({ warmup_s: 40 }, { warmup_s: 40 })).toMatch(/the warm-up, which ended at 40\.0\ss/)
+  expect(said({}, { warmup_s: 50 })).toMatch(/count from 0\.0\ss with A and 50\.0\ss with B/)
   expect(said({ own_start_s: 40 }, { own_start_s: 50 })).toMatch(
-    /starts at 40\ss with A and 50\ss with B, so the runs have different publications/,
+    /starts at 40\.0\ss with A and 50\.0\ss with B, so the runs have different publications/,
   )
 })

@@ -23,7 +23,8 @@ IDLE_SHARE = 8 * 0.00084
 def results(run, **changes):
     """Return the metrics of one of the lesson's runs with these changes, by default for 400 s after a long warm-up."""
     document = lessons.played(NAME).lesson.scenarios[run]
-    document = merged(document, {"warmup_s": 1200, "workload": {"start_s": 1200}, "duration_s": 1600})
+    times = {"warmup_s": 1200, "workload": {"start_s": 1200, "end_s": 1600}, "duration_s": 1600}
+    document = merged(document, times)
     document = merged(document, changes) | {"topology": changes.get("topology", document["topology"])}
     row = play_one(document, {}, "interpreted", judged=False)
     assert row["error"] is None
