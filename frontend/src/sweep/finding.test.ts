@@ -78,7 +78,7 @@ describe('a comparison', () => {
       'PSVR has 1.20 kB sent',
     )
     expect(find(cells, { ...measureOf('sent.PUB'), title: 'copies' })).toContain(
-      'sends the fewest PUB messages',
+      'sends the fewest PUB frames',
     )
   })
 

@@ -29,8 +29,8 @@ test('says that a run has not healed only if the replay agrees', () => {
 test.each([
   ['out_of_reach', 20, 'Publication–subscriber pairs out of reach: 20.'],
   ['bytes', 96, 'Bytes sent: 96 B.'],
-  ['sent_by.most', 7, 'Messages sent by the busiest node: 7.'],
-  ['sent_by.brokers', 7.5, 'Messages sent by the average broker: 7.50.'],
+  ['sent_by.most', 7, 'Transmissions by the busiest node: 7.'],
+  ['sent_by.brokers', 7.5, 'Transmissions by the average broker: 7.50.'],
   ['travel.PUB.underlay', 3, 'Hops of PUB messages between routers: 3.'],
   ['delay_s.p50', 2, 'Median time until delivery: 2.00 s.'],
 ])('says what %s counts', (metric, value, text) => expect(say(metric, value, null)).toBe(text))
