@@ -35,7 +35,8 @@ def fit_warnings(scenario: Scenario, survey: LinkSurvey) -> list[RunWarning]:
             remedy = f"Set {titled(field)} (1 m by default){either(' in radio.nodes', '')}, or raise {power}"
         if size:
             remedy = (
-                f"Leave out {size}, so that the network fits the radio. Or {remedy[0].lower()}{remedy[1:]}"
+                f"Leave out {size}, so that the network fits the radio; a sweep over the radio's settings keeps one size, "
+                f"so write a smaller value there. Or {remedy[0].lower()}{remedy[1:]}"
             )
         found += WarningKind.RADIO_RANGE.of(
             f"{reach}, so the network starts with {counted_partitions(map(len, parts))}. {remedy}",

@@ -23,6 +23,7 @@ from typing import Any
 
 from engine.core.declare import ProtocolSpec, Role
 from engine.layers.neighbourhood import STEP
+from engine.networks.network import Network
 from engine.radios.measured import Measured
 from engine.radios.radio import Radio
 from engine.scenario.link_survey import LUCK, LinkSurvey
@@ -64,6 +65,20 @@ def select_links(
     chosen |= _timeout(spec, values, in_use, least_timeout_factor)
     # Parameters that the scenario sets itself are never overridden.
     return {name: x for name, x in chosen.items() if name not in given and x != values.get(name, x)}
+
+
+def flooding_timeout(
+    scenario: Scenario, spec: ProtocolSpec, network: Network, values: Mapping[str, Any]
+) -> dict[str, float]:
+    """Return a longer hello timeout for a protocol that uses all links, or {}. `values` has its timers.
+
+    A node ignores the frames of a neighbour that has timed out. Radios with a shared medium have longer timeouts anyway.
+    """
+    is_lossy = scenario.may_have_weak_links and not (scenario.radio.shares_medium or scenario.mobility.moves)
+    if not is_lossy or scenario.link_selection == "off" or _builds_routes(spec) or spec.has_far_messages:
+        return {}
+    in_use = [list(mean.values()) for mean in LinkSurvey(network, scenario.radio).means]
+    return _timeout(spec, values, in_use, 1)
 
 
 def _builds_routes(spec: ProtocolSpec) -> bool:

@@ -18,6 +18,7 @@ from engine.networks.node_choice import ROLE, is_pattern, matches
 from engine.radios.lora import LoRa
 from engine.radios.radio import Radio
 from engine.scenario.automatic.control_load import control_loads, most_load, period_factor
+from engine.scenario.automatic.link_selection import flooding_timeout
 from engine.scenario.scenario import Scenario
 
 SILENCES = {"silence_s": ("heartbeat_s",), "silent_s": ("hello_s", "stabilise_s")}
@@ -36,6 +37,9 @@ def automatic_parameters(scenario: Scenario, spec: ProtocolSpec, network: Networ
     given, declared = scenario.protocol.params, {p.name: p for p in spec.all_params()}
     chosen: dict[str, Any] = timers(spec, scenario.radio, given, network)
     _check_periods(spec, scenario.radio, network, given, chosen)
+    if spec.nodes.declares_timers:
+        times = {name: _seconds(given, name, chosen.get(name, p.default)) for name, p in declared.items()}
+        chosen |= flooding_timeout(scenario, spec, network, times)
     if spec.has_routing:
         chosen[ROUTE_METRIC.name] = "etx"
     if declared.keys() >= OF_MANAGED_FLOODING:

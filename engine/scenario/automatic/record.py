@@ -51,6 +51,12 @@ def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
     for name in ("rate_per_s", "start_s"):
         if workload is not None and written(workload, name) is None:
             found[f"workload.{name}"] = getattr(workload, name)
+    if (
+        workload is not None
+        and written(workload, "subscribers") is None
+        and isinstance(workload.subscribers, tuple)
+    ):
+        found["workload.subscribers"] = list(workload.subscribers)
     omitted = (name for name in ("warmup_s", "duration_s") if written(scenario, name) is None)
     return found | {name: getattr(scenario, name) for name in omitted}
 

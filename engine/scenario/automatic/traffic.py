@@ -11,6 +11,7 @@ from typing import Any, cast
 
 from engine.commands.command import Command
 from engine.commands.registry import AnyCommand
+from engine.commands.request import Request
 from engine.commands.subscribe import Subscribe
 from engine.core.declare import Role
 from engine.core.errors import ScenarioError
@@ -36,6 +37,8 @@ PUBLICATIONS, LEASES_PERIODS = 30, 20
 """The measured span has this many publications of each publisher at the radio's usual rate, and two lease periods."""
 SETTLING_PERIODS, PERIODS_PER_HOP = 30, 1.8
 """PSVR starts most slowly: it builds its ring hop by hop, and then waits until the leases of earlier rings expire."""
+HEALING_PERIODS = 100
+"""In this time the built-in protocols recover from a fault, and their recovery time becomes final."""
 ACCEPTING_FACTOR = 1.5
 """Imperfect links take longer to be accepted than perfect links."""
 BY_CHANCE_PERIODS = 50
@@ -73,6 +76,8 @@ def with_traffic(scenario: Scenario, network: Callable[[], Network]) -> Settled:
     if workload is not None:
         rate = written(workload, "rate_per_s") or rate_per_s(scenario, network)
         workload = with_automatic(workload, start_s=start_s, rate_per_s=rate)
+        if written(workload, "subscribers") is None:
+            workload = with_automatic(workload, subscribers=_subscriber(workload, network(), scenario.seed))
     return cast(
         Settled, with_automatic(scenario, workload=workload, duration_s=duration_s, warmup_s=warmup_s)
     )
@@ -80,7 +85,7 @@ def with_traffic(scenario: Scenario, network: Callable[[], Network]) -> Settled:
 
 def with_live_command(scenario: Settled, event: AnyCommand) -> Settled:
     """Return the scenario with a live command appended, such that a new set-up repeats the run so far."""
-    if scenario.workload is not None and _including(event.t, scenario.radio) > scenario.duration_s:
+    if scenario.workload is not None and _including(event, scenario.radio) > scenario.duration_s:
         # The command would lengthen an automatic duration, but the run has already planned its traffic.
         scenario = scenario.model_copy(update={"duration_s": scenario.duration_s})
     if written(scenario, "warmup_s") is None and event.t < scenario.warmup_s and _ends_warmup(event):
@@ -91,6 +96,15 @@ def with_live_command(scenario: Settled, event: AnyCommand) -> Settled:
 def _ends_warmup(event: Command) -> bool:
     """Return whether a command is something to measure, so that a run in whose start-up it lies gets no warm-up."""
     return not isinstance(event, Subscribe)
+
+
+def _subscriber(workload: Workload, network: Network, seed: int) -> int | tuple[str]:
+    """Return the count of one random subscriber, or the next node if the draw gives the only publisher."""
+    drawn = with_automatic(workload, subscribers=1).chosen_nodes(network, seed)
+    nodes = list(network.served())
+    if drawn["publishers"] != drawn["subscribers"] or len(nodes) == 1:
+        return 1
+    return (nodes[(nodes.index(network.ids[drawn["subscribers"][0]]) + 1) % len(nodes)],)
 
 
 def _check_start(start_s: float, ends_s: dict[str, float | None]) -> None:
@@ -123,8 +137,7 @@ def _duration_s(scenario: Scenario, begin_s: float) -> float:
     """Return the end of the measured span that begins at `begin_s`, or a later time that includes all commands."""
     radio, workload = scenario.radio, scenario.workload
     ends_s = [begin_s + _span_s(radio), (workload.end_s or 0.0) if workload else 0.0]
-    if scenario.events:
-        ends_s.append(_including(max(event.t for event in scenario.events), radio))
+    ends_s += (_including(event, radio) for event in scenario.events)
     return float(min(MAX_TIME_S, max(ends_s)))
 
 
@@ -134,9 +147,12 @@ def _span_s(radio: Radio) -> int:
     )
 
 
-def _including(t: float, radio: Radio) -> int:
-    """Return the duration that leaves the protocols a third of the measured span to recover from a command at time t."""
-    return ceil(t + _span_s(radio) / 3)
+def _including(event: Command, radio: Radio) -> int:
+    """Return the duration that includes a command's effect: the recovery from a fault, or a publication's delivery."""
+    is_fault = event.disturbs and not isinstance(event, Request)
+    return ceil(
+        event.t + (HEALING_PERIODS * radio.protocol_hints.period_factor if is_fault else _span_s(radio) / 3)
+    )
 
 
 def usual_rate_per_s(radio: Radio) -> float:

@@ -50,7 +50,7 @@ def _traffic(document: Document) -> dict[str, Any]:
     radios, workload = radios_of(document), document.get("workload")
     if not isinstance(workload, dict):
         return {"warmup_s": 0} if any(radio.time_scale > 1 for radio in radios) else {}
-    values: dict[str, Any] = {"workload.start_s": _START_S}
+    values: dict[str, Any] = {"workload.start_s": _START_S, "workload.subscribers": 1}
     if any(isinstance(radio, SharedMedium) for radio in radios):
         values["workload.rate_per_s"] = _RATE_PER_S
     # The traffic ended with the run. Further traffic changes the last deliveries if frames or subscribers can get lost.

@@ -84,7 +84,8 @@ def pinned(document: Document) -> Document:
         document = from_runs([with_omitted(own, ideal), *compared])
     document = from_runs([_without_device(run, topology) for run in runs_of(document)])
     has_hints = any(radio.protocol_hints != ProtocolHints() for radio in radios_of(document))
-    if has_hints or any(_has_choices(part_of(run, "protocol")) for run in runs_of(document)):
+    is_lossy = any(radio.loss for radio in radios_of(document)) or bool(getattr(topology, "trace", None))
+    if has_hints or any(_has_choices(part_of(run, "protocol"), is_lossy) for run in runs_of(document)):
         document = document | {"protocol_defaults": "declared"}
     return document
 
@@ -98,12 +99,11 @@ def _without_device(run: Document, topology: Source) -> Document:
     return run
 
 
-def _has_choices(protocol: Document) -> bool:
-    """Return whether a parameter may be chosen on any radio. A timeout follows a written period."""
-    is_known = protocol.get("name") in _WITHOUT_CHOICES
-    return bool(protocol) and (
-        not is_known or any(name.endswith("_s") for name in part_of(protocol, "params"))
-    )
+def _has_choices(protocol: Document, is_lossy: bool) -> bool:
+    """Return whether a parameter may be chosen on any radio. A timeout follows a written period, or lossy links."""
+    name, params = protocol.get("name"), part_of(protocol, "params")
+    has_timeout = (is_lossy and name == "flooding") or any(key.endswith("_s") for key in params)
+    return bool(protocol) and (name not in _WITHOUT_CHOICES or has_timeout)
 
 
 def without_link_selection(document: Document) -> Document:

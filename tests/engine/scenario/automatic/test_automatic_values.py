@@ -230,3 +230,28 @@ def test_the_scenario_of_a_report_repeats_its_run_without_choosing_anything():
         report["delivery"],
         {},
     )
+
+
+def test_the_default_subscriber_is_never_the_only_publisher():
+    for seed in range(1, 21):
+        run = started(document(workload={}, seed=seed))
+        nodes = {
+            do: {command.node for command in run.schedule.planned if command.do == do}
+            for do in ("publish", "subscribe")
+        }
+        assert len(nodes["publish"]) == len(nodes["subscribe"] - nodes["publish"]) == 1
+
+
+def test_flooding_delivers_what_its_lossy_links_allow():
+    nodes, links = [{"id": x} for x in "abc"], [["a", "b"], ["b", "c"]]
+    topology = {"kind": "explicit", "nodes": nodes, "links": links, "quality": [[0.8, 0.8], [0.5, 0.5]]}
+    traffic = {"publishers": ["a"], "subscribers": ["c"], "rate_per_s": 4, "publications": "periodic"}
+    # Three standard deviations of 1,200 trials are 0.042.
+    assert finished(document(topology, workload=traffic))["reach"] == pytest.approx(0.8 * 0.5, abs=0.042)
+
+
+def test_a_fault_on_a_slow_radio_has_time_to_heal():
+    radio = {"kind": "unit-disk", "mac": "low-power-listening"}
+    events = [{"t": 4000, "do": "fail-node", "node": "3"}]
+    report = finished(document(protocol="single-tree", radio=radio, events=events))
+    assert not any("not final" in text for text in report["warnings"])

@@ -171,7 +171,7 @@ OLD = LINE | {"duration_s": 60}
     [
         ({}, {}),
         ({"topology": RANDOM}, {}),
-        ({"workload": {}}, {"workload": {"start_s": 30}}),
+        ({"workload": {}}, {"workload": {"start_s": 30, "subscribers": 1}}),
         ({"topology": LOSSY}, {"radio": {"kind": "ideal"}}),
         ({"topology": LOSSY, "radio": {"delay_s": 1}}, {"radio": {"kind": "ideal", "delay_s": 1}}),
         ({"protocol": {"name": "rb"}}, {"protocol_defaults": "declared"}),
@@ -191,7 +191,7 @@ OLD = LINE | {"duration_s": 60}
             {
                 "topology": RANDOM | {"side_m": 1000},
                 "compare": [{"radio": {"kind": "log-distance", "backoffs": 9, "mac": "simple"}}],
-                "workload": {"start_s": 30, "rate_per_s": 0.1, "end_s": 60},
+                "workload": {"start_s": 30, "subscribers": 1, "rate_per_s": 0.1, "end_s": 60},
                 "protocol_defaults": "declared",
             },
         ),
