@@ -68,7 +68,7 @@ test('the count of measured links follows the antenna height, and the run has th
 
   // On a phone, the list keeps the chosen radio in view, and leaves room for the whole warning.
   await page.setViewportSize({ width: 390, height: 664 })
-  await expect(entry(page, 'LoRa Medium Fast')).toBeInViewport({ ratio: 0.9 })
+  await expect(entry(page, 'Automatic')).toBeInViewport({ ratio: 0.9 })
   await setupPanel(page).getByLabel('Antenna height').fill('1')
   await expect(count.getByTestId('caution')).toBeInViewport({ ratio: 1 })
 })

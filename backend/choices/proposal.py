@@ -103,7 +103,7 @@ def propose(
     if (single_hop or links.is_out_of_range(setup)) and not scenario.mobility.moves:
         remedy = for_written_side(document) or remedy
     overload, unsuited = expected_overload(setup), slow_radio.for_fast_settings(setup)
-    if overload or (unsuited and chosen == "radio"):
+    if overload or (unsuited and chosen in ("network", "radio")):
         warnings += slow_radio.warning_of(unsuited) or overload
         remedy = combined([*filter(None, [remedy]), *(unsuited or [WITHOUT_HELLOS])])
     proposal.way_out = _way_out(document, remedy, chosen, settings, traffic_s)
@@ -196,7 +196,9 @@ def _way_out(
             remedy = remedy_for(error, scenario, chosen)
         else:
             unsuited = slow_radio.for_fast_settings(setup)
-            if (chosen != "protocol" and expected_overload(setup)) or (unsuited and chosen == "radio"):
+            if (chosen != "protocol" and expected_overload(setup)) or (
+                unsuited and chosen in ("network", "radio")
+            ):
                 remedy = combined(unsuited or [WITHOUT_HELLOS])
                 continue
             change |= _with_power(document | change, power if is_fitted else None)

@@ -14,6 +14,7 @@ from backend.settings import Settings
 from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.documents.limits import radio_within
+from engine.documents.written import written
 from engine.mobility.static import Static
 from engine.networks.builtin import Builtin, catalogue
 from engine.networks.network import Network
@@ -51,9 +52,9 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
     for entry in catalogue():
         builtin = Builtin(kind="builtin", name=entry.name, range_m=entry.range_m)
         network = builtin.build()
-        with_network = scenario.model_copy(
-            update={"topology": builtin, "mobility": Static(kind="static")}
-        ).with_radio()
+        with_network = scenario.model_copy(update={"topology": builtin, "mobility": Static(kind="static")})
+        if written(scenario, "radio") is None:
+            with_network = with_network.with_radio()
         check_size = partial(size_limits.check_network, network, protocol(scenario.protocol.name), settings)
         obstacles.networks |= _marked(
             entry.name, with_network, "network", [check_size, partial(_check_radio, with_network, network)]

@@ -92,7 +92,7 @@ function fieldOf(name: string, declared: Schema): SchemaField | null {
   const optional = branches.length < (declared.anyOf?.length ?? 1)
   const kind = kindOf(schema, branches)
   if (!kind || schema.const !== undefined) return null
-  const text = schema.description ?? ''
+  const text = (schema.description ?? '').replaceAll('`', '')
   return {
     name,
     ...titleOf(name),

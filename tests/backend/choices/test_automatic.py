@@ -4,9 +4,11 @@ import pytest
 
 from backend.choices.proposal import propose
 from backend.choices.remedies import changed
+from backend.choices.unavailable import unavailable
 from backend.settings import Settings
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
+from tests.backend.choices.pickers import pickers
 
 SETTINGS = Settings.from_env({})
 LINE = {"version": 1, "topology": {"kind": "line", "n": 3}, "protocol": {"name": "flooding"}, "workload": {}}
@@ -65,3 +67,23 @@ def test_a_written_value_that_does_not_suit_the_radio_has_a_remedy(written, is_r
     assert proposal.way_out.label == f"Start {phrase}"
     after = propose(changed(document, proposal.way_out.change), "radio", SETTINGS)
     assert (after.problem, after.warnings) == (None, [])
+
+
+def test_networks_are_marked_beside_a_radio_that_names_a_setting_but_no_kind():
+    document = LINE | {"topology": SIGNALS, "radio": {"capture_db": 3}}
+    assert "mesh-17" in unavailable(document, SETTINGS).networks
+
+
+@pytest.mark.slow
+def test_the_choices_in_the_panel_give_the_digest_of_a_file_with_the_same_input():
+    topology = {"kind": "geometric", "n": 12, "mean_degree": 4}
+    workload = {"publishers": 2, "subscribers": 4, "subscribe_s": 2, "publications": "periodic"}
+    with pickers() as user:
+        for radio in ({"kind": "log-distance"}, LORA, ASLEEP):
+            _, started = user.choose(user.choose(LINE, "network", topology)[1], "radio", radio)
+            file = LINE | {"topology": topology, "radio": radio, "workload": workload}
+            runs = [Run(load_scenario(document)) for document in (started, file)]
+            for run in runs:
+                run.advance(runs[1].scenario.duration_s)
+            assert runs[0].publications
+            assert runs[0].digest == runs[1].digest
