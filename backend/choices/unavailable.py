@@ -75,7 +75,7 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
 
     for name, spec in protocols().items():
         with_protocol = scenario.model_copy(update={"protocol": ProtocolChoice(name=name)})
-        checks = [
+        checks: list[Check] = [
             partial(size_limits.check_network, run_network, spec, settings),
             partial(automatic_parameters, with_protocol, spec, run_network),
             partial(check_workload, scenario, spec),

@@ -80,7 +80,7 @@ def test_the_choices_in_the_panel_give_the_digest_of_a_file_with_the_same_input(
     workload = {"publishers": 2, "subscribers": 4, "subscribe_s": 2, "publications": "periodic"}
     with pickers() as user:
         for radio in ({"kind": "log-distance"}, LORA, ASLEEP):
-            _, started = user.choose(user.choose(LINE, "network", topology)[1], "radio", radio)
+            _, started = user.choose(user.choose(LINE, "radio", radio)[1], "network", topology)
             file = LINE | {"topology": topology, "radio": radio, "workload": workload}
             runs = [Run(load_scenario(document)) for document in (started, file)]
             for run in runs:

@@ -81,7 +81,7 @@ JOIN = {"do": "add-node", "id": "new", "x": 0, "y": 100}
 def test_a_proposal_names_the_powers_of_a_file_that_has_them_all():
     nodes = [node | {"tx_dbm": 20} for node in LINKS["nodes"]]
     proposal = propose(mesh(LINKS | {"nodes": nodes}, tx_dbm=2), "radio", Settings())
-    assert "measured with each node’s power in the file." in proposal.notes[-1]
+    assert "measured with each node’s power in the file in a band" in proposal.notes[-1]
 
 
 def test_the_server_refuses_clients_and_a_live_node_beside_signals(server):

@@ -25,7 +25,7 @@ export const generatorsOf = (schema: Schema): Generator[] =>
         kind: name,
         fields: fields.filter((field) => field.name in preset.settings),
         counted: fields.find((field) => field.name === 'n'),
-        size: fields.find(({ name }) => name === 'side_m' || name === 'link_m'),
+        size: fields.find((field) => ['side_m', 'link_m'].includes(field.name)),
         metric: metric === true,
         random: random === true,
       })),

@@ -91,8 +91,8 @@ export class ProtocolChoice {
         } catch (error) {
           // An automatic value may be that of the previous edit, and the next proposal replaces it.
           const problem = asProblem(error)
-          const name = problem.path.replace('protocol.params.', '')
-          const isOutdated = name in params && !(name in this.params)
+          const wrong = problem.path.replace('protocol.params.', '')
+          const isOutdated = wrong in params && !(wrong in this.params)
           if (!signal.aborted) [this.cautions, this.clash] = [[], isOutdated ? null : problem]
         }
       })
