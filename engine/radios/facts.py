@@ -6,8 +6,6 @@ They do not depend on other settings, so the web UI has them for every document,
 from collections.abc import Sequence
 from typing import NamedTuple
 
-ARRIVAL_S = 5.0
-
 
 class Phrase(NamedTuple):
     """The words for a radio whose `setting` has this `value`. If `value` is None, any value that is set matches."""
@@ -44,5 +42,3 @@ class RadioFacts(NamedTuple):
     """The value of this setting if a document leaves it out, as it does if the MAC fixes the setting."""
     sleeps: bool = False
     has_long_periods: bool = False
-    arrival_s: float = ARRIVAL_S
-    """The time that a sweep leaves for its last publication to arrive, before it is multiplied by the hop scale."""

@@ -19,7 +19,7 @@ from engine.core.medium import medium as simple_csma
 from engine.core.medium.medium import Medium, Physical
 from engine.documents.field_types import WholeNumber, invalid
 from engine.documents.variant import Preset
-from engine.radios.facts import ARRIVAL_S, RadioFacts
+from engine.radios.facts import RadioFacts
 from engine.radios.radio import ProtocolHints
 from engine.radios.shared_medium import SharedMedium
 
@@ -57,8 +57,6 @@ class MacSettings(NamedTuple):
     hop_scale: int = 1
     period_scale: int = 1
     """`Radio` explains the two scales."""
-    arrival_s: float = ARRIVAL_S
-    """`RadioFacts` explains this time."""
 
     @property
     def sleeps(self) -> bool:
@@ -204,7 +202,6 @@ class MacChoice(SharedMedium):
                 carrier_sense={**mac.defaults, **mac.fixed}.get("carrier_sense", radio.carrier_sense),
                 sleeps=mac.sleeps,
                 has_long_periods=mac.period_scale > 1,
-                arrival_s=mac.arrival_s,
             )
             for name, mac in cls.macs.items()
         ]

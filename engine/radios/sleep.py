@@ -51,7 +51,6 @@ SETTINGS = MacSettings(
         "factors": {"timeout_factor": float(TIME_SCALE)},  # AODV's timeouts are not given in seconds
     },
     period_scale=TIME_SCALE,  # the hops stay quick, because a train lasts a fraction of a second
-    arrival_s=15.0,  # a longer silence would overstate the battery life
 )
 
 

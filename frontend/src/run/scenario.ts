@@ -120,7 +120,3 @@ export function radioFacts({ kind, mac }: Radio): RadioFacts {
 }
 
 export const sleeps = (radio: Radio): boolean => radioFacts(radio).sleeps
-
-/** Whether the scenario's radio needs much longer periods than a protocol has by default. */
-export const needsLongPeriods = (scenario: Scenario | null): boolean =>
-  radioFacts(radioOf(scenario)).has_long_periods

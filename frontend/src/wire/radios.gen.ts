@@ -39,8 +39,7 @@ export const RADIOS = [
     "mac_label": "",
     "carrier_sense": true,
     "sleeps": false,
-    "has_long_periods": false,
-    "arrival_s": 5.0
+    "has_long_periods": false
   },
   {
     "kind": "measured",
@@ -58,8 +57,7 @@ export const RADIOS = [
     "mac_label": "",
     "carrier_sense": true,
     "sleeps": false,
-    "has_long_periods": false,
-    "arrival_s": 5.0
+    "has_long_periods": false
   },
   {
     "kind": "unit-disk",
@@ -77,8 +75,7 @@ export const RADIOS = [
     "mac_label": "simple CSMA",
     "carrier_sense": true,
     "sleeps": false,
-    "has_long_periods": false,
-    "arrival_s": 5.0
+    "has_long_periods": false
   },
   {
     "kind": "unit-disk",
@@ -96,8 +93,7 @@ export const RADIOS = [
     "mac_label": "sleeping radios",
     "carrier_sense": true,
     "sleeps": true,
-    "has_long_periods": true,
-    "arrival_s": 15.0
+    "has_long_periods": true
   },
   {
     "kind": "log-distance",
@@ -115,8 +111,7 @@ export const RADIOS = [
     "mac_label": "IEEE 802.15.4",
     "carrier_sense": true,
     "sleeps": false,
-    "has_long_periods": false,
-    "arrival_s": 5.0
+    "has_long_periods": false
   },
   {
     "kind": "log-distance",
@@ -134,8 +129,7 @@ export const RADIOS = [
     "mac_label": "simple CSMA",
     "carrier_sense": true,
     "sleeps": false,
-    "has_long_periods": false,
-    "arrival_s": 5.0
+    "has_long_periods": false
   },
   {
     "kind": "log-distance",
@@ -153,8 +147,7 @@ export const RADIOS = [
     "mac_label": "sleeping radios",
     "carrier_sense": true,
     "sleeps": true,
-    "has_long_periods": true,
-    "arrival_s": 15.0
+    "has_long_periods": true
   },
   {
     "kind": "lora",
@@ -278,7 +271,6 @@ export const RADIOS = [
     "mac_label": "",
     "carrier_sense": true,
     "sleeps": false,
-    "has_long_periods": false,
-    "arrival_s": 5.0
+    "has_long_periods": false
   }
 ] as const;
