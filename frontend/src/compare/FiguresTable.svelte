@@ -35,7 +35,7 @@
   /** Opens the sweep form, filled in to repeat the compared runs with other seeds. */
   async function ask(): Promise<void> {
     if (!run.scenario) return
-    const question = questionOf(runs, run.scenario, await api.protocols())
+    const question = questionOf(runs, run.scenario, await api.protocols(), run.automatic)
     draft.copyDocument(question, 'The compared runs with other seeds')
     draft.scenario.sameNetwork = true
     sweepPage.open(null)

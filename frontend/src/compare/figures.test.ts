@@ -459,12 +459,25 @@ describe('the sweep of the button "Is it always so?"', () => {
     ])
   })
 
-  test('varies the parameter that differs', () => {
+  test('leaves the duration automatic until the traffic of all runs has started', () => {
+    const { duration_s: _, ...open } = scenario
+    const durationOf = (automatic: Record<string, number>) =>
+      questionOf([psvr, flooding], open, protocols, automatic).base.duration_s
+    expect(durationOf({ 'workload.start_s': 40 })).toBe(110)
+    expect(durationOf({ 'workload.start_s': 110 })).toBeUndefined()
+    expect(durationOf({ 'workload.start_s': 40, 'compare.0.workload.start_s': 2400 })).toBeUndefined()
+  })
+
+  test('varies the parameter that differs, but only if all runs write it', () => {
     const quick = {
       title: 'Lease 5 s',
       figures: { ...FIGURES, protocol: { name: 'psvr', params: { lease_s: 5 } } },
     }
-    const { axes, base } = questionOf([psvr, quick], scenario, protocols)
+    const slow = { ...quick, figures: { ...FIGURES, protocol: { name: 'psvr', params: { lease_s: 10 } } } }
+    expect(questionOf([psvr, quick], scenario, protocols).axes).toMatchObject([
+      { path: 'protocol', values: [FIGURES.protocol, quick.figures.protocol] },
+    ])
+    const { axes, base } = questionOf([slow, quick], scenario, protocols)
     expect(axes).toEqual([{ path: 'protocol.params.lease_s', values: [10, 5] }])
     expect(base.events).toHaveLength(2)
   })

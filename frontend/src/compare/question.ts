@@ -1,10 +1,10 @@
 /** Builds the sweep of the button "Is it always so?", which repeats the compared runs with many seeds. */
+import type { Automatic } from '../run/automatic'
 import { fits } from '../run/commands'
 import type { Scenario } from '../run/scenario'
 import { isSameValue } from '../sweep/compositeAxes'
-import { pathOf, type Axis, type PlainAxis, type SweepDocument, type Value } from '../sweep/document'
+import { pathOf, valueAt, type Axis, type PlainAxis, type SweepDocument, type Value } from '../sweep/document'
 import { MISSED_WHILE_HEALING } from '../sweep/measures'
-import { paramValue } from '../run/paramText'
 import type { Param, Protocol } from '../wire/messages.gen'
 import { metricsOf, obstacleTo, type ComparedFigures } from './figures'
 
@@ -13,15 +13,17 @@ const SEEDS = 30
 /**
  * Returns a sweep with the same network, traffic and faults up to the present moment, and an axis for what differs
  * between the runs. Events that one of the protocols does not support are left out, and so are metrics that cannot
- * compare the runs.
+ * compare the runs. `automatic` has the values that were chosen for the runs.
  */
 export function questionOf(
   runs: readonly ComparedFigures[],
   scenario: Scenario,
   protocols: readonly Protocol[],
+  automatic: Automatic = {},
 ): SweepDocument {
   const { compare: _, ...base } = scenario
   const t = Math.max(...runs.map(({ figures }) => figures.t))
+  const duration_s = Math.max(1, Math.ceil(t))
   const axes = axesOf(runs, protocols)
   const compared = protocols.filter(({ name }) =>
     runs.some(({ figures }) => figures.protocol['name'] === name),
@@ -36,13 +38,20 @@ export function questionOf(
   return {
     version: 1,
     name: `Is it always so? ${runs.map(({ title }) => title).join(', ')}`.slice(0, 200),
-    base: { ...base, events, duration_s: Math.max(1, Math.ceil(t)) },
+    base: { ...base, events, ...(duration_s > latestStart(scenario, automatic) && { duration_s }) },
     axes,
     repetitions: SEEDS,
     first_seed: 1,
     ...(axes[0] ? { compare: pathOf(axes[0]) } : {}),
     metrics: [...comparable, ...new Set(own)],
   }
+}
+
+/** Returns when the traffic and the measurement have begun in all runs. A run must last longer than that. */
+function latestStart(scenario: Scenario, automatic: Automatic): number {
+  const chosen = Object.entries(automatic).filter(([path]) => path.endsWith('workload.start_s'))
+  const times = [valueAt(scenario, 'workload.start_s'), scenario.warmup_s, ...chosen.map(([, t]) => t)]
+  return Math.max(...times.map((t) => Number(t ?? 0)))
 }
 
 /** Returns at most one axis: the parameter that differs, or else whole protocols, radios, or both together. */
@@ -67,16 +76,21 @@ interface Choice {
   params?: Record<string, Value>
 }
 
-/** Returns the axis of the only parameter that differs, or null if several parameters or the protocols differ. */
+/**
+ * Returns the axis of the only parameter that differs, or null if several parameters or the protocols differ. The result
+ * is also null if a run omits that parameter, because its automatic value need not be the declared default.
+ */
 function parameterAxis(runs: readonly ComparedFigures[], protocols: readonly Protocol[]): PlainAxis | null {
   const choices = runs.map(({ figures }) => figures.protocol as unknown as Choice)
   const protocol = protocols.find(({ name }) => name === choices[0]?.name)
   if (!protocol || choices.some(({ name }) => name !== protocol.name)) return null
-  const valueOf = (param: Param): Value[] => choices.map(({ params }) => paramValue(params, param) as Value)
+  const valueOf = ({ name }: Param): (Value | undefined)[] => choices.map(({ params }) => params?.[name])
   const distinct = (param: Param): number => new Set(valueOf(param).map((x) => JSON.stringify(x))).size
   const found = protocol.params.filter((param) => distinct(param) > 1)
   const [param] = found
   if (!param || found.length > 1) return null
-  const values = valueOf(param)
-  return distinct(param) === values.length ? { path: `protocol.params.${param.name}`, values } : null
+  const values = valueOf(param).filter((value) => value !== undefined)
+  return values.length === runs.length && distinct(param) === runs.length
+    ? { path: `protocol.params.${param.name}`, values }
+    : null
 }
