@@ -8,6 +8,7 @@ import type { Scenario, ScenarioEvent } from '../run/scenario'
 import type { Schema } from '../wire/schema'
 import { valueAt } from './document'
 import { eventText } from './questions/fault'
+import { withMovedProbes } from './questions/probes'
 import { withTimes } from './times'
 import { writtenNetwork } from './writtenNetwork.svelte'
 
@@ -20,11 +21,11 @@ function withFaults(scenario: Scenario, faults: ReadonlyMap<ScenarioEvent, Scena
     const text = eventText(old)
     name = name?.includes(text) ? name.replace(text, () => eventText(fault)) : name?.split(':')[0]
   }
-  return {
+  return withMovedProbes(scenario, {
     ...scenario,
     ...(name && { name }),
     events: scenario.events.map((event) => faults.get(event) ?? event),
-  }
+  })
 }
 
 /** Returns the sample traffic. Its subscribers are a share, which suits every network on an axis. */

@@ -1,7 +1,7 @@
 /** Keeps the settings of a chart in the fragment of its address, so that a link shows the same chart. */
 import { CHARTS } from './results'
 import { valueKey, type Dimension } from './dimensions'
-import { measureOf, successorOf } from './measures'
+import { removalNote, successorOf } from './measures'
 import type { View } from './results'
 
 /**
@@ -83,9 +83,7 @@ export function parseView(
   const named = parts.get('y') ?? ''
   const metric = [named, successorOf(named, method)].find((name) => metrics.includes(name))
   const note = [
-    metric &&
-      metric !== named &&
-      `The address names the metric “${named}”, which was removed. The chart shows its successor, the ${measureOf(metric).title}.`,
+    metric && metric !== named && removalNote('The address', named, metric),
     unknown &&
       `The address has “${unknown.join('=')}”, but this sweep has no such reference. The chart shows the recorded values.`,
   ]

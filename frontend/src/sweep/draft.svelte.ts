@@ -19,6 +19,7 @@ import {
   measureOf,
   defaultMeasures,
   importantFirst,
+  removalNote,
   successorOf,
   withDeliveryRatio,
 } from './measures'
@@ -96,6 +97,15 @@ export class Draft {
     this.metrics.length
       ? [...new Set(this.metrics.map((name) => successorOf(name, this.rest.method)))]
       : importantFirst(defaultMeasures(this.protocol), this.serverDefaults),
+  )
+  /** Says which removed metrics the document names; empty: none. */
+  readonly metricNote = $derived(
+    this.metrics
+      .flatMap((name) => {
+        const successor = successorOf(name, this.rest.method)
+        return successor === name ? [] : removalNote('The sweep', name, successor)
+      })
+      .join(' '),
   )
   /** The first fields of the axes that have several values. */
   private readonly varied = $derived(this.axes.filter((axis) => lengthOf(axis) > 1).map(pathOf))

@@ -97,3 +97,29 @@ it('the form writes only the times that the user types, and a cleared time is au
   draft.scenario.chooseTime('workload.rate_per_s', null)
   expect(draft.document?.base).toEqual(base)
 })
+
+it('says that a removed metric is replaced', () => {
+  const draft = copied([])
+  expect(draft.metricNote).toBe('')
+  draft.metrics = ['messages']
+  expect(draft.metricNote).toContain('“messages”, which was removed')
+})
+
+it('the publications that probe a fault move with it, and other traffic stays', () => {
+  const fault = { t: 40, do: 'fail-node', node: '1' } as const
+  const moved = (times: number[], workload?: object) => {
+    const events = [fault, ...times.map((t) => ({ t, do: 'publish', node: '0', channel: 'a' }))]
+    const base = { topology: BASE.topology, protocol: BASE.protocol, events, workload }
+    const draft = new Draft()
+    draft.copyDocument(asSweep({ name: '', base, axes: [], repetitions: 5, metrics: [] }))
+    draft.scenario.chooseFault(0, fault, 100)
+    return draft.base
+  }
+  expect(moved([40.5, 41.5])?.events?.map(({ t }) => t)).toEqual([100, 100.5, 101.5])
+  expect(moved([30, 50])?.events?.map(({ t }) => t)).toEqual([100, 30, 50])
+  expect(moved([], { publications: 'periodic-at-once' })).toMatchObject({
+    workload: { start_s: 100 },
+    warmup_s: 100,
+  })
+  expect(moved([], { publications: 'periodic' })).not.toHaveProperty('workload.start_s')
+})

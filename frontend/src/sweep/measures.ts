@@ -101,6 +101,10 @@ export function measureOf(
 export const successorOf = (name: string, method?: string): string =>
   (method === 'routes' && REMOVED[name]?.of_routes) || (REMOVED[name]?.successor ?? name)
 
+/** Returns the sentence which says that `source`, such as "The address", names a metric that `successor` replaces. */
+export const removalNote = (source: string, name: string, successor: string): string =>
+  `${source} names the metric “${name}”, which was removed. The chart shows its successor, the ${measureOf(successor).title}.`
+
 function percentileWords(percent: number, title: string): Pick<Measure, 'title' | 'help'> {
   const rank = !Number.isInteger(percent) ? `${percent}th` : percent === 50 ? '' : ordinal(percent)
   return {

@@ -54,6 +54,7 @@
     metric={draft.measured[0] ?? 'all_transmissions'}
     onmeasure={(name) => draft.lead(name)}
   />
+  {#if draft.metricNote}<p class="help">{draft.metricNote}</p>{/if}
   <UntunedNote document={draft.document} />
   {@render children?.()}
   <RunOffer {draft} onrun={() => void run()} />

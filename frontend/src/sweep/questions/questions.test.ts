@@ -43,7 +43,7 @@ it('no question writes a time, a rate or an area, and a written rate stays', () 
     questionsAbout({ ...pair({ workload, duration_s: 60, warmup_s: 9 }), judged: true }).map(
       ({ document }) => document.base,
     )
-  expect(JSON.stringify(asked({ start_s: 5, end_s: 55 }))).not.toMatch(/_s"|side_m|"radio"/)
+  expect(JSON.stringify(asked({ subscribe_s: 40, start_s: 5, end_s: 55 }))).not.toMatch(/_s"|side_m|"radio"/)
   expect(asked({ rate_per_s: 2 })[0]?.['workload']).toMatchObject({ rate_per_s: 2 })
 })
 

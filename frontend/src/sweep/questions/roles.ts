@@ -79,7 +79,14 @@ function subscriptionsAfter(events: readonly ScenarioEvent[]): ScenarioEvent[] {
 
 function withFewPublishers(
   // The question has its own timeline, and a subscription that moves would count as a further fault.
-  { publishers = 1, start_s: _start, end_s: _end, churn_per_s: _churn, ...rest }: Workload,
+  {
+    publishers = 1,
+    subscribe_s: _subscribe,
+    start_s: _start,
+    end_s: _end,
+    churn_per_s: _churn,
+    ...rest
+  }: Workload,
   most: number,
 ): NonNullable<Roles['workload']> {
   const few = Array.isArray(publishers)
