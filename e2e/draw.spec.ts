@@ -122,7 +122,7 @@ test('a network is drawn by keys alone, outlasts Escape and a reload, and gets n
 }) => {
   await openSession(page, {
     version: 1,
-    topology: { kind: 'geometric', n: 6, mean_degree: 4 },
+    topology: { kind: 'geometric', n: 6, mean_degree: 4, side_m: 1000 },
     radio: { kind: 'log-distance' },
     mobility: { kind: 'waypoint', speed_m_per_s: 1, width_m: 100, height_m: 100 },
     clients: { count: 2 },

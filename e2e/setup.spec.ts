@@ -84,7 +84,7 @@ test('networks are generated, or taken from the catalogue with a range @slow', a
   expect(await page.evaluate(() => window.ringcast.nodes().length)).toBe(20)
 
   await openCondition(page, 'Radio')
-  await expect(entry(page, 'Ideal')).toHaveAttribute('aria-pressed', 'true')
+  await expect(entry(page, 'Automatic')).toHaveAttribute('aria-pressed', 'true')
   await openCondition(page, 'Network')
   await entry(page, 'IoT-LAB Lille').click()
   await panel.getByLabel('Radio range').fill('5')
@@ -252,14 +252,19 @@ test('automatic values follow later edits, and typed values stay @slow', async (
     expect(await scenarioOf(page)).toMatchObject({ protocol: { name: 'flooding' }, radio: { kind: 'lora' } })
     expect(await scenarioOf(page)).not.toHaveProperty('protocol.params.hello_s')
   })
+})
 
-  await test.step('the automatic radio uses the losses of a measured network', async () => {
-    await openCondition(page, 'Radio')
-    await entry(page, 'Automatic').click()
-    await openCondition(page, 'Network')
-    await entry(page, 'Leipzig mesh').click()
-    await expect(panel.getByRole('button', { name: /^Radio/ })).toContainText('Automatic: As measured')
+test('the ideal radio of an example does not hide the losses of a measured network', async ({ page }) => {
+  const radio = { kind: 'ideal', delay_s: 0.12 }
+  await openScenario(page, {
+    version: 1,
+    topology: { kind: 'line', n: 3 },
+    radio,
+    protocol: { name: 'flooding' },
   })
+  const panel = await openCondition(page, 'Network')
+  await entry(page, 'Leipzig mesh').click()
+  await expect(panel.getByRole('button', { name: /^Radio/ })).toContainText('Automatic: As measured')
 })
 
 test('recorded paths move the nodes of the present network @slow', async ({ page }) => {

@@ -1,7 +1,7 @@
 /** Tests the reading of a scenario's mobility. */
 
 import { expect, it } from 'vitest'
-import { movesUntil, stopsOrStarts, suggestField } from './mobility'
+import { movesUntil, stopsOrStarts, suggestSpeed } from './mobility'
 import type { Scenario, ScenarioEvent } from './scenario'
 
 const scenario = (kind: string, events: ScenarioEvent[] = []): Scenario => ({
@@ -32,10 +32,10 @@ it('movement ends with the last point of a trace, and never for random waypoints
   ])
 })
 
-it('the suggested field holds the network, and has a matching speed', () => {
+it('the suggested speed crosses the network in about a minute', () => {
   const row = { x: Float32Array.of(20, 301.5), y: Float32Array.of(0, 0) }
-  expect(suggestField(row)).toEqual({ width_m: 302, height_m: 151, speed_m_per_s: 5 })
-  expect(suggestField(null)).toEqual({ width_m: 100, height_m: 100, speed_m_per_s: 2 })
+  expect(suggestSpeed(row)).toEqual(5)
+  expect(suggestSpeed(null)).toEqual(2)
 })
 
 it('neither halt nor go is offered for static nodes', () => {

@@ -15,23 +15,12 @@ export function mobilityOf(scenario: Moving | null): Mobility {
   return { kind: 'static', ...scenario?.mobility }
 }
 
-export interface Field {
-  width_m: number
-  height_m: number
-  speed_m_per_s: number
-}
-
 export type Positions = Record<'x' | 'y', Iterable<number>>
 
-/** Suggests a field that holds the network (100 m square without one), and a speed that crosses it in about a minute. */
-export function suggestField(world: Positions | null): Field {
-  const [width, height] = world ? [Math.max(1, ...world.x), Math.max(1, ...world.y)] : [100, 100]
-  const longer = Math.max(width, height)
-  return {
-    width_m: Math.ceil(Math.max(width, longer / 2)),
-    height_m: Math.ceil(Math.max(height, longer / 2)),
-    speed_m_per_s: Number((longer / 60).toPrecision(1)),
-  }
+/** Suggests a speed that crosses the network (100 m without one) in about a minute. */
+export function suggestSpeed(world: Positions | null): number {
+  const longer = world ? Math.max(1, ...world.x, ...world.y) : 100
+  return Number((longer / 60).toPrecision(1))
 }
 
 /** Returns when the last mobile node arrives; Infinity if the nodes never stop, and 0 if all are static. */

@@ -1,6 +1,7 @@
 /** Tests the draft of the set-up panel with the protocols, networks and schema of the real server. */
 import { describe, expect, it, vi } from 'vitest'
 import type { Scenario, Topology } from '../run/scenario'
+import { chosenRadio } from '../state/nextScenario'
 import { printedBy } from '../util/pythonFixture'
 import type { UploadedNetwork } from '../wire/messages.gen'
 import type { Draft } from './draft.svelte'
@@ -69,6 +70,30 @@ describe('the draft of the next run', () => {
     const draft = after(['network', PRESENT.topology], ['protocol', 'psvr'])
     expect(draft.changed).toEqual([])
     expect(draft.choice).toEqual({ scenario: PRESENT, chosen: 'other', fit_power: false, traffic_s: 0 })
+  })
+
+  it('leaves the field of movement automatic', () => {
+    const draft = after(['network', { kind: 'geometric', n: 30 }], ['mobility', { kind: 'waypoint' }])
+    expect(Object.keys(draft.scenario()?.mobility ?? {})).toEqual(['kind', 'speed_m_per_s'])
+  })
+
+  it('takes the ideal radio to another network only if the user has chosen it', () => {
+    const radioAfter = (radio: object) =>
+      draftAfter(offers, { ...PRESENT, radio }, [GRID]).scenario()?.['radio']
+    const ideal = { kind: 'ideal', delay_s: 0.12 }
+    expect(radioAfter(ideal)).toEqual({ delay_s: 0.12 })
+    expect(radioAfter({ ...ideal, order: 'slow-links' })).toMatchObject(ideal)
+    chosenRadio.kind = 'ideal'
+    const chosen = radioAfter(ideal)
+    chosenRadio.kind = undefined
+    expect(chosen).toEqual(ideal)
+  })
+
+  it('knows the automatic radio of the present network without an answer from the server', () => {
+    const lora = { 'radio.kind': 'lora', 'radio.preset': 'medium-fast' }
+    const { radio } = draftAfter(offers, PRESENT, [['seed', 5]], lora)
+    expect(radio.radio).toEqual({ kind: 'lora', preset: 'medium-fast' })
+    expect(draftAfter(offers, PRESENT, [GRID], lora).radio.kind).toBe('ideal')
   })
 
   it('repeats the commands that the new protocol supports, unless the user declines', () => {

@@ -50,9 +50,10 @@ export class Draft {
     const below = (path: string) => () => valuesBelow(this.automatic, path)
     const file = () => (this.network.source === 'file' && this.network.scenario ? this.network.file : null)
     this.network = new NetworkChoice(offers, below('topology'))
-    this.mobility = new MobilityChoice(offers.mobilities, this.network)
+    this.mobility = new MobilityChoice(offers.mobilities, this.network, below('mobility'))
     // The radio of a mesh is known from its file, even if the network is too large to be checked during an edit.
     this.radio = new RadioChoice(offers.models, base, () => ({
+      ...this.presentRadio(),
       ...below('radio')(),
       ...file()?.network.mesh?.radio,
     }))
@@ -69,6 +70,17 @@ export class Draft {
       () => this.nodes,
       () => this.fresh !== null,
     )
+  }
+
+  /**
+   * Returns what the present run tells about the automatic radio, while its network stays. The server reports no values
+   * for an invalid edit or a large network, and no kind if the draft writes one.
+   */
+  private presentRadio(): Record<string, unknown> {
+    if (this.network.isChanged || this.mobility.scenario) return {}
+    const present = valuesBelow(run.automatic, 'radio')
+    if (!Object.keys(this.automatic).length) return present
+    return 'kind' in present ? { kind: present['kind'] } : {}
   }
 
   /** The base if it has another network than the present run. Its sample traffic needs a protocol with publications. */

@@ -50,11 +50,17 @@ function take(draft: Draft, [part, value]: Step): void {
 }
 
 /** Returns the draft after these steps, in a run of `scenario`. The test must mock `run` and `upload` as plain objects. */
-export function draftAfter(offers: Offers, scenario: Scenario, steps: readonly Step[]): Draft {
+export function draftAfter(
+  offers: Offers,
+  scenario: Scenario,
+  steps: readonly Step[],
+  automatic: Values = {},
+): Draft {
   const protocol = offers.protocols.find(({ name }) => name === scenario.protocol.name)
   Object.assign(run, {
     scenario,
     effective: scenario,
+    automatic,
     protocol,
     present: 0,
     world: { n: 6, ids: [], z: null },

@@ -5,7 +5,7 @@ import { withFields } from '../run/scenario'
 import type { RadioPreset } from '../run/radios'
 import type { Radio, Scenario, Variant } from '../run/scenario'
 import { session } from '../run/session.svelte'
-import { withTopology } from '../state/nextScenario'
+import { chosenRadio, withTopology } from '../state/nextScenario'
 import { opening } from '../state/open.svelte'
 import { ui } from '../state/openPanels.svelte'
 import { sweepPage } from '../state/sweepPage.svelte'
@@ -188,8 +188,10 @@ export class Starter {
   /** Opens the run, and stores any error in `problem`. */
   private async open(scenario: Scenario, notice: Notice | null): Promise<void> {
     this.problem = null
+    const { isChanged, written } = this.draft.radio
     try {
       await opening.begin(scenario, notice)
+      if (isChanged) chosenRadio.kind = written?.['kind']
     } catch (error) {
       this.problem = asProblem(error)
     }

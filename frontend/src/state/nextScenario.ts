@@ -12,10 +12,22 @@ import type { Protocol } from '../wire/messages.gen'
 /** On a larger network, traffic would slow the run down before the user has asked for any. */
 const MOST_NODES_WITH_TRAFFIC = 500
 
+/** The kind of radio that the user has last started a run with in the set-up panel. */
+export const chosenRadio: { kind: unknown } = { kind: undefined }
+
+/** The settings of the ideal radio that the radio `measured` has too. */
+const GENERAL = new Set(['kind', 'delay_s', 'loss'])
+
 /** Returns the field `radio` with the written settings that are not about the present network, if there are any. */
-function radioForOtherNetwork(): { radio?: Radio } {
+function radioForOtherNetwork(): { radio?: Record<string, unknown> } {
   const radio = withoutMesh((run.scenario?.['radio'] ?? {}) as Radio)
-  if (!Object.keys(radio).length) return {}
+  const names = Object.keys(radio)
+  if (!names.length) return {}
+  // Examples and lessons name the ideal radio for their own network. It must not hide the losses of another network.
+  if (radio.kind === 'ideal' && chosenRadio.kind !== 'ideal' && names.every((name) => GENERAL.has(name))) {
+    const { kind: _, ...settings } = radio
+    return names.length > 1 ? { radio: settings } : {}
+  }
   // The settings of an automatic LoRa radio would mean nothing to the radio that another network gets.
   const { kind } = radioOf(run.effective)
   return { radio: radioFacts({ kind }).shares_medium ? { ...radio, kind } : radio }

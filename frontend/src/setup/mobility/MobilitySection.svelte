@@ -65,6 +65,7 @@
     <SchemaForm
       fields={mobility.fields}
       bind:values={() => mobility.values, (values) => mobility.edit(values)}
+      automatic={mobility.automatic()}
       id="mobility"
       newIds={draft.network.listedIds}
     />

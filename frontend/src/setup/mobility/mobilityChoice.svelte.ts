@@ -1,6 +1,6 @@
 /** Holds the mobility of the next run: unchanged, static, a mobility model, or paths recorded in a file. */
 import { untrack } from 'svelte'
-import { mobilityOf, suggestField, type Positions } from '../../run/mobility'
+import { mobilityOf, suggestSpeed, type Positions } from '../../run/mobility'
 import { run } from '../../run/run.svelte'
 import type { Scenario } from '../../run/scenario'
 import type { GeoOrigin } from '../../wire/messages.gen'
@@ -23,6 +23,8 @@ export class MobilityChoice {
   constructor(
     readonly models: readonly Variant[],
     private readonly network: NetworkChoice,
+    /** The settings that the server has chosen, by their names. */
+    readonly automatic: () => Values,
   ) {}
 
   private readonly before = $derived.by(() => mobilityOf(this.network.scenario ?? run.scenario))
@@ -40,7 +42,7 @@ export class MobilityChoice {
     return side_m ? { x: [side_m], y: [side_m] } : null
   })
   readonly values = $derived.by(() => {
-    const suggested = { ...this.model?.presets[0]?.settings, ...suggestField(this.positions) }
+    const suggested = { ...this.model?.presets[0]?.settings, speed_m_per_s: suggestSpeed(this.positions) }
     const given: Values = this.kind === this.before.kind ? this.before : suggested
     return this.edits[this.kind] ?? Object.fromEntries(this.fields.map(({ name }) => [name, given[name]]))
   })
