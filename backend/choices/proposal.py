@@ -153,7 +153,9 @@ def _power(scenario: Scenario, radio: Propagation, network: Network) -> float:
     The powers of a mesh with signals or with values of single nodes are facts, and always stay.
     """
     topology, moves = scenario.topology, scenario.mobility.moves
-    if scenario.own_mesh() is not None or automatic_area.side_m(topology, radio, scenario.seed, moves=moves):
+    if scenario.own_mesh() is not None or automatic_area.side_m(
+        topology, radio, scenario.seed, scenario.mobility
+    ):
         return radio.tx_dbm
     if spacing_m := automatic_area.spacing_m(topology, radio):
         network = replace(topology.spaced(spacing_m), range_m=spacing_m)

@@ -273,7 +273,6 @@ def _other_network(reason: str, scenario: Scenario, *, keeps_mobility: bool = Tr
     topology = {"kind": "geometric", "n": NODES, "mean_degree": MEAN_DEGREE}
     # Choose the new network: within the area of movement, a measured mesh, or scaled to the radio's range.
     if keeps_mobility and isinstance(scenario.mobility, Waypoint):
-        topology["side_m"] = min(scenario.mobility.width_m, scenario.mobility.height_m)
         # A list of mobile nodes names nodes of the old network, so all nodes ("*") move instead.
         change["mobility"] = (
             mobility if not isinstance(mobility.get("nodes"), list) else {**mobility, "nodes": "*"}

@@ -13,9 +13,9 @@ from engine.core.declare import NONE
 from engine.core.errors import ScenarioError
 from engine.run.run import Run
 from engine.scenario.automatic.record import written_into
+from engine.scenario.automatic_area import automatic_size
 from engine.scenario.earlier.stored_runs import document_of_row
 from engine.scenario.scenario import load_scenario
-from engine.sweeps.area import area_of, has_automatic_area
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.versions import is_other_engine
 
@@ -56,9 +56,10 @@ def network_of(document: dict[str, Any]) -> SweepNetwork:
     kept = {key: document[key] for key in FIELDS if key in document}
     if kept.get("radio", {}).get("nodes"):  # these settings may name nodes that join later
         kept["events"] = [event for event in document.get("events", ()) if event.get("do") == "add-node"]
-    if has_automatic_area(kept) and "mobility" in document:  # mobile nodes get another area
+    if "mobility" in document:  # mobile nodes get another area
         mobile = load_scenario(kept | {"mobility": document["mobility"]})
-        kept = written_into(kept, area_of(mobile, mobile.radio))
+        size = automatic_size(mobile.topology, mobile.radio, mobile.seed, mobile.mobility)
+        kept = written_into(kept, {f"topology.{name}": x for name, x in size.items()})
     scenario = load_scenario(kept)
     network_without_layout = scenario.network(drawn=False)
     answer = SweepNetwork(facts=facts(network_without_layout), depth=None, picture=None)

@@ -61,6 +61,18 @@ class Mobility(Variant):
 
     kind: str
 
+    @property
+    def written_side_m(self) -> float | None:
+        """The side of a square that is as large as the written field of movement, or None if there is no such field."""
+        return None
+
+    def automatic_field(self, network: Network, side_m: float | None = None) -> dict[str, float]:
+        """Return the omitted settings that make the field of movement the network's area. Raises ScenarioError.
+
+        `side_m` is the side of the square of a random network. Other networks end at their farthest nodes.
+        """
+        return {}
+
     def ways(self, network: Network, seed: int) -> Ways:
         """Return the paths of all mobile nodes. Raises ScenarioError, for example for an unknown node."""
         raise NotImplementedError

@@ -6,19 +6,22 @@ Source: Johnson, Maltz: Dynamic Source Routing in Ad Hoc Wireless Networks (1996
 from __future__ import annotations
 
 from collections.abc import Iterator
-from math import sqrt
+from math import ceil, sqrt
 from typing import Annotated, Any, Literal
 
 from pydantic import Field, model_validator
 
+from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.documents.field_types import FieldType, Metres, Number, Time, invalid
 from engine.documents.variant import Preset
-from engine.mobility.mobility import Leg, Mobility, Step, Ways
+from engine.documents.written import written
+from engine.mobility.mobility import Leg, Mobility, Point, Step, Ways
 from engine.networks.network import Network
 from engine.networks.node_choice import REST, NodeChoice, choose
 
 SPEED = Number(0.01, 100.0, "metres per second")
+_TOO_FAST = "a node crosses the field within one step"
 
 
 class _Speed(FieldType):
@@ -50,7 +53,7 @@ class Waypoint(Mobility):
         Preset(
             "Random waypoint",
             "Each node moves to a random point, then to the next.",
-            {"speed_m_per_s": 2.0, "width_m": 1000.0, "height_m": 1000.0},
+            {"speed_m_per_s": 2.0},
         ),
     )
 
@@ -59,8 +62,13 @@ class Waypoint(Mobility):
         description="one speed, or a minimum and a maximum between which each leg's speed is drawn"
     )
     pause_s: Time = Field(default=0.0, description="the pause at every waypoint")
-    width_m: Metres = Field(description="the width of the field, which begins at 0, 0")
-    height_m: Metres = Field(description="the height of the field")
+    width_m: Metres | None = Field(
+        default=None,
+        description="the width of the field, which begins at 0, 0; automatic: that of the network",
+    )
+    height_m: Metres | None = Field(
+        default=None, description="the height of the field; automatic: that of the network"
+    )
     nodes: NodeChoice = Field(
         default=REST, description="the mobile nodes: a count, a share, a list of ids, or an id prefix"
     )
@@ -75,23 +83,49 @@ class Waypoint(Mobility):
     @model_validator(mode="after")
     def _slow_enough(self) -> Waypoint:
         """Refuse a field that a node crosses within one step, because the radio would miss whole legs."""
-        longest, fastest = max(self.width_m, self.height_m), self.speeds[1]
-        if fastest * self.step_s > longest:
-            allowed = f"a field of at least {fastest * self.step_s:g} m, a lower speed, or a shorter step_s"
-            raise invalid("a node crosses the field within one step", allowed)
+        if self.width_m and self.height_m and (allowed := self._remedy(max(self.width_m, self.height_m))):
+            raise invalid(_TOO_FAST, allowed)
         return self
+
+    def _remedy(self, longest_m: float) -> str:
+        """Return what would be allowed if a node crosses this distance within one step, and otherwise ""."""
+        step_m = self.speeds[1] * self.step_s
+        return f"a field of at least {step_m:g} m, a lower speed, or a shorter step_s" * (step_m > longest_m)
+
+    @property
+    def written_side_m(self) -> float | None:
+        """The side of a square that is as large as the written field. A single written length is that side."""
+        width, height = written(self, "width_m"), written(self, "height_m")
+        side: float | None = round(sqrt(width * height), 3) if width and height else width or height
+        return side
+
+    def automatic_field(self, network: Network, side_m: float | None = None) -> dict[str, float]:
+        """Return the omitted width and height of the field. Raises ScenarioError if that field is too small."""
+        places = {"width_m": network.x, "height_m": network.y}
+        field = {
+            name: side_m or float(ceil(max(1.0, *x))) for name, x in places.items() if not written(self, name)
+        }
+        if allowed := self._remedy(max(written(self, name) or field[name] for name in places)):
+            raise ScenarioError("mobility.speed_m_per_s", self.speeds[1], allowed, _TOO_FAST)
+        return field
 
     def ways(self, network: Network, seed: int) -> Ways:
         """Return the paths. Each node has its own random stream, so adding a node does not change the other paths."""
         chosen = choose(self.nodes, network, Stream(seed, "walking nodes"), "mobility.nodes")
-        legs = {v: self._legs(Stream(seed, "mobility", v), network.x[v], network.y[v]) for v in chosen}
-        return Ways(self.step_s, legs, ((0.0, 0.0), (self.width_m, self.height_m)))
+        corner = (
+            self.width_m or self.automatic_field(network)["width_m"],
+            self.height_m or self.automatic_field(network)["height_m"],
+        )
+        legs = {
+            v: self._legs(Stream(seed, "mobility", v), network.x[v], network.y[v], corner) for v in chosen
+        }
+        return Ways(self.step_s, legs, ((0.0, 0.0), corner))
 
-    def _legs(self, draw: Stream, x: float, y: float) -> Iterator[Leg]:
+    def _legs(self, draw: Stream, x: float, y: float, corner: Point) -> Iterator[Leg]:
         """Yield the endless path of a node that starts at (x, y): a straight move to a random point, a pause, and so on."""
         t, (slowest, fastest) = 0.0, self.speeds
         while True:
-            to_x, to_y = draw.uniform() * self.width_m, draw.uniform() * self.height_m
+            to_x, to_y = draw.uniform() * corner[0], draw.uniform() * corner[1]
             speed = slowest + draw.uniform() * (fastest - slowest)
             dx, dy = to_x - x, to_y - y
             arrival_s = t + sqrt(dx * dx + dy * dy) / speed

@@ -1,4 +1,4 @@
-"""Sizes generated networks for a radio that makes its links from positions."""
+"""Sizes generated networks for their field of movement, or for a radio that makes its links from positions."""
 
 import json
 from dataclasses import replace
@@ -6,6 +6,7 @@ from functools import lru_cache
 
 from engine.documents.written import with_automatic, written
 from engine.layers.good_links import USABLE
+from engine.mobility.mobility import Mobility
 from engine.networks.network import Network
 from engine.networks.random_networks import Geometric
 from engine.networks.regular_networks import Regular
@@ -24,13 +25,25 @@ OF_LINK_LENGTH = {"kind", "mac", "preset", *Modulation._fields}
 """Only these settings of a radio change the links of a regular network, so that another power has the same network."""
 
 
-def area(topology: Source, radio: Radio, seed: int, *, moves: bool) -> dict[str, float]:
+def automatic_size(topology: Source, radio: Radio, seed: int, mobility: Mobility) -> dict[str, float]:
+    """Return the omitted field of the topology that sets its size, with its value. Raises ScenarioError."""
+    side = side_of_field(topology, mobility)
+    return {"side_m": side} if side else area(topology, radio, seed, mobility)
+
+
+def side_of_field(topology: Source, mobility: Mobility) -> float | None:
+    """Return the side that a random network takes from a written field of movement, over which its nodes will spread."""
+    is_unsized = isinstance(topology, Geometric) and not written(topology, "side_m")
+    return mobility.written_side_m if is_unsized else None
+
+
+def area(topology: Source, radio: Radio, seed: int, mobility: Mobility) -> dict[str, float]:
     """Return the omitted field of the topology that sets its size on this radio, with its value. Raises ScenarioError."""
     if isinstance(topology, Regular) and not written(topology, "link_m") and (link_m := radio.spacing_m):
         settings = radio.model_dump(mode="json", include=OF_LINK_LENGTH, exclude_none=True)
         unsized = with_automatic(topology, link_m=None)
-        return {"link_m": link_m if moves else _link_m(unsized, json.dumps(settings), seed)}
-    side = side_m(topology, radio, seed, moves=moves)
+        return {"link_m": link_m if mobility.moves else _link_m(unsized, json.dumps(settings), seed)}
+    side = side_m(topology, radio, seed, mobility)
     return {"side_m": side} if side else {}
 
 
@@ -55,17 +68,17 @@ def _link_m(topology: Regular, radio_json: str, seed: int) -> float:
             return link_m
 
 
-def side_m(topology: Source, radio: Radio, seed: int, *, moves: bool) -> float | None:
+def side_m(topology: Source, radio: Radio, seed: int, mobility: Mobility) -> float | None:
     """Return the side of the square in which a random network has its `mean_degree` on this radio.
 
-    The result is None if the topology has a written side or no `mean_degree`, or if the radio has no range.
+    The result is None if a side or a field of movement is written, or without `mean_degree` or a radio that has a range.
     Raises: ScenarioError if the network cannot be generated.
     """
     if not isinstance(topology, Geometric) or topology.mean_degree is None or written(topology, "side_m"):
         return None
-    if (range_m := radio.range_m()) is None:
+    if mobility.written_side_m or (range_m := radio.range_m()) is None:
         return None
-    if moves:
+    if mobility.moves:
         return topology.side_for(MOBILE * range_m)
     return _search(topology.model_dump_json(exclude_unset=True), radio.model_dump_json(), seed)
 

@@ -12,7 +12,7 @@ from engine.core.errors import ScenarioError
 from engine.radios.radio import Radio
 from engine.radios.registry import load_radio
 from engine.scenario.automatic_area import area
-from engine.scenario.scenario import Scenario, load_scenario
+from engine.scenario.scenario import load_scenario
 
 SIZES = ("topology.side_m", "topology.link_m")
 _REGULAR = ("line", "ring", "star", "grid")
@@ -43,11 +43,6 @@ def shared_area(document: dict[str, Any], radios: Mapping[str, Radio]) -> dict[s
         scenario = load_scenario(document)
         radio = radios.get(scenario.radio.kind, scenario.radio)
         if radio != scenario.radio:
-            return area_of(scenario, radio)
+            size = area(scenario.topology, radio, scenario.seed, scenario.mobility)
+            return {f"topology.{name}": x for name, x in size.items()}
     return {}
-
-
-def area_of(scenario: Scenario, radio: Radio) -> dict[str, float]:
-    """Return the automatic size of the scenario's network on this radio, by its path. Raises ScenarioError."""
-    size = area(scenario.topology, radio, scenario.seed, moves=scenario.mobility.moves)
-    return {f"topology.{name}": x for name, x in size.items()}

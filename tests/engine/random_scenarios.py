@@ -63,7 +63,13 @@ def topology(r: Random) -> Document:
                 "allow_disconnected": apart,
             }
         case 5:
-            return {"kind": "geometric", "n": n, "range_m": r.uniform(200, 500), "allow_disconnected": True}
+            return {
+                "kind": "geometric",
+                "n": n,
+                "side_m": 1000,
+                "range_m": r.uniform(200, 500),
+                "allow_disconnected": True,
+            }
         case 6:
             return {"kind": "zones", "Z": r.randint(1, 4), "clients": r.randint(0, 20)}
         case 7:

@@ -44,7 +44,7 @@ def fit_warnings(scenario: Scenario, survey: LinkSurvey) -> list[RunWarning]:
         )
     # A network of automatic size is as dense as its author asked for, and a file's network is as it is.
     topology = scenario.topology
-    is_sized = bool(area(topology, radio, scenario.seed, moves=False)) or isinstance(topology, Explicit)
+    is_sized = bool(area(topology, radio, scenario.seed, scenario.mobility)) or isinstance(topology, Explicit)
     if is_clique(survey.network) and len(parts[0]) >= CLIQUE_NODES and not is_sized:
         remedy = f"leave out {size}" if size else "choose a wider network"
         found += WarningKind.RADIO_RANGE.of(

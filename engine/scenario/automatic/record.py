@@ -12,13 +12,21 @@ from engine.networks.builtin import Builtin
 from engine.networks.random_networks import Geometric
 from engine.radios.lora import LoRa
 from engine.radios.mac_choice import MacChoice
-from engine.scenario.automatic_area import area
+from engine.scenario.automatic_area import automatic_size
 from engine.scenario.automatic_radio import device_settings, kind_settings
 from engine.scenario.scenario import Scenario, Settled, Variant
 
 Automatic: TypeAlias = dict[str, Any]
 """Values by their paths in a document, such as `workload.start_s` or `protocol.params.hello_s`."""
-_OWN_FIELDS = ("topology.side_m", "topology.link_m", "workload.start_s", "warmup_s", "duration_s")
+_OWN_FIELDS = (
+    "topology.side_m",
+    "topology.link_m",
+    "mobility.width_m",
+    "mobility.height_m",
+    "workload.start_s",
+    "warmup_s",
+    "duration_s",
+)
 """The further values that depend on the radio. An entry of `compare` holds each under the last name of its path."""
 
 
@@ -41,8 +49,11 @@ def radio_values(scenario: Scenario) -> Automatic:
 def automatic_values(scenario: Settled, params: Mapping[str, Any]) -> Automatic:
     """Return all values that Ringcast has chosen for a scenario. `params` are its automatic parameters."""
     radio, workload, found = scenario.radio, scenario.workload, radio_values(scenario)
-    size = area(scenario.topology, radio, scenario.seed, moves=scenario.mobility.moves)
+    size = automatic_size(scenario.topology, radio, scenario.seed, scenario.mobility)
     found |= {f"topology.{name}": x for name, x in size.items()}
+    for name in ("width_m", "height_m"):
+        if (length := getattr(scenario.mobility, name, None)) and not written(scenario.mobility, name):
+            found[f"mobility.{name}"] = length
     if isinstance(topology := scenario.topology, Builtin) and (range_m := topology.automatic_range_m):
         radios = (radio, *(variant.radio or radio for variant in scenario.compare))
         if not all(x.needs_metres for x in radios):  # such a radio makes its own links

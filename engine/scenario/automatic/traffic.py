@@ -54,6 +54,8 @@ def settled(scenario: Scenario, *, drawn: bool = False) -> tuple[Settled, Networ
     """
     scenario = scenario.with_radio().with_area()
     network = scenario.network(drawn=drawn)
+    if field := scenario.automatic_field(network):
+        scenario = with_automatic(scenario, mobility=with_automatic(scenario.mobility, **field))
     return with_traffic(scenario, lambda: network), network
 
 

@@ -37,13 +37,19 @@ def with_simple_mac(run: Document) -> Document:
 def _area(document: Document) -> dict[str, Any]:
     """Return the size of a generated network. Only LoRa enlarged a random network, and only as the main run's radio."""
     if not any(radio.needs_metres for radio in radios_of(document)):
-        return {}
+        return _beside_field(document)
     if (topology := topology_of(document)) is not None and topology.regular:
         return {"topology.link_m": _LORA_LINK_M}
     if not isinstance(topology, Geometric) or topology.mean_degree is None:
-        return {}
+        return _beside_field(document)
     is_lora = part_of(document, "radio").get("kind") == "lora"
     return {"topology.side_m": topology.side_for(_LORA_RANGE_M) if is_lora else _SIDE_M}
+
+
+def _beside_field(document: Document) -> dict[str, Any]:
+    """Return the side of a random network with waypoint mobility, which did not follow the field of movement."""
+    kinds = [part_of(document, name).get("kind") for name in ("topology", "mobility")]
+    return {"topology.side_m": _SIDE_M} if kinds == ["geometric", "waypoint"] else {}
 
 
 def _traffic(document: Document) -> dict[str, Any]:

@@ -7,7 +7,8 @@ from backend.choices.remedies import changed
 from backend.choices.unavailable import unavailable
 from backend.settings import Settings
 from engine.run.run import Run
-from engine.scenario.scenario import load_scenario
+from engine.scenario.automatic.traffic import settled, with_live_command
+from engine.scenario.scenario import as_document, load_event, load_scenario
 from tests.backend.choices.pickers import pickers
 
 SETTINGS = Settings.from_env({})
@@ -87,3 +88,14 @@ def test_the_choices_in_the_panel_give_the_digest_of_a_file_with_the_same_input(
                 run.advance(runs[1].scenario.duration_s)
             assert runs[0].publications
             assert runs[0].digest == runs[1].digest
+
+
+def test_a_duration_that_a_live_command_wrote_has_a_working_remedy_on_a_slow_radio():
+    running, _ = settled(load_scenario(LINE))
+    command = load_event({"t": running.duration_s - 1, "do": "fail-node", "node": "1"})
+    restart = as_document(with_live_command(running, command)) | {"radio": LORA}
+    assert restart["duration_s"] == running.duration_s
+    way_out = propose(restart, "radio", SETTINGS).way_out
+    assert way_out.change["duration_s"] is None
+    fixed = {name: x for name, x in (restart | way_out.change).items() if x is not None}
+    assert propose(fixed, "radio", SETTINGS).problem is None

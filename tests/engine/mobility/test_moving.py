@@ -211,7 +211,9 @@ def test_mobility_is_refused_for_a_network_without_positions_in_metres(
 
 
 def test_add_node_is_refused_at_the_size_limit_of_mobile_networks() -> None:
-    full = document(WALK, topology={"kind": "geometric", "n": 200, "range_m": 20}, workload=None)
+    full = document(
+        WALK, topology={"kind": "geometric", "n": 200, "range_m": 20, "side_m": 1000}, workload=None
+    )
     run = Run(load_scenario(full))
     with pytest.raises(ScenarioError, match="at most 200 nodes"):
         run.command({"do": "add-node", "id": "new", "x": 1, "y": 1})

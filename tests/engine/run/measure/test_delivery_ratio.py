@@ -280,7 +280,7 @@ def test_the_warning_about_a_stored_publication_counts_each_of_its_subscribers()
 @pytest.mark.slow
 def test_both_engines_give_the_same_row_for_a_mobile_run_with_unfinished_deliveries():
     document = line("flooding", (1, 5, 11), publish(20, 20.4), 20.5) | {
-        "topology": {"kind": "geometric", "n": 12, "mean_degree": 5},
+        "topology": {"kind": "geometric", "n": 12, "mean_degree": 5, "side_m": 1000},
         "mobility": {"kind": "waypoint", "speed_m_per_s": 5, "width_m": 100, "height_m": 100},
     }
     interpreted, compiled = (
