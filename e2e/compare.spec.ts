@@ -261,8 +261,10 @@ const CUT_OFF = {
     range_m: 35,
   },
   protocol: { name: 'flooding' },
-  radio: { kind: 'log-distance', shadowing_db: 0, noise_dbm: -120 },
-  compare: [{ radio: { kind: 'log-distance', shadowing_db: 0, noise_dbm: -120, tx_dbm: -10 } }],
+  radio: { kind: 'log-distance', mac: 'simple', shadowing_db: 0, noise_dbm: -120 },
+  compare: [
+    { radio: { kind: 'log-distance', mac: 'simple', shadowing_db: 0, noise_dbm: -120, tx_dbm: -10 } },
+  ],
   events: [
     ...['B', 'C', 'D'].map((node) => ({ t: 2, do: 'subscribe', node, channel: 'news' })),
     { t: 30, do: 'publish', node: 'A', channel: 'news' },

@@ -36,7 +36,7 @@ class Hoarder(Honest):
 
 def run_of(protocol: str | type[Protocol], tx_dbm: float | None = None) -> Run:
     """Return a run on the ideal radio, or on a radio whose power decides the links."""
-    radio = {"kind": "log-distance", "shadowing_db": 0, "noise_dbm": -120, "tx_dbm": tx_dbm}
+    radio = {"kind": "log-distance", "mac": "simple", "shadowing_db": 0, "noise_dbm": -120, "tx_dbm": tx_dbm}
     document: dict[str, Any] = {
         "version": 1,
         **({"topology": GRID} if tx_dbm is None else {"topology": SPREAD, "radio": radio}),

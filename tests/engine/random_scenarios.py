@@ -153,7 +153,8 @@ def any_radio(r: Random, kind: str, network: Network, calm: bool) -> Document:
         loss_db = model.path_loss_db + 10 * model.exponent * log10(reach)
         sizes = {"payload_bytes": r.choice([40, 40, 245]), "shadowing_db": r.choice([0.0, 4.0])}
         return shared | lora | sizes | fading | {"tx_dbm": model.sensitivity_dbm + loss_db + r.uniform(-3, 6)}
-    return shared | {"kind": "log-distance", "tx_dbm": tx_dbm, "shadowing_db": r.choice([0.0, 4.0]), **fading}
+    simple = {"kind": "log-distance", "mac": "simple"}
+    return shared | simple | {"tx_dbm": tx_dbm, "shadowing_db": r.choice([0.0, 4.0]), **fading}
 
 
 def under_the_standard(r: Random, radio: Document) -> Document:
@@ -442,6 +443,7 @@ def case(number: int) -> tuple[Document, float, Document]:
         "radio": radio,
         "mobility": mobility,
         "protocol": {"name": spec.name, "params": params},
+        "protocol_defaults": "declared",  # the runs are too short for the periods of slow radios
         "link_selection": "off",  # most runs would end while nodes still measure their links
         "events": events,
         "duration_s": duration,

@@ -22,10 +22,17 @@ RADIOS = {
     "unfair": {"kind": "ideal", "order": "random"},
     "measured": {"kind": "measured"},
     "unit-disk": {"kind": "unit-disk"},
-    "log-distance": {"kind": "log-distance", "tx_dbm": -5.0, "shadowing_db": 1.0},
+    "log-distance": {"kind": "log-distance", "mac": "simple", "tx_dbm": -5.0, "shadowing_db": 1.0},
     # The fastest modulation leaves room for the default periods of all protocols.
     "lora": {"kind": "lora", "spreading_factor": 7, "bandwidth_hz": 5e5, "tx_dbm": -40, "shadowing_db": 1.0},
 }
+SLOW_RADIOS = {
+    "automatic lora": {"kind": "lora"},
+    "automatic ieee802.15.4": {"kind": "log-distance"},
+    "automatic low-power-listening": {"kind": "log-distance", "mac": "low-power-listening"},
+}
+ON_SLOW_RADIOS = ("psvr", "mpl")
+"""These protocols also run on the slow radios, with an automatic area, automatic timers and automatic traffic."""
 
 # a - b - c
 # |   |   |
@@ -45,8 +52,21 @@ REQUESTS = [
 ]
 
 
+def radios(name):
+    """Return the kinds of radio on which a protocol has a pinned run."""
+    return [*RADIOS, *(SLOW_RADIOS if name in ON_SLOW_RADIOS else ())]
+
+
 def document(name, radio):
     """Return the pinned scenario for this protocol and kind of radio."""
+    if radio in SLOW_RADIOS:
+        return {
+            "version": 1,
+            "topology": {"kind": "geometric", "n": 6, "mean_degree": 3},
+            "radio": SLOW_RADIOS[radio],
+            "protocol": {"name": name},
+            "workload": {"publishers": 1, "subscribers": 3},
+        }
     links = {"links": LINKS, "quality": [[0.95, 0.9]] * len(LINKS)}
     return {
         "version": 1,
@@ -55,7 +75,9 @@ def document(name, radio):
         | (links if radio == "measured" else {"range_m": 25}),
         "radio": RADIOS[radio],
         "protocol": {"name": name},
-        "link_selection": "off",  # as in the links and sessions of the versions that these digests come from
+        # As in the links and sessions of the versions that these digests come from.
+        "protocol_defaults": "declared",
+        "link_selection": "off",
         "events": FAULTS + (REQUESTS if protocol(name).services else []),
         "duration_s": 52,
     }
@@ -64,7 +86,7 @@ def document(name, radio):
 def outcome(scenario, engine="interpreted"):
     """The digest of a run, and two counts that tell a reader of a diff what has changed."""
     run = Run(scenario, engine=engine)
-    run.advance(scenario.duration_s)
+    run.advance(run.scenario.duration_s)
     deliveries = sum(len(publication.delivered) for publication in run.publications)
     return {"digest": run.digest, "messages": sum(run.counts.values()), "deliveries": deliveries}
 
@@ -76,7 +98,7 @@ def pins(name):
 
 def rewrite(name):
     """Simulate a protocol's pinned scenarios, and overwrite its stored results."""
-    found = {radio: outcome(load_scenario(document(name, radio))) for radio in RADIOS}
+    found = {radio: outcome(load_scenario(document(name, radio))) for radio in radios(name)}
     (FOLDER / f"{name}.json").write_text(json.dumps(found, indent=2) + "\n", "utf-8")
     sys.stdout.write(f"{name}: {', '.join(str(pin['deliveries']) for pin in found.values())} deliveries\n")
 

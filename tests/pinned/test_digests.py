@@ -9,11 +9,10 @@ from engine.radios.registry import Models, load_radio
 from engine.registry import protocol, protocols
 from engine.scenario import share_link
 from engine.scenario.scenario import load_scenario
-from tests.pinned.runs import FOLDER, RADIOS, document, outcome, pins
+from tests.pinned.runs import FOLDER, RADIOS, document, outcome, pins, radios
 
 
-@pytest.mark.parametrize("radio", RADIOS)
-@pytest.mark.parametrize("name", protocols())
+@pytest.mark.parametrize(("name", "radio"), [(name, radio) for name in protocols() for radio in radios(name)])
 def test_a_run_has_its_pinned_digest(name, radio):
     found = outcome(load_scenario(document(name, radio)))
     assert found == pins(name)[radio], f"If the old result was wrong: python -m tests.pinned.runs {name}"

@@ -191,7 +191,7 @@ SHARED = [
         {"t": 16, "do": "attach", "node": "c3", "to": "r3-3"},
     ),
     (
-        {"kind": "log-distance", "fading_db": 2.0, **SLOW},
+        {"kind": "log-distance", "mac": "simple", "fading_db": 2.0, **SLOW},
         {"kind": "geometric", "n": 20, "side_m": 100, "range_m": 35},
         {"t": 16, "do": "move-node", "node": "3", "x": 50, "y": 50},
     ),
@@ -228,7 +228,7 @@ def test_both_engines_agree_on_multi_hop_messages_over_a_shared_medium(
     ids=["commands", "mobility", "fragments"],
 )
 def test_both_engines_agree_on_etx_routes_and_routing_tables(more: dict[str, Any]) -> None:
-    radio, topology = {"kind": "log-distance", "fading_db": 2.0}, SHARED[1][1]
+    radio, topology = {"kind": "log-distance", "mac": "simple", "fading_db": 2.0}, SHARED[1][1]
     given = document("asking", route_metric="etx", route_table_s=3.0) | {"topology": topology, "radio": radio}
     runs = [Run(load_scenario(given | more), engine=name) for name in ("interpreted", "compiled")]
     for until, loss in ((3.0, 0.9), (6.0, 0.0), (9.0, 0.0)):

@@ -110,7 +110,7 @@ LINE = {
     "unit": "m",
     "nodes": [{"id": "a", "x": 0, "y": 0}, {"id": "b", "x": 20, "y": 0}, {"id": "c", "x": 25, "y": 0}],
 }
-FAR = {"kind": "log-distance", "shadowing_db": 0, "fading_db": 2}
+FAR = {"kind": "log-distance", "mac": "simple", "shadowing_db": 0, "fading_db": 2}
 WEAK_FOR_A_WHILE["move"] = {
     "topology": LINE,
     "radio": FAR,
@@ -126,7 +126,7 @@ WEAK_FOR_A_WHILE["mobility"] = {
 @pytest.mark.slow
 @pytest.mark.parametrize("cause", WEAK_FOR_A_WHILE)
 def test_etx_routes_adapt_when_a_link_weakens_and_recovers(cause: str) -> None:
-    for params, detour in (({}, [0, 2]), (ETX, [0, 1, 2])):
+    for params, detour in (({"route_metric": "hops"}, [0, 2]), (ETX, [0, 1, 2])):
         run, found = started(params=params, **WEAK_FOR_A_WHILE[cause]), []
         for t in (0.5, 1.55, 2.6):
             run.advance(t)
@@ -147,24 +147,26 @@ def test_a_measured_link_is_avoided_if_its_etx_exceeds_that_of_a_two_hop_detour(
 
 
 @pytest.mark.parametrize(
-    ("radio", "size"),
+    ("radio", "frames", "size"),
     [
-        ({"kind": "ideal"}, 233),
-        ({"kind": "unit-disk"}, 233),
+        ({"kind": "ideal"}, 1, 233),
+        ({"kind": "unit-disk"}, 1, 233),
         # A frame has at most 133 bytes, so the 216 bytes take two fragments with 5 more bytes of header each.
-        ({"kind": "log-distance", "mac": "ieee802.15.4"}, 216 + 2 * (17 + 5)),
+        ({"kind": "log-distance", "mac": "ieee802.15.4"}, 2, 216 + 2 * (17 + 5)),
     ],
 )
-def test_the_bytes_of_a_routing_table_count_as_control_overhead(radio: dict[str, Any], size: int) -> None:
+def test_the_bytes_of_a_routing_table_count_as_control_overhead(
+    radio: dict[str, Any], frames: int, size: int
+) -> None:
     quiet = {"route_table_s": 1.0, "hello_s": 60, "hello_timeout_s": 300}
     topology = {"kind": "geometric", "n": 36, "side_m": 400, "range_m": 150}
     sim = started(topology, quiet, radio=radio, clients={"count": 3}).simulation.sim
     sim.timers[:] = [lambda st, net, v: None] * len(sim.timers)
     sim.run(1.5)
     sent, upkeep = sim.sent_by, sim.meter().traffic[UPKEEP]
-    assert {*sent[:36]} == {1, 2}
+    assert {*sent[:36]} == {frames, 2 * frames}
     assert sent[36:] == [0] * 3
-    assert [upkeep[v] for v in range(36) if sent[v] == 1] == [size] * sent.count(1)
+    assert [upkeep[v] for v in range(36) if sent[v] == frames] == [size] * sent.count(frames)
 
 
 def test_each_live_router_sends_one_routing_table_per_period_also_after_a_restart() -> None:
