@@ -10,7 +10,7 @@ from typing import Any
 
 from backend.live.timeline.branches import Branch, Branches
 from engine.documents.written import written
-from engine.scenario.scenario import Scenario, load_event
+from engine.scenario.scenario import Settled, load_event
 
 MAX_EVENTS = 5_000
 """The most events that are stored for all branches together. Further branches are dropped, so that saving stays fast."""
@@ -114,7 +114,7 @@ def restore(branches: Branches, stored: StoredBranches) -> None:
     branches.ids = count(max(by_id) + 1)
 
 
-def _with_written_values(scenario: Scenario, entry: StoredBranch) -> Scenario:
+def _with_written_values(scenario: Settled, entry: StoredBranch) -> Settled:
     """Return the current branch's scenario with the values that the commands of another branch have written."""
     if entry.duration_s is not None:
         scenario = scenario.model_copy(update={"duration_s": entry.duration_s})
