@@ -5,6 +5,7 @@ import { upload } from '../state/upload.svelte'
 import { Draft } from './draft.svelte'
 import { offersOf, type Offers } from './offers'
 
+export { chosenRadio } from '../state/nextScenario'
 export { offersOf }
 
 type Values = Record<string, unknown>

@@ -42,7 +42,10 @@ const { module: panel } = await runnerImport('./frontend/src/setup/draftFixture.
 let offers
 const actions = {
   offer: (...served) => Boolean((offers = panel.offersOf(...served))),
-  choose: (before, steps) => panel.draftAfter(offers, before, steps).choice,
+  choose(before, steps, kind) {
+    panel.chosenRadio.kind = kind
+    return panel.draftAfter(offers, before, steps).choice
+  },
 }
 for await (const line of createInterface({ input: process.stdin })) {
   const [action, ...given] = JSON.parse(line)
@@ -120,9 +123,12 @@ class Pickers:
         self.node.stdin.flush()
         return json.loads(self.node.stdout.readline())
 
-    def request(self, before, *steps):
-        """What the panel asks the server after these choices, each of which is a part and its value."""
-        return self._ask("choose", before, [_step(*step) for step in steps])
+    def request(self, before, *steps, chosen_kind=None):
+        """What the panel asks the server after these choices, each of which is a part and its value.
+
+        `chosen_kind` is the kind of radio that the user has chosen for an earlier run, which the panel remembers.
+        """
+        return self._ask("choose", before, [_step(*step) for step in steps], chosen_kind)
 
     def changed(self, before, part, value):
         """The scenario that the panel asks about after one choice."""

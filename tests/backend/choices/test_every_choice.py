@@ -220,9 +220,10 @@ def test_network_radio_and_protocol_give_the_same_scenario_in_any_order_of_selec
         at_once = user.request(PLAIN, *choices)["scenario"]
         for steps in permutations(choices):
             assert user.request(PLAIN, *steps)["scenario"] == at_once
-            document = PLAIN
+            document, kind = PLAIN, None
             for part, value in steps:  # with a new run after each choice
-                document = user.changed(document, part, value)
+                document = user.request(document, (part, value), chosen_kind=kind)["scenario"]
+                kind = value["kind"] if part == "radio" else kind
             # The sample traffic of a network stays, even if a protocol without publications is chosen later.
             assert changed(document, {"workload": at_once.get("workload")}) == at_once
         proposal = propose(at_once, "network", SETTINGS, fit_power=True)

@@ -15,7 +15,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.setup import engine_choice
 from engine.run.setup.engine_choice import Code
-from engine.scenario.scenario import load_scenario
+from engine.scenario.scenario import as_document, load_scenario
 
 DOCUMENT = {
     "version": 1,
@@ -160,7 +160,7 @@ def test_a_run_continues_on_the_interpreter_while_a_background_process_compiles(
         switching, "_start_compiler", lambda x: started.append(x) or SimpleNamespace(poll=poll)
     )
     assert played(monkeypatch, 2.0) == engine
-    assert started == [SCENARIO]
+    assert [as_document(x) for x in started] == [as_document(SCENARIO)]
     assert ("Compiling PSVR" in capsys.readouterr().err) == compiles
 
 
