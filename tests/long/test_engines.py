@@ -7,7 +7,7 @@ from engine.scenario.scenario import load_scenario
 from tests.engine import bounds, cases
 from tests.engine.random_scenarios import NAMES, has_medium, lora_cases, name_of, sleeping_cases
 from tests.engine.run.simulation.test_full_tables import CASES, WAYS, at_once, start, stop
-from tests.pinned.runs import RADIOS, document, outcome, pins
+from tests.pinned.runs import RADIOS, document, outcome, pins, radios
 
 # Rules are the same on every radio. These protocols reach the medium's code for lists, far nodes and returned messages.
 BOUNDS_WITH_MEDIUM = ("psvr", "spine", "aodv")
@@ -33,9 +33,8 @@ def test_the_compiled_and_interpreted_engines_agree_on_random_scenarios(name):
 
 @pytest.mark.parametrize("name", [*NAMES, "mpl"])
 def test_the_compiled_engine_has_the_pinned_digests(name):
-    assert {radio: outcome(load_scenario(document(name, radio)), "compiled") for radio in RADIOS} == pins(
-        name
-    )
+    found = {radio: outcome(load_scenario(document(name, radio)), "compiled") for radio in radios(name)}
+    assert found == pins(name)
 
 
 @pytest.mark.parametrize("case", CASES)

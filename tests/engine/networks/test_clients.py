@@ -75,7 +75,7 @@ def test_links_to_clients_are_lossless_whatever_the_radio_model() -> None:
 def test_clients_receive_publications_after_they_and_their_routers_have_moved(protocol: str) -> None:
     events = [
         {"t": 30, "do": "attach", "node": "c1", "to": "5"},
-        {"t": 31, "do": "move-node", "node": "5", "x": 500, "y": 500},
+        {"t": 31, "do": "move-node", "node": "5", "x": 550, "y": 550},  # stays in the range of c1
         {"t": 32, "do": "storm", "duration_s": 5, "link_flaps_per_s": 0.5},
     ]
     workload = {"publishers": 2, "subscribers": 4, "subscribe_s": 15, "start_s": 70, "rate_per_s": 0.2}

@@ -176,7 +176,7 @@ def test_psvr2_delivers_more_than_shen_with_less_control_overhead_on_mobile_node
 
 @pytest.mark.long  # `./test all` compares the engines for PSVR 2 on the ideal radio, and for PSVR on this radio
 def test_both_engines_give_the_same_results_on_a_fading_radio() -> None:
-    radio = {"kind": "log-distance", "fading_db": 3.0}
+    radio = {"kind": "log-distance", "mac": "simple", "fading_db": 3.0}
     topology = {"kind": "geometric", "n": 25, "side_m": 100, "range_m": 40}
     events = [subscribe(str(v), "cd"[v % 2]) for v in (3, 12, 22)]
     events += [publish(str(v), 8 + v / 4, "cd"[v % 2]) for v in range(25)]
