@@ -69,7 +69,7 @@ def test_the_european_duty_cycle_costs_a_busy_village_a_fifth_of_its_deliveries(
         "topology": tmp_path / "nodes.csv",
         "radio": {"kind": "lora"},
         "protocol": {"name": NAME, "params": {"routers": "r-*", "drop_above": drop_above}},
-        "workload": {"publishers": "*", "subscribers": "*", "rate_per_s": 1 / 30},
+        "workload": {"publishers": "*", "subscribers": "*", "rate_per_s": 1 / 30, "start_s": 30},
         "duration_s": 3600,
     }
     counts = [ringcast.run(**scenario, seed=seed).report["delivery"] for seed in (1, 2)]
