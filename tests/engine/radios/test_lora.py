@@ -318,6 +318,7 @@ def test_both_engines_agree_on_routed_messages_also_after_a_snapshot(radio, more
     monkeypatch.setitem(PROTOCOLS, "asking", odd.ASKING)
     settings = {"kind": "lora", "preset": "short-fast", **radio}
     given = document_of("asking", TOWN, [], 20, radio=settings, params={"route_table_s": 8.0}) | more
+    given["protocol_defaults"] = "declared"  # the load of these periods causes the losses
     runs = [Run(load_scenario(given), engine=name) for name in ("interpreted", "compiled")]
     for until in (5.3, 10.0):
         for run in runs:

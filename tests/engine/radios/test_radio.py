@@ -243,7 +243,7 @@ SQUARE = {"kind": "geometric", "n": 16, "side_m": 60.0, "range_m": 30.0, "allow_
 RADIOS = [
     {"kind": "ideal", "order": "stale", "worst_delay_s": 0.5},
     {"kind": "unit-disk"},
-    {"kind": "log-distance", "fading_db": 1.0},
+    {"kind": "log-distance", "mac": "simple", "fading_db": 1.0},
 ]
 
 
@@ -284,12 +284,18 @@ def test_lost_frames_are_counted_by_reason_and_carrier_sense_reduces_collisions(
     crowd = {"kind": "geometric", "n": 40, "side_m": 90.0, "range_m": 30.0, "allow_disconnected": True}
     run = play(
         scenario(
-            crowd, [], 20.0, radio={"kind": "log-distance", "carrier_sense": False}, link_selection="off"
+            crowd,
+            [],
+            20.0,
+            radio={"kind": "log-distance", "mac": "simple", "carrier_sense": False},
+            link_selection="off",
         )
     )
     assert views.dropped(run.simulation)["fading"] > 0
     assert views.dropped(run.simulation)["collision"] > 0
-    sensing = play(scenario(crowd, [], 20.0, radio={"kind": "log-distance"}, link_selection="off"))
+    sensing = play(
+        scenario(crowd, [], 20.0, radio={"kind": "log-distance", "mac": "simple"}, link_selection="off")
+    )
     assert views.dropped(sensing.simulation)["collision"] < views.dropped(run.simulation)["collision"] / 2
 
 

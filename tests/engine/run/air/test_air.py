@@ -22,7 +22,7 @@ RADIOS = {
     "unfair": ({"order": "random", "loss": 0.1}, 1),
     "measured": ({"kind": "measured", "loss": 0.2}, 1),
     "unit-disk": ({"kind": "unit-disk", "loss": 0.1}, 1),
-    "log-distance": ({"kind": "log-distance", "loss": 0.1}, 22),
+    "log-distance": ({"kind": "log-distance", "mac": "simple", "loss": 0.1}, 22),
     "standard": ({**STANDARD, "loss": 0.1}, 22),
     "fragments": ({**STANDARD, "payload_bytes": 250, "loss": 0.1}, 22),
     "sleeping": (
@@ -58,7 +58,9 @@ def test_the_frames_agree_with_the_trace_of_a_run_that_nobody_watches(protocol, 
     places = {str(v): (v % 3 * step_m, v // 3 * step_m) for v in range(9)}
     links = [[str(v), str(w)] for v in range(9) for w in range(v) if v - w in (3, min(1, v % 3))]
     events = [*map(subscribe, "0268"), *(publish(v, 40) for v in "084"), publish("1", 43)]
-    document = document_of(protocol, placed(places, links), events, 46, radio=settings)
+    document = document_of(
+        protocol, placed(places, links), events, 46, radio=settings, protocol_defaults="declared"
+    )
     (run, airs), plain = recorded(document), play(document)
     assert run.digest == plain.digest
     trace = plain.drain()

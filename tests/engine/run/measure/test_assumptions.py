@@ -40,7 +40,7 @@ REORDERED = [
         *({"order": order, "worst_delay_s": worst} for order in ORDERS for worst in (0.01, 0.5)),
         {"kind": "measured"},
         {"kind": "unit-disk", "bitrate_bps": 20_000},
-        {"kind": "log-distance"},
+        {"kind": "log-distance", "mac": "simple"},
         {"kind": "log-distance", "mac": "ieee802.15.4", "payload_bytes": 300},
     ],
     ids=str,

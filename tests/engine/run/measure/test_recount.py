@@ -25,7 +25,7 @@ RADIOS = {
     "unfair": {"kind": "ideal", "order": "random"},
     "measured": {"kind": "measured", "retries": 2},
     "unit-disk": {"kind": "unit-disk"},
-    "log-distance": {"kind": "log-distance", "tx_dbm": -5.0, "shadowing_db": 1.0},
+    "log-distance": {"kind": "log-distance", "mac": "simple", "tx_dbm": -5.0, "shadowing_db": 1.0},
     "ieee802.15.4": {"kind": "log-distance", "mac": "ieee802.15.4", "tx_dbm": -15.0, "shadowing_db": 1.0},
 }
 # a - b - c - d     The client c0 is attached to a, and the client c1 to d.
