@@ -285,7 +285,7 @@ def test_a_queued_sweep_has_empty_results_and_counts_towards_the_queue_limit(
     id = server.http.post("/api/sweeps", json=SWEEP).json()["id"]
     empty = schemas.SweepSummary(truncated=False).model_dump()
     assert server.http.get(f"/api/sweeps/{id}/summary").json() == empty
-    assert server.http.get(f"/api/sweeps/{id}/dots?metric=messages").json()["of"] == 0
+    assert server.http.get(f"/api/sweeps/{id}/dots?metric=all_transmissions").json()["of"] == 0
     assert server.http.get(f"/api/sweeps/{id}/failures").json() == []
     assert server.http.get(f"/api/sweeps/{id}/rows.csv").text.startswith('"run","point"')
     assert pq.read_table(io.BytesIO(server.http.get(f"/api/sweeps/{id}/rows.parquet").content)).num_rows == 0
@@ -356,7 +356,7 @@ def test_unknown_sweeps_and_runs_give_404_and_invalid_parameters_give_422(
         "all_transmissions"
         in refused(server.http.get(f"/api/sweeps/{id}/dots?metric=all_transmission"), 422)["allowed"]
     )
-    refused(server.http.get(f"/api/sweeps/{id}/dots?metric=messages&limit=0"), 422)
+    refused(server.http.get(f"/api/sweeps/{id}/dots?metric=all_transmissions&limit=0"), 422)
     refused(server.http.get("/api/sweeps/%2e%2e"), 404)
 
 
