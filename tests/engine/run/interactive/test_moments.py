@@ -81,7 +81,9 @@ def expected_moment(report, events, column):
 
     def while_healing():
         to_s = healing().get("to_s", report["end_s"])
-        times = [p["t"] for p, _ in missed if fault["t"] <= p["t"] < to_s]
+        # An earlier publication was in flight at the fault if a copy was sent or delivered afterwards.
+        last_s = {p["id"]: max(x["t"] for x in (p, *p["sends"], *p["delivered"].values())) for p, _ in missed}
+        times = [p["t"] for p, _ in missed if fault["t"] <= last_s[p["id"]] and p["t"] < to_s]
         return {"t": times[0] if times else fault["t"] if report["legitimacy"] else 0}
 
     def legitimate():
