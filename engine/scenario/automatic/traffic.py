@@ -10,8 +10,10 @@ from math import ceil
 from typing import Any, cast
 
 from engine.commands.command import Command
+from engine.commands.losses import LossBurst
 from engine.commands.registry import AnyCommand
 from engine.commands.request import Request
+from engine.commands.storm import Storm
 from engine.commands.subscribe import Subscribe
 from engine.core.declare import Role
 from engine.core.errors import ScenarioError
@@ -151,10 +153,10 @@ def _span_s(radio: Radio) -> int:
 
 def _including(event: Command, radio: Radio) -> int:
     """Return the duration that includes a command's effect: the recovery from a fault, or a publication's delivery."""
-    is_fault = event.disturbs and not isinstance(event, Request)
-    return ceil(
-        event.t + (HEALING_PERIODS * radio.protocol_hints.period_factor if is_fault else _span_s(radio) / 3)
-    )
+    lasts_s = event.duration_s if isinstance(event, LossBurst | Storm) else 0.0
+    if not (event.disturbs or lasts_s) or isinstance(event, Request):
+        return ceil(event.t + _span_s(radio) / 3)
+    return ceil(event.t + lasts_s + HEALING_PERIODS * radio.protocol_hints.period_factor)
 
 
 def usual_rate_per_s(radio: Radio) -> float:

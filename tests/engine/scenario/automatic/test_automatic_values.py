@@ -172,6 +172,9 @@ def test_the_automatic_duration_includes_a_late_command():
     late = {"t": 1000, "do": "fail-node", "node": "0"}
     assert started(document(workload=TRAFFIC, events=[late])).scenario.duration_s == 1100
     assert started(document(workload=TRAFFIC, events=[late | {"t": 339}])).scenario.duration_s == 439
+    for lasting in ({"do": "loss-burst", "loss": 0.9}, {"do": "storm", "link_flaps_per_s": 0.1}):
+        events = [{"t": 100, "duration_s": 300, **lasting}]
+        assert started(document(workload=TRAFFIC, events=events)).scenario.duration_s == 500
 
 
 def test_a_live_command_writes_no_automatic_value_that_it_does_not_change():
