@@ -39,6 +39,7 @@ def document(protocol, seed):
         "topology": {"kind": "geometric", "n": n, "side_m": 70, "range_m": 38},
         "radio": RADIOS[seed % len(RADIOS)],
         "protocol": {"name": protocol},
+        "protocol_defaults": "declared",  # so that the protocol is ready at FIRST_S on the slow radio too
         "link_selection": "off",  # lost hellos are among the faults
         "duration_s": END_S,
         **more,

@@ -76,7 +76,7 @@ def test_a_node_that_is_on_for_a_moment_sets_no_extreme_and_is_reported(events, 
 @pytest.mark.slow
 @pytest.mark.parametrize(("on_s", "duration_s"), [(62, 620), (3602, 40_000)])
 def test_a_tenth_of_the_time_or_an_hour_is_enough(on_s, duration_s):
-    run = on_lora([at(on_s, "fail")], duration_s=duration_s, period_s=60 if on_s < 100 else 3600)
+    run = on_lora([at(on_s, "fail")], duration_s=duration_s, warmup_s=0, period_s=60 if on_s < 100 else 3600)
     assert results(run)["most_air_time_share"] == pytest.approx(2 * 60 * SHARE / on_s)
     assert "briefly_on" not in run_report(run)["radio_budget"]
 

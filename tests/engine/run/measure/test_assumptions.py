@@ -53,7 +53,9 @@ def test_a_radio_declares_reordering_exactly_if_its_trace_has_reordered_messages
         *(publish("0", 20 + k // 2 / 10) for k in range(60)),
     ]
     topology = {"kind": "explicit", "nodes": nodes, "range_m": 12}
-    run = play(document_of("psvr", topology, events, 25, radio=radio), trace="all")
+    run = play(
+        document_of("psvr", topology, events, 25, radio=radio, protocol_defaults="declared"), trace="all"
+    )
     by_link = {}
     for record in run.drain():
         if record[0] == RECV:

@@ -38,7 +38,7 @@ def played(protocol, seed):
         run.advance(t)
         for p in run.publications:
             by_rule = {rule: {ids[v]: s for v, s in rule(run, p).items()} for rule in (states, five_seconds)}
-            said.append((p.number, t, by_rule, is_final(run, p) and (p.messages, p.duplicates)))
+            said.append((p.number, t, by_rule, is_final(run, p) and (p.transmissions, p.duplicates)))
     report = run_report(run)["publications"]
     return [(report[number - 1], *rest) for number, *rest in said]
 

@@ -14,7 +14,9 @@ MEASURED = {"quality_in": 0.95, "quality_out": 0.2}
 
 
 def lossy(events, loss=0.3):
-    return document_of("flooding", RING, events, 100, radio={"kind": "ideal", "loss": loss})
+    return document_of(
+        "flooding", RING, events, 100, radio={"kind": "ideal", "loss": loss}, link_selection="off"
+    )
 
 
 def mobile(events):

@@ -30,7 +30,15 @@ def fail(t, *where):
 def lossy(until, **options):
     """Return a run in which losses cause relapses."""
     return play(
-        document_of("flooding", RING, [fail(21, "2")], until, radio={"kind": "ideal", "loss": 0.3}), **options
+        document_of(
+            "flooding",
+            RING,
+            [fail(21, "2")],
+            until,
+            radio={"kind": "ideal", "loss": 0.3},
+            link_selection="off",
+        ),
+        **options,
     )
 
 
