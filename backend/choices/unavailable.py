@@ -25,6 +25,7 @@ from engine.registry import protocol, protocols
 from engine.run.setup.checks import check_workload
 from engine.scenario.automatic.parameters import automatic_parameters
 from engine.scenario.automatic_area import spacing_m
+from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import ProtocolChoice, Scenario, load_scenario
 
 Check = Callable[[], object]
@@ -73,11 +74,12 @@ def unavailable(document: dict[str, Any], settings: Settings) -> Unavailable:
             if way_out is not None:
                 obstacles.radios[kind].way_out = way_out.label
 
+    survey = LinkSurvey(run_network, scenario.radio)
     for name, spec in protocols().items():
         with_protocol = scenario.model_copy(update={"protocol": ProtocolChoice(name=name)})
         checks: list[Check] = [
             partial(size_limits.check_network, run_network, spec, settings),
-            partial(automatic_parameters, with_protocol, spec, run_network),
+            partial(automatic_parameters, with_protocol, spec, survey),
             partial(check_workload, scenario, spec),
             partial(_check_mobile_clients, scenario, run_network, spec),
         ]

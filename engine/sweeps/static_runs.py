@@ -18,6 +18,7 @@ from engine.run.measure.warning_list import as_columns
 from engine.scenario.automatic.parameters import automatic_parameters
 from engine.scenario.automatic.record import automatic_values
 from engine.scenario.automatic.traffic import settled
+from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario, Settled
 from engine.scenario.schedule import Schedule, check_events
 from engine.scenario.warnings import of_document
@@ -133,7 +134,9 @@ def play_routes(scenario: Scenario) -> dict[str, Any]:
         "duplicates": totals["duplicates"],
         "transmissions": totals["transmissions"],
         "hops": totals["hops"] if is_psvr else None,
-        "automatic": automatic_values(scenario, automatic_parameters(scenario, spec, network)),
+        "automatic": automatic_values(
+            scenario, automatic_parameters(scenario, spec, LinkSurvey(network, scenario.radio))
+        ),
         **as_columns(of_document(scenario, spec)),  # all other warnings concern a simulation
     }
 

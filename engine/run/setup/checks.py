@@ -27,6 +27,7 @@ class Checked(NamedTuple):
 
     scenario: Settled
     network: Network
+    survey: LinkSurvey
     params: dict[str, Any]
     automatic_params: dict[str, Any]
     subscriptions: int
@@ -43,14 +44,15 @@ def checked(scenario: Scenario, *, drawn: bool = True) -> Checked:
     check_variants(scenario, scenario.compare, network)
     if spec.has_far_messages:
         network = network.without_access_links()
-    automatic = automatic_parameters(scenario, spec, network)
+    survey = LinkSurvey(network, scenario.radio, scenario.duration_s)
+    automatic = automatic_parameters(scenario, spec, survey)
     values = _parameters(spec, scenario, network, automatic)
     subscriptions = most_subscriptions(spec, values, network, scenario)
     for k, event in enumerate(scenario.events):
         event.check_protocol(spec, f"events[{k}]")
         event.check_radio(scenario.radio, f"events[{k}]")
     check_workload(scenario, spec)
-    return Checked(scenario, network, values, automatic, subscriptions)
+    return Checked(scenario, network, survey, values, automatic, subscriptions)
 
 
 def _parameters(

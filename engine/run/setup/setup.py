@@ -30,7 +30,6 @@ from engine.run.setup.sizes import ScenarioDemand, Sizes
 from engine.run.simulation import snapshot
 from engine.run.simulation.simulation import InterpretedSimulation, Simulation
 from engine.scenario.automatic.link_selection import select_links
-from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
 from engine.scenario.schedule import Schedule
 
@@ -50,11 +49,10 @@ class Setup:
     def __init__(
         self, document: Scenario, state: dict[str, Any] | None, *, drawn: bool, judged: bool
     ) -> None:
-        scenario, network, values, automatic, subscriptions = checked(document, drawn=drawn)
+        scenario, network, self.survey, values, automatic, subscriptions = checked(document, drawn=drawn)
         self.scenario = scenario
         self.protocol = spec = protocol(scenario.protocol.name)
         ways = scenario.mobility.ways(network, scenario.seed)
-        self.survey = LinkSurvey(network, scenario.radio, scenario.duration_s)
         self.selected = select_links(scenario, spec, self.survey, values, len(ways.legs))
         values |= self.selected
         self.automatic_params = automatic | self.selected

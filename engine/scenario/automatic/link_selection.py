@@ -23,7 +23,6 @@ from typing import Any
 
 from engine.core.declare import ProtocolSpec, Role
 from engine.layers.neighbourhood import STEP
-from engine.networks.network import Network
 from engine.radios.measured import Measured
 from engine.radios.radio import Radio
 from engine.scenario.link_survey import LUCK, LinkSurvey
@@ -68,7 +67,7 @@ def select_links(
 
 
 def flooding_timeout(
-    scenario: Scenario, spec: ProtocolSpec, network: Network, values: Mapping[str, Any]
+    scenario: Scenario, spec: ProtocolSpec, survey: LinkSurvey, values: Mapping[str, Any]
 ) -> dict[str, float]:
     """Return a longer hello timeout for a protocol that uses all links, or {}. `values` has its timers.
 
@@ -77,7 +76,7 @@ def flooding_timeout(
     is_lossy = scenario.may_have_weak_links and not (scenario.radio.shares_medium or scenario.mobility.moves)
     if not is_lossy or scenario.link_selection == "off" or _builds_routes(spec) or spec.has_far_messages:
         return {}
-    in_use = [list(mean.values()) for mean in LinkSurvey(network, scenario.radio).means]
+    in_use = [list(mean.values()) for mean in survey.means]
     return _timeout(spec, values, in_use, 1)
 
 

@@ -19,6 +19,7 @@ from engine.radios.lora import LoRa
 from engine.radios.radio import Radio
 from engine.scenario.automatic.control_load import control_loads, most_load, period_factor
 from engine.scenario.automatic.link_selection import flooding_timeout
+from engine.scenario.link_survey import LinkSurvey
 from engine.scenario.scenario import Scenario
 
 SILENCES = {"silence_s": ("heartbeat_s",), "silent_s": ("hello_s", "stabilise_s")}
@@ -27,19 +28,20 @@ OF_MANAGED_FLOODING = {"hop_limit", "routers", "mute"}
 """These parameters identify managed flooding and its subclasses. PSVR's `hop_limit` has another meaning."""
 
 
-def automatic_parameters(scenario: Scenario, spec: ProtocolSpec, network: Network) -> dict[str, Any]:
+def automatic_parameters(scenario: Scenario, spec: ProtocolSpec, survey: LinkSurvey) -> dict[str, Any]:
     """Return the values of the omitted parameters that differ from their declared defaults.
 
     Raises: ScenarioError if even the longest periods overload the radio.
     """
     if scenario.protocol_defaults == "declared":
         return {}
+    network = survey.network
     given, declared = scenario.protocol.params, {p.name: p for p in spec.all_params()}
     chosen: dict[str, Any] = timers(spec, scenario.radio, given, network)
     _check_periods(spec, scenario.radio, network, given, chosen)
     if spec.nodes.declares_timers:
         times = {name: _seconds(given, name, chosen.get(name, p.default)) for name, p in declared.items()}
-        chosen |= flooding_timeout(scenario, spec, network, times)
+        chosen |= flooding_timeout(scenario, spec, survey, times)
     if spec.has_routing:
         chosen[ROUTE_METRIC.name] = "etx"
     if declared.keys() >= OF_MANAGED_FLOODING:

@@ -3,6 +3,7 @@
 import json
 import re
 from argparse import Namespace
+from functools import partial
 
 import pytest
 
@@ -145,13 +146,14 @@ def test_every_kind_of_mobile_node_turns_link_selection_off(radio, mobility):
 @pytest.mark.covers("released")
 def test_the_values_that_version_2_3_selected_for_mobile_nodes_still_give_its_digest():
     """Ringcast 2.3.0 computed the first and the last digest."""
-    radio, mobility = {"kind": "log-distance"}, WALK | {"nodes": 3}
+    radio, mobility = {"kind": "log-distance", "mac": "simple"}, WALK | {"nodes": 3}
     values = {"quality_in": 0.95, "quality_out": 0.2, "parent": "sticky", "hello_timeout_s": 9.6}
+    earlier = partial(generated, radio, protocol_defaults="declared")
     by_hand, default, off, static = runs = [
-        generated(radio, mobility=mobility, protocol={"name": "shen", "params": values}),
-        generated(radio, mobility=mobility),
-        generated(radio, mobility=mobility, link_selection="off"),
-        generated(radio),
+        earlier(mobility=mobility, protocol={"name": "shen", "params": values}),
+        earlier(mobility=mobility),
+        earlier(mobility=mobility, link_selection="off"),
+        earlier(),
     ]
     for run in runs:
         run.advance(9)

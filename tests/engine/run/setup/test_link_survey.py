@@ -17,7 +17,7 @@ LINE = {
 }
 
 
-@pytest.mark.parametrize(("protocol", "at_set_up"), [("flooding", 0), ("psvr", 1)])
+@pytest.mark.parametrize(("protocol", "at_set_up"), [("managed-flooding", 0), ("flooding", 1), ("psvr", 1)])
 def test_the_links_are_read_once_and_only_when_they_are_needed(protocol, at_set_up, monkeypatch):
     calls, read = [], link_survey.link_ratios
     monkeypatch.setattr(link_survey, "link_ratios", lambda *args: calls.append(args) or read(*args))
