@@ -178,7 +178,9 @@ def test_a_lost_copy_to_the_subscriber_is_preferred_to_a_loss_on_a_faster_route(
 @pytest.mark.slow
 def test_a_loss_elsewhere_mentions_the_copy_that_the_subscriber_rejected():
     radio, events = {"kind": "ideal", "delay_s": 0.12, "loss": 0.25}, [subscribe("J"), publish("B", 20.0)]
-    document = scenario({"kind": "builtin", "name": "mesh-17"}, events, 23.0, seed=7, radio=radio)
+    document = scenario(
+        {"kind": "builtin", "name": "mesh-17"}, events, 23.0, seed=7, radio=radio, link_selection="off"
+    )
     run = play(document | {"protocol": {"name": "flooding"}})
     cause = cause_of(run, run.network.ids.index("J"))
     assert cause["link"] == ["G", "F"]
