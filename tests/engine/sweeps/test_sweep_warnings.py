@@ -13,7 +13,7 @@ from spark_batch.commands import sweep as sweep_command
 from spark_batch.executor.play import Player
 from tests.engine.support import document_of, publish, subscribe
 
-BASE = document_of("psvr", {"kind": "star", "n": 6}, [], 0.5)
+BASE = document_of("psvr", {"kind": "star", "n": 6}, [], 0.5, protocol_defaults="declared")
 NEIGHBOURS = {"path": "protocol.params.max_neighbours", "values": [2, 4, 8]}
 HELLOS = {"path": "protocol.params.hello_s", "values": [0.5, 1, 2]}
 LATE = BASE | {"events": [subscribe("1"), publish("0", 9)]}
@@ -21,7 +21,7 @@ LATE = BASE | {"events": [subscribe("1"), publish("0", 9)]}
 
 def sweep_of(*axes, base=BASE, **more):
     document = {"version": 1, "base": base, "axes": list(axes), "repetitions": 2, "method": "interpreted"}
-    return load_sweep(document | {"metrics": ["all_transmissions"], **more})
+    return load_sweep(document | {"metrics": ["transmissions"], **more})
 
 
 def said(sweep, chunk=1000):
