@@ -84,14 +84,14 @@ def check(run, commands, *, later_s=0.0):
     assert told == sorted((ids[v], state.value) for v, state in states(run, p).items())
     assert all(p.delivered[ids.index(node)] == (d.t, d.hops) for node, d in outcome.delivered.items())
     assert set(unexpected) <= {ids[v] for v in p.out_of_reach}
-    assert outcome.transmissions == p.messages
+    assert outcome.transmissions == p.transmissions
     drawn = Counter((hop.t, hop.sender, hop.receiver, hop.lost) for hop in outcome.hops)
     real_hops = hops_of(LossFilter(run)(run.drain()), run.simulation.deliveries.kinds, p.number)
     assert outcome.left_out or (drawn == real_hops if outcome.finished else drawn >= real_hops)
     if later_s:
         run.advance(end_s + later_s)
         assert not {ids[v] for v in p.delivered} & set(lists["missed"])
-        assert p.messages == outcome.transmissions or not outcome.finished or lists["kept"] or run.copies
+        assert p.transmissions == outcome.transmissions or not outcome.finished or lists["kept"] or run.copies
     return outcome
 
 
