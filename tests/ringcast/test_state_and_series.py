@@ -74,6 +74,7 @@ def test_a_time_series_with_one_interval_equals_the_metrics_of_the_whole_run():
 @pytest.mark.filterwarnings("ignore:The recovery time of 3.9 s is not final")
 def test_time_series_of_deliveries_and_incorrect_state_do_not_rerun_the_simulation(monkeypatch):
     document = PLAIN | {"events": [*PLAIN["events"], {"t": 8, "do": "fail-link", "link": ["0", "1"]}]}
+    document["link_selection"] = "off"  # keeps the short timeout, so that the run heals in time
     run = ringcast.run(document)
     monkeypatch.delattr(series_module, "_restarted")
     series = run.over_time(3, ["delivery_ratio", "wrong.neighbourhood"])
