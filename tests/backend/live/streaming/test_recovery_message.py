@@ -38,7 +38,8 @@ def statuses_and_readings(monkeypatch, frame_s):
     """Stream a run with a relapse in frames of this wall time, and return the sent readings and those of all frames."""
     monkeypatch.setattr(broadcast, "RUN_STATE_S", 1e9)
     events, radio = [{"t": 21, "do": "fail-node", "node": "2"}], {"kind": "ideal", "loss": 0.3}
-    run = play(document_of("flooding", {"kind": "ring", "n": 4}, events, 40, radio=radio), 21)
+    ring = {"kind": "ring", "n": 4}
+    run = play(document_of("flooding", ring, events, 40, radio=radio, link_selection="off"), 21)
     playback = Playback(0.0, run.now, end_s=100, pause_s=100, speed=1, goal=None, play=False)
     stream = broadcast.Broadcast(run, playback, Branches(Branch(run.scenario, run.now, 1)), 1, None)
     viewer, sent, readings = Viewer(SimpleNamespace(), "owner", 1.0), [], []
