@@ -92,10 +92,14 @@ def test_print_output_stays_visible_after_a_command_changes_the_protocol_setting
     registry.add([made.spec])
     events = [{"t": 1, "do": "subscribe", "node": "1", "channel": "a"}]
     events += [{"t": 10, "do": "publish", "node": "0", "channel": "a"}]
+    # One publication more would need a larger table, so that command writes the tables' sizes into the scenario.
+    other = {"do": "publish", "node": "8", "channel": "b"}
+    events += [other | {"t": 10}] * 20
     scenario = load_scenario({**GRID, "protocol": {"name": made.spec.name}, "events": events})
     run = Run(scenario)
     run.advance(10)
     run.command({"do": "deliver-message", "from": "0", "to": "1", "message": "PUB"})
+    run.command(other)
     printed = texts(made, run)
     made.forget()
     assert run.scenario.protocol != scenario.protocol
