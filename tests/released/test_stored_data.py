@@ -18,10 +18,8 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.automatic.traffic import settled
 from engine.scenario.scenario import load_scenario
-from engine.sweeps import load_sweep
 from ringcast import read_sweep, register
 from spark_batch.__main__ import main as spark_main
-from spark_batch.executor.play import Player
 from tests.backend.support import kind
 from tests.released.support import (
     CORRECTED,
@@ -269,10 +267,12 @@ def test_an_unfinished_sweep_of_an_older_engine_is_not_resumed_and_keeps_its_row
 
 @each_version("half-sweep")
 def test_rerunning_a_released_unfinished_sweep_gives_the_digests_of_its_finished_version(version):
-    sweep = load_sweep(frozen(version, "half-sweep/sweep.json"))
-    digests = [row["digest"] for row in map(Player(sweep).row, range(sweep.runs))]
     with pytest.warns(UserWarning, match="old definition"):
-        assert digests == read_sweep(HERE / version / "python-sweep").rows["digest"].tolist()
+        whole = read_sweep(HERE / version / "python-sweep").rows
+    with pytest.warns(UserWarning, match="old definition|runs"):
+        half = read_sweep(HERE / version / "half-sweep")
+    assert len(half.rows) < len(whole)
+    assert [half.reproduce(run).digest for run in whole["run"]] == whole["digest"].tolist()
 
 
 @each_version("exported.parquet")
