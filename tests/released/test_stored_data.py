@@ -272,7 +272,10 @@ def test_rerunning_a_released_unfinished_sweep_gives_the_digests_of_its_finished
     with pytest.warns(UserWarning, match="old definition|runs"):
         half = read_sweep(HERE / version / "half-sweep")
     assert len(half.rows) < len(whole)
-    assert [half.reproduce(run).digest for run in whole["run"]] == whole["digest"].tolist()
+    for number, digest in zip(whole["run"], whole["digest"], strict=True):
+        run = Run(load_scenario(half.scenario(number)))
+        run.advance(run.scenario.duration_s)
+        assert run.digest == digest
 
 
 @each_version("exported.parquet")
