@@ -6,16 +6,18 @@ The picture is drawn on request, from the scenario alone. Only a few previews ar
 from __future__ import annotations
 
 import io
-from collections.abc import Sequence
 from html import escape
-from typing import Any, NamedTuple, TypeVar
+from typing import NamedTuple, TypeVar
 
 from backend.jobs.networks import network_of
 from backend.jobs.schemas import SweepPicture
 from backend.picture import fit
+from engine.commands.plant import Plant
 from engine.core.errors import ScenarioError
 from engine.registry import protocol
-from engine.scenario.scenario import as_document
+from engine.scenario.automatic.traffic import settled
+from engine.scenario.scenario import Scenario, as_document
+from engine.scenario.schedule import Schedule
 from engine.scenario.share_link import Shared
 
 T = TypeVar("T")
@@ -77,31 +79,33 @@ def picture(shared: Shared) -> bytes | None:
 
     The nodes that subscribe or have failed at the end of the run are coloured.
     """
-    document = as_document(shared.scenario)
     try:
-        drawing = network_of(document).picture
+        drawing = network_of(as_document(shared.scenario)).picture
+        if drawing is None:
+            return None
+        colours = _colours(shared.scenario, shared.end_s or 0.0)
     except ScenarioError:  # the web UI will show the error
         return None
-    if drawing is None:
-        return None
-    colours = _colours(document.get("events", []), shared.end_s or 0.0)
-    ids = shared.scenario.network(drawn=False).ids
-    return _draw(drawing, {v: colours[id] for v, id in enumerate(ids) if id in colours})
+    return _draw(drawing, {v: colours[id] for v, id in enumerate(drawing.ids) if id in colours})
 
 
-def _colours(events: Sequence[dict[str, Any]], t: float) -> dict[str, str]:
-    """The colours of the nodes that subscribe or have failed by time t."""
-    subscribers, failed = set[str](), set[str]()
-    changes = {
-        "subscribe": subscribers.add,
-        "unsubscribe": subscribers.discard,
-        "fail-node": failed.add,
-        "restore-node": failed.discard,
-    }
-    for event in events:
-        if event["t"] <= t and event["do"] in changes:
-            changes[event["do"]](event["node"])
-    return dict.fromkeys(subscribers, INK) | dict.fromkeys(failed, WRONG)
+def _colours(scenario: Scenario, t: float) -> dict[str, str]:
+    """The colours of the nodes that subscribe or have failed at time t. Raises ScenarioError.
+
+    The engine's schedule knows both without a simulation. The picture must not give a hidden fault away.
+    """
+    schedule, hidden = Schedule(*settled(scenario)), set[str]()
+    registry = schedule.registry
+    while schedule.due is not None and schedule.due <= t:
+        index, command = schedule.peek()
+        if index >= 0:  # a link may hold commands that do not fit its network
+            command.check_network(registry, f"events[{index}]")
+        if isinstance(command, Plant) and command.fault == "silent-node":
+            hidden |= set(command.where) - registry.failed
+        schedule.pop()
+        hidden &= registry.failed
+    subscribers = (node for nodes in registry.subscribers.values() for node in nodes)
+    return dict.fromkeys(subscribers, INK) | dict.fromkeys(registry.failed - hidden, WRONG)
 
 
 def _draw(network: SweepPicture, colours: dict[int, str]) -> bytes:

@@ -10,6 +10,7 @@ from PIL import Image
 
 from backend.http import preview
 from engine import ENGINE_VERSION
+from engine.run.run import Run
 from engine.scenario import share_link
 from engine.scenario.scenario import load_scenario
 from tests.backend.http.test_http import refused
@@ -82,6 +83,40 @@ def test_the_preview_picture_colours_subscribers_and_failed_nodes() -> None:
         tuple(bytes.fromhex(colour[1:])) for colour in (preview.PAPER, preview.INK, preview.WRONG)
     )
     assert colours == [paper, paper, wrong, paper, ink]
+
+
+@pytest.mark.parametrize(
+    "events",
+    [
+        [{"do": "fail-node", "nodes": 2}],
+        [
+            {"do": "fail-node", "nodes": ["1", "2"]},
+            {"do": "restore-node", "nodes": {"role": "failed", "count": 1}},
+        ],
+        [{"do": "subscribe", "node": "1", "channel": "c"}, {"do": "leave", "nodes": ["1"]}],
+        [{"do": "remove-node", "node": "4"}],
+        [{"do": "storm", "duration_s": 5, "leaves_per_s": 3}],
+    ],
+    ids=lambda events: events[-1]["do"],
+)
+def test_the_picture_has_the_failed_nodes_of_the_simulated_run(events: list[dict[str, Any]]) -> None:
+    loaded = load_scenario(scenario(protocol={"name": "flooding"}, events=[{"t": 1, **x} for x in events]))
+    run = Run(loaded, trace="none", judged=False)
+    run.advance(4.0)
+    failed = [id for v, id in enumerate(run.network.ids) if not run.simulation.is_alive(v)]
+    assert failed
+    assert preview._colours(loaded, 4.0) == dict.fromkeys(failed, preview.WRONG)
+
+
+def test_the_picture_shows_the_workload_and_a_remaining_subscription_but_no_hidden_fault() -> None:
+    events = [
+        *({"t": 1, "do": "subscribe", "node": "4", "channel": channel} for channel in "ab"),
+        {"t": 2, "do": "unsubscribe", "node": "4", "channel": "a"},
+        {"t": 3, "do": "plant", "fault": "silent-node", "where": ["2"]},
+    ]
+    workload = {"publishers": ["0"], "subscribers": ["1"], "start_s": 5}
+    loaded = load_scenario(scenario(events=events, workload=workload))
+    assert preview._colours(loaded, 20.0) == {"1": preview.INK, "4": preview.INK}
 
 
 def test_a_large_network_or_an_unknown_link_has_no_preview_picture(with_page: Serving) -> None:
