@@ -6,6 +6,7 @@ import sys
 from argparse import ArgumentParser
 
 from engine.argument_parser import Parser
+from engine.control_characters import guarded_output
 from engine.core.errors import ScenarioError
 from engine.plugins import option as plugin_option
 from engine.registry import register
@@ -32,6 +33,7 @@ def parser() -> ArgumentParser:
     return top
 
 
+@guarded_output()
 def main() -> int:
     """Run a command. Return 0 on success, 2 for an error in the user's input, and 1 for an internal error."""
     gc.set_threshold(100_000, 20, 20)  # runs hold many objects for long: frequent collections only cost time

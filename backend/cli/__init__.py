@@ -19,10 +19,10 @@ from typing import NoReturn
 
 from backend.cli.commands import COMMANDS
 from backend.cli.help import overview
-from backend.cli.printable import for_stream
 from backend.system.platforms import spark_problem, use_utf8_output
 from engine import ENGINE_VERSION
 from engine.argument_parser import Parser
+from engine.control_characters import escaped, guarded_output
 from engine.core.errors import OutsideSubset, PluginError, ScenarioError
 
 WITH_PLUGINS = ("serve", "run", "link", "check", "protocols", "compile", "node", "testbed")
@@ -93,6 +93,12 @@ def main(argv: Sequence[str] | None = None) -> int:
         _configure_process(argv)
     argv = list(argv)
     use_utf8_output()
+    with guarded_output():
+        return _exit_code(argv)
+
+
+def _exit_code(argv: list[str]) -> int:
+    """Run one command, report any exception in one line, and return the exit code."""
     try:
         return _run(argv)
     except KeyboardInterrupt:
@@ -155,7 +161,7 @@ def _say(line: str) -> None:
     """Clear the progress line, and print a line on standard error."""
     if terminal := sys.modules.get("backend.system.terminal"):  # without it, there is no progress line
         terminal.clear_progress()
-    print(for_stream(line, sys.stderr), file=sys.stderr)
+    print(escaped(line), file=sys.stderr)
 
 
 def _user_mistake(message: str) -> int:

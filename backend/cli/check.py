@@ -15,6 +15,7 @@ from backend.inputs.files import open_output, read_file
 from backend.settings import PAGE
 from backend.system.outputs import output_file, output_folder
 from backend.system.terminal import clear_progress, count, seconds, seed, show_progress, show_share
+from engine.control_characters import escaped
 from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.documents.limits import MAX_DOCUMENT
@@ -179,7 +180,7 @@ def _check(args: argparse.Namespace) -> int:
     clear_progress()
     if args.report:
         with open_output(args.report) as out:
-            out.write(report.model_dump_json(indent=2) + "\n")
+            out.write(escaped(report.model_dump_json(indent=2), keeps_layout=True) + "\n")
     if report.outcome == "error":
         print(f"ringcast: {' '.join(report.sentence.split())}", file=sys.stderr)
         return 2

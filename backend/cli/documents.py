@@ -8,9 +8,9 @@ from collections.abc import Iterable
 from typing import Any
 
 from backend.cli.commands import add_command
-from backend.cli.printable import for_stream
 from backend.inputs.files import read_file
 from backend.inputs.input_options import add_options, by_file, lists_formats
+from engine.control_characters import escaped, write_json
 from engine.core.errors import ScenarioError
 from engine.documents.json_reader import text_of
 from engine.documents.limits import MAX_DOCUMENT
@@ -48,8 +48,7 @@ def add_to(commands: Any) -> None:
 
 def _dump(document: Any) -> None:
     """Print a document as indented JSON."""
-    json.dump(document, sys.stdout, indent=2, ensure_ascii=False)
-    print()
+    write_json(document, sys.stdout)
 
 
 # Each command imports what it needs: loading the HTTP models takes a second.
@@ -92,14 +91,14 @@ def _topology(args: argparse.Namespace) -> int:
     print(f"degree      {facts.degree:.2f} on average, {facts.max_degree} at most")
     print(f"diameter    about {facts.diameter} hops")
     for note in notes:
-        print(for_stream(f"note        {note}", sys.stdout))
+        print(escaped(f"note        {note}"))
     return 0
 
 
 def print_notes(notes: Iterable[str]) -> None:
     """Print each note on standard error, after the prefix "ringcast: "."""
     for note in notes:
-        print(for_stream(f"ringcast: {note}", sys.stderr), file=sys.stderr)
+        print(escaped(f"ringcast: {note}"), file=sys.stderr)
 
 
 def print_reading(name: str, read_as: str) -> None:

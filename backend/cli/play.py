@@ -28,6 +28,7 @@ from backend.inputs.inputs import Input, load_movements, load_network, without_o
 from backend.system.memory import available_bytes
 from backend.system.outputs import FILE, is_stream, output_file
 from backend.system.terminal import clear_progress, gigabytes, is_terminal, seconds, show_progress
+from engine.control_characters import write_json
 from engine.core.errors import ScenarioError
 from engine.core.trace import COMMAND, Record, as_json
 from engine.documents.device_info import hiding_secrets
@@ -182,8 +183,7 @@ def _run(args: argparse.Namespace) -> int:  # noqa: C901
             document = run_report(run)
         if args.report:
             report = files.enter_context(open_output(args.report))
-            json.dump(document, report, indent=2, ensure_ascii=False)
-            report.write("\n")
+            write_json(document, report)
         notes = _notes(document)
         # A terminal shows them once, in the summary. A redirection of standard error gets them in any case.
         if not (summarises and sys.stdout.isatty() and is_terminal()):

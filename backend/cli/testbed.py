@@ -1,7 +1,6 @@
 """Implements `ringcast testbed`, which runs a scenario with a real process for each node."""
 
 import argparse
-import json
 import sys
 from contextlib import redirect_stdout, suppress
 from pathlib import Path
@@ -19,6 +18,7 @@ from backend.inputs.files import open_output
 from backend.server.address import add_host_and_port
 from backend.system.outputs import output_file
 from backend.system.terminal import clear_progress, seconds, show_progress
+from engine.control_characters import write_json
 from engine.run.report import run_report
 from engine.run.run import Run
 from engine.scenario.automatic.traffic import settled
@@ -73,8 +73,7 @@ def _testbed(args: argparse.Namespace) -> int:
         report = testbed.real_report(run)
         if report_file:
             with open_output(report_file) as out:
-                json.dump(report, out, indent=2, ensure_ascii=False)
-                out.write("\n")
+                write_json(report, out)
     if is_cut_short := not args.serve and (run.now < end_s or interruption.was_forced):
         print(f"Stopped after {run.now:g} of {end_s:g} s; the report covers this time", file=sys.stderr)
     if interruption.was_forced:  # it stopped in the middle of an instant, which the simulator cannot do

@@ -1,7 +1,6 @@
 """Implements `ringcast worst`, which searches for a corrupted state from which a protocol takes long to stabilise."""
 
 import argparse
-import json
 import os
 import sys
 from typing import Any
@@ -10,6 +9,7 @@ from backend.cli.commands import add_command
 from backend.inputs.files import open_output, read_file
 from backend.system.outputs import output_file
 from backend.system.terminal import clear_progress, count, seed, show_share
+from engine.control_characters import write_json
 from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.run.worst_start import worst
@@ -52,8 +52,7 @@ def _worst(args: argparse.Namespace) -> int:
     )
     clear_progress()
     with open_output(args.out) as out:
-        json.dump(result.document, out, indent=2, ensure_ascii=False)
-        out.write("\n")
+        write_json(result.document, out)
     seconds = "" if result.seconds is None else f" ({result.seconds:.1f} s)"
     print(
         f"{_text(result.rounds)}{seconds} after {result.tries} tries; "

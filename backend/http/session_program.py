@@ -21,6 +21,7 @@ from backend.http.inside import MessageServer
 from backend.http.session_processes.pipe import EXIT_NO_MEMORY, Pipe
 from backend.settings import Settings
 from backend.system.priority import lower_priority
+from engine.control_characters import guarded_output
 
 if sys.platform == "linux":
     import resource
@@ -33,6 +34,7 @@ ON_THE_WAY = 8
 """The most messages of one WebSocket that the server may have yet to forward. Then the sender waits, as on a network."""
 
 
+@guarded_output()  # the log may quote a visitor
 def main(sock: socket.socket, settings: Settings, host: str, server: str) -> None:
     """Set the memory limit and run a session process, the child process that simulates one session, until it ends.
 

@@ -11,6 +11,7 @@ from tempfile import TemporaryFile
 from typing import TextIO
 
 from backend.system.outputs import FILE, is_stream, refusing
+from engine.control_characters import guarded
 from engine.core.errors import ScenarioError
 
 
@@ -44,7 +45,7 @@ def open_output(name: str) -> Iterator[TextIO]:
     with refusing(name, FILE):
         if is_stream(Path(name)):
             with open(name, "w", encoding="utf-8", newline="") as stream:
-                yield stream
+                yield guarded(stream)
             return
         target = Path(os.path.realpath(name))  # writes through a symbolic link instead of replacing it
         with TemporaryFile(dir=target.parent) as unnamed:

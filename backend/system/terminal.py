@@ -7,6 +7,7 @@ from argparse import ArgumentTypeError
 from math import ceil
 from typing import TYPE_CHECKING, Any, NoReturn
 
+from engine.control_characters import escaped, unguarded
 from engine.documents.limits import MAX_COORDINATE, MAX_SEED, MAX_TIME_S
 
 if TYPE_CHECKING:
@@ -91,7 +92,14 @@ def _tqdm(title: str, total: float | None, form: str, **options: Any) -> tqdm[No
     from tqdm import tqdm  # the standalone HTML file lacks this package
 
     return tqdm(
-        desc=title, total=total, bar_format=form, leave=False, dynamic_ncols=True, miniters=0, **options
+        desc=escaped(title),
+        total=total,
+        file=unguarded(sys.stderr),
+        bar_format=form,
+        leave=False,
+        dynamic_ncols=True,
+        miniters=0,
+        **options,
     )
 
 
@@ -100,7 +108,7 @@ def _line(title: str, total: float | None, form: str) -> tqdm[NoReturn]:
 
     An existing line is replaced if its format differs, or if it is a bar (it has a `total`) with another title.
     """
-    if _lines and (_lines[0].bar_format != form or (total and _lines[0].desc != title)):
+    if _lines and (_lines[0].bar_format != form or (total and _lines[0].desc != escaped(title))):
         clear_progress()
     if not _lines:
         _lines.append(_tqdm(title, total, form))
@@ -112,7 +120,7 @@ def show_progress(text: str) -> None:
     if not text:
         clear_progress()
     elif is_terminal():
-        _line(text, None, "{desc}").set_description_str(text)
+        _line(text, None, "{desc}").set_description_str(escaped(text))
 
 
 def show_share(title: str, share: float, note: str = "") -> None:
@@ -120,7 +128,7 @@ def show_share(title: str, share: float, note: str = "") -> None:
     if is_terminal():
         bar = _line(title, 1.0, SHARE)
         bar.n = min(1.0, share)
-        bar.set_postfix_str(note)
+        bar.set_postfix_str(escaped(note))
 
 
 def clear_progress() -> None:

@@ -6,6 +6,7 @@ from typing import NoReturn
 
 from tqdm import tqdm
 
+from engine.control_characters import escaped, unguarded
 from engine.documents.field_types import as_printable
 from spark_batch.driver.progress import Progress
 from spark_batch.spark.session import WAITING
@@ -48,9 +49,15 @@ class ProgressBar:
         """Draw the tqdm bar with `note` after it, and create the bar on the first call."""
         if self._bar is None:
             form = "{l_bar}{bar}| {n:,} of {total:,} runs{postfix}"
-            self._bar = tqdm(desc=self._name, total=progress.of, bar_format=form, dynamic_ncols=True)
+            self._bar = tqdm(
+                desc=self._name,
+                total=progress.of,
+                bar_format=form,
+                dynamic_ncols=True,
+                file=unguarded(sys.stderr),
+            )
         self._bar.n = progress.done
-        self._bar.set_postfix_str(note)
+        self._bar.set_postfix_str(escaped(note))
 
     def _is_due(self, progress: Progress) -> bool:
         """Whether to log a line now: the step has changed, LOG_S has passed, or the sweep is done. If so, note the time."""

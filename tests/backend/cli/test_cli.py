@@ -513,7 +513,6 @@ def test_help_and_version_import_neither_a_command_module_nor_the_engine(words):
     loaded = set(done.stdout.splitlines()[-1].split())
     assert {name for name in loaded if name.startswith("backend.cli.")} == {
         "backend.cli.help",
-        "backend.cli.printable",
         "backend.cli.commands",
     }
     assert not loaded & {"pydantic", "engine.registry"}

@@ -6,6 +6,7 @@ import re
 import shlex
 import subprocess
 import sys
+import unicodedata
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager, redirect_stderr, redirect_stdout, suppress
 from pathlib import Path
@@ -16,6 +17,8 @@ from backend import examples
 from backend.cli import main, parser
 from backend.cli.commands import COMMANDS
 from backend.cli.help import GROUPS
+from backend.inputs.files import open_output
+from engine.control_characters import escaped
 from engine.scenario import share_link
 from tests.engine.support import document_of, publish, subscribe
 
@@ -142,6 +145,52 @@ def test_no_control_character_reaches_the_terminal(text):
         code, out, err = ringcast(f"run {line}")
         assert code == (2 if line in (f"{word}.txt", word) else 0)
         assert all(row.isprintable() and not row.startswith("b") for row in (out + err).split("\n")), line
+
+
+def test_a_lesson_cannot_send_escape_sequences_to_the_terminal():
+    Path("01-a.md").write_text(
+        f"Format: 5\n\n# T\x1b[2J\n\nAbout.\n\n```json\n{json.dumps(WARNS)}\n```\n\nUntil: time >= 1\n\n"
+        "## Step\n\nShow: map\n\nText \x1b]0;title\x07.\n"
+    )
+    code, out, err = ringcast("lesson 01-a.md")
+    assert code == 0, err
+    assert r"# T\u001b[2J" in out
+    assert r"Text \u001b]0;title\u0007." in out
+
+
+@pytest.mark.parametrize("kind", ["terminal", "pipe"])
+def test_json_escapes_all_control_characters_and_keeps_its_meaning(kind):
+    name = "ä\x1b\x7f\x9b\u202e\\\x85\n"
+    Path("s.json").write_text(json.dumps(WARNS | {"name": name}))
+    out = ringcast("run s.json --json", kind)[1]
+    assert json.loads(out)["scenario"]["name"] == name
+    assert out.replace("\n", "").isprintable()
+    assert "ä" in out
+
+
+def test_a_usage_error_and_a_named_terminal_get_no_control_characters():
+    assert r"\u001b[2J" in ringcast("protocols \x1b[2J")[2]
+    received = []
+    with channel("terminal", received) as terminal, open_output(f"/dev/fd/{terminal.fileno()}") as out:
+        out.writelines(["a\tb\r\n", "\rc\x08\n"])
+    assert received == ["a\tb\r\n\\u000dc\\u0008\n"]
+
+
+def test_the_control_characters_are_those_of_unicode():
+    for c in map(chr, range(0x10000)):
+        reorders = unicodedata.bidirectional(c) in (
+            "LRE",
+            "RLE",
+            "LRO",
+            "RLO",
+            "PDF",
+            "LRI",
+            "RLI",
+            "FSI",
+            "PDI",
+        )
+        is_control = unicodedata.category(c) in ("Cc", "Cs", "Zl", "Zp") or reorders or c in "\ufffe\uffff"
+        assert (escaped(c) != c) == is_control, ascii(c)
 
 
 def test_a_name_that_the_terminal_cannot_show_does_not_fail_the_run():
