@@ -7,6 +7,7 @@ with those values.
 
 import json
 import os
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
@@ -150,7 +151,8 @@ def _set_values(part: dict[str, Any], converted: list[Any]) -> None:
         if all(map(is_graph, part["values"])):
             is_named = all(graph.name for graph in part["values"]) and len(set(names)) == len(names)
             names = names if is_named else [f"graph {k}" for k in range(len(names))]
-        part["labels"] = [f"{name} ({k})" if names.count(name) > 1 else name for k, name in enumerate(names)]
+        counts = Counter(names)
+        part["labels"] = [f"{name} ({k})" if counts[name] > 1 else name for k, name in enumerate(names)]
     part["values"] = converted
 
 
