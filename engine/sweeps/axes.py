@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import math
+import sys
 from bisect import bisect_left
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -17,10 +18,14 @@ from pydantic import Field, JsonValue, model_validator
 
 from engine.core.errors import ScenarioError
 from engine.documents.field_types import Number, Part, Text, WholeNumber, as_whole, invalid
+from engine.documents.repeats import first_repeated
 
 MAX_VALUES = 100_000
 """The largest number of values that an axis may list."""
 MAX_RUNS = 1_000_000_000
+MAX_RATIO = 1e300
+"""The largest ratio between the ends of a logarithmic range, which keeps all its factors finite."""
+DIGITS = 12
 PARAMETERS_PREFIX = "protocol.params."
 
 RowType = Literal["int64", "double", "bool", "string"]
@@ -71,6 +76,10 @@ class Steps(Part):
         """Check that the step or count and the scale can lead from `start` to `to`."""
         if self.scale == "log" and (start <= 0 or to <= 0):
             raise invalid("a log range that is not positive", "`from` and `to` above 0 with scale log")
+        if self.scale == "log" and max(start, to) / min(start, to) > MAX_RATIO:
+            raise invalid(
+                "a log range that is too wide", f"ends that differ by a factor of at most {MAX_RATIO:g}"
+            )
         if self.count == 1 and start != to:
             raise invalid(
                 "one value from two ends", "a count of 2 or more, or equal values for `from` and `to`"
@@ -177,6 +186,16 @@ class Column:
             return column(steps, at, first=False)
         return replace(self, type="int64")
 
+    def is_too_fine(self) -> bool:
+        """Return whether this is a range of fractions whose gaps are smaller than the last digit that is kept."""
+        steps = self.steps
+        if steps.values is not None or self.type != "double" or self.size == 1:
+            return False
+        first, second = _range_value(steps, 0), _range_value(steps, 1)
+        if steps.scale == "log":
+            return abs(second / first - 1) < 10.0 ** (1 - DIGITS)
+        return first == second or abs(second - first) < 10.0 ** -_decimals(steps)
+
     def repeats(self) -> bool:
         """Return whether this is a range of whole numbers in which rounding gives a number twice."""
         if self.steps.values is not None or self.type != "int64":
@@ -199,8 +218,9 @@ class Column:
 def column(steps: Steps, at: str, *, first: bool = True, zipped: bool = False) -> Column:
     """Build the Column for one field of an axis. `at` is the axis's path in the sweep document, for error messages.
 
-    Raises: ScenarioError for repeated values or labels in the `first` field of an axis, which identifies the axis's points.
-    If that field is `zipped` with other fields and has labels, only the labels must differ.
+    Raises: ScenarioError for a range of more than MAX_RUNS values, and for repeated values or labels in the `first` field
+    of an axis, which identifies the axis's points. If that field is `zipped` with other fields and has labels, only the
+    labels must differ.
     """
     if steps.values is not None:
         column_type = "string" if steps.labels is not None else _type_of(steps.values) or "string"
@@ -208,25 +228,29 @@ def column(steps: Steps, at: str, *, first: bool = True, zipped: bool = False) -
         # Compare the values as JSON text, because objects and lists cannot be put into a set.
         values = () if zipped and steps.labels else [_json(as_whole(v)) for v in steps.values]
         for noun, entries in (("value", values), ("label", result.labels or ())):
-            if first and len(set(entries)) < len(entries):
-                duplicate = next(x for k, x in enumerate(entries) if x in entries[:k])
+            if first and (duplicate := first_repeated(entries)) is not None:
                 raise ScenarioError(f"{at}.{noun}s", duplicate, f"each {noun} once", f"{noun} given twice")
         return result
     integers = isinstance(steps.start, int) and isinstance(steps.step, int)
-    return Column(steps.path, steps, _size(steps), "int64" if integers else "double")
+    return Column(steps.path, steps, _size(steps, at), "int64" if integers else "double")
 
 
-def _size(steps: Steps) -> int:
-    """Return the number of values in a range."""
+def _size(steps: Steps, at: str) -> int:
+    """Return the number of values in the range at the document path `at`. Raises ScenarioError above MAX_RUNS."""
     if steps.count is not None:
         return steps.count
     assert steps.start is not None
     assert steps.to is not None
     assert steps.step is not None
-    # The 1e-9 keeps the last value if a rounding error leaves the quotient just below a whole number.
     if steps.scale == "log":
-        return math.floor(math.log(steps.to / steps.start) / math.log(steps.step) + 1e-9) + 1
-    return math.floor((steps.to - steps.start) / steps.step + 1e-9) + 1
+        gaps = math.log(steps.to / steps.start) / math.log(steps.step)
+    else:
+        gaps = (steps.to - steps.start) / steps.step
+    if gaps >= MAX_RUNS:  # it may be infinite
+        allowed = f"a step that gives at most {MAX_RUNS:,} values"
+        raise ScenarioError(f"{at}.step", steps.step, allowed, "too many values in a range")
+    # The 1e-9 keeps the last value if a rounding error leaves the quotient just below a whole number.
+    return math.floor(gaps + 1e-9) + 1
 
 
 def _range_value(steps: Steps, j: int) -> float:
@@ -249,20 +273,26 @@ def _range_value(steps: Steps, j: int) -> float:
 def _round(x: float, steps: Steps) -> float:
     """Round to 12 digits, counted from the value itself on a log scale, and from the range's larger end otherwise."""
     if steps.scale == "log":
-        return float(f"{x:.12g}")
-    largest = max(abs(steps.start or 0), abs(steps.to or 0))
+        return float(f"{x:.{DIGITS}g}")
     # Adding 0.0 turns -0.0 into 0.0.
-    return round(x, 12 - math.ceil(math.log10(largest))) + 0.0 if largest else 0.0
+    return round(x, _decimals(steps)) + 0.0
+
+
+def _decimals(steps: Steps) -> int:
+    """Return the number of decimal places that the values of a linear range keep."""
+    largest = max(abs(steps.start or 0), abs(steps.to or 0))
+    return DIGITS - math.ceil(math.log10(largest or 1))
 
 
 def _type_of(values: tuple[JsonValue, ...]) -> RowType | None:
-    """Return the common column type of the values, or None if they have mixed types or are objects or lists."""
+    """Return the common column type of the values, or None if they have mixed types or fit into no column."""
     kinds = {type(v) for v in values}
+    largest = max((abs(v) for v in values if type(v) is int), default=0)
     if kinds == {bool}:
         return "bool"
-    if kinds == {int}:
+    if kinds == {int} and largest < 2**63:
         return "int64"
-    if kinds <= {int, float}:
+    if kinds <= {int, float} and largest <= sys.float_info.max:
         return "double"
     return "string" if kinds == {str} else None
 

@@ -19,7 +19,7 @@ from engine.scenario.automatic.rivals import check_rates
 from engine.scenario.earlier.defaults import with_old_defaults
 from engine.scenario.scenario import Scenario, load_scenario
 from engine.scenario.warnings import of_document
-from engine.sweeps.axes import Axis, Column
+from engine.sweeps.axes import DIGITS, Axis, Column
 from engine.sweeps.grid import Sweep
 from engine.sweeps.node_names import Networks
 from engine.sweeps.static_runs import check_routes
@@ -158,8 +158,11 @@ def _in_base(error: ScenarioError) -> ScenarioError:
 
 
 def _check_distinct(axis: Axis, at: str) -> None:
-    """Raise ScenarioError at the document path `at` if a range of the axis gives a whole number twice."""
+    """Raise ScenarioError at the document path `at` if a range of the axis may give a number twice."""
     for c in axis.columns:
+        if c.is_too_fine():
+            allowed = f"fewer values or a wider range: the values of a range are rounded to {DIGITS} digits"
+            raise ScenarioError(at, f"{c.size:,} values", allowed, "too many values in a range")
         if c.repeats():
             first, last = c.at(0), c.at(c.size - 1)
             allowed = (

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from dataclasses import replace
 from hashlib import blake2b
-from math import isinf
+from math import isinf, prod
 from typing import Annotated, Any, Literal
 
 from pydantic import Field, JsonValue, TypeAdapter, ValidationError
@@ -20,7 +20,7 @@ from engine.registry import plugins_among
 from engine.scenario.scenario import as_document, dump, load_scenario
 from engine.scenario.spelling import respelt
 from engine.sweeps import checks, metrics
-from engine.sweeps.axes import MAX_RUNS, PARAMETERS_PREFIX, Path, Steps, Zip, build_axes
+from engine.sweeps.axes import MAX_RUNS, PARAMETERS_PREFIX, Axis, Path, Steps, Zip, build_axes
 from engine.sweeps.grid import PROTOCOL_PATHS, Sweep
 from engine.sweeps.metrics import LONGEST_NAME, MOST_METRICS
 
@@ -60,7 +60,7 @@ class SweepDocument(Part):
 def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, checked: bool = False) -> Sweep:
     """Load a sweep and check that the values on its axes give valid scenarios.
 
-    checked: the document was checked before, so its values are not checked again.
+    checked: the document was checked before, so only its size is checked again, and not its values.
 
     Raises: ScenarioError naming the path in the sweep document, the value and what is allowed.
     """
@@ -74,6 +74,7 @@ def load_sweep(data: bytes | str | Mapping[str, Any], what: str = "sweep", *, ch
     axes = build_axes(document.axes)
     # The document keeps the names of removed metrics, because the id of a stored sweep is its hash.
     measured, _ = metrics.measured(document.metrics, routes=document.method == "routes")
+    _check_size(document, axes)
     sweep = Sweep(_canonical(document), checks.round_ranges(document.base, axes), tuple(measured))
     if not checked:
         _check(sweep, document)
@@ -122,8 +123,7 @@ def _with_plugins(sweep: Sweep) -> Sweep:
 
 
 def _check(sweep: Sweep, document: SweepDocument) -> None:
-    """Check the sweep's size, compared axis, axis values, method and metrics. Raises: ScenarioError"""
-    _check_size(sweep)
+    """Check the sweep's compared axis, axis values, method and metrics. Raises: ScenarioError"""
     if document.compare is not None and sweep.compared is None:
         paths = [c.path for c in sweep.columns]
         raise ScenarioError("compare", document.compare, one_of(document.compare, paths), "not an axis")
@@ -185,15 +185,16 @@ def _canonical(document: SweepDocument) -> dict[str, Any]:
     return plain
 
 
-def _check_size(sweep: Sweep) -> None:
+def _check_size(document: SweepDocument, axes: tuple[Axis, ...]) -> None:
     """Raise ScenarioError if the sweep has too many runs, or its last seed is too large."""
-    if sweep.runs > MAX_RUNS:
-        value = f"{sweep.points:,} points with {sweep.repetitions:,} repetitions, {sweep.runs:,} runs"
+    points, repetitions = prod(axis.size for axis in axes), document.repetitions
+    if points * repetitions > MAX_RUNS:
+        value = f"{points:,} points with {repetitions:,} repetitions, {points * repetitions:,} runs"
         allowed = f"at most {MAX_RUNS:,} runs: fewer values or repetitions"
         raise ScenarioError("axes", value, allowed, "too many runs")
-    if sweep.first_seed + sweep.repetitions - 1 > MAX_SEED:
+    if document.first_seed + repetitions - 1 > MAX_SEED:
         raise ScenarioError(
-            "first_seed", sweep.first_seed, f"seeds up to {MAX_SEED}", "the last seed is too large"
+            "first_seed", document.first_seed, f"seeds up to {MAX_SEED}", "the last seed is too large"
         )
 
 

@@ -252,7 +252,8 @@ class Sweep:
             digits = [end % axis.size for axis in self.axes]
             points = [self.point_of(digits)]
             for k, axis in enumerate(self.axes):
-                if any(c.path in ("radio", "radio.kind") for c in axis.columns):
+                # A range cannot select a radio, and may be very long.
+                if any(c.path in ("radio", "radio.kind") and c.steps.values for c in axis.columns):
                     points += (self.point_of([*digits[:k], j, *digits[k + 1 :]]) for j in range(axis.size))
             for point in sorted(points):
                 with suppress(ScenarioError):
@@ -273,11 +274,11 @@ class Sweep:
 
 
 def _protocol_names(base: Mapping[str, Any], columns: tuple[Column, ...]) -> Iterator[str]:
-    """Yield the protocol names on the axes, or the base scenario's protocol name if no axis varies the protocol."""
+    """Yield the protocol names on the axes, or the base scenario's protocol name if no axis varies the protocol.
+
+    An invalid choice gives a name that no protocol has. A range is invalid and may be very long, so it gives only one name.
+    """
     varying = [c for c in columns if c.path in PROTOCOL_PATHS]
-    for c in varying:
-        for j in range(c.size):
-            value = c.at(j)
-            yield value.get("name", "") if isinstance(value, dict) else value
-    if not varying:
-        yield base.get("protocol", {}).get("name", "")
+    choices = (x for c in varying for x in c.steps.values or (c.at(0),))
+    for choice in choices if varying else (base.get("protocol", {}),):
+        yield str(choice.get("name", "") if isinstance(choice, dict) else choice)
