@@ -12,6 +12,7 @@ from backend.system.platforms import spark_problem
 from engine.core.errors import ScenarioError
 from engine.networks.node_count import node_count
 from engine.sweeps import Sweep, load_sweep
+from engine.sweeps.pair_limit import check_pairs
 
 CHECK_TIMEOUT_S = 10.0
 _threads = ThreadPoolExecutor(2, "sweeps-checking")
@@ -33,6 +34,7 @@ async def load_within_limits(document: Mapping[str, Any], settings: Settings) ->
     if sweep.runs > settings.max_sweep_runs:
         allowed = f"at most {settings.max_sweep_runs:,} runs on this server: fewer values or repetitions"
         raise ScenarioError("runs", sweep.runs, allowed, "too many runs")
+    check_pairs(sweep)
     # The network size may vary between runs. Only the first and the last run are checked, as a sample.
     for run in (0, sweep.runs - 1):
         check_nodes(sweep.as_written(run), settings)

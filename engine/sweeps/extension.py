@@ -20,6 +20,7 @@ from engine.sweeps.damage import checksum
 from engine.sweeps.folder import EARLIER_ROWS, Folder
 from engine.sweeps.grid import Sweep
 from engine.sweeps.origin import origin_of, same_origin, stored_origin
+from engine.sweeps.pair_limit import check_pairs
 
 _FILE = re.compile(rf"{EARLIER_ROWS}/([0-9]+)-[0-9a-f]{{32}}\.parquet")
 
@@ -42,7 +43,13 @@ def sweep_to_claim(folder: Folder, sweep: Sweep) -> Sweep:
     """Return the sweep for which to reserve the result folder: the stored one if `sweep` only adds repetitions to it.
 
     Otherwise return `sweep` itself. Reserving the folder for an extended sweep would be refused as a different sweep.
+    Raises: ScenarioError if a sweep that has not begun has too many paired differences.
     """
+    try:
+        check_pairs(sweep)
+    except ScenarioError:
+        if not folder.begun:
+            raise
     with suppress(ScenarioError):  # claiming the folder reports the error
         if extends(sweep, stored := folder.sweep()):
             return stored

@@ -15,6 +15,7 @@ from engine.sweeps.automatic import automatic_text
 from engine.sweeps.extension import extends, sweep_to_claim
 from engine.sweeps.forecast import foreseen_values
 from engine.sweeps.metrics import replacement_notes
+from engine.sweeps.pair_limit import check_pairs
 from engine.sweeps.problems import Problems, sweep_warnings
 from engine.sweeps.rows import disk_bytes, row_columns
 from engine.sweeps.versions import other_engine
@@ -59,6 +60,7 @@ def run(args: Namespace) -> int:
         sys.stderr.write(f"warning: {note}\n")
     _print_foreseen(sweep, dry_run=args.dry_run)
     if args.dry_run:
+        check_pairs(sweep)
         _print_estimate(sweep)
         return 0
     if not args.out:
