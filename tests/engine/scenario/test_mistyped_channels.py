@@ -1,8 +1,9 @@
-"""Tests that a run warns of a publication that misses a subscription only because of case or spaces."""
+"""Tests that a run warns of a publication that misses a subscription whose channel looks alike."""
 
 import pytest
 
 from engine.core.warning_kinds import texts
+from engine.networks.formats.ids import notes_on_similar_ids
 from tests.engine.support import document_of, play, publish, subscribe
 
 LINE = {"kind": "line", "n": 2}
@@ -31,6 +32,7 @@ def warned(run):
         ("flooding", "straße", "STRASSE", True),
         ("flooding", "News", "News", False),
         ("flooding", "news", "new", False),
+        ("flooding", "cafe", "café", False),
         ("flooding", "Home/#", "home/door", False),
         ("hash", "news", "News", True),
         ("hash", "Home/#", "home/door", True),
@@ -42,6 +44,24 @@ def warned(run):
 def test_channel_names_that_differ_only_in_case_or_spaces_cause_a_warning(protocol, wanted, name, warns):
     expected = f'events[1] publishes on "{name}", but events[0] subscribes to "{wanted}"'
     assert warned(run_of([subscribe("0", wanted), publish("1", 1, name)], protocol)) == [expected] * warns
+
+
+@pytest.mark.parametrize(
+    ("protocol", "wanted", "name", "shown"),
+    [
+        ("flooding", "caf\u00e9", "cafe\u0301", (r"cafe\u0301", r"caf\u00e9")),
+        ("flooding", "tv", "\uff54\uff56", (r"\uff54\uff56", "tv")),
+        ("flooding", "news", "ne\u200bws", (r"ne\u200bws", "news")),
+        ("flooding", "news", "news.", ("news.", "news")),
+        ("hash", "caf\u00e9/#", "cafe\u0301/a", (r"cafe\u0301/a", r"caf\u00e9/#")),
+    ],
+)
+def test_channels_that_look_alike_are_found_as_ids_are_and_shown_with_their_difference(
+    protocol, wanted, name, shown
+):
+    assert notes_on_similar_ids([wanted.replace("#", "a"), name])
+    expected = 'events[1] publishes on "{}", but events[0] subscribes to "{}"'.format(*shown)
+    assert warned(run_of([subscribe("0", wanted), publish("1", 1, name)], protocol)) == [expected]
 
 
 def test_no_mistyped_channel_warning_if_there_are_only_publications_or_only_subscriptions():
