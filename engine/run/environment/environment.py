@@ -357,12 +357,12 @@ class Environment(ABC):
 
     def begin_burst(self, key: int, burst: Burst) -> None:
         """Start a loss burst, which lasts until `end_burst` is called with the same key."""
-        self.losses.bursts[key] = burst
+        self.losses.bursts.begin(key, burst)
         self._apply_losses()
 
     def end_burst(self, key: int) -> None:
         """End the loss burst that `begin_burst` started with this key."""
-        del self.losses.bursts[key]
+        self.losses.bursts.end(key)
         self._apply_losses()
 
     def _apply_losses(self) -> None:

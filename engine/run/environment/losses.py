@@ -4,8 +4,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import chain
 
-from engine.commands.world import Burst, Pair
+from engine.commands.world import Pair
 from engine.core.engine import Engine
+from engine.run.environment.bursts import Bursts
 
 
 @dataclass
@@ -15,7 +16,7 @@ class Losses:
     base: float
     measured: Mapping[Pair, float]
     by_link: dict[Pair, float] = field(default_factory=dict)  # where a command set it
-    bursts: dict[int, Burst] = field(default_factory=dict)  # by the event that began it
+    bursts: Bursts = field(default_factory=Bursts)
     ratios: Mapping[Pair, float] = field(default_factory=dict)  # those of the live network, from its trace
 
     def of(self, v: int, w: int) -> float:
@@ -29,28 +30,28 @@ class Losses:
             # A delivery ratio from the link trace replaces the measured loss, and the base loss is a lower bound for both.
             ratio = self.ratios.get((v, w))
             link_loss = max(self.base, self.measured.get((v, w), 0.0) if ratio is None else _lost(ratio))
-        return max([link_loss, *(burst.loss for burst in self.bursts.values() if burst.covers(v, w))])
+        return max(link_loss, self.bursts.of(v, w))
 
     @property
     def is_random(self) -> bool:
         """Whether any loss rate leaves the fate of a frame to chance. A rate of 1 does not."""
-        bursts = (burst.loss for burst in self.bursts.values())
-        rates = chain(
-            [self.base], bursts, self.by_link.values(), self.measured.values(), self.ratios.values()
-        )
-        return any(0.0 < rate < 1.0 for rate in rates)
+        rates = chain([self.base], self.by_link.values(), self.measured.values(), self.ratios.values())
+        return self.bursts.random > 0 or any(0.0 < rate < 1.0 for rate in rates)
 
     def apply(self, sim: Engine, links: Sequence[Pair]) -> None:
         """Set the current loss rate of every link in the engine."""
-        bursts = self.bursts.values()
         # Set one rate for all links first, and then override it on the directed links that have a rate of their own.
-        sim.set_loss(max([self.base, *(b.loss for b in bursts if b.is_everywhere)]))
-        exceptions = {*self.measured, *self.ratios, *self.by_link}
-        for burst in bursts:
-            exceptions |= burst.links
-            if burst.nodes:
-                touched = [(v, w) for v, w in links if burst.covers(v, w)]
-                exceptions |= {*touched, *((w, v) for v, w in touched)}
+        sim.set_loss(max(self.base, self.bursts.highest()))
+        targets = self.bursts.targets
+        exceptions = {
+            *self.measured,
+            *self.ratios,
+            *self.by_link,
+            *(x for x in targets if isinstance(x, tuple)),
+        }
+        if nodes := {x for x in targets if isinstance(x, int)}:
+            touched = [(v, w) for v, w in links if v in nodes or w in nodes]
+            exceptions |= {*touched, *((w, v) for v, w in touched)}
         if exceptions:
             sim.set_link_losses({(v, w): self.of(v, w) for v, w in exceptions})
 

@@ -33,6 +33,8 @@ from engine.run.environment.inputs import knows_places
 from engine.run.simulation.simulation import Simulation
 
 _LOSS_DIGITS = 6
+_NO_LOSS = 5e-7
+"""The highest loss that is rounded to 0."""
 
 
 def takes_effect(command: Command, simulation: Simulation, index: int) -> bool:
@@ -79,11 +81,11 @@ def _state(command: Command, simulation: Simulation) -> object:
             # Mobile nodes have too many links to compare, so the settings are compared instead.
             losses = simulation.losses
             is_alive = simulation.is_alive
-            bursts = [
-                b
-                for b in losses.bursts.values()
-                if round(b.loss, _LOSS_DIGITS) and (not b.nodes or any(map(is_alive, b.nodes)))
-            ]
+            bursts = sum(
+                losses.bursts.count_above(_NO_LOSS, target)
+                for target in losses.bursts.targets
+                if not isinstance(target, int) or is_alive(target)
+            )
             cut = sum(is_alive(v) and is_alive(w) for v, w in simulation.cut)
             by_link = {way: round(loss, _LOSS_DIGITS) for way, loss in losses.by_link.items()}
             return cut, round(losses.base, _LOSS_DIGITS), by_link, bursts

@@ -9,6 +9,7 @@ from engine.core import storage
 from engine.core.medium.medium import M_SEQ
 from engine.interpreted.simulator import Simulator
 from engine.radios.radio import LinkQuality
+from engine.run.environment.bursts import Bursts
 from engine.run.environment.environment import Model
 from engine.run.environment.interventions import Interventions
 from engine.run.environment.live_network import LiveNetwork
@@ -115,10 +116,9 @@ def load(simulation: Simulation, saved: dict[str, Any]) -> None:
     simulation.cut = {(a, b) for a, b in saved["cut"]}
     simulation.losses.base = saved["base_loss"]
     simulation.losses.by_link = {(a, b): loss for a, b, loss in saved["link_loss"]}
-    simulation.losses.bursts = {
-        k: Burst(loss, frozenset(nodes), frozenset((a, b) for a, b in links))
-        for k, loss, nodes, links in saved["bursts"]
-    }
+    simulation.losses.bursts = Bursts()
+    for k, loss, nodes, links in saved["bursts"]:
+        simulation.losses.bursts.begin(k, Burst(loss, frozenset(nodes), frozenset((a, b) for a, b in links)))
     simulation.topics.restore(saved["topics"])
     simulation.corrupted = set(saved["corrupted"])
     simulation.interventions = Interventions(**saved["interventions"])
