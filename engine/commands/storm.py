@@ -25,7 +25,7 @@ from engine.core.declare import ProtocolSpec
 from engine.core.errors import ScenarioError
 from engine.core.rng import Stream
 from engine.documents.field_types import Boolean, Duration, Number, WholeNumber, invalid, readable
-from engine.documents.limits import MAX_NODES, MAX_SEED, MAX_STORM, MAX_TIME_S
+from engine.documents.limits import MAX_NODES, MAX_SEED, MAX_STORM, MAX_STORMS, MAX_TIME_S
 from engine.networks.node_choice import NodeChoice
 
 MOST_LINKS = 4
@@ -77,6 +77,11 @@ class Storm(Command):
         return {name: rate for name, rate in named.items() if rate > 0.0}
 
     @property
+    def faults(self) -> float:
+        """The expected number of faults, including those that find no target."""
+        return self.duration_s * sum(self.rates.values())
+
+    @property
     def disturbs(self) -> bool:
         return False  # only the commands that it generates disturb the protocol
 
@@ -93,8 +98,7 @@ class Storm(Command):
             raise invalid(
                 "this fault storm has no faults", "at least one rate above 0, such as link_flaps_per_s"
             )
-        faults = self.duration_s * sum(self.rates.values())
-        if faults > MAX_STORM:
+        if (faults := self.faults) > MAX_STORM:
             allowed = f"at most {MAX_STORM:,} faults: lower rates, or a shorter duration_s"
             raise invalid(f"about {readable(round(faults))} faults in one fault storm", allowed)
         return self
@@ -122,6 +126,16 @@ class Storm(Command):
 
     def apply(self, simulation: World, index: int) -> None:
         """Do nothing, because the faults are separate commands."""
+
+
+def check_storms(events: Iterable[Command]) -> None:
+    """Raise ScenarioError if the fault storms among a scenario's events have more than MAX_STORMS expected faults."""
+    faults = 0.0
+    for k, event in enumerate(events):
+        if isinstance(event, Storm) and (faults := faults + event.faults) > MAX_STORMS:
+            allowed = f"at most {MAX_STORMS:,} faults in all fault storms together: fewer or shorter storms, or lower rates"
+            value = f"about {faults:,.0f} faults with this storm"
+            raise ScenarioError(f"events[{k}]", value, allowed, "too many faults")
 
 
 class _Writer:
@@ -160,6 +174,7 @@ class _Writer:
             }
         self.events: list[Command] = []
         self.index_by_id: dict[str, tuple[float, float, float]] = {}  # the positions of nodes that join
+        self.no_target_until: dict[Stream, float] = {}  # for each kind of fault, by its stream of targets
 
     def write(self) -> list[Command]:
         """Return all commands of the fault storm, in order of time.
@@ -196,14 +211,22 @@ class _Writer:
         """Return the position of a node, which may have joined during this fault storm."""
         return self.index_by_id[node] if node in self.index_by_id else self.registry.at(node)
 
-    def _pick(self, stream: Stream, among: Sequence[T], fits: Callable[[T], bool]) -> T | None:
-        """Return a random element of `among` that satisfies `fits`, or None if there is none."""
+    def _pick(self, t: float, stream: Stream, among: Sequence[T], fits: Callable[[T], bool]) -> T | None:
+        """Return a random element of `among` that satisfies `fits` at time t, or None if there is none."""
+        may_fit = t >= self.no_target_until.get(stream, 0.0)
         # Most elements usually fit, so a few random draws are cheaper than filtering the whole sequence.
         for _ in range(TRIES if among else 0):
-            if fits(candidate := among[stream.below(len(among))]):
+            # The draws are made even if nothing can fit, because later faults continue the same stream.
+            candidate = among[stream.below(len(among))]
+            if may_fit and fits(candidate):
                 return candidate
-        fitting = [x for x in among if fits(x)]
-        return fitting[stream.below(len(fitting))] if fitting else None
+        if not may_fit:
+            return None
+        if fitting := [x for x in among if fits(x)]:
+            return fitting[stream.below(len(fitting))]
+        # Only a repair or a new node can provide a target.
+        self.no_target_until[stream] = min((end for end in self.repaired.values() if end > t), default=inf)
+        return None
 
     def _repair_time(self, t: float, stream: Stream) -> float | None:
         """Draw the time at which a failure at time t is repaired. Return None if it is never repaired."""
@@ -221,7 +244,7 @@ class _Writer:
             ends_work = self._works(link[0], t) and self._works(link[1], t)
             return ends_work and key not in self.cut and self.repaired.get(key, 0.0) <= t
 
-        link, repair_time = self._pick(stream, self.links, works), self._repair_time(t, stream)
+        link, repair_time = self._pick(t, stream, self.links, works), self._repair_time(t, stream)
         if link is None:
             return
         self.events.append(FailLink.at(t, link=link))
@@ -235,7 +258,7 @@ class _Writer:
     def _crash(self, t: float, stream: Stream) -> None:
         """Fail a random working node at time t, and schedule its restart."""
         node, repair_time = (
-            self._pick(stream, self.nodes, lambda v: self._works(v, t)),
+            self._pick(t, stream, self.nodes, lambda v: self._works(v, t)),
             self._repair_time(t, stream),
         )
         if node is None:
@@ -250,13 +273,13 @@ class _Writer:
 
     def _corrupt(self, t: float, stream: Stream) -> None:
         """Corrupt all layers of a random working node at time t."""
-        node = self._pick(stream, self.nodes, lambda v: self._works(v, t))
+        node = self._pick(t, stream, self.nodes, lambda v: self._works(v, t))
         if node is not None:
             self.events.append(Corrupt.at(t, node=node, layer=ANY))
 
     def _leave(self, t: float, stream: Stream) -> None:
         """Fail a random working node at time t, without a restart."""
-        node = self._pick(stream, self.nodes, lambda v: self._works(v, t))
+        node = self._pick(t, stream, self.nodes, lambda v: self._works(v, t))
         if node is not None:
             self.events.append(FailNode.at(t, node=node))
             self.down.add(node)
@@ -283,7 +306,7 @@ class _Writer:
         """
         by_place, reach = self.registry.by_place, self.registry.network.range_m or inf
         # The added node has the height 0, so the node beside which it is put must not be higher than the radio range.
-        anchor = self._pick(stream, self.nodes, lambda v: self._works(v, t) and self._at(v)[2] < reach)
+        anchor = self._pick(t, stream, self.nodes, lambda v: self._works(v, t) and self._at(v)[2] < reach)
         # Joins stop at a server's node limit. Memory must not decide here, because a run is the same on every machine.
         if anchor is None or self.registry.network.n <= MAX_NODES <= len(self.nodes):
             return
@@ -307,6 +330,7 @@ class _Writer:
         links = () if by_place else tuple(linked)
         self.events.append(AddNode.at(t, id=node, x=x, y=y, links=links))
         # Record the node, its position and its links, so that later faults of this storm can hit them.
+        self.no_target_until.clear()
         self.nodes.append(node)
         self.index_by_id[node] = (x, y, 0.0)
         self.taken.add(node)

@@ -89,7 +89,8 @@ def churn(
     if not subscriptions:
         return []
     subject, node = subscriptions[stream.below(len(subscriptions))]
-    non_subscribers = [successor for successor in nodes if successor not in subscribers[subject]]
+    taken = set(subscribers[subject])
+    non_subscribers = [successor for successor in nodes if successor not in taken]
     if not non_subscribers:
         return []
     successor = non_subscribers[stream.below(len(non_subscribers))]
