@@ -24,6 +24,7 @@ def blames_plugin(method: Method) -> Method:
     """Decorate a method of `Run` so that an exception in a plug-in raises PluginError, with the exception as its cause.
 
     A rule that raised has done only some of its work, so the run cannot continue: later calls raise the same error again.
+    Ctrl-C can arrive inside any rule, so it stops the run too.
     """
 
     @wraps(method)
@@ -34,6 +35,12 @@ def blames_plugin(method: Method) -> Method:
         try:
             return method(run, *args, **given)
         except (ScenarioError, OutsideSubset, Interruption, MemoryError):
+            raise
+        except KeyboardInterrupt:
+            remedy = "a new run, or a run that resumes from an earlier snapshot"
+            run.mistake = ScenarioError(
+                "run", "Ctrl-C", remedy, "this run was interrupted, perhaps inside a rule"
+            )
             raise
         except (Exception, SystemExit) as error:
             # Only a plug-in has an `origin`. An exception in a built-in protocol is passed on unchanged.

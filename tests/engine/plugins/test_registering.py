@@ -120,9 +120,26 @@ def test_a_snapshot_is_outdated_after_its_plug_in_changes(tmp_path):
     assert Run.can_resume(saved)
     register(written(tmp_path, "% 256", "% 128"))
     assert not Run.can_resume(saved)
-    with pytest.warns(UserWarning, match="another version") as caught:
+    with pytest.raises(ScenarioError, match="another version of this protocol"):
         Run.resume(saved)
-    assert [warning.filename for warning in caught] == [__file__]
+
+
+def test_a_run_that_stopped_inside_a_rule_gives_no_snapshot(tmp_path):
+    register(written(tmp_path, DELIVER, f"{DELIVER}; 1 // (v - 8)"))
+    run = Run(load_scenario(GRID))
+    for action in (lambda: run.advance(3), run.snapshot):
+        with pytest.raises(ScenarioError, match="ZeroDivisionError"):
+            action()
+
+
+def test_a_run_does_not_continue_after_ctrl_c_inside_a_rule(tmp_path):
+    register(written(tmp_path, DELIVER, "raise KeyboardInterrupt"))
+    run = Run(load_scenario(GRID))
+    with pytest.raises(KeyboardInterrupt):
+        run.advance(3)
+    for action in (lambda: run.advance(3), run.snapshot):
+        with pytest.raises(ScenarioError, match="this run was interrupted"):
+            action()
 
 
 def test_a_share_link_records_the_file_and_hash_of_a_plug_in_used_only_for_comparison(tmp_path):
