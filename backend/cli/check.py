@@ -11,7 +11,7 @@ from textwrap import fill
 from typing import TYPE_CHECKING, Any
 
 from backend.cli.commands import add_command
-from backend.inputs.files import open_output, read_file
+from backend.inputs.files import open_output, read_file, write_new
 from backend.settings import PAGE
 from backend.system.outputs import output_file, output_folder
 from backend.system.terminal import clear_progress, count, seconds, seed, show_progress, show_share
@@ -60,9 +60,8 @@ def add_to(commands: Any) -> None:
     command.add_argument(
         "--out",
         type=lambda text: output_folder(text, COUNTEREXAMPLE),
-        default=Path(),  # not examined: a check that passes writes nothing there
         metavar="DIR",
-        help="folder for counterexample.json (default: the current folder)",
+        help="folder for counterexample.json, which is replaced (default: a new file in the current folder)",
     )
     command.add_argument(
         "--promise",
@@ -186,7 +185,7 @@ def _check(args: argparse.Namespace) -> int:
         return 2
     # If the JSON report goes to standard output, the readable result must not be mixed into it.
     with redirect_stdout(sys.stderr if args.report == "-" else sys.stdout):
-        _print(report, args.out / COUNTEREXAMPLE)
+        _print(report, args.out)
     return 0 if report.outcome == "passed" else 1
 
 
@@ -201,15 +200,26 @@ def _show(progress: CheckProgress) -> None:
         show_share("check", progress.done / progress.total)
 
 
-def _print(report: CheckReport, file: Path) -> None:
+def _print(report: CheckReport, out: Path | None) -> None:
     """Print the result of a check, and the state of each goal if it graded an exercise."""
-    _print_result(report, file)
+    _print_result(report, out)
     for goal in report.goals if report.exercise is not None and report.outcome != "timeout" else ():
         print(f"{goal.state:<13} {goal.title} {goal.sentence}".rstrip())
 
 
-def _print_result(report: CheckReport, file: Path) -> None:  # noqa: C901
-    """Print the failure and write its counterexample to `file`, or else print what was tested for each promise."""
+def _write_counterexample(scenario: dict[str, Any], out: Path | None) -> Path:
+    """Write the scenario into the folder of --out, or else into a new file, and return its path. Raises ScenarioError."""
+    text = json.dumps(scenario, indent=2) + "\n"
+    if out is None:
+        return write_new(Path(COUNTEREXAMPLE), text)
+    out.mkdir(parents=True, exist_ok=True)
+    with open_output(str(out / COUNTEREXAMPLE)) as file:
+        file.write(text)
+    return out / COUNTEREXAMPLE
+
+
+def _print_result(report: CheckReport, out: Path | None) -> None:  # noqa: C901
+    """Print the failure and write its counterexample, or else print what was tested for each promise."""
     if (failure := report.failure) is not None:
         # The failing case follows all the cases that have passed.
         case_number = sum(promise.cases for promise in report.promises) + 1
@@ -218,10 +228,7 @@ def _print_result(report: CheckReport, file: Path) -> None:  # noqa: C901
         where = f"the search of {search.title.lower()}" if search else case
         print(f"{report.title} fails {where}: {failure.kind}\n{report.sentence}")
         print(f"link      {PAGE}#{failure.link}")
-        file.parent.mkdir(parents=True, exist_ok=True)
-        with open_output(str(file)) as out:
-            out.write(json.dumps(failure.scenario, indent=2) + "\n")
-        print(f"scenario  {file}")
+        print(f"scenario  {_write_counterexample(failure.scenario, out)}")
         if failure.advice:
             print(failure.advice)
         return
@@ -243,7 +250,7 @@ def _print_result(report: CheckReport, file: Path) -> None:  # noqa: C901
         print(f"{'messages':<13} {report.messages.sent:,} of at most {report.messages.budget:,}")
     print(report.sentence)
     # This check has written no counterexample, so the user must not take an old file for its result.
-    if file.exists():
+    if (file := (out or Path()) / COUNTEREXAMPLE).exists():
         print(f"{file} is from an earlier check.")
 
 

@@ -32,6 +32,21 @@ def read_file(name: str, max_bytes: int) -> bytes:
         ) from None
 
 
+def write_new(path: Path, text: str) -> Path:
+    """Write a file whose name the user has not chosen, and return its path. Raises: ScenarioError
+
+    If the name is taken, it gets the first free number, as in `name-2.json`.
+    """
+    free, number = path, 1
+    with refusing(str(path), "a current folder that can be written, or --out"):
+        while True:
+            with suppress(FileExistsError), free.open("x", encoding="utf-8", newline="") as file:
+                file.write(text)
+                return free
+            number += 1
+            free = path.with_stem(f"{path.stem}-{number}")
+
+
 @contextmanager
 def open_output(name: str) -> Iterator[TextIO]:
     """Open a text file or standard output for writing. Raises: ScenarioError

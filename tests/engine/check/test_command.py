@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+from backend.cli import main
 from engine.run.run import Run
 from engine.scenario.scenario import load_scenario
 from engine.scenario.share_link import decode
@@ -34,6 +35,20 @@ def test_a_passing_check_keeps_and_mentions_an_older_counterexample_file(tmp_pat
     done = check("flooding", "--cases", 1, "--out", tmp_path)
     assert done.stdout.endswith("counterexample.json is from an earlier check.\n")
     assert (tmp_path / "counterexample.json").read_text() == "{}"
+
+
+@pytest.mark.slow
+def test_a_failing_check_overwrites_a_file_only_in_the_folder_of_out(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    edited = [tmp_path / "counterexample.json", tmp_path / "counterexample-2.json"]
+    for file in edited:
+        file.write_text("edited")
+    failing = ["check", "psvr", "--param", "rule=as-printed", "--processes", "1"]
+    assert main(failing) == 1
+    assert "scenario  counterexample-3.json\n" in capsys.readouterr().out
+    assert [file.read_text() for file in edited] == ["edited", "edited"]
+    assert main([*failing, "--out", "."]) == 1
+    assert edited[0].read_text() == (tmp_path / "counterexample-3.json").read_text()
 
 
 @pytest.mark.slow

@@ -79,7 +79,7 @@ def test_check_report_says_nothing_to_test_for_a_search_without_cases(capsys, tm
     report = finished(check("flooding", TASK, runner))
     assert report.sentence.endswith(f". The search of late messages had nothing to test. {NO_FAULTS}")
     assert report.sentence.count("late messages") == 1
-    _print(report, tmp_path / "counterexample.json")
+    _print(report, tmp_path)
     assert "late          nothing to test" in capsys.readouterr().out
 
 
