@@ -90,7 +90,7 @@ class Draft:
         raise ScenarioError(where, node[:60], one_of(node, list(index_by_id)), "unknown node")
 
     def on_map(self, places: Sequence[Place], where: str) -> list[tuple[float, float]]:
-        """Return x and y in metres for latitudes and longitudes, on the network's map or else on a new map."""
+        """Return x and y in metres for latitudes and longitudes, on the given network's map or else on a new map."""
         self.in_degrees = True
         if self.origin is not None and self.origin.globe:
             allowed = "a network that spans at most 45 degrees of latitude and longitude"
@@ -98,10 +98,14 @@ class Draft:
             raise ScenarioError(where, "latitude and longitude", allowed, problem)
         if self.origin is not None:
             return around(self.origin, places)
-        note = "latitude and longitude were converted to metres from the centre of all positions"
         if self.nodes is not None:
-            note += "; the network has no geographic origin, so that centre is at its x = 0, y = 0"
-        self.notes.append(note)
+            allowed = (
+                "a network from a file with latitudes and longitudes, which a share link omits; "
+                "movements in metres; or this file as a network of its own"
+            )
+            problem = "the network has no geographic origin, so these movements have no position in it"
+            raise ScenarioError(where, "latitude and longitude", allowed, problem)
+        self.notes.append("latitude and longitude were converted to metres from the centre of all positions")
         # No origin was given, so derive it from the positions. It is kept only if it describes a flat map.
         origin = origin_of(places)
         self.origin = None if origin.globe else origin
