@@ -41,7 +41,10 @@ Nodes in mesh: {
   "!3": { "num": 3, "position": { "latitude": 47.1, "longitude": 9.38 }, "hopsAway": 0 }
 }
 
-Preferences: { "lora": { "usePreset": true, "modemPreset": "MEDIUM_FAST", "hopLimit": 5, "txPower": 19 } }
+Preferences: { "lora": { "usePreset": true, "modemPreset": "MEDIUM_FAST", "hopLimit": 5, "txPower": 19 },
+  "security": { "privateKey": "hush" } }
+
+Primary channel URL: https://meshtastic.org/e/#hush
 `
 
 test('the count of measured links follows the antenna height, and the run has the settings of the device @slow', async ({
@@ -50,11 +53,17 @@ test('the count of measured links follows the antenna height, and the run has th
   await openMesh(page)
   await openCondition(page, 'Network')
   await entry(page, 'Open a file').click()
-  await page
-    .getByTestId('file')
-    .setInputFiles({ name: 'info.txt', mimeType: 'text/plain', buffer: Buffer.from(INFO) })
+  // Windows PowerShell writes UTF-16. The route sees what leaves the browser.
+  const sent: string[] = []
+  await page.route(/\/api\/networks\?/, (route) => {
+    sent.push(route.request().postDataBuffer()?.toString('utf16le') ?? '')
+    return route.continue()
+  })
+  const buffer = Buffer.from(`\ufeff${INFO}`, 'utf16le')
+  await page.getByTestId('file').setInputFiles({ name: 'info.txt', mimeType: 'text/plain', buffer })
   const count = page.getByTestId('direct-links')
   await expect(count.getByTestId('caution')).toContainText('0 of 2 measured direct links to Home')
+  expect(sent).toEqual([`\ufeff${INFO.replaceAll('hush', '    ')}`])
   await expect(count).toBeInViewport({ ratio: 1 })
   await expect(page.getByTestId('device-settings')).toContainText('medium-fast, at most 5 hops, 19 dBm')
   await setupPanel(page).getByLabel('Antenna height').fill('100')

@@ -2,7 +2,8 @@
 
 messages.gen.ts has the messages, API bodies and frame constants. commands.gen.ts and metrics.gen.ts declare all commands
 and metrics, radios.gen.ts has the facts about each radio and MAC, traffic.gen.ts has the sample traffic, and
-titles.gen.ts has the titles of fields. The web UI uses shapes.gen.ts to check what comes out of the sandbox.
+titles.gen.ts has the titles of fields. secrets.gen.ts lists what is blanked before an upload.
+The web UI uses shapes.gen.ts to check what comes out of the sandbox.
 
     python -m tools.gen_wire
 
@@ -33,6 +34,7 @@ from backend.live.wire.unions import ClientMessage, ServerMessage
 from backend.workbench import answers as workbench
 from engine.commands.registry import COMMANDS
 from engine.core.trace import REASONS
+from engine.documents import secret_fields
 from engine.networks.builtin import CatalogueEntry
 from engine.radios.registry import Models
 from engine.run.code import types as code_types
@@ -235,6 +237,17 @@ def field_titles() -> dict[str, Any]:
     return {"units": words.UNITS, "spelled": words.SPELLED, "named": words.NAMED, "labels": words.LABELS}
 
 
+def secrets() -> dict[str, tuple[str, ...]]:
+    """Return the patterns with which the web UI finds the secrets in a device's export."""
+    lists = secret_fields
+    return {
+        "fields": lists.FIELDS,
+        "channels": lists.CHANNELS,
+        "urls": lists.URLS,
+        "marks": lists.EXPORT_MARKS,
+    }
+
+
 def generate() -> dict[Path, str]:
     """The text of each file."""
     commands = {command.name(): command.describe() for command in COMMANDS}
@@ -252,6 +265,7 @@ def generate() -> dict[Path, str]:
             "engine/sweeps/earlier/removed_metrics.py", "REMOVED_METRICS", removed
         ),
         WIRE / "radios.gen.ts": declarations_ts("engine/radios", "RADIOS", radio_facts()),
+        WIRE / "secrets.gen.ts": declarations_ts("engine/documents/secret_fields.py", "SECRETS", secrets()),
         WIRE / "titles.gen.ts": declarations_ts(
             "backend/catalogue/field_titles.py", "TITLES", field_titles()
         ),

@@ -12,6 +12,7 @@ from contextlib import contextmanager, suppress
 
 from engine.core.errors import ScenarioError
 from engine.documents.public_fields import MY_INFO, NODES, PREFERENCES, of_meshcore, of_meshtastic
+from engine.documents.secret_fields import CHANNELS, FIELDS, URLS
 from engine.documents.text import decoded
 
 _MARKS = (
@@ -21,8 +22,7 @@ _MARKS = (
 )
 """Each section has a mark, so that a part of the output is recognised too. The last is that of `--export-config`."""
 _SECRET = re.compile(
-    r'"(?:private_?key|admin_?key|wifi_?psk|wifi_?ssid|psk|password|fixed_?pin|secret)"\s*+:'
-    r'|"channels"\s*+:\s*+\[\s*+\{| psk=|meshtastic\.org/e/',
+    "|".join((rf'"(?:{"|".join(FIELDS)})"\s*+:', *CHANNELS, *URLS, r" psk=|meshtastic\.org/e/")),
     re.IGNORECASE,
 )
 """The marks of keys, passwords and channels in JSON from either firmware. An excerpt has none of these fields."""

@@ -5,6 +5,7 @@ import { publicPath } from '../util/rootPath'
 import { UnconfirmedError, unconfirmed } from './recovery'
 import { waitToRetry } from './retry.svelte'
 import type { Schema } from './schema'
+import { withoutSecrets } from './secrets'
 import type {
   BuiltinNetwork,
   CatalogueEntry,
@@ -330,7 +331,7 @@ export const api = {
   shorten: (fragment: string) => json<ShortLink>('/api/links', post({ fragment })),
   stored: (hash: string) => json<StoredLink>(`/api/links/${part(hash)}`, {}, always),
   /** Reads a network file; its name helps to detect the format. */
-  upload: (
+  upload: async (
     file: File,
     { format, columns, channel, activeOnly, sheet = '', header = null }: FileChoice = {
       format: '',
@@ -345,7 +346,7 @@ export const api = {
       {
         method: 'POST',
         headers: { 'Content-Type': 'application/octet-stream' },
-        body: file,
+        body: await withoutSecrets(file),
       },
     ),
   /** Reads a file of recorded movements: of these nodes, else of a network of its own. */

@@ -2,6 +2,7 @@
 import { api, asProblem } from '../../wire/api'
 import type { FileChoice } from '../../wire/api'
 import type { GeoOrigin, Problem, UploadedNetwork } from '../../wire/messages.gen'
+import { withoutSecrets } from '../../wire/secrets'
 import { FileReading } from '../../state/fileReading.svelte'
 import { movesUntil } from '../../run/mobility'
 import { withTopology } from '../../state/nextScenario'
@@ -34,7 +35,7 @@ export class MovementFile {
   )
   /** The mobility of the present network; null: the paths are not assigned to its nodes. */
   readonly paths = $derived(this.answer?.paths ?? null)
-  private base64 = ''
+  private file = new Blob()
 
   constructor(private readonly present: () => PresentNetwork) {}
 
@@ -62,7 +63,7 @@ export class MovementFile {
 
   async read(file: File): Promise<void> {
     this.name = file.name
-    this.base64 = await asBase64(file)
+    this.file = file
     this.reading = new FileReading((choice) => this.ask(choice, null))
     await this.reading.read()
   }
@@ -79,14 +80,16 @@ export class MovementFile {
   }
 
   /** Sends the file to the server for parsing. With `nodes`, the server assigns the paths to these ids. */
-  private ask(choice: FileChoice, nodes: string[] | null): Promise<UploadedNetwork> {
+  private async ask(choice: FileChoice, nodes: string[] | null): Promise<UploadedNetwork> {
     const origin = nodes && this.present().origin
-    return api.movements({ base64: this.base64, filename: this.name, nodes, origin, ...choice })
+    const filename = this.name
+    const base64 = await asBase64(await withoutSecrets(this.file))
+    return api.movements({ base64, filename, nodes, origin, ...choice })
   }
 }
 
 /** Encodes the file's raw bytes as base64. The server detects the text encoding, and unpacks gzip. */
-async function asBase64(file: File): Promise<string> {
+async function asBase64(file: Blob): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer())
   const PIECE = 8192 // a call takes only so many arguments
   let binary = ''
