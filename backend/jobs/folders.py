@@ -14,8 +14,10 @@ from backend.jobs.earlier import current_summary, has_old_summary, is_abandoned
 from backend.jobs.table import Entry
 from engine import ENGINE_VERSION
 from engine.core.errors import ScenarioError
+from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Sweep, extension
 from engine.sweeps.damage import DamagedFile, checksum
+from engine.sweeps.public import public_sweep
 
 log = logging.getLogger("ringcast")
 
@@ -198,5 +200,5 @@ def _check_summary(path: Path, digest: str) -> None:
 
 
 def read_document(root: Path, id: str) -> bytes:
-    """The sweep document, as it is on disk."""
-    return (root / id / "sweep.json").read_bytes()
+    """The sweep document, without the geographic origins that an earlier version may have stored."""
+    return dump(public_sweep(json.loads((root / id / "sweep.json").read_bytes())))

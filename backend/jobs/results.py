@@ -25,12 +25,14 @@ from engine.core.errors import ScenarioError
 from engine.documents.wording import one_of
 from engine.registry import REPLACEABLE
 from engine.scenario.earlier.stored_runs import document_of_row
+from engine.scenario.public import public_scenario
 from engine.scenario.scenario import dump
 from engine.sweeps import Folder, Plan, sources
 from engine.sweeps.columns import axis_columns
 from engine.sweeps.damage import DamagedFile
 from engine.sweeps.folder import chunk_name
 from engine.sweeps.metrics import CAVEATS
+from engine.sweeps.public import public_sweep
 from engine.sweeps.reach import reach_of_row
 from engine.sweeps.rows import row_columns
 
@@ -194,7 +196,7 @@ def run(root: Path, id: str, number: int) -> SweepRun:
         worst_s=row["worst_s"],
         worst_why=row["worst_why"],
         automatic=json.loads(row["automatic"] or "{}"),
-        document=document_of_row(row["engine"], document, row["automatic"]),
+        document=public_scenario(document_of_row(row["engine"], document, row["automatic"])),
     )
 
 
@@ -235,7 +237,7 @@ def export_rows(root: Path, id: str, form: str) -> Iterator[bytes]:
     tables = (read_table(folder.chunk(number), list(columns)) for number in numbers)
     if form == "csv":
         return parquet.as_csv(tables, columns, folder.format_warning(), folder.format.warning_column)
-    return parquet.as_parquet(tables, columns, dump(sweep.plain), sources.read(folder))
+    return parquet.as_parquet(tables, columns, dump(public_sweep(sweep.plain)), sources.read(folder))
 
 
 def export_summary(root: Path, id: str) -> Iterator[bytes]:

@@ -15,6 +15,7 @@ from engine.core.errors import ScenarioError
 from engine.core.promises import Promise
 from engine.documents.json_reader import parse_json
 from engine.documents.text import decoded
+from engine.scenario.public import public_scenario
 from engine.scenario.scenario import as_document, load_scenario
 
 KEYS = {
@@ -65,7 +66,7 @@ class ExerciseFile(LessonFile):
         try:
             scenario = load_scenario(with_defaults(self.format, settings.scenario))
             hashed = settings.model_copy(update={"scenario": as_hashed(settings.scenario, scenario)})
-            settings.scenario = as_document(scenario)
+            settings.scenario = public_scenario(as_document(scenario))
             self.task = settings.task()
         except ScenarioError as error:
             problem = f"{error.path}: {error.problem or 'not allowed'}"

@@ -39,6 +39,7 @@ from backend.lessons.source import Function
 from backend.lessons.texts import Texts
 from engine.documents.wording import did_you_mean
 from engine.run.run import Run
+from engine.scenario.public import public_scenario
 from engine.scenario.scenario import Scenario, as_document, load_scenario
 
 LEAD_S = 0.2
@@ -85,7 +86,7 @@ class Player:
             title=lesson.intro.title.text,
             summary=summary,
             rules=lesson.rules,
-            scenarios=[as_document(run.scenario) for run in self.runs],
+            scenarios=[public_scenario(as_document(run.scenario)) for run in self.runs],
             steps=self.steps,
             challenge=self.challenge,
         )
@@ -275,7 +276,7 @@ class Player:
         self.challenge = Challenge(
             less_is_better=direction != "most",
             best=solution_result,
-            solution=as_document(solution_run.scenario),
+            solution=public_scenario(as_document(solution_run.scenario)),
             reorders=reorders,
             hides_closing_text=reorders or self._format.hides_closing_text,
             allows_preview=any("**preview**" in paragraph.text.lower() for paragraph in step.before),

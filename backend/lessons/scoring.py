@@ -10,6 +10,7 @@ from backend.lessons.measures import LOOK_S, Moment, as_shown, holds, is_pending
 from backend.lessons.texts import Texts
 from engine.core.errors import ScenarioError
 from engine.scenario.automatic.record import Automatic, omitted, written_into
+from engine.scenario.public import public_scenario
 from engine.scenario.scenario import Scenario, as_document, in_full
 
 LONGEST_S = 900.0
@@ -126,7 +127,7 @@ def _settings(scenario: Scenario, automatic: Automatic) -> dict[str, Any]:
 
     A link of another version has values that the lesson leaves automatic, so it does not matter which are written.
     """
-    settings = written_into(in_full(scenario), omitted(as_document(scenario), automatic))
+    settings = written_into(public_scenario(in_full(scenario)), omitted(as_document(scenario), automatic))
     if "workload" in settings:
         settings["workload"].setdefault("end_s", settings.get("duration_s"))
     others = ("events", "link_selection", "protocol_defaults", "warmup_s", "duration_s")

@@ -322,7 +322,7 @@ def _object(session: str, text: bytes) -> dict[str, Any] | None:
     with suppress(ValueError):
         if isinstance(found := json.loads(text.decode()), dict):
             return found
-    log.error("a part of session %s is damaged: %.200r", session, text)
+    log.error("a part of session %s is damaged", session)  # its text may have coordinates
     return None
 
 

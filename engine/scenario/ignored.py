@@ -1,11 +1,13 @@
 """Warns about the links, signals, values of nodes and settings that a scenario's radio does not use."""
 
 from collections.abc import Callable, Iterator
+from math import hypot, isclose
 
 from engine.core.errors import ScenarioError
 from engine.core.warning_kinds import Advice, RunWarning, WarningKind
 from engine.core.warning_text import titled
 from engine.networks.explicit import Explicit
+from engine.networks.geo_origin import EARTH_M
 from engine.radios.lora import LoRa, described_settings
 from engine.radios.own_mesh import NEW_SITE, OwnMesh, used_fields, uses_signals
 from engine.radios.propagation import Propagation
@@ -55,7 +57,11 @@ def _of_nodes(scenario: Scenario, topology: Explicit) -> Iterator[Ignored]:
             f"Choose {titled('lora')} or {titled('log-distance')}"
         )
         yield Ignored("powers", text, OTHER_RADIO)
-    is_projected = topology.origin is not None and topology.origin.globe  # z is then the earth's curvature
+    # On a globe, z is measured from the centre of the Earth. A share link has no `origin` that says so.
+    is_projected = any(
+        node.z and isclose(hypot(node.x or 0, node.y or 0, node.z), EARTH_M, abs_tol=1)
+        for node in topology.nodes
+    )
     if getattr(radio, "uses_heights", False) and not is_projected and any(node.z for node in topology.nodes):
         as_distance = (
             f"z only lengthens distances. For an antenna's height above the ground, use {titled(HEIGHT)}"

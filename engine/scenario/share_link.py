@@ -7,7 +7,8 @@ A fragment is `s1.` and base64url of raw deflate of canonical JSON, with a check
      "b": start so many seconds before t, "q": a question about that moment,
      "p": the plug-ins that it needs, as {protocol: [name of its file, hash of its source]}}
 
-All but the first two may be missing. A new field must be added to `_About` and `Shared`.
+The scenario is written without its geographic origin; earlier versions' links may have it.
+All fields but the first two may be missing. A new field must be added to `_About` and `Shared`.
 Format 1 includes the deflate dictionary below: changing one byte of it breaks every link ever made, so a
 better dictionary needs the prefix `s2.`. Altered links, truncated links and decompression bombs are refused with a remedy.
 A fragment that begins with `c1.` holds edited protocol code in front of the run. Only the web UI reads it.
@@ -31,6 +32,7 @@ from engine.documents.json_reader import parse_json
 from engine.documents.limits import MAX_DOCUMENT
 from engine.documents.validation import explain
 from engine.scenario.earlier.stored_runs import as_simulated_by
+from engine.scenario.public import public_scenario
 from engine.scenario.scenario import Scenario, as_document, dump, load_scenario
 
 PREFIX = "s1."
@@ -101,8 +103,19 @@ def encode(shared: Shared) -> str:
         "p": dict(shared.plugins),
         "a": shared.automatic,
     }
-    packet = {"s": tree, **_read_about(metadata).model_dump(exclude_defaults=True)}
-    text = dump(packet)
+    return _packed({"s": tree, **_read_about(metadata).model_dump(exclude_defaults=True)})
+
+
+def public(link: str) -> str:
+    """Return a link without the geographic origin that an earlier version has put into it. Raises ScenarioError."""
+    fragment = normal(link)
+    packet = _unpacked(fragment)
+    return link if public_scenario(packet["s"]) == packet["s"] else link.replace(fragment, _packed(packet))
+
+
+def _packed(packet: dict[str, Any]) -> str:
+    """Return the fragment with these fields, and only the public part of the scenario."""
+    text = dump(packet | {"s": public_scenario(packet["s"])})
     # Use raw deflate (-15: no header) at the highest level, with a preset dictionary of typical scenario text.
     compressor = zlib.compressobj(9, zlib.DEFLATED, -15, 9, zlib.Z_DEFAULT_STRATEGY, _DICTIONARY)
     body = compressor.compress(text) + compressor.flush()
@@ -114,7 +127,18 @@ def decode(fragment: str) -> Shared:
 
     Raises: ScenarioError if the link is truncated, altered, made by a newer Ringcast, or not a share link.
     """
-    fragment = normal(fragment)
+    packet = _unpacked(normal(fragment))
+    # "s" is the scenario. The other keys are the engine version (e), digest (d), end time (t), lead time (b),
+    # question (q), plug-ins (p) and automatic values (a).
+    metadata = _read_about({k: v for k, v in packet.items() if k != "s"})
+    scenario = load_scenario(as_simulated_by(metadata.e, {"version": 1, **packet["s"]}, metadata.a), "link")
+    return Shared(
+        scenario, metadata.e, metadata.d, metadata.t, metadata.b, metadata.q, metadata.p, metadata.a
+    )
+
+
+def _unpacked(fragment: str) -> dict[str, Any]:
+    """Return the fields of a bare fragment, which are not validated yet. Raises: ScenarioError"""
     body = _body(fragment)
     # The body is raw deflate (-15: no header). The output is limited, so that a decompression bomb cannot fill memory.
     decompressor = zlib.decompressobj(-15, _DICTIONARY)
@@ -137,13 +161,7 @@ def decode(fragment: str) -> Shared:
         ) from None
     if not isinstance(packet, dict) or not isinstance(packet.get("s"), dict):
         raise ScenarioError("link", _shortened(fragment), "a share link of a scenario", "no scenario inside")
-    # "s" is the scenario. The other keys are the engine version (e), digest (d), end time (t), lead time (b),
-    # question (q), plug-ins (p) and automatic values (a).
-    metadata = _read_about({k: v for k, v in packet.items() if k != "s"})
-    scenario = load_scenario(as_simulated_by(metadata.e, {"version": 1, **packet["s"]}, metadata.a), "link")
-    return Shared(
-        scenario, metadata.e, metadata.d, metadata.t, metadata.b, metadata.q, metadata.p, metadata.a
-    )
+    return packet
 
 
 def _read_about(fields: dict[str, Any]) -> _About:

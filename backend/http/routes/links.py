@@ -14,6 +14,7 @@ from backend.http.route_policy import Cost, Router, Where
 from backend.http.services import Server
 from backend.settings import Settings
 from backend.storage.store import DAY
+from engine.scenario import share_link
 
 router = Router(prefix="/api", tags=["links"])
 
@@ -34,7 +35,8 @@ async def moment(body: MomentAsked) -> SharedLink:
 async def shorten(server: Server, body: FragmentBody) -> ShortLink:
     """Store a fragment under a short name. The same fragment always gets the same name, whose content never changes."""
     await asyncio.to_thread(share_links.unlink, body.fragment)  # only what can be opened is kept
-    name = await asyncio.to_thread(server.store.keep_link, body.fragment, server.settings.links_mb * 1e6)
+    fragment = await asyncio.to_thread(share_link.public, body.fragment)
+    name = await asyncio.to_thread(server.store.keep_link, fragment, server.settings.links_mb * 1e6)
     return ShortLink(hash=name, path=f"/s/{name}", kept_until=_until(server.settings))
 
 

@@ -2,6 +2,7 @@
 
 import asyncio
 import time
+from contextlib import suppress
 from functools import partial
 from os.path import normpath
 from pathlib import Path as FilePath
@@ -155,6 +156,8 @@ def _with_run(path: FilePath, run: str) -> bytes:
 
     Each result is different, so it is sent uncompressed: compressing it would take most of a second.
     """
+    with suppress(ScenarioError):  # only the web UI reads a link with code, and it explains a damaged link
+        run = share_link.public(run)
     return with_values(path.read_text("utf-8"), run=run).encode()
 
 

@@ -25,6 +25,7 @@ from backend.http.services import Server
 from backend.live.hosting.session_builder import stored_scenario
 from backend.live.hosting.session_host import unknown
 from backend.live.questions.metric_moment import moment_search
+from backend.live.questions.question_queue import current_asker
 from backend.live.questions.why import Question, what_was_said, who_set
 from backend.live.timeline.session_start import Start
 from backend.live.tracks.track import Track
@@ -41,6 +42,7 @@ from engine.run.report import run_report
 from engine.run.run import Run
 from engine.run.why.types import LayerMessages, Origin, Why
 from engine.scenario.earlier.files import scenario_in
+from engine.scenario.public import public_scenario
 from engine.scenario.scenario import Scenario, load_scenario
 
 _REPORT_EVENTS = 50_000
@@ -161,17 +163,24 @@ async def info(server: Server, id: Id) -> SessionInfo:
 async def scenario(server: Server, id: Id) -> Document:
     """The scenario document with every command so far. This does not load a parked session from disk."""
     session = await server.sessions.look(id)
-    return (
+    return _for_asker(
         session.document if isinstance(session, Track) else await asyncio.to_thread(stored_scenario, session)
     )
+
+
+def _for_asker(document: Document) -> Document:
+    """Return a session's scenario, with the geographic origin only for its owner. Every viewer knows the session's id."""
+    return document if current_asker().is_owner else public_scenario(document)
 
 
 @router.get("/{id}/report", Where.SESSION, Cost.FREE, responses=refusals(404, 503))
 async def report(server: Server, id: Id) -> Report:
     """The run report so far; GET /api/schemas/run-report describes it."""
-    return await server.sessions.on(
+    report = await server.sessions.on(
         id, lambda session: run_report(session.finish_moment(), most_events=_REPORT_EVENTS)
     )
+    report["scenario"] = _for_asker(report["scenario"])
+    return report
 
 
 @router.get("/{id}/warnings", Where.SESSION, Cost.FREE, responses=refusals(404, 503))

@@ -39,6 +39,7 @@ from backend.jobs.values import automatic_of, try_values
 from backend.live.streaming.viewer import close_reason
 from backend.live.wire.connection import Close
 from engine.sweeps import Folder
+from engine.sweeps.public import public_sweep
 
 router = Router(prefix="/api/sweeps", tags=["sweeps"])
 Id = Annotated[str, Path(max_length=64, description="the sweep's id")]
@@ -115,7 +116,7 @@ async def create(
 
     A document that only raises `repetitions` gives a new sweep, which reuses the finished runs of the earlier sweep.
     """
-    sweep = await load_within_limits(document, server.settings)
+    sweep = await load_within_limits(public_sweep(document), server.settings)
     owner = ensure_id(visitor, request, response)
     job, new = await server.jobs.submit(sweep, estimates.megabytes(sweep), owner)
     response.status_code = 201 if new else 200

@@ -26,6 +26,7 @@ from backend.settings import Settings
 from engine.run.measure.delivery_states import is_final
 from engine.run.run import Run
 from engine.scenario.automatic.record import Automatic
+from engine.scenario.public import public_scenario
 from engine.scenario.scenario import as_document
 
 RECENT = 10
@@ -91,7 +92,8 @@ class Track:
 
     def join(self, viewer: Viewer, compared: list[ComparedInfo], **about: Any) -> None:
         """Welcome a viewer. `about`: further fields of `Welcome`."""
-        self.broadcast.join(viewer, session=self.id, scenario=self.document, compared=compared, **about)
+        scenario = self.document if viewer.role == "owner" else public_scenario(self.document)
+        self.broadcast.join(viewer, session=self.id, scenario=scenario, compared=compared, **about)
 
     def current_branch(self) -> Branch:
         """Update the current branch's scenario, time and delivery counts from the present run, and return the branch."""

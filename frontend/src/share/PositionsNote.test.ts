@@ -1,4 +1,4 @@
-/** Tests when the Share panel says that a link reveals positions. */
+/** Tests when the Share panel says what a link reveals about positions. */
 import { render } from 'svelte/server'
 import { expect, it, vi } from 'vitest'
 import { run } from '../run/run.svelte'
@@ -11,5 +11,5 @@ it.each([
   [{}, false],
 ])('mentions positions for the topology %j: %s', (topology, says) => {
   Object.assign(run, { scenario: { topology } })
-  expect(render(PositionsNote).body.includes('geographic positions')).toBe(says)
+  expect(render(PositionsNote).body.includes('no latitudes')).toBe(says)
 })
