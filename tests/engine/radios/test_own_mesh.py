@@ -276,7 +276,7 @@ PLACED = pair({"x": 0, "y": 0, "z": 40}, {"x": 500, "y": 0}, unit="m")
     [
         (mesh(MASTS), []),
         (mesh(PLACED), ["links", "z"]),
-        (mesh(PLACED | {"origin": {"latitude": 53, "longitude": 10, "globe": True}}), ["links"]),
+        (mesh(PLACED | {"nodes": [node | {"z": 6_371_009} for node in PLACED["nodes"]]}), ["links"]),
         (mesh(LINKS | {"snr": [[1, 1], [None, None], [1, 1]]}), ["links"]),
         (mesh(LINKS, nodes=[{"match": "mast", "antenna_height_m": 9}]), ["heights"]),
         (mesh(MASTS | {"unusable": {"antenna_height_m": "tall"}}, kind="log-distance"), ["heights"]),
