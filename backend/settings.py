@@ -22,6 +22,8 @@ BUILT = ROOT / "backend" / "built"
 """The folder of build products, which exists only in an installed package: see tools/wheel.py."""
 PAGE = "http://127.0.0.1:8000/"
 """The default URL of the web UI, with which share links begin."""
+NODE_KEY = "node.key"
+"""The file in `default_data()` with the key of this user's real nodes on loopback."""
 
 
 def default_data() -> Path:
@@ -55,7 +57,10 @@ class Settings(BaseModel):
 
     model_config = ConfigDict(frozen=True, extra="forbid")
 
-    data: Path = Field(default_factory=default_data, description="folder of the database")
+    data: Path = Field(
+        default_factory=default_data,
+        description="the folder of sessions, short links and sweeps, which only the server's user can read",
+    )
     dist: Path = Field(
         default_factory=lambda: built("page", ROOT / "frontend" / "dist"),
         description="the folder of the built web UI; in a clone, the default is `frontend/dist`",

@@ -55,8 +55,13 @@ def _serve(args: argparse.Namespace) -> int:
         os.environ["RINGCAST_ROOT_PATH"] = args.root_path
     if args.proxies is not None:
         os.environ["RINGCAST_PROXIES"] = args.proxies or "none"
-    if os.environ.get("RINGCAST_PROCESSES", "1") == "1":
-        fork_server.start()
-    from backend.cli.serve import serve  # imports the web server, which no other command needs
+    # Child processes inherit the mask, so the files of sessions, sweeps and Spark are private too, wherever they are.
+    earlier_mask = os.umask(0o077)
+    try:
+        if os.environ.get("RINGCAST_PROCESSES", "1") == "1":
+            fork_server.start()
+        from backend.cli.serve import serve  # imports the web server, which no other command needs
 
-    return serve(args.host, args.port, args.https)
+        return serve(args.host, args.port, args.https)
+    finally:
+        os.umask(earlier_mask)
