@@ -15,7 +15,7 @@ from typing import Any, TypeVar
 from backend.cli.commands import add_command
 from backend.real.context import log, printable
 from backend.real.delivery.topic_checks import MOST_PAYLOAD, check
-from backend.real.frames import write_key
+from backend.real.keys import write_key
 from backend.real.node import LINGER_S, Node
 from backend.real.udp import PORT, loopback_address
 
@@ -56,7 +56,11 @@ def add_to(commands: Any) -> None:
         metavar="NAME",
         help="find the neighbours by link-local multicast on this interface (Linux)",
     )
-    add("--key-file", metavar="FILE", help="the shared key from `ringcast key`; required beyond loopback")
+    add(
+        "--key-file",
+        metavar="FILE",
+        help="the shared key from `ringcast key`; required beyond loopback (default: a private key for this user's nodes)",
+    )
     add("--name", help="a name that no other node has (default: the machine's name with a random suffix)")
     add(
         "--subscribe",

@@ -1,4 +1,4 @@
-"""Defines the layout and the encryption of a frame, and reads and writes the shared key.
+"""Defines the layout and the encryption of a frame.
 
     version (1) | sender (4) | boot (8) | counter (8) | ChaCha20-Poly1305(body), which authenticates the header too
 
@@ -7,8 +7,6 @@ number, and the counter is the nonce, so no nonce is used twice although nodes s
 second, the counter lasts for 500,000 years. The body is MessagePack.
 """
 
-import os
-import secrets
 from enum import IntEnum
 from hashlib import blake2b
 from struct import Struct
@@ -17,16 +15,12 @@ from typing import TypeAlias
 from cryptography.hazmat.primitives.ciphers.aead import ChaCha20Poly1305
 from msgspec import Raw, msgpack
 
-from engine.core.errors import ScenarioError
-
 VERSION = 1
 HEADER = Struct("!BIQQ")
 OVERHEAD = HEADER.size + 16
 ROOM = 1280 - 48 - OVERHEAD - 20
 """Bytes for the items of a frame: the smallest MTU of IPv6, less the headers of IPv6, UDP, the frame and the body."""
 KEY_BYTES = 32
-LOOPBACK_KEY = bytes(KEY_BYTES)
-"""The key of nodes without a key file, which may use only loopback."""
 
 
 class What(IntEnum):
@@ -65,35 +59,3 @@ class Cipher:
         header = frame[: HEADER.size]
         # The nonce is the header's last 12 bytes, as in `seal`.
         return self._aead.decrypt(header[-12:], frame[HEADER.size :], header)
-
-
-def write_key(path: str | os.PathLike[str]) -> None:
-    """Create a file with a new key, which only its owner can read. Raises ScenarioError and OSError."""
-    try:
-        handle = os.open(path, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
-    except FileExistsError:
-        problem = "the file exists, and a key is never overwritten"
-        raise ScenarioError("key file", os.fspath(path), "the name of a new file", problem) from None
-    with open(handle, "w", encoding="ascii") as file:
-        file.write(secrets.token_hex(KEY_BYTES) + "\n")
-
-
-def read_key(path: str | os.PathLike[str]) -> bytes:
-    """Return the key from a file that `write_key` has created. Raises ScenarioError."""
-    allowed = "a file that `ringcast key FILE` has created"
-    if not isinstance(path, str | os.PathLike):
-        raise ScenarioError("key file", repr(path), allowed, "not the name of a file")
-    try:
-        with open(path, encoding="utf-8-sig", errors="replace") as file:
-            text = file.read(1_000)
-    except (OSError, ValueError) as error:
-        problem = getattr(error, "strerror", None) or "not the name of a file"
-        raise ScenarioError("key file", os.fspath(path), allowed, problem) from None
-    try:
-        key = bytes.fromhex(text)
-    except ValueError:
-        key = b""
-    # The loopback key consists of zeros and is no secret, so a key file must not hold it.
-    if len(key) != KEY_BYTES or key == LOOPBACK_KEY:
-        raise ScenarioError("key file", os.fspath(path), allowed, "the file holds no key")
-    return key

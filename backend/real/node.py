@@ -15,8 +15,8 @@ from backend.real.delivery.store import KEEP_S
 from backend.real.delivery.streams import PERIOD_S, Streams
 from backend.real.delivery.topic_checks import check
 from backend.real.delivery.topics import Topics
-from backend.real.frames import LOOPBACK_KEY, read_key
 from backend.real.host import Host
+from backend.real.keys import own_key, read_key
 from backend.real.link import Link, shown
 from backend.real.program import configure, node_id, real_protocol
 from backend.real.udp import Datagrams, Endpoint
@@ -45,7 +45,7 @@ class Node:
                 print(message.topic, message.payload)
 
     listen, peers: addresses as HOST:PORT, HOST, or a PORT on loopback. interface: use multicast there instead of peers.
-    key_file: the file with the shared key, which is required beyond loopback.
+    key_file: the file with the shared key, which is required beyond loopback. By default, only this user's nodes can join.
     name: unique in the network; by default the machine's name with a random suffix.
     protocol, params, nodes: the same on all nodes. `nodes` is an upper bound for their number.
     position: the node's x and y, for a protocol that reads `self.position`.
@@ -93,7 +93,7 @@ class Node:
         if key_file is None and not self._endpoint.is_loopback:
             allowed = "--key-file FILE with the same file on all nodes; `ringcast key FILE` creates it"
             raise ScenarioError("key file", "nothing", allowed, "a key is required beyond loopback")
-        self._key = LOOPBACK_KEY if key_file is None else read_key(key_file)
+        self._key = own_key() if key_file is None else read_key(key_file)
         self._inbox = Inbox()
         self._has_mail, self._has_progressed = asyncio.Event(), asyncio.Event()
         self._topics: Topics | None = None

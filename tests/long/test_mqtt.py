@@ -16,7 +16,7 @@ from random import Random
 
 import pytest
 
-from backend.real.frames import write_key
+from backend.real.keys import write_key
 from tests.long import apt
 from tests.long.namespaces import namespaces
 

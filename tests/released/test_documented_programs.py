@@ -38,6 +38,7 @@ def test_a_program_that_follows_the_manual_still_works(files_of, address, tmp_pa
         "PYTHONOPTIMIZE": "",  # which would remove the assertions
         "RINGCAST_DATA": str(tmp_path / "data"),
         "RINGCAST_MASTER": "local[1]",
+        "XDG_DATA_HOME": str(tmp_path / "share"),  # for the key of real nodes
         "no_proxy": "127.0.0.1",
     }
     program = files_of("2.7.0") / f"programs/{name}.py"

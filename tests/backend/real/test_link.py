@@ -11,7 +11,8 @@ from msgspec import Raw
 
 from backend.real import link
 from backend.real.context import printable
-from backend.real.frames import LOOPBACK_KEY, Cipher, encode, read_key, write_key
+from backend.real.frames import Cipher, encode
+from backend.real.keys import read_key, write_key
 from engine.core.errors import ScenarioError
 from tests.backend.real.virtual import KEY, Mesh, line
 
@@ -249,7 +250,7 @@ def test_a_key_file_is_readable_only_by_its_owner_and_never_overwritten(tmp_path
     assert read_key(tmp_path / "a") == key
 
 
-@pytest.mark.parametrize("text", [b"", b"password", b"ab" * 31, b"\xff" * 64, LOOPBACK_KEY.hex().encode()])
+@pytest.mark.parametrize("text", [b"", b"password", b"ab" * 31, b"\xff" * 64, b"0" * 64])
 def test_a_file_without_a_key_is_refused(tmp_path, text):
     (tmp_path / "key").write_bytes(text)
     with pytest.raises(ScenarioError, match="holds no key"):
