@@ -52,7 +52,7 @@ class Scheduler:
         self.blocked = False  # the batch process of another server still uses the folder
         self.wake = asyncio.Event()
         self.worker = WorkerProcess(
-            command or worker_process.command_of(settings.master), root, self._on_message, self._on_exit
+            command or worker_process.command_of(), settings.master, root, self._on_message, self._on_exit
         )
         self._wanted_until = 0.0  # somebody may start a sweep until then; monotonic clock
         self._disk_checked_at = 0.0

@@ -90,9 +90,9 @@ Message: TypeAlias = Annotated[
 messages: TypeAdapter[Message] = TypeAdapter(Message)
 
 
-def command_of(master: str) -> list[str]:
+def command_of() -> list[str]:
     """The command that starts the batch process."""
-    return [sys.executable, "-P", "-m", "spark_batch", "worker", *(["--master", master] if master else [])]
+    return [sys.executable, "-P", "-m", "spark_batch", "worker"]
 
 
 class WorkerProcess:
@@ -101,11 +101,12 @@ class WorkerProcess:
     def __init__(
         self,
         command: Sequence[str],
+        master: str,
         folder: Path,
         on_message: Callable[[Message], None],
         on_exit: Callable[[], None],
     ) -> None:
-        self.command, self.folder = list(command), folder
+        self.command, self.master, self.folder = list(command), master, folder
         self.on_message, self.on_exit = on_message, on_exit
         self.ready = self.stopping = self.was_ready = False
         self.started_at = self.message_at = 0.0  # on the monotonic clock
@@ -189,7 +190,8 @@ class WorkerProcess:
                 stdout=asyncio.subprocess.PIPE,
                 stderr=log_file,
                 cwd=self.folder,
-                env={**os.environ, "PYTHONPATH": python_path},
+                # The master's URL may contain a token, and every user of the machine can read a command line.
+                env={**os.environ, "PYTHONPATH": python_path, "RINGCAST_MASTER": self.master},
                 limit=MAX_LINE,
                 pass_fds=(lock,),
                 start_new_session=True,

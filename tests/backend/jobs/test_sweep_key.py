@@ -1,12 +1,17 @@
 """Tests that a server with a sweep key runs sweeps only for clients with the key, and shows results to everybody."""
 
+import asyncio
+import sys
+
 import httpx2
 import pytest
 
 from backend.cli import parser
+from backend.jobs.scheduler import Scheduler
 from backend.settings import Settings
 from engine.core.errors import ScenarioError
 from tests.backend.jobs.test_sweeps import go, scripted, sweep, until  # noqa: F401
+from tests.backend.support import settings_for
 
 KEY = "correct-horse-battery"
 HEADER = "ringcast-sweep-key"
@@ -85,3 +90,23 @@ def test_the_server_does_not_start_with_a_missing_or_empty_key_file(tmp_path, ca
     with pytest.raises(SystemExit, match="2"):
         parser().parse_args(["serve", "--sweep-key-file", str(file)])
     assert "--sweep-key-file: the file" in capsys.readouterr().err
+
+
+def test_the_token_of_a_master_is_not_in_the_command_line_of_the_batch_process(tmp_path):
+    master, messages = "sc://localhost:443/;token=secret", []
+    code = "import json, os; print(json.dumps({'is': 'waiting', 'reason': os.environ['RINGCAST_MASTER']}))"
+
+    async def start():
+        worker = Scheduler(settings_for(tmp_path, master=master), tmp_path, {}).worker
+        assert "secret" not in " ".join(worker.command)
+        ended = asyncio.Event()
+        worker.command, worker.on_message, worker.on_exit = (
+            [sys.executable, "-c", code],
+            messages.append,
+            ended.set,
+        )
+        worker.start()
+        await ended.wait()
+
+    asyncio.run(start())
+    assert master in str(messages)

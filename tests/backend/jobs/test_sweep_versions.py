@@ -33,7 +33,7 @@ OLD = "2.0.1 or older"
 @pytest.fixture
 def old(tmp_path, monkeypatch):
     """A sweep that version 2.0.1 simulated, in a server's data folder."""
-    monkeypatch.setattr(worker_process, "command_of", lambda master: [sys.executable, str(SCRIPT)])
+    monkeypatch.setattr(worker_process, "command_of", lambda: [sys.executable, str(SCRIPT)])
     return Folder(shutil.copytree(RELEASED, tmp_path / "data/sweeps" / ID))
 
 

@@ -46,7 +46,7 @@ def scripted(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
 
     def begin(*arguments: str) -> None:
         command = [sys.executable, str(SCRIPT), *arguments]
-        monkeypatch.setattr(worker_process, "command_of", lambda master: command)
+        monkeypatch.setattr(worker_process, "command_of", lambda: command)
 
     begin()
     return begin
@@ -373,7 +373,7 @@ def test_a_restarted_server_resumes_its_running_and_queued_sweeps(tmp_path: Path
 @pytest.mark.slow
 def test_the_batch_process_exits_when_its_server_is_killed(tmp_path: Path) -> None:
     """Only the end of its standard input tells the batch process to stop."""
-    code = f"import backend.jobs.worker_process as w, sys; w.command_of = lambda m: [sys.executable, {str(SCRIPT)!r}]; "
+    code = f"import backend.jobs.worker_process as w, sys; w.command_of = lambda: [sys.executable, {str(SCRIPT)!r}]; "
     code += "from backend.cli import main; sys.exit(main(['serve', '--port', '0']))"
     env = {**os.environ, "RINGCAST_DATA": str(tmp_path / "data")}
     made = subprocess.Popen([sys.executable, "-c", code], env=env, stdout=subprocess.PIPE, text=True)

@@ -61,7 +61,7 @@ def changed(**changes: Any) -> dict[str, Any]:
 def finished(tmp_path_factory: pytest.TempPathFactory) -> Iterator[tuple[Serving, str]]:
     """A server, and the id of a sweep that is done."""
     with pytest.MonkeyPatch.context() as patched:
-        patched.setattr(worker_process, "command_of", lambda master: [sys.executable, str(SCRIPT)])
+        patched.setattr(worker_process, "command_of", lambda: [sys.executable, str(SCRIPT)])
         with serving(settings_for(tmp_path_factory.mktemp("sweeps"))) as server:
             id = server.http.post("/api/sweeps", json=SWEEP).json()["id"]
             address = f"/api/sweeps/{id}"

@@ -151,7 +151,7 @@ def test_running_a_sweep_again_repairs_its_folder_and_keeps_intact_chunks(sessio
 
 
 def test_the_server_offers_to_resume_a_damaged_sweep(out, tmp_path, monkeypatch):
-    monkeypatch.setattr(worker_process, "command_of", lambda master: [sys.executable, str(SCRIPT)])
+    monkeypatch.setattr(worker_process, "command_of", lambda: [sys.executable, str(SCRIPT)])
     out.write(CHUNK, DAMAGE["zeros"](out.read(CHUNK)))
     with serving(settings_for(tmp_path)) as server:
         answer = server.http.get(f"/api/sweeps/{out.path.name}/rows.csv")

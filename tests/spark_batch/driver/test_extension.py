@@ -279,7 +279,7 @@ def test_extending_a_sweep_refuses_an_edited_sweep_json_and_simulates_damaged_ro
 def test_a_sweep_resubmitted_with_more_repetitions_reuses_the_runs_of_the_earlier_sweep(
     simulated, tmp_path, monkeypatch
 ):
-    monkeypatch.setattr(worker_process, "command_of", lambda _: [sys.executable, str(SCRIPT)])
+    monkeypatch.setattr(worker_process, "command_of", lambda: [sys.executable, str(SCRIPT)])
     with serving(settings_for(tmp_path, max_sweeps=3)) as server:
 
         def post(repetitions, visitor, **changes):
