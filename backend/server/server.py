@@ -11,6 +11,7 @@ from pathlib import Path
 
 import uvicorn
 from starlette.types import ASGIApp
+from websockets import http11
 
 from backend.http.addresses import ALL_ADDRESSES, http_url, lan_host, own_names
 from backend.http.admission import Admission
@@ -26,6 +27,8 @@ from engine.core.errors import ScenarioError
 GRACE_S = 1
 BACKLOG = 1_000
 """Connections that may wait to be accepted, as when a class opens a link."""
+HEADER_BYTES = 32_768
+"""The room for a request's headers, which include the cookies of a login and of other applications on the same host."""
 PORT_TAKEN = (errno.EADDRINUSE, errno.EACCES) if sys.platform == "win32" else (errno.EADDRINUSE,)
 """Windows denies access to a port that it has reserved, or that another program holds exclusively."""
 
@@ -42,6 +45,9 @@ def make_server(settings: Settings, host: str, sock: socket.socket, https: bool 
     connection_limits = most_connections(settings.max_viewers, allow_many_files())
     # A request passes `Forwarded`, which applies a proxy's headers, and then `Admission`, which enforces the limits.
     forwarded = Forwarded(Admission(app, state_of(app).operator_key, *connection_limits), settings)
+    # websockets parses a handshake again after h11 has accepted it, and by default refuses a line of over 8 kB. Its
+    # environment variable would have no effect in a program that has already imported the package.
+    http11.MAX_LINE_LENGTH = sys.maxsize
     config = uvicorn.Config(
         forwarded,
         proxy_headers=False,  # `forwarded` applies them
@@ -49,6 +55,7 @@ def make_server(settings: Settings, host: str, sock: socket.socket, https: bool 
         log_config=None,
         access_log=False,
         http=PatientProtocol.admitting(settings.max_viewers, forwarded.is_proxy),
+        h11_max_incomplete_event_size=HEADER_BYTES,
         ws=AbortingProtocol,
         ws_max_size=4
         * settings.max_message,  # beyond `max_message` the server answers itself; this is for far larger ones

@@ -59,6 +59,23 @@ def test_the_request_timeout_does_not_close_a_websocket(
         viewer.until(lambda m: getattr(m, "t", 0.0) > 0.5)
 
 
+@pytest.mark.hosts("local", "processes")
+def test_a_browser_with_30_kb_of_cookies_can_watch_a_session(server: Serving) -> None:
+    cookies = {"Cookie": "; ".join(f"login_{k}={'x' * 3_000}" for k in range(10))}
+    with server.viewer(server.create(), additional_headers=cookies) as viewer:
+        assert viewer.command(1, do="fail-node", node="2")["type"] == "done"
+
+
+def test_30_kb_of_headers_may_arrive_in_pieces(server: Serving) -> None:
+    with closing(
+        _connect(server, b"GET /api/health HTTP/1.1\r\nHost: 127.0.0.1\r\nCookie: a=" + b"x" * 30_000)
+    ) as raw:
+        for _ in range(2):  # meanwhile, the server reads the first piece
+            server.http.get("/api/health")
+        raw.sendall(b"\r\n\r\n")
+        assert raw.recv(100).startswith(b"HTTP/1.1 200")
+
+
 @pytest.fixture
 def direct(own_server):
     """A server that trusts no proxy, so that loopback counts as a visitor's address."""
