@@ -73,7 +73,15 @@ def _is_emptied(path: Path) -> bool:
     SQLite would take such a file for a new database, and delete the log with the latest rows.
     """
     try:
-        return path.stat().st_size <= 1 and _beside(path, "-wal").stat().st_size > 0
+        return path.stat().st_size <= 1 and has_log(path)
+    except FileNotFoundError:
+        return False
+
+
+def has_log(path: Path) -> bool:
+    """Return whether the database has a write-ahead log that is not empty, and may thus hold its latest rows."""
+    try:
+        return _beside(path, "-wal").stat().st_size > 0
     except FileNotFoundError:
         return False
 
@@ -149,7 +157,10 @@ def _drop_strict(db: sqlite3.Connection) -> None:
 
 
 def open_on_full_disk(path: Path, tables: str) -> sqlite3.Connection:
-    """Open the existing database read-only, or an empty database in memory if the file cannot be used."""
+    """Open the existing database read-only, or an empty database in memory if the file cannot be used.
+
+    SQLite reads an immutable file without its write-ahead log, so the latest rows are missing if `has_log`.
+    """
     uri = f"{path.absolute().as_uri()}?immutable=1"  # needs no further file
     for address in (uri, ":memory:"):
         db = _connection(address, uri=True)

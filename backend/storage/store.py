@@ -23,7 +23,7 @@ from pathlib import Path
 from typing import Any
 
 from backend.errors import Refusal
-from backend.storage.database import open_database, open_on_full_disk
+from backend.storage.database import has_log, open_database, open_on_full_disk
 from engine.core.errors import ScenarioError
 from engine.scenario import share_link
 
@@ -51,6 +51,7 @@ DAMAGED = "This session's file was damaged. Its scenario was rescued, but branch
 DAY = 86_400.0
 FULL_DISK_BYTES = 1_000_000
 """With less free space than this, the database may not be writable."""
+RETRY_S = 10
 
 
 @dataclass
@@ -93,7 +94,7 @@ def unpack(packed: bytes) -> dict[str, Any]:
 
 
 class Store:
-    """The open database. On a full disk it is read-only, until a later write finds room.
+    """The open database. On a full disk it is read-only, until a later call finds room.
 
     server: in a session process, the id of the server that started it. If that server was killed and another has started,
     this process can no longer write, because the new server hosts the same sessions.
@@ -115,7 +116,7 @@ class Store:
         self._read_only = False
         self._links_bytes: int | None = None  # None: not counted yet
         try:
-            folder.mkdir(parents=True, exist_ok=True)
+            folder.mkdir(mode=0o700, parents=True, exist_ok=True)
             self._db = self._open()
             if self._is_ours:
                 self.take_over()
@@ -134,6 +135,25 @@ class Store:
             log.error("the disk of %s is full: nothing is saved until there is room", self.path)
             self._read_only = True
             return open_on_full_disk(self.path, TABLES)
+
+    def _open_for_writing(self) -> None:
+        """Replace a read-only connection, under the lock. Raises sqlite3.OperationalError if there is still no room."""
+        if self._read_only:
+            read_only_db, self._db = self._db, open_database(self.path, TABLES, self._is_ours, SPARE)
+            self._read_only = False
+            read_only_db.close()
+
+    def _require_latest_rows(self, kind: str, name: str) -> None:
+        """Raise Refusal (503) while a full disk hides the rows in the write-ahead log. Call it under the lock.
+
+        A session or link may then seem unknown. A session may also lack its latest commands, and saving it would lose them.
+        """
+        if self._read_only and has_log(self.path):
+            try:
+                self._open_for_writing()
+            except sqlite3.OperationalError:
+                message = f"the server's disk is full, so this {kind} cannot be opened until there is room"
+                raise Refusal(503, kind, name, "the same request later", message, retry_s=RETRY_S) from None
 
     def take_over(self) -> None:
         """Record this server as the database's owner, so that session processes of an earlier server cannot write.
@@ -160,11 +180,7 @@ class Store:
     def _transaction(self) -> Iterator[sqlite3.Connection]:
         """Yield the connection within a transaction. Raises sqlite3.Error, also if another server has taken over."""
         with self._lock:
-            # The disk was full when the file was opened. Opening it for writing raises if there is still no room.
-            if self._read_only:
-                read_only_db, self._db = self._db, open_database(self.path, TABLES, spare=SPARE)
-                self._read_only = False
-                read_only_db.close()
+            self._open_for_writing()
             self._db.execute("BEGIN IMMEDIATE")
             try:
                 # A session process may write only while the server that started it owns the database.
@@ -228,13 +244,18 @@ class Store:
             db.execute("DELETE FROM sessions WHERE id = ?", (id,))
 
     def has_session(self, id: str) -> bool:
-        """Return whether a session with this id is stored."""
+        """Return whether a session with this id is stored. Raises Refusal if a full disk hides the answer."""
         with self._lock:
+            self._require_latest_rows("session", id)
             return self._db.execute("SELECT 1 FROM sessions WHERE id = ?", (id,)).fetchone() is not None
 
     def load(self, id: str, snapshot: bool = True) -> Parked | None:
-        """Return a stored session, or None if it is missing or its scenario is damaged. `snapshot`: load that too."""
+        """Return a stored session, or None if it is missing or its scenario is damaged. `snapshot`: load that too.
+
+        Raises Refusal if a full disk hides the latest rows.
+        """
         with self._lock:
+            self._require_latest_rows("session", id)
             row = self._db.execute(
                 # Damaged text may not be UTF-8.
                 "SELECT token, engine, CAST(scenario AS BLOB), t, CAST(digest AS BLOB), CAST(extra AS BLOB), "
@@ -291,9 +312,16 @@ class Store:
         return name
 
     def open_link(self, name: str) -> str | None:
-        """Return the fragment of a short link and restart its retention period, or return None for an unknown name."""
+        """Return the fragment of a short link and restart its retention period, or return None for an unknown name.
+
+        Raises Refusal if a full disk may hide the link.
+        """
+        query = "SELECT fragment FROM links WHERE hash = ?"
         with self._lock:
-            row = self._db.execute("SELECT fragment FROM links WHERE hash = ?", (name,)).fetchone()
+            # A link never changes, so only its absence needs the latest rows.
+            if (row := self._db.execute(query, (name,)).fetchone()) is None:
+                self._require_latest_rows("link", name)
+                row = self._db.execute(query, (name,)).fetchone()
             if row is None:
                 return None
             with suppress(sqlite3.OperationalError):  # a full disk

@@ -40,7 +40,7 @@ async def shorten(server: Server, body: FragmentBody) -> ShortLink:
     return ShortLink(hash=name, path=f"/s/{name}", kept_until=_until(server.settings))
 
 
-@router.get("/links/{hash}", Where.SERVER, Cost.FREE, responses=refusals(404))
+@router.get("/links/{hash}", Where.SERVER, Cost.FREE, responses=refusals(404, 503))
 async def expand(server: Server, hash: Annotated[str, Path(max_length=100)]) -> StoredLink:
     """The fragment behind a short name."""
     fragment = await asyncio.to_thread(server.store.open_link, hash)

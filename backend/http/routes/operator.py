@@ -37,7 +37,11 @@ async def all_work(server: Server) -> list[Work]:
     """List the sessions and sweeps. Sessions are read from disk, because a session that hangs would not answer."""
     work_items = []
     for id, viewers in server.session_host.viewers_by_session().items():
-        if (saved := await asyncio.to_thread(server.store.load, id, False)) is not None:
+        try:
+            saved = await asyncio.to_thread(server.store.load, id, False)
+        except Refusal:  # the disk is full, and the sweeps can still be listed
+            continue
+        if saved is not None:
             protocol, nodes = saved.scenario["protocol"]["name"], saved.extra["nodes"]
             about = f"{protocol} on {nodes:,} nodes, {viewers} watching"
             work_items.append(Work(id=id, kind="session", about=about, name=saved.scenario.get("name", "")))

@@ -98,9 +98,9 @@ async def _card(server: Server, request: Request, hash: str) -> preview.Card | N
     """Build and cache the preview text of a short link. Return None if it is unreadable, or over the rate limit."""
     try:
         server.rates.take(request.scope)
+        shared = await asyncio.to_thread(_shared, server.store, hash)
     except Refusal:
         return None
-    shared = await asyncio.to_thread(_shared, server.store, hash)
     return None if shared is None else preview.remember(server.cards, hash, preview.card_of(shared))
 
 
