@@ -65,7 +65,7 @@ class Worker:
                 out = str(command["out"]) if action == "run" else ""
                 document = json.dumps(command["sweep"]) if action == "warm" else ""
             except (ValueError, LookupError, TypeError):
-                sys.stderr.write(f"not understood: {line[:200]}\n")
+                _log(f"not understood: {line[:200]}")
                 continue
             if action == "stop":
                 break
@@ -123,11 +123,10 @@ class Worker:
                 state = "cancelled"
             except Exception as error:
                 if self.session.has_died():
-                    sys.stderr.write("the Java process of Spark has died\n")
-                    sys.stderr.flush()
+                    _log("the Java process of Spark has died")
                     os._exit(1)  # the server starts another one, which goes on with all jobs
                 state, why = "failed", reason(error)
-                sys.stderr.write(f"{name}: {without_tokens(str(error))}\n")
+                _log(f"{name}: {without_tokens(str(error))}")
         with self._jobs_lock:
             del self._jobs[name]
         self.send(**{"is": "ended", "job": name, "state": state, "reason": why})
@@ -178,6 +177,13 @@ class _ProgressReporter:
         self._send()
 
 
+def _log(line: str) -> None:
+    """Write a line to standard error. That is a file on the disk of the results, and a full disk must stop no report."""
+    with suppress(OSError):
+        sys.stderr.write(f"{line}\n")
+        sys.stderr.flush()
+
+
 def main(master: str | None, conf: Mapping[str, str]) -> int:
     """Start Spark and execute the commands on standard input. Return 1 if Spark does not start."""
     out = reserve_stdout()
@@ -185,7 +191,7 @@ def main(master: str | None, conf: Mapping[str, str]) -> int:
         session = connect(master, conf, lambda state: write_line(out, **{"is": "waiting", "reason": state}))
     except ScenarioError as error:
         if "JAVA_GATEWAY_EXITED" in error.problem:  # it may have been killed; the server tries again
-            sys.stderr.write(f"{error.problem}\n")
+            _log(error.problem)
             return 1
         write_line(out, **{"is": "trouble", "reason": str(error)})
         return 1

@@ -13,7 +13,7 @@ import time
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
-from math import inf
+from math import ceil, inf
 from typing import TypeVar
 
 from engine.core.errors import ScenarioError
@@ -41,6 +41,7 @@ SHORT_S = 10.0
 Until the first summary, the web UI draws the runs as they finish.
 """
 SPARE_BYTES = 50_000_000
+"""The free space that a sweep needs besides its estimated rows."""
 T = TypeVar("T")
 
 
@@ -312,10 +313,10 @@ def check_disk(sweep: Sweep, folder: Folder) -> None:
         if (plan := folder.plan(sweep.runs)) is not None:
             planned_chunks = filter(range(plan.chunks).__contains__, folder.chunks())
             finished_runs = sum(end - first for first, end in map(plan.chunk, planned_chunks))
-    needed_bytes = disk_bytes(sweep) * (sweep.runs - finished_runs) // sweep.runs
+    needed_bytes = disk_bytes(sweep) * (sweep.runs - finished_runs) // sweep.runs + SPARE_BYTES
     free_bytes = shutil.disk_usage(folder.path).free
-    if needed_bytes + SPARE_BYTES > free_bytes:
-        allowed = f"about {needed_bytes / 1e6:,.0f} MB of free space"
+    if needed_bytes > free_bytes:
+        allowed = f"at least {ceil(needed_bytes / 1e6):,} MB of free space"
         raise ScenarioError(
-            "out", f"{free_bytes / 1e6:,.0f} MB free", allowed, f"not enough disk for {sweep.runs:,} runs"
+            "out", f"{free_bytes // 10**6:,} MB free", allowed, f"not enough disk for {sweep.runs:,} runs"
         )

@@ -1,5 +1,6 @@
 """Turns Spark's exceptions into one-line messages for the user."""
 
+import errno
 import re
 
 from engine.core.errors import ScenarioError
@@ -29,6 +30,8 @@ def reason(error: BaseException) -> str:
         return match[1].strip()
     if isinstance(error, ScenarioError):
         return text
+    if isinstance(error, OSError) and error.errno in (errno.ENOSPC, errno.EDQUOT):
+        return f"the disk is full ({error.strerror}); free some space, then resume"
     if isinstance(error, OSError) and error.strerror:
         return f"{error.filename or 'out'}: {error.strerror}"
     source = "Python worker" if "Traceback (most recent call last)" in text else "Spark"

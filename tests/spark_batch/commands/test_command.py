@@ -3,6 +3,7 @@
 import json
 import subprocess
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -68,6 +69,11 @@ def test_a_sweep_that_does_not_fit_on_the_disk_is_refused(
 ) -> None:
     from spark_batch.driver import job
 
-    monkeypatch.setattr(job, "SPARE_BYTES", 10**15)
-    with pytest.raises(ScenarioError, match="not enough disk for 48 runs"):
-        job.check_disk(sweep(), folder(tmp_path, sweep()))
+    def check(free_mb: int) -> None:
+        monkeypatch.setattr("shutil.disk_usage", lambda path: SimpleNamespace(free=free_mb * 10**6))
+        job.check_disk(sweep(), out)
+
+    out = folder(tmp_path, sweep())
+    with pytest.raises(ScenarioError, match=r"not enough disk for 48 runs.*50 MB free.*at least 51 MB"):
+        check(50)
+    check(51)

@@ -1,5 +1,7 @@
 """Tests the batch process that the server starts: its JSON messages, and what remains after it is killed."""
 
+import errno
+import io
 import json
 import os
 import signal
@@ -7,11 +9,13 @@ import subprocess
 import sys
 from collections.abc import Callable, Iterator
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
 from engine.sweeps import Folder, Plan
+from spark_batch.commands import worker as batch
 from tests.spark_batch.gate import Gate
 from tests.spark_batch.support import folder, plain_loop, rows, sweep
 
@@ -172,3 +176,21 @@ def test_the_batch_process_reports_an_unreachable_master_and_exits(
 
 def test_a_result_folder_loads_its_stored_sweep_definition(tmp_path: Path) -> None:
     assert Folder(folder(tmp_path, sweep()).path).sweep().name == "small"
+
+
+def test_a_job_on_a_full_disk_fails_and_says_so_although_the_log_cannot_be_written(tmp_path, monkeypatch):
+    def full(*_):
+        raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
+
+    def thread(work, name):
+        return SimpleNamespace(start=work, is_alive=lambda: False, join=lambda timeout: None)
+
+    out, command = io.StringIO(), {"do": "run", "job": "a", "out": str(tmp_path)}
+    session = SimpleNamespace(thread=thread, has_died=lambda: False)
+    with monkeypatch.context() as patch:
+        patch.setattr(batch.Job, "play", full)
+        patch.setattr("sys.stderr", SimpleNamespace(write=full))
+        batch.Worker(session, out).serve(io.StringIO(json.dumps(command)))
+    ended = json.loads(out.getvalue().splitlines()[-1])
+    assert (ended["is"], ended["state"]) == ("ended", "failed")
+    assert ended["reason"].startswith("the disk is full")
