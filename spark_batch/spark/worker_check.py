@@ -32,6 +32,8 @@ PACKAGES = {
     "pyyaml": ("yaml", "6.0.1"),
 }
 """What workers need: the module of each package, and its lowest version as in pyproject.toml."""
+TOO_NEW = {"numba": "0.69"}
+"""The upper bounds in pyproject.toml: the first version of a package that Ringcast does not support."""
 CHECKING = "checking the workers"
 CHECK_S = 20.0
 """A Connect server does not tell whether it has executors. A check that takes longer there waits for one."""
@@ -151,34 +153,46 @@ def _inspector(modules: Mapping[str, str]) -> Callable[[int], str]:
 
 
 def check_packages(workers: Iterable[Mapping[str, Any]]) -> None:
-    """Raise WorkerError if the description of a worker shows a package that is missing, broken or too old."""
+    """Raise WorkerError if the description of a worker shows a package that is missing, broken, too old or too new."""
     hosts_by_problem: dict[str, set[str]] = defaultdict(set)
     packages_to_install: set[str] = set()
     for worker in workers:
         # `faults` maps a package to its import error, or to "" if it is not installed. An entry of PACKAGES is a pair
         # of a module and its lowest version.
         faults = worker["faults"]
-        outdated = {
-            name: version
+        unsuitable = {
+            name: f"has {name} {version}, which is {mismatch}"
             for name, version in worker["versions"].items()
-            if version and _numbers(version) < _numbers(PACKAGES[name][1])
+            if version and (mismatch := _mismatch(name, version))
         }
         missing = [name for name, fault in faults.items() if not fault]
         problems = [f"lacks {', '.join(missing)}"] if missing else []
         problems += [f"cannot import {name} ({fault})" for name, fault in faults.items() if fault]
-        problems += [f"has {name} {version}, which is too old" for name, version in outdated.items()]
+        problems += unsuitable.values()
         if problems:
             hosts_by_problem[f"{worker['python']} {' and '.join(problems)}"].add(worker["host"])
-            packages_to_install |= {*faults, *outdated}
+            packages_to_install |= {*faults, *unsuitable}
     if hosts_by_problem:
         problem = "; ".join(
             f"on {_workers(host_names)}, {text}"
             for text, host_names in list(hosts_by_problem.items())[:MAX_HOSTS]
         )
-        requirements = " ".join(f"'{name}>={PACKAGES[name][1]}'" for name in sorted(packages_to_install))
+        requirements = " ".join(f"'{requirement(name)}'" for name in sorted(packages_to_install))
         raise WorkerError(
             problem, f"Run pip install {requirements} there, or take another Python: {OTHER_PYTHON}"
         )
+
+
+def requirement(name: str) -> str:
+    """Return the supported versions of a package in the notation of pip."""
+    return f"{name}>={PACKAGES[name][1]}" + (f",<{TOO_NEW[name]}" if name in TOO_NEW else "")
+
+
+def _mismatch(name: str, version: str) -> str | None:
+    """Return "too old" or "too new", or None if this version of the package is supported."""
+    if _numbers(version) < _numbers(PACKAGES[name][1]):
+        return "too old"
+    return "too new" if name in TOO_NEW and _numbers(version) >= _numbers(TOO_NEW[name]) else None
 
 
 def _numbers(version: str) -> list[int]:

@@ -15,7 +15,7 @@ from spark_batch.spark import launch
 from spark_batch.spark import session as sessions
 from spark_batch.spark.errors import reason
 from spark_batch.spark.masters import addresses, check_master, is_on_this_machine
-from spark_batch.spark.worker_check import PACKAGES, WorkerError, check_packages
+from spark_batch.spark.worker_check import PACKAGES, WorkerError, check_packages, requirement
 from tests.spark_batch.support import sweep
 
 
@@ -166,13 +166,17 @@ def test_a_spark_exception_is_reduced_to_its_own_one_line_message(session, tmp_p
     assert reason(python.value) == "Python worker: ZeroDivisionError: division by zero"
 
 
-def test_the_minimum_package_versions_for_workers_match_pyproject_toml():
+def test_the_package_versions_for_workers_match_pyproject_toml():
     project = tomllib.loads((shipping.ROOT / "pyproject.toml").read_text())["project"]
-    declared = map(Requirement, project["dependencies"] + project["optional-dependencies"]["spark"])
-    lowest = {
-        one.name: bound.version for one in declared for bound in one.specifier if bound.operator == ">="
-    }
-    assert {name: version for name, (_, version) in PACKAGES.items()}.items() <= lowest.items()
+    declared = map(Requirement, project["optional-dependencies"]["spark"] + project["dependencies"])
+    by_name = {one.name: one for one in declared}  # the extra limits pandas only to avoid a warning
+    assert [Requirement(requirement(name)) for name in PACKAGES] == [by_name[name] for name in PACKAGES]
+
+
+def test_the_package_check_refuses_a_numba_that_is_too_new_and_names_the_supported_range():
+    worker = {"host": "a", "python": "/p", "versions": {"numba": "9.0.0rc1"}, "faults": {}}
+    with pytest.raises(WorkerError, match=r"numba 9.0.0rc1, which is too new.* 'numba>=[\d.]+,<[\d.]+' "):
+        check_packages([worker])
 
 
 def test_the_package_check_names_only_the_workers_with_a_problem():
