@@ -45,13 +45,13 @@ def rows_task(document: str, program: Program | None, origin: str = "") -> Calla
 
             from spark_batch.executor.chunks import play_runs, to_parquet
             from spark_batch.executor.plugins import adopt
-            from spark_batch.executor.worker_state import load_code, parse_sweep
+            from spark_batch.executor.worker_state import load_in_worker
 
             adopt(plugins)
             for batch in batches:
                 for index in batch.column(0).to_pylist():
                     number, first, end = chunks[index]
-                    sweep = load_code(parse_sweep(document))
+                    sweep = load_in_worker(document)
                     table = play_runs(sweep, first, end, earlier[index] if earlier else b"")
                     yield pa.RecordBatch.from_pydict(
                         {"chunk": [number], "parquet": [to_parquet(table, origin)]}
@@ -75,10 +75,10 @@ def table_task(table: str, document: str, program: Program | None, runs: Sequenc
         from spark_batch.executor.plugins import adopt
         from spark_batch.executor.run_order import run_order
         from spark_batch.executor.table_rows import batches_of
-        from spark_batch.executor.worker_state import load_code, parse_sweep
+        from spark_batch.executor.worker_state import load_in_worker
 
         adopt(plugins)
-        sweep = load_code(parse_sweep(document))
+        sweep = load_in_worker(document)
         positions = (position for batch in batches for position in batch.column(0).to_pylist())
         run_at = run_order(sweep) if runs is None else runs.__getitem__
         yield from batches_of(table, sweep, map(run_at, positions))
@@ -102,12 +102,12 @@ def warm_up_task(document: str) -> Task:
 
             from spark_batch.executor.chunks import to_parquet
             from spark_batch.executor.plugins import adopt
-            from spark_batch.executor.worker_state import load_code, parse_sweep
+            from spark_batch.executor.worker_state import load_in_worker
 
             to_parquet(pa.table({"run": [0]}))  # pyarrow imports pandas for its first table
             if document:
                 adopt(plugins)
-                load_code(parse_sweep(document))
+                load_in_worker(document)
         yield from batches
 
     return run

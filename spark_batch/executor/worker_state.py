@@ -51,9 +51,21 @@ def load_code(sweep: Sweep, on_compile: Callable[[str], None] = lambda title: No
     If the code must be compiled first, one process compiles and the others wait. `on_compile` gets the protocol's title.
     """
     for name, run in needed_code(sweep).items():
-        if name not in _loaded and load_by_run(sweep, name, run, on_compile):
-            gc.collect()
-            gc.freeze()  # the code stays, and Spark collects garbage after every task
+        load_by_run(sweep, name, run, on_compile)
+    return sweep
+
+
+def load_in_worker(document: str) -> Sweep:
+    """Parse a sweep and load its code in a Python worker of Spark, which collects garbage after every task.
+
+    New code is frozen, so that these collections skip it. That also keeps all other objects for ever, so it must not
+    happen in a driver, which may be the user's program.
+    """
+    loaded_before = len(_loaded)
+    sweep = load_code(parse_sweep(document))
+    if len(_loaded) > loaded_before:
+        gc.collect()
+        gc.freeze()
     return sweep
 
 

@@ -1,6 +1,8 @@
 """Tests that the method `auto` uses compiled code if it is in the cache or if compiling pays, and otherwise interprets."""
 
+import json
 from collections import Counter
+from types import SimpleNamespace
 
 import pytest
 
@@ -91,3 +93,17 @@ def test_the_estimate_names_the_engine_that_the_sweep_will_use(cached):
     assert (method(), method(repetitions=100_000)) == ("interpreted", "compiled")
     cached.add("psvr")
     assert method() == "compiled"
+
+
+def test_loading_code_freezes_objects_only_in_a_worker(monkeypatch):
+    freezes = []
+    monkeypatch.setattr(worker_state, "gc", SimpleNamespace(collect=int, freeze=lambda: freezes.append(1)))
+    monkeypatch.setattr(worker_state, "Run", lambda *_, **__: None)
+    monkeypatch.setattr(worker_state, "_loaded", loaded := set())
+    of = auto(base=SHORT, method="compiled")
+    worker_state.load_code(of)
+    assert (len(loaded), freezes) == (1, [])
+    loaded.clear()
+    for _ in range(2):
+        worker_state.load_in_worker(json.dumps(of.plain))
+    assert freezes == [1]
