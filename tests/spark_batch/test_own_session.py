@@ -17,7 +17,7 @@ from tests.spark_batch.support import BASE, plain_loop, sweep
 
 SWEEP = sweep(repetitions=2, method="interpreted")
 WITH_OWN_SESSION = """
-import json, os, sys
+import json, os, signal, sys, threading, time
 from pyspark.sql import SparkSession
 import ringcast
 
@@ -51,6 +51,31 @@ result = {
     "before": before, "after": after, "same": given.sparkSession is spark and found.sparkSession is spark,
     "rows": [[row.asDict() for row in frame.collect()] for frame in (given, found)],
 }
+
+def other_job():
+    context.setJobGroup("other", "waits until the sweep has been interrupted")
+    def wait(_):
+        while not os.path.exists(interrupted):
+            time.sleep(0.05)
+        return "finished"
+    result["other job"] = context.parallelize([0], 1).map(wait).collect()
+
+def interrupt():
+    while len(context.statusTracker().getActiveJobsIds()) < 2:
+        time.sleep(0.05)
+    os.kill(os.getpid(), signal.SIGINT)
+
+interrupted, sparks_handler = os.path.abspath("interrupted"), signal.getsignal(signal.SIGINT)
+(other := threading.Thread(target=other_job, daemon=True)).start()
+while not context.statusTracker().getJobIdsForGroup("other"):
+    time.sleep(0.05)
+threading.Thread(target=interrupt, daemon=True).start()
+try:
+    ringcast.sweep("sweep.json", repetitions=10_000)
+except KeyboardInterrupt:
+    open(interrupted, "w").close()
+other.join()
+result["same handler"] = signal.getsignal(signal.SIGINT) is sparks_handler
 spark.stop()
 try:
     ringcast.sweep("sweep.json", spark=spark)
@@ -89,6 +114,7 @@ def test_a_sweep_runs_on_a_users_spark_session_and_leaves_it_unchanged(tmp_path)
     assert result["before"]["properties"][0] == "my group"
     assert result["after"] == result["before"]
     assert result["same"]
+    assert (result.get("other job"), result["same handler"]) == (["finished"], True)
     assert "this session has ended" in result["stopped"]
     assert json.loads((tmp_path / "out [1]" / "summary.json").read_text())["runs_done"] == SWEEP.runs
 
